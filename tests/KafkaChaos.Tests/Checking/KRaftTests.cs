@@ -165,6 +165,18 @@ public sealed class KRaftTests
         Assert.That(story.Find("harness").Statement, Does.Contain("metadata-log from"));
     }
 
+    [TestCase(30.2, Verdict.Passed)]
+    [TestCase(25.2, Verdict.Inconclusive)]
+    public void AProbeWriteThatWaitsForAnElectionExcusesTheObserverUntilItIsAnswered(double answered, Verdict verdict)
+    {
+        var story = KRaftStory.Of();
+        story.Remove<ObserverLooked>(one => one.Observer == Observers.MetadataLog && one.At > S(24) && one.At < S(31));
+        var waiting = story.Of<QuorumWrite>().First(write => write.Invoked > S(23.5));
+        story.Remove<QuorumWrite>(write => write.Invoked > waiting.Invoked && write.Invoked < S(answered));
+        story.Change<QuorumWrite>(write => write == waiting, write => write with { At = S(answered) });
+        Assert.That(story.Find("harness").Verdict, Is.EqualTo(verdict), story.Find("harness").Statement);
+    }
+
     [TestCase(false, null, Verdict.Failed)]
     [TestCase(true, null, Verdict.Passed)]
     [TestCase(false, 1, Verdict.Passed)]

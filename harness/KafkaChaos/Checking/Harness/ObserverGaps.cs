@@ -19,6 +19,9 @@ internal sealed class ObserverGaps
     // Looks come ten times a second, and signs once.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
+    // As long as an observer waits for an answer.
+    private static readonly TimeSpan Prompt = TimeSpan.FromSeconds(1);
+
     /// <param name="history">As recorded.</param>
     /// <param name="modes">Say which observers there must be, and when.</param>
     /// <param name="session">An observer of znodes that lost its server is silent until its own session, as long as a broker's, has found another.</param>
@@ -108,16 +111,19 @@ internal sealed class ObserverGaps
         var (longest, since, answered) = (TimeSpan.Zero, (TimeSpan?)gap.From, (TimeSpan?)null);
         foreach (var write in history.Of<QuorumWrite>().Where(write => write.Session is null && write.Invoked < gap.To))
         {
-            if (write.Outcome != Outcome.Ok)
+            // A write that is answered in the end may have waited for an election, or gone from one silent member to the next.
+            var isPrompt = write.Outcome == Outcome.Ok && write.At - write.Invoked <= Prompt;
+            if (!isPrompt)
             {
                 // A client that hears nothing from a server without power waits for seconds before it asks another one.
                 Close(answered ?? write.Invoked);
                 since = null;
             }
-            else
+
+            if (write.Outcome == Outcome.Ok)
             {
                 answered = write.At;
-                since ??= write.Invoked > gap.From ? write.Invoked : gap.From;
+                since ??= Later(isPrompt ? write.Invoked : write.At, gap.From);
             }
         }
 
