@@ -1,4 +1,5 @@
 using System.Globalization;
+using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
@@ -18,6 +19,8 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
     // A machine that can't run one scenario can't run the next, either.
     private const int MostRefused = 2;
 
+    private int _refused;
+
     /// <summary>The first to run; null for one that tries what is new, as all others do.</summary>
     public Idea? First { get; init; }
 
@@ -28,90 +31,98 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
     /// <param name="token">Ends it with what was found.</param>
     public async Task ExecuteAsync(Func<bool> isOver, CancellationToken token)
     {
-        var (refused, first) = (0, First);
-        while (!isOver() && !token.IsCancellationRequested && Stopped is null)
+        for (var first = First; MayRun(); first = null)
         {
             var idea = first ?? maker.Next(log.Next, log.Tried);
-            first = null;
             say($"seed {idea.Seed}: {idea.Told}");
-            var name = string.Create(CultureInfo.InvariantCulture, $"seed-{idea.Seed}");
-            var attempt = await RunAsync(idea, name, token);
-            if (token.IsCancellationRequested)
+            var tried = await RunAsync(idea, string.Create(CultureInfo.InvariantCulture, $"seed-{idea.Seed}"), token);
+            if (tried.Attempt.Find is null)
             {
-                return;
+                Forget(tried);
+                if (token.IsCancellationRequested)
+                {
+                    return;
+                }
             }
 
-            refused = attempt.Code == ExitCode.Environment ? refused + 1 : 0;
-            Stopped = refused == MostRefused ? $"This machine can't go on: {attempt.Said}" : attempt.Find is { LeavesTraces: true } traces ? $"A run left something on the machine: {traces.Told}" : null;
-            log.Add(new(idea.Seed, [.. idea.Cells.Distinct()], attempt.Code, attempt.Find is { } find ? await ShrinkAsync(idea, name, find, attempt, isOver, token) : null));
+            IReadOnlyList<FoundScenario> finds = tried.Attempt.Find is null ? [] : await ShrinkAsync(tried, MayRun, token);
+            log.Add(new(idea.Seed, [.. idea.Cells.Distinct()], tried.Attempt.Code, finds is [var own, ..] ? own : null));
+            foreach (var other in finds.Skip(1))
+            {
+                log.Add(new(idea.Seed, [], tried.Attempt.Code, other));
+            }
         }
+
+        bool MayRun() => !isOver() && !token.IsCancellationRequested && Stopped is null;
     }
 
-    private async Task<FoundScenario> ShrinkAsync(Idea idea, string name, Find find, Attempt attempt, Func<bool> isOver, CancellationToken token)
+    /// <returns>The smallest scenario that shows the find, and then one for each other kind of find that showed on the way.</returns>
+    private async Task<IReadOnlyList<FoundScenario>> ShrinkAsync(Tried found, Func<bool> mayRun, CancellationToken token)
     {
-        say($"found: {find.Told}");
-        var (smallest, file, best) = (idea, name, attempt);
-        var tried = new HashSet<string>();
-        for (var (number, next) = (1, Smaller.Of(idea).GetEnumerator()); MayRun() && next.MoveNext(); number++)
+        say($"found: {found.Attempt.Find!.Told}");
+        var (smallest, vain, others) = (found, new HashSet<string>(), new Dictionary<string, Tried>());
+        for (var (number, next) = (1, Smaller.Of(found.Idea).GetEnumerator()); mayRun() && next.MoveNext(); number++)
         {
-            var smaller = string.Create(CultureInfo.InvariantCulture, $"{name}-smaller-{number}");
-
             // Faults that were not enough are not tried again with other settings: each run takes a minute.
-            if (next.Current.Objection(layout) is not null || (next.Current.Told != smallest.Told && !tried.Add(next.Current.Told)))
+            if (next.Current.Objection(layout) is not null || (next.Current.Told != smallest.Idea.Told && !vain.Add(next.Current.Told)))
             {
                 continue;
             }
 
             say($"does it need less? {next.Current.Told}");
-            var again = await RunAsync(next.Current, smaller, token);
-            if (again.Find is null)
+            var smaller = await RunAsync(next.Current, string.Create(CultureInfo.InvariantCulture, $"{found.Name}-smaller-{number}"), token);
+            if (smaller.Kind == found.Kind)
             {
-                File.Delete(PathOf(smaller));
+                Forget(smallest);
+                (smallest, next) = (smaller, Smaller.Of(smaller.Idea).GetEnumerator());
             }
-            else if (again.Find.Kind == find.Kind)
+            else
             {
-                File.Delete(PathOf(file));
-                Forget(best);
-                (smallest, file, best) = (next.Current, smaller, again);
-                next = Smaller.Of(smallest).GetEnumerator();
+                KeepIfNew(smaller);
             }
         }
 
         var (shown, runs) = (1, 1);
-        for (var more = 0; more < Confirmations && MayRun(); more++)
+        for (var more = 1; more <= Confirmations && mayRun(); more++)
         {
-            var again = await RunAsync(smallest, file, token);
+            var again = await RunAsync(smallest.Idea, string.Create(CultureInfo.InvariantCulture, $"{smallest.Name}-again-{more}"), token);
 
             // One in doubt doesn't tell how often it shows.
-            runs += again is { Code: ExitCode.Passed } or { Find: not null } ? 1 : 0;
-            shown += again.Find?.Kind == find.Kind ? 1 : 0;
-            Forget(again);
+            runs += again.Attempt is { Code: ExitCode.Passed or ExitCode.Failed } or { Find: not null } ? 1 : 0;
+            shown += again.Kind == found.Kind ? 1 : 0;
+            KeepIfNew(again);
         }
 
-        return new(find.Kind, best.Find!.Told, $"{file}.yaml", smallest.Steps, shown, runs, best.Folder);
+        return [smallest.Found(shown, runs), .. others.Values.Select(other => other.Found(1, 1))];
 
-        bool MayRun() => !isOver() && !token.IsCancellationRequested && !find.LeavesTraces;
+        void KeepIfNew(Tried tried)
+        {
+            if (tried.Kind is null || tried.Kind == found.Kind || !others.TryAdd(tried.Kind, tried))
+            {
+                Forget(tried);
+            }
+        }
     }
 
-    private async Task<Attempt> RunAsync(Idea idea, string name, CancellationToken token)
+    private async Task<Tried> RunAsync(Idea idea, string name, CancellationToken token)
     {
         await File.WriteAllTextAsync(PathOf(name), idea.Read(layout, name).Text, CancellationToken.None);
         var attempt = await run(PathOf(name), token);
-        if (attempt.Find is null)
-        {
-            Forget(attempt);
-        }
-
-        say(string.Create(CultureInfo.InvariantCulture, $"  {Word(attempt)} after {attempt.Took.TotalSeconds:0} s{(attempt.Code == ExitCode.Inconclusive ? $": {attempt.Said}" : "")}"));
-        return attempt;
+        say(string.Create(CultureInfo.InvariantCulture, $"  {Word(attempt)} after {attempt.Took.TotalSeconds:0} s{(attempt.Code is ExitCode.Inconclusive or ExitCode.Environment ? $": {attempt.Said}" : "")}"));
+        _refused = attempt.Code == ExitCode.Environment ? _refused + 1 : 0;
+        Stopped = attempt.Left is { } left ? $"{left} Run {ToolName.Here} clean before you go on."
+            : _refused == MostRefused ? $"This machine can't go on: {attempt.Said}"
+            : null;
+        return new(idea, name, attempt);
     }
 
     // A night has hundreds of runs, and their scenarios can be made again from their seeds.
-    private static void Forget(Attempt attempt)
+    private void Forget(Tried tried)
     {
-        if (attempt.Folder is { } folder && Directory.Exists(folder))
+        File.Delete(PathOf(tried.Name));
+        if (tried.Attempt.Folder is { } made && Directory.Exists(made))
         {
-            Directory.Delete(folder, recursive: true);
+            Directory.Delete(made, recursive: true);
         }
     }
 
@@ -126,4 +137,12 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
     };
 
     private string PathOf(string name) => Path.Combine(folder, $"{name}.yaml");
+
+    /// <summary>A scenario, the name of its file, and what became of its run.</summary>
+    private sealed record Tried(Idea Idea, string Name, Attempt Attempt)
+    {
+        public string? Kind => Attempt.Find?.Kind;
+
+        public FoundScenario Found(int shown, int runs) => new(Attempt.Find!.Kind, Attempt.Find.Told, $"{Name}.yaml", Idea.Steps, shown, runs, Attempt.Folder);
+    }
 }

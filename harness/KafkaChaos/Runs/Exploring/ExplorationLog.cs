@@ -4,7 +4,7 @@ namespace KafkaChaos.Runs;
 
 /// <summary>One random scenario that ran, as the folder keeps it.</summary>
 /// <param name="Seed">It comes from this.</param>
-/// <param name="Cells">What it tried.</param>
+/// <param name="Cells">What it tried; nothing where the line is of a further find of the same seed.</param>
 /// <param name="Code">The exit code of its run.</param>
 /// <param name="Find">What was found; null where nothing was.</param>
 internal sealed record ExploredSeed(int Seed, IReadOnlyList<Cell> Cells, int Code, FoundScenario? Find);

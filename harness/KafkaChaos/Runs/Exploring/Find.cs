@@ -1,27 +1,34 @@
 using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Runs;
 
 /// <summary>What nobody expected of a run.</summary>
-/// <param name="Kind">The check that failed, or <see cref="Error"/>.</param>
+/// <param name="Kind">The check that objected, or <see cref="Error"/>.</param>
 /// <param name="Told">What was seen, and why where that is known.</param>
 internal sealed record Find(string Kind, string Told)
 {
     /// <summary>KafkaChaos itself ended by a mistake.</summary>
     public const string Error = "error of KafkaChaos";
 
-    private const string Leftovers = "leftovers";
-
-    /// <summary>Whether the next run would begin on a machine that is not as it was.</summary>
-    public bool LeavesTraces => Kind == Leftovers;
-
-    /// <param name="run">A run that failed.</param>
-    /// <returns>Null where all that failed is a loss that `plan` is sure of, unless the cluster has to survive.</returns>
+    /// <returns>Null where the run came to its end, and all that failed is a loss that `plan` is sure of, unless the cluster has to survive.</returns>
     public static Find? In(RecordedRun run)
     {
         var findings = run.Judge().Findings.Where(finding => finding.Verdict == Verdict.Failed).ToList();
-        var surprising = run.Scenario.Expect.RecoversByItself ? findings : Checking.Judge.Unpredicted(Trials.Prepare(run.Scenario, run.History).Trial, findings);
+        var surprising = findings.Count == 0 || run.Scenario.Expect.RecoversByItself ? findings : Judge.Unpredicted(Trials.Prepare(run.Scenario, run.History).Trial, findings);
         // Whoever lost records wants to know that first.
-        return surprising.OrderByDescending(finding => finding.Property == "lost").FirstOrDefault() is { } first ? new(first.Property, $"{first.Statement} {first.Cause}".TrimEnd()) : null;
+        return surprising.OrderByDescending(finding => finding.Property == "lost").FirstOrDefault() is { } first ? new(first.Property, $"{first.Statement} {first.Cause}".TrimEnd())
+            : GaveUp(run.History) ? By(run, "completed")
+            : null;
     }
+
+    /// <returns>Null where the run was not seen to leave anything on the machine.</returns>
+    public static Find? OfLeftovers(RecordedRun run) => run.History.Of<LeftoverAudit>().Any(audit => audit.Items.Count > 0) ? By(run, "leftovers") : null;
+
+    // A random fault may find nothing to hit, and that says nothing. What was done must be undone, and the final read must end.
+    private static bool GaveUp(History history) =>
+        history.Of<RunEnded>().Any(end => end.How == RunEnd.Aborted) && history.Of<FaultFailed>().All(failed => failed.Fault.IsUndo());
+
+    private static Find By(RecordedRun run, string check) => new(check, run.Judge().Findings.First(finding => finding.Property == check).Statement);
 }

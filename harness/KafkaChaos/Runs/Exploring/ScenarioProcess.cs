@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
-using KafkaChaos.Reports;
 
 namespace KafkaChaos.Runs;
 
@@ -25,22 +24,10 @@ internal sealed class ScenarioProcess(IReadOnlyList<string> run, string folder)
         var last = printed[1].Trim();
         last = last.Length > MostSaid ? last[^MostSaid..] : last;
         var made = Folders(scenario).Except(before).SingleOrDefault();
-        var said = process.ExitCode == ExitCode.Inconclusive && made is not null ? await DoubtAsync(made) : last;
-        return new(process.ExitCode, Stopwatch.GetElapsedTime(began), said, made, await FindAsync(process.ExitCode, made, last));
+        var took = Stopwatch.GetElapsedTime(began);
+        var isJudged = process.ExitCode != ExitCode.Passed && made is not null && File.Exists(RunFiles.In(made).Verdict);
+        return Attempt.Of(process.ExitCode, took, last, made, isJudged ? await RecordedRun.ReadAsync(made!, CancellationToken.None) : null);
     }
-
-    private static async Task<string> DoubtAsync(string made)
-    {
-        var summary = RunSummary.Of(await VerdictFile.ReadAsync(RunFiles.In(made).Verdict, CancellationToken.None));
-        return $"{summary.Sentence} {summary.Why}".TrimEnd();
-    }
-
-    private static async Task<Find?> FindAsync(int code, string? made, string last) => code switch
-    {
-        ExitCode.Passed or ExitCode.Inconclusive or ExitCode.Environment or ExitCode.Cancelled => null,
-        ExitCode.Failed when made is not null => Find.In(await RecordedRun.ReadAsync(made, CancellationToken.None)),
-        _ => new(Find.Error, $"KafkaChaos ended with exit code {code}: {last}"),
-    };
 
     private string[] Folders(string scenario) => Directory.Exists(folder) ? Directory.GetDirectories(folder, $"*-{Path.GetFileNameWithoutExtension(scenario)}") : [];
 }

@@ -240,6 +240,38 @@ public sealed class ExplorationTests
         Assert.That(log.Tried, Is.Empty, "what did not run is still new");
     }
 
+    [TestCase(1)]
+    [TestCase(2)]
+    public async Task NothingRunsAfterARunThatLeftSomething(int leaving)
+    {
+        var (log, runs) = (ExplorationLog.Open(_folder), 0);
+        var found = new Attempt(ExitCode.Failed, TimeSpan.Zero, "", null, new("lost", "Records were lost."));
+        var exploration = new Exploration(_layout, Maker(), log, _folder, (_, _) => Task.FromResult(++runs == leaving ? found with { Left = "The run left 1 item on the machine." } : found), _ => { });
+        await exploration.ExecuteAsync(() => runs > 50, CancellationToken.None);
+        Assert.That(runs, Is.EqualTo(leaving));
+        Assert.That(exploration.Stopped, Does.StartWith("The run left 1 item on the machine. Run "));
+    }
+
+    [Test]
+    public async Task AnotherFindThatShowsOnTheWayIsToldToo()
+    {
+        var (log, runs) = (ExplorationLog.Open(_folder), 0);
+        await Explore(log, _ => ++runs == 1 ? new("lost", "Records were lost.") : new Find(Find.Error, "KafkaChaos ended with exit code 70.")).ExecuteAsync(() => log.Seeds.Count > 0, CancellationToken.None);
+
+        var summary = ExplorationTable.Of(ExplorationLog.Open(_folder).Seeds, _folder, _layout.Read(), null);
+        Assert.That(summary.Headline, Is.EqualTo("1 random scenario found 2 surprises."));
+        Assert.That(summary.Finds.Select(find => (find.Told, find.Often)), Is.EquivalentTo(new[] { ("Records were lost.", "1 of 3 runs"), ("KafkaChaos ended with exit code 70.", "1 of 1 run") }));
+        Assert.That(Directory.GetFiles(_folder, "seed-*.yaml"), Is.EquivalentTo(summary.Finds.Select(find => find.File)));
+    }
+
+    [Test]
+    public async Task OnlyScenariosWithAFindAreKept()
+    {
+        var log = ExplorationLog.Open(_folder);
+        await Explore(log, _ => null).ExecuteAsync(() => log.Seeds.Count == 2, CancellationToken.None);
+        Assert.That(Directory.GetFiles(_folder, "seed-*"), Is.Empty);
+    }
+
     private IdeaMaker Maker(bool withinSite = false) => new(_layout, withinSite, null);
 
     private Exploration Explore(ExplorationLog log, Func<string, Find?> look) => new(_layout, Maker(), log, _folder, async (file, token) =>
