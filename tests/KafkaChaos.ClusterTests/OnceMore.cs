@@ -4,23 +4,27 @@ using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
 
-/// <summary>Takes a run once more, alone, if the first one says nothing of KafkaChaos.</summary>
+/// <summary>Takes a run once more, alone, if it says nothing of KafkaChaos.</summary>
 internal static partial class OnceMore
 {
+    // A run that a busy machine left in doubt can meet Kafka's hang the next time.
+    private const int MostRepeats = 2;
+
     /// <param name="run">Runs it once.</param>
     /// <param name="expected">The exit code that needs no other run.</param>
     /// <param name="clear">Removes what the first run left to read.</param>
     public static async Task<(int Code, string Output)> IfInDoubtAsync(Func<Task<(int Code, string Output)>> run, int expected = ExitCode.Passed, Action? clear = null)
     {
-        var (code, output) = await run();
-        if (code == expected || !(code == ExitCode.Inconclusive || Hang().IsMatch(output)))
+        var ended = await run();
+        for (var more = MostRepeats; more > 0 && ended.Code != expected && (ended.Code == ExitCode.Inconclusive || Hang().IsMatch(ended.Output)); more--)
         {
-            return (code, output);
+            // Told now: the report of a test that fails is to end with the run that failed it.
+            await TestContext.Progress.WriteLineAsync($"{TestContext.CurrentContext.Test.Name}: this run was in doubt, or Kafka hung, so it is taken once more, alone:\n{ended.Output}");
+            clear?.Invoke();
+            ended = await Lanes.AloneAsync(run);
         }
 
-        TestContext.Out.WriteLine($"This run was in doubt, or Kafka hung, so it is taken once more, alone:\n{output}");
-        clear?.Invoke();
-        return await Lanes.AloneAsync(run);
+        return ended;
     }
 
     // A defect of Kafka's, which a migration meets now and then, and which KafkaChaos is right to call a failure.
