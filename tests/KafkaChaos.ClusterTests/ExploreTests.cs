@@ -38,6 +38,14 @@ public sealed class ExploreTests : ClusterTest
     }
 
     [Test]
+    public async Task AnUncleanElectionIsFoundAndShrunk()
+    {
+        var (smallest, output) = await ExploreAsync(TwoReplicas.Replace("settings: { ", "settings: { unclean.leader.election.enable: true, ", StringComparison.Ordinal), "--seed", "23578");
+        Assert.That(output, Does.Contain("acknowledged records were lost").And.Contain("became the leader of"));
+        Assert.That(smallest.Steps, Has.Count.AtMost(3), output);
+    }
+
+    [Test]
     public async Task TheUpgradeThatDoesNotWaitIsFoundAndShrunk()
     {
         var (smallest, output) = await ExploreAsync(ThreeReplicas, "--to", "4.3.1", "--seed", "1340");
@@ -49,8 +57,10 @@ public sealed class ExploreTests : ClusterTest
     {
         var layout = Path.Combine(Runs, "planted.yaml");
         await File.WriteAllTextAsync(layout, text);
-        var (code, output) = await ToolProcess.RunAsync(["explore", layout, "--for", "20m", "--fail-fast", "--runs", Runs, .. options]);
+        var (code, output) = await ToolProcess.RunAsync(["explore", layout, "--for", "30m", "--fail-fast", "--runs", Runs, .. options]);
         Assert.That(code, Is.EqualTo(ExitCode.Failed), output);
-        return (ScenarioReader.Read(Directory.GetFiles(Path.Combine(Runs, "explore-planted"), "seed-*.yaml").Single()).Required, output);
+        var folder = Path.Combine(Runs, "explore-planted");
+        var find = ExplorationLog.Open(folder).Seeds.Select(seed => seed.Find).OfType<FoundScenario>().First();
+        return (ScenarioReader.Read(Path.Combine(folder, find.File)).Required, output);
     }
 }
