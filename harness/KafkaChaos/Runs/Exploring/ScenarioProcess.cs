@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
 
 namespace KafkaChaos.Runs;
 
@@ -26,7 +27,14 @@ internal sealed class ScenarioProcess(IReadOnlyList<string> run, string folder)
         var made = Folders(scenario).Except(before).SingleOrDefault();
         var took = Stopwatch.GetElapsedTime(began);
         var isJudged = process.ExitCode != ExitCode.Passed && made is not null && File.Exists(RunFiles.In(made).Verdict);
-        return Attempt.Of(process.ExitCode, took, last, made, isJudged ? await RecordedRun.ReadAsync(made!, CancellationToken.None) : null);
+        try
+        {
+            return Attempt.Of(process.ExitCode, took, last, made, isJudged ? await RecordedRun.ReadAsync(made!, CancellationToken.None) : null);
+        }
+        catch (HistoryFormatException wrong)
+        {
+            return new(process.ExitCode, took, wrong.Message, made, new(Find.Error, $"KafkaChaos can't read what it recorded: {wrong.Message}"));
+        }
     }
 
     private string[] Folders(string scenario) => Directory.Exists(folder) ? Directory.GetDirectories(folder, $"*-{Path.GetFileNameWithoutExtension(scenario)}") : [];
