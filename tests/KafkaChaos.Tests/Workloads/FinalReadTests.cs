@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using Confluent.Kafka;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Workloads;
@@ -64,6 +65,12 @@ public sealed class FinalReadTests
         await Assert.CatchAsync<OperationCanceledException>(() => new FinalRead(mute.Bootstrap, Of(50), _recorder).RunAsync(TimeSpan.FromMinutes(5), cancel.Token));
         Assert.That(watch.Elapsed, Is.LessThan(Soon));
     }
+
+    [TestCase(0, ErrorCode.NoError, 0L)]
+    [TestCase(-1001, ErrorCode.NoError, null)]
+    [TestCase(7, ErrorCode.NotLeaderForPartition, null)]
+    public void OnlyAnOffsetThatALeaderNamesIsAnEnd(long named, ErrorCode error, long? end) =>
+        Assert.That(LogEnds.OffsetOf(new("t", 0, named, new Error(error))), Is.EqualTo(end));
 
     private static Topology Of(int partitions) => new([], [], null, null, [new TopicLayout("t", partitions, 1, 1)]);
 

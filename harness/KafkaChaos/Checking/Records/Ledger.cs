@@ -63,7 +63,7 @@ internal sealed class Ledger
         ledger.AddReads(history.Reads(), RemovedPartitions.Of(history));
         foreach (var end in history.Of<ReadEnded>())
         {
-            ledger.LogOf(end.Topic, end.Partition).End = end;
+            ledger.LogOf(end.Topic, end.Partition).End = HistoryRules.IsUnanswered(end) ? null : end;
         }
 
         ledger._producers.UnionWith(history.Of<ClientStarted>().Where(client => client.Kind == ClientKind.Producer).Select(client => client.Client));

@@ -10,6 +10,8 @@ internal static class HistoryRules
         "tickTime", "initLimit", "syncLimit", "minSessionTimeout", "maxSessionTimeout", "offsets.topic.num.partitions", "offsets.topic.replication.factor", "min.insync.replicas",
         "transaction.state.log.num.partitions", "transaction.state.log.replication.factor", "transaction.state.log.min.isr");
 
+    private const long NoOffset = -1001;
+
     // A day in milliseconds.
     private const int Day = 86_400_000;
 
@@ -44,6 +46,7 @@ internal static class HistoryRules
         ReadRecord read => OfRecord(read.Partition, read.Offset, read.Producer, read.Sequence),
         ConsumedRecord consumed => OfRecord(consumed.Partition, consumed.Offset, consumed.Producer, consumed.Sequence),
         AssignmentChanged changed => changed.Partitions.Select(one => Negative("partition", one.Partition)).FirstOrDefault(broken => broken is not null),
+        ReadEnded end when IsUnanswered(end) => Negative("partition", end.Partition),
         ReadEnded end => OfEnd(end),
         QuorumWrite write => Negative("sequence", write.Sequence) ?? Order(("invoked", write.Invoked), ("at", write.At)),
         QuorumRead { Invoked: { } invoked } read => Order(("invoked", invoked), ("at", read.At)),
@@ -67,6 +70,9 @@ internal static class HistoryRules
 
     /// <summary>Whether its time is another program's, by the wall clock: it is recorded some time after it happened. All others stand in the order of their times.</summary>
     public static bool IsByWallClock(HistoryEvent one) => one is LogLine or NodeProcess or AlertRaised;
+
+    /// <summary>Whether it has librdkafka's number for "no offset", as stored runs may. Then it counts as no final read.</summary>
+    public static bool IsUnanswered(ReadEnded end) => end is { StartOffset: NoOffset } or { EndOffset: NoOffset } or { EndAfter: NoOffset };
 
     // Bounds of outages are derived from them, which must not come out negative or beyond what a time can hold.
     private static string? OfSettings(IReadOnlyDictionary<string, string> settings) => settings
