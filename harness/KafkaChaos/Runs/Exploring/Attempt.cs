@@ -18,7 +18,7 @@ internal sealed record Attempt(int Code, TimeSpan Took, string Said, string? Fol
     /// <param name="took">From its start to its end.</param>
     /// <param name="printed">The last that the program printed.</param>
     /// <param name="folder">Of the run; null where it made none.</param>
-    /// <param name="run">What it recorded; null where it passed, or has no verdict.</param>
+    /// <param name="run">What it recorded; null where it has no verdict.</param>
     public static Attempt Of(int code, TimeSpan took, string printed, string? folder, RecordedRun? run)
     {
         var left = run is null ? null : Find.OfLeftovers(run);

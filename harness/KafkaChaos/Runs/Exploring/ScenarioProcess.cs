@@ -26,7 +26,7 @@ internal sealed class ScenarioProcess(IReadOnlyList<string> run, string folder)
         last = last.Length > MostSaid ? last[^MostSaid..] : last;
         var made = Folders(scenario).Except(before).SingleOrDefault();
         var took = Stopwatch.GetElapsedTime(began);
-        var isJudged = process.ExitCode != ExitCode.Passed && made is not null && File.Exists(RunFiles.In(made).Verdict);
+        var isJudged = made is not null && File.Exists(RunFiles.In(made).Verdict);
         try
         {
             return Attempt.Of(process.ExitCode, took, last, made, isJudged ? await RecordedRun.ReadAsync(made!, CancellationToken.None) : null);

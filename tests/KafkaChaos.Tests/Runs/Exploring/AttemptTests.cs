@@ -60,14 +60,15 @@ public sealed class AttemptTests
     public void ACrashIsAFind() =>
         Assert.That(Attempt.Of(134, S(9), "Aborted", null, null).Find, Is.EqualTo(new Find(Find.Error, "KafkaChaos ended with exit code 134: Aborted")));
 
-    [Test]
-    public async Task AHistoryThatCannotBeReadIsAFind()
+    [TestCase(ExitCode.Passed)]
+    [TestCase(ExitCode.Inconclusive)]
+    public async Task AHistoryThatCannotBeReadIsAFind(int code)
     {
         var folder = Directory.CreateTempSubdirectory("kafkachaos-attempt-").FullName;
         try
         {
-            const string Run = """cd "$4" && mkdir run-seed-1 && cd run-seed-1 && touch scenario.yaml verdict.json && echo '{"type":"phase"}' >history.jsonl; exit 2""";
-            var attempt = await new ScenarioProcess(["sh", "-c", Run, "sh"], folder).RunAsync("seed-1.yaml", CancellationToken.None);
+            const string Run = """cd "$4" && mkdir run-seed-1 && cd run-seed-1 && touch scenario.yaml verdict.json && echo '{"type":"phase"}' >history.jsonl""";
+            var attempt = await new ScenarioProcess(["sh", "-c", $"{Run}; exit {code}", "sh"], folder).RunAsync("seed-1.yaml", CancellationToken.None);
             Assert.That(attempt.Find?.Kind, Is.EqualTo(Find.Error));
             Assert.That(attempt.Find?.Told, Does.StartWith("KafkaChaos can't read what it recorded: ").And.Contain("history.jsonl:1"));
         }
