@@ -118,7 +118,7 @@ internal sealed class KafkaExporter : IDisposable
             answers = some.Result.ResultInfos;
         }
 
-        return answers.Select(info => info.TopicPartitionOffsetError).Where(one => !one.Error.IsError && one.Offset.Value >= 0).ToDictionary(one => one.TopicPartition, one => one.Offset.Value);
+        return answers.Select(info => info.TopicPartitionOffsetError).Where(one => ListedOffset.Of(one) is not null).ToDictionary(one => one.TopicPartition, one => one.Offset.Value);
     }
 
     private static IEnumerable<(string Group, TopicPartition Partition, long Offset)> Committed(string group, IConsumer<Ignore, Ignore> consumer, IReadOnlyCollection<TopicPartition> partitions)

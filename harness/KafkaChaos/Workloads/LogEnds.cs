@@ -1,5 +1,6 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
+using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Workloads;
@@ -25,9 +26,6 @@ internal sealed class LogEnds(ClusterAccess access, Topology topology) : IDispos
 
     public void Dispose() => _client.Dispose();
 
-    /// <returns>Null where the client names no offset. While leaders change, it may do so without an exception.</returns>
-    internal static long? OffsetOf(TopicPartitionOffsetError answer) => answer is { Error.IsError: false, Offset.Value: >= 0 and var offset } ? offset : null;
-
     // All at once, each in a request of its own: one that is silent delays no other.
     private async Task<Dictionary<TopicPartition, long>> AskAsync(OffsetSpec what, TimeSpan patience, CancellationToken token)
     {
@@ -48,7 +46,7 @@ internal sealed class LogEnds(ClusterAccess access, Topology topology) : IDispos
             var answer = await _client.ListOffsetsAsync(
                 [new TopicPartitionOffsetSpec { TopicPartition = partition, OffsetSpec = what }],
                 new ListOffsetsOptions { IsolationLevel = IsolationLevel.ReadUncommitted, RequestTimeout = patience < RequestTimeout ? patience : RequestTimeout });
-            return (partition, OffsetOf(answer.ResultInfos[0].TopicPartitionOffsetError));
+            return (partition, ListedOffset.Of(answer.ResultInfos[0].TopicPartitionOffsetError));
         }
         catch (KafkaException)
         {

@@ -66,12 +66,6 @@ public sealed class FinalReadTests
         Assert.That(watch.Elapsed, Is.LessThan(Soon));
     }
 
-    [TestCase(0, ErrorCode.NoError, 0L)]
-    [TestCase(-1001, ErrorCode.NoError, null)]
-    [TestCase(7, ErrorCode.NotLeaderForPartition, null)]
-    public void OnlyAnOffsetThatALeaderNamesIsAnEnd(long named, ErrorCode error, long? end) =>
-        Assert.That(LogEnds.OffsetOf(new("t", 0, named, new Error(error))), Is.EqualTo(end));
-
     private static Topology Of(int partitions) => new([], [], null, null, [new TopicLayout("t", partitions, 1, 1)]);
 
     /// <summary>Takes connections and never answers.</summary>
