@@ -2,6 +2,7 @@ using System.Globalization;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Reports;
+using KafkaChaos.Tests.Checking;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Reports.Sample;
 
@@ -65,6 +66,18 @@ public sealed class PlainLinesTests
         Assert.That(
             lines.Add(new NodeProcess("kafka-a-1", ProcessChange.Exited, "exit code 1") { At = At(2.5) }).Single(),
             Is.EqualTo("    +2.500 s  kafka-a-1 is down (exit code 1)"));
+    }
+
+    [Test]
+    public void NoElectionIsClaimedOfAControllerWhoseLeaderIsSilent()
+    {
+        var scenario = KRaftStory.Of(combined: false).Scenario;
+        var (lines, name) = (new PlainLines(scenario), scenario.Topology.Controllers.First().Name);
+        _ = lines.Add(new NodeProcess(name, ProcessChange.Started, "running") { At = At(1) }).ToList();
+        _ = lines.Add(new MemberRole(name, At(1.9), MemberMode.Follower, 1) { At = At(2) }).ToList();
+        Assert.That(
+            lines.Add(new MemberRole(name, At(2.9), MemberMode.NotServing, null) { At = At(3) }).Single(),
+            Is.EqualTo($"    +3.000 s  {name} follows no leader that answers"));
     }
 
     [Test]

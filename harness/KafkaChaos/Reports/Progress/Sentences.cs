@@ -75,9 +75,15 @@ internal sealed class Sentences(NotableChange story)
         }
         else if (Serves(before) && !Serves(role.Mode) && story.Nodes.Runs(role.Node) && !story.Steps.IsBeingKilled(role.Node))
         {
-            yield return new(role.At, role.Mode == MemberMode.Silent ? $"{role.Node} doesn't answer" : $"{role.Node} stopped serving, because of an election or a lost quorum");
+            yield return new(role.At, $"{role.Node} {WhyNotServing(role)}");
         }
     }
+
+    // Only its leader can confirm that a controller follows, and a sound leader may be cut off from clients.
+    private string WhyNotServing(MemberRole role) =>
+        role.Mode == MemberMode.Silent ? "doesn't answer"
+        : _controllers.Contains(role.Node) ? "follows no leader that answers"
+        : "stopped serving, because of an election or a lost quorum";
 
     private IEnumerable<Told> OfRegistration(BrokerRegistration registration)
     {
