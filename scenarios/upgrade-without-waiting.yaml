@@ -20,10 +20,14 @@ topology:
 load: { rate: 60/s, acks: all, idempotence: true, record: 10000B }
 
 steps:
-  - { after: 1s, slow: { zone: a, toward: { zone: b }, rate: 8Mbit/s } }
-  - { after: 0s, slow: { zone: b, toward: { zone: c }, rate: 8Mbit/s } }
-  - { after: 0s, slow: { zone: c, toward: { zone: a }, rate: 8Mbit/s } }
+  # Both directions of every link, since any broker may come to lead. The load of all partitions fills four fifths of one.
+  - { after: 1s, slow: { zone: a, toward: { zone: b }, rate: &narrow 6Mbit/s } }
+  - { after: 0s, slow: { zone: a, toward: { zone: c }, rate: *narrow } }
+  - { after: 0s, slow: { zone: b, toward: { zone: a }, rate: *narrow } }
+  - { after: 0s, slow: { zone: b, toward: { zone: c }, rate: *narrow } }
+  - { after: 0s, slow: { zone: c, toward: { zone: a }, rate: *narrow } }
+  - { after: 0s, slow: { zone: c, toward: { zone: b }, rate: *narrow } }
   - { after: 5s, upgrade: { domain: [site-1, site-2, site-3], to: 4.3.1, wait: nothing } }
-  - { when: full-in-sync, within: 120s, heal: { zone: [a, b, c] } }
+  - { after: 0s, heal: { zone: [a, b, c] } }
 
 expect: { producer: { unavailable-at-least: 2s } }
