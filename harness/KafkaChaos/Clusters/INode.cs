@@ -39,6 +39,9 @@ public interface INode
     /// <summary>Arguments of Java that give the class path of what it runs, for <see cref="ExecuteAsync"/>.</summary>
     IReadOnlyList<string> ClassPath { get; }
 
+    /// <summary>Arguments of Java by which a program of that class path starts from the image's class-data archive.</summary>
+    internal IReadOnlyList<string> ArchiveFlags => [];
+
     /// <exception cref="EnvironmentException">The process cannot be found any more.</exception>
     Task<ProcessState> StateAsync(CancellationToken token);
 

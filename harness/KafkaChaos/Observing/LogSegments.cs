@@ -30,7 +30,7 @@ public sealed partial class LogSegments(ICluster cluster, Recorder recorder)
             {
                 await using (var file = new FileStream(path, FileMode.Create, FileAccess.Write))
                 {
-                    await broker.ExecuteAsync(["sh", "-c", Script(partitions, ToolOf(broker.Software)), "sh", .. broker.ClassPath], file, token);
+                    await broker.ExecuteAsync(["sh", "-c", Script(partitions, ToolOf(broker.Software)), "sh", .. broker.ClassPath, .. broker.ArchiveFlags], file, token);
                 }
 
                 foreach (var log in Read(broker.Name, File.ReadLines(path), recorder.NumberedProducers))

@@ -133,8 +133,7 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
         "-XX:-UsePerfData",
-        // At its own address, where nothing in it need be adapted: 40 ms of CPU.
-        .. image.Archive is { } archive ? new[] { $"-XX:SharedArchiveFile={archive}", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0" } : [],
+        .. image.ArchiveFlags,
         "-Xshare:auto",
         .. more,
     ];

@@ -64,6 +64,8 @@ public sealed class ClusterNode : INode
 
     IReadOnlyList<string> INode.ClassPath => Image.ClassPath;
 
+    IReadOnlyList<string> INode.ArchiveFlags => Image.ArchiveFlags;
+
     /// <summary>The control group of its zone: a path below the root of the hierarchy.</summary>
     public string ZoneGroup { get; }
 

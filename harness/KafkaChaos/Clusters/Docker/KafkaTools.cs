@@ -24,7 +24,7 @@ internal sealed class KafkaTools(DockerEngine engine, RunIdentity run, RunLock h
             Image = image.Reference,
             Name = $"{run.Name}-{name}",
             Labels = run.Labels(held),
-            Entrypoint = ["java", .. Frugal, .. image.ClassPath],
+            Entrypoint = ["java", .. Frugal, .. image.ClassPath, .. image.ArchiveFlags],
             Cmd = [.. arguments],
             AttachStdout = true,
             AttachStderr = true,

@@ -13,6 +13,9 @@ public sealed record NodeImage(string Reference, string Software, IReadOnlyList<
     /// <summary>Whether it has <c>ip</c>, <c>nsenter</c>, <c>setpriv</c> and <c>unshare</c>, by which a sandbox links itself.</summary>
     public bool HasNetworkTools { get; init; }
 
+    /// <summary>Arguments of Java that map the archive at its own address, where nothing in it need be adapted; none where there is no archive.</summary>
+    internal IReadOnlyList<string> ArchiveFlags => Archive is null ? [] : [$"-XX:SharedArchiveFile={Archive}", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"];
+
     /// <summary>The image that the project's maintainers publish.</summary>
     public static NodeImage Official(NodeKind kind, string version) => kind switch
     {
