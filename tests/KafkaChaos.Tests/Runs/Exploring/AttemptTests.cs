@@ -47,6 +47,14 @@ public sealed class AttemptTests
     }
 
     [Test]
+    public void WhyARunWasAbortedIsSaidOnce()
+    {
+        var story = new Story();
+        story.Change<RunEnded>(_ => true, end => end with { How = RunEnd.Aborted, Reason = "kafka-a-1 did not go on" });
+        Assert.That(Of(ExitCode.Inconclusive, story).Said.Split("did not go on"), Has.Length.EqualTo(2));
+    }
+
+    [Test]
     public void ARunOnABusyMachineIsNoFind()
     {
         var story = new Story();
