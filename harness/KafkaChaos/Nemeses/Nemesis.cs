@@ -30,6 +30,12 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
     /// <summary>Null where the cluster is not made for a migration.</summary>
     internal MigrationMeans? Migration { get; init; }
 
+    /// <summary>The nodes of a step's target by what the observers have recorded so far, or null where they know no holder. Null where nobody observes.</summary>
+    internal Func<int, Target, IReadOnlySet<string>?>? Observed { get; init; }
+
+    // Several looks of an observer.
+    private static TimeSpan ObserverLag { get; } = TimeSpan.FromSeconds(1);
+
     private readonly RoleRecheck _second = new(recorder);
 
     // Members that were silenced take their time not to answer, for which no step waits.
@@ -106,7 +112,7 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
         }
     }
 
-    // Between two holders a role has none, and the members of a busy machine may not answer at once.
+    // A look-up can know a new holder before the observer does. A fault at that moment could not be shown to have hit the role.
     private async Task<ResolvedTarget> FoundAsync(int index, Fault fault, Target target, CancellationToken token)
     {
         if (!target.IsLookedUp)
@@ -114,6 +120,27 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
             return await targets.FindAsync(index, target, token);
         }
 
+        var found = await HeldAsync(index, fault, target, token);
+        if (Observed is not { } observed)
+        {
+            return found;
+        }
+
+        try
+        {
+            await Wait.UntilAsync("the observer", ObserverLag, _ => Task.FromResult(new Look(observed(index, target)?.SetEquals(NamesOf(found)) is true, found.Because)), token);
+            return found;
+        }
+        // The role has moved on, or the observer is blind, which the verdict will say.
+        catch (WaitException)
+        {
+            return await HeldAsync(index, fault, target, token);
+        }
+    }
+
+    // Between two holders a role has none, and the members of a busy machine may not answer at once.
+    private async Task<ResolvedTarget> HeldAsync(int index, Fault fault, Target target, CancellationToken token)
+    {
         ResolvedTarget? found = null;
         await Wait.UntilAsync($"the target of step {index + 1}, which is looked up, to be held by a node", vacancy(), async cancelled =>
         {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
@@ -164,6 +165,7 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
             {
                 Ready = TriedAsync,
                 Migration = MeansOf(metadata, probe),
+                Observed = (step, target) => new Targets(Trials.Prepare(scenario, recorder.Snapshot()).Trial, step, recorder.Now).Of(target),
             };
             recorder.Recorded += conditions.Add;
             recorder.Acknowledged += conditions.Add;

@@ -68,6 +68,31 @@ public sealed class NemesisTests
         Assert.That(late!.Message, Is.EqualTo("waited 0.3 s for the target of step 1, which is looked up, to be held by a node; last seen: no ensemble member leads now: zookeeper-a-1 Follower, zookeeper-b-1 Follower, zookeeper-c-1 Follower"));
     }
 
+    [TestCase(null)]
+    [TestCase("zookeeper-a-1")]
+    public async Task ANewHolderIsNotHitBeforeTheObserverHasSeenIt(string? before)
+    {
+        var faultsAtEachLook = new List<int>();
+        await PauseTheLeaderAsync(() =>
+        {
+            faultsAtEachLook.Add(_paper.Recorded<FaultRequested>().Count);
+            return faultsAtEachLook.Count == 1 ? before : _paper.Leader;
+        });
+        Assert.That(faultsAtEachLook, Is.EqualTo((int[])[0, 0]));
+        Assert.That(_paper.Recorded<FaultRequested>().Single().Nodes, Is.EqualTo((string[])["zookeeper-b-1"]));
+    }
+
+    [Test]
+    public async Task AnObserverThatNeverAgreesLeavesTheStepToWhoeverHoldsTheRoleThen()
+    {
+        await PauseTheLeaderAsync(() =>
+        {
+            _paper.Leader = "zookeeper-c-1";
+            return null;
+        });
+        Assert.That(_paper.Recorded<FaultRequested>().Single().Nodes, Is.EqualTo((string[])["zookeeper-c-1"]));
+    }
+
     [TestCase("zookeeper-b-1", true)]
     [TestCase("zookeeper-c-1", false)]
     public async Task WhomASlownessIsTowardIsLookedUpAgainAfterItsEffect(string then, bool held)
@@ -77,6 +102,10 @@ public sealed class NemesisTests
         Assert.That(_paper.Recorded<FaultRequested>().Single().Because, Is.EqualTo("node zookeeper-a-1, toward zookeeper-leader is zookeeper-b-1"));
         Assert.That(_paper.Recorded<RoleChecked>().Select(one => (one.Held, one.Seen)), Is.EqualTo(new[] { ((bool?)held, $"zookeeper-leader is {then}") }));
     }
+
+    private Task PauseTheLeaderAsync(Func<string?> observed) =>
+        _paper.MakeNemesis(() => new Look(true, ""), TimeSpan.FromMinutes(1), observed: (_, _) => observed() is { } holder ? new HashSet<string> { holder } : null)
+            .RunAsync([new Step(null, TimeSpan.Zero, Fault.Pause, Leading)], 0, CancellationToken.None);
 
     private Task RunAsync(TimeSpan vacancy, params Step[] steps) => RunAsync(vacancy, null, steps);
 

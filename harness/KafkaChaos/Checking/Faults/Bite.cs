@@ -102,7 +102,7 @@ internal sealed class Bite : IChecker
             yield return $"Docker says that {one.Node} was hit at {FindingText.Seconds(one.Effect)}, but KafkaChaos did it between {FindingText.Seconds(one.Sent)} and {FindingText.Seconds(one.Seen)}";
         }
 
-        if (Misdirected(trial, timeline, index, request, applied) is { } wrong)
+        if (Misdirected(trial, index, request, applied) is { } wrong)
         {
             yield return wrong;
         }
@@ -127,12 +127,12 @@ internal sealed class Bite : IChecker
             ? $"the role moved before the fault took effect: at {FindingText.Seconds(look.At)}, {look.Seen}"
             : null;
 
-    private static string? Misdirected(Trial trial, Timeline timeline, int index, FaultRequested request, List<FaultApplied> applied)
+    private static string? Misdirected(Trial trial, int index, FaultRequested request, List<FaultApplied> applied)
     {
-        var step = trial.Scenario.Steps[index];
+        var target = trial.Scenario.Steps[index].Target;
         var effect = applied.Count > 0 ? applied.Min(one => one.Sent) : request.At;
-        var before = ResolveAt(request.At);
-        var then = ResolveAt(effect);
+        var before = new Targets(trial, index, request.At).Of(target);
+        var then = new Targets(trial, index, effect).Of(target);
         var went = request.Nodes.ToHashSet();
 
         // A look-up at the moment of the fault may know of a change before the observer's next look does.
@@ -140,23 +140,5 @@ internal sealed class Bite : IChecker
             : before is null ? $"nobody recorded what its target was at {FindingText.Seconds(request.At)}"
             : before.SetEquals(went) ? $"the role moved before the fault took effect: it hit {FindingText.List(went)}, but the target was {(then is null ? "nowhere" : FindingText.List(then))} by then"
             : $"it hit {FindingText.List(went)} instead of {FindingText.List(before)}";
-
-        IReadOnlySet<string>? ResolveAt(TimeSpan at) => new Targets(trial, index, role => Holder(timeline, role, at), partition => Leader(timeline, partition, at), Went).Of(step.Target);
-
-        IReadOnlyList<string>? Went(string earlier)
-        {
-            var position = trial.Scenario.Steps.ToList().FindIndex(one => one.Name == earlier);
-            return trial.History.Of<FaultRequested>().FirstOrDefault(one => one.Step == position)?.Nodes;
-        }
     }
-
-    private static string? Leader(Timeline timeline, Target.LeaderOf target, TimeSpan at) =>
-        timeline.Partitions.FirstOrDefault(one => one.Topic == target.Topic && one.Partition == target.Partition) is { } partition
-        && timeline.StateAt(partition, at) is { Leader: >= 0 } state ? timeline.NameOf(state.Leader) : null;
-
-    private static string? Holder(Timeline timeline, Role role, TimeSpan at) => role switch
-    {
-        Role.ZooKeeperLeader => timeline.LeaderAt(at)?.Node,
-        _ => timeline.ControllerAt(at)?.Broker is { } id ? timeline.NameOf(id) : null,
-    };
 }

@@ -1,3 +1,4 @@
+using KafkaChaos.Histories;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
@@ -5,12 +6,11 @@ namespace KafkaChaos.Checking;
 /// <summary>Where a step should have gone, by what the observations say of the roles at the time.</summary>
 /// <param name="trial">Its scenario names the target.</param>
 /// <param name="step">Its index in the scenario.</param>
-/// <param name="holder">The node that holds a role; null where that was not seen.</param>
-/// <param name="leader">The node that leads a partition; null where that was not seen.</param>
-/// <param name="went">The nodes that an earlier step went to, by its name.</param>
-internal sealed class Targets(Trial trial, int step, Func<Role, string?> holder, Func<Target.LeaderOf, string?> leader, Func<string, IReadOnlyList<string>?> went)
+/// <param name="at">The time.</param>
+internal sealed class Targets(Trial trial, int step, TimeSpan at)
 {
     private readonly Topology _topology = trial.Scenario.Topology;
+    private readonly Timeline _timeline = Timeline.Of(trial);
 
     /// <summary>Null where a role or an earlier step that it depends on was not seen.</summary>
     public IReadOnlySet<string>? Of(Target target)
@@ -21,16 +21,32 @@ internal sealed class Targets(Trial trial, int step, Func<Role, string?> holder,
             Target.Machines machines => In(node => machines.Names.Contains(_topology.PlaceOf(node, Unit.Machine))),
             Target.Zones zones => In(node => zones.Names.Contains(node.Zone)),
             Target.Domains domains => In(node => domains.Names.Contains(_topology.DomainOf(node))),
-            Target.HolderOf role => holder(role.Role) is { } one ? [one] : null,
-            Target.LeaderOf partition => leader(partition) is { } one ? [one] : null,
+            Target.HolderOf role => Holder(role.Role) is { } one ? [one] : null,
+            Target.LeaderOf partition => Leader(partition) is { } one ? [one] : null,
             Target.Random random => RandomChoice.Of(_topology, random, trial.Scenario.Seed, step),
             Target.MachineOf machine => Around(machine.Inner, Unit.Machine),
             Target.ZoneOf zone => Around(zone.Inner, Unit.Zone),
             Target.DomainOf domain => Around(domain.Inner, Unit.Domain),
-            Target.SameAs same => went(same.Step),
+            Target.SameAs same => Went(same.Step),
             _ => null,
         };
         return names?.Where(name => target.Only is not { } kind || _topology.NodeNamed(name).Kind == kind).ToHashSet();
+    }
+
+    private string? Holder(Role role) => role switch
+    {
+        Role.ZooKeeperLeader => _timeline.LeaderAt(at)?.Node,
+        _ => _timeline.ControllerAt(at)?.Broker is { } id ? _timeline.NameOf(id) : null,
+    };
+
+    private string? Leader(Target.LeaderOf target) =>
+        _timeline.Partitions.FirstOrDefault(one => one.Topic == target.Topic && one.Partition == target.Partition) is { } partition
+        && _timeline.StateAt(partition, at) is { Leader: >= 0 } state ? _timeline.NameOf(state.Leader) : null;
+
+    private IReadOnlyList<string>? Went(string earlier)
+    {
+        var position = trial.Scenario.Steps.ToList().FindIndex(one => one.Name == earlier);
+        return trial.History.Of<FaultRequested>().FirstOrDefault(one => one.Step == position)?.Nodes;
     }
 
     private List<string>? Around(Target inner, Unit unit)
