@@ -12,11 +12,11 @@ topology:
   kafka:
     version: 3.9.2
     metadata: kraft
-    settings: { broker.session.timeout.ms: 6000, broker.heartbeat.interval.ms: 1000 }
+    settings: { broker.session.timeout.ms: 6000, broker.heartbeat.interval.ms: 1000, offsets.topic.num.partitions: 3 }
   topics:
     orders: { partitions: 6, replication: 3, min.insync.replicas: 2 }
 
-load: { rate: 60/s, acks: all, idempotence: true, record: 100B }
+load: { rate: 30/s, acks: all, idempotence: true, record: 100B }
 
 steps:
   - { after: 5s, as: outage, power-off: { domain: east } }

@@ -11,6 +11,6 @@ kafka:
   version: 3.9.2
   metadata: zookeeper
   # Survivors of a silent ZooKeeper need 4 to 5 s to reconnect: shorter sessions would end with it.
-  settings: { zookeeper.session.timeout.ms: 10000 }
+  settings: { zookeeper.session.timeout.ms: 10000, offsets.topic.num.partitions: 3 }
 topics:
   orders: { partitions: 4, replication: 2, min.insync.replicas: 2 }
