@@ -31,6 +31,9 @@ internal sealed record VersionRule(NodeKind Software, string What, string Source
     public static VersionRule EligibleLeadersByDefault { get; } = new(
         NodeKind.Kafka, "new KRaft clusters keep eligible leader replicas by default", "KIP-966, KAFKA-18654", new Version(4, 1, 0));
 
+    public static VersionRule FeaturesFromFormatting { get; } = new(
+        NodeKind.Kafka, "formatting gives a new cluster more features than the metadata version", "KIP-1022", new Version(4, 0, 0));
+
     public static VersionRule PreVote { get; } = new(
         NodeKind.Kafka, "a KRaft controller asks whether it would win before it stands for election", "KIP-996, ProspectiveState", new Version(4, 0, 0));
 

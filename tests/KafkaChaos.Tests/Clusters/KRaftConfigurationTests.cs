@@ -60,9 +60,18 @@ public sealed class KRaftConfigurationTests
 
     [TestCase("combined-a-1")]
     [TestCase("controller-b-1")]
-    public void AControllerFormatsADiskThatHasNoIdentity(string name)
+    public void BeforeKafka4AControllerIsOnlyGivenItsIdentity(string name)
     {
         var configuration = Of(Mixed, name);
+        Assert.That(configuration.Files[Identity], Is.EqualTo(Of(Mixed, "kafka-a-1").Files[Identity].Replace("node.id=1", $"node.id={Mixed.NodeNamed(name).Id}", StringComparison.Ordinal)));
+        Assert.That(configuration.First, Is.Null);
+    }
+
+    [TestCase("combined-a-1")]
+    [TestCase("controller-b-1")]
+    public void FromKafka4OnAControllerFormatsADiskThatHasNoIdentity(string name)
+    {
+        var configuration = NodeConfiguration.Of(Mixed.NodeNamed(name), Mixed, NodeImage.Built(NodeKind.Kafka, "4.0.0"), "10.1.2.3");
         Assert.That(configuration.Files, Does.Not.ContainKey(Identity));
         Assert.That(configuration.First!.Mark, Is.EqualTo(Identity));
         Assert.That(configuration.First.Command, Is.SupersetOf((string[])["kafka.tools.StorageTool", "format", "--ignore-formatted", "--cluster-id", "--config", Properties, "-XX:SharedArchiveFile=/opt/kafka/kafkachaos.jsa"]));

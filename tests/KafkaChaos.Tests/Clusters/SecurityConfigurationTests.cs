@@ -78,7 +78,7 @@ public sealed class SecurityConfigurationTests
         var secured = KRaft with { Security = Scram };
         var format = NodeConfiguration.Of(secured.NodeNamed("combined-a-1"), secured, Image, "10.1.2.3", logins).First!.Command;
         Assert.That(format.Where((_, place) => place > 0 && format[place - 1] == "--add-scram"), Is.EqualTo(logins.Passwords.Select(user => $"SCRAM-SHA-512=[name={user.Key},password={user.Value}]")));
-        Assert.That(Of(KRaft with { Security = new("SASL_SSL", "PLAIN", Acls: false) }, "combined-a-1").First!.Command, Has.None.EqualTo("--add-scram"));
+        Assert.That(Of(KRaft with { Security = new("SASL_SSL", "PLAIN", Acls: false) }, "combined-a-1").First, Is.Null, "PLAIN keeps no users in the metadata");
     }
 
     [Test]

@@ -63,8 +63,10 @@ internal static class KafkaConfiguration
             [$"{NodeConfiguration.Folder}/log4j.properties"] = LogConfiguration.Log4J,
             [$"{NodeConfiguration.Folder}/log4j2.properties"] = LogConfiguration.Log4J2,
         };
-        // All that a broker's disk must have; a controller's has the features of a new cluster, too, by Kafka's own tool.
-        if (kraft && !node.IsController)
+        string[] users = [.. security?.NewUsersOf(topology) ?? []];
+        // Kafka's tool costs a second of processor time, so it runs only where it writes more than an identity and the default metadata version.
+        var formatted = node.IsController && (MigrationConfiguration.IsFor(topology) || users.Length > 0 || VersionRule.FeaturesFromFormatting.Holds(image.Software.Split(' ')[^1]));
+        if (kraft && !formatted)
         {
             // A disk that is replaced in the middle of a migration keeps the old form: with the new one there is no way back to ZooKeeper.
             files[identity] = MigrationConfiguration.IsFor(topology)
@@ -76,7 +78,7 @@ internal static class KafkaConfiguration
         return new(files, [.. NodeConfiguration.Java(image, heap, [LogConfiguration.Log4JFlag, LogConfiguration.Log4J2Flag, .. security?.FlagsOf(node, topology) ?? []]), "kafka.Kafka", File])
         {
             Secrets = security?.SecretsOf(node, topology) ?? ImmutableDictionary<string, string>.Empty,
-            First = node.IsController ? new(identity, [.. Format(image, heap, MigrationConfiguration.IsFor(topology) ? MigrationConfiguration.LevelOf(node, topology) : null), .. security?.NewUsersOf(topology) ?? []])
+            First = formatted ? new(identity, [.. Format(image, heap, MigrationConfiguration.IsFor(topology) ? MigrationConfiguration.LevelOf(node, topology) : null), .. users])
                 : !kraft && MigrationConfiguration.IsFor(topology) ? MigrationConfiguration.GiveId(image, topology, ClusterId, identity)
                 : null,
         };
