@@ -53,6 +53,12 @@ public sealed class SecurityConfigurationTests
         Assert.That(Of(secured, "controller-b-1").Secrets.Keys, Is.EquivalentTo((string[])["/kafkachaos/certificate.pem", "/kafkachaos/authority.pem"]));
     }
 
+    [TestCase("SASL_SSL", "SCRAM-SHA-512", "controller-b-1", true)]
+    [TestCase("SSL", null, "kafka-a-1", true)]
+    [TestCase("SASL_PLAINTEXT", "PLAIN", "kafka-a-1", false)]
+    public void ANodeWithAKeySpendsNoTimeOnLockingItInMemory(string protocol, string? mechanism, string node, bool hasKey) =>
+        Assert.That(string.Join(' ', Of(KRaft with { Security = new(protocol, mechanism, Acls: false) }, node).Command).Contains("-Dkeystore.pkcs12.keyPbeIterationCount=1", StringComparison.Ordinal), Is.EqualTo(hasKey));
+
     [Test]
     public void WithoutEncryptionTheQuorumIsAsEver() =>
         Assert.That(Lines(KRaft with { Security = new("SASL_PLAINTEXT", "PLAIN", Acls: false) }, "controller-b-1"), Does.Contain("listeners=CONTROLLER://0.0.0.0:9093").And.Contain("controller.listener.names=CONTROLLER").And.None.StartsWith("ssl."));

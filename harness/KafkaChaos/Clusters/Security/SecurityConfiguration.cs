@@ -61,9 +61,23 @@ internal sealed class SecurityConfiguration
         }
     }
 
-    /// <summary>Of a node's Java. Its client of ZooKeeper would look for a login in the same file.</summary>
-    public IReadOnlyList<string> FlagsOf(Node node, Topology topology) =>
-        LogsIn(node, topology) && _security.Mechanism is not null ? [$"-Djava.security.auth.login.config={LoginFile}", "-Dzookeeper.sasl.client=false"] : [];
+    /// <summary>Of a node's Java.</summary>
+    public IEnumerable<string> FlagsOf(Node node, Topology topology)
+    {
+        if (LogsIn(node, topology) && _security.Mechanism is not null)
+        {
+            yield return $"-Djava.security.auth.login.config={LoginFile}";
+            // Its client of ZooKeeper would look for a login in the same file.
+            yield return "-Dzookeeper.sasl.client=false";
+        }
+
+        if (_security.Encrypts)
+        {
+            // For each network thread, Kafka locks the PEM file's plain key into a store in memory and unlocks it again.
+            // Java's 10,000 rounds protect nothing there, and take a third of the start.
+            yield return "-Dkeystore.pkcs12.keyPbeIterationCount=1";
+        }
+    }
 
     /// <summary>The files of a node that nobody else may read.</summary>
     public IReadOnlyDictionary<string, string> SecretsOf(Node node, Topology topology)
