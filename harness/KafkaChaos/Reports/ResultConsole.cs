@@ -32,7 +32,7 @@ public static class ResultConsole
         console.Write(new Text($"{Printable.Lines(summary.Sentence)}\n\n"));
 
         // One cause is one line, whatever it leaves in doubt.
-        var rest = judgement.Findings.Where(finding => finding.Verdict != Verdict.Passed && finding != summary.Finding && (finding.Cause is null || finding.Cause != summary.Why))
+        var rest = judgement.Findings.Where(finding => finding.Verdict != Verdict.Passed && finding != summary.Finding && (finding.Cause is null || finding.Cause != summary.Finding?.Cause))
             .OrderByDescending(finding => finding.Verdict).DistinctBy(finding => finding.Cause ?? (object)finding).ToList();
         List<(string Label, string Text)> reasons =
         [

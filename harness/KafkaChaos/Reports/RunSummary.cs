@@ -4,12 +4,12 @@ namespace KafkaChaos.Reports;
 
 /// <summary>The answer of a run in three sentences: what came of it, why, and what to do.</summary>
 /// <param name="Sentence">Of the finding that weighs most.</param>
-/// <param name="Why">Null where the cause is not certain.</param>
+/// <param name="Why">Null where the cause is not certain, or the sentence has it.</param>
 /// <param name="Remedy">Null where there is nothing to do, or it is not known what.</param>
 internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
 {
     /// <summary>Of a failure whose cause is not known: what was seen of it first.</summary>
-    public string? Example => Why is null && Finding is { Verdict: Verdict.Failed, Evidence: [var first, ..] } ? $"{(first.At is { } at ? $"{Printable.Moment(at)}  " : "")}{first.Text.Split('\n')[0]}" : null;
+    public string? Example => Why is null && Finding is { Verdict: Verdict.Failed, Cause: null, Evidence: [var first, ..] } ? $"{(first.At is { } at ? $"{Printable.Moment(at)}  " : "")}{first.Text.Split('\n')[0]}" : null;
 
     /// <summary>What it is the summary of; null where everything passed.</summary>
     public Finding? Finding { get; init; }
@@ -23,7 +23,9 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
         var worst = judgement.Findings.Where(finding => finding.Verdict == judgement.Verdict && finding.Verdict != Verdict.Passed).OrderBy(finding => finding.Verdict == Verdict.Failed ? WeightOf(finding) : 0).FirstOrDefault();
         if (worst is not null)
         {
-            return new RunSummary(worst.Statement, worst.Cause, worst.Remedy) { Finding = worst };
+            // The statement of a run that was aborted ends with the reason.
+            var why = worst.Cause is { } cause && !worst.Statement.Contains(cause, StringComparison.OrdinalIgnoreCase) ? cause : null;
+            return new RunSummary(worst.Statement, why, worst.Remedy) { Finding = worst };
         }
 
         return judgement.Findings.FirstOrDefault(finding => finding.Property == "lost") is { } lost

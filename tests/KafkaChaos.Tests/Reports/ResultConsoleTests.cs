@@ -97,6 +97,16 @@ public sealed class ResultConsoleTests
     }
 
     [Test]
+    public void ACauseThatTheSentenceHasIsNotRepeated()
+    {
+        var (console, text) = Plain(100);
+        var aborted = new Finding("completed", Verdict.Inconclusive, "The run was aborted: the disk is full.", [], []) { Cause = "The disk is full." };
+        ResultConsole.Write(console, Judgement(aborted, aborted with { Property = "lost", Statement = "Nothing was read." }), "runs/x/report.html");
+        Assert.That(Seen(text).Split("disk is full"), Has.Length.EqualTo(2));
+        Assert.That(Seen(text), Does.Not.Contain("Nothing was read."));
+    }
+
+    [Test]
     public void NoResultIsLongerThanTwentyLines()
     {
         var (console, text) = Plain(100);

@@ -37,7 +37,7 @@ internal static class RunPage
             ["why"] = summary.Why is { } why ? $"<section><h2>Why</h2><p>{Html.Sentence(why)}</p></section>" : "",
             ["advice"] = summary.Remedy is { } remedy ? $"<section><h2>What to do</h2><p>{Html.Sentence(remedy)}</p></section>" : "",
             ["findings-title"] = open.Count > 0 ? $"{open.Count} of {judgement.Findings.Count} checks did not pass" : "Every check passed",
-            ["open-findings"] = FindingHtml.Open(open, summary.Why),
+            ["open-findings"] = FindingHtml.Open(open, summary.Finding?.Cause),
             ["passed-summary"] = $"{passed.Count} {(passed.Count == 1 ? "check" : "checks")} passed",
             ["passed-findings"] = string.Concat(passed.Select(FindingHtml.Held)),
             ["alerts"] = AlertTable.Of(judgement),

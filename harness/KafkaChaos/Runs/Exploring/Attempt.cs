@@ -29,10 +29,6 @@ internal sealed record Attempt(int Code, TimeSpan Took, string Said, string? Fol
             _ => new(Find.Error, $"KafkaChaos ended with exit code {code}: {printed}"),
         };
         var doubt = code == ExitCode.Inconclusive && run is not null ? RunSummary.Of(run.Judge()) : null;
-        return new(code, took, doubt is null ? printed : Told(doubt), folder, find ?? left) { Left = left?.Told };
+        return new(code, took, doubt is null ? printed : $"{doubt.Sentence} {doubt.Why}".TrimEnd(), folder, find ?? left) { Left = left?.Told };
     }
-
-    // The sentence of a run that was aborted ends with the reason.
-    private static string Told(RunSummary doubt) =>
-        doubt.Why is { } why && !doubt.Sentence.Contains(why, StringComparison.OrdinalIgnoreCase) ? $"{doubt.Sentence} {why}" : doubt.Sentence;
 }
