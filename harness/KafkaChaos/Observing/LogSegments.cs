@@ -97,7 +97,7 @@ public sealed partial class LogSegments(ICluster cluster, Recorder recorder)
 
     /// <summary>The class of the tool in a version.</summary>
     /// <param name="software">Such as <c>Kafka 4.3.1</c>.</param>
-    internal static string ToolOf(string software) => $"{(VersionRule.DumpLogSegmentsInTools.Holds(software.Split(' ')[^1]) ? "org.apache.kafka" : "kafka")}.tools.DumpLogSegments";
+    internal static string ToolOf(string software) => $"{(VersionRule.DumpLogSegmentsInTools.HoldsFor(software) ? "org.apache.kafka" : "kafka")}.tools.DumpLogSegments";
 
     internal static string Script(IReadOnlyList<(string Topic, int Partition)> partitions, string tool)
     {

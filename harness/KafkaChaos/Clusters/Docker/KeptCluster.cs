@@ -74,7 +74,7 @@ internal static class KeptCluster
         _ => null,
     };
 
-    private static string ToolOf(string software) => VersionRule.TopicCommandInTools.Holds(software.Split(' ')[^1]) ? "org.apache.kafka.tools.TopicCommand" : "kafka.admin.TopicCommand";
+    private static string ToolOf(string software) => VersionRule.TopicCommandInTools.HoldsFor(software) ? "org.apache.kafka.tools.TopicCommand" : "kafka.admin.TopicCommand";
 
     // Of a class path, a shell would make a list of files.
     private static string Word(string argument) => argument.Contains('*') ? NodeConfiguration.Quoted(argument) : argument;
