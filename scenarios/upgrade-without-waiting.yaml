@@ -17,7 +17,8 @@ topology:
   topics:
     orders: { partitions: 6, replication: 3, min.insync.replicas: 2 }
 
-load: { rate: 60/s, acks: all, idempotence: true, record: 10000B }
+# Not idempotent, so duplicates are counted, not judged: when leaders move, librdkafka can write batches in flight twice even with idempotence.
+load: { rate: 60/s, acks: all, idempotence: false, record: 10000B }
 
 steps:
   # Both directions of every link, since any broker may come to lead. The load of all partitions fills four fifths of one.
