@@ -90,7 +90,8 @@ public sealed class TopicSetup(ICluster cluster)
         }
     }
 
-    private IAdminClient Admin() => new AdminClientBuilder(new AdminClientConfig { SocketTimeoutMs = 10_000 }.To(cluster.Access))
+    // librdkafka ends a request at the socket's time limit, even if its own is longer.
+    private IAdminClient Admin() => new AdminClientBuilder(new AdminClientConfig { SocketTimeoutMs = (int)RequestTimeout.TotalMilliseconds }.To(cluster.Access))
         .SetLogHandler((_, _) => { })
         .Build();
 
