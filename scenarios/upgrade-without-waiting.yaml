@@ -17,7 +17,8 @@ topology:
   topics:
     orders: { partitions: 6, replication: 3, min.insync.replicas: 2 }
 
-# Not idempotent, so duplicates are counted, not judged: when leaders move, librdkafka can write batches in flight twice even with idempotence.
+# Not idempotent, so duplicates and reorderings are counted, not judged: when leaders move, librdkafka can write batches in flight
+# twice even with idempotence.
 load: { rate: 60/s, acks: all, idempotence: false, record: 10000B }
 
 steps:

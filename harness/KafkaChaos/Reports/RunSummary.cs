@@ -9,7 +9,7 @@ namespace KafkaChaos.Reports;
 internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
 {
     /// <summary>Of a failure whose cause is not known: what was seen of it first.</summary>
-    public string? Example => Why is null && Finding is { Verdict: Verdict.Failed, Cause: null, Evidence: [var first, ..] } ? $"{(first.At is { } at ? $"{Printable.Moment(at)}  " : "")}{first.Text.Split('\n')[0]}" : null;
+    public string? Example => Finding is { Verdict: Verdict.Failed, Cause: null, Evidence: [var first, ..] } ? $"{(first.At is { } at ? $"{Printable.Moment(at)}  " : "")}{first.Text.Split('\n')[0]}" : null;
 
     /// <summary>What it is the summary of; null where everything passed.</summary>
     public Finding? Finding { get; init; }

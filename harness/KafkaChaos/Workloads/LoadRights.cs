@@ -11,8 +11,6 @@ internal static class LoadRights
     // Kafka's own number, for which the client has no name.
     private const ResourceType TransactionalId = (ResourceType)5;
 
-    private static TimeSpan RequestTimeout { get; } = TimeSpan.FromSeconds(30);
-
     /// <param name="cluster">Does nothing where its clients need none.</param>
     /// <param name="load">Null where a test has its own clients.</param>
     /// <exception cref="EnvironmentException">The cluster refused them.</exception>
@@ -23,11 +21,10 @@ internal static class LoadRights
             return;
         }
 
-        using var admin = new AdminClientBuilder(new AdminClientConfig().To(cluster.Access)).SetLogHandler((_, _) => { }).Build();
         try
         {
             // To give a right twice is no mistake.
-            await TopicSetup.AskAsync(_ => admin.CreateAclsAsync(Of(load, cluster.Topology, login.Principal), new CreateAclsOptions { RequestTimeout = RequestTimeout }));
+            await SetupRequest.AskAsync(cluster.Access, (admin, _) => admin.CreateAclsAsync(Of(load, cluster.Topology, login.Principal), new CreateAclsOptions { RequestTimeout = SetupRequest.Patience }));
         }
         catch (KafkaException refused)
         {

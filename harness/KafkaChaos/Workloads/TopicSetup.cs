@@ -10,23 +10,16 @@ namespace KafkaChaos.Workloads;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TopicSetup(ICluster cluster)
 {
-    private const int MostTries = 3;
-
-    private static TimeSpan RequestTimeout { get; } = TimeSpan.FromSeconds(30);
-
     /// <exception cref="EnvironmentException">The cluster refused a topic.</exception>
     public async Task RunAsync()
     {
         await CreateAsync(cluster.Topology.Topics.Select(topic => Specification(topic, cluster.Topology)));
         try
         {
-            await AskAsync(async _ =>
-            {
-                // Of somebody else's topics nobody asked for an election.
-                var own = cluster.Topology.Exists ? PartitionsOf.Topics(cluster.Topology.Topics) : null;
-                using var admin = Admin();
-                await admin.ElectLeadersAsync(ElectionType.Preferred, own, new ElectLeadersOptions { RequestTimeout = RequestTimeout, OperationTimeout = RequestTimeout });
-            });
+            // Of somebody else's topics nobody asked for an election.
+            var own = cluster.Topology.Exists ? PartitionsOf.Topics(cluster.Topology.Topics) : null;
+            await SetupRequest.AskAsync(cluster.Access, (admin, _) =>
+                admin.ElectLeadersAsync(ElectionType.Preferred, own, new ElectLeadersOptions { RequestTimeout = SetupRequest.Patience, OperationTimeout = SetupRequest.Patience }));
         }
         catch (ElectLeadersException)
         {
@@ -43,12 +36,11 @@ public sealed class TopicSetup(ICluster cluster)
     {
         try
         {
-            await AskAsync(async isAgain =>
+            await SetupRequest.AskAsync(cluster.Access, async (admin, isAgain) =>
             {
-                using var admin = Admin();
                 try
                 {
-                    await admin.CreateTopicsAsync(topics, new CreateTopicsOptions { RequestTimeout = RequestTimeout, OperationTimeout = RequestTimeout });
+                    await admin.CreateTopicsAsync(topics, new CreateTopicsOptions { RequestTimeout = SetupRequest.Patience, OperationTimeout = SetupRequest.Patience });
                 }
                 catch (CreateTopicsException refused) when (isAgain && refused.Results.All(one => !one.Error.IsError || one.Error.Code == ErrorCode.TopicAlreadyExists))
                 {
@@ -71,29 +63,6 @@ public sealed class TopicSetup(ICluster cluster)
             throw Silent("create the topics", silent);
         }
     }
-
-    /// <summary>Asks again where librdkafka lost an answer by itself: it drops what is under way when it learns the bootstrap server's real name.</summary>
-    /// <param name="ask">Told whether it was asked before.</param>
-    internal static async Task AskAsync(Func<bool, Task> ask)
-    {
-        for (var tries = 1; ; tries++)
-        {
-            try
-            {
-                await ask(tries > 1);
-                return;
-            }
-            // "Partial" stands for answers of which some are refusals.
-            catch (KafkaException lost) when (tries < MostTries && lost.Error is { IsLocalError: true, Code: not (ErrorCode.Local_TimedOut or ErrorCode.Local_Partial) })
-            {
-            }
-        }
-    }
-
-    // librdkafka ends a request at the socket's time limit, even if its own is longer.
-    private IAdminClient Admin() => new AdminClientBuilder(new AdminClientConfig { SocketTimeoutMs = (int)RequestTimeout.TotalMilliseconds }.To(cluster.Access))
-        .SetLogHandler((_, _) => { })
-        .Build();
 
     private EnvironmentException Silent(string what, KafkaException silent) => new(
         $"The brokers did not {what}.", cluster.Bootstrap, silent.Error.Reason, "an answer from the controller", "see the brokers' logs in the run folder", silent);

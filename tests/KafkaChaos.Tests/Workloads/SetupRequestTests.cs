@@ -1,18 +1,21 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
+using KafkaChaos.Model;
 using KafkaChaos.Workloads;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Workloads;
 
-public sealed class TopicSetupTests
+public sealed class SetupRequestTests
 {
+    private static readonly ClusterAccess NoBroker = new("");
+
     [Test]
     public async Task ARefusalIsAnAnswerAndNotAskedForAgain()
     {
         var asked = 0;
         await Assert.ThatAsync(
-            () => TopicSetup.AskAsync(_ => ++asked > 0 ? throw new CreateTopicsException([new CreateTopicReport { Topic = "orders", Error = new Error(ErrorCode.PolicyViolation) }]) : Task.CompletedTask),
+            () => SetupRequest.AskAsync(NoBroker, (_, _) => ++asked > 0 ? throw new CreateTopicsException([new CreateTopicReport { Topic = "orders", Error = new Error(ErrorCode.PolicyViolation) }]) : Task.CompletedTask),
             Throws.TypeOf<CreateTopicsException>());
         Assert.That(asked, Is.EqualTo(1));
     }
@@ -24,7 +27,7 @@ public sealed class TopicSetupTests
     public async Task OnlyAnAnswerThatTheClientLostIsAskedForAgain(ErrorCode code, int losses, bool succeeds)
     {
         var asked = new List<bool>();
-        async Task AskAsync(bool isAgain)
+        async Task AskAsync(IAdminClient admin, bool isAgain)
         {
             asked.Add(isAgain);
             await Task.Yield();
@@ -36,12 +39,12 @@ public sealed class TopicSetupTests
 
         if (succeeds)
         {
-            await TopicSetup.AskAsync(AskAsync);
+            await SetupRequest.AskAsync(NoBroker, AskAsync);
             Assert.That(string.Join(", ", asked), Is.EqualTo("False, True"));
         }
         else
         {
-            await Assert.ThatAsync(() => TopicSetup.AskAsync(AskAsync), Throws.TypeOf<KafkaException>());
+            await Assert.ThatAsync(() => SetupRequest.AskAsync(NoBroker, AskAsync), Throws.TypeOf<KafkaException>());
         }
     }
 }
