@@ -35,6 +35,12 @@ internal sealed class MigrationReader : FaultReader
             return null;
         }
 
+        if (places.CountOf(NodeKind.ZooKeeper) == 0)
+        {
+            section.Error("a migration begins on ZooKeeper, and this cluster has none");
+            return null;
+        }
+
         if (section.Reading.Steps.Migration.Take(stage) is { } objection)
         {
             section.Error(To, objection + section.Reading.Steps.InRound);

@@ -75,6 +75,11 @@ public sealed class BatchVariantsTests
         Assert.That(BatchVariants.On([new BatchItem("x", read)], [Layout("spread-over-a-b-and-c")]).Single().Skipped, Does.StartWith("It doesn't fit: steps[0].kill.zone: "));
     }
 
+    [TestCase("migrate-to-kraft")]
+    [TestCase("lose-a-zone-in-each-stage-of-a-migration")]
+    public void AMigrationIsSkippedOnALayoutThatIsOnKRaftAlready(string name) =>
+        Assert.That(BatchVariants.On([Shipped(name)], [Layout("three-zones-kraft")]).Single().Skipped, Does.EndWith("a migration begins on ZooKeeper, and this cluster has none."));
+
     private static Layout Layout(string name) => KafkaChaos.Scenarios.Layout.Read(Path.Combine(Repository.Root, "scenarios", "topologies", $"{name}.yaml"), out _)!;
 
     [TestCase("lose-one-zone-zookeeper-only", "Its topology has no Kafka.")]
