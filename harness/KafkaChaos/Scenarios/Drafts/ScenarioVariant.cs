@@ -18,7 +18,7 @@ internal static class ScenarioVariant
     {
         var brokers = ScenarioDraft.BrokersOf(layout.Topology) > 0;
         var expect = (YamlMap)YamlDocument.Parse($"expect: {{ recovers-by-itself: true{(brokers ? ", producer: { lost: 0 }" : "")} }}", "expect", new Problems())!;
-        return Read(read, $"on {layout.Name}", _ => layout.Topology, expect.Entries[0]);
+        return Read(read, $"on {layout.Name}", _ => layout.Topology, expect.Entries[0], TopicSwap.Between(read.Required.Topology, layout.Read()));
     }
 
     /// <summary>On a smaller copy of its layout, which every result of it says.</summary>
@@ -45,10 +45,15 @@ internal static class ScenarioVariant
         _ => [((YamlScalar)node).Value],
     };
 
-    private static ReadResult Read(ReadResult read, string instead, Func<YamlNode, YamlNode> change, YamlEntry? other = null)
+    private static ReadResult Read(ReadResult read, string instead, Func<YamlNode, YamlNode> change, YamlEntry? other = null, TopicSwap? swap = null)
     {
         var scenario = read.Required;
         var root = (YamlMap)YamlDocument.Parse(read.Text, $"{scenario.Name}.yaml", new Problems())!;
+
+        if (swap is not null)
+        {
+            root = (YamlMap)Put(Put(root, "load", swap.In), "steps", swap.In);
+        }
 
         // What a run keeps must say all of it.
         var own = read.TopologyFile is { } file ? YamlDocument.Parse(file.Text, file.Path, new Problems()) : null;

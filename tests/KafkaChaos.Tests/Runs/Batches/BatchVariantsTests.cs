@@ -80,6 +80,21 @@ public sealed class BatchVariantsTests
     public void AMigrationIsSkippedOnALayoutThatIsOnKRaftAlready(string name) =>
         Assert.That(BatchVariants.On([Shipped(name)], [Layout("three-zones-kraft")]).Single().Skipped, Does.EndWith("a migration begins on ZooKeeper, and this cluster has none."));
 
+    [TestCase("cut-clients-off-from-a-leader", "other", "audit")]
+    [TestCase("cut-clients-off-from-a-leader", "orders", "orders")]
+    [TestCase("crash-leaders-that-restart-at-once", "other", "audit")]
+    public void TheOnlyTopicOfAScenarioIsTheFirstOfALayoutThatLacksIt(string name, string second, string hit)
+    {
+        var topology = (YamlMap)YamlDocument.Parse($$"""
+            zones: { a: { combined: 1 }, b: { combined: 1 }, c: { combined: 1 } }
+            kafka: { version: 3.9.2, metadata: kraft }
+            topics: { audit: &topic { partitions: 3, replication: 3, min.insync.replicas: 2 }, {{second}}: *topic }
+            """, "own.yaml", new Problems())!;
+        var item = BatchVariants.On([Shipped(name)], [new Layout("own", null, topology)]).Single();
+        Assert.That(item.Skipped, Is.Null);
+        Assert.That(ScenarioReader.ReadText(item.Read.Text, "kept.yaml").Required.Steps[0].Target, Is.EqualTo(new Target.LeaderOf(hit, 0)));
+    }
+
     private static Layout Layout(string name) => KafkaChaos.Scenarios.Layout.Read(Path.Combine(Repository.Root, "scenarios", "topologies", $"{name}.yaml"), out _)!;
 
     [TestCase("lose-one-zone-zookeeper-only", "Its topology has no Kafka.")]
