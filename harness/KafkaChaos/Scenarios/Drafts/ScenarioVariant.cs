@@ -9,7 +9,7 @@ internal static class ScenarioVariant
     /// <param name="version">What its nodes are launched with.</param>
     /// <param name="instead">For the question, which a result shows: what runs, and in place of what.</param>
     public static ReadResult WithKafka(ReadResult read, string version, string instead) =>
-        Read(read, instead, topology => Put(topology, "kafka", kafka => Put(kafka, "version", _ => YamlScalar.Of(version))));
+        Read(read, instead, root => Put(root, "topology", topology => Put(topology, "kafka", kafka => Put(kafka, "version", _ => YamlScalar.Of(version)))));
 
     /// <summary>On another layout the same steps ask whether it survives: nothing may be lost, and nothing may wait for the undo.</summary>
     /// <param name="read">A scenario.</param>
@@ -17,8 +17,9 @@ internal static class ScenarioVariant
     public static ReadResult On(ReadResult read, Layout layout)
     {
         var brokers = ScenarioDraft.BrokersOf(layout.Topology) > 0;
-        var expect = (YamlMap)YamlDocument.Parse($"expect: {{ recovers-by-itself: true{(brokers ? ", producer: { lost: 0 }" : "")} }}", "expect", new Problems())!;
-        return Read(read, $"on {layout.Name}", _ => layout.Topology, expect.Entries[0], TopicSwap.Between(read.Required.Topology, layout.Read()));
+        var expect = $"expect: {{ recovers-by-itself: true{(brokers ? ", producer: { lost: 0 }" : "")} }}";
+        var swap = TopicSwap.Between(read.Required.Topology, layout.Read());
+        return Read(read, $"on {layout.Name}", root => With(Put(swap?.In(root) ?? root, "topology", _ => layout.Topology), expect));
     }
 
     /// <summary>On a smaller copy of its layout, which every result of it says.</summary>
@@ -27,8 +28,8 @@ internal static class ScenarioVariant
     /// <param name="leftOut">What the copy lacks, in a sentence.</param>
     public static ReadResult OnCopy(ReadResult read, Topology copy, string leftOut)
     {
-        var told = (YamlMap)YamlDocument.Parse($"{RootReader.NotCheckedKey}: {YamlText.List([.. read.Required.NotChecked.Append(leftOut).Select(YamlText.Word)])}", RootReader.NotCheckedKey, new Problems())!;
-        return Read(read, "a smaller copy", new TopologyCut(copy).Of, told.Entries[0]);
+        var told = $"{RootReader.NotCheckedKey}: {YamlText.List([.. read.Required.NotChecked.Append(leftOut).Select(YamlText.Word)])}";
+        return Read(read, "a smaller copy", root => With(Put(root, "topology", new TopologyCut(copy).Of), told));
     }
 
     /// <summary>Every word of its load and its steps: what it calls by name is among them.</summary>
@@ -45,20 +46,22 @@ internal static class ScenarioVariant
         _ => [((YamlScalar)node).Value],
     };
 
-    private static ReadResult Read(ReadResult read, string instead, Func<YamlNode, YamlNode> change, YamlEntry? other = null, TopicSwap? swap = null)
+    private static ReadResult Read(ReadResult read, string instead, Func<YamlNode, YamlNode> change)
     {
         var scenario = read.Required;
-        var root = (YamlMap)YamlDocument.Parse(read.Text, $"{scenario.Name}.yaml", new Problems())!;
-
-        if (swap is not null)
-        {
-            root = (YamlMap)Put(Put(root, "load", swap.In), "steps", swap.In);
-        }
+        var root = YamlDocument.Parse(read.Text, $"{scenario.Name}.yaml", new Problems())!;
 
         // What a run keeps must say all of it.
         var own = read.TopologyFile is { } file ? YamlDocument.Parse(file.Text, file.Path, new Problems()) : null;
-        var changed = (YamlMap)Put(Put(root, "question", _ => YamlScalar.Of($"{scenario.Question} ({instead})")), "topology", given => change(own ?? given));
-        return ScenarioReader.ReadParts(other is null ? changed : changed with { Entries = [.. changed.Entries.Where(entry => entry.Key.Value != other.Key.Value), other] }, $"{scenario.Name}.yaml");
+        var whole = Put(Put(root, "question", _ => YamlScalar.Of($"{scenario.Question} ({instead})")), "topology", given => own ?? given);
+        return ScenarioReader.ReadParts((YamlMap)change(whole), $"{scenario.Name}.yaml");
+    }
+
+    // The line's key comes last, in place of the map's own.
+    private static YamlMap With(YamlNode map, string line)
+    {
+        var (whole, added) = ((YamlMap)map, ((YamlMap)YamlDocument.Parse(line, line, new Problems())!).Entries[0]);
+        return whole with { Entries = [.. whole.Entries.Where(entry => entry.Key.Value != added.Key.Value), added] };
     }
 
     private static YamlNode Put(YamlNode map, string key, Func<YamlNode, YamlNode> change) =>
