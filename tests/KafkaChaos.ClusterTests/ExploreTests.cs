@@ -32,7 +32,7 @@ public sealed class ExploreTests : ClusterTest
     [Test]
     public async Task TheLossOfASiteIsFoundAndShrunk()
     {
-        var (smallest, output) = await ExploreAsync(TwoReplicas, "--within", "site", "--seed", "179");
+        var (smallest, output) = await ExploreAsync("lost", TwoReplicas, "--within", "site", "--seed", "179");
         Assert.That(output, Does.Contain("acknowledged records were lost"));
         Assert.That(smallest.Steps.Select(step => step.Fault), Is.EqualTo(new[] { Fault.PowerOff, Fault.PowerOn }), output);
     }
@@ -40,7 +40,7 @@ public sealed class ExploreTests : ClusterTest
     [Test]
     public async Task AnUncleanElectionIsFoundAndShrunk()
     {
-        var (smallest, output) = await ExploreAsync(TwoReplicas.Replace("settings: { ", "settings: { unclean.leader.election.enable: true, ", StringComparison.Ordinal), "--seed", "23578");
+        var (smallest, output) = await ExploreAsync("lost", TwoReplicas.Replace("settings: { ", "settings: { unclean.leader.election.enable: true, ", StringComparison.Ordinal), "--seed", "23578");
         Assert.That(output, Does.Contain("acknowledged records were lost").And.Contain("became the leader of"));
         Assert.That(smallest.Steps, Has.Count.AtMost(3), output);
     }
@@ -48,19 +48,21 @@ public sealed class ExploreTests : ClusterTest
     [Test]
     public async Task TheUpgradeThatDoesNotWaitIsFoundAndShrunk()
     {
-        var (smallest, output) = await ExploreAsync(ThreeReplicas, "--to", "4.3.1", "--seed", "1340");
+        var (smallest, output) = await ExploreAsync("restarts", ThreeReplicas, "--to", "4.3.1", "--seed", "1340");
         Assert.That(output, Does.Contain("because too few brokers were there"));
         Assert.That(smallest.Steps.Select(step => (step.Fault, ((FaultOptions.Replacement)step.Options!).WaitForInSync)), Is.EqualTo(new[] { (Fault.Upgrade, false) }), output);
     }
 
-    private async Task<(Scenario Smallest, string Output)> ExploreAsync(string text, params string[] options)
+    // The same faults may show something else first, such as a duplicate of the client.
+    private async Task<(Scenario Smallest, string Output)> ExploreAsync(string kind, string text, params string[] options)
     {
         var layout = Path.Combine(Runs, "planted.yaml");
         await File.WriteAllTextAsync(layout, text);
         var (code, output) = await ToolProcess.RunAsync(["explore", layout, "--for", "30m", "--fail-fast", "--runs", Runs, .. options]);
         Assert.That(code, Is.EqualTo(ExitCode.Failed), output);
         var folder = Path.Combine(Runs, "explore-planted");
-        var find = ExplorationLog.Open(folder).Seeds.Select(seed => seed.Find).OfType<FoundScenario>().First();
-        return (ScenarioReader.Read(Path.Combine(folder, find.File)).Required, output);
+        var find = ExplorationLog.Open(folder).Seeds.Select(seed => seed.Find).FirstOrDefault(find => find?.Kind == kind);
+        Assert.That(find, Is.Not.Null, output);
+        return (ScenarioReader.Read(Path.Combine(folder, find!.File)).Required, output);
     }
 }

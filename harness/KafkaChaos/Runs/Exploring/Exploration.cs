@@ -45,7 +45,7 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
                 }
             }
 
-            IReadOnlyList<FoundScenario> finds = tried.Attempt.Find is null ? [] : await ShrinkAsync(tried, MayRun, token);
+            IReadOnlyList<FoundScenario> finds = tried.Attempt.Find is null ? [] : await ShrinkAllAsync(tried, MayRun, token);
             log.Add(new(idea.Seed, [.. idea.Cells.Distinct()], tried.Attempt.Code, finds is [var own, ..] ? own : null));
             foreach (var other in finds.Skip(1))
             {
@@ -56,11 +56,34 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
         bool MayRun() => !isOver() && !token.IsCancellationRequested && Stopped is null;
     }
 
-    /// <returns>The smallest scenario that shows the find, and then one for each other kind of find that showed on the way.</returns>
-    private async Task<IReadOnlyList<FoundScenario>> ShrinkAsync(Tried found, Func<bool> mayRun, CancellationToken token)
+    /// <returns>The smallest scenario that shows the find, and then the smallest for each other kind of find that showed on the way.</returns>
+    private async Task<IReadOnlyList<FoundScenario>> ShrinkAllAsync(Tried first, Func<bool> mayRun, CancellationToken token)
+    {
+        var (finds, shrunk) = (new List<Tried> { first }, new List<FoundScenario>());
+        while (shrunk.Count < finds.Count)
+        {
+            shrunk.Add(await ShrinkAsync(finds[shrunk.Count], KeepIfNew, mayRun, token));
+        }
+
+        return shrunk;
+
+        void KeepIfNew(Tried tried)
+        {
+            if (tried.Kind is null || finds.Exists(find => find.Kind == tried.Kind))
+            {
+                Forget(tried);
+            }
+            else
+            {
+                finds.Add(tried);
+            }
+        }
+    }
+
+    private async Task<FoundScenario> ShrinkAsync(Tried found, Action<Tried> setAside, Func<bool> mayRun, CancellationToken token)
     {
         say($"found: {found.Attempt.Find!.Told}");
-        var (smallest, vain, others) = (found, new HashSet<string>(), new Dictionary<string, Tried>());
+        var (smallest, vain) = (found, new HashSet<string>());
         for (var (number, next) = (1, Smaller.Of(found.Idea).GetEnumerator()); mayRun() && next.MoveNext(); number++)
         {
             // Faults that were not enough are not tried again with other settings: each run takes a minute.
@@ -78,7 +101,7 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
             }
             else
             {
-                KeepIfNew(smaller);
+                setAside(smaller);
             }
         }
 
@@ -90,18 +113,10 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
             // One in doubt doesn't tell how often it shows.
             runs += again.Attempt is { Code: ExitCode.Passed or ExitCode.Failed } or { Find: not null } ? 1 : 0;
             shown += again.Kind == found.Kind ? 1 : 0;
-            KeepIfNew(again);
+            setAside(again);
         }
 
-        return [smallest.Found(shown, runs), .. others.Values.Select(other => other.Found(1, 1))];
-
-        void KeepIfNew(Tried tried)
-        {
-            if (tried.Kind is null || tried.Kind == found.Kind || !others.TryAdd(tried.Kind, tried))
-            {
-                Forget(tried);
-            }
-        }
+        return smallest.Found(shown, runs);
     }
 
     private async Task<Tried> RunAsync(Idea idea, string name, CancellationToken token)

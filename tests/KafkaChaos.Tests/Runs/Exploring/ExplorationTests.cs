@@ -260,8 +260,20 @@ public sealed class ExplorationTests
 
         var summary = ExplorationTable.Of(ExplorationLog.Open(_folder).Seeds, _folder, _layout.Read(), null);
         Assert.That(summary.Headline, Is.EqualTo("1 random scenario found 2 surprises."));
-        Assert.That(summary.Finds.Select(find => (find.Told, find.Often)), Is.EquivalentTo(new[] { ("Records were lost.", "1 of 3 runs"), ("KafkaChaos ended with exit code 70.", "1 of 1 run") }));
+        Assert.That(summary.Finds.Select(find => (find.Told, find.Often)), Is.EquivalentTo(new[] { ("Records were lost.", "1 of 3 runs"), ("KafkaChaos ended with exit code 70.", "3 of 3 runs") }));
         Assert.That(Directory.GetFiles(_folder, "seed-*.yaml"), Is.EquivalentTo(summary.Finds.Select(find => find.File)));
+    }
+
+    [Test]
+    public async Task AFindThatShowsOnTheWayIsShrunkToo()
+    {
+        var (log, runs) = (ExplorationLog.Open(_folder), 0);
+        var threeFaults = Enumerable.Range(1, 10_000).Select(Maker().Of).First(idea => idea.Moves.Count == 3 && idea.Moves.All(move => move.Fault is Fault.Kill or Fault.Stop or Fault.Pause or Fault.Isolate) && idea.Objection(_layout) is null);
+        var exploration = Explore(log, _ => ++runs == 1 ? new("duplicated", "A record is there twice.") : new Find("lost", "Records were lost."), threeFaults);
+        await exploration.ExecuteAsync(() => log.Seeds.Count > 0, CancellationToken.None);
+
+        var lost = log.Seeds.Select(seed => seed.Find!).Single(find => find.Kind == "lost");
+        Assert.That(ScenarioReader.Read(Path.Combine(_folder, lost.File)).Required.Steps, Has.Count.EqualTo(1));
     }
 
     [Test]
@@ -274,9 +286,10 @@ public sealed class ExplorationTests
 
     private IdeaMaker Maker(bool withinSite = false) => new(_layout, withinSite, null);
 
-    private Exploration Explore(ExplorationLog log, Func<string, Find?> look) => new(_layout, Maker(), log, _folder, async (file, token) =>
+    private Exploration Explore(ExplorationLog log, Func<string, Find?> look, Idea? first = null) => new(_layout, Maker(), log, _folder, async (file, token) =>
     {
         var find = look(await File.ReadAllTextAsync(file, token));
         return new Attempt(find is null ? ExitCode.Passed : ExitCode.Failed, TimeSpan.FromSeconds(40), "", null, find);
-    }, _ => { });
+    }, _ => { })
+    { First = first };
 }
