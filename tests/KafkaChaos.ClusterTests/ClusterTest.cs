@@ -4,6 +4,7 @@ using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using NUnit.Framework;
+using NUnit.Framework.Interfaces;
 
 namespace KafkaChaos.ClusterTests;
 
@@ -26,7 +27,15 @@ public abstract class ClusterTest
     {
         try
         {
-            Directory.Delete(Runs, recursive: true);
+            // What fails on real clusters may not fail again, so its history and logs stay.
+            if (TestContext.CurrentContext.Result.Outcome.Status == TestStatus.Failed && Directory.EnumerateFileSystemEntries(Runs).Any())
+            {
+                TestContext.Out.WriteLine($"The runs of this test are kept in {Runs}");
+            }
+            else
+            {
+                Directory.Delete(Runs, recursive: true);
+            }
         }
         finally
         {
