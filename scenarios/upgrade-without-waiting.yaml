@@ -32,4 +32,5 @@ steps:
   - { after: 5s, upgrade: { domain: [site-1, site-2, site-3], to: 4.3.1, wait: nothing } }
   - { after: 0s, heal: { zone: [a, b, c] } }
 
-expect: { producer: { unavailable-at-least: 2s } }
+# A pause can last through the restarts of two brokers, so the default limit, which is that of one election, doesn't apply.
+expect: { producer: { unavailable-at-least: 2s, unavailable-at-most: 90s } }
