@@ -19,7 +19,7 @@ internal static class Preconditions
         if ((state & kind.NotWhile) is not NodeState.Well and var obstacle)
         {
             var earlier = FaultKind.ThatLeaves(obstacle);
-            return $"it {earlier.Already}, so a {FaultKind.Of(earlier.Undo!.Value).Key} must come before the {kind.Key}";
+            return $"it {earlier.Already}, so {FaultKind.Of(earlier.Undo!.Value).WithArticle} must come before the {kind.Key}";
         }
 
         return (state & kind.Enters & OnceOnly) != 0 ? $"it {kind.Already} already"

@@ -79,7 +79,7 @@ internal sealed class RollingStep(Faults faults, Func<Condition, CancellationTok
     /// <summary>Does to nodes what is a part of another fault.</summary>
     public async Task PartAsync(int step, Fault part, FaultOptions? options, IReadOnlyList<INode> nodes, Fault whole, CancellationToken token)
     {
-        recorder.Record(new FaultRequested(step, part, [.. nodes.Select(node => node.Name)], $"part of a {FaultKind.Of(whole).Key}", faults.Method(part)) { At = recorder.Now });
+        recorder.Record(new FaultRequested(step, part, [.. nodes.Select(node => node.Name)], $"part of {FaultKind.Of(whole).WithArticle}", faults.Method(part)) { At = recorder.Now });
         await faults.ApplyAsync(step, part, options, nodes, null, token);
     }
 

@@ -107,9 +107,9 @@ public sealed class RollingStepTests
         Assert.That(_paper.Engine.Calls, Is.EqualTo((string[])["POST /containers/kafka-a-1/stop?t=360"]));
     }
 
-    [TestCase(Fault.Downgrade)]
-    [TestCase(Fault.Upgrade)]
-    public async Task AReplacementIsAContainerOfTheOtherVersionInTheSameSandboxZoneAndDisk(Fault fault)
+    [TestCase(Fault.Downgrade, "part of a downgrade")]
+    [TestCase(Fault.Upgrade, "part of an upgrade")]
+    public async Task AReplacementIsAContainerOfTheOtherVersionInTheSameSandboxZoneAndDisk(Fault fault, string because)
     {
         await RollAsync(fault, new(Rolling.NodeByNode, false, PaperDocker.Other), "zookeeper-a-1", "zookeeper-c-1");
         Assert.That(_paper.Engine.Calls, Is.EqualTo((string[])
@@ -130,6 +130,7 @@ public sealed class RollingStepTests
             Assert.That(host.GetProperty("CgroupParent").GetString(), Is.EqualTo("/zone-c"));
             Assert.That(host.GetProperty("Binds").EnumerateArray().Single().GetString(), Is.EqualTo($"zookeeper-c-1-disk:{NodeConfiguration.Disk}:nocopy"));
             Assert.That(_paper.Recorded<FaultApplied>()[^1].Proof, Is.EqualTo("stopped, ZooKeeper 3.9.4 replaced by ZooKeeper 3.8.6, serves again"));
+            Assert.That(_paper.Recorded<FaultRequested>()[0].Because, Is.EqualTo(because));
         }
 
         // What comes later goes to the new container.

@@ -79,7 +79,7 @@ internal sealed class Bite : IChecker
 
         if (request.Fault != step.Fault)
         {
-            yield return $"the history has a {FindingText.Fault(request.Fault)} instead";
+            yield return $"the history has {FaultKind.Of(request.Fault).WithArticle} instead";
         }
 
         foreach (var failed in trial.History.Of<FaultFailed>().Where(one => one.Step == index))

@@ -11,6 +11,9 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
 {
     private const NodeState Frozen = NodeState.Paused | NodeState.Off;
 
+    /// <summary>For a sentence, such as <c>a kill</c> or <c>an upgrade</c>.</summary>
+    public string WithArticle => $"{(Key[0] is 'a' or 'e' or 'i' or 'o' or 'u' ? "an" : "a")} {Key}";
+
     /// <summary>What makes it better: without them it is done node by node.</summary>
     public Ability Prefers { get; init; }
 

@@ -31,7 +31,7 @@ internal sealed class FaultCommandsReader : SectionReader<IReadOnlyDictionary<Fa
 
             if (section.Has(field) && FaultKind.Of(fault).Undo is { } undo && All.Single(one => one.Fault == undo).Field is var cure && !section.Has(cure))
             {
-                section.Error(cure, $"missing; without it nothing ends a {field.Name}");
+                section.Error(cure, $"missing; without it nothing ends {FaultKind.Of(fault).WithArticle}");
             }
         }
 
