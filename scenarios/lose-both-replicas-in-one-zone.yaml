@@ -3,7 +3,8 @@
 question: What stops when both replicas of a partition are in the zone that dies?
 tags: [zone, negative-control]
 topology: { zookeeper: topologies/replicas-in-one-zone.yaml, kraft: topologies/replicas-in-one-zone-kraft.yaml }
-load: { rate: 20/s }
+# One request at a time: with several in flight toward a broker that is just starting to lead, librdkafka can write a record twice.
+load: { rate: 20/s, settings: { max.in.flight: 1 } }
 steps:
   - { after: 5s, as: outage, kill: { zone-of: { leader-of: orders/0 } } }
   - { after: 12s, start: { same-as: outage } }
