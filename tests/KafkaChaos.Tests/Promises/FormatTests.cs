@@ -1,0 +1,23 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Reports;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Promises;
+
+/// <summary>Real runs that earlier versions stored, one of each format. A new format fails here until a run of the one before is kept.</summary>
+public sealed class FormatTests
+{
+    private static IEnumerable<int> Earlier => Enumerable.Range(1, RecordedRun.Format - 1);
+
+    [TestCaseSource(nameof(Earlier))]
+    public async Task ARunOfAnEarlierFormatKeepsItsVerdict(int format)
+    {
+        var folder = format == 1 ? FirstVersion.Run : Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Promises", $"format-{format}");
+        var run = await RecordedRun.ReadAsync(folder, CancellationToken.None);
+        var stored = await VerdictFile.ReadAsync(Path.Combine(folder, "verdict.json"), CancellationToken.None);
+        Assert.That(run.History.Of<RunStarted>().Single().Format ?? 1, Is.EqualTo(format));
+        Assert.That(run.Environment["cores"], Is.EqualTo("2"));
+        Assert.That((stored.Verdict, run.Judge().Verdict), Is.EqualTo((Verdict.Passed, Verdict.Passed)));
+    }
+}
