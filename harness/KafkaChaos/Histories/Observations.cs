@@ -86,6 +86,9 @@ public enum LogSign
 
     /// <summary>Either: the process says at its start which version it is.</summary>
     Release,
+
+    /// <summary>Kafka: it refused a producer's batch as out of sequence.</summary>
+    OutOfSequence,
 }
 
 /// <summary>A line of a node's log that shows an event. <see cref="HistoryEvent.At"/> is when the engine read it.</summary>

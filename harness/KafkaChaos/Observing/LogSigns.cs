@@ -23,6 +23,7 @@ internal static partial class LogSigns
         NodeKind.Kafka when ControllerElected().IsMatch(line) => LogSign.ControllerElected,
         NodeKind.Kafka when PartitionLed().IsMatch(line) => LogSign.PartitionLed,
         NodeKind.Kafka when NodeExists().IsMatch(line) => LogSign.NodeExists,
+        NodeKind.Kafka when OutOfSequence().IsMatch(line) => LogSign.OutOfSequence,
         NodeKind.ZooKeeper when ZooKeeperRelease().IsMatch(line) => LogSign.Release,
         NodeKind.Kafka when KafkaRelease().IsMatch(line) => LogSign.Release,
         _ => null,
@@ -49,6 +50,9 @@ internal static partial class LogSigns
 
     [GeneratedRegex(@"Error while creating ephemeral at /brokers/ids/\d+, node already exists")]
     private static partial Regex NodeExists();
+
+    [GeneratedRegex(@"OutOfOrderSequenceException: Out of order sequence number")]
+    private static partial Regex OutOfSequence();
 
     // The server's own line: a broker's ZooKeeper client logs the same of itself as Client environment.
     [GeneratedRegex(@"Server environment:zookeeper\.version=\d")]

@@ -26,7 +26,7 @@ internal static class LogAnomalies
         where record.Copies > 1
         select new Flaw(record.At, $"{session.Producer} #{record.Sequence} is at {record.Copies} offsets, first at {record.Found}", log.MarkOf(session, record.Sequence)) { Session = session.Producer }))
     {
-        Why = Retries,
+        Why = (trial, producers) => Retries(trial, producers) ?? ResentBatches.Of(trial),
         Allowed = trial => trial.Expect.Duplicated!,
         OnlyCounted = trial => Counted.Of(trial, trial.Scenario.Expect.Duplicated),
     };
