@@ -5,7 +5,7 @@ using NUnit.Framework;
 namespace KafkaChaos.ClusterTests;
 
 /// <summary>A cluster with logins, as the clients of a test find it.</summary>
-[OnlyWithAll]
+[OnlyWithAll, NonParallelizable]
 public sealed class LoginTests : ClusterTest
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);

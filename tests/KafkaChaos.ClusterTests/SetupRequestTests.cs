@@ -5,7 +5,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
 
-[OnlyWithAll]
+[OnlyWithAll, NonParallelizable]
 public sealed class SetupRequestTests : ClusterTest
 {
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(15);
