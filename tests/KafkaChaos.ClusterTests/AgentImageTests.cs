@@ -4,6 +4,7 @@ using NUnit.Framework;
 namespace KafkaChaos.ClusterTests;
 
 /// <summary>The two ways to the agent's image.</summary>
+[OnlyWithAll]
 public sealed class AgentImageTests : ClusterTest
 {
     private const string Base = "debian:trixie-slim";
@@ -17,7 +18,6 @@ public sealed class AgentImageTests : ClusterTest
     public async Task RemoveImage() => await Command.TryAsync("", "/", "docker", "image", "rm", "--force", _made);
 
     [Test]
-    [OnlyWithAll]
     public async Task WhereARegistryAnswersItIsMadeByTheEngineOnAPulledDebian()
     {
         await using var registry = await LoopbackRegistry.StartAsync();

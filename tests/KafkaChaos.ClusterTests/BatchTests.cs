@@ -4,6 +4,7 @@ using NUnit.Framework;
 namespace KafkaChaos.ClusterTests;
 
 /// <summary>A folder of scenarios as one suite.</summary>
+[OnlyWithAll]
 public sealed class BatchTests : ClusterTest
 {
     [Test]

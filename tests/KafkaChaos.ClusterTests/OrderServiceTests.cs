@@ -5,7 +5,7 @@ using NUnit.Framework;
 namespace KafkaChaos.ClusterTests;
 
 /// <summary>The library as its users have it: the manual's own example.</summary>
-[NonParallelizable]
+[OnlyWithAll, NonParallelizable]
 public sealed class OrderServiceTests : ClusterTest
 {
     [Test, CancelAfter(600_000)]

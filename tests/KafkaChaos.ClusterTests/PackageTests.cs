@@ -38,7 +38,7 @@ public sealed class PackageTests : ClusterTest
         }
 
         File.Copy(Path.Combine(ToolProcess.Home, "Directory.Packages.props"), Path.Combine(Runs, "Directory.Packages.props"));
-        await File.WriteAllTextAsync(Path.Combine(Runs, "ClusterTest.cs"), "namespace KafkaChaos.ClusterTests;\n\npublic abstract class ClusterTest;\n");
+        await File.WriteAllTextAsync(Path.Combine(Runs, "ClusterTest.cs"), "namespace KafkaChaos.ClusterTests;\n\npublic abstract class ClusterTest;\n\npublic sealed class OnlyWithAllAttribute : Attribute;\n");
         await File.WriteAllTextAsync(Path.Combine(Runs, "OrderService.csproj"), $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
@@ -59,7 +59,7 @@ public sealed class PackageTests : ClusterTest
               </ItemGroup>
             </Project>
             """);
-        await ShellAsync(Runs, "dotnet test");
+        Assert.That(await ShellAsync(Runs, "dotnet test"), Does.Match(@"Passed:\s+1, Skipped:\s+0"));
     }
 
     [Test]
@@ -73,7 +73,7 @@ public sealed class PackageTests : ClusterTest
         await ShellAsync(clone, "./kafkachaos test --fast --filter FullyQualifiedName~Scenarios");
     }
 
-    private static async Task ShellAsync(string folder, string line)
+    private static async Task<string> ShellAsync(string folder, string line)
     {
         // As a user without a checkout has it: no variable leads back to this one, but to the distributions beside it.
         var distributions = Environment.GetEnvironmentVariable("KAFKACHAOS_DIST") is { Length: > 0 } named ? named : Path.Combine(ToolProcess.Home, "..", "shared", "dist");
@@ -81,5 +81,6 @@ public sealed class PackageTests : ClusterTest
             .WithEnvironmentVariables(own => own.Set("KAFKACHAOS_HOME", null).Set("KAFKACHAOS_TESTS", null).Set("KAFKACHAOS_DIST", distributions))
             .ExecuteBufferedAsync();
         Assert.That(ended.ExitCode, Is.Zero, $"{line}\n{ended.StandardOutput}{ended.StandardError}");
+        return ended.StandardOutput;
     }
 }
