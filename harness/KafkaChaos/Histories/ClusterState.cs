@@ -46,6 +46,9 @@ public sealed class ClusterState
     /// <summary>Writes of the quorum probe that succeeded, in ZooKeeper's mode through its session across all members.</summary>
     public long Written => _written.Count;
 
+    /// <summary>Whether a node was last seen to answer as a member, and to be registered as a broker, as far as it is either.</summary>
+    internal bool IsUp(Node node) => _roles.GetValueOrDefault(node.Name) is not { Mode: MemberMode.Silent } && (!node.IsBroker || _brokers.GetValueOrDefault(node.Id) is { Registered: true });
+
     public void Add(HistoryEvent one)
     {
         switch (one)

@@ -33,6 +33,9 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
     /// <summary>The nodes of a step's target by what the observers have recorded so far, or null where they know no holder. Null where nobody observes.</summary>
     internal Func<int, Target, IReadOnlySet<string>?>? Observed { get; init; }
 
+    /// <summary>Whether the observers have recorded that a node is up.</summary>
+    internal Func<Node, bool> IsSeenUp { get; init; } = _ => true;
+
     // Several looks of an observer.
     private static TimeSpan ObserverLag { get; } = TimeSpan.FromSeconds(1);
 
@@ -97,9 +100,28 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
             {
                 LookAgain(index, step.Fault, others, toward!, token);
             }
+
+            if (step.Fault.IsUndo() || step.Fault.Returns())
+            {
+                await SeenBackAsync(resolution, token);
+            }
         }
 
         await Task.WhenAll(_looks);
+    }
+
+    // A step can know that its nodes serve before the observers do. A fault at that moment could not be shown to have hit a node that was up.
+    private async Task SeenBackAsync(ResolvedTarget back, CancellationToken token)
+    {
+        var serving = back.Nodes.Where(node => (faults.States[node.Name] & (NodeState.Down | NodeState.Isolated)) == 0).Select(node => node.Node).ToList();
+        try
+        {
+            await Wait.UntilAsync("the observers", ObserverLag, _ => Task.FromResult(new Look(serving.TrueForAll(node => IsSeenUp(node)), back.Because)), token);
+        }
+        // One has gone again, or its observer is blind, which the verdict will say.
+        catch (WaitException)
+        {
+        }
     }
 
     // A timer may fire some milliseconds early.

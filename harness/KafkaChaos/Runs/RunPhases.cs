@@ -166,6 +166,7 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
                 Ready = TriedAsync,
                 Migration = MeansOf(metadata, probe),
                 Observed = (step, target) => new Targets(Trials.Prepare(scenario, recorder.Snapshot()).Trial, step, recorder.Now).Of(target),
+                IsSeenUp = _state.IsUp,
             };
             recorder.Recorded += conditions.Add;
             recorder.Acknowledged += conditions.Add;

@@ -103,6 +103,33 @@ public sealed class NemesisTests
         Assert.That(_paper.Recorded<RoleChecked>().Select(one => (one.Held, one.Seen)), Is.EqualTo(new[] { ((bool?)held, $"zookeeper-leader is {then}") }));
     }
 
+    [TestCase(Fault.Kill, Fault.Start)]
+    [TestCase(Fault.Pause, Fault.Resume)]
+    [TestCase(Fault.Restart)]
+    public async Task ANodeThatIsBackIsHitOnlyWhenTheObserversHaveSeenIt(params Fault[] before)
+    {
+        var (looks, seen) = (0, TimeSpan.MaxValue);
+        await PauseAfterAsync(before, _ =>
+        {
+            seen = ++looks == 2 ? _paper.Recorder.Now : seen;
+            return looks >= 2;
+        });
+        Assert.That(_paper.Recorded<FaultRequested>()[^1].At, Is.GreaterThanOrEqualTo(seen));
+    }
+
+    [Test]
+    public async Task AnObserverThatNeverSeesItBackStopsNoStep()
+    {
+        await PauseAfterAsync([Fault.Kill, Fault.Start], _ => false);
+        Assert.That(_paper.Recorded<FaultApplied>()[^1].Fault, Is.EqualTo(Fault.Pause));
+    }
+
+    private Task PauseAfterAsync(Fault[] before, Func<Node, bool> isSeenUp) => _paper.MakeNemesis(() => new Look(true, ""), isSeenUp: isSeenUp).RunAsync(
+        [.. before.Append(Fault.Pause).Select(fault => new Step(null, TimeSpan.Zero, fault, new Target.Nodes(["zookeeper-a-1"]))
+        {
+            Options = fault == Fault.Restart ? new FaultOptions.Replacement(Rolling.NodeByNode, false, null) : null,
+        })], 0, CancellationToken.None);
+
     private Task PauseTheLeaderAsync(Func<string?> observed) =>
         _paper.MakeNemesis(() => new Look(true, ""), TimeSpan.FromMinutes(1), observed: (_, _) => observed() is { } holder ? new HashSet<string> { holder } : null)
             .RunAsync([new Step(null, TimeSpan.Zero, Fault.Pause, Leading)], 0, CancellationToken.None);

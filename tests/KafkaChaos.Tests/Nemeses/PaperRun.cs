@@ -40,11 +40,13 @@ internal abstract class PaperRun : IAsyncDisposable
     /// <param name="vacancy">How long a role may have no holder.</param>
     /// <param name="ready">What must be over before the first step; nothing where left out.</param>
     /// <param name="observed">Who holds a role by the observers' records; nobody observes where left out.</param>
-    public Nemesis MakeNemesis(Func<Look> look, TimeSpan vacancy = default, Func<CancellationToken, Task>? ready = null, Func<int, Target, IReadOnlySet<string>?>? observed = null) => new(
+    /// <param name="isSeenUp">Whether the observers have a node as up; every one where left out.</param>
+    public Nemesis MakeNemesis(Func<Look> look, TimeSpan vacancy = default, Func<CancellationToken, Task>? ready = null, Func<int, Target, IReadOnlySet<string>?>? observed = null, Func<Node, bool>? isSeenUp = null) => new(
         new TargetResolver(Faults.Cluster, Metadata, 1), (_, _) => Task.FromResult(look()), Faults, () => TimeSpan.Zero, () => vacancy, Recorder, TimeProvider.System)
     {
         Ready = ready ?? (_ => Task.CompletedTask),
         Observed = observed,
+        IsSeenUp = isSeenUp ?? (_ => true),
     };
 
     public virtual async ValueTask DisposeAsync()
