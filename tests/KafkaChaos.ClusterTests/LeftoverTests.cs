@@ -113,13 +113,14 @@ public sealed class LeftoverTests : ClusterTest
         await next.PrintedAsync("load");
         run = await UpAsync(next);
         var (image, namespaces) = await NamespacesAsync(run);
-        Assert.That(namespaces, Is.Not.Empty.And.SubsetOf(await HeldAsync(image)));
+        var holders = (await HoldersAsync(image)).Where(holder => namespaces.Contains(holder.Namespace)).ToList();
+        Assert.That(holders.Select(holder => holder.Namespace).Distinct(), Is.Not.Empty.And.EquivalentTo(namespaces));
         await KillWithWatcherAsync(next, run);
         var (code, output) = await ToolProcess.RunAsync("clean");
         Assert.That(code, Is.Zero, output);
         await NothingIsLeftAsync(run);
-        // Rules, queues and limits end with these.
-        Assert.That((await HeldAsync(image)).Intersect(namespaces), Is.Empty);
+        // Rules, queues and limits end with the namespace. Its number alone says nothing: the next container of any test may get it.
+        Assert.That((await HoldersAsync(image)).Intersect(holders), Is.Empty);
     }
 
     [Test]
@@ -189,13 +190,16 @@ public sealed class LeftoverTests : ClusterTest
         var containers = await Command.DockerAsync("", "ps", "--format", "{{.Names}} {{.Image}}", "--filter", $"label={RunIdentity.RunLabel}={run}", "--filter", "name=sandbox");
         var sandboxes = containers.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' ')).ToList();
         var links = await Task.WhenAll(sandboxes.Select(one => Command.DockerAsync("", "exec", one[0], "readlink", "/proc/self/ns/net")));
-        return (sandboxes[0][1], [.. links.Select(link => link.Trim().Trim('n', 'e', 't', ':', '[', ']'))]);
+        return (sandboxes[0][1], [.. links.Select(link => link.Trim())]);
     }
 
-    // Those of this machine's processes.
-    private static async Task<IReadOnlyList<string>> HeldAsync(string image) =>
-        [.. (await Command.DockerAsync("", "run", "--rm", "--pid", "host", "--cap-add", "SYS_PTRACE", "--user", "0:0", "--entrypoint", "lsns", image, "--type", "net", "--noheadings", "--output", "NS"))
-            .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];
+    // This machine's processes, each with its network namespace. One that ends meanwhile is left out.
+    private static async Task<IReadOnlyList<(string Namespace, string Process)>> HoldersAsync(string image)
+    {
+        const string list = """for process in /proc/[0-9]*; do if link=$(readlink "$process/ns/net"); then echo "$link $process"; fi; done""";
+        var lines = await Command.DockerAsync("", "run", "--rm", "--network", "none", "--pid", "host", "--cap-add", "SYS_PTRACE", "--user", "0:0", "--entrypoint", "sh", image, "-c", list);
+        return [.. lines.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' ')).Select(words => (words[0], words[1]))];
+    }
 
     private static Task GoneAsync(string run, TimeSpan deadline) => Wait.UntilAsync($"everything of run {run} to be gone", deadline, async token =>
     {
