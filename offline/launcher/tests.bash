@@ -16,7 +16,8 @@ Options:
   --filter <expression>  Only some tests, such as FullyQualifiedName~Planning.
   -?, -h, --help         Show help and usage information
 
-The last line is the sum, such as "812 passed, 0 failed". The exit code is 0 if every test passed.
+The last line is the sum, such as "812 passed, 0 failed". Failed tests are named above it.
+The exit code is 0 if every test passed.
 KAFKACHAOS_TESTS_AT_ONCE says how many cluster tests run at a time: 2 if it is not set.
 END
 }
@@ -33,6 +34,7 @@ END
 
 results=$state/test-results
 passed=0 failed=0 skipped=0
+failures=()
 
 run_tests() {
   local cluster=yes filtered='' engine='' argument
@@ -101,6 +103,8 @@ sum() {
     await "$name"
   done
   if [ "$1" != 0 ] && [ "$failed" = 0 ]; then count_failure 'the tests did not come to their end'; fi
+  # Once more, for a log of which only the end is read.
+  for name in "${failures[@]}"; do echo "failed: $name"; done
   echo "$passed passed, $failed failed$([ "$skipped" = 0 ] || echo ", $skipped skipped")"
   exit "$1"
 }
@@ -131,7 +135,7 @@ run_project() {
   fi
 }
 
-# Adds the counts of a TRX file and sets $total. What ran and neither passed nor failed (aborted, timed out) failed.
+# Adds the counts and the failures of a TRX file and sets $total. What ran and neither passed nor failed (aborted, timed out) failed.
 read_counts() {
   local counters executed ok
   counters=$(grep -o '<Counters [^>]*>' "$1" 2>/dev/null | tail -n 1) || return 1
@@ -139,5 +143,10 @@ read_counts() {
   passed=$((passed + ok))
   failed=$((failed + executed - ok))
   skipped=$((skipped + total - executed))
+  mapfile -t -O "${#failures[@]}" failures < <(failed_in "$1")
+}
+failed_in() {
+  sed -En '/ outcome="(Passed|NotExecuted)"/d; s/.*<UnitTestResult .*testName="([^"]*)".*/\1/p' "$1" |
+    sed 's/&quot;/"/g; s/&lt;/</g; s/&gt;/>/g; s/&amp;/\&/g'
 }
 counter() { sed -n "s/.* $1=\"\([0-9]*\)\".*/\1/p" <<<"$counters"; }

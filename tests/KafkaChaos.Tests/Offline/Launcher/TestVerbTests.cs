@@ -21,7 +21,7 @@ internal sealed class TestVerbTests
         case $file in KafkaChaos.Tests*) which=fast ;; *) which=cluster ;; esac
         echo "the runner's own words on $which tests"
         . "$machine/$which"
-        echo "<Counters total=\"$total\" executed=\"$executed\" passed=\"$passed\" failed=\"$((executed - passed))\" />" >"$folder/$file"
+        echo "<Counters total=\"$total\" executed=\"$executed\" passed=\"$passed\" failed=\"$((executed - passed))\" />" >>"$folder/$file"
         [ "$passed" = "$executed" ]
         """;
 
@@ -51,6 +51,27 @@ internal sealed class TestVerbTests
         var ended = await _machine.RunAsync("test");
         Assert.That(ended.Code, Is.EqualTo(code), ended.Errors);
         Assert.That(ended.Output, Does.Contain("own words on fast tests\n").And.Contain("own words on cluster tests\n").And.EndWith($"\n{last}\n"));
+    }
+
+    [Test]
+    public async Task Failed_tests_are_named_above_the_sum()
+    {
+        _machine.Tests(Runner.Replace(". \"$machine/$which\"", """
+            total=3 executed=2 passed=1
+            cat >"$folder/$file" <<END
+                <UnitTestResult testId="1" testName="Good" computerName="c" outcome="Passed" />
+                <UnitTestResult testId="2" testName="Bad(&quot;$which &lt;&amp;lt;&gt; *&quot;)" computerName="c" outcome="Failed">
+                <UnitTestResult testId="3" testName="Skipped" computerName="c" outcome="NotExecuted">
+            END
+            """, StringComparison.Ordinal));
+        var ended = await _machine.RunAsync("test");
+        Assert.That(ended.Output, Does.EndWith("""
+            on cluster tests
+            failed: Bad("fast <&lt;> *")
+            failed: Bad("cluster <&lt;> *")
+            2 passed, 2 failed, 2 skipped
+
+            """));
     }
 
     [Test]
