@@ -8,6 +8,8 @@ namespace KafkaChaos.ClusterTests;
 /// <summary>However a run ends, nothing of it remains.</summary>
 public sealed class LeftoverTests : ClusterTest
 {
+    private const int Kills = 20;
+
     // The watcher's promise.
     private static readonly TimeSpan WatcherDeadline = TimeSpan.FromSeconds(20);
 
@@ -28,8 +30,6 @@ public sealed class LeftoverTests : ClusterTest
           - { after: 0s, pause: { zone: a } }
           - { after: 60s, power-on: { same-as: dark } }
         """;
-
-    private static int Kills => Environment.GetEnvironmentVariable("KAFKACHAOS_TESTS") == "all" ? 20 : 2;
 
     // When all containers are gone, it still writes the reports into the run's folder.
     [TearDown]
@@ -75,6 +75,7 @@ public sealed class LeftoverTests : ClusterTest
     }
 
     [Test]
+    [OnlyWithAll]
     public async Task NothingIsLeftWheneverTheToolIsKilled()
     {
         var seed = Environment.TickCount;
@@ -124,6 +125,7 @@ public sealed class LeftoverTests : ClusterTest
     }
 
     [Test]
+    [OnlyWithAll]
     public async Task CleanLeavesARunAloneThatGoesOnOrIsKeptUntilItIsNamed()
     {
         using var tool = ToolProcess.Start("run", Scenario(Topologies.ZooKeeperOnly + """

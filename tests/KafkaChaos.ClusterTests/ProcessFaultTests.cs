@@ -25,6 +25,7 @@ public sealed class ProcessFaultTests : ClusterTest
     }
 
     [Test]
+    [OnlyWithAll]
     public async Task AFrozenZoneIsThawedBeforeItsLogsAreAskedForEvenWhereTheAgentIsGone()
     {
         using var tool = ToolProcess.Start("run", Scenario(AFrozenZone), "--runs", Runs);

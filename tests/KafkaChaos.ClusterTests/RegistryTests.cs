@@ -9,6 +9,7 @@ using NUnit.Framework;
 namespace KafkaChaos.ClusterTests;
 
 /// <summary>Nodes from images of a registry, which a mirror's name in the environment leads to.</summary>
+[OnlyWithAll]
 public sealed class RegistryTests : ClusterTest
 {
     private static LoopbackRegistry _registry = null!;

@@ -101,6 +101,7 @@ public sealed class TestClusterTests : ClusterTest
 
     [TestCase(Signal.Interrupt)]
     [TestCase(Signal.Terminate)]
+    [OnlyWithAll]
     public async Task AProgramThatIsEndedRemovesItsClusterFirst(Signal signal)
     {
         var start = new ProcessStartInfo("env", ["--default-signal=INT", "dotnet", typeof(HeldCluster).Assembly.Location, Scenario(ThreeMembers), Runs]) { RedirectStandardOutput = true };
