@@ -90,6 +90,19 @@ public sealed class SchemaTests
         Assert.That((await ScenarioSchemaAsync()).Validate(EditorView.Json(text)), Is.Empty);
     }
 
+    [TestCase("sasl.password: contraseña", true)]
+    [TestCase("ssl.ca.pem: \"first line\\nsecond line\\n\"", true)]
+    [TestCase("sasl.password: 1234", true)]
+    [TestCase("sasl.password: \"\"", true)]
+    [TestCase("sasl.password: ", false)]
+    public async Task AnEditorAndTheReaderTakeTheSameLogins(string setting, bool right)
+    {
+        var path = Corpus.ScenarioFiles.Single(file => Path.GetFileName(file) == "every-key-of-a-running-cluster.yaml");
+        var text = (await File.ReadAllTextAsync(path)).Replace("sasl.password: \"${KAFKA_PASSWORD}\"", setting, StringComparison.Ordinal);
+        Assert.That(ScenarioReader.ReadText(text, path).Problems, right ? Is.Empty : Is.Not.Empty);
+        Assert.That((await ScenarioSchemaAsync()).Validate(EditorView.Json(text)), right ? Is.Empty : Is.Not.Empty);
+    }
+
     [Test]
     public void EveryKeyHasItsMeaning()
     {

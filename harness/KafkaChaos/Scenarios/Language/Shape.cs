@@ -22,6 +22,9 @@ internal static class Shape
     /// <summary>Any one line of printable ASCII, or nothing.</summary>
     internal static JsonObject AnyLine() => new() { ["type"] = new JsonArray("string", "boolean", "number", "null"), ["pattern"] = "^[ -~]*$" };
 
+    /// <summary>Any one value, of any letters and lines.</summary>
+    internal static JsonObject AnyValue() => new() { ["type"] = new JsonArray("string", "boolean", "number") };
+
     /// <summary>Text of a pattern.</summary>
     internal static JsonObject Text(string pattern, string expected)
     {

@@ -8,7 +8,7 @@ internal sealed partial class SecurityReader : Reader<IReadOnlyDictionary<string
 {
     internal override string Expected => "a map of settings for encryption and login, such as security.protocol";
 
-    internal override JsonObject Schema(Definitions definitions) => Shape.Map(Security().ToString(), Shape.AnyLine());
+    internal override JsonObject Schema(Definitions definitions) => Shape.Map(Security().ToString(), Shape.AnyValue());
 
     internal override Placed<IReadOnlyDictionary<string, string>>? Read(YamlNode node, string key, Reading reading)
     {
