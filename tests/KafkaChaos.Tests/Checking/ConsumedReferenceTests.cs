@@ -24,9 +24,7 @@ public sealed class ConsumedReferenceTests
         Load = new Load([new ProducerLoad(1, Acks.All, true, 100) { TransactionRecords = 2 }], [new ConsumerLoad("one", [], "one", 2, true), new ConsumerLoad("two", [], null, 1, false)]),
     };
 
-    /// <summary>One seed that never changes, and one that is new each time; a failure prints it.</summary>
-    [TestCase(20261129)]
-    [TestCase(null)]
+    [Seeded(20261129)]
     public void TheCheckersAgreeWithBruteForceOnSmallRandomHistories(int? given)
     {
         var seed = given ?? Environment.TickCount;

@@ -13,9 +13,7 @@ public sealed class QuorumReferenceTests
 
     private static readonly Scenario Scenario = new Story(2).Scenario;
 
-    /// <summary>One seed that never changes, and one that is new each time; a failure prints it.</summary>
-    [TestCase(20261127)]
-    [TestCase(null)]
+    [Seeded(20261127)]
     public void TheCheckersAgreeWithBruteForceOnSmallRandomHistories(int? given)
     {
         var seed = given ?? Environment.TickCount;
@@ -85,8 +83,7 @@ public sealed class QuorumReferenceTests
     }
 
     /// <summary>A read of a session must show no less than any of its own requests that had ended when it began, and a version has one value.</summary>
-    [TestCase(20261129)]
-    [TestCase(null)]
+    [Seeded(20261129)]
     public void SessionReadsAgreeWithBruteForceOnSmallRandomHistories(int? given)
     {
         var seed = given ?? Environment.TickCount;

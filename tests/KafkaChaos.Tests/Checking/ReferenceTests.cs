@@ -16,9 +16,7 @@ public sealed class ReferenceTests
 
     private static readonly Scenario Scenario = new Story(2).Scenario;
 
-    /// <summary>One seed that never changes, and one that is new each time; a failure prints it.</summary>
-    [TestCase(20261122)]
-    [TestCase(null)]
+    [Seeded(20261122)]
     public void TheCheckersAgreeWithBruteForceOnSmallRandomHistories(int? given)
     {
         var seed = given ?? Environment.TickCount;

@@ -97,7 +97,7 @@ public sealed class StarvationTests
     }
 
     [Test]
-    public void ItNeverMakesAnythingPassAndExcusesNothingButTimes([Random(200, Distinct = true)] int seed)
+    public void ItNeverMakesAnythingPassAndExcusesNothingButTimes([Range(1, 200)] int seed)
     {
         var random = new Random(seed);
         var story = new Story

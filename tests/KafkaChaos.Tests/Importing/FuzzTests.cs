@@ -20,9 +20,7 @@ public sealed partial class FuzzTests
             .Where(files => files.Length > 0),
     ];
 
-    /// <summary>One seed that never changes, and one that is new each time; a failure prints it.</summary>
-    [TestCase(20261223)]
-    [TestCase(null)]
+    [Seeded(20261223)]
     public void AnyFileIsImportedOrRefused(int? given)
     {
         var seed = given ?? Environment.TickCount;

@@ -18,9 +18,7 @@ public sealed partial class FuzzTests
         "repeat: 3", "repeat: 1000", "steps: ", "when: ", "within: 1s", "leader-of: orders/0", "toward: ", "to: 9999.9999.9999", "1%", "10Mbit/s", "producers: ", "consumers: ",
     ];
 
-    /// <summary>One seed that never changes, and one that is new each time; a failure prints it.</summary>
-    [TestCase(20261122)]
-    [TestCase(null)]
+    [Seeded(20261122)]
     public void AMutatedScenarioIsAScenarioOrHasProblemsWithPlaces(int? given)
     {
         var seed = given ?? Environment.TickCount;

@@ -14,14 +14,11 @@ public sealed class SchemaMutationTests
     private static IReadOnlyList<string> OwnTopologies { get; } =
         [.. Corpus.TopologyFiles.Select(File.ReadAllText), .. ((string[])[Sample.Text, Topologies.Rich, Topologies.KRaft]).Select(Topologies.FileOf)];
 
-    /// <summary>One seed that never changes, and one that is new each time; a failure prints it.</summary>
-    [TestCase(Fixed)]
-    [TestCase(null)]
+    [Seeded(Fixed)]
     public async Task TheSchemaOfScenariosAndTheReaderAgree(int? given) =>
         Assert.That(await DisagreementAsync(given ?? Environment.TickCount, Schemas.Scenario.Text, Corpus.Texts, ReadScenario), Is.Null);
 
-    [TestCase(Fixed)]
-    [TestCase(null)]
+    [Seeded(Fixed)]
     public async Task TheSchemaOfTopologiesAndTheReaderAgree(int? given) =>
         Assert.That(await DisagreementAsync(given ?? Environment.TickCount, Schemas.Topology.Text, OwnTopologies, ReadTopology), Is.Null);
 
