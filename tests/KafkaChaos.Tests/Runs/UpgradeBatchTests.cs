@@ -37,6 +37,10 @@ public sealed class UpgradeBatchTests
     }
 
     [Test]
+    public void NoRequestOfItsProducerCanOvertakeAnother() =>
+        Assert.That(Of(ZooKeeper, "3.6.0", "4.3.1").Items.Select(item => item.Read.Required.Load!.Producers.Single().Settings.GetValueOrDefault("max.in.flight")), Is.Not.Empty.And.All.EqualTo("1"));
+
+    [Test]
     public void EveryStageLosesAnotherZone()
     {
         var lossy = Of(ZooKeeper, "3.6.0", "4.3.1").Items[1].Read.Required;

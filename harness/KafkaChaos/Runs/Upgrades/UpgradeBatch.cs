@@ -12,6 +12,9 @@ internal static class UpgradeBatch
     // Works with every Kafka that has a ZooKeeper mode.
     private const string LastZooKeeper = "3.9.4";
 
+    // With more requests in flight, librdkafka can write a record twice when a leader changes, and the upgrade would be blamed.
+    private const string Load = "{ rate: 60/s, acks: all, idempotence: true, record: 100B, settings: { max.in.flight: 1 } }";
+
     /// <param name="layout">The cluster; its Kafka is taken to run <paramref name="from"/>.</param>
     /// <param name="from">The release of Kafka before.</param>
     /// <param name="to">The release after.</param>
@@ -109,7 +112,7 @@ internal static class UpgradeBatch
             tags: [upgrade]
             topology:
             {YamlText.Indented(before).TrimEnd('\n')}
-            load: {"{ rate: 60/s, acks: all, idempotence: true, record: 100B }"}
+            load: {Load}
             steps:
             {steps.Text}
             """, $"{name}.yaml");
