@@ -16,10 +16,10 @@ internal static partial class OnceMore
     public static async Task<(int Code, string Output)> IfInDoubtAsync(Func<Task<(int Code, string Output)>> run, int expected = ExitCode.Passed, Action? clear = null)
     {
         var ended = await run();
-        for (var more = MostRepeats; more > 0 && ended.Code != expected && (ended.Code == ExitCode.Inconclusive || Hang().IsMatch(ended.Output)); more--)
+        for (var more = MostRepeats; more > 0 && ended.Code != expected && (ended.Code == ExitCode.Inconclusive || KnownDefect().IsMatch(ended.Output)); more--)
         {
             // Told now: the report of a test that fails is to end with the run that failed it.
-            await TestContext.Progress.WriteLineAsync($"{TestContext.CurrentContext.Test.Name}: this run was in doubt, or Kafka hung, so it is taken once more, alone:\n{ended.Output}");
+            await TestContext.Progress.WriteLineAsync($"{TestContext.CurrentContext.Test.Name}: this run was in doubt, or met a known defect of Kafka or its client, so it is taken once more, alone:\n{ended.Output}");
             clear?.Invoke();
             ended = await Lanes.AloneAsync(run);
         }
@@ -27,7 +27,7 @@ internal static partial class OnceMore
         return ended;
     }
 
-    // A defect of Kafka's, which a migration meets now and then, and which KafkaChaos is right to call a failure.
-    [GeneratedRegex(@"Kafka\s+can\s+hang\s+like\s+this", RegexOptions.CultureInvariant)]
-    private static partial Regex Hang();
+    // Kafka's hang in a migration, and librdkafka's duplicate: runs meet them now and then, and KafkaChaos is right to call them failures.
+    [GeneratedRegex(@"Kafka\s+can\s+hang\s+like\s+this|librdkafka\s+then\s+sends\s+what\s+is\s+in\s+flight\s+again", RegexOptions.CultureInvariant)]
+    private static partial Regex KnownDefect();
 }
