@@ -40,7 +40,7 @@ internal sealed class Timeline
         _seenUntil = ObserverGaps.IsKnown && ObserverGaps.Until < Ended ? ObserverGaps.Until : End;
         SeenThrough = history.Of<RunEnded>().LastOrDefault() is { How: RunEnd.Completed } && _seenUntil == End;
         Recovering = history.Began(Phase.Recovering) ?? Ended;
-        Starvation = new Starvation(history);
+        Starvation = new Starvation(history, Undoing.All(history, trial.Scenario.Topology));
         Strikes = NodeLoss.All(history, Modes, Ended);
         FirstFault = history.Of<FaultRequested>().FirstOrDefault(one => !one.Fault.IsUndo())?.At;
         var assigned = history.Of<ReplicaAssignment>().Where(one => one.Replicas.Count > 0).GroupBy(one => (one.Topic, one.Partition)).ToDictionary(group => group.Key, group => group.Last().Replicas);

@@ -91,9 +91,37 @@ public sealed class StarvationTests
     {
         var samples = Enumerable.Range(10, 20).Select(at => (HistoryEvent)Waited(at, at * 0.9, 0)).ToList();
         Assert.That(new Starvation(new History(samples)).ExcuseOf(S(10), S(22), S(3))!.Starved, Is.EqualTo(S(10.8)).Within(TimeSpan.FromMicroseconds(1)));
-        var undone = samples.Append(new FaultRequested(1, Fault.Start, ["kafka-b-1"], "", "") { At = S(20) }).OrderBy(one => one.At).ToList();
-        Assert.That(new Starvation(new History(undone)).ExcuseOf(S(10), S(22), S(3)), Is.Null);
-        Assert.That(new Starvation(new History(undone)).ExcuseOf(S(20), S(22), S(1))!.Starved, Is.EqualTo(S(1.8)).Within(TimeSpan.FromMicroseconds(1)));
+        var undone = new Starvation(new History(samples), new Undoing(S(20), S(20)));
+        Assert.That(undone.ExcuseOf(S(10), S(22), S(3)), Is.Null);
+        Assert.That(undone.ExcuseOf(S(20), S(22), S(1))!.Starved, Is.EqualTo(S(1.8)).Within(TimeSpan.FromMicroseconds(1)));
+    }
+
+    [TestCase(40.1, Verdict.Inconclusive, Description = "no process had started")]
+    [TestCase(40.8, Verdict.Inconclusive, Description = "neither node answered")]
+    [TestCase(40.95, Verdict.Failed, Description = "the member was back by the look that saw the leader")]
+    [TestCase(44.5, Verdict.Failed, Description = "both were back")]
+    public void WhatCameBeforeTheNodesOfAnUndoWereBackDidNotWaitForIt(double at, Verdict verdict)
+    {
+        var story = Elected(at);
+        Assert.That((story.Find("leaders").Verdict, story.Find("availability").Verdict), Is.EqualTo((verdict, verdict)));
+    }
+
+    [TestCase(43.8, Verdict.Inconclusive)]
+    [TestCase(43.95, Verdict.Failed)]
+    public void ABrokerIsBackWhenItMayHaveRegistered(double at, Verdict verdict)
+    {
+        var story = Elected(at);
+        story.Change<MemberRole>(one => one.At == S(41), one => one with { Since = S(44.9), At = S(45) });
+        story.Change<FaultApplied>(one => one.At == S(41.2), one => one with { Seen = S(45.2), At = S(45.2) });
+        Assert.That(story.Find("leaders").Verdict, Is.EqualTo(verdict));
+    }
+
+    [Test]
+    public void AnUndoCountsAtOnceWhereANodeWasNotSeenToStartOrToReturn([Values] bool started)
+    {
+        var story = Elected(40.8);
+        story.Remove<HistoryEvent>(one => started ? one is BrokerRegistration && one.At == S(44) : one is NodeProcess && one.At == S(40.3));
+        Assert.That(story.Find("leaders").Verdict, Is.EqualTo(Verdict.Failed));
     }
 
     [Test]
@@ -132,6 +160,16 @@ public sealed class StarvationTests
             var holed = new Starvation(new History([Waited(10, 1, 0), Waited(12.5, 2, 0), Waited(13, 1, 0), Waited(14, 2, 0)]));
             Assert.That(holed.Of(S(0), S(13)), Is.EqualTo(TimeSpan.Zero), "a hole, and totals that shrink");
         }
+    }
+
+    // Leaders and acknowledgements come so late, on a machine that is starved all the time. The undo is asked for at 40 s.
+    private static Story Elected(double at)
+    {
+        var story = new Story();
+        story.Change<PartitionState>(one => one.At == S(26.9), one => one with { Since = S(at - 0.1), At = S(at) });
+        story.Change<SendOperation>(one => one.At > S(20) && one.At < S(at), one => one with { At = S(at) });
+        Starve(story, 0.9, 0);
+        return story;
     }
 
     private static MachinePressure Waited(double at, double cpu, double io) => new(S(cpu), S(io)) { At = S(at) };

@@ -1,5 +1,4 @@
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
@@ -44,10 +43,11 @@ internal sealed class Starvation
     private static readonly TimeSpan LongestStep = TimeSpan.FromSeconds(2);
 
     private readonly List<(TimeSpan From, TimeSpan To, double Share)> _steps = [];
-    private readonly List<TimeSpan> _undos;
+    private readonly IReadOnlyList<Undoing> _undos;
 
-    public Starvation(History history)
+    public Starvation(History history, params IReadOnlyList<Undoing> undos)
     {
+        _undos = undos;
         var samples = history.Of<MachinePressure>().ToList();
         foreach (var (one, next) in samples.Zip(samples.Skip(1)))
         {
@@ -56,8 +56,6 @@ internal sealed class Starvation
                 _steps.Add((one.At, next.At, Math.Clamp((next.Cpu - one.Cpu + (next.Io - one.Io)) / (next.At - one.At), 0, 1)));
             }
         }
-
-        _undos = [.. history.Of<FaultRequested>().Where(one => one.Fault.IsUndo()).Select(one => one.At)];
     }
 
     /// <summary>Whether anything was measured in a stretch: not every kernel does, and not every history has it.</summary>
@@ -72,16 +70,18 @@ internal sealed class Starvation
     /// <param name="from">From when it counts.</param>
     /// <param name="to">When what was waited for came.</param>
     /// <param name="bound">The longest that it may take.</param>
-    public Excuse? ExcuseOf(TimeSpan from, TimeSpan to, TimeSpan bound)
+    public Excuse? ExcuseOf(TimeSpan from, TimeSpan to, TimeSpan bound) => ExcuseOf(from, to, to, bound);
+
+    /// <summary>The same for a time that is known to lie in a bracket: one that is only perhaps beyond is in doubt anyway.</summary>
+    public Excuse? ExcuseOf(TimeSpan from, Bracket took, TimeSpan bound) => ExcuseOf(from, from + (took.Least > bound ? took.Least : took.Most), from + took.Most, bound);
+
+    private Excuse? ExcuseOf(TimeSpan from, TimeSpan to, TimeSpan latest, TimeSpan bound)
     {
-        // What came only after an undo may have waited for that, which a busy machine does not delay.
-        var since = _undos.Where(undo => undo > from && undo < to).DefaultIfEmpty(from).Max();
+        // What came only after an undo had brought a node back may have waited for that undo, which a busy machine does not delay.
+        var since = _undos.Where(undo => undo.Requested > from && undo.Requested < to && undo.Helps < latest).Select(undo => undo.Requested).DefaultIfEmpty(from).Max();
         var starved = Of(since, to);
         return to - from > bound && to - from - starved <= bound
             ? new(starved, $"the machine was short of CPU or disk for {FindingText.Seconds(starved)} of these {FindingText.Seconds(to - from)}")
             : null;
     }
-
-    /// <summary>The same for a time that is known to lie in a bracket: one that is only perhaps beyond is in doubt anyway.</summary>
-    public Excuse? ExcuseOf(TimeSpan from, Bracket took, TimeSpan bound) => ExcuseOf(from, from + (took.Least > bound ? took.Least : took.Most), bound);
 }
