@@ -97,14 +97,14 @@ can_install_browser() { [ "$(id -u)" = 0 ] && is_debian; }
 
 # At the end, whatever the end is: a build that fails or an interruption is a failure, too.
 sum() {
-  local name
+  local name line
   for name in "${!ahead[@]}"; do
     kill -TERM -- "-${ahead[$name]}" 2>/dev/null || true
     await "$name"
   done
   if [ "$1" != 0 ] && [ "$failed" = 0 ]; then count_failure 'the tests did not come to their end'; fi
   # Once more, for a log of which only the end is read.
-  for name in "${failures[@]}"; do echo "failed: $name"; done
+  for line in "${failures[@]}"; do printf '%s\n' "$line"; done
   echo "$passed passed, $failed failed$([ "$skipped" = 0 ] || echo ", $skipped skipped")"
   exit "$1"
 }
@@ -145,8 +145,14 @@ read_counts() {
   skipped=$((skipped + total - executed))
   mapfile -t -O "${#failures[@]}" failures < <(failed_in "$1")
 }
+
+# Each name, and below it the end of its message: there a run has its verdict.
 failed_in() {
-  sed -En '/ outcome="(Passed|NotExecuted)"/d; s/.*<UnitTestResult .*testName="([^"]*)".*/\1/p' "$1" |
-    sed 's/&quot;/"/g; s/&lt;/</g; s/&gt;/>/g; s/&amp;/\&/g'
+  local result at
+  grep -n '<UnitTestResult ' "$1" | grep -Ev ' outcome="(Passed|NotExecuted)"' | while IFS=: read -r at result; do
+    sed -E 's/.* testName="([^"]*)".*/failed: \1/' <<<"$result"
+    sed -n "1,${at}d"'; /<UnitTestResult /q; /^ *<Message>/,$p; /<\/Message>/q' "$1" | sed -E 's/^ *<Message>|<\/Message>//g; /^\s*$/d; s/^/    /' | tail -n 12
+  done | sed 's/&quot;/"/g; s/&lt;/</g; s/&gt;/>/g; s/&amp;/\&/g'
 }
+
 counter() { sed -n "s/.* $1=\"\([0-9]*\)\".*/\1/p" <<<"$counters"; }

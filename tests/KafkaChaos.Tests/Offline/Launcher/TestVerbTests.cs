@@ -75,6 +75,35 @@ internal sealed class TestVerbTests
     }
 
     [Test]
+    public async Task The_end_of_each_failure_s_message_stands_below_its_name()
+    {
+        _machine.Tests(Runner.Replace(". \"$machine/$which\"", """
+            total=3 executed=2 passed=0
+            cat >"$folder/$file" <<END
+                <UnitTestResult testId="1" testName="Long" computerName="c" outcome="Failed">
+                  <StdOut>not this</StdOut>
+                  <Message>$(printf '%s\n' {1..30})
+            </Message>
+                  <StackTrace>nor this</StackTrace>
+                <UnitTestResult testId="2" testName="Skipped" computerName="c" outcome="NotExecuted">
+                  <Message>nor why it was skipped</Message>
+                <UnitTestResult testId="3" testName="Short" computerName="c" outcome="Failed">
+                  <Message>1 &lt; 2</Message>
+            END
+            """, StringComparison.Ordinal));
+        var ended = await _machine.RunAsync("test", "--fast");
+        Assert.That(ended.Output, Does.EndWith($"""
+            on fast tests
+            failed: Long
+            {string.Join('\n', Enumerable.Range(19, 12).Select(line => $"    {line}"))}
+            failed: Short
+                1 < 2
+            0 passed, 2 failed, 1 skipped
+
+            """));
+    }
+
+    [Test]
     public async Task The_fast_tests_need_no_engine()
     {
         File.Delete(_machine.At("engine"));
