@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
 using KafkaChaos.Monitoring;
 using KafkaChaos.Reports;
 using NUnit.Framework;
@@ -44,7 +45,10 @@ public sealed partial class MonitoringTests : ClusterTest
         try
         {
             var told = verdict.Findings.Single(finding => finding.Alerts?.Any(alert => alert.Fault is not null) == true);
-            Assert.That(told.Alerts!.Where(alert => alert.Fate == AlertFate.Fired).Select(alert => alert.Alert), Is.SupersetOf((string[])["KafkaNodeDown", "KafkaUnderReplicatedPartitions"]), output);
+            Assert.That(told.Alerts!.Where(alert => alert.Fate == AlertFate.Fired).Select(alert => alert.Alert), Is.SupersetOf((string[])["KafkaNodeDown", "ZooKeeperMemberMissing"]), output);
+            // Its condition holds for about the 10 s that it waits. AlertTests has it fire, in a longer outage.
+            var history = await HistoryReader.ReadAsync(Path.Combine(RunFolder, "history.jsonl"), CancellationToken.None);
+            Assert.That(history.Of<AlertRaised>().Select(one => one.Alert), Has.Member("KafkaUnderReplicatedPartitions"), output);
             Assert.That(Directory.GetFiles(Path.Combine(RunFolder, "prometheus"), "meta.json", SearchOption.AllDirectories), Is.Not.Empty);
             Assert.That(await File.ReadAllTextAsync(Path.Combine(RunFolder, "metrics.txt")), Does.Contain("kafkachaos_fault_active{fault=\"kill\",target=\"kafka-b-1\",zone=\"b\"} 1 "));
 
