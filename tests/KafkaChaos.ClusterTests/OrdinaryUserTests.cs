@@ -49,7 +49,7 @@ public sealed class OrdinaryUserTests : ClusterTest
         Assert.That(output, Does.Contain("may not write to /"));
     }
 
-    [Test]
+    [Test, OnlyWithAll]
     public async Task ARunOfAnotherIsLeftAloneAndNamedWithWhoCanRemoveIt()
     {
         using var tool = ToolProcess.Start("run", Scenario(Topologies.NothingYet), "--runs", Runs);

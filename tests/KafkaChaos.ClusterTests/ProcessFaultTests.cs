@@ -67,7 +67,7 @@ public sealed class ProcessFaultTests : ClusterTest
         await NothingIsLeftAsync(run);
     }
 
-    [Test]
+    [Test, OnlyWithAll]
     public async Task ANetworkThatSomebodyPrunesIsNoFailureOfTheCluster()
     {
         Assume.That(EngineFacts.LetsContainersLink([.. Engine.Info.SecurityOptions ?? []]), "the engine links the nodes, and does not prune what it uses");
