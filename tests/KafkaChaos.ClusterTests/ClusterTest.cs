@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
@@ -53,6 +54,9 @@ public abstract class ClusterTest
 
     /// <summary>The one folder that a run made.</summary>
     internal string RunFolder => Directory.GetDirectories(Runs).Single();
+
+    /// <summary>What that run recorded.</summary>
+    internal Task<History> HistoryAsync() => HistoryReader.ReadAsync(Path.Combine(RunFolder, "history.jsonl"), CancellationToken.None);
 
     /// <summary>Runs a scenario that must pass; once more, alone, where it was left in doubt, as by a busy machine.</summary>
     /// <param name="scenario">Its file.</param>

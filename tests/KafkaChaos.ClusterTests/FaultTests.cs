@@ -69,7 +69,7 @@ public sealed class FaultTests : ClusterTest
               - { after: 8s, empty: { same-as: again } }
               - { when: full-in-sync, within: 60s, downgrade: { node: [kafka-a-1, kafka-b-1], to: 3.6.0 } }
             """));
-        var history = await HistoryReader.ReadAsync(Path.Combine(RunFolder, "history.jsonl"), CancellationToken.None);
+        var history = await HistoryAsync();
         foreach (var broker in (string[])["kafka-a-1", "kafka-b-1"])
         {
             var said = history.Of<LogLine>().Where(line => line.Node == broker && line.Sign == LogSign.Release).Select(line => line.Text).ToList();
@@ -105,7 +105,7 @@ public sealed class FaultTests : ClusterTest
         await InEffectAsync(tool, 0);
         await Command.DockerAsync("", "exec", $"kafkachaos-{run}-agent", "dd", "if=/dev/zero", $"of={device}", "bs=4096", "count=1", "conv=fsync");
         Assert.That(await tool.ExitAsync(), Is.EqualTo(2), tool.Output);
-        var history = await HistoryReader.ReadAsync(Path.Combine(RunFolder, "history.jsonl"), CancellationToken.None);
+        var history = await HistoryAsync();
         var failed = history.Of<FaultFailed>().ToList();
         Assert.That(failed.Select(one => (one.Fault, one.Node)), Is.EqualTo(new[] { (Fault.PowerOn, "zookeeper-c-1") }));
         Assert.That(failed[0].Reason, Does.StartWith("The engine could not start zookeeper-c-1.").And.Contain("mount"));
@@ -122,7 +122,7 @@ public sealed class FaultTests : ClusterTest
               - { after: 2s, downgrade: { zone: [a, b, c], to: 3.8.6 } }
               - { after: 2s, restart: { zone: [a, b], rolling: zone, wait: nothing } }
             """));
-        var history = await HistoryReader.ReadAsync(Path.Combine(RunFolder, "history.jsonl"), CancellationToken.None);
+        var history = await HistoryAsync();
         foreach (var node in history.Of<FaultApplied>().Where(one => one.Fault == Fault.Downgrade).Select(one => one.Node))
         {
             var said = history.Of<LogLine>().Where(line => line.Node == node && line.Sign == LogSign.Release).Select(line => line.Text).ToList();
@@ -156,7 +156,7 @@ public sealed class FaultTests : ClusterTest
               - { after: 0s, start: { zone: b } }
               - { when: full-in-sync, within: 60s, hard-restart: { leader-of: orders/0 } }
             """));
-        var history = await HistoryReader.ReadAsync(Path.Combine(RunFolder, "history.jsonl"), CancellationToken.None);
+        var history = await HistoryAsync();
         Assert.That(history.Of<LogLine>().Select(line => line.Sign), Has.Some.EqualTo(LogSign.NodeExists), "the broker that was back within its session was started again");
         // A restart also requests its parts.
         var requested = history.Of<FaultRequested>().DistinctBy(one => one.Step).ToDictionary(one => one.Step);

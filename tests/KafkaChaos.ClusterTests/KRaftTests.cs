@@ -35,7 +35,7 @@ public sealed class KRaftTests : ClusterTest
             """));
 
         // The pause and the isolation, each of the leader, and the restart of whoever leads by then.
-        var history = await HistoryReader.ReadAsync(Path.Combine(RunFolder, "history.jsonl"), CancellationToken.None);
+        var history = await HistoryAsync();
         Assert.That(history.Of<ControllerSeen>().Select(seen => seen.Epoch), Is.Ordered.Ascending);
         Assert.That(history.Of<ControllerSeen>().Select(seen => seen.Broker).Aggregate((Last: default(int?), Moves: -1), (sum, id) => (id, sum.Moves + (id == sum.Last ? 0 : 1))).Moves, Is.AtLeast(3));
         Assert.That(history.Of<FaultApplied>().Where(one => one.Fault is Fault.Pause or Fault.Isolate).Select(one => one.Node).Distinct().Count(), Is.EqualTo(2), "two leaders in turn");

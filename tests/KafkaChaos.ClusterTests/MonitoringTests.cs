@@ -47,7 +47,7 @@ public sealed partial class MonitoringTests : ClusterTest
             var told = verdict.Findings.Single(finding => finding.Alerts?.Any(alert => alert.Fault is not null) == true);
             Assert.That(told.Alerts!.Where(alert => alert.Fate == AlertFate.Fired).Select(alert => alert.Alert), Is.SupersetOf((string[])["KafkaNodeDown", "ZooKeeperMemberMissing"]), output);
             // Its condition holds for about the 10 s that it waits. AlertTests has it fire, in a longer outage.
-            var history = await HistoryReader.ReadAsync(Path.Combine(RunFolder, "history.jsonl"), CancellationToken.None);
+            var history = await HistoryAsync();
             Assert.That(history.Of<AlertRaised>().Select(one => one.Alert), Has.Member("KafkaUnderReplicatedPartitions"), output);
             Assert.That(Directory.GetFiles(Path.Combine(RunFolder, "prometheus"), "meta.json", SearchOption.AllDirectories), Is.Not.Empty);
             Assert.That(await File.ReadAllTextAsync(Path.Combine(RunFolder, "metrics.txt")), Does.Contain("kafkachaos_fault_active{fault=\"kill\",target=\"kafka-b-1\",zone=\"b\"} 1 "));

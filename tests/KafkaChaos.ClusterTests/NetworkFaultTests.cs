@@ -35,7 +35,7 @@ public sealed class NetworkFaultTests : ClusterTest
               - { after: 2s, as: mute, isolate: { node: kafka-b-1, from: clients, direction: out } }
               - { after: 4s, heal: { same-as: mute } }
             """));
-        var history = await HistoryReader.ReadAsync(Path.Combine(RunFolder, "history.jsonl"), CancellationToken.None);
+        var history = await HistoryAsync();
         IsFeltByWriters(history, slow: 0);
         foreach (var step in Enumerable.Range(4, 3))
         {

@@ -110,8 +110,6 @@ public sealed class ScenarioTests : ClusterTest
         }
     }
 
-    private Task<History> HistoryAsync() => HistoryReader.ReadAsync(Path.Combine(RunFolder, "history.jsonl"), CancellationToken.None);
-
     private async Task<Finding> FindingAsync(string property) =>
         (await VerdictFile.ReadAsync(Path.Combine(RunFolder, "verdict.json"), CancellationToken.None)).Findings.Single(finding => finding.Property == property);
 

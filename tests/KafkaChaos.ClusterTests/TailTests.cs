@@ -31,7 +31,7 @@ public sealed class TailTests : ClusterTest
         Assert.That(findings["lost-on-disk"].Single().Verdict, Is.EqualTo(Verdict.Passed));
         Assert.That(findings["unseen"].Single().Verdict, Is.EqualTo(Verdict.Passed));
 
-        var history = await HistoryReader.ReadAsync(Path.Combine(RunFolder, "history.jsonl"), CancellationToken.None);
+        var history = await HistoryAsync();
         var end = history.Of<ReadEnded>().Single();
         Assert.That(history.Of<SendOperation>().Max(send => send.Offset), Is.GreaterThanOrEqualTo(end.EndOffset), "the log ends below an offset that was acknowledged");
     }
