@@ -36,6 +36,9 @@ public class ZooKeeper
         session = new Session(target, sessionTimeout, watches, sessionId, sessionPasswd);
     }
 
+    /// <summary>Whether the real package logs to a file in the current folder. The stand-in never does.</summary>
+    public static bool LogToFile { get; set; } = true;
+
     public enum States
     {
         NOT_CONNECTED,

@@ -1,5 +1,5 @@
 using System.Text;
-using KafkaChaos.Tests.Offline.ZooKeeperNetEx;
+using KafkaChaos.StandInTests;
 
 namespace KafkaChaos.Tests.Nemeses;
 

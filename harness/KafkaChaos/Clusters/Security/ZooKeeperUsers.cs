@@ -5,7 +5,7 @@ namespace KafkaChaos.Clusters;
 /// <summary>Puts the users of a cluster into ZooKeeper, where brokers look for them.</summary>
 internal static class ZooKeeperUsers
 {
-    private const int SessionTimeout = 10_000;
+    private static readonly TimeSpan SessionTimeout = TimeSpan.FromSeconds(10);
 
     // As long as a member may take to serve.
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
@@ -18,7 +18,7 @@ internal static class ZooKeeperUsers
     /// <exception cref="WaitException">It does not serve.</exception>
     public static async Task WriteAsync(string connect, string mechanism, IReadOnlyDictionary<string, string> passwords, CancellationToken token)
     {
-        var client = new ZooKeeper(connect, SessionTimeout, new Silence());
+        var client = ZooKeeperClients.Create(connect, SessionTimeout);
         try
         {
             await Wait.UntilAsync("ZooKeeper to take the users of the cluster", Patience, async cancelled =>
@@ -55,11 +55,5 @@ internal static class ZooKeeperUsers
         catch (KeeperException.NodeExistsException)
         {
         }
-    }
-
-    // The library wants one.
-    private sealed class Silence : Watcher
-    {
-        public override Task process(WatchedEvent @event) => Task.CompletedTask;
     }
 }

@@ -1,3 +1,4 @@
+using KafkaChaos.Clusters;
 using org.apache.zookeeper;
 
 namespace KafkaChaos.Probing;
@@ -6,14 +7,13 @@ namespace KafkaChaos.Probing;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ZooKeeperSession(string connect, TimeSpan timeout) : IAsyncDisposable
 {
-    private readonly Silence _watcher = new();
     private ZooKeeper? _client;
 
     /// <summary>Runs a request in the session.</summary>
     /// <exception cref="KeeperException">The request failed; where it says that the session expired, the next one has a new session.</exception>
     public async Task<T> AskAsync<T>(Func<ZooKeeper, Task<T>> request)
     {
-        var client = _client ??= new ZooKeeper(connect, (int)timeout.TotalMilliseconds, _watcher);
+        var client = _client ??= ZooKeeperClients.Create(connect, timeout);
         try
         {
             return await request(client);
@@ -31,11 +31,5 @@ public sealed class ZooKeeperSession(string connect, TimeSpan timeout) : IAsyncD
         {
             await client.closeAsync();
         }
-    }
-
-    // The library wants a watcher for the session's own events; ours are read off the requests' results.
-    private sealed class Silence : Watcher
-    {
-        public override Task process(WatchedEvent @event) => Task.CompletedTask;
     }
 }

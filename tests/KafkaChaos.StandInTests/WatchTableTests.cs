@@ -4,7 +4,7 @@ using org.apache.zookeeper.proto;
 using org.apache.zookeeper.session;
 using static org.apache.zookeeper.Watcher.Event;
 
-namespace KafkaChaos.Tests.Offline.ZooKeeperNetEx;
+namespace KafkaChaos.StandInTests;
 
 public sealed class WatchTableTests
 {

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace KafkaChaos.Tests.Offline.ZooKeeperNetEx;
+namespace KafkaChaos.StandInTests;
 
 /// <summary>A loopback port that speaks as a test tells it to; not a ZooKeeper.</summary>
 internal sealed class FakeServer : IDisposable

@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using org.apache.jute;
 
-namespace KafkaChaos.Tests.Offline.ZooKeeperNetEx;
+namespace KafkaChaos.StandInTests;
 
 /// <summary>The server's end of one connection: reads the client's frames and answers what a test says.</summary>
 internal sealed class FakeConnection : IDisposable

@@ -1,7 +1,7 @@
 using NUnit.Framework;
 using org.apache.jute;
 
-namespace KafkaChaos.Tests.Offline.ZooKeeperNetEx;
+namespace KafkaChaos.StandInTests;
 
 public sealed class FrameTests
 {

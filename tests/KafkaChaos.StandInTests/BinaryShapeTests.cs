@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using NUnit.Framework;
 using org.apache.zookeeper;
 
-namespace KafkaChaos.Tests.Offline.ZooKeeperNetEx;
+namespace KafkaChaos.StandInTests;
 
 /// <summary>What a program compiled against the stand-in looks for in the real package, and the other way around.</summary>
 public sealed partial class BinaryShapeTests
@@ -55,6 +55,7 @@ public sealed partial class BinaryShapeTests
         ZooDefs+Ids: readonly field static List[data.ACL] READ_ACL_UNSAFE
         ZooDefs+Ids: readonly field static data.Id ANYONE_ID_UNSAFE
         ZooDefs+Perms: READ=1 WRITE=2 CREATE=4 DELETE=8 ADMIN=16 ALL=31
+        ZooKeeper: Boolean LogToFile
         ZooKeeper: Byte[] getSessionPasswd()
         ZooKeeper: Int32 getSessionTimeout()
         ZooKeeper: Int64 getSessionId()
@@ -75,6 +76,8 @@ public sealed partial class BinaryShapeTests
         ZooKeeper: .ctor(String, Int32, Watcher, Boolean)
         ZooKeeper: .ctor(String, Int32, Watcher, Int64, Byte[], Boolean)
         ZooKeeper: addAuthInfo(String, Byte[])
+        ZooKeeper: static Boolean get_LogToFile()
+        ZooKeeper: static set_LogToFile(Boolean)
         ZooKeeper+States: NOT_CONNECTED=0 CONNECTING=1 CONNECTED=2 CONNECTEDREADONLY=3 CLOSED=4 AUTH_FAILED=5
         data.ACL: Int32 getPerms()
         data.ACL: .ctor(Int32, data.Id)

@@ -2,7 +2,7 @@ using NUnit.Framework;
 using org.apache.jute;
 using org.apache.zookeeper.proto;
 
-namespace KafkaChaos.Tests.Offline.ZooKeeperNetEx;
+namespace KafkaChaos.StandInTests;
 
 public sealed class SetWatchesTests
 {

@@ -1,7 +1,7 @@
 using System.Threading.Channels;
 using org.apache.zookeeper;
 
-namespace KafkaChaos.Tests.Offline.ZooKeeperNetEx;
+namespace KafkaChaos.StandInTests;
 
 /// <summary>Keeps the events that it is told, for a test to take in their order.</summary>
 internal sealed class RecordingWatcher : Watcher
