@@ -17,6 +17,9 @@ internal interface IKafkaTools
 /// <summary>A program that was started. Disposing kills it.</summary>
 internal interface IKafkaTool : IAsyncDisposable
 {
+    /// <summary>The end of what it wrote to standard error, as far as its output has been read.</summary>
+    string ErrorOutput { get; }
+
     /// <summary>The next line of its output; null once it has ended.</summary>
     Task<string?> ReadLineAsync(CancellationToken token);
 

@@ -108,7 +108,9 @@ internal sealed class JavaProducer(IKafkaTools tools, ClusterAccess access, Topo
         if (!_stopped)
         {
             _died = recorder.Now;
-            recorder.Record(new ProducerFailed(load.Name, ProducerFailure.Fatal, "the client's process ended") { At = recorder.Now });
+            var error = JavaErrors.Summarize(tool.ErrorOutput);
+            var reason = error is null ? "the client's process ended" : $"the client's process ended: {error}";
+            recorder.Record(new ProducerFailed(load.Name, ProducerFailure.Fatal, reason) { At = recorder.Now });
         }
     }
 

@@ -39,6 +39,22 @@ public sealed class JavaProducerTests
         Assert.That(history.Of<ProducerFailed>().Select(failed => failed.Producer), Is.EqualTo((string[])["old"]));
     }
 
+    [Test]
+    public async Task Client_ThatDies_IsRecordedWithItsErrorMessages()
+    {
+        var (history, _) = await PlayAsync([], null, """
+            log4j:WARN No appenders could be found for logger.
+            KafkaException: Failed to construct kafka producer
+                at KafkaProducer.<init>(KafkaProducer.java:459)
+            Caused by: ConfigException: Invalid value x
+                ... 4 more
+            """);
+
+        Assert.That(history.Of<ProducerFailed>().Single().Reason, Is.EqualTo(
+            "the client's process ended: KafkaException: Failed to construct kafka producer"
+            + " | Caused by: ConfigException: Invalid value x"));
+    }
+
     [TestCase("0.57", "old", 57)]
     [TestCase("1.57", null, null)]
     [TestCase("57", null, null)]
@@ -67,9 +83,9 @@ public sealed class JavaProducerTests
 
     private static string Line(string name, string? more = null) => $"{{\"timestamp\":{DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()},\"name\":\"{name}\"{(more is null ? "" : $",{more}")}}}";
 
-    private async Task<(History History, PlayedTool Tool)> PlayAsync(IEnumerable<string> lines, IEnumerable<string>? last)
+    private async Task<(History History, PlayedTool Tool)> PlayAsync(IEnumerable<string> lines, IEnumerable<string>? last, string errors = "")
     {
-        var tool = new PlayedTool(lines, last);
+        var tool = new PlayedTool(lines, last) { ErrorOutput = errors };
         await using var recorder = new Recorder(Path.Combine(_folder, "history.jsonl"));
         using var producer = new JavaProducer(tool, "127.0.0.1:1", Topology, Load, 0, recorder);
         using var stop = new CancellationTokenSource();

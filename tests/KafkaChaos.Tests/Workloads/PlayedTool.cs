@@ -14,6 +14,8 @@ internal sealed class PlayedTool : IKafkaTools, IKafkaTool
     /// <param name="last">Once it is asked to end; null for one that dies by itself.</param>
     public PlayedTool(IEnumerable<string> lines, IEnumerable<string>? last) => (_lines, _last) = (new(lines), last is null ? null : new(last));
 
+    public string ErrorOutput { get; init; } = "";
+
     public IReadOnlyList<string> Arguments { get; private set; } = [];
 
     public IReadOnlyDictionary<string, string> Files { get; private set; } = new Dictionary<string, string>();

@@ -38,9 +38,14 @@ internal sealed class KafkaTools(DockerEngine engine, RunIdentity run, RunLock h
 
     private sealed class Tool(DockerEngine engine, string id, MultiplexedStream output) : IKafkaTool
     {
+        private const int MaxErrorLength = 32 * 1024;
+
         private readonly byte[] _buffer = new byte[16 * 1024];
         private readonly Queue<string> _lines = [];
         private readonly StringBuilder _rest = new();
+        private readonly StringBuilder _errors = new();
+
+        public string ErrorOutput => _errors.ToString();
 
         public async Task<string?> ReadLineAsync(CancellationToken token)
         {
@@ -52,11 +57,17 @@ internal sealed class KafkaTools(DockerEngine engine, RunIdentity run, RunLock h
                     return null;
                 }
 
+                var text = Encoding.UTF8.GetString(_buffer, 0, read.Count);
                 if (read.Target == MultiplexedStream.TargetStream.StandardOut)
                 {
-                    var parts = _rest.Append(Encoding.UTF8.GetString(_buffer, 0, read.Count)).ToString().Split('\n');
+                    var parts = _rest.Append(text).ToString().Split('\n');
                     _rest.Clear().Append(parts[^1]);
                     Array.ForEach(parts[..^1], _lines.Enqueue);
+                }
+                else
+                {
+                    _errors.Append(text);
+                    _errors.Remove(0, Math.Max(0, _errors.Length - MaxErrorLength));
                 }
             }
 
