@@ -1,3 +1,4 @@
+using System.Collections;
 using Docker.DotNet;
 using Docker.DotNet.Models;
 
@@ -9,11 +10,20 @@ internal static class ToolContainer
 {
     private const string Socket = "/var/run/docker.sock";
 
-    // Of this program's environment, what it and its libraries look at.
+    // Whole families are passed on, so that a new variable can't be forgotten here.
+    private static readonly string[] Prefixes = ["KAFKACHAOS_", "OTEL_"];
+
     private static readonly string[] Variables =
     [
-        "KAFKACHAOS_HOME", Distributions.Variable, ArchiveSource.Variable, OwnImage.DebianMirror, ImageMirror.Variable, "CI", "NO_COLOR", "http_proxy", "https_proxy", "no_proxy", "HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY",
+        ImageMirror.Variable, "CI", "GITHUB_ACTIONS", "NO_COLOR",
+        "http_proxy", "https_proxy", "no_proxy", "HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY",
     ];
+
+    /// <summary>The variables that this program and its libraries read, each as <c>NAME=VALUE</c>.</summary>
+    internal static IEnumerable<string> Forwarded(IDictionary environment) =>
+        from name in environment.Keys.Cast<string>()
+        where Variables.Contains(name) || Prefixes.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal))
+        select $"{name}={environment[name]}";
 
     /// <param name="endpoint">The engine.</param>
     /// <param name="arguments">As this program got them.</param>
@@ -57,7 +67,7 @@ internal static class ToolContainer
         Image = image,
         Cmd = arguments,
         WorkingDir = Environment.CurrentDirectory,
-        Env = [.. Variables.Where(name => Environment.GetEnvironmentVariable(name) is not null).Select(name => $"{name}={Environment.GetEnvironmentVariable(name)}")],
+        Env = [.. Forwarded(Environment.GetEnvironmentVariables())],
         HostConfig = new HostConfig
         {
             NetworkMode = "host",
