@@ -154,10 +154,28 @@ public sealed class MetadataLogTests : IDisposable
     }
 
     [Test]
-    public void ALogThatBeginsInASnapshotIsRefused()
+    public async Task Log_ThatBeginsInASnapshot_IsReadFromTheSnapshotOn()
     {
+        TakeSnapshot(_controllers[0]);
+        _log.Add(1, Elected(2));
+        Assert.That(await Told(), Is.EqualTo(["1: 1", "1: 2"]));
+    }
+
+    [Test]
+    public async Task Snapshot_OfAnEarlierEpoch_ReportsNoTimeWithoutAController()
+    {
+        TakeSnapshot(_controllers[2]);
+        _log.Add(1, Elected(2)).AddLeader(3, 2);
+        Elect(3, 2);
+        Assert.That(await Told(), Is.EqualTo(["3: 2"]));
+    }
+
+    [Test]
+    public async Task Log_DeletedSinceTheLastPoll_IsAnError()
+    {
+        await Told();
         _controllers[0].Snapshot = 500;
-        Assert.That(Looked, Throws.TypeOf<EnvironmentException>().With.Message.Contains("offset 0, epoch 0").And.Message.Contains("the log's beginning is in a snapshot up to offset 500"));
+        Assert.That(Looked, Throws.TypeOf<EnvironmentException>().With.Message.Contains("snapshot up to offset 500"));
     }
 
     [Test]
@@ -183,6 +201,13 @@ public sealed class MetadataLogTests : IDisposable
         var told = new List<string>();
         Assert.That(await _follower.LookAsync(image => told.Add($"{image.Leader}: {image.Partition("orders", 0)?.Leader.ToString(System.Globalization.CultureInfo.InvariantCulture) ?? "none"}"), CancellationToken.None), Is.True);
         return told;
+    }
+
+    private void TakeSnapshot(PaperController controller)
+    {
+        controller.Snapshot = _log.End;
+        controller.SnapshotContent =
+            PaperLog.Batch(0, 1, PaperLog.Topic("orders", Orders), PaperLog.Partition(Orders, 0, 1, 0, 1, 2, 3));
     }
 
     private void Elect(int leader, int epoch)

@@ -10,6 +10,7 @@ namespace KafkaChaos.Tests.Probing;
 internal sealed class PaperController : IDisposable
 {
     private const short Fetch = 1;
+    private const short FetchSnapshot = 59;
 
     private readonly TcpListener _listener;
 
@@ -45,6 +46,9 @@ internal sealed class PaperController : IDisposable
 
     /// <summary>Where the snapshot ends in which its log begins; null where it begins at 0.</summary>
     public long? Snapshot { get; set; }
+
+    /// <summary>The batches of that snapshot.</summary>
+    public byte[] SnapshotContent { get; set; } = [];
 
     /// <summary>What was read of its log is not what it has.</summary>
     public bool Diverges { get; set; }
@@ -105,7 +109,12 @@ internal sealed class PaperController : IDisposable
         var (api, _, number) = (request.Int16(), request.Int16(), request.Int32());
         request.Skip(request.Int16()); // client id
         request.Tagged();
-        var body = api == Fetch ? AnswerFetch(request) : Other;
+        var body = api switch
+        {
+            Fetch => AnswerFetch(request),
+            FetchSnapshot => AnswerSnapshot(request),
+            _ => Other,
+        };
         return new KafkaWriter().Int32(body.Length + 5).Int32(number).Untagged().Bytes(body).Written.ToArray();
     }
 
@@ -120,6 +129,20 @@ internal sealed class PaperController : IDisposable
             : Diverges && offset > 0 ? PaperLog.Diverging(Leader, Epoch, Log.HighWatermark)
             : PaperLog.Answer(0, Leader, Epoch, KnowsCommitted ? Log.HighWatermark : -1, Log.From(offset, Most));
         return answer.Written.ToArray();
+    }
+
+    // The chunks are so small that they cut through batches.
+    private byte[] AnswerSnapshot(KafkaReader request)
+    {
+        request.Skip(8); // replica, size
+        Assert(request.Count() == 1 && request.Text() == "__cluster_metadata" && request.Count() == 1);
+        request.Skip(4 + 4 + 13); // partition, epoch, snapshot id
+        var position = request.Int64();
+        var chunk = SnapshotContent.Skip((int)position).Take(50).ToArray();
+        return new KafkaWriter().Int32(0).Int16(0).Count(1).Text("__cluster_metadata").Count(1).Int32(0).Int16(0)
+            .Int64(Snapshot!.Value).Int32(1).Untagged()
+            .Int64(SnapshotContent.Length).Int64(position).Count(chunk.Length).Bytes(chunk)
+            .Untagged().Untagged().Untagged().Written.ToArray();
     }
 
     private static void Assert(bool asked) => NUnit.Framework.Assert.That(asked, "partition 0 of the metadata topic, and nothing else, was to be asked for");

@@ -23,6 +23,8 @@ internal sealed class KafkaReader(ReadOnlyMemory<byte> bytes, string what)
 
     public Guid Uuid() => new(Take(16), bigEndian: true);
 
+    public byte[] Bytes(int length) => Take(length).ToArray();
+
     public void Skip(int length) => Take(length);
 
     /// <summary>A number without a sign, seven bits a byte.</summary>

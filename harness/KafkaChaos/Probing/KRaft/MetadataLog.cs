@@ -128,14 +128,23 @@ internal sealed class MetadataLog(IReadOnlyList<(int Id, string Endpoint)> contr
         {
             var offset = _image.Offset;
             var answer = await QuorumFetch.AskAsync(connection, epoch, offset, _replay.Epoch, token);
+
+            // Once Kafka has taken a snapshot, it sends every reader of offset 0 there, even if the log is complete.
+            if (offset == 0 && answer?.Snapshot is { EndOffset: > 0 } snapshot)
+            {
+                if (await snapshot.FetchAsync(connection, epoch, token) is not { } batches)
+                {
+                    return false;
+                }
+
+                _replay = MetadataReplay.From(snapshot, batches, snapshot.Epoch == epoch ? answer.Leader : null);
+                Publish(changed);
+                continue;
+            }
+
             if (answer?.Elsewhere is { } elsewhere)
             {
-                throw new EnvironmentException(
-                    "The log of the controllers is not there any more where it is to be read on.",
-                    $"metadata log of {connection.Endpoint}, offset {offset}, epoch {_replay.Epoch}",
-                    elsewhere,
-                    "what was committed since the look before",
-                    "raise metadata.max.retention.bytes (100 MiB by default) or metadata.max.retention.ms (7 days) in the scenario's settings: past one of them Kafka deletes what a snapshot covers");
+                throw DeletedByRetention(connection, elsewhere);
             }
 
             // What was committed is gone: the log is another one, and is read from its beginning.
@@ -152,14 +161,11 @@ internal sealed class MetadataLog(IReadOnlyList<(int Id, string Endpoint)> contr
 
             until ??= answer.HighWatermark;
             _still = answer.HighWatermark == _still.Offset ? _still : (answer.HighWatermark, time.GetTimestamp());
-            foreach (var batch in RecordBatch.ReadAll(records).TakeWhile(batch => batch.Next <= answer.HighWatermark).Where(batch => batch.Next > offset))
+            var committed = RecordBatch.ReadAll(records).TakeWhile(batch => batch.Next <= answer.HighWatermark);
+            foreach (var batch in committed.Where(batch => batch.Next > offset))
             {
-                var tells = _replay.Apply(batch);
-                _image = _replay.Image;
-                if (tells)
-                {
-                    changed?.Invoke(_image);
-                }
+                var hasChanged = _replay.Apply(batch);
+                Publish(hasChanged ? changed : null);
             }
 
             if (_image.Offset == offset && offset < until)
@@ -170,4 +176,24 @@ internal sealed class MetadataLog(IReadOnlyList<(int Id, string Endpoint)> contr
         while (until is null || _image.Offset < until);
         return true;
     }
+
+    private void Publish(Action<MetadataImage>? changed)
+    {
+        _image = _replay.Image;
+
+        // After a snapshot of an earlier epoch, the leader is unknown until the next election in the log. That must
+        // not be recorded as a time without a controller.
+        if (_image.Leader is not null)
+        {
+            changed?.Invoke(_image);
+        }
+    }
+
+    private EnvironmentException DeletedByRetention(KafkaConnection connection, string seen) => new(
+        "The log of the controllers is not there any more where it is to be read on.",
+        $"metadata log of {connection.Endpoint}, offset {_image.Offset}, epoch {_replay.Epoch}",
+        seen,
+        "what was committed since the look before",
+        "raise metadata.max.retention.bytes (100 MiB by default) or metadata.max.retention.ms (7 days) in the "
+        + "scenario's settings: past one of them Kafka deletes what a snapshot covers");
 }

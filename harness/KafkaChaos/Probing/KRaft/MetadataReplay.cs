@@ -18,6 +18,25 @@ internal sealed class MetadataReplay
     /// <summary>The leader epoch of the last batch; 0 before the first.</summary>
     public int Epoch { get; private set; }
 
+    /// <summary>Begins where a snapshot ends.</summary>
+    /// <param name="snapshot">Its place in the log.</param>
+    /// <param name="batches">Its content.</param>
+    /// <param name="leader">The leader in its epoch, which a snapshot doesn't name; null if that is unknown.</param>
+    public static MetadataReplay From(MetadataSnapshot snapshot, IEnumerable<RecordBatch> batches, int? leader)
+    {
+        var replay = new MetadataReplay { Epoch = snapshot.Epoch };
+        foreach (var batch in batches.Where(batch => !batch.Control))
+        {
+            foreach (var record in batch.Records.Select(raw => MetadataRecord.Read(raw.Value)).OfType<MetadataRecord>())
+            {
+                replay.Take(record, batch);
+            }
+        }
+
+        replay.Image = replay.Image with { Offset = snapshot.EndOffset, Epoch = snapshot.Epoch, Leader = leader };
+        return replay;
+    }
+
     /// <param name="batch">The one that begins where the image ends.</param>
     /// <returns>Whether a partition, a broker or the leader is another than before.</returns>
     /// <exception cref="InvalidDataException">It is not the next one, or does not fit the ones before.</exception>

@@ -17,6 +17,9 @@ internal sealed record QuorumFetch(short Error, int? Leader, int Epoch, long Hig
     private const short OffsetOutOfRange = 1;
     private const int MostBytes = 1 << 20;
 
+    /// <summary>What the controller offers in place of the records; null if it offers none.</summary>
+    public MetadataSnapshot? Snapshot { get; init; }
+
     private static Guid MetadataTopic { get; } = new("00000000-0000-0000-0000-000000000001");
 
     /// <param name="connection">To a controller's own port.</param>
@@ -77,6 +80,7 @@ internal sealed record QuorumFetch(short Error, int? Leader, int Epoch, long Hig
         answer.Skip(4); // preferred replica
         var records = answer.Part(answer.Count(), "records");
         var (leader, epoch, diverges, elsewhere) = (-1, 0, false, error == OffsetOutOfRange ? $"the log begins at offset {start}" : null);
+        MetadataSnapshot? snapshot = null;
         answer.Tagged((tag, field) =>
         {
             switch (tag)
@@ -88,10 +92,14 @@ internal sealed record QuorumFetch(short Error, int? Leader, int Epoch, long Hig
                     (leader, epoch) = (field.Int32(), field.Int32());
                     break;
                 case 2:
-                    elsewhere = $"the log's beginning is in a snapshot up to offset {field.Int64()}";
+                    snapshot = new(field.Int64(), field.Int32());
+                    elsewhere = $"the log's beginning is in a snapshot up to offset {snapshot.EndOffset}";
                     break;
             }
         });
-        return new(error, leader < 0 ? null : leader, epoch, highWatermark, diverges, elsewhere, records);
+        return new(error, leader < 0 ? null : leader, epoch, highWatermark, diverges, elsewhere, records)
+        {
+            Snapshot = snapshot,
+        };
     }
 }
