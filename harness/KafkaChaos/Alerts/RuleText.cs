@@ -37,6 +37,11 @@ internal static class RuleText
     private static Dictionary<string, object> Rule(YamlNode rule, YamlNode? shared)
     {
         var written = RuleKeys.Where(key => rule.TextAt(key) is not null).ToDictionary(key => key, object (key) => rule.TextAt(key)!);
+        if (rule.TextAt("expr") is { } expression)
+        {
+            written["expr"] = PromQlDialect.ToVersion2(expression);
+        }
+
         var labels = shared.Values();
         foreach (var (label, value) in rule.At("labels").Values())
         {

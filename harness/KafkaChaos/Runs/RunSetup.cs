@@ -23,7 +23,9 @@ internal sealed record RunSetup(IPlatform Platform, RunFolder Folder, Recorder R
             // A run whose alerts can't be evaluated would answer another question.
             if (options.Monitoring?.Rules is { } rules && rules != AlertRules.Own && await platform.ObjectionAsync(rules.Text, token) is { } objection)
             {
-                throw new ScenarioException([new Problem(rules.File, 0, 0, "", $"Prometheus can't read these rules: {objection}", null, [])]);
+                var message = $"Prometheus can't read these rules: {objection}. "
+                    + "A run has Prometheus 2, so leave out rules with functions or names that only Prometheus 3 has";
+                throw new ScenarioException([new Problem(rules.File, 0, 0, "", message, null, [])]);
             }
 
             var folder = RunFolder.Create(options.Runs, read, TimeProvider.System);
