@@ -5,7 +5,7 @@ namespace KafkaChaos.Probing;
 
 /// <summary>A cluster's metadata as its members keep it, read now and not remembered: the truth that clients' metadata may lag behind.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public interface IMetadata : IAsyncDisposable
+public partial interface IMetadata : IAsyncDisposable
 {
     /// <summary>Who <see cref="LookAsync"/> is among the <see cref="Observers"/>.</summary>
     string Observer { get; }
@@ -14,10 +14,12 @@ public interface IMetadata : IAsyncDisposable
     string Means { get; }
 
     /// <summary>What a member says of itself.</summary>
-    Task<MemberStatus> MemberAsync(INode member, CancellationToken token);
+    Task<MemberStatus> MemberAsync(INode member, CancellationToken token) =>
+        MemberAsync(ForFormerOverload(member, nameof(MemberAsync)), token);
 
     /// <summary>Voters that are in step with the leader, itself left out; null where the member does not lead.</summary>
-    Task<int?> SyncedFollowersAsync(INode leader, CancellationToken token);
+    Task<int?> SyncedFollowersAsync(INode leader, CancellationToken token) =>
+        SyncedFollowersAsync(ForFormerOverload(leader, nameof(SyncedFollowersAsync)), token);
 
     /// <returns>Id of the Kafka node; null while there is none.</returns>
     /// <exception cref="NoQuorumException">No member that serves answered.</exception>

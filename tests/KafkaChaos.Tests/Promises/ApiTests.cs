@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using KafkaChaos.Agents;
 using KafkaChaos.Runs;
 using NUnit.Framework;
 
@@ -17,10 +18,21 @@ public sealed class ApiTests
     [Test]
     public void NothingOfTheFirstApiIsGoneButWhatTakesMoreNow()
     {
-        var now = PublicApi.Of(typeof(Run).Assembly).ToHashSet();
+        var now = PublicApi.Of(typeof(Run).Assembly).Select(PublicApi.WithoutEnumValue).ToHashSet();
         var gone = FirstVersion.Lines("api.txt").Where(line => !now.Contains(line) && !Wider(line).Any(now.Contains));
         Assert.That(gone, Is.Empty);
         Assert.That(Widened.Where(one => !now.Contains($"{one.Type} is {one.Wider}")), Is.Empty, "who has the old type can give it in place of the wider one");
+    }
+
+    // Compiled programs contain the numbers of enum members, so those are part of each line.
+    [Test]
+    public void Api_OfC0600d3_IsStillThereWithItsEnumValues()
+    {
+        var promised = File.ReadAllLines(Path.Combine(FirstVersion.Folder, "..", "c0600d3", "api.txt"));
+        var now = PublicApi.Of(typeof(Run).Assembly).Concat(PublicApi.Of(typeof(AgentRequest).Assembly));
+
+        Assert.That(promised, Has.Member("KafkaChaos.Model.Fault: Upgrade = 15,"));
+        Assert.That(promised.Except(now), Is.Empty);
     }
 
     /// <summary>A member's line with one or several of its parameters' types widened.</summary>

@@ -27,7 +27,7 @@ internal static partial class PublicApi
             }
             else if (depth > 0)
             {
-                lines.Add($"{within}: {Value().Replace(said, "")}");
+                lines.Add($"{within}: {said}");
             }
             else
             {
@@ -37,6 +37,9 @@ internal static partial class PublicApi
 
         return lines;
     }
+
+    /// <summary>A line as source code needs it: an enum's member without its number.</summary>
+    public static string WithoutEnumValue(string line) => Value().Replace(line, "");
 
     [GeneratedRegex(@"^ *\[.*\]\r?\n", RegexOptions.Multiline)]
     private static partial Regex Attribute();
@@ -48,7 +51,6 @@ internal static partial class PublicApi
     [GeneratedRegex(@"^(?<what>[a-z ]*\b(class|struct|interface|enum) (?<name>\w+(<\w+>)?)|(?<name>extension\(.*\)))( : (?<bases>.*?))?( where .*)?$")]
     private static partial Regex Declaration();
 
-    // Programs name the values of an enumeration; their numbers may move.
-    [GeneratedRegex(@"(?<=^\w+) = -?\d+,$")]
+    [GeneratedRegex(@"(?<=: \w+) = -?\d+,$")]
     private static partial Regex Value();
 }
