@@ -18,7 +18,14 @@ internal sealed class BatchOptions
     private readonly Option<string?> _throughput = new("--throughput") { Description = "What your producers write, such as 20MB/s: run spread computes the traffic between sites with it. Default: 1MB/s.", HelpName = "rate" };
     private readonly Option<bool> _failFast = new("--fail-fast") { Description = "Begin no further run after one that fails or can't start." };
 
-    private IEnumerable<Option> All => [_only, _skip, _topologies, _versions, _repeat, _again, _atOnce, _shuffle, _throughput, _failFast];
+    private readonly Option<string?> _shard = new("--shard")
+    {
+        Description = "Run one of several even parts of the suite, such as 2/4. check --shards merges their results.",
+        HelpName = "number/count",
+    };
+
+    private IEnumerable<Option> All =>
+        [_shard, _only, _skip, _topologies, _versions, _repeat, _again, _atOnce, _shuffle, _throughput, _failFast];
 
     public void AddTo(Command verb)
     {
@@ -41,6 +48,13 @@ internal sealed class BatchOptions
             if (given.GetValueOrDefault<string?>() is { } text && NetworkUnits.ParseThroughput(text) is null)
             {
                 given.AddError($"{_throughput.Name}: give a rate from 1KB/s to 100GB/s, such as 20MB/s");
+            }
+        });
+        _shard.Validators.Add(given =>
+        {
+            if (given.Tokens is [var text] && Shard.Parse(text.Value) is null)
+            {
+                given.AddError($"{_shard.Name}: give a number from 1 and a count of up to {Shard.MaxCount}, such as 2/4");
             }
         });
         _versions.Validators.Add(given =>
@@ -81,9 +95,14 @@ internal sealed class BatchOptions
         var variants = BatchVariants.WithVersions(
             isSpread ? Spread.On(chosen, layouts) : BatchVariants.On(chosen, layouts),
             Split(parsed.GetValue(_versions)) is { Count: > 0 } versions ? versions : file?.Versions ?? []);
-        var fitting = layouts.Count == 0 && !isLaidOut ? variants : SmallerCopies.Of(variants, Platforms.HasRoomFor);
+
+        // The split comes before anything that depends on this machine, so that all machines agree on it.
+        var shard = ShardOf(parsed, variants, isComparison: isSpread || isLaidOut);
+        var due = shard is null ? variants : [.. variants.Where(shard.Includes)];
+        var fitting = layouts.Count == 0 && !isLaidOut ? due : SmallerCopies.Of(due, Platforms.HasRoomFor);
         return new(name, fitting)
         {
+            Shard = shard,
             // Runs beside each other would blur the times that a comparison shows.
             AtOnce = parsed.GetValue(_atOnce) ?? (isSpread ? 1 : Platforms.RunsAtOnce([.. fitting.Where(item => item.Skipped is null).Select(item => item.Read.Required.Topology)], isObserved)),
             IsSpread = isSpread,
@@ -101,6 +120,19 @@ internal sealed class BatchOptions
     {
         var layouts = BatchInput.Layouts(BuiltIns.FindAll(parsed.GetValue(_topologies) ?? []), out var problems);
         return problems.Any(problem => problem.Severity == Severity.Error) ? throw new ScenarioException(problems) : layouts;
+    }
+
+    private Shard? ShardOf(ParseResult parsed, IReadOnlyList<BatchItem> suite, bool isComparison)
+    {
+        if (Shard.Parse(parsed.GetValue(_shard)) is not var (number, count))
+        {
+            return null;
+        }
+
+        const string Refusal = "spread and upgrade compare their runs, so these need one machine; leave it out";
+        return isComparison
+            ? throw new ScenarioException([new Problem(_shard.Name, 0, 0, "", Refusal, null, [])])
+            : Shard.Of(number, count, suite);
     }
 
     private static Option<string[]> Words(string name, string description) => new(name) { Description = $"{description} Several: with commas, or given again.", HelpName = "name or tag", Arity = ArgumentArity.OneOrMore };

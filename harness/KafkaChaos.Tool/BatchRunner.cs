@@ -15,8 +15,13 @@ internal static class BatchRunner
     /// <exception cref="EnvironmentException">There is no engine that a run could use, so that none would start.</exception>
     public static async Task<BatchResult> RunAsync(BatchPlan plan, RunOptions options, Command verb, CancellationToken token)
     {
+        if (plan.Shard is not null)
+        {
+            // Even a shard that can't start replaces the results that an earlier one left in this folder.
+            Save(plan, new BatchResult(plan.Name, DateTimeOffset.UtcNow, TimeSpan.Zero, [], false), options.Runs);
+        }
+
         await Platforms.RequireAsync(options, token);
-        var folder = new BatchFolder(options.Runs, Console.Error.WriteLine);
         var kept = (IReadOnlyList<NextStep>)[];
         var (isAlone, error) = (plan.AtOnce == 1, Console.Error);
         var batch = new Batch(plan, async (item, number, stop) =>
@@ -42,20 +47,26 @@ internal static class BatchRunner
             Ended = (name, number, run, soFar) =>
             {
                 error.WriteLine($"{(isAlone ? "" : LabelOf(number))}{BatchConsole.Line(name, run)}");
-                if (!plan.IsSpread)
-                {
-                    folder.Keep(soFar);
-                }
+                Save(plan, soFar, options.Runs);
             },
         };
         var result = await batch.RunAsync(token);
-        if (!plan.IsSpread)
-        {
-            folder.Keep(result);
-        }
-
+        Save(plan, result, options.Runs);
         NextStepsConsole.Write(kept);
         return result;
+    }
+
+    // A shard writes no page, because a part of the suite must not pass for a whole night.
+    private static void Save(BatchPlan plan, BatchResult result, string runs)
+    {
+        if (plan.Shard is { } shard)
+        {
+            ShardFile.Of(shard, plan.Rounds, result).Write(runs);
+        }
+        else if (!plan.IsSpread)
+        {
+            new BatchFolder(runs, Console.Error.WriteLine).Keep(result);
+        }
     }
 
     // Tells the lines of runs apart that go on at the same time.

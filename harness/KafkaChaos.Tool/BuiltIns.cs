@@ -38,11 +38,12 @@ internal static partial class BuiltIns
 
     /// <returns>Null for a word that can only be a name, and is none. A path that leads nowhere is for its reader to refuse.</returns>
     public static string? Look(string given) =>
-        Path.Exists(given) || given.Contains(Path.DirectorySeparatorChar) || Path.HasExtension(given) ? given
+        Path.Exists(given) || Path.GetFileName(given) != given || Path.HasExtension(given) ? given
         : Named(given);
 
-    /// <summary>A built-in file by its name; null where there is none.</summary>
-    public static string? Named(string name) => All.FirstOrDefault(file => NameOf(file) == name);
+    /// <summary>A built-in file by its name, or the folder of all scenarios; null where there is none.</summary>
+    public static string? Named(string name) =>
+        name == "scenarios" ? Path.Combine(Home.Files, name) : All.FirstOrDefault(file => NameOf(file) == name);
 
     /// <summary>A command that runs a scenario, to be pasted into a shell.</summary>
     /// <param name="arguments">Behind <c>run</c>. Of a built-in file, its name is shown.</param>

@@ -18,11 +18,28 @@ internal static class CheckVerb
         var scenario = new Option<string?>("--scenario") { Description = "The scenario that it is judged by; left out, the scenario.yaml beside the history." };
         var format = new Option<string>("--format") { Description = $"table, or {string.Join(", ", RunReport.All.Select(report => report.Name))}.", DefaultValueFactory = _ => "table" };
         format.AcceptOnlyFromAmong(["table", .. RunReport.All.Select(report => report.Name)]);
+        var shards = new Option<bool>("--shards")
+        {
+            Description = "Merge what run --shard left in these folders. The first one gets the page of the suite.",
+        };
         var result = new ResultOptions();
-        var verb = new Command("check", "Judge a stored run or another tool's history, without Docker.") { path, scenario, format };
+        var verb = new Command("check", "Judge a stored run or another tool's history, without Docker.") { path, scenario, format, shards };
+        verb.Validators.Add(given =>
+        {
+            var isForOneRun = given.GetResult(scenario) is not null || given.GetResult(format) is { Implicit: false };
+            if (given.GetValue(shards) && isForOneRun)
+            {
+                given.AddError($"{shards.Name}: leave out {scenario.Name} and {format.Name}, which are for one run");
+            }
+        });
         result.AddTo(verb);
         verb.SetAction(async (parsed, token) =>
         {
+            if (parsed.GetValue(shards))
+            {
+                return MergeShards(parsed.GetValue(path)!, parsed, result);
+            }
+
             var (given, by) = (parsed.GetValue(path)!, parsed.GetValue(scenario) is { } named ? BuiltIns.Find(named) : null);
             var files = RunFiles.Of(given[0]);
             if (given.Select(one => RunFiles.Of(one).Missing(by)).FirstOrDefault(missing => missing is not null) is { } missing)
@@ -49,5 +66,15 @@ internal static class CheckVerb
             return code;
         });
         return verb;
+    }
+
+    private static int MergeShards(string[] folders, ParseResult parsed, ResultOptions show)
+    {
+        var suite = ShardMerge.Of(folders, ShardFile.CurrentPipeline);
+        var output = new BatchFolder(folders[0], Console.Error.WriteLine);
+        output.Keep(suite);
+        var code = ExitCode.Of(suite);
+        show.Write(parsed, suite, output.Page, code);
+        return code;
     }
 }

@@ -134,6 +134,14 @@ internal static class RunVerb
 
         var result = await BatchRunner.RunAsync(plan, options, parsed.CommandResult.Command, token);
         var code = ExitCode.Of(result);
+        if (plan.Shard is { } shard)
+        {
+            // A matrix may be wider than its suite. Whether the suite proved anything is for the merge to say.
+            code = plan.Order.Count == 0 ? ExitCode.Passed : code;
+            show.Write(parsed, result, ShardFile.PathOf(shard, options.Runs), code);
+            return code;
+        }
+
         var folder = new BatchFolder(options.Runs, _ => { });
         if (plan.IsSpread)
         {

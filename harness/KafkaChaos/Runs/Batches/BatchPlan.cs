@@ -41,6 +41,9 @@ internal sealed record BatchPlan(string Name, IReadOnlyList<BatchItem> Items)
     /// <summary>What the user's producers write, in bytes a second: a comparison of layouts computes with it.</summary>
     public long Throughput { get; init; } = UsualThroughput;
 
+    /// <summary>The part of a suite that the items are; null if they are all of it.</summary>
+    public Shard? Shard { get; init; }
+
     /// <summary>How often each scenario is run.</summary>
     public int Rounds { get; init; } = 1;
 

@@ -1,0 +1,57 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>A scenario of a suite, and the number of the shard that runs it.</summary>
+internal sealed record ShardAssignment(string Scenario, int Shard);
+
+/// <summary>One part of a suite that is split over several machines. Each of them computes the same split.</summary>
+/// <param name="Number">From 1.</param>
+/// <param name="Count">How many parts there are.</param>
+/// <param name="Fingerprint">The same for all parts of one suite that one build of KafkaChaos split.</param>
+/// <param name="Assignments">The whole suite in its order, so that any part can tell what the others owe.</param>
+internal sealed record Shard(int Number, int Count, string Fingerprint, IReadOnlyList<ShardAssignment> Assignments)
+{
+    /// <summary>The largest matrix of GitHub Actions.</summary>
+    public const int MaxCount = 256;
+
+    /// <returns>Null unless the text is like <c>2/4</c>.</returns>
+    public static (int Number, int Count)? Parse(string? text) =>
+        text?.Split('/') is [var first, var second]
+        && int.TryParse(first, CultureInfo.InvariantCulture, out var number)
+        && int.TryParse(second, CultureInfo.InvariantCulture, out var count)
+        && IsValid(number, count)
+            ? (number, count)
+            : null;
+
+    public static bool IsValid(int number, int count) => number >= 1 && number <= count && count <= MaxCount;
+
+    public static Shard Of(int number, int count, IReadOnlyList<BatchItem> suite)
+    {
+        // Dealing the longest first, forth and back, evens out both the number of runs and their time.
+        var shards = suite.OrderBy(item => item.Skipped is not null)
+            .ThenByDescending(item => item.Read.Scenario?.Steps.Sum(step => step.After.Ticks))
+            .ThenBy(item => item.Name, StringComparer.Ordinal)
+            .Index()
+            .ToDictionary(dealt => dealt.Item.Name, dealt => ShardInTurn(dealt.Index, count));
+        var assignments = suite.Select(item => new ShardAssignment(item.Name, shards[item.Name]));
+        return new(number, count, FingerprintOf(suite), [.. assignments]);
+    }
+
+    public bool Includes(BatchItem item) => Assignments.Contains(new ShardAssignment(item.Name, Number));
+
+    private static int ShardInTurn(int turn, int count)
+    {
+        var (pass, place) = Math.DivRem(turn, count);
+        return int.IsEvenInteger(pass) ? place + 1 : count - place;
+    }
+
+    private static string FingerprintOf(IReadOnlyList<BatchItem> suite)
+    {
+        var inputs = suite.SelectMany(item => new[] { item.Name, item.Read.Text, item.Read.TopologyFile?.Text });
+        var text = string.Join('\0', inputs.Prepend(RunEnvironment.ToolVersion));
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+    }
+}
