@@ -1,3 +1,4 @@
+using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;
@@ -17,7 +18,7 @@ internal static class Sources
 
     /// <summary>A file; null where it cannot be read, and then a problem says why.</summary>
     public static SourceFile? Open(string path, Problems problems) =>
-        SourceFile.Open(path == Input ? "/dev/stdin" : path, Position.Whole(path), "", problems, MostBytes) is { } file
+        SourceFile.Open(path == Input ? SavedText.StandardInput : path, Position.Whole(path), "", problems, MostBytes) is { } file
             ? file with { Text = file.Text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n') }
             : null;
 

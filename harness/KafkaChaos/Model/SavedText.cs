@@ -6,12 +6,16 @@ namespace KafkaChaos.Model;
 /// <summary>Text files as people save them: packed by gzip or not, in UTF-8 or UTF-16, with a byte order mark or without.</summary>
 internal static class SavedText
 {
+    /// <summary>This path also works on Windows, which has no such file.</summary>
+    public const string StandardInput = "/dev/stdin";
+
     private const int LongestMark = 4;
 
     /// <summary>The file's text in UTF-8, without a mark.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">The file may not be read.</exception>
-    public static Stream Open(string path) => Decode(File.OpenRead(path));
+    public static Stream Open(string path) =>
+        Decode(path == StandardInput ? Console.OpenStandardInput() : File.OpenRead(path));
 
     /// <summary>The same of a stream, which is closed with the result.</summary>
     /// <exception cref="InvalidDataException">On reading, where it is packed and damaged.</exception>

@@ -13,14 +13,14 @@ internal static class Browser
     /// <returns>Why it can't be opened, in a sentence; null where it was.</returns>
     public static async Task<string?> OpenAsync(string page, CancellationToken token)
     {
-        if (Obstacle(Environment.GetEnvironmentVariable) is { } obstacle)
+        if (Obstacle(Environment.GetEnvironmentVariable, OperatingSystem.IsLinux()) is { } obstacle)
         {
             return obstacle;
         }
 
         try
         {
-            var opening = Cli.Wrap("xdg-open").WithArguments([page]).ExecuteAsync(token).Task;
+            var opening = Opener(page).ExecuteAsync(token).Task;
             if (await Task.WhenAny(opening, Task.Delay(Patience, token)) == opening)
             {
                 await opening;
@@ -34,13 +34,18 @@ internal static class Browser
         }
     }
 
+    private static Command Opener(string page) => OperatingSystem.IsWindows()
+        ? Cli.Wrap("rundll32").WithArguments(["url.dll,FileProtocolHandler", page])
+        : Cli.Wrap(OperatingSystem.IsMacOS() ? "open" : "xdg-open").WithArguments([page]);
+
     /// <param name="variable">Of the environment, by its name.</param>
+    /// <param name="isLinux">Only there does a variable name the desktop.</param>
     /// <returns>Why nobody would see a browser that is started here; null where somebody may.</returns>
-    internal static string? Obstacle(Func<string, string?> variable)
+    internal static string? Obstacle(Func<string, string?> variable, bool isLinux = true)
     {
         return Has("CI") && variable("CI") != "false" ? "This is a CI job."
             : Has("SSH_CONNECTION") || Has("SSH_TTY") ? "This is an SSH session."
-            : !Has("DISPLAY") && !Has("WAYLAND_DISPLAY") ? "There is no desktop here."
+            : isLinux && !Has("DISPLAY") && !Has("WAYLAND_DISPLAY") ? "There is no desktop here."
             : null;
 
         bool Has(string name) => variable(name) is { Length: > 0 };

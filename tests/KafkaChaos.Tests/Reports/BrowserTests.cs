@@ -15,4 +15,8 @@ public sealed class BrowserTests
         var variables = environment.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(one => one.Split('=')).ToDictionary(one => one[0], one => one[1]);
         Assert.That(KafkaChaos.Reports.Browser.Obstacle(variables.GetValueOrDefault), Is.EqualTo(obstacle));
     }
+
+    [Test]
+    public void Browser_OnMacOSOrWindows_NeedsNoDisplayVariable() =>
+        Assert.That(KafkaChaos.Reports.Browser.Obstacle(_ => null, isLinux: false), Is.Null);
 }

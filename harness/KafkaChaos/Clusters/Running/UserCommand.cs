@@ -69,9 +69,13 @@ internal static class UserCommand
     public static string Text(IEnumerable<string> words) => string.Join(' ', words.Select(Quoted));
 
     /// <summary>Whether a program can be started by that name.</summary>
-    public static bool IsProgram(string name) => name.Contains('/', StringComparison.Ordinal)
-        ? File.Exists(name)
-        : (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':', StringSplitOptions.RemoveEmptyEntries).Any(folder => File.Exists(Path.Combine(folder, name)));
+    public static bool IsProgram(string name)
+    {
+        var folders = (Environment.GetEnvironmentVariable("PATH") ?? "")
+            .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
+        var paths = Path.GetFileName(name) == name ? folders.Select(folder => Path.Combine(folder, name)) : [name];
+        return paths.Any(path => File.Exists(path) || (OperatingSystem.IsWindows() && File.Exists($"{path}.exe")));
+    }
 
     public static string Quoted(string word) => word.Length > 0 && word.All(letter => char.IsAsciiLetterOrDigit(letter) || "._-/:=@%+,".Contains(letter, StringComparison.Ordinal))
         ? word

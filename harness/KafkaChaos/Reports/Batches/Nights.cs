@@ -27,7 +27,7 @@ internal sealed record Night(string Suite, DateTimeOffset Started, IReadOnlyList
         entry.Outcome,
         entry.Decisive?.Took ?? TimeSpan.Zero,
         entry.Outcome == BatchOutcome.Passed || entry.Reasons.Count == 0 ? null : string.Join(' ', entry.Reasons.Take(entry.Outcome is BatchOutcome.Known or BatchOutcome.NotStarted ? 2 : 1)),
-        entry.Report is { } report ? Path.GetRelativePath(folder, report) : null))])
+        entry.Report is { } report ? Path.GetRelativePath(folder, report).Replace(Path.DirectorySeparatorChar, '/') : null))])
     {
         NotChecked = batch.NotChecked,
     };

@@ -22,7 +22,8 @@ internal static partial class Html
     }
 
     /// <summary>The address of a file, by its path from the folder that the page is in.</summary>
-    public static string Address(string path) => string.Join('/', path.Split('/').Select(Uri.EscapeDataString));
+    public static string Address(string path) =>
+        string.Join('/', path.Split('/', Path.DirectorySeparatorChar).Select(Uri.EscapeDataString));
 
     public static string Word(Verdict verdict) => verdict == Verdict.Inconclusive ? "Inconclusive" : verdict.ToString();
 

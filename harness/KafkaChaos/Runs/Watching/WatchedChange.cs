@@ -41,7 +41,15 @@ internal sealed class WatchedChange(IReadOnlyList<string> command, Action<string
         say($"running {command[0]}");
 
         // The standard output is for the verdict.
-        using var process = Process.Start(new ProcessStartInfo("sh", ["-c", "exec \"$@\" 1>&2", "sh", .. command]))!;
+        var start = OperatingSystem.IsWindows()
+            ? new ProcessStartInfo(command[0], command.Skip(1)) { RedirectStandardOutput = true }
+            : new ProcessStartInfo("sh", ["-c", "exec \"$@\" 1>&2", "sh", .. command]);
+        using var process = Process.Start(start)!;
+        if (start.RedirectStandardOutput)
+        {
+            await process.StandardOutput.BaseStream.CopyToAsync(Console.OpenStandardError(), token);
+        }
+
         await process.WaitForExitAsync(token);
         if (process.ExitCode != 0)
         {
