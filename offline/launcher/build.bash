@@ -1,33 +1,42 @@
 # shellcheck shell=bash
-# Builds the solution once. Sourced by ../../kafkachaos.
+# Builds what a command needs, once. Sourced by ../../kafkachaos.
 
-solution=$KAFKACHAOS_HOME/KafkaChaos.sln
-stamp=$state/built
+solution=KafkaChaos.sln
 
-# What the build is made of, by content, so that a checkout that only touches files does not build again.
+# fingerprint <project folder or solution>: what its build is made of, by content, so that a checkout that only touches
+# files does not build again. The commit counts because it is the version.
 fingerprint() {
+  local folders=(harness offline/packages)
   cd "$KAFKACHAOS_HOME" || return
+  if [ "$1" = $solution ]; then
+    folders+=(tests)
+    echo "strict=${KAFKACHAOS_STRICT:-}"
+  fi
+  if [ -e .git ]; then git rev-parse HEAD 2>/dev/null || true; fi
   {
-    files_below harness tests offline/packages
-    find . -maxdepth 1 -type f \( -name '*.props' -o -name '*.targets' -o -name '*.sln' -o -name .editorconfig \
-      -o -iname nuget.config -o -name global.json \) -print0
-  } | LC_ALL=C sort -z | xargs -0 cksum | cksum
+    find "${folders[@]}" \( -name bin -o -name obj -o -name TestResults \) -prune -o -type f -exec cksum {} +
+    cksum ./*.props ./*.targets ./*.sln .editorconfig [Nn]u[Gg]et.[Cc]onfig global.json 2>/dev/null || true
+  } | LC_ALL=C sort | cksum
 }
 
-files_below() { find "$@" \( -name bin -o -name obj -o -name TestResults \) -prune -o -type f -print0 | LC_ALL=C sort -z; }
+stamp_of() { echo "$state/built-${1##*/}"; }
+is_built() { [ -f "$tool" ] && [ "$(cat "$(stamp_of "$1")" 2>/dev/null)" = "$(fingerprint "$1")" ]; }
 
-is_built() { [ -f "$tool" ] && [ -f "$stamp" ] && [ "$(cat "$stamp")" = "$(fingerprint)" ]; }
-
+# build <project folder or solution>
 build() {
-  find_dotnet
-  if is_built; then return; fi
+  local log=$state/log/build.log made_of
+  if is_built "$1"; then return; fi
   one_at_a_time build
-  if ! is_built; then
+  if ! is_built "$1"; then
     need_sdk
-    local made_of
-    made_of=$(fingerprint)
-    build_solution || exit 3
-    printf '%s' "$made_of" >"$stamp"
+    made_of=$(fingerprint "$1")
+    # All builds share the library's output, so this one outdates what the others stamped.
+    rm -f "$state"/built-*
+    if ! step "building ${1##*/}" "$log" compile "$1"; then
+      build_failed "$1" "$log"
+      exit 3
+    fi
+    printf '%s' "$made_of" >"$(stamp_of "$1")"
   fi
   unlock
 }
@@ -35,7 +44,7 @@ build() {
 find_dotnet() {
   local folder
   if command -v dotnet >/dev/null; then return; fi
-  for folder in "${DOTNET_ROOT:-}" "${HOME:-}/.dotnet" /usr/share/dotnet /usr/lib/dotnet; do
+  for folder in "${DOTNET_ROOT:-}" "${HOME:-}/.dotnet" /usr/share/dotnet /usr/lib/dotnet /usr/local/share/dotnet; do
     if [ -x "$folder/dotnet" ]; then
       PATH=$folder:$PATH
       return
@@ -52,7 +61,7 @@ need_sdk() {
   local said
   if said=$(cd "$KAFKACHAOS_HOME" && quiet_dotnet --version 2>&1); then return; fi
   problem 'no .NET SDK that builds this' "where:    $(command -v dotnet)" \
-    "seen:     SDKs: $(dotnet --list-sdks 2>/dev/null | paste -sd ';' | sed 's/^$/none, only a runtime/'); dotnet --version says:" \
+    "seen:     SDKs: $(dotnet --list-sdks 2>/dev/null | paste -sd ';' - | sed 's/^$/none, only a runtime/'); dotnet --version says:" \
     "$(grep -v '^$' <<<"$said" | head -n 6 | sed 's/^/            /')" "expected: SDK $(sdk_wanted) (global.json)" "$(sdk_remedy)"
   exit 3
 }
@@ -70,31 +79,32 @@ quiet_dotnet() {
     DOTNET_GENERATE_ASPNET_CERTIFICATE=false DOTNET_CLI_USE_MSBUILD_SERVER=0 MSBUILDDISABLENODEREUSE=1 dotnet "$@"
 }
 
-compile() { cd "$KAFKACHAOS_HOME" && with_compiler quiet_dotnet build "$solution" -c Release -v:m; }
+# Analyzers and NuGet's audit take time and serve only developers, so only a strict build has them.
+compile() {
+  local options=(-c Release -v:m)
+  [ "${KAFKACHAOS_STRICT:-}" = true ] || options+=(-p:RunAnalyzers=false -p:NuGetAudit=false)
+  cd "$KAFKACHAOS_HOME" && with_compiler quiet_dotnet build "$1" "${options[@]}"
+}
 
 # One compiler serves all projects, under this checkout's name so that no other build uses it. It ends with the step (see attended), at
 # once: nobody may debug it, which would leave files, and its socket is removed by who starts the next.
 with_compiler() {
   local name
   name=kafkachaos-$(cksum <<<"$KAFKACHAOS_HOME" | cut -d' ' -f1)
-  rm -f "/tmp/$name"
-  SharedCompilationId=$name DOTNET_EnableDiagnostics=0 "$@"
+  rm -f "/tmp/$name" 2>/dev/null || true
+  # The compiler ends before profiling its own code could pay.
+  SharedCompilationId=$name DOTNET_EnableDiagnostics=0 DOTNET_TieredPGO=0 "$@"
 }
 
-build_solution() {
-  local log=$state/log/build.log
-  if ! step 'building KafkaChaos.sln' "$log" compile; then
-    build_failed "$log"
-    return 1
-  fi
-}
-
+# build_failed <project folder or solution> <log>
 build_failed() {
-  local errors hint=''
-  errors=$(grep -E ': error [A-Z]+[0-9]+: ' "$1" | sed "s/ \\[[^]]*\\]\$//; s|^.*: error NU|error NU|; s|$KAFKACHAOS_HOME/||g" | sort -u | head -n 12)
-  if grep -Eq 'error NU(1301|110[123])' "$1"; then
+  local log=$2 errors hint=''
+  errors=$(grep -E ': error [A-Z]+[0-9]+: ' "$log" |
+    sed "s/ \\[[^]]*\\]\$//; s|^.*: error NU|error NU|; s|$KAFKACHAOS_HOME/||g" | sort -u | head -n 12) || true
+  if grep -Eq 'error NU(1301|110[123])' "$log"; then
     hint='; a package source does not answer, or lacks a package: see dotnet nuget list source'
   fi
-  problem 'the solution does not build' 'where:    dotnet build KafkaChaos.sln -c Release' \
-    "seen:     $(sed '2,$s/^/            /' <<<"${errors:-$(tail -n 12 "$1")}")" "do:       see all of it in $1$hint"
+  problem "${1##*/} does not build" "where:    dotnet build $1 -c Release" \
+    "seen:     $(sed '2,$s/^/            /' <<<"${errors:-$(tail -n 12 "$log")}")" \
+    "do:       see all of it in $log$hint"
 }

@@ -23,13 +23,13 @@ docker_said=
 docker_answers() {
   local code=0
   ask_docker || code=$?
-  docker_said=$(paste -sd ' ' <<<"$docker_said" | sed 's/^ *//')
+  docker_said=$(paste -sd ' ' - <<<"$docker_said" | sed 's/^ *//')
   return $code
 }
 ask_docker() {
   local address=${DOCKER_HOST:-unix://$default_socket}
   if command -v docker >/dev/null; then
-    docker_said=$(timeout 20 docker version --format '{{.Server.Version}}' 2>&1)
+    docker_said=$(within 20 docker version --format '{{.Server.Version}}' 2>&1)
   elif [ "${address#unix://}" = "$address" ]; then
     docker_said='no docker command to ask it with'
   elif command -v curl >/dev/null; then
@@ -83,7 +83,8 @@ no_docker() {
     'expected: Docker Engine 20.10 or later' "do:       $remedy"
 }
 
-is_debian() { (. /etc/os-release 2>/dev/null && case " ${ID:-} ${ID_LIKE:-} " in *' debian '* | *' ubuntu '*) ;; *) exit 1 ;; esac); }
+# shellcheck source=/dev/null
+is_debian() { [ -r /etc/os-release ] && (. /etc/os-release && case " ${ID:-} ${ID_LIKE:-} " in *' debian '* | *' ubuntu '*) ;; *) exit 1 ;; esac); }
 has_cgroups() { mountpoint -q /sys/fs/cgroup; } # some init mounted them; else the package cgroupfs-mount does
 has_systemd() { [ -d /run/systemd/system ]; }
 
@@ -104,7 +105,7 @@ apt_install() {
   has_systemd || export RUNLEVEL=1
   export DEBIAN_FRONTEND=noninteractive
   # shellcheck disable=SC2016 # expanded by the inner shell
-  setsid --wait bash -c '
+  setsid -w bash -c '
     there() { local one; for one in "$@"; do case $one in *\?) ! apt-cache show "${one%?}" >/dev/null 2>&1 || echo "${one%?}" ;; *) echo "$one" ;; esac; done; }
     install() { apt-get install -y -q --no-upgrade -o DPkg::Lock::Timeout=300 --no-install-recommends $(there "$@"); }
     install "$@" || { apt-get update -q -o DPkg::Lock::Timeout=300 && install "$@"; }' apt_install "$@"
@@ -140,11 +141,34 @@ start_detached() {
   fi
   if [ -e "$1" ]; then mv -f "$1" "$1.old"; fi
   has_cgroups || ! command -v cgroupfs-mount >/dev/null || cgroupfs-mount
+  enable_cgroup_nesting || return
   cd / || return
-  setsid nohup dockerd </dev/null >"$1" 2>&1 &
+  setsid nohup dockerd ${KAFKACHAOS_DOCKER_DATA:+"--data-root=$KAFKACHAOS_DOCKER_DATA"} </dev/null >"$1" 2>&1 &
   process=$!
   if await_docker $process; then return; fi
   kill "$process" 2>/dev/null || true
+  return 1
+}
+
+# In a container with cgroup v2, the top cgroup has processes, and such a cgroup can't hand controllers to its children.
+# Docker's cgroups would become threaded: without memory limits, and without the process lists that the agent reads.
+# The real root of a machine is exempt from that rule, and is the only cgroup that has no cgroup.type.
+enable_cgroup_nesting() {
+  local top=/sys/fs/cgroup deadline=$((SECONDS + 10)) controllers processes process
+  [ -e $top/cgroup.type ] || return 0
+  controllers=$(sed -E 's/[^ ]+/+&/g' $top/cgroup.controllers)
+  if ! mkdir -p $top/init; then
+    echo "$top is read-only: the container must be privileged"
+    return 1
+  fi
+
+  # A process can fork before it is moved, and then its child is moved in the next round.
+  while [ $SECONDS -lt $deadline ]; do
+    processes=$(cat $top/cgroup.procs)
+    for process in $processes; do echo "$process" 2>/dev/null >>$top/init/cgroup.procs || true; done
+    if echo "$controllers" 2>/dev/null >$top/cgroup.subtree_control; then return; fi
+  done
+  echo "$top/cgroup.subtree_control refuses $controllers"
   return 1
 }
 

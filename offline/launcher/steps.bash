@@ -70,7 +70,7 @@ into() {
 # in that child would leave the child itself without the trap, to be ended before the program.
 detached() {
   trap 'exit 143' TERM
-  for descriptor in "/proc/$BASHPID/fd"/*; do
+  for descriptor in /dev/fd/*; do
     descriptor=${descriptor##*/}
     case $descriptor in
       [0-2] | \* | 255) ;; # 255 is the script itself, which bash closes when it starts a program
@@ -78,6 +78,48 @@ detached() {
     esac
   done
   "$@"
+}
+
+# The leaders of the process groups that work beside the steps.
+background_jobs=
+
+# in_background <name of its log> <command>...: a failure is ignored, because whoever needs the result reports it.
+in_background() {
+  local name=$1
+  shift
+  mkdir -p "$state/log" 2>/dev/null || return 0
+  set -m
+  detached into "$state/log/$name.log" "$@" </dev/null &
+  background_jobs="$background_jobs $!"
+  set +m
+}
+
+await_background_jobs() {
+  local job
+  for job in $background_jobs; do
+    wait "$job" 2>/dev/null || true
+    background_jobs=${background_jobs# "$job"}
+  done
+}
+
+end_background_jobs() {
+  local job
+  for job in $background_jobs; do kill -TERM -- "-$job" 2>/dev/null || true; done
+  await_background_jobs
+}
+
+# within <seconds> <command>...: ends the command after that time. Not by timeout(1): macOS lacks it, and it would take
+# the command out of our process group.
+within() {
+  local deadline=$((SECONDS + $1)) process
+  shift
+  "$@" &
+  process=$!
+  while kill -0 $process 2>/dev/null; do
+    if [ $SECONDS -ge $deadline ]; then kill -KILL $process 2>/dev/null || true; fi
+    sleep 0.05
+  done
+  wait $process
 }
 
 # one_at_a_time <name>: holds the lock until unlock; concurrent launchers of this checkout wait for each other.
@@ -88,7 +130,7 @@ one_at_a_time() {
   }
   exec 9>"$state/$1.lock"
   command -v flock >/dev/null || return 0
-  if ! flock --nonblock 9; then
+  if ! flock -n 9; then
     say "waiting for another launcher of this checkout ($1)"
     flock 9
   fi

@@ -20,10 +20,20 @@ public sealed class ScenarioTests : ClusterTest
     internal static IReadOnlyList<string> Files { get; } =
         [.. Directory.GetFiles(Path.Combine(ToolProcess.Home, "scenarios"), "*.yaml").Select(path => Path.GetFileName(path)!).OrderByDescending(file => file == Default).ThenByDescending(file => file, StringComparer.Ordinal)];
 
-    // Without --all: what a first run is, and a fault that no other test has.
-    private static readonly string[] Always = [Default, "upgrade-one-node-at-a-time.yaml"];
+    // ZooKeeper, KRaft and a power loss, all on the images of the default scenario.
+    private static readonly string[] FirstTier =
+        [Default, "lose-one-zone-of-three-kraft.yaml", "lose-power-of-one-of-two-sites.yaml"];
 
-    private static IEnumerable<string> Due() => Files.Where(file => OnlyWithAllAttribute.IsAll || Always.Contains(file));
+    // No other test has this fault.
+    private const string SecondTier = "upgrade-one-node-at-a-time.yaml";
+
+    private static IEnumerable<TestCaseData> Due() =>
+    [
+        .. FirstTier.Select(file => new TestCaseData(file).SetCategory(nameof(FirstTier))),
+        .. Files.Except(FirstTier)
+            .Where(file => OnlyWithAllAttribute.IsAll || file == SecondTier)
+            .Select(file => new TestCaseData(file)),
+    ];
 
     // Those of files with both modes: the files' own test takes the first.
     private static IEnumerable<TestScenario> SecondModes() =>

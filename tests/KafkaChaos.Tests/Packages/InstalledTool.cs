@@ -1,3 +1,4 @@
+using System.Reflection;
 using CliWrap;
 using CliWrap.Buffered;
 
@@ -22,6 +23,10 @@ internal sealed class InstalledTool : IDisposable
         ? named
         : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
 
+    // The launcher builds Release, and plain dotnet test builds Debug.
+    private static string Configuration { get; } =
+        typeof(InstalledTool).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
+
     private string Tools => Path.Combine(_folder.FullName, "tools");
 
     /// <summary>Packs what is built in a checkout, and installs the tool from there.</summary>
@@ -30,7 +35,7 @@ internal sealed class InstalledTool : IDisposable
         var installed = new InstalledTool(checkout);
         try
         {
-            await installed.DotnetAsync("pack", Path.Combine(checkout, "KafkaChaos.sln"), "--no-build", "-c", "Release", "-o", installed.Packages);
+            await installed.DotnetAsync("pack", Path.Combine(checkout, "KafkaChaos.sln"), "--no-build", "-c", Configuration, "-o", installed.Packages);
             await installed.DotnetAsync("tool", "install", "KafkaChaos.Tool", "--tool-path", installed.Tools, "--source", installed.Packages);
             return installed;
         }

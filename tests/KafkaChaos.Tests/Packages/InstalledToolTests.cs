@@ -34,7 +34,7 @@ public sealed class InstalledToolTests
     [Test]
     public void The_library_has_the_agent_in_it_and_the_stand_in_beside_it_where_it_was_built_with_that()
     {
-        using var library = ZipFile.OpenRead(Directory.GetFiles(_tool.Packages, "KafkaChaos.?.?.?.nupkg").Single());
+        using var library = ZipFile.OpenRead(Directory.GetFiles(_tool.Packages, "KafkaChaos.?.*.nupkg").Single());
         Assert.That(library.Entries.Select(entry => entry.FullName), Does.Contain("lib/net10.0/KafkaChaos.dll").And.Contain("lib/net10.0/KafkaChaos.Agent.dll"));
         using var reader = new StreamReader(library.GetEntry("KafkaChaos.nuspec")!.Open());
         Assert.That(reader.ReadToEnd(), Does.Contain("id=\"ZooKeeperNetEx\"").And.Not.Contain("id=\"KafkaChaos.Agent\""));

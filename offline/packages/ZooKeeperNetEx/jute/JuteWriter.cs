@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Text;
 
@@ -6,7 +7,7 @@ namespace org.apache.jute;
 /// <summary>Writes one frame in ZooKeeper's encoding: big-endian numbers, lengths before buffers, strings and vectors, -1 for null.</summary>
 internal sealed class JuteWriter
 {
-    private readonly MemoryStream content = new();
+    private readonly ArrayBufferWriter<byte> content = new();
 
     public JuteWriter() => WriteInt(0); // the place of the frame's length
 
@@ -24,7 +25,7 @@ internal sealed class JuteWriter
         content.Write(bytes);
     }
 
-    public void WriteBool(bool value) => content.WriteByte(value ? (byte)1 : (byte)0);
+    public void WriteBool(bool value) => content.Write([value ? (byte)1 : (byte)0]);
 
     public void WriteBuffer(byte[]? value)
     {
@@ -46,7 +47,7 @@ internal sealed class JuteWriter
     /// <summary>The frame with its length before it.</summary>
     public byte[] ToFrame()
     {
-        var frame = content.ToArray();
+        var frame = content.WrittenSpan.ToArray();
         BinaryPrimitives.WriteInt32BigEndian(frame, frame.Length - sizeof(int));
         return frame;
     }

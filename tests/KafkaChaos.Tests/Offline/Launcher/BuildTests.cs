@@ -45,7 +45,7 @@ internal sealed class BuildTests
         _machine.Builds($"echo 'a.csproj : error {error} [x.sln]'; exit 1");
         var ended = await _machine.RunAsync("--help");
         Assert.That((ended.Code, ended.Output), Is.EqualTo((3, "")));
-        Assert.That(ended.Errors, Does.Contain("the solution does not build").And.Contain(error).And.Contain(hint));
+        Assert.That(ended.Errors, Does.Contain("KafkaChaos.Tool does not build").And.Contain(error).And.Contain(hint));
         Assert.That(Builds(), Is.EqualTo(1));
     }
 
@@ -84,6 +84,28 @@ internal sealed class BuildTests
         Assert.That(ended.Code, Is.EqualTo(130), ended.Errors);
         Assert.That(ended.Errors, Does.EndWith("interrupted\n"));
         Assert.That(Directory.Exists($"/proc/{build}"), Is.False);
+    }
+
+    [Test]
+    public async Task Command_BuildsOnlyTheTool_WithoutAnalyzersAndAudit()
+    {
+        await _machine.RunAsync("list");
+        await File.WriteAllTextAsync(_machine.At("checkout/tests/Broken.cs"), "not C#");
+        await _machine.RunAsync("list");
+
+        Assert.That(
+            _machine.Calls.Where(call => call.StartsWith("dotnet build ", StringComparison.Ordinal)),
+            Is.EqualTo(["dotnet build harness/KafkaChaos.Tool -c Release -v:m -p:RunAnalyzers=false -p:NuGetAudit=false"]));
+    }
+
+    [Test]
+    public async Task StrictTests_AfterALenientBuild_BuildAgainWithAnalyzers()
+    {
+        await _machine.RunAsync("test", "--fast");
+        await PlayedMachine.EndAsync(
+            _machine.Start("env", "KAFKACHAOS_STRICT=true", _machine.At("checkout/kafkachaos"), "test", "--fast"));
+
+        Assert.That(_machine.Calls, Has.One.EqualTo("dotnet build KafkaChaos.sln -c Release -v:m"));
     }
 
     private int Builds() => _machine.Calls.Count(call => call.StartsWith("dotnet build ", StringComparison.Ordinal));

@@ -111,4 +111,54 @@ internal sealed class DockerTests
         Assert.That(ended.Code, Is.EqualTo(64), ended.Errors);
         Assert.That(ended.Errors, Does.Contain("frobnicate").And.Not.Contain("Docker"));
     }
+
+    [Test]
+    public async Task FirstRun_GetsItsImagesDuringTheBuild_AndWaitsForThem()
+    {
+        _machine.HasDocker("no engine");
+        await File.WriteAllTextAsync(_machine.At("engine"), "");
+        await _machine.PipeAsync("meeting");
+        _machine.MakesImages("""read -r <"$machine/meeting"; echo "$2" >"$machine/made" """);
+        _machine.Builds("""echo >"$machine/meeting" """);
+        _machine.IsTool("""cat "$machine/made" """);
+
+        var ended = await _machine.RunAsync("run");
+
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "3.9.2\n")), ended.Errors);
+    }
+
+    [TestCase("images")]
+    [TestCase("registry", "docker pull apache/kafka:3.9.2", "docker pull zookeeper:3.9.4")]
+    public async Task FirstRun_WithImagesOrARegistry_BuildsNoImage(string available, params string[] pulls)
+    {
+        _machine.HasDocker("no engine");
+        _machine.MakesImages("");
+        await File.WriteAllTextAsync(_machine.At("engine"), "");
+        await File.WriteAllTextAsync(_machine.At(available), "");
+
+        await _machine.RunAsync("run");
+
+        var pulled = _machine.Calls.Where(call => call.StartsWith("docker pull", StringComparison.Ordinal));
+        Assert.That(pulled, Is.EquivalentTo(pulls));
+        Assert.That(_machine.Calls, Has.None.StartsWith("build "));
+    }
+
+    [Test]
+    public async Task Docker_OnCgroupV2_GetsAnEmptyTopCgroupOnlyInAContainer([Values] bool isContainer)
+    {
+        _machine.IsRoot();
+        _machine.HasPackages();
+        Directory.CreateDirectory(_machine.At("cgroup"));
+        await File.WriteAllTextAsync(_machine.At("cgroup/cgroup.controllers"), "cpu memory\n");
+        await File.WriteAllTextAsync(_machine.At("cgroup/cgroup.procs"), "1\n27\n");
+        if (isContainer)
+        {
+            await File.WriteAllTextAsync(_machine.At("cgroup/cgroup.type"), "domain\n");
+        }
+
+        _machine.IsTool("cat cgroup/init/cgroup.procs cgroup/cgroup.subtree_control; echo ran");
+        var ended = await _machine.RunAsync("run");
+
+        Assert.That(ended.Output, Is.EqualTo(isContainer ? "1\n27\n+cpu +memory\nran\n" : "ran\n"), ended.Errors);
+    }
 }

@@ -13,7 +13,7 @@ internal sealed class PlayedMachine : IDisposable
     private static readonly string[] Real =
     [
         "basename", "bash", "cat", "cksum", "dirname", "env", "find", "flock", "grep", "head", "mkdir", "mkfifo", "mv", "nohup", "paste", "readlink",
-        "rm", "sed", "setsid", "sleep", "sort", "tail", "timeout", "touch", "xargs",
+        "rm", "sed", "setsid", "sleep", "sort", "tail", "touch",
     ];
 
     private static string Launcher { get; } = Path.Combine(Repository.Root, "kafkachaos");
@@ -38,6 +38,9 @@ internal sealed class PlayedMachine : IDisposable
             Executable(At("checkout", Path.GetRelativePath(Repository.Root, file)), Moved(File.ReadAllText(file)));
         }
 
+        const string Scenario = "scenarios/lose-one-zone-of-three.yaml";
+        Directory.CreateDirectory(At("checkout/scenarios"));
+        File.Copy(Path.Combine(Repository.Root, Scenario), At("checkout", Scenario));
         File.WriteAllText(At("checkout/global.json"), """{ "sdk": { "version": "10.0.100" } }""");
         File.WriteAllText(At("checkout/offline/packages/ZooKeeperNetEx/ZooKeeperNetEx.csproj"), "");
         Is("debian");
@@ -81,11 +84,11 @@ internal sealed class PlayedMachine : IDisposable
 
     public void Tests(string script) => File.WriteAllText(At("dotnet-test"), script);
 
-    /// <summary>What <c>offline/images/build base</c> does, which is not there otherwise.</summary>
+    /// <summary>What <c>offline/images/build kafka</c> does, which is not there otherwise.</summary>
     public void MakesImages(string script)
     {
         Directory.CreateDirectory(At("checkout/offline/images"));
-        Script(At("checkout/offline/images/build"), $"[ \"$1\" = base ] || exit 0\n{script}");
+        Script(At("checkout/offline/images/build"), $"[ \"$1\" = kafka ] || exit 0\n{script}");
     }
 
     public void IsTool(string script) => File.WriteAllText(At("dotnet-tool"), script);
@@ -93,8 +96,16 @@ internal sealed class PlayedMachine : IDisposable
     /// <summary>The tool of this build in place of a played one.</summary>
     public void HasTheTool() => IsTool($"exec {Found("dotnet")} {Path.Combine(AppContext.BaseDirectory, "KafkaChaos.Tool.dll")} \"$@\"");
 
-    /// <summary>A docker command to whose questions an engine answers while the file <c>engine</c> is there.</summary>
-    public void HasDocker(string otherwise) => Plays("docker", $"if [ -e \"$machine/engine\" ]; then echo 20.10.24; else echo '{otherwise}' >&2; exit 1; fi");
+    /// <summary>A docker command whose engine answers while the file <c>engine</c> is there.</summary>
+    /// <remarks>It has images only with the file <c>images</c>, and pulls only with <c>registry</c>.</remarks>
+    public void HasDocker(string otherwise) => Plays("docker", $"""
+        if [ ! -e "$machine/engine" ]; then echo '{otherwise}' >&2; exit 1; fi
+        case $1 in
+          image) [ -e "$machine/images" ] ;;
+          pull) [ -e "$machine/registry" ] ;;
+          *) echo 20.10.24 ;;
+        esac
+        """);
 
     /// <summary>An <c>apt-get install</c> that brings docker and a dockerd that goes on until it is ended, its process id in <c>dockerd</c>.</summary>
     public void HasPackages()
@@ -161,6 +172,7 @@ internal sealed class PlayedMachine : IDisposable
     private string Moved(string script) => script
         .Replace("/var/run/", At("run/"), StringComparison.Ordinal)
         .Replace("/run/systemd/", At("systemd/"), StringComparison.Ordinal)
+        .Replace("/sys/fs/cgroup", At("cgroup"), StringComparison.Ordinal)
         .Replace("/var/log", At("log"), StringComparison.Ordinal)
         .Replace("/etc/os-release", At("os-release"), StringComparison.Ordinal);
 

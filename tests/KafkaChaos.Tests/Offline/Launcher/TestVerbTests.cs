@@ -18,6 +18,10 @@ internal sealed class TestVerbTests
           shift
         done
         mkdir -p "$folder"
+        if [ "$file" = KafkaChaos.StandInTests.trx ]; then
+          echo '<Counters total="10" executed="10" passed="10" />' >"$folder/$file"
+          exit
+        fi
         case $file in KafkaChaos.Tests*) which=fast ;; *) which=cluster ;; esac
         echo "the runner's own words on $which tests"
         . "$machine/$which"
@@ -41,10 +45,10 @@ internal sealed class TestVerbTests
     [TearDown]
     public void RemoveMachine() => _machine.Dispose();
 
-    [TestCase(5, 5, 5, 0, "8 passed, 0 failed")]
-    [TestCase(5, 4, 4, 0, "7 passed, 0 failed, 1 skipped")]
-    [TestCase(5, 5, 3, 1, "6 passed, 2 failed")]
-    [TestCase(0, 0, 0, 1, "3 passed, 1 failed")]
+    [TestCase(5, 5, 5, 0, "18 passed, 0 failed")]
+    [TestCase(5, 4, 4, 0, "17 passed, 0 failed, 1 skipped")]
+    [TestCase(5, 5, 3, 1, "16 passed, 2 failed")]
+    [TestCase(0, 0, 0, 1, "13 passed, 1 failed")]
     public async Task The_last_line_is_the_sum_of_both_and_nothing_else(int total, int executed, int passed, int code, string last)
     {
         Counts("fast", total, executed, passed);
@@ -69,7 +73,7 @@ internal sealed class TestVerbTests
             on cluster tests
             failed: Bad("fast <&lt;> *")
             failed: Bad("cluster <&lt;> *")
-            2 passed, 2 failed, 2 skipped
+            12 passed, 2 failed, 2 skipped
 
             """));
     }
@@ -98,7 +102,7 @@ internal sealed class TestVerbTests
             {string.Join('\n', Enumerable.Range(19, 12).Select(line => $"    {line}"))}
             failed: Short
                 1 < 2
-            0 passed, 2 failed, 1 skipped
+            10 passed, 2 failed, 1 skipped
 
             """));
     }
@@ -108,7 +112,7 @@ internal sealed class TestVerbTests
     {
         File.Delete(_machine.At("engine"));
         var ended = await _machine.RunAsync("test", "--fast");
-        Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "the runner's own words on fast tests\n5 passed, 0 failed\n")), ended.Errors);
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "the runner's own words on fast tests\n15 passed, 0 failed\n")), ended.Errors);
     }
 
     [Test]
@@ -116,7 +120,7 @@ internal sealed class TestVerbTests
     {
         File.Delete(_machine.At("engine"));
         var ended = await _machine.RunAsync("test");
-        Assert.That((ended.Code, ended.Output), Is.EqualTo((1, "the runner's own words on fast tests\n5 passed, 1 failed\n")), ended.Errors);
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((1, "the runner's own words on fast tests\n15 passed, 1 failed\n")), ended.Errors);
         Assert.That(ended.Errors, Does.Contain("no Docker engine answers").And.Contain("KafkaChaos.ClusterTests: not run"));
     }
 
@@ -136,7 +140,7 @@ internal sealed class TestVerbTests
     {
         _machine.Tests("exit 1");
         var ended = await _machine.RunAsync("test", "--fast");
-        Assert.That((ended.Code, ended.Output), Is.EqualTo((1, "0 passed, 1 failed\n")), ended.Errors);
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((1, "0 passed, 2 failed\n")), ended.Errors);
     }
 
     [Test]
@@ -169,26 +173,7 @@ internal sealed class TestVerbTests
     }
 
     [Test]
-    public async Task The_base_is_made_beside_the_fast_tests_and_is_there_before_the_cluster_tests()
-    {
-        await _machine.PipeAsync("begun");
-        await _machine.PipeAsync("over");
-        _machine.MakesImages("""
-            echo "$1" >"$machine/begun"
-            read -r <"$machine/over"
-            touch "$machine/made"
-            """);
-        File.AppendAllText(_machine.At("fast"), """
-            [ "$(cat "$machine/begun")" = base ] || passed=0
-            echo >"$machine/over"
-            """);
-        File.AppendAllText(_machine.At("cluster"), """[ -e "$machine/made" ] || passed=0""");
-        var ended = await _machine.RunAsync("test");
-        Assert.That(ended.Output, Does.EndWith("\n8 passed, 0 failed\n"), ended.Errors);
-    }
-
-    [Test]
-    public async Task A_SIGTERM_to_the_launcher_alone_ends_the_making_of_the_base_too()
+    public async Task A_SIGTERM_to_the_launcher_alone_ends_the_making_of_images_too()
     {
         await _machine.PipeAsync("making");
         await _machine.PipeAsync("testing");
@@ -198,7 +183,7 @@ internal sealed class TestVerbTests
             echo $$ >"$machine/making"
             read -r <>"$machine/nothing"
             """);
-        _machine.Tests("""
+        _machine.Builds("""
             echo >"$machine/testing"
             read -r <>"$machine/nothing"
             """);
@@ -213,15 +198,15 @@ internal sealed class TestVerbTests
     }
 
     [Test]
-    public async Task Root_on_Debian_gets_a_browser_before_the_fast_tests_begin()
+    public async Task Root_on_Debian_gets_a_browser_before_the_second_tier_begins()
     {
         _machine.IsRoot();
         _machine.Plays("apt-cache", "exit 100");
         _machine.Plays("apt-get", "touch \"$machine/browser\"");
         File.AppendAllText(_machine.At("fast"), """[ -e "$machine/browser" ] || passed=0""");
-        var ended = await _machine.RunAsync("test", "--fast");
-        Assert.That(ended.Output, Does.EndWith("\n5 passed, 0 failed\n"), ended.Errors);
-        Assert.That(_machine.Calls, Has.One.Match("^apt-get install .*--no-install-recommends chromium$"));
+        var ended = await _machine.RunAsync("test", "--second-tier");
+        Assert.That(ended.Output, Does.EndWith("\n8 passed, 0 failed\n"), ended.Errors);
+        Assert.That(_machine.Calls, Has.One.Match("^apt-get install .*--no-install-recommends chromium "));
     }
 
     [TestCase("chromium")]
@@ -230,7 +215,18 @@ internal sealed class TestVerbTests
     {
         _machine.IsRoot();
         _machine.Plays(browser, "");
-        var ended = await _machine.RunAsync("test", "--fast");
+        _machine.Plays("apt-get", "");
+        var ended = await _machine.RunAsync("test", "--second-tier");
+        Assert.That(ended.Code, Is.Zero, ended.Errors);
+        Assert.That(_machine.Calls, Has.Some.StartsWith("apt-get").And.None.Contains("chromium"));
+    }
+
+    [Test]
+    public async Task FirstTier_EvenAsRoot_InstallsNothing()
+    {
+        _machine.IsRoot();
+        _machine.Plays("apt-get", "");
+        var ended = await _machine.RunAsync("test");
         Assert.That(ended.Code, Is.Zero, ended.Errors);
         Assert.That(_machine.Calls, Has.None.StartsWith("apt-get"));
     }

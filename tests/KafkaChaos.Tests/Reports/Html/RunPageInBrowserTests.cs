@@ -6,6 +6,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Reports;
 
 /// <summary>The page of a run as people see it: in Chromium.</summary>
+[SecondTier]
 public sealed class RunPageInBrowserTests
 {
     private const string Clock = "document.getElementById('clock').textContent";

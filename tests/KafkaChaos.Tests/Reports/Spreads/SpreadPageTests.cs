@@ -60,7 +60,7 @@ public sealed class SpreadPageTests
         Assert.That((SpreadWords.Traffic(column.Topology, 10_000_000), SpreadWords.Traffic(Column(Layouts[0], lost: 0).Topology, 10_000_000)), Is.EqualTo(("1,920 GB a day", "0 GB a day")));
     }
 
-    [Test]
+    [Test, SecondTier]
     public async Task ThePageIsSoundForEveryone()
     {
         IReadOnlyList<SpreadColumn> columns = [Column(Layouts[0], lost: 812), Column(Layouts[1], lost: 0, waits: true), Column(Layouts[2], lost: 0), Column(Layouts[3], lost: 0) with { Trouble = "Inconclusive. <b>A busy machine.</b>" }];
