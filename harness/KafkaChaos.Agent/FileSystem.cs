@@ -9,7 +9,7 @@ internal sealed partial class FileSystem : IFileSystem
     // _IOR('X', 125, __u32) and EXT4_GOING_FLAGS_NOLOGFLUSH of linux/fs/ext4/ext4.h.
     private const uint ShutDownCall = 0x8004587D;
     private const int WithoutFlush = 2;
-    private const int OpenDirectory = 0x10000 | 0x80000;
+    private const int CloseOnExec = 0x80000;
     private const int StatusBytes = 256;
     private const int MajorAt = 136;
     private const int EmptyPath = 0x1000;
@@ -27,7 +27,8 @@ internal sealed partial class FileSystem : IFileSystem
     /// <exception cref="InvalidOperationException">As <see cref="IMachine.Reach"/>.</exception>
     public static FileSystem Open(string path, int loop)
     {
-        var descriptor = OpenFile(path, OpenDirectory);
+        // The slash demands a folder, as O_DIRECTORY would. That flag has another value on each architecture.
+        var descriptor = OpenFile($"{path}/", CloseOnExec);
         if (descriptor < 0)
         {
             throw LastError.Refusal($"{path} cannot be opened");

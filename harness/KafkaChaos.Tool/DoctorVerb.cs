@@ -21,7 +21,12 @@ internal static class DoctorVerb
             var read = ScenarioReader.Read(BuiltIns.Find(parsed.GetValue(scenario)!));
             var whose = read.Scenario ?? throw new ScenarioException(read.Problems);
             var folder = parsed.GetValue(runs)!;
-            IReadOnlyList<MachineFact> facts = [.. await MachineReport.InspectAsync(whose, Home.Files, folder, token), .. DiskSpeed.Look(folder, HardwareAdvice.SlowestSync) is { } speed ? [speed] : Array.Empty<MachineFact>()];
+            var facts = await MachineReport.InspectAsync(whose, Home.Files, folder, Console.Error.WriteLine, token);
+            if (DiskSpeed.Look(folder, HardwareAdvice.SlowestSync) is { } speed)
+            {
+                facts = [.. facts, speed];
+            }
+
             DoctorConsole.Write(facts, whose.Name);
             foreach (var advice in HardwareAdvice.Of(whose.Topology))
             {

@@ -10,7 +10,7 @@ public sealed class Shared
     internal static DockerEngine Engine { get; private set; } = null!;
 
     [OneTimeSetUp]
-    public static async Task Connect() => Engine = await DockerEngine.ConnectAsync(CancellationToken.None);
+    public static async Task Connect() => Engine = await EngineSupport.ConnectAsync(CancellationToken.None);
 
     [OneTimeTearDown]
     public static void Disconnect() => Engine.Dispose();

@@ -44,6 +44,9 @@ public sealed class ToolContainerTests : ClusterTest
         Assert.That(Directory.GetFiles(Results, "report.html", SearchOption.AllDirectories), Is.Not.Empty);
         Assert.That((await Command.TryAsync("", Results, "find", ".", "-user", "root")).Output, Is.Empty);
 
+        (code, output) = await ToolProcess.RunWithinAsync(desk, "doctor", scenario, "--runs", Results);
+        Assert.That(code, Is.Zero, output);
+
         File.WriteAllText(scenario, Topologies.NothingYet);
         using var tool = ToolProcess.StartWithin(desk, null, "run", scenario, "--runs", Results);
         await tool.PrintedAsync("load");

@@ -29,25 +29,22 @@ public sealed class FaultFactsTests
     [Test]
     public void WithoutTheAgentsImageItsFaultsAreNotPossible()
     {
-        var seen = FaultFacts.Of(Bare, [AgentFacts.Of(isHere: false, "no runtime")]).ToDictionary(fact => fact.Subject);
+        var seen = FaultFacts.Of(Bare, [AgentFacts.Of(NoRuntime, isRequired: false)]).ToDictionary(fact => fact.Subject);
         foreach (var fault in (string[])["power-off", "isolate", "slow: delay", "slow: loss", "slow: rate", "fill-disk", "wipe"])
         {
-            Assert.That(seen[$"fault {fault}"].Seen, Does.StartWith("not possible").And.Contain("agent's image: can't be built: no runtime"), fault);
+            Assert.That(seen[$"fault {fault}"].Seen, Does.StartWith("not possible").And.Contain("agent: It ended. no runtime"), fault);
         }
 
         Assert.That(seen["fault kill"].State, Is.EqualTo(FactState.Good));
     }
 
-    [TestCase(true, null, "Good", "image kafkachaos/agent:")]
-    [TestCase(false, null, "Good", "no image yet. The first run that needs it builds it")]
-    [TestCase(true, "no runtime", "Good", "image kafkachaos/agent:")]
-    [TestCase(false, "no runtime", "Limited", "can't be built: no runtime")]
-    public void TheAgentsImageIsAtHandOrCanBeMade(bool isHere, string? missing, string state, string seen)
-    {
-        var fact = AgentFacts.Of(isHere, missing);
-        Assert.That(fact.State.ToString(), Is.EqualTo(state));
-        Assert.That(fact.Seen, Does.Contain(seen));
-    }
+    private static EnvironmentException NoRuntime => new("It ended.", "here", "no runtime", "a runtime", "install one");
+
+    [TestCase(true, true, FactState.Good)]
+    [TestCase(false, false, FactState.Limited)]
+    [TestCase(false, true, FactState.Missing)]
+    public void Agent_ThatCannotStart_IsMissingIfTheScenarioNeedsIt(bool starts, bool isRequired, FactState expected) =>
+        Assert.That(AgentFacts.Of(starts ? null : NoRuntime, isRequired).State, Is.EqualTo(expected));
 
     [Test]
     public void AnEngineWithoutRootCannotBreakNetworksAndDisks()

@@ -63,7 +63,7 @@ internal sealed class DockerPlatform : IPlatform
     /// <param name="token">Ends the search for the engine.</param>
     /// <exception cref="EnvironmentException">There is no engine that a run could use.</exception>
     public static Task<DockerPlatform> ConnectAsync(DockerOptions options, Action<string> say, CancellationToken token) =>
-        EngineFailure.ReportAsync(async () => new DockerPlatform(await DockerEngine.ConnectAsync(token), options, say));
+        EngineFailure.ReportAsync(async () => new DockerPlatform(await EngineSupport.ConnectAsync(token), options, say));
 
     public Task<PlatformFacts> PrepareAsync(Scenario scenario, CancellationToken token) => EngineFailure.ReportAsync(async () =>
     {

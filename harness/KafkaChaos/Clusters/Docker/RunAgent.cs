@@ -9,12 +9,20 @@ internal sealed class RunAgent(DockerEngine engine, DockerOptions options, RunId
 {
     private const int Attempts = 2;
 
+    /// <summary>The parts of a scenario that only the agent can do.</summary>
+    public static List<string> RequiredFor(Scenario scenario) =>
+    [
+        .. scenario.Steps.Select(step => step.Fault).Distinct()
+            .Where(fault => (AgentRightsOf.Faults([fault]) & ~AgentRights.Processes) != 0)
+            .Select(fault => $"{fault}"),
+        .. scenario.Topology.Distances.Count > 0 ? ["distance"] : Array.Empty<string>(),
+    ];
+
     /// <summary>Refuses a run that was to do without the agent, and cannot.</summary>
     /// <exception cref="EnvironmentException">A step needs it.</exception>
     public static void Require(Scenario scenario, bool agent)
     {
-        var needing = scenario.Steps.Select(step => step.Fault).Where(fault => (AgentRightsOf.Faults([fault]) & ~AgentRights.Processes) != 0).Distinct().Select(fault => $"{fault}")
-            .Concat(scenario.Topology.Distances.Count > 0 ? ["distance"] : []).ToList();
+        var needing = RequiredFor(scenario);
         if (!agent && needing.Count > 0)
         {
             throw new EnvironmentException(

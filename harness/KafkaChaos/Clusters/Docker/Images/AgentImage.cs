@@ -16,17 +16,34 @@ internal sealed class AgentImage(DockerEngine engine, string? home, Action<strin
     /// <summary>On every image of the agent.</summary>
     public const string Kind = "kafkachaos.kind=agent";
 
-    private const string Pulled = "debian:trixie-slim";
-    // Those that the agent runs and a slim Debian lacks.
-    private static readonly string Packages = OwnImage.Install("e2fsprogs iproute2 iptables");
+    /// <summary>The official image that it is built on.</summary>
+    public const string Pulled = "debian:trixie-slim";
 
-    // The last line finds out whether this runtime can run there: one that a distribution built itself may want a newer C library.
+    /// <summary>The packages that the agent runs and a slim Debian lacks.</summary>
+    public const string DebianPackages = "e2fsprogs iproute2 iptables";
+
+    private static readonly string Packages = OwnImage.Install(DebianPackages);
+
+    private const string Libraries = "/opt/libraries";
+
+    // A runtime that a distribution built itself may need libunwind, musl or a newer glibc. Then it is started by this
+    // machine's loader with this machine's libraries, and the programs that the agent runs keep Debian's. The runtime
+    // looks for its files beside the running program and demands that it is called dotnet, so the loader takes that
+    // place. Debian's libraries are tried first because a glibc before 2.33 lacks calls that the agent makes.
     private static readonly string Program = $"""
-        COPY opt/dotnet /opt/dotnet
-        COPY opt/agent /opt/agent
+        COPY opt /opt
         ENV DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=1 DOTNET_EnableDiagnostics=0 DOTNET_TieredPGO=0
-        ENTRYPOINT ["{string.Join("\", \"", AgentProgram.Command)}"]
-        RUN ["{string.Join("\", \"", AgentProgram.Command)}"]
+        ENTRYPOINT ["/bin/sh", "/opt/agent/start"]
+        RUN set -e; \
+            start='{string.Join(' ', AgentProgram.Command)}'; \
+            if ! $start; then \
+              mv /opt/dotnet/dotnet {Libraries}/; \
+              mv {Libraries}/{SystemLibraries.Loader} /opt/dotnet/dotnet; \
+              ln -s /opt/dotnet/host /opt/dotnet/shared {Libraries}/; \
+              start='/opt/dotnet/dotnet --library-path {Libraries} {Libraries}/dotnet {AgentProgram.Command[^1]}'; \
+              $start; \
+            fi; \
+            printf 'exec %s "$@"' "$start" > /opt/agent/start
 
         """;
 
@@ -41,6 +58,9 @@ internal sealed class AgentImage(DockerEngine engine, string? home, Action<strin
 
     /// <summary>What it is called.</summary>
     internal string Reference { get; init; } = Name;
+
+    /// <summary>What goes into it.</summary>
+    internal AgentProgram Content { get; init; } = AgentProgram.Here;
 
     /// <returns>The image's name.</returns>
     /// <exception cref="EnvironmentException">It can be made in no way.</exception>
@@ -68,21 +88,29 @@ internal sealed class AgentImage(DockerEngine engine, string? home, Action<strin
 
     private async Task MakeAsync(CancellationToken token)
     {
-        if (AgentProgram.Here.Missing is { } missing)
+        if (Content.Missing is { } missing)
         {
             throw Refused([missing], "run KafkaChaos on an installed .NET runtime (dotnet --list-runtimes)");
         }
 
-        var recipe = new ImageRecipe(Reference, Pulled, Packages + Program, Program, Kind, WriteFiles);
+        var libraries = await SystemLibraries.FindAsync(Content.Binaries, token);
+        var recipe = new ImageRecipe(
+            Reference, Pulled, Packages + Program, Program, Kind, context => WriteFiles(context, libraries));
         if (await new OwnImage(engine, home, say) { Mirror = Mirror }.MakeAsync(recipe, token) is { } refusals)
         {
             throw Refused(refusals, $"make a registry of images reachable that has {Pulled} (or name one in {ImageMirror.Variable}), and Debian's packages (or name a mirror in {OwnImage.DebianMirror})");
         }
     }
 
-    private static void WriteFiles(TarWriter context)
+    private void WriteFiles(TarWriter context, IReadOnlyDictionary<string, string> libraries)
     {
-        foreach (var (path, content) in AgentProgram.Here.Files())
+        foreach (var (name, path) in libraries)
+        {
+            using var library = File.OpenRead(path);
+            OwnImage.Write(context, $"{Libraries.TrimStart('/')}/{name}", library);
+        }
+
+        foreach (var (path, content) in Content.Files())
         {
             using var data = new MemoryStream(content);
             OwnImage.Write(context, path, data);

@@ -12,7 +12,7 @@ namespace KafkaChaos.Clusters;
 /// <param name="Framework">The folder of the runtime's assemblies, which is named by their version.</param>
 internal sealed record AgentProgram(string Assembly, string Framework)
 {
-    /// <summary>What starts it in its container.</summary>
+    /// <summary>What starts it in its container, if the runtime works with Debian's libraries.</summary>
     public static IReadOnlyList<string> Command { get; } = ["/opt/dotnet/dotnet", "/opt/agent/KafkaChaos.Agent.dll"];
 
     private const string FrameworkName = "Microsoft.NETCore.App";
@@ -34,6 +34,10 @@ internal sealed record AgentProgram(string Assembly, string Framework)
         !File.Exists(Assembly) ? "KafkaChaos.Agent.dll is not beside this program"
         : !File.Exists(Path.Combine(Root, "dotnet")) || Resolver() is null ? $"this program does not run on an installed .NET runtime, but on files of its own in {Framework}"
         : null;
+
+    /// <summary>Its native files on this machine.</summary>
+    public IReadOnlyList<string> Binaries =>
+        [Path.Combine(Root, "dotnet"), Resolver()!, .. NativeParts.Select(file => Path.Combine(Framework, file))];
 
     /// <summary>Every file by its path in the container.</summary>
     public IReadOnlyDictionary<string, byte[]> Files()

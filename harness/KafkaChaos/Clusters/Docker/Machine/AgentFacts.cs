@@ -1,26 +1,48 @@
+using KafkaChaos.Agents;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
 
-/// <summary>Whether the agent's image is at hand, or can be made.</summary>
+/// <summary>Finds out whether the agent starts, by starting it.</summary>
 internal static class AgentFacts
 {
-    /// <param name="engine">Where images are.</param>
-    /// <param name="token">Ends the look.</param>
-    public static async Task<MachineFact> LookAsync(DockerEngine engine, CancellationToken token) =>
-        Of(await new AgentImage(engine, null, _ => { }).IsHereAsync(token), AgentProgram.Here.Missing);
+    private const string Subject = "agent";
+    private const string Needed = "faults power-off, isolate, slow, fill-disk and wipe, and kills at the same instant";
 
-    /// <param name="isHere">Whether the image is at hand.</param>
-    /// <param name="missing">Why what goes into it is not; null where it is.</param>
-    public static MachineFact Of(bool isHere, string? missing)
+    /// <summary>Builds the agent's image if needed, starts the agent with every right, and removes it again.</summary>
+    /// <returns>Why it does not start; null if it does.</returns>
+    public static async Task<EnvironmentException?> TryStartAsync(
+        DockerEngine engine, string? home, Action<string> log, CancellationToken cancellationToken)
     {
-        const string subject = "agent's image";
-        const string needed = "faults pause, power-off, isolate, slow, fill-disk and wipe, and kills at the same instant";
-        return (isHere, missing) switch
+        const AgentRights rights = AgentRights.Processes | AgentRights.Networks | AgentRights.Disks;
+        var run = RunIdentity.New();
+        using var held = RunLock.Take(run);
+        try
         {
-            (true, _) => new(subject, FactState.Good, $"image {AgentImage.Name}", needed, null),
-            (_, null) => new(subject, FactState.Good, "no image yet. The first run that needs it builds it, from a Debian image or from Debian's packages", needed, null),
-            _ => new(subject, FactState.Limited, $"can't be built: {missing}", needed, "install the .NET runtime and run KafkaChaos on it. Kills, stops, starts and pauses work without the agent"),
-        };
+            await new AgentImage(engine, home, log).GetAsync(cancellationToken);
+            await using var agent = await Agent.StartAsync(engine, home, run, held, rights, cancellationToken);
+            return null;
+        }
+        catch (EnvironmentException failure)
+        {
+            return failure;
+        }
+        finally
+        {
+            await new Cleaner(engine).RemoveAsync(run.Id, ownerDied: false, CancellationToken.None);
+        }
+    }
+
+    /// <param name="failure">Why the agent does not start; null if it does.</param>
+    /// <param name="isRequired">Whether the scenario can't run without it.</param>
+    public static MachineFact Of(EnvironmentException? failure, bool isRequired)
+    {
+        if (failure is null)
+        {
+            return new(Subject, FactState.Good, $"it starts, from the image {AgentImage.Name}", Needed, null);
+        }
+
+        var state = isRequired ? FactState.Missing : FactState.Limited;
+        return new(Subject, state, $"{failure.What} {failure.Seen}", Needed, failure.Remedy);
     }
 }

@@ -16,13 +16,13 @@ internal static class EngineFacts
     {
         try
         {
-            return (await DockerEngine.ConnectAsync(token), null);
+            return (await EngineSupport.ConnectAsync(token), null);
         }
         catch (EnvironmentException problem) when (ToolImage.IsThis || problem is not EngineElsewhereException)
         {
             return (null, Of(problem));
         }
-        catch (Exception problem) when (!token.IsCancellationRequested)
+        catch (Exception problem) when (!token.IsCancellationRequested && problem is not EngineElsewhereException)
         {
             return (null, new("Docker", FactState.Missing, $"{problem.GetType().Name}: {problem.Message}", Needed, "start Docker, until this works: docker info"));
         }

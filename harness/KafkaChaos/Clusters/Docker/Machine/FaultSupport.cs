@@ -19,7 +19,7 @@ public static class FaultSupport
     /// <exception cref="EnvironmentException">There is no engine that a run could use.</exception>
     public static async Task<Func<IReadOnlyList<Step>, IReadOnlyList<FaultObstacle>>> LookAsync(CancellationToken token)
     {
-        using var engine = await DockerEngine.ConnectAsync(token);
+        using var engine = await EngineSupport.ConnectAsync(token);
         var kernel = Kernel.Read();
         var limits = EngineFacts.Of(engine).Where(fact => fact.State != FactState.Good).ToList();
         return steps => Of(steps, kernel, limits);

@@ -9,32 +9,59 @@ public static class MachineReport
     // Two cores run three members and three brokers beside the clients (tried); on one, elections are late for want of it.
     private const int EnoughCores = 2;
 
-    /// <summary>Looks at engine, room, kernel, packages and images. Changes nothing, pulls nothing, and needs no root.</summary>
+    /// <summary>Looks at engine, room, kernel, packages and images. It starts the agent, whose image stays, and needs no root.</summary>
     /// <param name="scenario">Whose need is compared.</param>
     /// <param name="home">The project's folder; null where the tool was not started from one.</param>
     /// <param name="runs">The folder of run folders; need not exist.</param>
     /// <param name="token">Ends the look.</param>
     /// <returns>In the order in which a person should read them. What cannot be found is a fact too.</returns>
     /// <exception cref="OperationCanceledException"><paramref name="token"/> was cancelled.</exception>
-    public static async Task<IReadOnlyList<MachineFact>> InspectAsync(Scenario scenario, string? home, string runs, CancellationToken token)
+    public static Task<IReadOnlyList<MachineFact>> InspectAsync(Scenario scenario, string? home, string runs, CancellationToken token) =>
+        InspectAsync(scenario, home, runs, _ => { }, token);
+
+    /// <summary>The same, with a log of the steps that take time.</summary>
+    internal static async Task<IReadOnlyList<MachineFact>> InspectAsync(
+        Scenario scenario, string? home, string runs, Action<string> log, CancellationToken token)
     {
         var (connected, problem) = await EngineFacts.ConnectAsync(token);
+        if (problem is not null && !OperatingSystem.IsLinux())
+        {
+            // The nodes would run in Docker's virtual machine, so nothing else about this machine matters.
+            return [problem];
+        }
+
         using var engine = connected;
-        var (own, hosts) = engine is null ? (scenario.Topology, []) : await HostFacts.LookAsync(engine, scenario.Topology, token);
-        var limits = engine is null ? [] : EngineFacts.Of(engine).Where(fact => fact.State != FactState.Good).ToList();
+        var (own, hosts) = engine is null
+            ? (scenario.Topology, [])
+            : await HostFacts.LookAsync(engine, scenario.Topology, token);
+        var need = scenario.Expect.Alerts.Count > 0 ? ResourceNeed.Observed(own) : ResourceNeed.Of(own);
         var kernel = Kernel.Read();
-        var agent = engine is null ? null : await AgentFacts.LookAsync(engine, token);
-        return
+        List<MachineFact> common =
         [
-            .. engine is null ? [problem!] : EngineFacts.Of(engine),
             Cores(Environment.ProcessorCount),
-            .. SpaceFacts.Look(scenario.Expect.Alerts.Count > 0 ? ResourceNeed.Observed(own) : ResourceNeed.Of(own), engine?.Info.DockerRootDir, runs),
+            .. SpaceFacts.Look(need, engine?.Info.DockerRootDir, runs),
             .. hosts,
             .. await ImageFacts.LookAsync(scenario, home, engine, token),
-            .. agent is null ? [] : new[] { agent },
-            .. engine is null ? [] : new[] { await MonitoringFacts.LookAsync(engine, home, token) },
+        ];
+        if (engine is null)
+        {
+            return [problem!, .. common, .. KernelFacts.Of(kernel)];
+        }
+
+        var agentFailure = await AgentFacts.TryStartAsync(engine, home, log, token);
+        var agent = AgentFacts.Of(agentFailure, isRequired: RunAgent.RequiredFor(scenario).Count > 0);
+
+        // Each fault that needs the agent refers to its row, and doesn't repeat the log of a failed build.
+        var briefly = agent with { Seen = "it doesn't start", Remedy = "see the agent above" };
+        var limits = EngineFacts.Of(engine).Append(briefly).Where(fact => fact.State != FactState.Good).ToList();
+        return
+        [
+            .. EngineFacts.Of(engine),
+            .. common,
+            agent,
+            await MonitoringFacts.LookAsync(engine, home, token),
             .. KernelFacts.Of(kernel),
-            .. engine is null ? [] : FaultFacts.Of(kernel, agent is { State: not FactState.Good } ? [.. limits, agent] : limits),
+            .. FaultFacts.Of(kernel, limits),
         ];
     }
 

@@ -1,0 +1,18 @@
+using KafkaChaos.Clusters;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Clusters;
+
+/// <summary>The names are those that Podman 4.3 and Docker 20.10 report.</summary>
+internal sealed class EngineSupportTests
+{
+    [TestCase("Podman Engine", "name=seccomp,profile=default", "Podman's socket")]
+    [TestCase("Podman Engine", "name=rootless", "Podman's socket")]
+    [TestCase("Engine", "name=rootless", "rootless Docker")]
+    public void Engine_OnWhichRunsFail_IsNamed(string component, string option, string expected) =>
+        Assert.That(EngineSupport.Obstacle([component], [option]), Does.Contain(expected));
+
+    [Test]
+    public void Docker_AsRootWithMappedUsers_IsAccepted() =>
+        Assert.That(EngineSupport.Obstacle(["Engine", "containerd"], ["name=userns"]), Is.Null);
+}
