@@ -1,0 +1,50 @@
+# Runs a suite of KafkaChaos in a team's own project. docs/nightly.md shows how to include it.
+variables:
+  KAFKACHAOS_SCENARIOS: scenarios
+  KAFKACHAOS_OPTIONS: --repeat-inconclusive 1
+
+.kafkachaos:
+  stage: test
+  image: mcr.microsoft.com/dotnet/sdk:10.0
+  before_script:
+    # The tool lies outside the project, whose own MSBuild and NuGet files would apply to its build.
+    - |
+      tool=$(mktemp -d)
+      git -C "$tool" init --quiet
+      git -C "$tool" fetch --quiet --depth 1 -- \
+        "${KAFKACHAOS_REPOSITORY:?set it to the Git address of KafkaChaos}" \
+        "${KAFKACHAOS_REF:?set it to a tag or a full commit id of KafkaChaos}"
+      git -C "$tool" checkout --quiet FETCH_HEAD
+      export KAFKACHAOS_PIPELINE="$CI_PIPELINE_ID"
+
+kafkachaos:
+  extends: .kafkachaos
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+  parallel: 4
+  timeout: 2 hours
+  script:
+    # Docker's storage doesn't work on a container's own file system, and the folder of builds is a volume.
+    - export KAFKACHAOS_DOCKER_DATA="$CI_BUILDS_DIR/kafkachaos-docker-$CI_PROJECT_ID-$CI_CONCURRENT_ID"
+    - KAFKACHAOS_SHARD="${CI_NODE_INDEX:-1}/${CI_NODE_TOTAL:-1}" bash "$tool/.ci/nightly"
+  artifacts:
+    when: always
+    paths: [runs]
+
+kafkachaos-report:
+  extends: .kafkachaos
+  needs: [kafkachaos]
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+      when: always
+  cache:
+    key: kafkachaos-nights
+    paths: [runs/suite.json]
+    when: always
+  script:
+    - KAFKACHAOS_MERGE=true bash "$tool/.ci/nightly"
+  artifacts:
+    when: always
+    paths: [runs]
+    reports:
+      junit: runs/junit.xml

@@ -1,0 +1,22 @@
+name: CI
+on:
+  push:
+    branches: [main]
+  pull_request:
+permissions:
+  contents: read
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+      # The second tier needs root, and runs the tool as another user, who must be able to read the checkout.
+      - run: |
+          sudo cp -R . /opt/kafkachaos
+          sudo env "PATH=$PATH" CI=true /opt/kafkachaos/.ci/run

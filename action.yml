@@ -1,0 +1,39 @@
+name: KafkaChaos
+description: Break a real Kafka cluster in containers, and check that it keeps its quorum and its records.
+
+inputs:
+  scenarios:
+    description: A batch file, or scenario files, folders and built-in names, one on each line.
+    default: scenarios
+  topology:
+    description: Your own layout, in place of each scenario's.
+    default: ""
+  shard:
+    description: The part of the suite that this job runs, such as 2/4.
+    default: ""
+  merge:
+    description: With true, nothing runs, and the results of all shards in the folder of runs become one suite.
+    default: "false"
+  options:
+    description: More options of kafkachaos run, separated by spaces.
+    default: --repeat-inconclusive 1
+  runs:
+    description: The folder in your workspace that gets the results.
+    default: runs
+
+runs:
+  using: composite
+  steps:
+    - uses: actions/setup-dotnet@v5
+      with:
+        dotnet-version: 10.0.x
+    # Inputs are passed as variables, so that no shell reads them as code.
+    - shell: bash
+      env:
+        KAFKACHAOS_SCENARIOS: ${{ inputs.scenarios }}
+        KAFKACHAOS_TOPOLOGY: ${{ inputs.topology }}
+        KAFKACHAOS_SHARD: ${{ inputs.shard }}
+        KAFKACHAOS_MERGE: ${{ inputs.merge }}
+        KAFKACHAOS_OPTIONS: ${{ inputs.options }}
+        KAFKACHAOS_RUNS: ${{ inputs.runs }}
+      run: KAFKACHAOS_PIPELINE="$GITHUB_RUN_ID" exec bash "$GITHUB_ACTION_PATH/.ci/nightly"
