@@ -88,8 +88,11 @@ public sealed class LaunchTests : ClusterTest
         var (node, images) = (topology.Nodes.Single(), await ImageSource.GetAllAsync(Engine, topology, topology.Releases, ToolProcess.Home, TestContext.Out.WriteLine, CancellationToken.None));
         var network = await RunNetwork.CreateAsync(Engine, _run, _run.Labels(_held), CancellationToken.None);
         var sandboxes = new Sandboxes(Engine, _run, network with { Bridge = "kc-nowhere" }, new Dictionary<string, string> { [node.Name] = network.Address(0) });
-        var sandbox = await sandboxes.StartAsync(node, images.Values.Single(), _run.Labels(_held), CancellationToken.None);
-        Assert.That(sandboxes.Refusal, Does.Contain("\"kc-nowhere\" is wrong: Device does not exist"));
+        var image = images.Values.Single();
+
+        // An official image is never asked to link itself. Here it is, and fails for whatever it lacks first.
+        var sandbox = await sandboxes.StartAsync(node, image with { HasNetworkTools = true }, _run.Labels(_held), CancellationToken.None);
+        Assert.That(sandboxes.Refusal, image.HasNetworkTools ? Does.Contain("\"kc-nowhere\" is wrong") : Is.Not.Null);
         Assert.That(sandbox.IpAddress, Is.EqualTo(network.Address(0)));
     }
 

@@ -13,12 +13,12 @@ internal sealed partial class LoopbackRegistry : IAsyncDisposable
     // As Command says it.
     private const int NoProgram = 127;
 
-    private readonly Process _process;
+    private readonly List<Process> _processes;
     private readonly DirectoryInfo _folder;
 
     private LoopbackRegistry(Process process, DirectoryInfo folder, string address)
     {
-        _process = process;
+        _processes = [process];
         _folder = folder;
         Address = address;
     }
@@ -60,11 +60,27 @@ internal sealed partial class LoopbackRegistry : IAsyncDisposable
         }
     }
 
+    /// <summary>Serves the same images in another network namespace, too.</summary>
+    /// <param name="within">A command that runs the one behind it there.</param>
+    /// <param name="address">Host and port on that namespace's loopback.</param>
+    public Task ServeWithinAsync(IReadOnlyList<string> within, string address)
+    {
+        var program = Path.Combine(_folder.FullName, "usr", "bin", Package);
+        var configuration = Path.Combine(_folder.FullName, "registry.yml");
+        string[] arguments = [$"REGISTRY_HTTP_ADDR={address}", .. within, program, "serve", configuration];
+        _processes.Add(Process.Start(new ProcessStartInfo("env", arguments) { RedirectStandardError = true })!);
+        return AddressAsync(_processes[^1]);
+    }
+
     public async ValueTask DisposeAsync()
     {
-        _process.Kill();
-        await _process.WaitForExitAsync();
-        _process.Dispose();
+        foreach (var process in _processes)
+        {
+            process.Kill();
+            await process.WaitForExitAsync();
+            process.Dispose();
+        }
+
         _folder.Delete(recursive: true);
     }
 

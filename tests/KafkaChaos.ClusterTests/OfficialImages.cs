@@ -1,5 +1,6 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
+using KafkaChaos.Tests;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
@@ -33,12 +34,44 @@ internal static class OfficialImages
         """;
 
     /// <summary>Makes both from images that can be had, official or of offline/images, pushes them, and removes them from the engine.</summary>
-    public static async Task PushAsync(DockerEngine engine, LoopbackRegistry registry, Action<string> say)
+    /// <param name="engine">Builds them.</param>
+    /// <param name="registry">Gets them.</param>
+    /// <param name="say">Told what takes time.</param>
+    /// <param name="library">Stands before names without an owner; Docker Hub itself has <c>library/</c> there.</param>
+    public static async Task PushAsync(
+        DockerEngine engine, LoopbackRegistry registry, Action<string> say, string library = "")
     {
         var source = new ImageSource(engine, ToolProcess.Home, say) { Mirror = ImageMirror.Public };
-        await PushAsync(source, NodeKind.ZooKeeper, "3.9.4", $"{registry.Address}/zookeeper:3.9.4", ZooKeeper, registry);
+        await PushAsync(source, NodeKind.ZooKeeper, "3.9.4", $"{registry.Address}/{library}zookeeper:3.9.4", ZooKeeper, registry);
         await PushAsync(source, NodeKind.Kafka, "3.9.2", $"{registry.Address}/apache/kafka:3.9.2", Kafka, registry);
     }
+
+    /// <summary>Pushes a minimal Debian for the agent. It carries its own package mirror, to work without a network.</summary>
+    public static Task PushDebianAsync(LoopbackRegistry registry) => Bash.RunAsync(
+        Path.GetTempPath(),
+        """
+        work=$(mktemp -d)
+        trap 'rm -rf --one-file-system "$work"' EXIT
+        chmod 755 "$work"
+        mmdebstrap --variant=apt --customize-hook='chroot "$1" sh -ec "$mirror"' "$release" "$work/debian.tar"
+        docker import "$work/debian.tar" "$name"
+        docker push --quiet "$name"
+        docker image rm "$name"
+        """,
+        ("name", $"{registry.Address}/library/{AgentImage.Pulled}"),
+        ("release", AgentImage.Pulled.Split(':', '-')[1]),
+        ("mirror", $"""
+            mkdir /srv/mirror && cd /srv/mirror
+            apt-get install --yes --download-only --no-install-recommends {AgentImage.DebianPackages}
+            for package in /var/cache/apt/archives/*.deb; do
+              sum=$(sha256sum "$package" | cut -c 1-64)
+              mv "$package" "$sum.deb"
+              dpkg-deb --field "$sum.deb"
+              printf 'Filename: ./%s.deb\nSize: %s\nSHA256: %s\n\n' "$sum" "$(wc -c <"$sum.deb")" "$sum"
+            done >Packages
+            rm -f /etc/apt/sources.list.d/*
+            echo 'deb [trusted=yes] file:/srv/mirror ./' >/etc/apt/sources.list
+            """));
 
     /// <summary>Every image that stands of a registry's, whatever it is called.</summary>
     public static async Task<IReadOnlyList<string>> AtHandAsync(LoopbackRegistry registry) =>

@@ -22,9 +22,11 @@ internal sealed class OwnEngine : IAsyncDisposable
 
     private readonly string? _machine;
 
-    private OwnEngine(DirectoryInfo folder, string? machine)
+    private readonly string[] _options;
+
+    private OwnEngine(DirectoryInfo folder, string? machine, string[] options)
     {
-        (_folder, _machine) = (folder, machine);
+        (_folder, _machine, _options) = (folder, machine, options);
         _holder = Process.Start("unshare", machine is null ? ["--net", "sleep", "infinity"] : ["--net", "--uts", "sh", "-c", "hostname \"$0\"; exec sleep infinity", machine])!;
         _process = Launch();
     }
@@ -38,10 +40,11 @@ internal sealed class OwnEngine : IAsyncDisposable
     private string Holder => _holder.Id.ToString(CultureInfo.InvariantCulture);
 
     /// <param name="machine">A name for the machine that it seems to run on; null where that is this one.</param>
+    /// <param name="options">More options of dockerd.</param>
     /// <exception cref="WaitException">It does not answer.</exception>
-    public static async Task<OwnEngine> StartAsync(string? machine = null)
+    public static async Task<OwnEngine> StartAsync(string? machine = null, params string[] options)
     {
-        var engine = new OwnEngine(Directory.CreateTempSubdirectory("kafkachaos-engine-"), machine);
+        var engine = new OwnEngine(Directory.CreateTempSubdirectory("kafkachaos-engine-"), machine, options);
         await engine.AnswersAsync();
         return engine;
     }
@@ -137,6 +140,7 @@ internal sealed class OwnEngine : IAsyncDisposable
         [
             "-c", $"exec \"$@\" >>{folder}/log 2>&1", "sh",
             "sh", .. Namespaces.Once(Holder, "net"), .. Inside, "dockerd", "--host", Address, "--data-root", $"{folder}/data", "--exec-root", $"{folder}/exec", "--pidfile", $"{folder}/pid", "--bridge", "none",
+            .. _options,
         ]))!;
     }
 

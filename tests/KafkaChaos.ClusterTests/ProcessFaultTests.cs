@@ -1,5 +1,6 @@
 using KafkaChaos.Agents;
 using KafkaChaos.Clusters;
+using KafkaChaos.Model;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
@@ -71,6 +72,9 @@ public sealed class ProcessFaultTests : ClusterTest
     public async Task ANetworkThatSomebodyPrunesIsNoFailureOfTheCluster()
     {
         Assume.That(EngineFacts.LetsContainersLink([.. Engine.Info.SecurityOptions ?? []]), "the engine links the nodes, and does not prune what it uses");
+        var image = await new ImageSource(Engine, ToolProcess.Home, TestContext.Out.WriteLine)
+            .GetAsync(NodeKind.ZooKeeper, "3.9.4", ImageFlavour.Any, CancellationToken.None);
+        Assume.That(image.HasNetworkTools, "the engine links nodes of official images, too");
         using var tool = ToolProcess.Start("run", Scenario(Topologies.NothingYet), "--runs", Runs);
         await tool.PrintedAsync("load");
         var run = (await tool.TraceAsync(Engine))!.Run;

@@ -1,0 +1,58 @@
+using System.Reflection;
+using System.Runtime.Versioning;
+using KafkaChaos.Tests;
+using NUnit.Framework;
+
+namespace KafkaChaos.ClusterTests;
+
+/// <summary>The README's two commands on a machine with registries, and without anything that we built.</summary>
+[NonParallelizable]
+[SupportedOSPlatform("linux")]
+internal sealed class StrangerTests : ClusterTest
+{
+    // The port is free, because the engine has a network namespace of its own.
+    private const string Hub = "127.0.0.1:5000";
+
+    // The launcher builds the whole solution for any filter. These tests use the package or the images.
+    private static readonly string[] Tests =
+        ["Packages", "MigrationZnodes", "QuorumProbe", "LaunchTests", "lose-one-zone-of-three-kraft"];
+
+    [Test]
+    public async Task RunAndTest_InAFreshCloneOfAnOrdinaryUser_Pass()
+    {
+        Assume.That(Environment.IsPrivilegedProcess, "only root can start an engine and become somebody else");
+        await using var engine = await OwnEngine.StartAsync(null, "--registry-mirror", $"http://{Hub}");
+        await using var registry = await LoopbackRegistry.StartAsync();
+        var socket = new Uri(engine.Address);
+        using var user = await OrdinaryUser.OfAsync(socket, Runs);
+        var stranger = new StrangersMachine(Path.Combine(Runs, "home"), engine, user);
+        await Task.WhenAll(
+            stranger.PrepareAsync(),
+            OfficialImages.PushAsync(Engine, registry, TestContext.Out.WriteLine, "library/"),
+            OfficialImages.PushDebianAsync(registry));
+        var openEngine = $"chmod 711 . && {string.Join(' ', engine.Inside)} ip link set lo up";
+        await Bash.RunAsync(Path.GetDirectoryName(socket.AbsolutePath)!, openEngine);
+        await registry.ServeWithinAsync(engine.Inside, Hub);
+
+        Assert.That(await SucceedsAsync(stranger, "./kafkachaos run"), Does.Contain("PASSED").And.Not.Contain("no agent"));
+        await SucceedsAsync(stranger, "./kafkachaos run lose-power-of-one-of-two-sites");
+        var filter = string.Join('|', Tests.Select(name => $"FullyQualifiedName~{name}"));
+        var options = OnlyWithAllAttribute.IsAll ? "" : $"--filter '{filter}'";
+        await SucceedsAsync(stranger, $"./kafkachaos test {options}");
+
+        var client = Path.Combine(stranger.Clone, "tests/KafkaChaos.Tests/bin/Release/net10.0/ZooKeeperNetEx.dll");
+        Assert.That(AssemblyName.GetAssemblyName(client).GetPublicKeyToken(), Is.Not.Empty);
+        Assert.That(await SucceedsAsync(stranger, "git status --porcelain"), Is.Empty);
+        var images = await SucceedsAsync(stranger, "docker image ls --format '{{.Repository}}'");
+        Assert.That(
+            images.Split('\n', StringSplitOptions.RemoveEmptyEntries).Distinct(),
+            Is.EquivalentTo(["apache/kafka", "zookeeper", "debian", "kafkachaos/agent"]));
+    }
+
+    private static async Task<string> SucceedsAsync(StrangersMachine stranger, string line)
+    {
+        var (code, output) = await OnceMore.IfInDoubtAsync(() => stranger.TypeAsync(line));
+        Assert.That(code, Is.Zero, $"{line}\n{output}");
+        return output;
+    }
+}
