@@ -8,7 +8,8 @@ namespace KafkaChaos.Tests.Manual;
 /// <summary>README.md and docs/: links lead somewhere, examples are right, and no key of the language is missing.</summary>
 public sealed partial class PageTests
 {
-    private static IEnumerable<string> Pages => [Path.Combine(Repository.Root, "README.md"), .. Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md")];
+    private static IEnumerable<string> Pages =>
+        [.. Directory.GetFiles(Repository.Root, "*.md"), .. Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md")];
 
     private static readonly string[] PagesOfTheLanguage = ["scenarios.md", "faults.md", "running-clusters.md"];
 
