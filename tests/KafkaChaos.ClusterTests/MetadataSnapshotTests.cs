@@ -13,7 +13,7 @@ internal sealed class MetadataSnapshotTests : ClusterTest
         var topology = Scenario($$"""
             zones: { a: { combined: 1 } }
             kafka: { version: {{version}}, metadata: kraft, settings: { metadata.log.max.snapshot.interval.ms: 1000 } }
-            topics: { invoices: { partitions: 3, replication: 1 } }
+            topics: { invoices: { partitions: 3, replication: 1, min.insync.replicas: 1 } }
             """);
         await using var cluster = await TestCluster.StartAsync(topology, [], new TestClusterOptions { Runs = Runs });
         var controller = $"{cluster.Bootstrap.Split(':')[0]}:{NodeConfiguration.ControllerPort}";
