@@ -39,6 +39,9 @@ public static class Wait
                 ShouldHandle = attempt => ValueTask.FromResult(attempt.Outcome switch
                 {
                     { Exception: EnvironmentException { MayPass: false } or OperationCanceledException { InnerException: not TimeoutException } } => false,
+
+                    // These are bugs, and a timeout minutes later would hide them.
+                    { Exception: NullReferenceException or InvalidCastException or IndexOutOfRangeException } => false,
                     { Exception: not null } => true,
                     { Result.Holds: false } => true,
                     _ => false,

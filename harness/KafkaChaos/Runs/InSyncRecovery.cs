@@ -6,14 +6,15 @@ namespace KafkaChaos.Runs;
 
 /// <summary>Whether every partition has all its replicas in sync, as the controller wrote it into ZooKeeper or the metadata log.</summary>
 /// <remarks>
-/// A partition that a fault changed must be whole at a leader epoch above the one it had when this was made: right after
-/// a kill the state of before still stands, whole and out of date. Or a controller has been elected since: one that finds
+/// A partition that a fault changed must have been written since this was made: right after a kill the state of before
+/// still stands, whole and out of date. Its epoch can't tell, because a leader changes the ISR without raising it.
+/// Or a controller has been elected since: one that finds
 /// all replicas back writes nothing anew. In KRaft a follower that goes and comes raises no epoch; there the log tells in
 /// order, and before a broker's new registration stands that it left the in-sync sets.
 /// </remarks>
 internal sealed class InSyncRecovery(ClusterState state, Topology topology)
 {
-    private readonly Dictionary<(string, int), int> _epochs = state.Partitions.ToDictionary(one => one.Key, one => one.Value.LeaderEpoch);
+    private readonly Dictionary<(string, int), PartitionState> _before = state.Partitions.ToDictionary();
     private readonly int? _term = state.Controller?.Epoch;
     private readonly HashSet<int> _restarted = [];
     private readonly Dictionary<int, long?> _registrations = state.Brokers.ToDictionary(one => one.Key, one => one.Value.Epoch);
@@ -43,5 +44,10 @@ internal sealed class InSyncRecovery(ClusterState state, Topology topology)
         state.Assignments.TryGetValue(partition, out var assignment)
         && assignment.Replicas.All(seen.InSync.Contains)
         && seen.Leader >= 0
-        && (IsKRaft || !assignment.Replicas.Any(_restarted.Contains) || !_epochs.TryGetValue(partition, out var before) || seen.LeaderEpoch > before || state.Controller is { Broker: not null } one && one.Epoch > _term);
+        && (IsKRaft || !assignment.Replicas.Any(_restarted.Contains) || IsCurrent(partition, seen));
+
+    // Only changes are recorded, so another event is a later write.
+    private bool IsCurrent((string, int) partition, PartitionState seen) =>
+        !ReferenceEquals(seen, _before.GetValueOrDefault(partition))
+        || (state.Controller is { Broker: not null } controller && controller.Epoch > _term);
 }

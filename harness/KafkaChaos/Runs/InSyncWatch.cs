@@ -7,7 +7,7 @@ namespace KafkaChaos.Runs;
 /// <summary>Whether every in-sync set is full while faults come and go.</summary>
 /// <remarks>
 /// Right after a kill the full sets of before are still stated. So a broker that was killed must first be registered
-/// anew, and what it holds must be whole at an epoch above the one before the first kill since sets were full.
+/// anew, and what it holds must be whole in a state written after the first kill since sets were full.
 /// </remarks>
 internal sealed class InSyncWatch(ClusterState state, Topology topology)
 {

@@ -41,4 +41,9 @@ public sealed class WaitTests
         await Assert.CatchAsync<OperationCanceledException>(() =>
             Wait.UntilAsync("it", TimeSpan.FromMinutes(10), _ => Task.FromResult(new Look(false, "")), cancelled.Token));
     }
+
+    [Test]
+    public void Wait_WhoseConditionHasABug_EndsWithThatBug() => Assert.That(
+        () => Wait.UntilAsync("nothing", TimeSpan.FromSeconds(5), _ => throw new InvalidCastException(), default),
+        Throws.TypeOf<InvalidCastException>());
 }

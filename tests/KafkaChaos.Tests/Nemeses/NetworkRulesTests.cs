@@ -49,34 +49,34 @@ public sealed class NetworkRulesTests
     public void SlowIsLossThenDelayOfWhatComesInFromOthers()
     {
         var slow = new FaultOptions.Slowness(null, TimeSpan.FromMilliseconds(50), null, 0.015, null);
-        var rules = NetworkRules.Of(Broker, [Member, Broker], null, slow, 3);
+        var rules = NetworkRules.Of(Broker, null, slow, 3);
         Assert.That(rules.Incoming, Is.EqualTo((string[])
         [
-            "-i lo -j RETURN", "-s 10.1.1.10 -j RETURN", "-m statistic --mode random --probability 0.015 -j DROP", "-j NFQUEUE --queue-num 3 --queue-bypass",
+            "-i lo -j RETURN", "-m statistic --mode random --probability 0.015 -j DROP", "-j NFQUEUE --queue-num 3 --queue-bypass",
         ]));
         Assert.That(rules.Outgoing, Is.Empty);
     }
 
     [Test]
     public void SlowTowardSomeIsOfTheirPacketsAlone() => Assert.That(
-        NetworkRules.Of(Broker, [Broker], [OtherMember, Broker], new FaultOptions.Slowness(null, null, TimeSpan.FromMilliseconds(1), null, null), 4).Incoming,
+        NetworkRules.Of(Broker, [OtherMember, Broker], new FaultOptions.Slowness(null, null, TimeSpan.FromMilliseconds(1), null, null), 4).Incoming,
         Is.EqualTo((string[])["-s 10.1.1.12 -j NFQUEUE --queue-num 4 --queue-bypass"]));
 
     [Test]
-    public void ARateTowardEverybodySparesTheNodesOfTheSameTarget()
+    public void Rate_TowardEverybody_SparesNobody()
     {
-        var rate = NetworkRules.Limited(Broker, [Member, Broker], null);
+        var rate = NetworkRules.Limited(Broker, null);
         Assert.That((rate.Sandbox, rate.Toward), Is.EqualTo(("sandboxes/kafka-a-1", (IReadOnlyList<string>?)null)));
-        Assert.That(rate.Spared, Is.EqualTo((string[])["10.1.1.10"]));
+        Assert.That(rate.Spared, Is.Empty);
     }
 
     [Test]
-    public void ARateTowardSomeIsOfThoseOutsideTheTarget()
+    public void Rate_TowardSome_CoversAllButTheSender()
     {
-        var rate = NetworkRules.Limited(Broker, [Member, Broker], [Member, OtherMember, OtherBroker]);
-        Assert.That(rate.Toward, Is.EqualTo((string[])["10.1.1.12", "10.1.1.13"]));
+        var rate = NetworkRules.Limited(Broker, [Member, OtherMember, OtherBroker]);
+        Assert.That(rate.Toward, Is.EqualTo((string[])["10.1.1.10", "10.1.1.12", "10.1.1.13"]));
         Assert.That(rate.Spared, Is.Empty);
-        Assert.That(NetworkRules.Limited(Broker, [Broker], [Broker]).Toward, Is.Empty, "nobody, and not everybody");
+        Assert.That(NetworkRules.Limited(Broker, [Broker]).Toward, Is.Empty, "nobody, and not everybody");
     }
 
     private static SandboxRules Rules(ClusterNode node, ClusterNode[] together, Peers from, Direction direction) =>

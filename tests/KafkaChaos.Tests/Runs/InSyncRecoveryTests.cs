@@ -75,5 +75,15 @@ public sealed class InSyncRecoveryTests
     [Test]
     public void APartitionThatWasNeverSeenIsNotWhole() => Assert.That(new InSyncRecovery(new ClusterState(), OnePartition).Look().Holds, Is.False);
 
+    [Test]
+    public void Isr_ThatTheLeaderShrankAndExpandedInOneEpoch_IsRecovered()
+    {
+        var recovery = new InSyncRecovery(_state, OnePartition);
+        _state.Add(new PartitionState("orders", 0, TimeSpan.Zero, 1, 0, [1], 1) { At = TimeSpan.FromSeconds(1) });
+        _state.Add(new BrokerRegistration(2, TimeSpan.Zero, true, 99) { At = TimeSpan.FromSeconds(1) });
+        Whole(epoch: 0);
+        Assert.That(recovery.Look().Holds, Is.True);
+    }
+
     private void Whole(int epoch) => _state.Add(new PartitionState("orders", 0, TimeSpan.Zero, 1, epoch, [2, 1], 1) { At = TimeSpan.FromSeconds(1) });
 }

@@ -102,12 +102,12 @@ internal sealed class AgentNetworks(Cluster cluster, RunAgents agents, Recorder 
 
         if (IsRuled(rules))
         {
-            done = await ActAsync(rules.Step, nodes, some => new AgentRequest.SetRules(rules.Name, [.. some.Select(node => NetworkRules.Of(node, nodes, toward, slowness, number))], Last: true), token);
+            done = await ActAsync(rules.Step, nodes, some => new AgentRequest.SetRules(rules.Name, [.. some.Select(node => NetworkRules.Of(node, toward, slowness, number))], Last: true), token);
         }
 
         if (slowness.BytesPerSecond is { } rate)
         {
-            done = await ActAsync(rules.Step, nodes, some => new AgentRequest.LimitRates(number, rate, [.. some.Select(node => NetworkRules.Limited(node, nodes, toward))]), token);
+            done = await ActAsync(rules.Step, nodes, some => new AgentRequest.LimitRates(number, rate, [.. some.Select(node => NetworkRules.Limited(node, toward))]), token);
         }
 
         return done;

@@ -30,11 +30,10 @@ internal static class NetworkRules
     }
 
     /// <param name="node">Whose rules they are.</param>
-    /// <param name="together">The nodes of the same target, between which nothing is slow.</param>
     /// <param name="toward">The other end; null for everybody.</param>
     /// <param name="slowness">Delay and loss, which are of packets that come in.</param>
     /// <param name="queue">The number of the packet queue.</param>
-    public static SandboxRules Of(ClusterNode node, IReadOnlyCollection<ClusterNode> together, IReadOnlyCollection<ClusterNode>? toward, FaultOptions.Slowness slowness, ushort queue)
+    public static SandboxRules Of(ClusterNode node, IReadOnlyCollection<ClusterNode>? toward, FaultOptions.Slowness slowness, ushort queue)
     {
         string[] ends =
         [
@@ -42,18 +41,17 @@ internal static class NetworkRules
             // Where nobody reads the queue, packets pass.
             .. slowness.Delays ? [$"-j NFQUEUE --queue-num {queue} --queue-bypass"] : Array.Empty<string>(),
         ];
-        IReadOnlyList<string> incoming = toward is null ? [.. Spared(node, together, "-s", "-i"), .. ends]
-            : [.. toward.Except(together).SelectMany(other => ends.Select(end => $"-s {other.Address} {end}"))];
+        IReadOnlyList<string> incoming = toward is null ? [.. Spared(node, [], "-s", "-i"), .. ends]
+            : [.. toward.Except([node]).SelectMany(other => ends.Select(end => $"-s {other.Address} {end}"))];
         return new(node.SandboxGroup, incoming, []);
     }
 
     /// <summary>Whose packets a rate limits, of those that go out.</summary>
     /// <param name="node">The sender.</param>
-    /// <param name="together">The nodes of the same target, toward which nothing is slow.</param>
     /// <param name="toward">The other end; null for everybody.</param>
-    public static SandboxRate Limited(ClusterNode node, IReadOnlyCollection<ClusterNode> together, IReadOnlyCollection<ClusterNode>? toward) => toward is null
-        ? new(node.SandboxGroup, null, [.. together.Where(other => other != node).Select(other => other.Address)])
-        : new(node.SandboxGroup, [.. toward.Except(together).Select(other => other.Address)], []);
+    public static SandboxRate Limited(ClusterNode node, IReadOnlyCollection<ClusterNode>? toward) => toward is null
+        ? new(node.SandboxGroup, null, [])
+        : new(node.SandboxGroup, [.. toward.Except([node]).Select(other => other.Address)], []);
 
     private static IEnumerable<string> Addresses(IReadOnlyList<ClusterNode> all, string clients, ClusterNode node, IReadOnlyCollection<ClusterNode> together, FaultOptions.Isolation isolation) =>
         IsolatedPeers.Of(all, node, together, isolation.From).Cast<ClusterNode>().Select(other => other.Address).Concat(isolation.From.HasFlag(Peers.Clients) ? [clients] : []);
