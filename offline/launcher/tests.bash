@@ -56,8 +56,8 @@ run_tests() {
     [ -n "$filtered" ] || start_default_images
   fi
   [ $tier = first ] || install_second_tier_tools
-  build $solution
   rm -rf "$results"
+  build $solution
   await_background_jobs
   [ $tier = second ] || run_project KafkaChaos.StandInTests "$filtered" "$@"
   run_project KafkaChaos.Tests "$filtered" "$@"
@@ -96,6 +96,7 @@ sum() {
   end_background_jobs
   if [ "$1" != 0 ] && [ "$failed" = 0 ]; then count_failure 'the tests did not come to their end'; fi
   # Once more, for a log of which only the end is read.
+  cat "$results"/*.repeat 2>/dev/null || true
   printf '%s' "$failures"
   echo "$passed passed, $failed failed$([ "$skipped" = 0 ] || echo ", $skipped skipped")"
   exit "$1"

@@ -61,10 +61,10 @@ internal sealed class NightlyTemplateTests : ClusterTest
         await File.WriteAllTextAsync(Path.Combine(Team, "second.yaml"), Restart);
         await File.WriteAllTextAsync(Path.Combine(Team, Batch), "scenarios: [first.yaml, second.yaml]\n");
 
-        AssertEnded(await ActionAsync(new() { ["scenarios"] = Batch, ["shard"] = "1/2" }), 0, "The scenario passed.");
+        AssertEnded(await ActionAsync(new() { ["scenarios"] = Batch, ["shard"] = "1/2" }), 0, "The scenario passed");
         AssertEnded(await ActionAsync(new() { ["merge"] = "true" }), 3, "Shard 2/2 is missing.");
-        AssertEnded(await GitLabAsync("kafkachaos", commit), 0, "The scenario passed.");
-        AssertEnded(await GitLabAsync("kafkachaos-report", commit), 0, "All 2 scenarios passed.");
+        AssertEnded(await GitLabAsync("kafkachaos", commit), 0, "The scenario passed");
+        AssertEnded(await GitLabAsync("kafkachaos-report", commit), 0, "All 2 scenarios passed");
 
         var night = NightFile.Read(Path.Combine(Team, "runs", "suite.json")).Nights.Single();
         Assert.That(night.Runs.Select(run => File.Exists(Path.Combine(Team, "runs", run.Report!))), Is.All.True);

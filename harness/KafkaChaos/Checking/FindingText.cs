@@ -27,7 +27,9 @@ internal static class FindingText
     public static Finding WhereFailed(this Finding finding, Func<Reason?> reason) => finding.Verdict == Checking.Verdict.Failed ? finding.For(reason()) : finding;
 
     /// <summary>The same with a reason, where there is one.</summary>
-    public static Finding For(this Finding finding, Reason? reason) => reason is null ? finding : finding with { Cause = reason.Cause, Remedy = reason.Remedy };
+    public static Finding For(this Finding finding, Reason? reason) => reason is null
+        ? finding
+        : finding with { Cause = reason.Cause, Remedy = reason.Remedy, ReasonCode = reason.Code };
 
     /// <summary>The same with a count and its limit; without one where it is only counted.</summary>
     public static Finding Against(this Finding finding, long seen, Limit<long> limit) =>

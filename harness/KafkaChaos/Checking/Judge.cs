@@ -16,10 +16,36 @@ public static class Judge
         var disturbed = trial.History.Of<RunEnded>().LastOrDefault() is { How: RunEnd.Disturbed };
         var why = disturbed ? "the run was disturbed" : DeclaredGaps.Of(trial.History).Count > 0 ? "the history is incomplete" : null;
         var findings = PredictedLoss.Mark(trial, [.. checkers.SelectMany(checker => Try(checker, trial))], Try).Select(finding => why is null ? finding : InDoubt(finding, why)).ToList();
+        var (outage, outageCause) = DescribeOutage(trial, findings);
         var run = trial.History.Of<RunStarted>().FirstOrDefault()?.Run ?? "unknown";
         var verdict = findings.Count == 0 ? Verdict.Inconclusive : findings.Max(finding => finding.Verdict);
-        return new Judgement(verdict, run, trial.Scenario.Name, trial.Scenario.Question, [.. Explained(trial.History, ClientsOnly.Explain(trial.History, findings))]);
+        var explained = Explained(trial.History, ClientsOnly.Explain(trial.History, findings));
+        return new Judgement(verdict, run, trial.Scenario.Name, trial.Scenario.Question, [.. explained])
+        {
+            Outage = outage,
+            OutageCause = outageCause,
+        };
     }
+
+    private static (string? Outage, string? Cause) DescribeOutage(Trial trial, List<Finding> findings)
+    {
+        try
+        {
+            return (StandstillText.Headline(trial), StandstillText.Cause(trial));
+        }
+        catch (Exception broken)
+        {
+            findings.Add(Crashed("survival", broken));
+            return (null, null);
+        }
+    }
+
+    private static Finding Crashed(string property, Exception broken) => FindingText
+        .Inconclusive(property, $"This check broke on this history: {broken.GetType().Name}: {broken.Message}")
+        .For(new(
+            "KafkaChaos has a mistake in this check. The other checks are not affected.",
+            "Report it, with the run folder.",
+            ReasonCodes.CheckerError));
 
     /// <summary>Those that failed, but not only by a loss of records that `plan` is sure of.</summary>
     internal static IReadOnlyList<Finding> Unpredicted(Trial trial, IReadOnlyList<Finding> findings)
@@ -37,7 +63,7 @@ public static class Judge
 
     // The cluster is not to blame for what was taken from it, or from its history.
     private static Finding InDoubt(Finding finding, string why) => finding.Verdict == Verdict.Failed
-        ? finding with { Verdict = Verdict.Inconclusive, Statement = $"{finding.Statement} But {why}.", Cause = null, Remedy = null }
+        ? finding with { Verdict = Verdict.Inconclusive, Statement = $"{finding.Statement} But {why}.", Cause = null, Remedy = null, ReasonCode = null }
         : finding;
 
     // Of a history that was made of another tool's output, lines are none of the file's.
@@ -53,7 +79,7 @@ public static class Judge
         {
             // Whatever it was, doubt about one property must not hide what the others found.
             var name = Property.All.FirstOrDefault(property => property.Checker == checker)?.Name ?? checker.GetType().Name.ToLowerInvariant();
-            return [FindingText.Inconclusive(name, $"This check broke on this history: {broken.GetType().Name}: {broken.Message}").For(new("KafkaChaos has a mistake in this check. The other checks are not affected.", "Report it, with the run folder."))];
+            return [Crashed(name, broken)];
         }
     }
 }

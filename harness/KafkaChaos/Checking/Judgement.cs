@@ -22,6 +22,27 @@ public sealed record Judgement(
     /// <summary>What the verdict says nothing about, a sentence each; empty where the run's own clients used every topic.</summary>
     public IReadOnlyList<string> NotChecked { get; init; } = [];
 
+    /// <summary>Says that the quorum was lost, or that clients stood still until an undo; null if neither happened.</summary>
+    /// <remarks>A run with an outage passes if the scenario or the planner expected it.</remarks>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Outage { get; init; }
+
+    /// <summary>Why there was an <see cref="Outage"/>; null if there was none, or the history doesn't show why.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? OutageCause { get; init; }
+
+    /// <summary>The lost records and the outage of a run that passed because it expected them; otherwise null.</summary>
+    internal string? ExpectedDamage
+    {
+        get
+        {
+            var losses = Findings.Where(finding =>
+                finding.Property == "lost" && finding.Figures.Any(figure => figure is { Name: "lost", Value: > 0 }));
+            var sentences = losses.Select(finding => finding.Statement).Append(Outage).OfType<string>().ToList();
+            return Verdict == Verdict.Passed && sentences.Count > 0 ? string.Join(' ', sentences) : null;
+        }
+    }
+
     /// <summary>The run's folder, with its history and logs; null where the judgement was read from a file.</summary>
     [JsonIgnore]
     public string? Folder { get; init; }
@@ -30,6 +51,11 @@ public sealed record Judgement(
     public override string ToString()
     {
         var text = new StringBuilder($"{Verdict}: {Question}");
+        if ((ExpectedDamage ?? Outage) is { } damage)
+        {
+            text.Append($"\n  {damage}");
+        }
+
         foreach (var finding in Findings.Where(finding => finding.Verdict != Verdict.Passed).OrderByDescending(finding => finding.Verdict))
         {
             text.Append($"\n  {finding.Property} {finding.Verdict}: {finding.Statement}");

@@ -31,7 +31,15 @@ public static class Planner
                 : Math.Max(0, topic.Replication - spread.Hit(TopicClass.Of([topic])[0], dead).Most);
             var one = PredictTopic(topic, acks, fewest);
             topics.Add(one);
-            because.Add($"{topic.Name} {(one.Writable ? "stays writable" : "cannot be written")}: at least {fewest} of {topic.Replication} replicas of each partition live, acks={Name(acks)} needs {Needed(topic, acks)} (in-sync set full)");
+            if (one.Writable && !survives && fewest < topic.Replication)
+            {
+                because.Add($"{topic.Name} cannot be written: without a quorum, no leader moves and no ISR shrinks");
+                continue;
+            }
+
+            because.Add($"{topic.Name} {(one.Writable ? "stays writable" : "cannot be written")}: "
+                + $"at least {fewest} of {topic.Replication} replicas of each partition live, "
+                + $"acks={Name(acks)} needs {Needed(topic, acks)} (in-sync set full)");
         }
 
         return new Prediction(survives, topics, because);

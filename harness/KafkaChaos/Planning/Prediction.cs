@@ -1,7 +1,7 @@
 namespace KafkaChaos.Planning;
 
 /// <summary>What must hold while some nodes are down, from the topology alone.</summary>
-/// <param name="QuorumSurvives">Every quorum that the topology has lives, as <see cref="Quorum.Survives"/> says.</param>
+/// <param name="QuorumSurvives">The quorum that keeps the metadata lives, as <see cref="Quorum.Survives"/> says.</param>
 /// <param name="Topics">Each topic's lot.</param>
 /// <param name="Because">One sentence for the quorum, where there is one, and one for each topic.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -58,16 +58,19 @@ public static class ResultConsole
     // Of several faults the one that came nearest to its limit.
     private static IEnumerable<Finding> Longest(Judgement judgement) =>
         from finding in judgement.Findings
-        where Times.Contains(finding.Property)
+        where Times.Contains(finding.Property) || (finding.Property == "lost" && judgement.Outage is not null)
         group finding by finding.Property into all
-        select all.MaxBy(finding => finding.Measured is { Limit: > 0 } measured ? measured.Seen / measured.Limit : -1);
+        let longest = all.MaxBy(finding => finding.Measured is { Limit: > 0 } measured ? measured.Seen / measured.Limit : -1)
+        where judgement.ExpectedDamage?.Contains(longest.Statement, StringComparison.Ordinal) != true
+        select longest;
 
     private static int Height(IAnsiConsole console, string text, int indent) =>
         text.Split('\n').Sum(line => 1 + ((Math.Max(1, line.Length) - 1) / Math.Max(1, console.Profile.Width - indent)));
 
     private static void Head(IAnsiConsole console, Judgement judgement)
     {
-        console.Write(new Text(judgement.Verdict.ToString().ToUpperInvariant(), VerdictWords.StyleOf(judgement.Verdict)));
+        var word = judgement.Verdict.ToString().ToUpperInvariant() + VerdictWords.Qualifier(judgement);
+        console.Write(new Text(word, VerdictWords.StyleOf(VerdictWords.Tone(judgement))));
         StandardOutput.Line(console, $"  {Printable.Line(judgement.Scenario)}");
     }
 

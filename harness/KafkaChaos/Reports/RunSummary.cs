@@ -25,13 +25,23 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
         {
             // The statement of a run that was aborted ends with the reason.
             var why = worst.Cause is { } cause && !worst.Statement.Contains(cause, StringComparison.OrdinalIgnoreCase) ? cause : null;
-            return new RunSummary(worst.Statement, why, worst.Remedy) { Finding = worst };
+            return new RunSummary(WithOutage(worst.Statement, judgement.Outage), why, worst.Remedy) { Finding = worst };
+        }
+
+        if (judgement.ExpectedDamage is { } damage)
+        {
+            return new RunSummary(damage, judgement.OutageCause, null);
         }
 
         return judgement.Findings.FirstOrDefault(finding => finding.Property == "lost") is { } lost
             ? new RunSummary(lost.Statement, null, null)
             : new RunSummary(judgement.Findings.Count == 0 ? "Nothing was judged." : "Every check passed.", null, null);
     }
+
+    private static string WithOutage(string statement, string? outage) =>
+        outage is null ? statement
+        : outage.Contains(statement, StringComparison.Ordinal) ? outage
+        : $"{statement} {outage}";
 
     private static int WeightOf(Finding finding) => Array.IndexOf(Gravity, finding.Property) is >= 0 and var place ? place : Gravity.Length;
 }

@@ -134,7 +134,7 @@ public static class VerdictConsole
         var text = VerdictWords.Last(judgement, exitCode);
         if (console.Profile.Capabilities.Ansi)
         {
-            console.Write(new Text(text + "\n", VerdictWords.StyleOf(judgement.Verdict)));
+            console.Write(new Text(text + "\n", VerdictWords.StyleOf(VerdictWords.Tone(judgement))));
         }
         else
         {

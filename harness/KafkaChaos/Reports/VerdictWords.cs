@@ -6,6 +6,16 @@ namespace KafkaChaos.Reports;
 /// <summary>Verdicts for the eye: only what did not pass shouts.</summary>
 internal static class VerdictWords
 {
+    /// <summary>Follows "passed" if the run lost records or had an outage.</summary>
+    public const string WithDamage = " with expected damage";
+
+    /// <summary>What follows the verdict's word; empty for most runs.</summary>
+    public static string Qualifier(Judgement judgement) => judgement.ExpectedDamage is null ? "" : WithDamage;
+
+    /// <summary>The verdict whose color a result has. Damage is never green, even if it was expected.</summary>
+    public static Verdict Tone(Judgement judgement) =>
+        judgement.ExpectedDamage is null ? judgement.Verdict : Verdict.Inconclusive;
+
     public static Text Of(Verdict verdict) => verdict switch
     {
         Verdict.Passed => new Text("passed", new Style(Color.Green)),
@@ -40,7 +50,7 @@ internal static class VerdictWords
             parts.Add($"{(parts.Count > 0 ? Printable.Count(held) : Properties(held))} {(held == 1 ? "holds" : "hold")}");
         }
 
-        return $"{judgement.Verdict.ToString().ToUpperInvariant()}  {(parts.Count == 0 ? "nothing was judged" : string.Join(", ", parts))}{string.Concat(Notes(judgement).Select(note => $"; {note}"))}  (exit code {exitCode})";
+        return $"{judgement.Verdict.ToString().ToUpperInvariant()}{Qualifier(judgement)}  {(parts.Count == 0 ? "nothing was judged" : string.Join(", ", parts))}{string.Concat(Notes(judgement).Select(note => $"; {note}"))}  (exit code {exitCode})";
     }
 
     /// <summary>What a person must be told even of checks that passed.</summary>

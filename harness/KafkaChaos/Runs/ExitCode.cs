@@ -35,7 +35,7 @@ public static class ExitCode
     {
         BatchOutcome.Failed => Failed,
         BatchOutcome.NotStarted => Environment,
-        BatchOutcome.Passed or BatchOutcome.Known => Passed,
+        BatchOutcome.Passed or BatchOutcome.Damaged or BatchOutcome.Known => Passed,
         _ => Inconclusive,
     };
 }

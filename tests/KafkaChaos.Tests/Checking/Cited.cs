@@ -29,6 +29,7 @@ internal static class Cited
     /// <summary>Gives back the judgement, whose findings it has looked at.</summary>
     internal static Judgement IsCited(this Judgement judgement, Story story)
     {
+        Assert.That(judgement.Findings.Where(finding => finding.ReasonCode == ReasonCodes.CheckerError), Is.Empty);
         var (count, faults) = (story.Events.Count, story.Of<FaultRequested>().Any(one => one.Nodes.Count > 0 && one.Step >= 0 && !one.Fault.IsUndo()));
         foreach (var finding in judgement.Findings.Where(IsHeld))
         {
@@ -54,6 +55,5 @@ internal static class Cited
         (finding.Verdict == Verdict.Failed || (finding.Verdict == Verdict.Inconclusive && OfTheCluster.Contains(finding.Property)))
         && !OfStretches.Contains(finding.Property)
         && !finding.Statement.StartsWith("There was nothing to judge", StringComparison.Ordinal)
-        && !finding.Statement.StartsWith("This check broke", StringComparison.Ordinal)
         && !OfNothing.Any(one => one.Property == finding.Property && finding.Statement.Contains(one.Words, StringComparison.Ordinal));
 }

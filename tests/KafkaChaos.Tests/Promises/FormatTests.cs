@@ -20,4 +20,12 @@ public sealed class FormatTests
         Assert.That(run.Environment["cores"], Is.EqualTo("2"));
         Assert.That((stored.Verdict, run.Judge().Verdict), Is.EqualTo((Verdict.Passed, Verdict.Passed)));
     }
+
+    [Test]
+    public void Suite_OfFormat4_StillOpens()
+    {
+        var nights = NightFile.Read(Path.Combine(FirstVersion.Folder, "..", "c0600d3", "suite.json")).Nights;
+
+        Assert.That(nights.Single().Runs.Single().Outcome, Is.EqualTo(BatchOutcome.Passed));
+    }
 }

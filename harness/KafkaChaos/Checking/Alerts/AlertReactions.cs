@@ -75,7 +75,7 @@ internal sealed class AlertReactions : IChecker
         var rule = evaluated.Rules.FirstOrDefault(rule => rule.Alert == alert);
         var blind = rule is null ? new Reason("No rule raises it.", "Name the rules with --alerts.")
             : (rule.Dead ?? rule.NotJudged) is { } why ? new Reason(why)
-            : evaluated.Interval > LongestGap ? new Reason($"Prometheus evaluated no alert for {FindingText.Seconds(evaluated.Interval)}.", Reason.Quieter)
+            : evaluated.Interval > LongestGap ? Reason.Overloaded($"Prometheus evaluated no alert for {FindingText.Seconds(evaluated.Interval)}.")
             : null;
         if (within is not { } limit)
         {

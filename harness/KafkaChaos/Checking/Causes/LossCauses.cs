@@ -55,6 +55,12 @@ internal sealed class LossCauses
             {
                 if (holders.Remove(broker) && holders.Count == 0)
                 {
+                    // Followers copy within milliseconds. If the same step took them too, acks=all would have lost as much.
+                    if (state.InSync.All(replica => taken.Exists(loss => loss.Step == step && loss.Broker == replica)))
+                    {
+                        had.UnionWith(state.InSync);
+                    }
+
                     return Cause(step, at, null);
                 }
             }

@@ -55,7 +55,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         var reason = key switch
         {
             { Led: false, Whole: true } => OfAllCopies(causes),
-            { Led: false } => OfFewInSync(causes[0], key.ByAll),
+            { Led: false } => OfFewInSync(causes[0], key.ByAll || causes[0].Holders.Count > 1),
             { ByAll: false } => new($"With acks=1, only the leader has to have a record. {Broker(causes[0].Successor)} took over {Where(causes)} at {FindingText.Seconds(causes[0].At)} without {(records == 1 ? "it" : "them")}.", "Use acks=all."),
             _ => OfSuccessor(causes),
         };

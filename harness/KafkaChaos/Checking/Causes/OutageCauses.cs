@@ -49,7 +49,9 @@ internal sealed class OutageCauses(Trial trial, Timeline timeline)
             return new($"{All(replicas.Count)} of {partition} {(replicas.Count == 1 ? "was" : "were")} down: {Words(lost, at)}.", new Cures(topology, acks, Down(at)).OfWrites());
         }
 
-        if (!led && OfQuorum(at) is { } quorum)
+        // Only the quorum can elect a leader, or take a dead follower out of the ISR.
+        var waitsForFollower = acks == Acks.All && live >= needed && state.InSync.Any(id => !timeline.IsUp(id, at));
+        if ((!led || waitsForFollower) && OfQuorum(at) is { } quorum)
         {
             return quorum;
         }
@@ -58,6 +60,27 @@ internal sealed class OutageCauses(Trial trial, Timeline timeline)
             : !led && !state.InSync.Any(id => timeline.IsUp(id, at)) ? new($"The replicas of {partition} that were in sync were down: {Words([.. state.InSync.Select(timeline.NameOf)], at)}.")
             : led && state.InSync.Count < needed ? new($"{partition} had {state.InSync.Count} of {replicas.Count} replicas in sync, and acks=all needs {needed} (min.insync.replicas).")
             : null;
+    }
+
+    /// <summary>The same for a client, which the network can also keep from a healthy partition.</summary>
+    public Reason? OfClient(PartitionName partition, Acks acks, TimeSpan at) =>
+        OfPartition(partition, acks, at) ?? NetworkCauses.Of(trial, partition, at);
+
+    /// <returns>Null unless enough brokers were down to take every replica of a group's offsets.</returns>
+    public Reason? OfGroupOffsets(TimeSpan at)
+    {
+        const string Setting = "offsets.topic.replication.factor";
+        var brokers = trial.Scenario.Topology.Brokers.Select(broker => broker.Name).ToList();
+        var down = brokers.Intersect(Down(at)).ToList();
+        var replicas = Trials.SettingsOf(trial.Scenario, trial.History).KafkaNumber(Setting);
+        if (down.Count < replicas || down.Count == brokers.Count)
+        {
+            return null;
+        }
+
+        return new(
+            $"{Setting} is {replicas}, and a group needs a live replica of its offsets. Down: {Words(down, at)}.",
+            $"Set {Setting} to at least {down.Count + 1}. In a running cluster, also reassign __consumer_offsets.");
     }
 
     /// <summary>Such as <c>kafka-a-1 and kafka-b-1 (kill at 20 s)</c>.</summary>

@@ -3,13 +3,16 @@ namespace KafkaChaos.Checking;
 /// <summary>Why a finding is as it is, and what to do about it: a sentence each.</summary>
 /// <param name="Cause">What is known, not what is likely.</param>
 /// <param name="Remedy">A change that would help; null where none is known.</param>
-internal sealed record Reason(string Cause, string? Remedy = null)
+/// <param name="Code">One of <see cref="ReasonCodes"/>; null for any other cause.</param>
+internal sealed record Reason(string Cause, string? Remedy = null, string? Code = null)
 {
     /// <summary>Of what another run need not meet.</summary>
     public const string Again = "Run the scenario again.";
 
     /// <summary>Of what a busy machine brings about.</summary>
     public const string Quieter = "Run the scenario again on a less busy machine.";
+
+    public static Reason Overloaded(string cause) => new(cause, Quieter, ReasonCodes.HostOverloaded);
 
     /// <summary>A clause that ends with no full stop.</summary>
     public static Reason? Of(string? clause, string? remedy) => clause is null ? null : new($"{clause.TrimEnd('.')}.", remedy);

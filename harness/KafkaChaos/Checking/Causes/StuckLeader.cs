@@ -24,6 +24,9 @@ internal static class StuckLeader
         }
 
         var (name, migrated) = (timeline.NameOf(leader), history.Of<FaultRequested>().Any(one => one.Fault == Fault.Migrate));
-        return new($"{name} leads all of these partitions. It doesn't take {Names.And(away.Select(timeline.NameOf))} back, though other leaders did.{(migrated ? " Kafka can hang like this when KRaft takes over from ZooKeeper." : "")}", $"Restart {name}.");
+        var cause = $"{name} leads all of these partitions. "
+            + $"It doesn't take {Names.And(away.Select(timeline.NameOf))} back, though other leaders did.";
+        var hang = migrated ? " Kafka can hang like this when KRaft takes over from ZooKeeper." : "";
+        return new(cause + hang, $"Restart {name}.", migrated ? ReasonCodes.KnownDefect : null);
     }
 }

@@ -30,7 +30,9 @@ internal sealed class ConsumerDelay : IChecker
         var late = readers.SelectMany(reader => reader).Where(one => one.Latest is not null).Select(one => one.Latest!).ToList();
         if (late.Count == 0)
         {
-            return [FindingText.Passed(Property, $"Every record reached its consumers in time: {slowest}{(trial.Expect.DeliveredWithin is { } within ? $" (limit {FindingText.Seconds(within)})" : "")}.", figures)];
+            var limit = trial.Expect.DeliveredWithin is { } within ? $" (limit {FindingText.Seconds(within)})" : "";
+            var inTime = $"Every record reached its consumers in time: {slowest}{limit}.";
+            return [FindingText.Passed(Property, StandstillText.OfConsumers(trial) ?? inTime, figures)];
         }
 
         // One that nothing excuses decides.
@@ -48,7 +50,7 @@ internal sealed class ConsumerDelay : IChecker
     private static Reason? Why(Trial trial, Delay delay)
     {
         var (timeline, log) = (Timeline.Of(trial), delay.Of.Log);
-        return (timeline.Partitions.FirstOrDefault(one => one.Topic == log.Topic && one.Partition == log.Partition) is { } partition ? new OutageCauses(trial, timeline).OfPartition(partition, Acks.Leader, delay.Since + delay.Allowed) : null)
+        return (timeline.Partitions.FirstOrDefault(one => one.Topic == log.Topic && one.Partition == log.Partition) is { } partition ? new OutageCauses(trial, timeline).OfClient(partition, Acks.Leader, delay.Since + delay.Allowed) : null)
             ?? LimitCauses.Of(trial, "expect.consumer.delivered-within", expect => expect.DeliveredWithin, delay.Took);
     }
 

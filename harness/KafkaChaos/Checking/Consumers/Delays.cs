@@ -11,12 +11,16 @@ namespace KafkaChaos.Checking;
 internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit, TimeSpan from)
 {
     private readonly List<Delay> _late = [];
+    private TimeSpan _lastHanded;
 
     public Reader Reader { get; } = reader;
 
     public PartitionLog Log { get; } = log;
 
     public Histogram All { get; } = new();
+
+    /// <summary>The long times in which it received nothing, although a record was waiting.</summary>
+    public List<Span> Pauses { get; } = [];
 
     /// <summary>How many came later than they may.</summary>
     public long Late { get; private set; }
@@ -39,6 +43,13 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
         var since = known > from ? known : from;
         var took = one.Handed.At > since ? one.Handed.At - since : TimeSpan.Zero;
         All.Add(took);
+        var waitingSince = since > _lastHanded ? since : _lastHanded;
+        _lastHanded = one.Handed.At;
+        if (_lastHanded - waitingSince > Standstills.MinWait)
+        {
+            Pauses.Add(new Span(waitingSince, _lastHanded));
+        }
+
         if (took > limit?.Usual && limit.Of(since, one.Handed.At) is var allowed && took > allowed)
         {
             Late++;

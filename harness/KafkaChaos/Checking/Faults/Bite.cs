@@ -118,14 +118,27 @@ internal sealed class Bite : IChecker
         }
     }
 
-    // A controller or a leader that is lost keeps its role until its session ends. Of a leader of the quorum, which KRaft's controller is, the observations tell.
-    private static string? MovedBefore(Trial trial, Timeline timeline, int index, Target target, List<FaultApplied> applied) =>
-        !(target.Innermost is Target.HolderOf holder && (holder.Role == Role.ZooKeeperLeader || timeline.Modes.At(applied.Max(one => one.Effect)) == MetadataMode.KRaft))
-        && trial.History.Of<RoleChecked>().FirstOrDefault(one => one.Step == index) is { Held: false } look
-        && applied.Count > 0
-        && look.At - applied.Min(one => one.Effect) < Trials.SettingsOf(trial.Scenario, trial.History).Session / 3
-            ? $"the role moved before the fault took effect: at {FindingText.Seconds(look.At)}, {look.Seen}"
+    private static string? MovedBefore(Trial trial, Timeline timeline, int index, Target target, List<FaultApplied> applied)
+    {
+        var recheck = trial.History.Of<RoleChecked>().FirstOrDefault(check => check.Step == index);
+        if (applied.Count == 0 || recheck is not { Held: false })
+        {
+            return null;
+        }
+
+        // The quorum's leader, which KRaft's controller is, changes at once. It is verified from the polled roles.
+        var isKRaft = timeline.Modes.At(applied.Max(node => node.Effect)) == MetadataMode.KRaft;
+        if (target.Innermost is Target.HolderOf holder && (holder.Role == Role.ZooKeeperLeader || isKRaft))
+        {
+            return null;
+        }
+
+        // A lost controller or partition leader keeps its role until its session ends.
+        var session = Trials.SettingsOf(trial.Scenario, trial.History).Session;
+        return recheck.At - applied.Min(node => node.Effect) < session / 3
+            ? $"the role moved before the fault took effect: at {FindingText.Seconds(recheck.At)}, {recheck.Seen}"
             : null;
+    }
 
     private static string? Misdirected(Trial trial, int index, FaultRequested request, List<FaultApplied> applied)
     {

@@ -1,3 +1,5 @@
+using KafkaChaos.Histories;
+
 namespace KafkaChaos.Checking;
 
 /// <summary>What the planner predicts of each fault, from the topology and the replicas alone, against what happened: what must survive did, and what cannot did not.</summary>
@@ -8,14 +10,45 @@ internal sealed class Survival : IChecker
     public IEnumerable<Finding> Check(Trial trial)
     {
         var timeline = Timeline.Of(trial);
+        var findings = new List<Finding>();
         foreach (var kill in timeline.Strikes)
         {
             var cells = new SurvivalCells(trial, timeline, kill).All().ToList();
             if (cells.Exists(cell => cell.Survived is not null || IsDamage(trial, cell)))
             {
-                yield return Of(trial, kill, cells);
+                findings.Add(Of(trial, kill, cells));
             }
         }
+
+        // Predictions cover neither consumers, nor faults that leave every node in the cluster.
+        if (trial.Scenario.Expect.RecoversByItself && !findings.Exists(finding => finding.Verdict == Verdict.Failed))
+        {
+            var standstills = Standstills.Of(trial);
+            findings.AddRange(OfStandstills(trial, standstills.Producers, StandstillText.OfProducers(trial)));
+            findings.AddRange(OfStandstills(trial, standstills.Consumers, StandstillText.OfConsumers(trial)));
+        }
+
+        return findings;
+    }
+
+    private static IEnumerable<Finding> OfStandstills(Trial trial, IReadOnlyList<Standstill> stopped, string? statement)
+    {
+        if (statement is null)
+        {
+            return [];
+        }
+
+        var worst = stopped.FirstOrDefault(standstill => standstill.Cause is not null) ?? stopped[0];
+        var hostCausedExit = Casualties.Of(trial).Of(worst.Pause.From, worst.Pause.To);
+        var verdict = worst.Cause is null || hostCausedExit is not null ? Verdict.Inconclusive : Verdict.Failed;
+        var reason = hostCausedExit ?? worst.Cause ?? new(
+            "The undo came first, so this run doesn't show whether the cluster recovers by itself.",
+            "Wait longer before the undo.");
+
+        var undo = trial.History.Of<FaultRequested>().First(request => request.At == worst.Undo.Requested);
+        var text = $"{worst.Client} had waited for {worst.Partition} since {FindingText.Seconds(worst.Pause.From)}";
+        var evidence = new Evidence(undo.At, "nemesis", text) { On = [undo] };
+        return [FindingText.Found(verdict, Property, statement, evidence: [evidence]).For(reason)];
     }
 
     private static Finding Of(Trial trial, NodeLoss kill, List<SurvivalCell> cells)
@@ -41,7 +74,11 @@ internal sealed class Survival : IChecker
         }
 
         var stated = tried.Count(cell => cell.Survived != cell.Predicted);
-        return FindingText.Passed(Property, $"The {kill.Name} went as predicted: {tried.Count(cell => cell.Survived == true)} of {FindingText.Count(tried.Count, "thing")} survived, {tried.Count(cell => cell.Survived == false)} did not.{(stated > 0 ? $" {stated} differed from the prediction, as the scenario expects." : "")}", figures);
+        var outcomes = tried.GroupBy(cell => cell.Survived == true)
+            .Select(alike => $"{(alike.Key ? "Survived" : "Stopped")}: {SurvivalCell.Say(alike)}.");
+        var expected = stated > 0 ? $" {stated} differed from the prediction, as the scenario expects." : "";
+        var statement = $"The {kill.Name} went as predicted. {string.Join(' ', outcomes)}{expected}";
+        return FindingText.Passed(Property, statement, figures);
     }
 
     // What the plan says to wait for the undo does so, whether the outage was long enough to show it or not.

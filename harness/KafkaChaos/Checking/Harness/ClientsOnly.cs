@@ -14,7 +14,7 @@ internal static class ClientsOnly
     /// <summary>The findings, with that cause where it is theirs.</summary>
     public static IEnumerable<Finding> Explain(History history, IReadOnlyList<Finding> findings) =>
         history.Others.All(other => IsOfClients(other.One))
-            ? findings.Select(finding => finding.Verdict == Verdict.Inconclusive && OfTheCluster.Contains(finding.Property)
+            ? findings.Select(finding => finding is { Verdict: Verdict.Inconclusive, ReasonCode: not ReasonCodes.CheckerError } && OfTheCluster.Contains(finding.Property)
                 ? (finding with { Statement = "There was nothing to judge the cluster by." }).For(new("The history has only what clients did. The checks of records are not affected."))
                 : finding)
             : findings;

@@ -10,7 +10,7 @@ internal sealed class Harness : IChecker
     // Samples come about once a second; a hole of ten is a sampler that died, whose silence is no calm.
     private static readonly TimeSpan MostSilence = TimeSpan.FromSeconds(10);
 
-    private static readonly Reason NotOurs = new("An outage in this run may be a pause of KafkaChaos, and not the cluster's.", Reason.Quieter);
+    private static readonly Reason NotOurs = Reason.Overloaded("An outage in this run may be a pause of KafkaChaos, and not the cluster's.");
 
     public IEnumerable<Finding> Check(Trial trial)
     {
@@ -64,7 +64,7 @@ internal sealed class Harness : IChecker
             : silence > MostSilence
                 ? FindingText.Inconclusive(Property, $"KafkaChaos did not measure its own delays for {FindingText.Limited(silence, MostSilence)} of the load.", figures, evidence).Against(silence, MostSilence).For(NotOurs)
                 : blind.Count > 0
-                    ? FindingText.Inconclusive(Property, $"KafkaChaos did not watch the whole cluster all the time. It missed {FindingText.List(blind.Take(4).Select(one => one.ToString()))}.", figures, evidence).For(new("What changed in that time may have gone unseen.", Reason.Quieter))
+                    ? FindingText.Inconclusive(Property, $"KafkaChaos did not watch the whole cluster all the time. It missed {FindingText.List(blind.Take(4).Select(one => one.ToString()))}.", figures, evidence).For(Reason.Overloaded("What changed in that time may have gone unseen."))
                 : drift > Timeline.ClockTolerance
                     ? FindingText.Inconclusive(Property, $"The machine's clock moved by {FindingText.Milliseconds(drift)} (limit {FindingText.Milliseconds(Timeline.ClockTolerance)}).", figures, evidence).Against(drift, Timeline.ClockTolerance).For(new("Docker and the nodes' logs take their times from that clock, so they may be wrong.", "Let the clock be synchronized before a run, and slewed instead of set during it."))
                     : FindingText.Passed(Property, $"KafkaChaos was never late by more than {FindingText.Milliseconds(worst.Lag)} (limit {FindingText.Seconds(bound)}, {why}).", figures, evidence).Against(worst.Lag, bound)];

@@ -50,6 +50,11 @@ internal sealed class ObserverGaps
             }
         }
 
+        var lastMetadataPoll = ((string[])[Observers.Znodes, Observers.MetadataLog, Observers.Clients])
+            .SelectMany(observer => signs[observer].Cast<TimeSpan?>().Append(ends[observer].LastOrDefault()?.Last))
+            .Max();
+        StaleMetadata = to - lastMetadataPoll > Patience ? lastMetadataPoll : null;
+
         var told = ends[Observers.Engine].LastOrDefault();
         if (!(told?.Last >= to))
         {
@@ -95,6 +100,13 @@ internal sealed class ObserverGaps
     }
 
     private static TimeSpan Later(TimeSpan one, TimeSpan other) => one > other ? one : other;
+
+    /// <summary>Why a check that needs the final state can't pass with <see cref="StaleMetadata"/>.</summary>
+    public static Reason Stale { get; } =
+        new("The last poll of the metadata is too old to show how the run ended.", Reason.Again);
+
+    /// <summary>The last poll of Kafka's metadata, if it was long before the end, for whatever reason.</summary>
+    public TimeSpan? StaleMetadata { get; }
 
     /// <summary>Whether anything at all was recorded of the observers.</summary>
     public bool IsKnown { get; }

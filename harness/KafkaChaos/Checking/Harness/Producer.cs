@@ -36,7 +36,7 @@ internal sealed class Producer : IChecker
         var unexpected = gone.Where(one => !(mayLose && one.Reason.StartsWith("OutOfOrderSequenceNumber", StringComparison.Ordinal))).ToList();
         var idle = Idle(load, ledger);
         return [unexpected.Count > 0
-            ? FindingText.Failed(Property, $"{unexpected[0].Producer} {Words(unexpected[0].Failure)} at {FindingText.Seconds(unexpected[0].At)}: {unexpected[0].Reason.TrimEnd('.')}.", figures, evidence).For(Why(unexpected[0])) with { Clients = [.. unexpected.Select(one => one.Producer)] }
+            ? FindingText.Failed(Property, $"{unexpected[0].Producer} {Words(unexpected[0].Failure)} at {FindingText.Seconds(unexpected[0].At)}: {unexpected[0].Reason.TrimEnd('.')}.", figures, evidence).For(Why(trial, unexpected[0])) with { Clients = [.. unexpected.Select(one => one.Producer)] }
             : sent == 0
             ? FindingText.Inconclusive(Property, "No producer sent anything.", figures).For(RunCauses.Of(trial.History) ?? NothingDue)
             : idle.Count > 0
@@ -46,9 +46,14 @@ internal sealed class Producer : IChecker
             : FindingText.Passed(Property, $"Every producer kept going.", figures, evidence)];
     }
 
-    private static Reason? Why(ProducerFailed gone) => gone.Reason.StartsWith("OutOfOrderSequenceNumber", StringComparison.Ordinal)
-        ? new("The brokers no longer have earlier records of this idempotent producer, so they refuse its next ones.")
-        : null;
+    // Brokers also refuse a sequence number after a client's timeout, so the error alone shows no loss.
+    private static Reason? Why(Trial trial, ProducerFailed gone)
+    {
+        var isOutOfSequence = gone.Reason.StartsWith("OutOfOrderSequenceNumber", StringComparison.Ordinal);
+        return isOutOfSequence && new Lost().Check(trial).Any(finding => finding.Verdict == Verdict.Failed)
+            ? new("The brokers no longer have earlier records of this idempotent producer, so they refuse its next ones.")
+            : null;
+    }
 
     /// <summary>Producers that never wrote: of which nothing was acknowledged, or nothing sent where they ask for no acknowledgement.</summary>
     private static List<string> Idle(Load load, Ledger ledger)

@@ -1,12 +1,16 @@
+using System.Text.RegularExpressions;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
 /// <summary>Every node ran the software that the scenario asks for. An ensemble alone may run on another ZooKeeper where there is no distribution; the verdict then says so.</summary>
-internal sealed class Software : IChecker
+internal sealed partial class Software : IChecker
 {
     private const string Property = "software";
+
+    // Earlier formats let a recording leave out the versions that nodes log.
+    private const int FirstFormatWithReleases = 5;
 
     public IEnumerable<Finding> Check(Trial trial)
     {
@@ -16,26 +20,84 @@ internal sealed class Software : IChecker
         }
 
         var topology = trial.Scenario.Topology;
-        var others = topology.Nodes
-            .Select(node => (Node: node, Asked: Asked(topology, node), Ran: described.Software.GetValueOrDefault(node.Name)))
-            .Where(one => one.Ran != one.Asked)
-            .ToList();
-        Figure[] figures = [new("nodes", topology.Nodes.Count, "nodes"), new("not as asked", others.Count, "nodes")];
+        var nodes = topology.Nodes.Select(node => Measure(trial, node, described)).ToList();
+        var others = nodes.FindAll(node => node.Ran != node.Asked);
+        Figure[] figures = [new("nodes", nodes.Count, "nodes"), new("not as asked", others.Count, "nodes")];
         if (others.Count == 0)
         {
-            return [FindingText.Passed(Property, $"Every node ran the requested version: {FindingText.List(topology.Nodes.Select(node => Asked(topology, node)).Distinct())}.", figures)];
+            return [AsRequested(trial, nodes, figures)];
         }
 
-        var evidence = others.Select(one => new Evidence(described.At, "description of the cluster", $"{one.Node.Name} ran {one.Ran ?? "an unknown version"} instead of {one.Asked}"));
-        var told = FindingText.List(others.GroupBy(one => (one.Ran, one.Asked)).Select(group =>
-            $"{FindingText.List(group.Select(one => one.Node.Name))} ran {group.Key.Ran ?? "an unknown version"} instead of {group.Key.Asked}"));
-        var standIn = !topology.Brokers.Any() && others.TrueForAll(one => one.Ran?.StartsWith("ZooKeeper ", StringComparison.Ordinal) == true);
-        return [standIn
-            ? FindingText.Passed(Property, $"{told}, so this run says nothing about the requested version.", figures, evidence)
-            : FindingText.Inconclusive(Property, $"{told}, so this run proves nothing about the requested version.", figures, evidence).For(new("The images that were found have other versions.", "Load images of the requested versions into Docker."))];
+        var evidence = others.Select(node => node.Logged is { } line
+            ? new Evidence(line.At, $"log of {node.Name}", line.Text) { On = [line] }
+            : new Evidence(described.At, "description of the cluster", $"{node.Name} {node.Difference}"));
+        var told = FindingText.List(others.GroupBy(node => node.Difference, node => node.Name)
+            .Select(names => $"{FindingText.List(names)} {names.Key}"));
+
+        // Only a substitute that the run chose itself passes, and never an image that isn't what its name says.
+        var isSubstitute = !topology.Brokers.Any() && others.TrueForAll(node =>
+            node.Ran == described.Software.GetValueOrDefault(node.Name)
+            && node.Ran?.StartsWith("ZooKeeper ", StringComparison.Ordinal) == true);
+        if (isSubstitute)
+        {
+            var caveat = $"{told}, so this run says nothing about the requested version.";
+            return [FindingText.Passed(Property, caveat, figures, evidence)];
+        }
+
+        var statement = $"{told}, so this run proves nothing about the requested version.";
+        var reason = new Reason(
+            "The images that were found have other versions.", "Load images of the requested versions into Docker.");
+        return [FindingText.Inconclusive(Property, statement, figures, evidence).For(reason)];
     }
 
-    private static string Asked(Topology topology, Node node) => node.Kind == NodeKind.ZooKeeper
-        ? $"ZooKeeper {topology.ZooKeeper?.Version}"
-        : $"Kafka {topology.Kafka?.Version}";
+    private static Finding AsRequested(Trial trial, List<NodeSoftware> nodes, Figure[] figures)
+    {
+        var releases = nodes.GroupBy(node => node.Asked).ToList();
+        var unconfirmed = releases.FindAll(release => release.All(node => node.Logged is null));
+        if (unconfirmed.Count == 0)
+        {
+            var all = FindingText.List(releases.Select(release => release.Key));
+            return FindingText.Passed(Property, $"Every node ran the requested version: {all}.", figures);
+        }
+
+        var statement = $"No node's log confirms {FindingText.List(unconfirmed.Select(release => release.Key))}.";
+        if (trial.History.Of<RunStarted>().FirstOrDefault() is not { Format: >= FirstFormatWithReleases })
+        {
+            return FindingText.Passed(Property, $"The history describes the requested versions. {statement}", figures);
+        }
+
+        var reason = new Reason("The history has no log line with that version.", Reason.Again);
+        return FindingText.Inconclusive(Property, statement, figures).For(RunCauses.Of(trial.History) ?? reason);
+    }
+
+    private static NodeSoftware Measure(Trial trial, Node node, ClusterDescribed described)
+    {
+        var topology = trial.Scenario.Topology;
+        var version = node.Kind == NodeKind.ZooKeeper ? topology.ZooKeeper?.Version : topology.Kafka?.Version;
+        var image = described.Software.GetValueOrDefault(node.Name);
+
+        // The proof of an upgrade checks the version from then on.
+        var replaced = trial.History.Of<FaultRequested>()
+            .FirstOrDefault(step => step.Fault.Replaces() && step.Nodes.Contains(node.Name))?.At ?? TimeSpan.MaxValue;
+        var lines = trial.History.Of<LogLine>()
+            .Where(line => line.Sign == LogSign.Release && line.Node == node.Name && line.At < replaced)
+            .Where(line => VersionIn(line).Length > 0)
+            .ToList();
+
+        // An image's tag may leave out the patch release, as zookeeper:3.9 does.
+        var tag = image?.Split(' ').ElementAtOrDefault(1);
+        var other = lines.Find(line => !$"{VersionIn(line)}.".StartsWith($"{tag}.", StringComparison.Ordinal));
+        var ran = other is null ? image : $"{node.Kind} {VersionIn(other)}";
+        return new(node.Name, $"{node.Kind} {version}", ran, other ?? lines.FirstOrDefault());
+    }
+
+    private static string VersionIn(LogLine line) => LoggedVersion().Match(line.Text).Value;
+
+    [GeneratedRegex(@"(?<=version[:=] ?)\d+(\.\d+)+")]
+    private static partial Regex LoggedVersion();
+
+    private sealed record NodeSoftware(string Name, string Asked, string? Ran, LogLine? Logged)
+    {
+        public string Difference => $"ran {Ran ?? "an unknown version"} instead of {Asked}";
+    }
 }

@@ -13,7 +13,7 @@ internal sealed record Excuse(TimeSpan Starved, string Words)
     public Figure Figure => FindingText.Figure(Name, Starved);
 
     /// <summary>The same as a finding's reason.</summary>
-    public Reason Reason => new(Planning.Names.Sentence(Words), Reason.Quieter);
+    public Reason Reason => Reason.Overloaded(Planning.Names.Sentence(Words));
 
     /// <summary>The longest, of a finding that is in doubt for several; empty for another.</summary>
     public static IEnumerable<Figure> FiguresOf(Verdict verdict, IReadOnlyList<Excuse> excuses) =>
@@ -26,6 +26,7 @@ internal sealed record Excuse(TimeSpan Starved, string Words)
         Figures = [.. finding.Figures, excuse.Figure],
         Cause = excuse.Reason.Cause,
         Remedy = excuse.Reason.Remedy,
+        ReasonCode = excuse.Reason.Code,
     };
 }
 

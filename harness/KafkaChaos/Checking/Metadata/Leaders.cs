@@ -22,7 +22,7 @@ internal sealed class Leaders : IChecker
             yield return Check(trial, timeline, kill);
         }
 
-        yield return AtTheEnd(trial, timeline, Casualties.Of(trial).Of(timeline.End, TimeSpan.MaxValue));
+        yield return LeadersAtEnd.Check(trial, timeline);
     }
 
     private static Finding Check(Trial trial, Timeline timeline, NodeLoss kill)
@@ -97,8 +97,11 @@ internal sealed class Leaders : IChecker
 
         figures.Add(FindingText.Figure("slowest", slowest.Most));
         figures.AddRange(Excuse.FiguresOf(verdict, excuses));
+        var when = Standstills.Of(trial).NeededUndo(kill.Last, kill.Last + slowest.Most)
+            ? "only after the undo"
+            : $"after {FindingText.Limited(slowest.Most, bound)}";
         return FindingText.Found(verdict, Property, bad.Count == 0
-            ? $"{(orphans.Count == 1 ? "The one partition" : $"All {FindingText.Count(orphans.Count)} partitions")} that lost the leader in the {kill.Name} had one again after {FindingText.Limited(slowest.Most, bound)}.{(reinstated > 0 ? $" {FindingText.Count(reinstated)} got the old one back." : "")}"
+            ? $"{(orphans.Count == 1 ? "The one partition" : $"All {FindingText.Count(orphans.Count)} partitions")} that lost the leader in the {kill.Name} had one again {when}.{(reinstated > 0 ? $" {FindingText.Count(reinstated)} got the old one back." : "")}"
             : $"{FindingText.Count(bad.Count)} of {FindingText.Count(orphans.Count, "partition")} that lost the leader in the {kill.Name} had no new one within {FindingText.Seconds(bound)}: {FindingText.List(bad.Take(8))}.{(doubts.Count > 0 ? $" But {FindingText.List(doubts)}." : "")}", figures, evidence)
             .Against(slowest.Most, bound).WhereFailed(Why).WhereInDoubt(Doubted());
 
@@ -138,31 +141,11 @@ internal sealed class Leaders : IChecker
         }
     }
 
-    private static Evidence On(Timeline timeline, PartitionState state, PartitionName partition, string text) => new(state.At, timeline.SourcesAt(state.At).StateOf(partition), text) { On = [state] };
+    internal static Evidence On(Timeline timeline, PartitionState state, PartitionName partition, string text) => new(state.At, timeline.SourcesAt(state.At).StateOf(partition), text) { On = [state] };
 
     private static IEnumerable<PartitionName> Orphans(Timeline timeline, NodeLoss strike)
     {
         var lost = timeline.BrokersOf(strike);
         return timeline.Partitions.Where(partition => timeline.StateAt(partition, strike.Requested.At) is { } state && lost.Contains(state.Leader));
-    }
-
-    /// <param name="trial">As it was judged.</param>
-    /// <param name="timeline">Of it.</param>
-    /// <param name="fallen">Whom the machine took; null where it took nobody.</param>
-    private static Finding AtTheEnd(Trial trial, Timeline timeline, Reason? fallen)
-    {
-        var last = timeline.Partitions.Select(partition => (Partition: partition, State: timeline.StateAt(partition, timeline.End))).ToList();
-        if (last.FirstOrDefault(one => one.State is null).Partition is { } unseen)
-        {
-            return FindingText.Inconclusive("leaders-at-end", $"KafkaChaos never saw the state of {unseen}.").For(RunCauses.Of(trial.History) ?? new("The observer of the metadata recorded none.", Reason.Again)) with { Partitions = [unseen.ToString()] };
-        }
-
-        var without = last.Where(one => one.State!.Leader < 0 || !timeline.IsUp(one.State.Leader, timeline.End)).ToList();
-        var evidence = without.Select(one => On(timeline, one.State!, one.Partition, one.State!.Leader < 0 ? "no leader" : $"leader {timeline.NameOf(one.State.Leader)}, which is down"));
-        return without.Count == 0
-            ? FindingText.Passed("leaders-at-end", "Every partition had a live leader at the end.")
-            : FindingText.Found(timeline.SeenThrough && fallen is null ? Verdict.Failed : Verdict.Inconclusive, "leaders-at-end", $"{FindingText.Count(without.Count)} of {FindingText.Count(last.Count, "partition")} had no live leader at the end: {FindingText.List(without.Take(8).Select(one => one.Partition.ToString()))}.{(fallen is null ? "" : $" But {fallen.Cause}")}", [new("without leader", without.Count, "partitions")], evidence)
-                .WhereFailed(() => new OutageCauses(trial, timeline).OfPartition(without[0].Partition, Acks.Leader, timeline.End))
-                .WhereInDoubt(fallen ?? RunCauses.Of(trial.History) ?? new("Not every observer looked to the end.", Reason.Quieter)) with { Partitions = [.. without.Select(one => one.Partition.ToString())] };
     }
 }

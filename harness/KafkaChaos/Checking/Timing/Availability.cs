@@ -1,3 +1,6 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Checking;
 
 /// <summary>The longest time without an acknowledgement of each producer in each partition, from the load's begin to its end; a partition that stays silent is not overlooked.</summary>
@@ -13,7 +16,7 @@ internal sealed class Availability : IChecker
     ];
 
     private static readonly Reason NotWritten = new("Nothing shows that it could be written before, so nothing shows what the fault changed.", "Wait longer before the first step.");
-    private static readonly Reason Idle = new("KafkaChaos gave its client nothing to send for a while, so the pause may be its own.", Reason.Quieter);
+    private static readonly Reason Idle = Reason.Overloaded("KafkaChaos gave its client nothing to send for a while, so the pause may be its own.");
 
     private enum Lot
     {
@@ -79,7 +82,7 @@ internal sealed class Availability : IChecker
                 var blamed = due && own.TrueForAll(one => one.From != times[^1] || tried[one].Longest == one.To - one.From);
                 var fallen = casualties.Between(times[^1], ended);
                 objections.Add(blamed && fallen is null && timeline.HadTime(fault, bound) ? Verdict.Failed : Verdict.Inconclusive, writer.Name, due ? $"got no acknowledgement after the first fault{(fallen is null ? "" : $", but {fallen}")}" : "had no record due after the first fault",
-                    blamed && fallen is null ? outages.OfPartition(writer.Partition, writer.Load.Acks, fault + bound)
+                    blamed && fallen is null ? outages.OfClient(writer.Partition, writer.Load.Acks, fault + bound)
                         : casualties.Of(times[^1], ended) ?? RunCauses.Of(trial.History) ?? (due ? Idle : new("Nothing was written after the fault, so an outage would not show.", "Wait longer after the fault, or raise the rate.")),
                     ended - times[^1]);
             }
@@ -117,12 +120,12 @@ internal sealed class Availability : IChecker
                 {
                     // Nothing excuses an acknowledgement that never came, unless the run broke off before it could.
                     excuses.Add(excuse);
-                    objections.Add(Verdict.Inconclusive, writer.Name, pause, excuse.Reason, whole.Length - allowed);
+                    objections.Add(Verdict.Inconclusive, writer.Name, pause, excuse.Reason, whole.Length);
                 }
                 else
                 {
-                    var cause = outages.OfPartition(writer.Partition, writer.Load.Acks, broken.Value.Part.From + allowed) ?? LimitCauses.Of(trial, "expect.producer.unavailable-at-most", expect => expect.UnavailableAtMost, whole.Length);
-                    objections.Add(Verdict.Failed, writer.Name, pause, cause, whole.Length - allowed);
+                    var cause = outages.OfClient(writer.Partition, writer.Load.Acks, broken.Value.Part.From + allowed) ?? LimitCauses.Of(trial, "expect.producer.unavailable-at-most", expect => expect.UnavailableAtMost, whole.Length);
+                    objections.Add(Verdict.Failed, writer.Name, pause, cause, whole.Length);
                 }
             }
         }
@@ -154,9 +157,27 @@ internal sealed class Availability : IChecker
         }
 
         var longest = gaps.Select(gap => gap.Length).DefaultIfEmpty().Max();
-        var told = objections.Sentence ?? (gaps.Count > 0 ? $"Writing to a partition paused for up to {FindingText.Limited(longest, bound)}." : "No record was sent that asked for an acknowledgement.");
+        var told = objections.Sentence
+            ?? StandstillText.OfProducers(trial)
+            ?? (gaps.Count > 0 ? Describe(trial, gaps.MaxBy(gap => gap.Length)!, bound) : "No record was sent that asked for an acknowledgement.");
         return [FindingText.Found(objections.Verdict, Property, told, figures, Examples.Of(trial.History, "delivery reports", [.. gaps.OrderByDescending(gap => gap.Length).Take(Finding.MostEvidence).Select(Shown)]))
             .Against(longest, bound).For(objections.Reason)];
+    }
+
+    private static string Describe(Trial trial, Gap longest, TimeSpan limit)
+    {
+        const string Timeout = "socket.timeout.ms";
+        var producer = longest.Writer.Load.Name;
+        var whose = trial.Scenario.Load!.Producers.Count > 1 ? $" Producer {producer} waited longest." : "";
+
+        // A broker that falls silent closes no connection, so the client notices only by its own timeouts.
+        var isAfterSilence = Timeline.Of(trial).Strikes.Any(loss =>
+            loss.Requested.Fault.IsSilent() && (longest.From - loss.First).Duration() < longest.Length);
+        var client = trial.History.Of<ClientStarted>().FirstOrDefault(started => started.Client == producer);
+        var setting = isAfterSilence && client?.Settings.GetValueOrDefault(Timeout) is { } value
+            ? $" The pause depends on the client's {Timeout} ({value})."
+            : "";
+        return $"Writing to a partition paused for up to {FindingText.Limited(longest.Length, limit)}.{whose}{setting}";
     }
 
     /// <summary>The part that is furthest beyond the longest that it may last; null where none is.</summary>

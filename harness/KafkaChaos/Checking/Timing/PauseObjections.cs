@@ -5,7 +5,7 @@ internal sealed class PauseObjections
 {
     private const int MostNamed = 3;
 
-    private readonly List<(Verdict Verdict, string Subject, string Text, Reason? Reason, TimeSpan Beyond)> _all = [];
+    private readonly List<(Verdict Verdict, string Subject, string Text, Reason? Reason, TimeSpan Length)> _all = [];
 
     public Verdict Verdict => _all.Select(one => one.Verdict).DefaultIfEmpty(Verdict.Passed).Max();
 
@@ -24,12 +24,12 @@ internal sealed class PauseObjections
         }
     }
 
-    private IEnumerable<(Verdict Verdict, string Subject, string Text, Reason? Reason, TimeSpan Beyond)> Worst => _all.OrderByDescending(one => one.Verdict).ThenByDescending(one => one.Beyond);
+    private IEnumerable<(Verdict Verdict, string Subject, string Text, Reason? Reason, TimeSpan Length)> Worst => _all.OrderByDescending(one => one.Verdict).ThenByDescending(one => one.Length);
 
     /// <param name="verdict">Failed or inconclusive.</param>
     /// <param name="subject">A partition, or a producer on it: of each only the worst is told.</param>
     /// <param name="text">What it did, without a period.</param>
     /// <param name="reason">Why, and what to do; null where that is not known.</param>
-    /// <param name="beyond">By how much a limit was broken, where there is one.</param>
-    public void Add(Verdict verdict, string subject, string text, Reason? reason, TimeSpan beyond = default) => _all.Add((verdict, subject, text, reason, beyond));
+    /// <param name="length">The length of the pause, where there is one.</param>
+    public void Add(Verdict verdict, string subject, string text, Reason? reason, TimeSpan length = default) => _all.Add((verdict, subject, text, reason, length));
 }

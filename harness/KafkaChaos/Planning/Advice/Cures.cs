@@ -92,9 +92,14 @@ internal sealed class Cures(Topology topology, Acks acks, IReadOnlyCollection<st
         for (var count = 1; count <= Math.Min(MostMoves, movable.Count) && zones.Count > 0; count++)
         {
             var moved = movable.Take(count).Select((node, place) => (node.Name, Zone: zones[place % zones.Count])).ToDictionary(one => one.Name, one => one.Zone);
-            var words = Names.And(moved.Values.GroupBy(zone => zone).Select(zone => $"{(zone.Count() == 1 ? $"one {noun}" : $"{zone.Count()} {noun}s")} in {(zone.Key == Third ? Third : $"zone {zone.Key}")}"));
-            yield return ($"Put {words}", old with { Nodes = [.. old.Nodes.Select(node => moved.TryGetValue(node.Name, out var zone) ? node with { Zone = zone } : node)] });
+            var routes = movable.Take(count).CountBy(node => (From: node.Zone, To: moved[node.Name]));
+            var words = Names.And(routes.Select(route => Describe(route.Value, route.Key.From, route.Key.To)));
+            var nodes = old.Nodes.Select(node => node with { Zone = moved.GetValueOrDefault(node.Name, node.Zone) });
+            yield return ($"Move {words}", old with { Nodes = [.. nodes] });
         }
+
+        string Describe(int count, string from, string to) =>
+            $"{(count == 1 ? $"one {noun}" : $"{count} {noun}s")} from zone {from} to {(to == Third ? to : $"zone {to}")}";
     }
 
     /// <summary>More replicas, or more of them in sync; first those that a single broker's loss does not stop.</summary>

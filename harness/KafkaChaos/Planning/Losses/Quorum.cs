@@ -9,12 +9,13 @@ public static class Quorum
     /// <summary>The fewest voters that are more than half: 1 of 1, 2 of 2 and 3, 3 of 4 and 5. Without a voter 1, which nothing can reach.</summary>
     public static int Majority(int voters) => (voters / 2) + 1;
 
-    /// <summary>Whether every quorum that the topology has outlives the loss, ZooKeeper's and KRaft's; true where it has none, or nobody can see all who vote.</summary>
+    /// <summary>Whether the quorum that keeps the metadata outlives the loss; true where there is none, or nobody can see all who vote.</summary>
     /// <remarks>What an oracle may add to two voters is not counted: it hangs on a file.</remarks>
     /// <param name="topology">Its voters, groups and controllers.</param>
     /// <param name="lost">Names of the nodes that are down; names of other things are ignored.</param>
     public static bool Survives(Topology topology, IReadOnlyCollection<string> lost) =>
-        topology.HidesVoters || (ZooKeeperSurvives(topology, lost) && ControllersSurvive(topology, lost));
+        topology.HidesVoters
+        || (topology.IsKRaft ? ControllersSurvive(topology, lost) : ZooKeeperSurvives(topology, lost));
 
     /// <summary>Whether the ensemble keeps a quorum: a majority of its voters or, in a hierarchical ensemble, of the votes in a majority of the groups. True where there is no ensemble.</summary>
     public static bool ZooKeeperSurvives(Topology topology, IReadOnlyCollection<string> lost)

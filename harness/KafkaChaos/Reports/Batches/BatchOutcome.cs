@@ -13,6 +13,9 @@ internal enum BatchOutcome
 
     Passed,
 
+    /// <summary>It passed, with an outage or lost records that were expected.</summary>
+    Damaged,
+
     /// <summary>It failed, but only as is known and allowed for a while.</summary>
     Known,
 
@@ -34,12 +37,16 @@ internal static class BatchOutcomes
         _ => BatchOutcome.Inconclusive,
     };
 
+    public static BatchOutcome Of(Judgement judgement) =>
+        judgement.ExpectedDamage is null ? Of(judgement.Verdict) : BatchOutcome.Damaged;
+
     /// <summary>In one or two words, such as <c>not started</c>.</summary>
     public static string Word(BatchOutcome outcome) => outcome switch
     {
         BatchOutcome.NotRun => "not run",
         BatchOutcome.NotStarted => "not started",
         BatchOutcome.Known => "known failure",
+        BatchOutcome.Damaged => "expected damage",
         _ => outcome.ToString().ToLowerInvariant(),
     };
 
@@ -57,6 +64,7 @@ internal static class BatchOutcomes
         BatchOutcome.NotRun => "did not run",
         BatchOutcome.Skipped => number == 1 ? "was skipped" : "were skipped",
         BatchOutcome.Known => "failed as known",
+        BatchOutcome.Damaged => $"passed{VerdictWords.WithDamage}",
         BatchOutcome.Inconclusive => number == 1 ? "is inconclusive" : "are inconclusive",
         BatchOutcome.NotStarted => "could not start",
         _ => Word(outcome),

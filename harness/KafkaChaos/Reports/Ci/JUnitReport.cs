@@ -37,10 +37,16 @@ internal static class JUnitReport
 
     private static IReadOnlyList<Case> Cases(Judgement judgement) =>
     [
+        .. Damage(judgement),
         .. from property in judgement.Findings.GroupBy(finding => finding.Property)
            from numbered in property.Index()
            select Of(numbered.Index == 0 ? property.Key : $"{property.Key} {numbered.Index + 1}", numbered.Item),
     ];
+
+    // A skipped case is the only one that CI systems show with its message, and without failing the job.
+    private static Case[] Damage(Judgement judgement) => (judgement.ExpectedDamage ?? judgement.Outage) is { } damage
+        ? [new("damage", Skipped, "damage", damage, Lines(damage, judgement.OutageCause, null))]
+        : [];
 
     private static Case Of(string name, Finding finding) => new(
         name,

@@ -27,10 +27,18 @@ internal static partial class Html
 
     public static string Word(Verdict verdict) => verdict == Verdict.Inconclusive ? "Inconclusive" : verdict.ToString();
 
+    public static string Word(Judgement judgement) => Word(judgement.Verdict) + VerdictWords.Qualifier(judgement);
+
     public static string Class(Verdict verdict) => verdict.ToString().ToLowerInvariant();
 
     /// <summary>A verdict as a shape, for those who see no difference of color.</summary>
-    public static string Mark(Verdict verdict)
+    public static string Mark(Verdict verdict) => Mark(verdict, Class(verdict));
+
+    /// <summary>The check mark in the color of a warning.</summary>
+    public static string DamageMark { get; } =
+        Mark(Verdict.Passed, $"passed{VerdictWords.WithDamage}", Class(Verdict.Inconclusive));
+
+    private static string Mark(Verdict verdict, string label, string? style = null)
     {
         var sign = verdict switch
         {
@@ -38,7 +46,7 @@ internal static partial class Html
             Verdict.Passed => """<path d="M4 13l5.5 5.5L20.5 6.5"/>""",
             _ => """<path class="body" d="M12 1 23.5 22.5H.5z"/><path class="sign" d="M12 9v6M12 18.6v.1"/>""",
         };
-        return $"""<svg class="mark {Class(verdict)}" viewBox="0 0 24 24" role="img" aria-label="{Class(verdict)}">{sign}</svg>""";
+        return $"""<svg class="mark {style ?? Class(verdict)}" viewBox="0 0 24 24" role="img" aria-label="{label}">{sign}</svg>""";
     }
 
     [GeneratedRegex(@"\bat ([0-9]+(?:\.[0-9]+)?) s\b")]

@@ -26,12 +26,12 @@ internal static class RunPage
         var passed = judgement.Findings.Where(finding => finding.Verdict == Verdict.Passed).ToList();
         return PageTemplate.Fill("report", new Dictionary<string, string>
         {
-            ["title"] = Html.Text($"{Html.Word(judgement.Verdict)}: {judgement.Scenario}"),
-            ["verdict"] = Html.Class(judgement.Verdict),
+            ["title"] = Html.Text($"{Html.Word(judgement)}: {judgement.Scenario}"),
+            ["verdict"] = Html.Class(VerdictWords.Tone(judgement)),
             ["scenario"] = Html.Text(judgement.Scenario),
             ["when"] = Html.Text(started is null ? "" : started.Utc.ToString("yyyy-MM-dd HH:mm 'UTC'", System.Globalization.CultureInfo.InvariantCulture)),
-            ["mark"] = Html.Mark(judgement.Verdict),
-            ["verdict-word"] = Html.Word(judgement.Verdict),
+            ["mark"] = judgement.ExpectedDamage is null ? Html.Mark(judgement.Verdict) : Html.DamageMark,
+            ["verdict-word"] = Html.Word(judgement),
             ["sentence"] = Html.Sentence(summary.Sentence),
             ["unknown"] = string.Concat(UnknownPlaces.Of(run.Scenario.Topology).Select(sentence => $"<p>{Html.Text(sentence)}</p>")),
             ["why"] = summary.Why is { } why ? $"<section><h2>Why</h2><p>{Html.Sentence(why)}</p></section>" : "",

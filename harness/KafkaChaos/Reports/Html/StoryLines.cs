@@ -56,7 +56,7 @@ internal static class StoryLines
             yield return (cause?.From + 1 ?? gap.From, "Writing stops");
             if (gap.To < data.Load.To)
             {
-                yield return (gap.To, string.Create(CultureInfo.InvariantCulture, $"Writing resumes after {(gap.To - gap.From) / 1000.0:0.0} s"));
+                yield return (gap.To, string.Create(CultureInfo.InvariantCulture, $"The first write succeeds again after {(gap.To - gap.From) / 1000.0:0.0} s"));
             }
         }
 

@@ -31,7 +31,7 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
             ["night"] = Text(Last.Started, "d MMMM yyyy"),
             ["headline"] = Html.Text(headline),
             ["unknown"] = string.Concat(UnknownPlaces.Among(Last.NotChecked).Select(sentence => $"<p>{Html.Text(sentence)}</p>")),
-            ["news"] = string.Concat(rows.Where(row => row.Last is { Outcome: >= BatchOutcome.Known }).Select(News)),
+            ["news"] = string.Concat(rows.Where(row => row.Last is { Outcome: >= BatchOutcome.Damaged }).Select(News)),
             ["nights"] = nights.Count == 1 ? "The first night" : $"The last {nights.Count} nights",
             ["count"] = Number(nights.Count),
             ["key"] = string.Concat(rows.SelectMany(row => row.Runs).Select(run => run?.Outcome ?? BatchOutcome.NotRun).Distinct().OrderDescending().Select(outcome => $"<li>{Mark(outcome)}{BatchOutcomes.Word(outcome)}</li>")),
@@ -89,6 +89,7 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
 
     private static string Mark(BatchOutcome outcome) => outcome is BatchOutcome.NotRun or BatchOutcome.Skipped
         ? """<i class="none"></i>"""
+        : outcome == BatchOutcome.Damaged ? Html.DamageMark
         : Html.Mark(BatchOutcomes.Weight(outcome)).Replace("class=\"mark ", $"class=\"mark {outcome switch { BatchOutcome.Known => "known ", BatchOutcome.NotStarted => "unstarted ", _ => "" }}", StringComparison.Ordinal);
 
     private static string Class(BatchOutcome outcome) => outcome is BatchOutcome.NotRun or BatchOutcome.Skipped ? "idle" : Html.Class(BatchOutcomes.Weight(outcome));
@@ -111,7 +112,7 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
         {
             get
             {
-                var before = Runs.SkipLast(1).Where(run => run is { Outcome: BatchOutcome.Passed }).Select(run => run!.Took).Order().ToList();
+                var before = Runs.SkipLast(1).Where(run => run is { Outcome: BatchOutcome.Passed or BatchOutcome.Damaged }).Select(run => run!.Took).Order().ToList();
                 return Last is null || before.Count < FewestTimes ? null : (before[(before.Count - 1) / 2] + before[before.Count / 2]) / 2;
             }
         }

@@ -4,43 +4,45 @@ using KafkaChaos.Planning;
 
 namespace KafkaChaos.Reports;
 
-/// <summary>One layout of a spread, with all of its runs.</summary>
+/// <summary>One layout of a spread, which is judged by its worst site.</summary>
 /// <param name="Name">Of its file.</param>
 /// <param name="Topology">Where its nodes are.</param>
 /// <param name="Plan">What is predicted for the loss of each site.</param>
-/// <param name="Runs">Those in which the site was lost and came back.</param>
-internal sealed record SpreadColumn(string Name, Topology Topology, Plan Plan, IReadOnlyList<SpreadRun> Runs)
+/// <param name="Sites">What the loss of each did; at least one.</param>
+internal sealed record SpreadColumn(string Name, Topology Topology, Plan Plan, IReadOnlyList<SpreadSite> Sites)
 {
-    /// <summary>Why a run did not go as planned; null where all did.</summary>
-    public string? Trouble { get; init; }
+    public SpreadSite Worst => Sites.MaxBy(site =>
+        (site.Lost, site.Waits, !site.KeepsQuorum, site.Runs.Count == 0, site.Pauses.DefaultIfEmpty().Max()))!;
 
-    /// <summary>The page of its last run; null where there is none.</summary>
-    public string? Report { get; init; }
+    /// <summary>Why runs did not go as planned; null if all did.</summary>
+    public string? Trouble => Sites.Any(site => site.Trouble is not null)
+        ? string.Join(' ', Sites.Select(site => site.Trouble).OfType<string>())
+        : null;
 
-    public long Acknowledged => Runs.Sum(run => run.Acknowledged);
-
-    public long Lost => Runs.Sum(run => run.Lost);
-
-    /// <summary>Whether writing waited for the site's return, in any run.</summary>
-    public bool Waits => Runs.Any(run => run.Waits);
-
-    public bool KeepsQuorum => Runs.All(run => run.KeepsQuorum);
+    /// <summary>Those of the worst site.</summary>
+    public IReadOnlyList<SpreadRun> Runs => Worst.Runs;
 
     /// <summary>The nodes that were lost; empty where no run got so far.</summary>
     public IReadOnlyList<string> Down => Runs.Count == 0 ? [] : Runs[0].Down;
 
-    /// <summary>The pauses of all runs, the shortest first.</summary>
-    public IReadOnlyList<TimeSpan> Pauses => [.. Runs.Select(run => run.Pause).Order()];
-
     /// <summary>How long half of all writes took in each run without a fault, the shortest first.</summary>
-    public IReadOnlyList<TimeSpan> Writes => [.. Runs.Select(run => run.Write).Order()];
+    public IReadOnlyList<TimeSpan> Writes => [.. AllRuns.Select(run => run.Write).Order()];
 
     /// <summary>How long 99% of them took at most.</summary>
-    public IReadOnlyList<TimeSpan> SlowWrites => [.. Runs.Select(run => run.SlowWrite).Order()];
+    public IReadOnlyList<TimeSpan> SlowWrites => [.. AllRuns.Select(run => run.SlowWrite).Order()];
 
-    /// <summary>How it looks at a glance: lost records are red, waiting is not green.</summary>
-    public Verdict Tone => Lost > 0 ? Verdict.Failed : Runs.Count == 0 || Waits || !KeepsQuorum ? Verdict.Inconclusive : Verdict.Passed;
+    /// <summary>Lost records are red. Green is a layout that was seen to keep writing without each of its sites.</summary>
+    public Verdict Tone => Worst switch
+    {
+        { Lost: > 0 } => Verdict.Failed,
+        { Waits: false, KeepsQuorum: true, Runs.Count: > 0 } when Trouble is null && HasEverySite => Verdict.Passed,
+        _ => Verdict.Inconclusive,
+    };
 
     /// <summary>The sites that lost nodes.</summary>
     public IReadOnlyList<string> Struck => [.. Topology.Nodes.Where(node => Down.Contains(node.Name)).Select(Topology.DomainOf).Distinct()];
+
+    private bool HasEverySite => !Topology.Nodes.Select(Topology.DomainOf).Except(Sites.Select(site => site.Name)).Any();
+
+    private IEnumerable<SpreadRun> AllRuns => Sites.SelectMany(site => site.Runs);
 }

@@ -3,11 +3,12 @@ using Spectre.Console;
 
 namespace KafkaChaos.Reports;
 
-/// <summary>A spread for a terminal: a line for each layout.</summary>
+/// <summary>A spread for a terminal: a line for each site of each layout, the worst first.</summary>
 internal static class SpreadConsole
 {
-    private static readonly string[] Titles = ["Layout", "Records lost", "Writing stopped", "Quorum"];
-    private static readonly string[] Prices = ["Without a fault", "A write takes", "99% take up to", "Between sites"];
+    private static readonly string[] Titles = ["Layout", "Site lost", "Records lost", "Writing stopped", "Quorum"];
+    private static readonly string[] Prices =
+        ["Without a fault", "Servers", "A write takes", "99% take up to", "Between sites"];
 
     /// <param name="console">Where.</param>
     /// <param name="columns">In their order.</param>
@@ -17,11 +18,16 @@ internal static class SpreadConsole
     {
         console.WriteLine();
         console.Write(new Text($"{SpreadWords.Headline(columns)}\n\n"));
-        console.Write(Table(Titles, columns, column => column.Runs.Count == 0
-            ? ["no result", "", ""]
-            : [$"{Printable.Count(column.Lost)} of {Printable.Count(column.Acknowledged)}", SpreadWords.Pause(column), column.KeepsQuorum ? "kept" : "lost"]));
+        console.Write(Table(Titles, columns, column => column.Sites.OrderBy(site => site != column.Worst).Select(Loss)));
         console.WriteLine();
-        console.Write(Table(Prices, columns, column => [SpreadWords.Median(column.Writes), SpreadWords.Median(column.SlowWrites), SpreadWords.Traffic(column.Topology, throughput)]));
+        console.Write(Table(Prices, columns, column => [Price(column, throughput)]));
+        console.Write(new Text($"\n{SpreadWords.Timeouts(columns)}\n"));
+        foreach (var risk in columns.GroupBy(SpreadWords.Risk, column => column.Name).Where(risk => risk.Key.Length > 0))
+        {
+            var layouts = Printable.Line(Planning.Names.And(risk));
+            console.Write(new Text($"No records were lost in this run of {layouts}. {risk.Key}\n"));
+        }
+
         foreach (var column in columns.Where(column => column.Trouble is not null))
         {
             console.Write(new Text($"\n{Printable.Line(column.Name)}: {Printable.Lines(column.Trouble!)}\n"));
@@ -31,7 +37,24 @@ internal static class SpreadConsole
         StandardOutput.Line(console, $"Report: {Printable.Line(page)}");
     }
 
-    private static Grid Table(string[] titles, IReadOnlyList<SpreadColumn> columns, Func<SpreadColumn, string[]> cells)
+    private static string[] Loss(SpreadSite site)
+    {
+        var lost = $"{Printable.Count(site.Lost)} of {Printable.Count(site.Acknowledged)}";
+        return site.Runs.Count == 0
+            ? [site.Name, "no result", "", ""]
+            : [site.Name, lost, SpreadWords.Pause(site), site.KeepsQuorum ? "kept" : "lost"];
+    }
+
+    private static string[] Price(SpreadColumn column, long throughput) =>
+    [
+        Printable.Count(column.Topology.Nodes.Count),
+        SpreadWords.Median(column.Writes),
+        SpreadWords.Median(column.SlowWrites),
+        SpreadWords.Traffic(column.Topology, throughput),
+    ];
+
+    private static Grid Table(
+        string[] titles, IReadOnlyList<SpreadColumn> columns, Func<SpreadColumn, IEnumerable<string[]>> rows)
     {
         var grid = new Grid();
         foreach (var _ in titles)
@@ -42,7 +65,11 @@ internal static class SpreadConsole
         grid.AddRow([.. titles.Select(title => new Text(title, new Style(Color.Grey)))]);
         foreach (var column in columns)
         {
-            grid.AddRow([new Text(Printable.Line(column.Name), VerdictWords.StyleOf(column.Tone)), .. cells(column).Select(cell => new Text(cell))]);
+            foreach (var (place, cells) in rows(column).Index())
+            {
+                var name = new Text(place == 0 ? Printable.Line(column.Name) : "", VerdictWords.StyleOf(column.Tone));
+                grid.AddRow([name, .. cells.Select(cell => new Text(cell))]);
+            }
         }
 
         return grid;

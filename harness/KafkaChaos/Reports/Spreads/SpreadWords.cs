@@ -14,11 +14,13 @@ internal static class SpreadWords
 
     public static string Headline(IReadOnlyList<SpreadColumn> columns)
     {
-        var losers = columns.Count(column => column.Lost > 0);
-        return $"{(losers == 0 ? "None" : Printable.Count(losers))} of {Printable.Count(columns.Count, "layout")} lost records in the same power failure.";
+        var kept = columns.Count(column => column.Tone == Checking.Verdict.Passed);
+        var losers = columns.Count(column => column.Worst.Lost > 0);
+        return $"{(kept == 0 ? "None" : Printable.Count(kept))} of {Printable.Count(columns.Count, "layout")} kept writing "
+            + $"whichever site failed.{(losers == 0 ? "" : $" {Printable.Count(losers)} lost records.")}";
     }
 
-    /// <summary>How many places a layout has, such as <c>Two sites and a witness</c>.</summary>
+    /// <summary>How many places a layout has, such as <c>Two sites and a tiebreaker</c>.</summary>
     public static string Title(Topology topology)
     {
         var sites = Sites(topology);
@@ -27,7 +29,7 @@ internal static class SpreadWords
         var places = sites.Count - witnesses;
         return Number(places, "site")
             + (zones > places && places > 1 ? $", {Number(zones, "zone").ToLowerInvariant()}" : "")
-            + (witnesses == 0 ? "" : witnesses == 1 ? " and a witness" : $" and {Number(witnesses, "witness", "es").ToLowerInvariant()}");
+            + (witnesses == 0 ? "" : witnesses == 1 ? " and a tiebreaker" : $" and {Number(witnesses, "tiebreaker").ToLowerInvariant()}");
     }
 
     /// <summary>Such as <c>zones a and c, and a vote in zone w</c>.</summary>
@@ -42,15 +44,16 @@ internal static class SpreadWords
 
     public static string Outcome(SpreadColumn column) => column switch
     {
-        { Runs.Count: 0 } => "No result",
-        { Lost: > 0 } => "Records are lost",
-        { Waits: true } => "Records are safe, writing waits",
-        _ => "Records are safe, writing goes on",
+        { Worst.Lost: > 0 } => "Records are lost",
+        { Worst.Waits: true } => "Writing stops",
+        { Worst.KeepsQuorum: false } => "The quorum is lost",
+        { Tone: Checking.Verdict.Passed } => "Writing goes on",
+        _ => "Not proved",
     };
 
     /// <summary>For how long writing stopped, such as <c>13 s</c> or <c>until the site is back</c>: how long that takes, no test can tell.</summary>
-    public static string Pause(SpreadColumn column) =>
-        column.Waits ? "until the site is back" : column.Pauses is [] ? "" : Seconds(column.Pauses[column.Pauses.Count / 2]);
+    public static string Pause(SpreadSite site) =>
+        site.Waits ? "until the site is back" : site.Pauses is [] ? "" : Seconds(site.Pauses[site.Pauses.Count / 2]);
 
     /// <summary>The median of several runs.</summary>
     public static string Median(IReadOnlyList<TimeSpan> times) => times.Count == 0 ? "?" : Checking.FindingText.Milliseconds(times[times.Count / 2]);
@@ -80,8 +83,8 @@ internal static class SpreadWords
     private static string Gigabytes(double share, long throughput) => string.Create(CultureInfo.InvariantCulture, $"{SiteTraffic.PerDay(share, throughput):#,0.##} GB");
 
     /// <summary>What several runs say more than one.</summary>
-    public static string Repeated(SpreadColumn column) => column.Runs.Count < 2 ? ""
-        : column.Lost > 0 ? $" in {column.Runs.Count} runs"
+    public static string Repeated(SpreadColumn column) => column.Runs.Count < 2 ? " in this run"
+        : column.Worst.Lost > 0 ? $" in {column.Runs.Count} runs"
         : string.Create(CultureInfo.InvariantCulture, $" in {column.Runs.Count} runs. Up to {100 * (1 - Math.Pow(Doubt, 1.0 / column.Runs.Count)):0}% of such failures could still lose records");
 
     public static string Votes(SpreadColumn column)
@@ -96,36 +99,51 @@ internal static class SpreadWords
     {
         { Runs.Count: 0 } => "",
         _ when column.Topology.Brokers.All(broker => column.Down.Contains(broker.Name)) => "Nothing is left.",
-        { KeepsQuorum: false } => "The copies in the other places are still there. Nothing can be written until somebody rebuilds the quorum by hand.",
-        { Waits: true } => "The copies in the other places are still there. To write, add a broker or lower min.insync.replicas.",
+        { Worst.KeepsQuorum: false } => "The copies in the other places are still there. Nothing can be written until somebody rebuilds the quorum by hand.",
+        { Worst.Waits: true } => "The copies in the other places are still there. To write, add a broker or lower min.insync.replicas.",
         _ => "The rest goes on. New servers can join it.",
     };
 
-    /// <summary>The planner's word on the worst of the other sites; null where nothing stands in another one.</summary>
-    public static (string Site, string Text)? Other(SpreadColumn column)
+    /// <summary>What was measured without each site but the worst.</summary>
+    public static string OtherSites(SpreadColumn column)
     {
-        var row = column.Plan.Rows.Where(row => row is { Kind: LossKind.Single, Unit: Unit.Domain, Nodes.Count: > 0 } && !row.Nodes.Any(column.Down.Contains)).MaxBy(row => row.Badness.Sum());
-        if (row is null)
-        {
-            return null;
-        }
+        var others = column.Sites.Where(site => site != column.Worst).Select(site => site.Runs.Count == 0
+            ? $"Site {site.Name}: no result."
+            : $"Site {site.Name}: {Printable.Count(site.Lost)} lost, stopped {(site.Waits ? "" : "for ")}{Pause(site)}.");
+        return string.Join(' ', others.DefaultIfEmpty("There is nothing in another site."));
+    }
 
-        var quorum = row.Quorum?.Answer switch { Answer.Yes => "Most votes survive", Answer.No => "Most votes are gone", _ => "Too few votes may survive" };
-        var writing = Worst(row.Topics.Select(topic => topic.Writable.Answer)) switch { Answer.Yes => "writing goes on", Answer.No => "writing stops", _ => "writing may stop" };
-        var records = Worst(row.Topics.Select(topic => (Answer)(Answer.No - topic.LostByPowerLoss.Answer))) switch { Answer.Yes => "no record is lost", Answer.No => "records are lost", _ => "records are safe only if every copy was in sync" };
-        return (column.Topology.DomainOf(column.Topology.NodeNamed(row.Nodes[0])), $"{quorum}, {writing}, and {records}.");
+    /// <summary>Warns if no run lost a record, but the plan says that one can; otherwise empty.</summary>
+    public static string Risk(SpreadColumn column)
+    {
+        var mayLose = column.Plan.Rows.Where(row => row is { Kind: LossKind.Single, Unit: Unit.Domain })
+            .SelectMany(row => row.Topics)
+            .Any(topic => topic.LostByPowerLoss.Answer != Answer.No);
+        return mayLose && column.Worst is { Lost: 0, Runs.Count: > 0 } ? "Some can be lost if copies are out of sync." : "";
+    }
+
+    /// <summary>The settings that the length of a pause depends on.</summary>
+    public static string Timeouts(IEnumerable<SpreadColumn> columns)
+    {
+        var timeouts =
+            from column in columns
+            let settings = ClusterSettings.Of(column.Topology)
+            let session = Checking.FindingText.Seconds(settings.Session)
+            let quorum = Checking.FindingText.Seconds(settings.IsKRaft ? settings.FetchTimeout : settings.SyncLimit)
+            select settings.IsKRaft
+                ? $"broker.session.timeout.ms ({session}) and controller.quorum.fetch.timeout.ms ({quorum})"
+                : $"zookeeper.session.timeout.ms ({session}) and syncLimit ({quorum})";
+        return $"Pauses depend on {string.Join(", or ", timeouts.Distinct())}, and on the client's timeouts.";
     }
 
     /// <summary>Whole seconds: how long servers take to start is this machine's own.</summary>
     public static string Seconds(TimeSpan time) => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0} s");
 
-    private static Answer Worst(IEnumerable<Answer> answers) => answers.DefaultIfEmpty().Max();
-
     private static IReadOnlyList<Site> Sites(Topology topology) =>
         [.. topology.Nodes.GroupBy(topology.DomainOf).Select(site => new Site([.. site.Select(node => node.Zone).Distinct()], site.Any(node => node.IsBroker)))];
 
-    private static string Number(int number, string one, string many = "s") =>
-        $"{(number < Numbers.Length ? Numbers[number] : Printable.Count(number))} {one}{(number == 1 ? "" : many)}";
+    private static string Number(int number, string one) =>
+        $"{(number < Numbers.Length ? Numbers[number] : Printable.Count(number))} {one}{(number == 1 ? "" : "s")}";
 
     private sealed record Site(IReadOnlyList<string> Zones, bool HasBroker);
 }

@@ -11,6 +11,9 @@ internal sealed record BatchItem(string Name, ReadResult Read)
     /// <summary>Why it is not run; null where it is.</summary>
     public string? Skipped { get; init; }
 
+    /// <summary>In a comparison of layouts, the one that it runs on; otherwise null.</summary>
+    public Layout? Layout { get; init; }
+
     /// <summary>What follows <c>run</c> in a command that runs it alone; empty where no command does.</summary>
     public IReadOnlyList<string> Arguments { get; init; } = [];
 

@@ -1,3 +1,5 @@
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
@@ -16,8 +18,22 @@ internal static class BatchVariants
         : [.. from item in items.DistinctBy(item => item.Read.HasBothModes ? item.Read.Text : item.Name)
               from layout in layouts
               let named = item with { Name = $"{item.Name} on {layout.Name}", Arguments = layout.Path is { } path ? [.. item.Arguments, "--topology", path] : [] }
-              let fit = item.Skipped is null ? Fit(named, ScenarioVariant.On(item.Read, layout)) : named
+              let fit = item.Skipped is null ? Fit(named, OnLayout(item.Read, layout)) : named
               select fit.Skipped is null ? fit with { Skipped = Layout.Objection(item.Read.Required, fit.Read.Required) } : fit];
+
+    private static ReadResult OnLayout(ReadResult read, Layout layout) =>
+        ScenarioVariant.On(read, layout, OutageLength(read.Required.Topology, layout.Read()));
+
+    /// <summary>An outage that outlasts its scenario's session must outlast the layout's, too, to test a failover.</summary>
+    internal static Func<TimeSpan, TimeSpan> OutageLength(Topology own, Topology layout)
+    {
+        var slowerBy = FailoverTime(layout) - FailoverTime(own);
+        var session = ClusterSettings.Of(own).Session;
+        return wait => slowerBy > TimeSpan.Zero && wait > session ? wait + slowerBy : wait;
+
+        static TimeSpan FailoverTime(Topology topology) =>
+            Bounds.Expiry(topology, ClusterSettings.Of(topology), elected: true);
+    }
 
     private static BatchItem With(BatchItem scenario, string version)
     {
@@ -33,7 +49,7 @@ internal static class BatchVariants
     }
 
     // What a scenario cannot be with the change is no mistake of anybody.
-    private static BatchItem Fit(BatchItem item, ReadResult read) =>
+    internal static BatchItem Fit(BatchItem item, ReadResult read) =>
         read.Problems.FirstOrDefault(problem => problem.Severity == Severity.Error) is { } misfit ? item with { Skipped = $"It doesn't fit: {misfit.Key}: {misfit.Message}." }
         : item with { Read = read, Skipped = BatchInput.Refused(read.Required) };
 }

@@ -44,7 +44,7 @@ internal static class KnownFailures
     private static (BatchOutcome Outcome, RunSummary Summary) Held(Judgement judgement, IReadOnlyList<KnownFailure> known)
     {
         var summary = RunSummary.Of(judgement);
-        return (BatchOutcomes.Of(judgement.Verdict), judgement.Verdict == Verdict.Passed && known.Count > 0
+        return (BatchOutcomes.Of(judgement), judgement.Verdict == Verdict.Passed && known.Count > 0
             ? summary with { Remedy = $"The known failure did not occur ({known[0].Reason}). If it is gone for good, remove it from the batch file." }
             : summary);
     }

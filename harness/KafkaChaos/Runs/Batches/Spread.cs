@@ -6,14 +6,14 @@ using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
 
-/// <summary>A batch that compares layouts by one accident. Each run passes if what is predicted for its layout comes true.</summary>
+/// <summary>A batch that compares layouts by the loss of each of their sites. Each run passes if what is predicted for its layout comes true.</summary>
 internal static class Spread
 {
     /// <param name="items">The accident: a scenario whose steps name one site.</param>
     /// <param name="layouts">What it happens to.</param>
     /// <exception cref="ScenarioException">Nobody knows the sites of a layout.</exception>
     public static IReadOnlyList<BatchItem> On(IReadOnlyList<BatchItem> items, IReadOnlyList<Layout> layouts) =>
-        [.. layouts.Select(layout => On(items[0], layout))];
+        [.. layouts.SelectMany(layout => On(items[0], layout))];
 
     /// <summary>What the runs showed, a column for each layout.</summary>
     /// <param name="plan">What was run.</param>
@@ -21,27 +21,43 @@ internal static class Spread
     /// <param name="token">Ends the reading of histories.</param>
     public static async Task<IReadOnlyList<SpreadColumn>> ReadAsync(BatchPlan plan, BatchResult result, CancellationToken token)
     {
+        var layouts = plan.Items.Zip(result.Entries, (item, entry) => (Item: item, Entry: entry))
+            .Where(run => run.Item.Skipped is null)
+            .GroupBy(run => (run.Item.Layout!, run.Item.Read.Required.Topology.Kafka?.Version));
         var columns = new List<SpreadColumn>();
-        foreach (var (item, entry) in plan.Items.Zip(result.Entries).Where(one => one.First.Skipped is null))
+        foreach (var layout in layouts)
         {
-            var runs = new List<SpreadRun>();
-            foreach (var folder in entry.Runs.Select(run => run.Judgement?.Folder).OfType<string>())
+            var sites = new List<SpreadSite>();
+            foreach (var (item, entry) in layout)
             {
-                runs.AddRange(SpreadRun.Of(await RecordedRun.ReadAsync(folder, token)) is { } run ? [run] : []);
+                sites.Add(await ReadSiteAsync(SiteLoss.SitesOf(item.Read.Required)[0], entry, token));
             }
 
-            var topology = item.Read.Required.Topology;
-            columns.Add(new SpreadColumn(item.Name, topology, PlanOf(item.Name, topology), runs)
-            {
-                Trouble = entry.Outcome == BatchOutcome.Passed ? null : string.Join(' ', [Names.Sentence(BatchOutcomes.Word(entry.Outcome)), .. entry.Reasons]),
-                Report = entry.Report,
-            });
+            var (source, version) = layout.Key;
+            var name = version == source.Read().Kafka?.Version ? source.Name : $"{source.Name}, Kafka {version}";
+            var topology = layout.First().Item.Read.Required.Topology;
+            columns.Add(new SpreadColumn(name, topology, PlanOf(name, topology), sites));
         }
 
         return columns;
     }
 
-    private static BatchItem On(BatchItem item, Layout layout)
+    private static async Task<SpreadSite> ReadSiteAsync(string site, BatchEntry entry, CancellationToken token)
+    {
+        // An inconclusive run that was repeated is left out.
+        var judgements = entry.Runs.GroupBy(run => run.Round).Select(round => round.Last().Judgement);
+        var runs = new List<SpreadRun>();
+        foreach (var folder in judgements.Select(judgement => judgement?.Folder).OfType<string>())
+        {
+            runs.AddRange(SpreadRun.Of(await RecordedRun.ReadAsync(folder, token)) is { } run ? [run] : []);
+        }
+
+        var hasPassed = entry.Outcome is BatchOutcome.Passed or BatchOutcome.Damaged;
+        var trouble = string.Join(' ', [$"Site {site}: {BatchOutcomes.Word(entry.Outcome)}.", .. entry.Reasons]);
+        return new(site, runs) { Trouble = hasPassed ? null : trouble, Report = entry.Report };
+    }
+
+    private static IEnumerable<BatchItem> On(BatchItem item, Layout layout)
     {
         var topology = layout.Read();
         if (topology.Unknown.Contains(Unit.Domain))
@@ -49,16 +65,14 @@ internal static class Spread
             throw new ScenarioException([new Problem(layout.Name, 0, 0, "unknown", "a site is to lose power, and nobody has said which zones share one; give domains in its place, or import the layout again with --same-site", null, [])]);
         }
 
-        var sites = PlanOf(layout.Name, topology).Rows.Where(row => row is { Kind: LossKind.Single, Unit: Unit.Domain, Nodes.Count: > 0 })
-            .Select(row => (Name: topology.DomainOf(topology.NodeNamed(row.Nodes[0])), Loss: row)).ToList();
-
-        // The same site in every layout that has it; else the one that hurts most.
-        var named = SiteLoss.SitesOf(item.Read.Required);
-        var site = sites.Where(site => named.Contains(site.Name)).DefaultIfEmpty(sites.MaxBy(site => site.Loss.Badness.Sum())).First();
-        var read = SiteLoss.On(item.Read, layout, site.Name, site.Loss.Topics.Any(topic => topic.LostByPowerLoss.Answer == Answer.Yes));
-        return read.Problems.FirstOrDefault(problem => problem.Severity == Severity.Error) is { } misfit
-            ? item with { Name = layout.Name, Arguments = [], Skipped = $"It doesn't fit: {misfit.Key}: {misfit.Message}." }
-            : item with { Name = layout.Name, Arguments = [], Read = read, Skipped = BatchInput.Refused(read.Required) };
+        var outageLength = BatchVariants.OutageLength(item.Read.Required.Topology, topology);
+        return
+            from loss in PlanOf(layout.Name, topology).Rows
+            where loss is { Kind: LossKind.Single, Unit: Unit.Domain, Nodes.Count: > 0 }
+            let site = topology.DomainOf(topology.NodeNamed(loss.Nodes[0]))
+            let losesRecords = loss.Topics.Any(topic => topic.LostByPowerLoss.Answer == Answer.Yes)
+            let named = item with { Name = $"{layout.Name} without {site}", Layout = layout, Arguments = [] }
+            select BatchVariants.Fit(named, SiteLoss.On(item.Read, layout, site, losesRecords, outageLength));
     }
 
     private static Plan PlanOf(string name, Topology topology) => Plans.Of(name, topology, Acks.All, new PlanScope(Pairs: false, Transient: false));

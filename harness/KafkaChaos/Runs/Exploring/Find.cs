@@ -20,8 +20,14 @@ internal sealed record Find(string Kind, string Told)
         // Whoever lost records wants to know that first.
         return surprising.OrderByDescending(finding => finding.Property == "lost").FirstOrDefault() is { } first ? new(first.Property, $"{first.Statement} {first.Cause}".TrimEnd())
             : GaveUp(run.History) ? By(run, "completed")
-            : null;
+            : OfCrashedCheck(run.Judge());
     }
+
+    /// <returns>Null if no check crashed.</returns>
+    public static Find? OfCrashedCheck(Judgement judgement) =>
+        judgement.Findings.FirstOrDefault(finding => finding.ReasonCode == ReasonCodes.CheckerError) is { } crashed
+            ? new(Error, $"{crashed.Property}: {crashed.Statement}")
+            : null;
 
     /// <returns>Null where the run was not seen to leave anything on the machine.</returns>
     public static Find? OfLeftovers(RecordedRun run) => run.History.Of<LeftoverAudit>().Any(audit => audit.Items.Count > 0) ? By(run, "leftovers") : null;

@@ -14,7 +14,9 @@ internal static class SiteLoss
     /// <param name="layout">Takes the place of its topology.</param>
     /// <param name="site">Takes the place of that site.</param>
     /// <param name="losesRecords">Whether the layout is predicted to lose records: then a run without a loss fails.</param>
-    public static ReadResult On(ReadResult read, Layout layout, string site, bool losesRecords)
+    /// <param name="outageLength">Gives the wait before an undo on that layout.</param>
+    public static ReadResult On(
+        ReadResult read, Layout layout, string site, bool losesRecords, Func<TimeSpan, TimeSpan> outageLength)
     {
         var name = $"{read.Required.Name}.yaml";
         var root = (YamlMap)YamlDocument.Parse(read.Text, name, new Problems())!;
@@ -22,7 +24,7 @@ internal static class SiteLoss
         {
             "question" => entry with { Value = YamlScalar.Of($"What becomes of {layout.Name} when site {site} is lost?") },
             "topology" => entry with { Value = layout.Topology },
-            "steps" => entry with { Value = Aim(entry.Value, site) },
+            "steps" => entry with { Value = ScenarioVariant.WithOutages(Aim(entry.Value, site), outageLength) },
             _ => entry,
         });
         IEnumerable<YamlEntry> expected = losesRecords ? ((YamlMap)YamlDocument.Parse(Loss, name, new Problems())!).Entries : [];

@@ -12,15 +12,14 @@ public sealed class SpreadPageTests
 {
     private static readonly string[] Layouts = ["six-servers-in-a-and-b", "six-servers-in-a-and-c", "six-servers-in-a-c-and-d", "six-servers-in-a-and-c-with-a-witness"];
 
-    [TestCase("six-servers-in-a-and-b", "One site", "zones a and b", "There is nothing in another site.")]
-    [TestCase("six-servers-in-a-and-c", "Two sites", "zones a and c", "Most votes survive, writing stops, and records are safe only if every copy was in sync.")]
-    [TestCase("six-servers-in-a-c-and-d", "Two sites, three zones", "zones a, c and d", "Most votes are gone, writing stops, and records are safe only if every copy was in sync.")]
-    [TestCase("six-servers-in-a-and-c-with-a-witness", "Two sites and a witness", "zones a and c, and a vote in zone w", "Most votes survive, writing stops, and records are safe only if every copy was in sync.")]
-    public void ALayoutIsToldInWords(string layout, string title, string where, string other)
+    [TestCase("six-servers-in-a-and-b", "One site", "zones a and b")]
+    [TestCase("six-servers-in-a-and-c", "Two sites", "zones a and c")]
+    [TestCase("six-servers-in-a-c-and-d", "Two sites, three zones", "zones a, c and d")]
+    [TestCase("six-servers-in-a-and-c-with-a-witness", "Two sites and a tiebreaker", "zones a and c, and a vote in zone w")]
+    public void ALayoutIsToldInWords(string layout, string title, string where)
     {
         var column = Column(layout, lost: 0);
         Assert.That((SpreadWords.Title(column.Topology), SpreadWords.Where(column.Topology)), Is.EqualTo((title, where)));
-        Assert.That(SpreadWords.Other(column)?.Text ?? "There is nothing in another site.", Is.EqualTo(other));
     }
 
     [Test]
@@ -40,15 +39,15 @@ public sealed class SpreadPageTests
     public void WritingThatWaitsForTheSiteIsNeverToldInSeconds()
     {
         var column = Column(Layouts[1], lost: 0, waits: true);
-        Assert.That(SpreadWords.Pause(column), Is.EqualTo("until the site is back"));
-        Assert.That(SpreadWords.Outcome(column), Is.EqualTo("Records are safe, writing waits"));
+        Assert.That(SpreadWords.Pause(column.Worst), Is.EqualTo("until the site is back"));
+        Assert.That(SpreadWords.Outcome(column), Is.EqualTo("Writing stops"));
     }
 
     [Test]
     public void NoLossInAFewRunsIsNotSoldAsNone()
     {
         var column = Column(Layouts[2], lost: 0);
-        Assert.That(SpreadWords.Repeated(column with { Runs = [.. Enumerable.Repeat(column.Runs[0], 3)] }), Is.EqualTo(" in 3 runs. Up to 63% of such failures could still lose records"));
+        Assert.That(SpreadWords.Repeated(column with { Sites = [new("east", [.. Enumerable.Repeat(column.Runs[0], 3)])] }), Is.EqualTo(" in 3 runs. Up to 63% of such failures could still lose records"));
     }
 
     [Test]
@@ -56,16 +55,16 @@ public sealed class SpreadPageTests
     {
         var column = Column(Layouts[1], lost: 0);
         Assert.That((SpreadWords.Median(column.Writes), SpreadWords.Write(column)), Is.EqualTo(("8.4 ms", "99% take up to 31 ms. Its sites are 2 ms apart.")));
-        Assert.That(SpreadWords.Write(column with { Runs = [column.Runs[0], column.Runs[0] with { Write = TimeSpan.FromMilliseconds(12) }] }), Does.EndWith(" The median was 8.4 ms to 12 ms in 2 runs."));
+        Assert.That(SpreadWords.Write(column with { Sites = [new("east", [column.Runs[0], column.Runs[0] with { Write = TimeSpan.FromMilliseconds(12) }])] }), Does.EndWith(" The median was 8.4 ms to 12 ms in 2 runs."));
         Assert.That((SpreadWords.Traffic(column.Topology, 10_000_000), SpreadWords.Traffic(Column(Layouts[0], lost: 0).Topology, 10_000_000)), Is.EqualTo(("1,920 GB a day", "0 GB a day")));
     }
 
     [Test, SecondTier]
     public async Task ThePageIsSoundForEveryone()
     {
-        IReadOnlyList<SpreadColumn> columns = [Column(Layouts[0], lost: 812), Column(Layouts[1], lost: 0, waits: true), Column(Layouts[2], lost: 0), Column(Layouts[3], lost: 0) with { Trouble = "Inconclusive. <b>A busy machine.</b>" }];
+        IReadOnlyList<SpreadColumn> columns = [Column(Layouts[0], lost: 812), Column(Layouts[1], lost: 0, waits: true), WithWest(west => west), WithWest(west => west with { Trouble = "Inconclusive. <b>A busy machine.</b>" })];
         var html = SpreadPage.Of(columns, "runs", 1_000_000);
-        Assert.That(html, Does.Contain("<h1>1 of 4 layouts lost records in the same power failure.</h1>").And.Contain("&lt;b&gt;A busy").And.Not.Contain("{{"));
+        Assert.That(html, Does.Contain("<h1>1 of 4 layouts kept writing whichever site failed. 1 lost records.</h1>").And.Contain("&lt;b&gt;A busy").And.Not.Contain("{{"));
         foreach (var (width, isDark) in new[] { (1440, false), (390, true) })
         {
             await using var page = await Browser.OpenAsync(html, width, isDark);
@@ -77,6 +76,36 @@ public sealed class SpreadPageTests
         Assert.That(await printed.SheetsAsync(), Is.EqualTo(1));
     }
 
+    [Test]
+    public void Layout_ThatStopsWithoutItsOtherSite_IsJudgedByThatSite()
+    {
+        var column = WithWest(west => west with { Runs = [west.Runs[0] with { Waits = true }] });
+
+        Assert.That((column.Worst.Name, SpreadWords.Outcome(column)), Is.EqualTo(("west", "Writing stops")));
+        Assert.That(SpreadWords.OtherSites(column), Is.EqualTo("Site east: 0 lost, stopped for 13 s."));
+        Assert.That(SpreadPage.Of([column], "runs", 1), Does.Not.Match("class=\"[^\"]*passed"));
+    }
+
+    [Test]
+    public void Layout_IsGreen_OnlyWithAGoodResultForEverySite()
+    {
+        Assert.That(WithWest(west => west).Tone, Is.EqualTo(Verdict.Passed));
+        Assert.That(WithWest(west => west with { Runs = [] }).Tone, Is.EqualTo(Verdict.Inconclusive));
+        Assert.That(WithWest(west => west with { Trouble = "Failed." }).Tone, Is.EqualTo(Verdict.Inconclusive));
+        Assert.That(Column(Layouts[2], lost: 0).Tone, Is.EqualTo(Verdict.Inconclusive), "west did not run");
+    }
+
+    [TestCase("six-servers-in-a-and-c", "Some can be lost if copies are out of sync.")]
+    [TestCase("six-servers-in-three-sites", "")]
+    public void NoLostRecord_WhereThePlanAllowsSome_ComesWithAWarning(string layout, string expected) =>
+        Assert.That(SpreadWords.Risk(Column(layout, lost: 0)), Is.EqualTo(expected));
+
+    private static SpreadColumn WithWest(Func<SpreadSite, SpreadSite> change)
+    {
+        var column = Column(Layouts[2], lost: 0);
+        return column with { Sites = [column.Worst, change(column.Worst with { Name = "west" })] };
+    }
+
     private static RecordedRun Cut(string name) => new(PageStories.All[name]().Scenario, PageStories.All[name]().History, new Dictionary<string, string>());
 
     private static SpreadColumn Column(string layout, long lost, bool waits = false)
@@ -84,6 +113,6 @@ public sealed class SpreadPageTests
         var path = Path.Combine(Repository.Root, "scenarios", "topologies", $"{layout}.yaml");
         var topology = ScenarioReader.ReadTopology(path).Topology!;
         var down = topology.Nodes.Where(node => topology.DomainOf(node) == "east").Select(node => node.Name).ToList();
-        return new SpreadColumn(layout, topology, Plans.Of(layout, topology, Acks.All, new PlanScope(Pairs: false, Transient: false)), [new SpreadRun(down, 1500, lost, TimeSpan.FromSeconds(13), waits, !waits) { Write = TimeSpan.FromMilliseconds(8.4), SlowWrite = TimeSpan.FromMilliseconds(31) }]);
+        return new SpreadColumn(layout, topology, Plans.Of(layout, topology, Acks.All, new PlanScope(Pairs: false, Transient: false)), [new SpreadSite("east", [new SpreadRun(down, 1500, lost, TimeSpan.FromSeconds(13), waits, !waits) { Write = TimeSpan.FromMilliseconds(8.4), SlowWrite = TimeSpan.FromMilliseconds(31) }])]);
     }
 }

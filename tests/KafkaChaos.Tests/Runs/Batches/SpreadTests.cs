@@ -10,19 +10,25 @@ public sealed class SpreadTests
     private static readonly string Folder = Path.Combine(Repository.Root, "scenarios");
 
     [Test]
-    public void EachLayoutLosesASiteAndIsExpectedToLoseWhatItsPlanSays()
+    public void EachLayoutLosesEachSiteAndIsExpectedToLoseWhatItsPlanSays()
     {
         var items = Spread.On(Accident(), [.. BuiltIn().Layouts, Layout("lone", "zones: { x: { zookeeper: 1, kafka: 1 }, y: { kafka: 1 } }")]);
         Assert.That(items.Select(item => item.Skipped), Is.All.Null);
-        Assert.That(items.Select(item => (item.Name, SiteLoss.SitesOf(item.Read.Required).Single(), item.Read.Required.Expect.Lost)), Is.EqualTo(new (string, string, Limit<long>?)[]
+        Assert.That(items.Select(item => (item.Layout!.Name, SiteLoss.SitesOf(item.Read.Required).Single(), item.Read.Required.Expect.Lost)), Is.EqualTo(new (string, string, Limit<long>?)[]
         {
             ("six-servers-in-a-and-b", "east", new Limit<long>(Comparison.AtLeast, 1)),
             ("six-servers-in-a-and-c", "east", null),
-            ("six-servers-in-a-c-and-d", "east", null),
-            ("six-servers-in-a-and-c-with-a-witness", "east", null),
+            ("six-servers-in-a-and-c", "west", null),
+            ("seven-servers-with-a-tiebreaker", "east", null),
+            ("seven-servers-with-a-tiebreaker", "west", null),
+            ("seven-servers-with-a-tiebreaker", "elsewhere", null),
+            ("six-servers-in-three-sites", "east", null),
+            ("six-servers-in-three-sites", "west", null),
+            ("six-servers-in-three-sites", "north", null),
             ("lone", "x", null),
+            ("lone", "y", null),
         }));
-        Assert.That(items.Select(item => ScenarioReader.ReadText(item.Read.Text, "kept.yaml").Scenario!.Topology.Nodes.Count), Is.EqualTo((int[])[6, 6, 6, 6, 3]), "what a run keeps");
+        Assert.That(items.Select(item => ScenarioReader.ReadText(item.Read.Text, "kept.yaml").Scenario!.Topology.Nodes.Count), Is.EqualTo((int[])[6, 6, 6, 7, 7, 7, 6, 6, 6, 3, 3]), "what a run keeps");
     }
 
     [TestCase("scenarios: lose-the-controller\ntopologies: three-zones")]

@@ -1,0 +1,14 @@
+namespace KafkaChaos.Checking;
+
+/// <summary>The causes that programs tell apart, as <see cref="Finding.ReasonCode"/> has them.</summary>
+internal static class ReasonCodes
+{
+    /// <summary>The check crashed.</summary>
+    public const string CheckerError = "checker-error";
+
+    /// <summary>The machine was too busy for the times to mean anything.</summary>
+    public const string HostOverloaded = "host-overloaded";
+
+    /// <summary>The run met a known defect of Kafka or its client.</summary>
+    public const string KnownDefect = "known-defect";
+}

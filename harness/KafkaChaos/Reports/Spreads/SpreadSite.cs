@@ -1,0 +1,25 @@
+namespace KafkaChaos.Reports;
+
+/// <summary>What the loss of one site did to a layout.</summary>
+/// <param name="Name">The site's name.</param>
+/// <param name="Runs">Those in which the site was lost and came back.</param>
+internal sealed record SpreadSite(string Name, IReadOnlyList<SpreadRun> Runs)
+{
+    /// <summary>Why a run did not go as planned; null if all did.</summary>
+    public string? Trouble { get; init; }
+
+    /// <summary>The page of the run that decides; null if there is none.</summary>
+    public string? Report { get; init; }
+
+    public long Acknowledged => Runs.Sum(run => run.Acknowledged);
+
+    public long Lost => Runs.Sum(run => run.Lost);
+
+    /// <summary>Whether writing waited for the site's return, in any run.</summary>
+    public bool Waits => Runs.Any(run => run.Waits);
+
+    public bool KeepsQuorum => Runs.All(run => run.KeepsQuorum);
+
+    /// <summary>The pauses of all runs, the shortest first.</summary>
+    public IReadOnlyList<TimeSpan> Pauses => [.. Runs.Select(run => run.Pause).Order()];
+}

@@ -1,0 +1,93 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Runs;
+using NUnit.Framework;
+using static KafkaChaos.Tests.Checking.Moment;
+
+namespace KafkaChaos.Tests.Checking;
+
+/// <summary>A check passes only on what the cluster itself showed, recently and for good.</summary>
+internal sealed class FreshEvidenceTests
+{
+    [TestCase("kafka-a-1", "Kafka version: 3.7.0 (AppInfoParser)", "ran Kafka 3.7.0 instead of Kafka 3.9.2")]
+    [TestCase("kafka-a-1", "Kafka version: 3.9.21 (AppInfoParser)", "ran Kafka 3.9.21 instead of Kafka 3.9.2")]
+    [TestCase("zookeeper-a-1", "zookeeper.version=3.8.6-abc", "ran ZooKeeper 3.8.6 instead of ZooKeeper 3.9.4")]
+    public void Software_NodeLogsAnotherVersion_IsInconclusive(string node, string line, string expected)
+    {
+        var story = new Story();
+        story.Add(new LogLine(node, LogSign.Release, line) { At = S(3) });
+
+        var finding = story.Find("software");
+
+        Assert.That(finding.Verdict, Is.EqualTo(Verdict.Inconclusive));
+        Assert.That(finding.Statement, Does.StartWith($"{node} {expected}"));
+    }
+
+    [TestCase(4, Verdict.Passed)]
+    [TestCase(5, Verdict.Inconclusive)]
+    public void Software_WithoutLoggedVersions_PassesOnlyInEarlierFormats(int format, Verdict expected)
+    {
+        var story = new Story();
+        story.Remove<LogLine>(line => line.Sign == LogSign.Release);
+        story.Change<RunStarted>(_ => true, started => started with { Format = format });
+
+        Assert.That(new Software().Check(story.Trial).Single().Verdict, Is.EqualTo(expected));
+    }
+
+    [TestCase("zookeeper-b-1", MemberMode.Silent, 41.1, Verdict.Failed)]
+    [TestCase("zookeeper-a-1", MemberMode.NotServing, 41.1, Verdict.Failed)]
+    [TestCase("zookeeper-a-1", MemberMode.Silent, 48.9, Verdict.Passed)]
+    public void Recovery_VoterRelapses_CountsItsLastReturn(string voter, MemberMode mode, double from, Verdict expected)
+    {
+        var story = new Story();
+        story.Scenario = story.Scenario with { Expect = new Expectations(RecoveredWithin: S(8)) };
+        story.Add(new MemberRole(voter, S(from - 0.1), mode, null) { At = S(from) });
+        story.Add(new MemberRole(voter, S(48.9), MemberMode.Follower, 2) { At = S(49) });
+
+        var finding = story.Find("recovery");
+
+        Assert.That((finding.Verdict, finding.Measured!.Seen), Is.EqualTo((expected, expected == Verdict.Failed ? 9 : 6)));
+    }
+
+    [Test]
+    public void Bite_FaultOnARoleReachesNoNode_StillJudgesEveryStep()
+    {
+        var story = new Story();
+        var steps = story.Scenario.Steps;
+        story.Scenario = story.Scenario with
+        {
+            Steps = [steps[0] with { Target = new Target.HolderOf(Role.Controller) }, steps[1]],
+        };
+        story.Remove<FaultApplied>(applied => applied.Step == 0);
+
+        var findings = new Bite().Check(story.Trial).ToList();
+
+        Assert.That(findings, Has.Count.EqualTo(2));
+        Assert.That(findings[0].Statement, Does.Contain("no effect was seen on kafka-b-1"));
+    }
+
+    [Test]
+    public void Producer_OutOfSequence_BlamesLostRecordsOnlyIfThereAreAny([Values] bool isRecordLost)
+    {
+        var story = new Story();
+        story.Add(new ProducerFailed(Story.Producer, ProducerFailure.Fatal, "OutOfOrderSequenceNumber") { At = S(47) });
+        story.Remove<ReadRecord>(read => isRecordLost && read is { Partition: 0, Sequence: 5 });
+
+        Assert.That(story.Find("producer").Cause, isRecordLost ? Does.Contain("no longer have") : Is.Null);
+    }
+
+    [Test]
+    public void Check_ThatCrashes_HasItsOwnCodeAndIsAFindingOfExplore()
+    {
+        var judgement = Judge.Of(new Story().Trial, [new CrashingChecker()]);
+
+        Assert.That(judgement.Findings.Single().ReasonCode, Is.EqualTo("checker-error"));
+        Assert.That(Find.OfCrashedCheck(judgement)?.Kind, Is.EqualTo(Find.Error));
+    }
+
+    private sealed class CrashingChecker : IChecker
+    {
+        public IEnumerable<Finding> Check(Trial trial) => throw new InvalidOperationException("planted");
+    }
+}
