@@ -79,7 +79,7 @@ internal static class FindingText
         : limit.Allows(count) ? Checking.Verdict.Passed
         : Checking.Verdict.Failed;
 
-    public static string Fault(Model.Fault fault) => FaultKind.Of(fault).Key;
+    public static string Fault(Model.Fault fault) => FaultKind.Of(fault).Noun;
 
     public static string Epoch(long? epoch) =>
         epoch is { } known ? $"epoch {known.ToString(CultureInfo.InvariantCulture)}" : "epoch unknown";

@@ -134,7 +134,7 @@ internal sealed class NetworkFaults(ICluster cluster, SupervisedStart starter, N
         }
         catch (WaitException late) when (!rules.Toward)
         {
-            throw new FaultException($"the {FaultKind.Of(fault).Key} was not seen to bite: {late.Message}", late);
+            throw new FaultException($"the {FaultKind.Of(fault).Noun} was not seen to take effect: {late.Message}", late);
         }
         // Its nodes may have nothing to say to those others; the history shows that none did.
         catch (WaitException)

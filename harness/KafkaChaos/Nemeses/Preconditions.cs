@@ -19,13 +19,13 @@ internal static class Preconditions
         if ((state & kind.NotWhile) is not NodeState.Well and var obstacle)
         {
             var earlier = FaultKind.ThatLeaves(obstacle);
-            return $"it {earlier.Already}, so {FaultKind.Of(earlier.Undo!.Value).WithArticle} must come before the {kind.Key}";
+            return $"it {earlier.Already}, so {FaultKind.Of(earlier.Undo!.Value).WithArticle} must come before the {kind.Noun}";
         }
 
         return (state & kind.Enters & OnceOnly) != 0 ? $"it {kind.Already} already"
             : running && kind.Running == false ? "its process runs already"
-            : !running && kind.Running == true ? $"its process does not run, so the {kind.Key} would not show"
-            : kind is { IsUndo: true, Running: null } && (state & kind.Undoes) == 0 ? $"it has no {string.Join(" or ", kind.UndoneFaults.Select(one => one.Key))} to undo"
+            : !running && kind.Running == true ? $"its process does not run, so the {kind.Noun} would not show"
+            : kind is { IsUndo: true, Running: null } && (state & kind.Undoes) == 0 ? $"it has no {string.Join(" or ", kind.UndoneFaults.Select(undone => undone.Noun))} to undo"
             : (kind.BeginsWith ?? fault) == Fault.Kill && state.HasFlag(NodeState.Paused) && !agent ? "it is paused, and without the agent a paused process cannot be killed"
             : null;
     }

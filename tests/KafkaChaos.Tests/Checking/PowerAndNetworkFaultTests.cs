@@ -95,7 +95,7 @@ public sealed class PowerAndNetworkFaultTests
     {
         var judged = Isolated(Peers.Nodes, Peers.ZooKeeper, Peers.Clients).Judge();
         Assert.That(judged.Verdict, Is.EqualTo(Verdict.Passed), string.Join('\n', judged.Findings.Where(one => one.Verdict != Verdict.Passed).Select(one => one.Statement)));
-        Assert.That(judged.Findings.Single(one => one.Property == "leaders").Statement, Does.Contain("in the isolate of"));
+        Assert.That(judged.Findings.Single(one => one.Property == "leaders").Statement, Does.Contain("in the network partition of"));
     }
 
     [Test]

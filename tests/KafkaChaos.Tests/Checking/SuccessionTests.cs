@@ -43,10 +43,10 @@ public sealed class SuccessionTests
         var story = Restarted(Fault.Restart, "zookeeper-a-1", 3);
         story.Scenario = story.Scenario with { Expect = new Expectations(QuorumSurvives: false) };
         story.Remove<QuorumWrite>(write => write.Invoked > S(45) && write.Invoked < S(45.5));
-        Assert.That((Last(story).Verdict, Last(story).Statement), Is.EqualTo((Verdict.Inconclusive, "The stop of zookeeper-c-1 at 45 s was undone after 0.2 s, so this run did not test the quorum.")));
+        Assert.That((Last(story).Verdict, Last(story).Statement), Is.EqualTo((Verdict.Inconclusive, "The shutdown of zookeeper-c-1 at 45 s was undone after 0.2 s, so this run did not test the quorum.")));
     }
 
-    private static Finding Last(Story story) => story.Judge().Findings.Last(finding => finding.Property == "quorum" && finding.Statement.Contains("stop of zookeeper-c-1", StringComparison.Ordinal));
+    private static Finding Last(Story story) => story.Judge().Findings.Last(finding => finding.Property == "quorum" && finding.Statement.Contains("shutdown of zookeeper-c-1", StringComparison.Ordinal));
 
     /// <summary>The leader zookeeper-c-1 is stopped at 45 s, and back at 45.5 s; who leads is seen at 46.2 s.</summary>
     private static Story Restarted(Fault step, string leader, long epoch)

@@ -34,7 +34,7 @@ public sealed class DamageRulesTests
         Assert.That(Objection(fault, [A1, Other], [], 9), Does.Contain("other isn't listed under nodes, so KafkaChaos doesn't touch it"));
 
     [TestCase(Fault.Pause, "nobody said how to pause a node here")]
-    [TestCase(Fault.PowerOff, "a power-off can't be done to a cluster that KafkaChaos didn't start")]
+    [TestCase(Fault.PowerOff, "a power loss isn't possible on a cluster that KafkaChaos didn't start")]
     [TestCase(Fault.Wipe, "a wipe can't be done")]
     [TestCase(Fault.FillDisk, "can't be done")]
     [TestCase(Fault.Upgrade, "can't be done")]

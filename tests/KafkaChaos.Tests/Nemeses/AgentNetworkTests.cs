@@ -128,7 +128,7 @@ public sealed class AgentNetworkTests : AgentFixture
     {
         Paper.Agent.Met = (_, sandbox) => sandbox == Sandbox ? new(7, 0, 0) : new(0, 0, 0);
         var late = await Assert.ThrowsAsync<FaultException>(() => DoAsync(fault, fault == Fault.Slow ? Loss : Everybody, Two));
-        Assert.That(late!.Message, Is.EqualTo($"the {fault.ToString().ToLowerInvariant()} was not seen to bite: waited 2 s for a packet of each node to be {word}; last seen: zookeeper-c-1: no packet met them"));
+        Assert.That(late!.Message, Is.EqualTo($"the {FaultKind.Of(fault).Noun} was not seen to take effect: waited 2 s for a packet of each node to be {word}; last seen: zookeeper-c-1: no packet met them"));
         Assert.That(Failed(), Is.EqualTo(Two.Select(node => $"{fault} {node}: {late.Message}")));
         Calls();
         await DoAsync(Fault.Heal, "zookeeper-c-1");

@@ -38,15 +38,15 @@ public sealed class PreconditionTests
     [TestCase(Fault.Pause, true, NodeState.Paused, true, "paused already")]
     [TestCase(Fault.Resume, true, NodeState.Well, true, "no pause to undo")]
     [TestCase(Fault.PowerOff, false, NodeState.Off, true, "off already")]
-    [TestCase(Fault.PowerOn, false, NodeState.Dead, true, "no power-off to undo")]
+    [TestCase(Fault.PowerOn, false, NodeState.Dead, true, "no power loss to undo")]
     [TestCase(Fault.Start, true, NodeState.Well, true, "runs already")]
     [TestCase(Fault.Start, true, NodeState.Paused, true, "it is paused, so a resume must come before the start")]
     [TestCase(Fault.Start, false, NodeState.Off, true, "it is off, so a power-on must come before the start")]
-    [TestCase(Fault.Heal, true, NodeState.Well, true, "no isolate or slow to undo")]
+    [TestCase(Fault.Heal, true, NodeState.Well, true, "no network partition or network slowdown to undo")]
     [TestCase(Fault.FillDisk, true, NodeState.Full, true, "it has a full disk already")]
     [TestCase(Fault.FillDisk, false, NodeState.Dead, true, "would not show")]
-    [TestCase(Fault.Empty, true, NodeState.Well, true, "no fill-disk to undo")]
-    [TestCase(Fault.Empty, false, NodeState.Full | NodeState.Off, true, "it is off, so a power-on must come before the empty")]
+    [TestCase(Fault.Empty, true, NodeState.Well, true, "no full disk to undo")]
+    [TestCase(Fault.Empty, false, NodeState.Full | NodeState.Off, true, "it is off, so a power-on must come before the disk cleanup")]
     public void WhatCannotBiteIsRefusedWithItsReason(Fault fault, bool running, NodeState state, bool agent, string reason) =>
         Assert.That(Preconditions.Objection(fault, running, state, agent), Does.Contain(reason));
 }

@@ -77,7 +77,7 @@ public sealed class RollingStepTests
         await RollAsync(Fault.HardRestart, new(Rolling.NodeByNode, false, null), "zookeeper-a-1", "zookeeper-b-1");
         Assert.That(Done(), Is.EqualTo((string[])["kill a", "start a", "kill b", "start b"]));
         Assert.That(_paper.Recorded<FaultApplied>().Where(one => one.Fault == Fault.HardRestart).Select(one => one.Proof), Is.All.EqualTo("killed, serves again"));
-        Assert.That(_paper.Recorded<FaultRequested>().Select(one => (one.Fault, one.Because)).Distinct(), Is.EqualTo(((Fault, string)[])[(Fault.Kill, "part of a hard-restart"), (Fault.Start, "part of a hard-restart")]));
+        Assert.That(_paper.Recorded<FaultRequested>().Select(one => (one.Fault, one.Because)).Distinct(), Is.EqualTo(((Fault, string)[])[(Fault.Kill, "part of a hard restart"), (Fault.Start, "part of a hard restart")]));
     }
 
     [TestCase(null, "POST /containers/zookeeper-a-1/stop?t=60")]

@@ -20,7 +20,7 @@ internal sealed class Bite : IChecker
     private static Finding Check(Trial trial, Timeline timeline, int index)
     {
         var step = trial.Scenario.Steps[index];
-        var name = $"Step {index + 1} ({FindingText.Fault(step.Fault)})";
+        var name = $"Step {index + 1} ({FaultKind.Of(step.Fault).Key})";
         if (trial.History.Of<FaultRequested>().FirstOrDefault(one => one.Step == index) is not { } request)
         {
             return FindingText.Inconclusive(Property, $"{name} was never reached.").For(RunCauses.Of(trial.History) ?? RunCauses.OfSteps(trial.History) ?? new("The history has no request of it.", Reason.Again));

@@ -219,7 +219,7 @@ internal sealed class Recovery : IChecker
 
         private List<Evidence> WithContext(IEnumerable<Evidence> observations) =>
         [
-            new(undo.At, "nemesis", $"{FaultKind.Of(undo.Fault).Key} of {List(undo.Nodes)}, the last undo") { On = [undo] },
+            new(undo.At, "nemesis", $"{FaultKind.Of(undo.Fault).Noun} of {List(undo.Nodes)}, the last undo") { On = [undo] },
             .. observations,
             .. FailedUndos(),
             .. ProcessEvents(),

@@ -31,7 +31,7 @@ internal sealed record DamageRules(IReadOnlySet<string> Allowed, IReadOnlySet<Fa
         Fault[] parts = kind.BeginsWith is { } begins ? [begins, FaultKind.Of(begins).Undo!.Value] : kind.Undo is { } undo ? [fault, undo] : [fault];
         if ((kind.Needs != Ability.None && !Faults.Contains(fault)) || fault == Fault.Finalize)
         {
-            return $"{kind.WithArticle} can't be done to a cluster that KafkaChaos didn't start";
+            return $"{kind.WithArticle} isn't possible on a cluster that KafkaChaos didn't start";
         }
 
         if (parts.Where(part => !Faults.Contains(part)).ToList() is [var missing, ..])

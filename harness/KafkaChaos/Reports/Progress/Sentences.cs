@@ -32,7 +32,7 @@ internal sealed class Sentences(NotableChange story)
         FaultRequested requested => [new(one.At, OfRequest(requested))],
         // A start is over when the node serves, a kill when the process is gone.
         FaultApplied applied => [new(applied.Fault.IsUndo() ? applied.At : applied.Effect, $"{applied.Node} {StepWords.Done(applied.Fault)} ({Printable.Line(applied.Proof)})")],
-        FaultFailed failed => [new(one.At, $"{StepWords.Of(failed.Fault)} of {failed.Node} FAILED: {Printable.Line(failed.Reason)}")],
+        FaultFailed failed => [new(one.At, $"{FaultKind.Of(failed.Fault).Noun} of {failed.Node} FAILED: {Printable.Line(failed.Reason)}")],
         MemberRole role => OfRole(role),
         BrokerRegistration registration => OfRegistration(registration),
         ControllerSeen controller => OfController(controller),
