@@ -39,7 +39,7 @@ public sealed class AvailabilityTests
         var part = TwoProducers();
         part.Change<SendOperation>(send => send is { Producer: "weak", Partition: 2 } && send.At > S(22) && send.At < S(46), send => send with { Outcome = outcome, Offset = null });
         part.Remove<ReadRecord>(read => read is { Producer: "weak", Partition: 2 } && read.Sequence is >= 20 and < 72);
-        Assert.That(part.RefutesBy("availability").Statement, Does.Contain("orders/2 of weak paused for ").And.Not.Contain("strict"));
+        Assert.That(part.RefutesBy("availability").Statement, Does.Contain("orders/2 of weak paused until the undo").And.Not.Contain("strict"));
     }
 
     [Test]

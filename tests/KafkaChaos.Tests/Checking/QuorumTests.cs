@@ -39,7 +39,7 @@ public sealed class QuorumTests
         var undone = new Story();
         undone.Scenario = undone.Scenario with { Expect = new Expectations(QuorumElectedWithin: S(30)) };
         undone.Change<QuorumWrite>(one => one.Invoked > S(20) && one.Invoked < S(41), one => one with { Outcome = Outcome.Unknown, Version = null });
-        Assert.That(undone.RefutesBy("quorum").Statement, Does.Contain("until its undo"));
+        Assert.That(undone.RefutesBy("quorum").Statement, Does.Contain("until the undo"));
     }
 
     [Test]

@@ -9,6 +9,10 @@ internal sealed class QuorumReasons(Trial trial, Timeline timeline)
 {
     public static Reason Untouched { get; } = new("No step of the scenario takes a node from the cluster.", "Add such a step, such as kill.");
 
+    /// <returns>Null if nothing casts doubt on the fault.</returns>
+    public static Reason? Unproven(NodeLoss loss, string? doubt) =>
+        doubt is null ? null : new($"It is not proven that the {loss.Name} took effect: {doubt}.", Reason.Again);
+
     /// <summary>The finding with its reason, where it has none yet.</summary>
     /// <param name="kill">The fault.</param>
     /// <param name="finding">What came of it.</param>
@@ -33,12 +37,26 @@ internal sealed class QuorumReasons(Trial trial, Timeline timeline)
     private Reason OfDoubt(NodeLoss kill, List<string> doubts)
     {
         var bound = trial.Expect.QuorumElectedWithin!.Value;
-        return Casualties.Of(trial).Of(kill.First, kill.First + bound)
-            ?? (doubts.Count > 0 ? new Reason($"It is not proven that the {kill.Name} took effect: {doubts[0]}.", Reason.Again) : null)
-            ?? RunCauses.Of(trial.History)
-            ?? (kill.Until - kill.Last < bound
-                ? new($"The load went on for {FindingText.Seconds(kill.Until - kill.Last)} after the {kill.Name}, and the quorum may take {FindingText.Seconds(bound)}.", "Let the load run longer after the undo.")
-                : new($"The observers did not see enough of the quorum around the {kill.Name}.", "Run the scenario again. If it repeats, wait longer before the step."));
+        var known = Casualties.Of(trial).Of(kill.First, kill.First + bound)
+            ?? Unproven(kill, doubts.FirstOrDefault())
+            ?? RunCauses.Of(trial.History);
+        if (known is not null)
+        {
+            return known;
+        }
+
+        var observed = kill.Until - kill.Last;
+        if (observed < bound)
+        {
+            var cause = $"The load went on for {FindingText.Seconds(observed)} after the {kill.Name}, "
+                + $"and the quorum may take {FindingText.Seconds(bound)}.";
+            return new(cause, "Let the load run longer after the undo.");
+        }
+
+        return new(
+            $"The observers did not see enough of the quorum around the {kill.Name}.",
+            "Run the scenario again. If it repeats, wait longer before the step.",
+            ReasonCodes.HostOverloaded);
     }
 
     private TimeSpan? First(NodeLoss kill) =>

@@ -38,13 +38,24 @@ internal sealed class ConsumerDelay : IChecker
         // One that nothing excuses decides.
         var excuses = late.Select(one => (Delay: one, Why: Excused(trial, one))).ToList();
         var worst = excuses.OrderBy(one => one.Why is not null).ThenByDescending(one => one.Delay.Beyond).First();
+        var but = worst.Why is null ? "" : $" But {worst.Why}.";
         var count = readers.Sum(reader => reader.Sum(one => one.Late));
         var evidence = Examples.Of(trial.History, "consumer", [.. readers.SelectMany(reader => reader).SelectMany(one => one.Shown).OrderByDescending(one => one.Beyond).Take(Finding.MostEvidence).Select(Shown)]);
         return [FindingText.Found(worst.Why is null ? Verdict.Failed : Verdict.Inconclusive, Property,
-            $"{FindingText.Count(count, "record")} reached {FindingText.List(late.Select(one => one.Of.Reader.Name).Distinct())} too late: {worst.Delay.Of.Log.Name} offset {worst.Delay.Of.Handed.Offset} came {FindingText.Limited(worst.Delay.Took, worst.Delay.Allowed)} after its acknowledgement.{(worst.Why is null ? "" : $" But {worst.Why}.")}",
+            $"{FindingText.Count(count, "record")} reached {FindingText.List(late.Select(one => one.Of.Reader.Name).Distinct())} too late: {worst.Delay.Of.Log.Name} offset {worst.Delay.Of.Handed.Offset} {Describe(trial, worst.Delay)}.{but}",
             figures, evidence).Against(worst.Delay.Took, worst.Delay.Allowed).WhereFailed(() => Why(trial, worst.Delay)).WhereInDoubt(
                 Casualties.Of(trial).Of(worst.Delay.Since, worst.Delay.Of.Handed.At) ?? Timeline.Of(trial).Starvation.ExcuseOf(worst.Delay.Since, worst.Delay.Of.Handed.At, worst.Delay.Allowed)?.Reason)
             with { Partitions = [.. late.Select(one => one.Of.Log.Name).Distinct()], Clients = [.. late.Select(one => one.Of.Reader.Name).Distinct()] }];
+    }
+
+    private static string Describe(Trial trial, Delay delay)
+    {
+        var neededUndo = Standstills.Of(trial).Consumers.Any(standstill =>
+            standstill.Client == delay.Of.Reader.Name
+            && standstill.Undo.Requested > delay.Since
+            && standstill.Undo.Requested < delay.Of.Handed.At);
+        var undo = neededUndo ? "only after the undo, " : "";
+        return $"came {undo}{FindingText.Limited(delay.Took, delay.Allowed)} after its acknowledgement";
     }
 
     private static Reason? Why(Trial trial, Delay delay)

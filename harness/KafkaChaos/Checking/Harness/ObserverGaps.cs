@@ -103,7 +103,7 @@ internal sealed class ObserverGaps
 
     /// <summary>Why a check that needs the final state can't pass with <see cref="StaleMetadata"/>.</summary>
     public static Reason Stale { get; } =
-        new("The last poll of the metadata is too old to show how the run ended.", Reason.Again);
+        new("The last poll of the metadata is too old to show how the run ended.", Reason.Again, ReasonCodes.HostOverloaded);
 
     /// <summary>The last poll of Kafka's metadata, if it was long before the end, for whatever reason.</summary>
     public TimeSpan? StaleMetadata { get; }

@@ -1,6 +1,10 @@
+using KafkaChaos.Histories;
+using static KafkaChaos.Checking.FindingText;
+
 namespace KafkaChaos.Checking;
 
-/// <summary>Where the controller was killed, a live node is controller at a higher epoch: a broker, or one of KRaft's controllers.</summary>
+/// <summary>When the controller is lost, a live node takes over in time, at a higher epoch.</summary>
+/// <remarks><see cref="ControllerOutcome"/> measures, and this class decides.</remarks>
 internal sealed class Controller : IChecker
 {
     private const string Property = "controller";
@@ -8,64 +12,108 @@ internal sealed class Controller : IChecker
     public IEnumerable<Finding> Check(Trial trial)
     {
         var timeline = Timeline.Of(trial);
-        return trial.Scenario.Topology.Brokers.Any()
-            ? timeline.Strikes.Where(kill => timeline.ControllersOf(kill).Count > 0).Select(kill => Check(trial, timeline, kill))
-            : [];
+        return ControllerOutcome.All(trial)
+            .Where(outcome => timeline.ControllersOf(outcome.Loss).Count > 0)
+            .Select(outcome => new AfterLoss(trial, timeline, outcome).Judge());
     }
 
-    private static Finding Check(Trial trial, Timeline timeline, NodeLoss kill)
+    private sealed class AfterLoss(Trial trial, Timeline timeline, ControllerOutcome outcome)
     {
-        var kraft = kill.Topology.IsKRaft;
-        if (timeline.ControllerAt(kill.Requested.At) is not { Broker: { } held } old)
-        {
-            return FindingText.Inconclusive(Property, $"KafkaChaos did not see which {(kraft ? "node" : "broker")} was the controller before the {kill.Name}.", evidence: [kill.Shown]).For(NotSeen);
-        }
+        private readonly NodeLoss _loss = outcome.Loss;
 
-        var before = new Evidence(old.At, timeline.SourcesAt(old.At).Controller, $"{timeline.NameOf(held)}, epoch {old.Epoch}") { On = [old] };
-        if (!timeline.ControllersOf(kill).Contains(held))
-        {
-            return FindingText.Passed(Property, $"The {kill.Name} did not hit the controller, {timeline.NameOf(held)}.", [new("epoch", old.Epoch, "epoch")], [before]);
-        }
+        private bool IsKRaft => _loss.Topology.IsKRaft;
 
-        var until = timeline.After(kill).FirstOrDefault()?.Requested.At ?? timeline.End;
-        var sessions = new Sessions(trial, timeline);
-        if ((kraft ? sessions.Led(kill, timeline.NameOf(held), old.Epoch) : sessions.Stood(kill, timeline.NameOf(held)))
-            && timeline.ControllersAfter(kill.Requested.At).TakeWhile(one => one.At <= until).All(one => one.Broker == held && one.Epoch == old.Epoch))
-        {
-            return FindingText.Passed(Property, $"{timeline.NameOf(held)} {(kraft ? "led on" : "kept its session")} through the {kill.Name}, so it stayed the controller.", [new("epoch", old.Epoch, "epoch")], [before]);
-        }
+        private string Candidate => IsKRaft ? "node" : "broker";
 
-        // Of a controller that may never have been struck nothing had to follow.
-        var effect = kill.EffectOn(timeline.NameOf(held));
         // KRaft's controller is the leader of its quorum.
-        var bound = kraft ? trial.Expect.QuorumElectedWithin!.Value : trial.Expect.LeadersElectedWithin!.Value;
-        var doubt = new BiteEvidence(trial, timeline).Doubt(kill, timeline.NameOf(held)) ?? Casualties.Of(trial).Between(effect, effect + bound);
-        var but = doubt is null ? "" : $" But {doubt}.";
-        var next = timeline.ControllersAfter(kill.Requested.At)
-            .FirstOrDefault(one => one.Broker is { } id && one.Epoch > old.Epoch && timeline.IsUp(id, one.At));
-        if (next is null)
+        private TimeSpan Limit => (IsKRaft ? trial.Expect.QuorumElectedWithin : trial.Expect.LeadersElectedWithin)!.Value;
+
+        public Finding Judge()
         {
-            var had = timeline.HadTime(effect, bound);
-            return FindingText.Found(had && doubt is null ? Verdict.Failed : Verdict.Inconclusive, Property, $"No {(kraft ? "node" : "broker")} became the controller after the {kill.Name} (limit {FindingText.Seconds(bound)}){(had ? "" : ", but the run ended before one had to")}.{but}", [new("old epoch", old.Epoch, "epoch")], [kill.Shown, before])
-                .WhereFailed(() => new OutageCauses(trial, timeline).OfQuorum(effect + bound)).WhereInDoubt(Doubted(trial, effect, bound, doubt, kill));
+            if (outcome.Before is not { } before)
+            {
+                var statement = $"KafkaChaos did not see which {Candidate} was the controller before the {_loss.Name}.";
+                return Inconclusive(Property, statement, evidence: [_loss.Shown]).For(PollReasons.NotSeenYet);
+            }
+
+            if (!outcome.WasHit)
+            {
+                return Unchanged(before, $"The {_loss.Name} did not hit the controller, {outcome.NodeBefore}.");
+            }
+
+            if (outcome.Stayed)
+            {
+                var how = IsKRaft ? "led on" : "kept its session";
+                return Unchanged(before, $"{outcome.NodeBefore} {how} through the {_loss.Name}, so it stayed the controller.");
+            }
+
+            // Nothing had to follow if the fault may have missed the controller, or if the host ended a node.
+            var doubt = new BiteEvidence(trial, timeline).Doubt(_loss, outcome.NodeBefore!)
+                ?? Casualties.Of(trial).Between(outcome.Effect, outcome.Effect + Limit);
+            return outcome is { After: { } successor, Took: { } took }
+                ? Replaced(before, successor, took, doubt)
+                : NotReplaced(before, doubt);
         }
 
-        var bracket = Bracket.From(effect, next.Since, next.At);
-        Figure[] figures = [FindingText.Figure("time", bracket.Most), FindingText.Figure("time at least", bracket.Least), new("old epoch", old.Epoch, "epoch"), new("new epoch", next.Epoch, "epoch")];
-        Evidence[] evidence = [kill.Shown, before, new(next.At, timeline.SourcesAt(next.At).Controller, $"{timeline.NameOf(next.Broker!.Value)}, epoch {next.Epoch}; the look before was at {FindingText.Seconds(next.Since)}") { On = [next] }];
-        var within = bracket.Within(bound);
-        var late = within != Verdict.Passed;
-        var finding = FindingText.Found(late && doubt is not null ? Verdict.Inconclusive : within, Property, $"{timeline.NameOf(next.Broker!.Value)} (epoch {next.Epoch}) took over from {timeline.NameOf(held)} (epoch {old.Epoch}) as the controller {FindingText.Limited(bracket.Most, bound)} after the {kill.Name}.{(late ? but : "")}", figures, evidence).Against(bracket.Most, bound)
-            .WhereFailed(() => kraft ? LimitCauses.Of(trial, "expect.quorum.elected-within", expect => expect.QuorumElectedWithin, bracket.Most) : LimitCauses.Of(trial, "expect.leaders.elected-within", expect => expect.LeadersElectedWithin, bracket.Most))
-            .WhereInDoubt(Doubted(trial, effect, bound, doubt, kill));
-        return Excuse.Weigh(finding, timeline.Starvation.ExcuseOf(effect, bracket, bound));
+        private Finding Unchanged(ControllerSeen before, string statement) =>
+            Passed(Property, statement, [new("epoch", before.Epoch, "epoch")], [Shown(before)]);
+
+        private Finding NotReplaced(ControllerSeen before, string? doubt)
+        {
+            var hadTime = timeline.HadTime(outcome.Effect, Limit);
+            var verdict = hadTime && doubt is null ? Verdict.Failed : Verdict.Inconclusive;
+
+            var early = hadTime ? "" : ", but the run ended before one had to";
+            var statement = $"No {Candidate} became the controller after the {_loss.Name} "
+                + $"(limit {Seconds(Limit)}){early}.{But(doubt)}";
+            return Found(verdict, Property, statement, [new("old epoch", before.Epoch, "epoch")], [_loss.Shown, Shown(before)])
+                .WhereFailed(() => new OutageCauses(trial, timeline).OfQuorum(outcome.Effect + Limit))
+                .WhereInDoubt(WhyInDoubt(doubt, PollReasons.StoppedEarly));
+        }
+
+        private Finding Replaced(ControllerSeen before, ControllerSeen successor, Bracket took, string? doubt)
+        {
+            var isLate = took.Most > Limit;
+            var verdict = isLate && doubt is not null ? Verdict.Inconclusive : took.Within(Limit);
+
+            var change = $"{outcome.NodeAfter} (epoch {successor.Epoch}) took over "
+                + $"from {outcome.NodeBefore} (epoch {before.Epoch}) as the controller";
+            var when = outcome.NeededUndo
+                ? $"only after the undo, {Seconds(took.Most)} after the {_loss.Name}"
+                : $"{Limited(took.Most, Limit)} after the {_loss.Name}";
+            var statement = isLate ? $"The failover took too long: {change} {when}.{But(doubt)}" : $"{change} {when}.";
+            Figure[] figures =
+            [
+                FindingText.Figure("time", took.Most),
+                FindingText.Figure("time at least", took.Least),
+                new("old epoch", before.Epoch, "epoch"),
+                new("new epoch", successor.Epoch, "epoch"),
+            ];
+            Evidence[] evidence =
+                [_loss.Shown, Shown(before), Shown(successor, $"; the look before was at {Seconds(successor.Since)}")];
+            var finding = Found(verdict, Property, statement, figures, evidence)
+                .Against(took.Most, Limit)
+                .WhereFailed(() => WhyLate(took.Most))
+                .WhereInDoubt(WhyInDoubt(doubt, PollReasons.JustInTime("the change")));
+            return Excuse.Weigh(finding, timeline.Starvation.ExcuseOf(outcome.Effect, took, Limit));
+        }
+
+        private Reason? WhyLate(TimeSpan took) => IsKRaft
+            ? LimitCauses.Of(trial, "expect.quorum.elected-within", expect => expect.QuorumElectedWithin, took)
+            : LimitCauses.Of(trial, "expect.leaders.elected-within", expect => expect.LeadersElectedWithin, took);
+
+        private Reason WhyInDoubt(string? doubt, Reason otherwise) =>
+            Casualties.Of(trial).Of(outcome.Effect, outcome.Effect + Limit)
+            ?? QuorumReasons.Unproven(_loss, doubt)
+            ?? RunCauses.Of(trial.History)
+            ?? otherwise;
+
+        private Evidence Shown(ControllerSeen seen, string note = "")
+        {
+            var text = $"{timeline.NameOf(seen.Broker!.Value)}, epoch {seen.Epoch}{note}";
+            return new(seen.At, timeline.SourcesAt(seen.At).Controller, text) { On = [seen] };
+        }
+
+        private static string But(string? doubt) => doubt is null ? "" : $" But {doubt}.";
     }
-
-    private static Reason NotSeen { get; } = new("The observer of the metadata had not seen it yet.", "Wait longer before the first step.");
-
-    /// <summary>Of what did not happen, or not in time: what may have kept it from happening, or from being seen.</summary>
-    private static Reason Doubted(Trial trial, TimeSpan effect, TimeSpan bound, string? doubt, NodeLoss kill) =>
-        Casualties.Of(trial).Of(effect, effect + bound)
-        ?? (doubt is not null ? new($"It is not proven that the {kill.Name} took effect: {doubt}.", Reason.Again)
-            : RunCauses.Of(trial.History) ?? new("KafkaChaos looks ten times a second, and the change may have come just in time.", Reason.Again));
 }

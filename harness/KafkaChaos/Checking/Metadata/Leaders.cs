@@ -1,12 +1,15 @@
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using static KafkaChaos.Checking.FindingText;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>Every partition whose leader was killed has a live leader at a higher epoch in time, and every partition has a live leader at the end.</summary>
+/// <summary>Every partition whose leader is lost has a live leader at a higher epoch in time, and one at the end.</summary>
+/// <remarks><see cref="LeaderElections"/> measures, and this class decides.</remarks>
 internal sealed class Leaders : IChecker
 {
     private const string Property = "leaders";
+    private const int MaxNamed = 8;
 
     public IEnumerable<Finding> Check(Trial trial)
     {
@@ -16,136 +19,204 @@ internal sealed class Leaders : IChecker
             yield break;
         }
 
-        // From outside, a stop is seen when the leaders have moved.
-        foreach (var kill in timeline.Strikes.Where(kill => !trial.History.IsWatched && timeline.BrokersOf(kill).Count > 0))
+        var all = LeaderElections.All(trial);
+        var isTested = all.Any(elections => elections.HitALeader);
+        foreach (var elections in all.Where(elections => timeline.BrokersOf(elections.Loss).Count > 0))
         {
-            yield return Check(trial, timeline, kill);
+            yield return new AfterLoss(trial, timeline, elections).Judge(isTested);
         }
 
         yield return LeadersAtEnd.Check(trial, timeline);
     }
 
-    private static Finding Check(Trial trial, Timeline timeline, NodeLoss kill)
+    internal static Evidence On(Timeline timeline, PartitionState state, PartitionName partition, string text) =>
+        new(state.At, timeline.SourcesAt(state.At).StateOf(partition), text) { On = [state] };
+
+    /// <summary>A partition that was not seen to get a leader in time.</summary>
+    /// <param name="Failover">What was measured.</param>
+    /// <param name="Verdict">Failed or inconclusive.</param>
+    /// <param name="Doubt">Why no election may have been due; null if one was.</param>
+    /// <param name="Excuse">How a busy machine explains the delay; null if it doesn't.</param>
+    private sealed record Late(PartitionFailover Failover, Verdict Verdict, string? Doubt, Excuse? Excuse);
+
+    private sealed class AfterLoss(Trial trial, Timeline timeline, LeaderElections elections)
     {
-        var bound = trial.Expect.LeadersElectedWithin!.Value;
-        var killed = timeline.BrokersOf(kill);
-        var before = timeline.Partitions.Select(partition => (Partition: partition, State: timeline.StateAt(partition, kill.Requested.At))).ToList();
-        if (before.Where(one => one.State is null).Select(one => one.Partition).ToList() is { Count: > 0 } unseen)
-        {
-            return FindingText.Inconclusive(Property, $"KafkaChaos did not see who led {FindingText.List(unseen.Take(8).Select(one => one.ToString()))} before the {kill.Name}.", evidence: [kill.Shown]).For(RunCauses.Of(trial.History) ?? new("The observer of the metadata had not seen it yet.", "Wait longer before the first step."));
-        }
+        private readonly NodeLoss _loss = elections.Loss;
+        private readonly IReadOnlyList<PartitionFailover> _failovers = elections.Failovers;
+        private readonly TimeSpan _limit = trial.Expect.LeadersElectedWithin!.Value;
+        private readonly BiteEvidence _proof = new(trial, timeline);
 
-        // A broker that is back before its session ends leads on, at the same epoch.
-        var sessions = new Sessions(trial, timeline);
-        var until = timeline.After(kill).FirstOrDefault()?.Requested.At ?? timeline.End;
-        var orphans = before.Where(one => killed.Contains(one.State!.Leader)).ToList();
-        var kept = orphans.RemoveAll(one => sessions.Stood(kill, timeline.NameOf(one.State!.Leader)) && timeline.StatesAfter(one.Partition, kill.Requested.At)
-            .TakeWhile(state => state.At <= until).All(state => state.Leader == one.State.Leader && state.LeaderEpoch == one.State.LeaderEpoch));
-        var survived = before.Count - orphans.Count;
-        if (orphans.Count == 0 && kept > 0)
-        {
-            return FindingText.Passed(Property, $"The {kill.Name} was undone before its brokers lost their sessions, so all {FindingText.Count(survived, "partition")} kept their leaders.",
-                [new("led through it", kept, "partitions"), new("kept their leader", survived, "partitions")]);
-        }
+        private TimeSpan Slowest => _failovers.Max(failover => failover.Took?.Most) ?? TimeSpan.Zero;
 
-        if (orphans.Count == 0)
+        private string AllPartitions => Count(elections.Before.Count, "partition");
+
+        private Figure Kept => new("kept their leader", elections.Before.Count - _failovers.Count, "partitions");
+
+        /// <param name="isTested">Whether any fault of the run hit a partition leader.</param>
+        public Finding Judge(bool isTested)
         {
-            if (timeline.Strikes.Any(other => other != kill && Orphans(timeline, other).Any()))
+            if (elections.Unseen.Count > 0)
             {
-                return FindingText.Passed(Property, $"The {kill.Name} hit no partition leader, so none of {FindingText.Count(before.Count, "partition")} needed a new one.", [new("kept their leader", survived, "partitions")]);
+                return NotSeen();
             }
 
-            return FindingText.Inconclusive(Property, $"The {kill.Name} hit no partition leader, so this run did not test whether new ones are elected.", [new("kept their leader", survived, "partitions")],
-                before.Select(one => On(timeline, one.State!, one.Partition, $"leader {timeline.NameOf(one.State!.Leader)}")).Prepend(kill.Shown)).For(new($"Every partition was led by another broker: {FindingText.List(before.Select(one => timeline.NameOf(one.State!.Leader)).Distinct())}.", $"Aim the step at a leader: leader-of: {before[0].Partition}."));
+            if (_failovers.Count > 0)
+            {
+                return JudgeFailovers();
+            }
+
+            if (elections.LedThrough > 0)
+            {
+                return LedThrough();
+            }
+
+            return isTested ? NoneNeeded() : NotTested();
         }
 
-        var verdict = Verdict.Passed;
-        var slowest = new Bracket();
-        var excuses = new List<Excuse>();
-        var figures = new List<Figure> { new("lost their leader", orphans.Count, "partitions"), new("kept their leader", survived, "partitions") };
-        var evidence = new List<Evidence> { kill.Shown };
-        var bad = new List<string>();
-        var doubts = new SortedSet<string>(StringComparer.Ordinal);
-        var late = new List<(PartitionName Partition, TimeSpan Effect)>();
-        var (proof, casualties) = (new BiteEvidence(trial, timeline), Casualties.Of(trial));
-        var reinstated = 0;
-        foreach (var (partition, old) in orphans)
+        private Finding JudgeFailovers()
         {
-            var next = timeline.StatesAfter(partition, kill.Requested.At)
-                .FirstOrDefault(state => state.Leader >= 0 && state.LeaderEpoch > old!.LeaderEpoch && timeline.IsUp(state.Leader, state.At));
-            if (next is null && timeline.Reinstated(partition, killed, kill.Requested.At) is { } back)
-            {
-                var led = Bracket.From(kill.EffectOn(timeline.NameOf(old!.Leader)), back.Since, back.At);
-                Take(partition, old, led);
-                reinstated++;
-                evidence.Add(new(back.At, timeline.SourcesAt(back.At).Registrations, $"{partition} is led by {timeline.NameOf(old.Leader)} at leader epoch {old.LeaderEpoch} as before: its brokers were back when a controller was elected, {led} after the kill") { On = [old] });
-                continue;
-            }
+            var late = _failovers.Select(JudgeFailover).OfType<Late>().ToList();
+            var verdict = late.Select(partition => partition.Verdict).DefaultIfEmpty(Verdict.Passed).Max();
 
-            if (next is null)
-            {
-                var had = timeline.HadTime(kill.EffectOn(timeline.NameOf(old!.Leader)), bound);
-                Object(had ? Verdict.Failed : Verdict.Inconclusive, partition, old, had ? $"{partition} never got one" : $"{partition} had none when the run ended");
-                evidence.Add(On(timeline, old, partition, $"leader {timeline.NameOf(old.Leader)} at leader epoch {old.LeaderEpoch}; no live one at a higher epoch after it"));
-                continue;
-            }
-
-            var bracket = Bracket.From(kill.EffectOn(timeline.NameOf(old!.Leader)), next.Since, next.At);
-            Take(partition, old, bracket);
-            evidence.Add(new(next.At, timeline.SourcesAt(next.At).StateOf(partition), $"leader {timeline.NameOf(old.Leader)} at leader epoch {old.LeaderEpoch}, then {timeline.NameOf(next.Leader)} at {next.LeaderEpoch}, in sync [{string.Join(", ", next.InSync)}], {bracket} after the kill") { On = [old, next] });
+            var excuses = late.Select(partition => partition.Excuse).OfType<Excuse>().ToList();
+            var doubts = late.Select(partition => partition.Doubt).OfType<string>().Distinct()
+                .Order(StringComparer.Ordinal)
+                .ToList();
+            var statement = late.Count == 0 ? InTime() : TooLate(late, doubts);
+            Figure[] figures = [.. Figures(), .. Excuse.FiguresOf(verdict, excuses)];
+            return Found(verdict, Property, statement, figures, _failovers.Select(Shown).Prepend(_loss.Shown))
+                .Against(Slowest, _limit)
+                .WhereFailed(() => WhyFailed(late))
+                .WhereInDoubt(WhyInDoubt(doubts, excuses));
         }
 
-        figures.Add(FindingText.Figure("slowest", slowest.Most));
-        figures.AddRange(Excuse.FiguresOf(verdict, excuses));
-        var when = Standstills.Of(trial).NeededUndo(kill.Last, kill.Last + slowest.Most)
-            ? "only after the undo"
-            : $"after {FindingText.Limited(slowest.Most, bound)}";
-        return FindingText.Found(verdict, Property, bad.Count == 0
-            ? $"{(orphans.Count == 1 ? "The one partition" : $"All {FindingText.Count(orphans.Count)} partitions")} that lost the leader in the {kill.Name} had one again {when}.{(reinstated > 0 ? $" {FindingText.Count(reinstated)} got the old one back." : "")}"
-            : $"{FindingText.Count(bad.Count)} of {FindingText.Count(orphans.Count, "partition")} that lost the leader in the {kill.Name} had no new one within {FindingText.Seconds(bound)}: {FindingText.List(bad.Take(8))}.{(doubts.Count > 0 ? $" But {FindingText.List(doubts)}." : "")}", figures, evidence)
-            .Against(slowest.Most, bound).WhereFailed(Why).WhereInDoubt(Doubted());
-
-        Reason? Why() => late.Select(one => new OutageCauses(trial, timeline).OfPartition(one.Partition, Acks.Leader, one.Effect + bound)).FirstOrDefault(reason => reason is not null)
-            ?? LimitCauses.Of(trial, "expect.leaders.elected-within", expect => expect.LeadersElectedWithin, slowest.Most);
-
-        Reason Doubted() => casualties.Of(kill.First, kill.First + bound)
-            ?? (doubts.Count > 0 ? new($"It is not proven that the {kill.Name} took effect: {doubts.First()}.", Reason.Again)
-                : excuses.MaxBy(one => one.Starved)?.Reason
-                ?? RunCauses.Of(trial.History) ?? new("KafkaChaos looks ten times a second, and the leader may have come just in time.", Reason.Again));
-
-        void Take(PartitionName partition, PartitionState old, Bracket bracket)
+        /// <returns>Null if the partition had a leader in time.</returns>
+        private Late? JudgeFailover(PartitionFailover failover)
         {
-            slowest = bracket.Most > slowest.Most ? bracket : slowest;
-            if (bracket.Within(bound) is var within and not Verdict.Passed)
+            var verdict = failover.Took?.Within(_limit) ?? (HadTime(failover) ? Verdict.Failed : Verdict.Inconclusive);
+            if (verdict == Verdict.Passed)
             {
-                var excuse = timeline.Starvation.ExcuseOf(kill.EffectOn(timeline.NameOf(old.Leader)), bracket, bound);
-                excuses.AddRange(excuse is null ? [] : [excuse]);
-                Object(excuse is null ? within : Verdict.Inconclusive, partition, old, $"{partition} got one after {FindingText.Seconds(bracket.Most)}{(excuse is null ? "" : $" (but {excuse.Words})")}");
+                return null;
             }
 
-            figures.Add(FindingText.Figure($"{partition} elected", bracket.Most));
+            // Nothing had to follow if the fault may have missed the leader, or if the host ended a node.
+            var doubt = _proof.Doubt(_loss, failover.OldLeader)
+                ?? Casualties.Of(trial).Between(_loss.First, _loss.First + _limit);
+            var excuse = failover.Took is { } took ? timeline.Starvation.ExcuseOf(failover.Effect, took, _limit) : null;
+            return new(failover, doubt is null && excuse is null ? verdict : Verdict.Inconclusive, doubt, excuse);
         }
 
-        // Of a leader that may never have been struck nothing had to follow.
-        void Object(Verdict why, PartitionName partition, PartitionState old, string text)
+        private bool HadTime(PartitionFailover failover) => timeline.HadTime(failover.Effect, _limit);
+
+        private Finding NotSeen()
         {
-            if ((proof.Doubt(kill, timeline.NameOf(old.Leader)) ?? casualties.Between(kill.First, kill.First + bound)) is { } doubt)
+            var names = List(elections.Unseen.Take(MaxNamed).Select(partition => partition.ToString()));
+            var statement = $"KafkaChaos did not see who led {names} before the {_loss.Name}.";
+            return Inconclusive(Property, statement, evidence: [_loss.Shown])
+                .For(RunCauses.Of(trial.History) ?? PollReasons.NotSeenYet);
+        }
+
+        private Finding LedThrough() => Passed(
+            Property,
+            $"The {_loss.Name} was undone before its brokers lost their sessions, so all {AllPartitions} kept their leaders.",
+            [new("led through it", elections.LedThrough, "partitions"), Kept]);
+
+        private Finding NoneNeeded() => Passed(
+            Property,
+            $"The {_loss.Name} hit no partition leader, so none of {AllPartitions} needed a new one.",
+            [Kept]);
+
+        private Finding NotTested()
+        {
+            var statement =
+                $"The {_loss.Name} hit no partition leader, so this run did not test whether new ones are elected.";
+            var evidence = elections.Before.Select(seen =>
+                On(timeline, seen.State, seen.Partition, $"leader {timeline.NameOf(seen.State.Leader)}"));
+            var leaders = elections.Before.Select(seen => timeline.NameOf(seen.State.Leader)).Distinct();
+            var reason = new Reason(
+                $"Every partition was led by another broker: {List(leaders)}.",
+                $"Aim the step at a leader: leader-of: {elections.Before[0].Partition}.");
+            return Inconclusive(Property, statement, [Kept], evidence.Prepend(_loss.Shown)).For(reason);
+        }
+
+        private string InTime()
+        {
+            var subject = _failovers.Count == 1 ? "The one partition" : $"All {Count(_failovers.Count)} partitions";
+            var waited = _failovers.Count(failover => failover.NeededUndo);
+            var when = waited == 0 ? $" after {Limited(Slowest, _limit)}"
+                : waited == _failovers.Count ? " only after the undo"
+                : $", but {Count(waited)} of them only after the undo";
+            var reinstated = _failovers.Count(failover => failover.IsReinstated);
+            var back = reinstated > 0 ? $" {Count(reinstated)} got the old one back." : "";
+            return $"{subject} that lost the leader in the {_loss.Name} had one again{when}.{back}";
+        }
+
+        private string TooLate(List<Late> late, List<string> doubts)
+        {
+            var but = doubts.Count > 0 ? $" But {List(doubts)}." : "";
+            return $"{Count(late.Count)} of {Count(_failovers.Count, "partition")} that lost the leader in the {_loss.Name} "
+                + $"had no new one within {Seconds(_limit)}: {List(late.Take(MaxNamed).Select(Describe))}.{but}";
+        }
+
+        private string Describe(Late late)
+        {
+            var failover = late.Failover;
+            if (failover.Took is not { } took)
             {
-                doubts.Add(doubt);
-                why = Verdict.Inconclusive;
+                return $"{failover.Partition} {(HadTime(failover) ? "never got one" : "had none when the run ended")}";
             }
 
-            verdict = why > verdict ? why : verdict;
-            bad.Add(text);
-            late.Add((partition, kill.EffectOn(timeline.NameOf(old.Leader))));
+            var when = failover.NeededUndo ? "only after the undo" : $"after {Seconds(took.Most)}";
+            var but = late.Excuse is { } excuse ? $" (but {excuse.Words})" : "";
+            return $"{failover.Partition} got one {when}{but}";
         }
-    }
 
-    internal static Evidence On(Timeline timeline, PartitionState state, PartitionName partition, string text) => new(state.At, timeline.SourcesAt(state.At).StateOf(partition), text) { On = [state] };
+        private IEnumerable<Figure> Figures() =>
+        [
+            new("lost their leader", _failovers.Count, "partitions"),
+            Kept,
+            .. from failover in _failovers
+               where failover.Took is not null
+               select FindingText.Figure($"{failover.Partition} elected", failover.Took!.Value.Most),
+            FindingText.Figure("slowest", Slowest),
+        ];
 
-    private static IEnumerable<PartitionName> Orphans(Timeline timeline, NodeLoss strike)
-    {
-        var lost = timeline.BrokersOf(strike);
-        return timeline.Partitions.Where(partition => timeline.StateAt(partition, strike.Requested.At) is { } state && lost.Contains(state.Leader));
+        private Evidence Shown(PartitionFailover failover)
+        {
+            var (partition, before) = (failover.Partition, failover.Before);
+            var old = $"{failover.OldLeader} at leader epoch {before.LeaderEpoch}";
+            if (failover.SeenAt is not { } at)
+            {
+                return On(timeline, before, partition, $"leader {old}; no live one at a higher epoch after it");
+            }
+
+            if (failover.After is not { } after)
+            {
+                var reinstated = $"{partition} is led by {old} as before: "
+                    + $"its brokers were back when a controller was elected, {failover.Took} after the kill";
+                return new(at, timeline.SourcesAt(at).Registrations, reinstated) { On = [before] };
+            }
+
+            var text = $"leader {old}, then {failover.NewLeader} at {after.LeaderEpoch}, "
+                + $"in sync [{string.Join(", ", after.InSync)}], {failover.Took} after the kill";
+            return new(at, timeline.SourcesAt(at).StateOf(partition), text) { On = [before, after] };
+        }
+
+        private Reason? WhyFailed(List<Late> late)
+        {
+            var causes = new OutageCauses(trial, timeline);
+            var outage = late.Select(partition => partition.Failover)
+                .Select(failover => causes.OfPartition(failover.Partition, Acks.Leader, failover.Effect + _limit))
+                .FirstOrDefault(reason => reason is not null);
+            return outage
+                ?? LimitCauses.Of(trial, "expect.leaders.elected-within", expect => expect.LeadersElectedWithin, Slowest);
+        }
+
+        private Reason WhyInDoubt(List<string> doubts, List<Excuse> excuses) =>
+            Casualties.Of(trial).Of(_loss.First, _loss.First + _limit)
+            ?? QuorumReasons.Unproven(_loss, doubts.FirstOrDefault())
+            ?? excuses.MaxBy(excuse => excuse.Starved)?.Reason
+            ?? RunCauses.Of(trial.History)
+            ?? PollReasons.JustInTime("the leader");
     }
 }

@@ -44,7 +44,7 @@ internal static class LeadersAtEnd
         var verdict = timeline.SeenThrough && hostCausedExit is null ? Verdict.Failed : Verdict.Inconclusive;
         var reason = verdict == Verdict.Failed
             ? new OutageCauses(trial, timeline).OfPartition(offline[0], Acks.Leader, timeline.End)
-            : hostCausedExit ?? RunCauses.Of(trial.History) ?? Reason.Overloaded("Not every observer looked to the end.");
+            : hostCausedExit ?? RunCauses.Of(trial.History) ?? PollReasons.StoppedEarly;
 
         var names = offline.ConvertAll(partition => partition.ToString());
         var statement = $"{Count(names.Count)} of {Count(timeline.Partitions.Count, "partition")} had no live leader "

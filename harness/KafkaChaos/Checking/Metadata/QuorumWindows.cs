@@ -74,11 +74,31 @@ internal sealed class QuorumWindows : IChecker
             : beyond.Count > 0 ? " But a controller was cut off from clients then, or slow, so this may not be the quorum's fault."
             : $" One client wrote nothing for {FindingText.Seconds(alone.Length)} from {FindingText.Seconds(alone.From)} while others did, so this may not be the quorum's fault.";
         var causes = new OutageCauses(trial, timeline);
-        var finding = FindingText.Found(verdict, Property,
-            $"The longest gap between quorum writes was {FindingText.Limited(longest.Length, bound)}, at {FindingText.Seconds(longest.From)}.{client}", figures, evidence);
+        var finding = FindingText.Found(verdict, Property, Describe(trial, longest, bound) + client, figures, evidence);
         return [Excuse.Weigh(finding.Against(longest.Length, bound).WhereFailed(() => causes.OfQuorum(objected[0].From + bound) ?? causes.OfFullVoter(objected[0].From + bound) ?? LimitCauses.Of(trial, "expect.quorum.elected-within", expect => expect.QuorumElectedWithin, objected[0].Length - (2 * usual)))
-            .WhereInDoubt(beyond.Select(window => Casualties.Of(trial).Of(window.From, window.To)).FirstOrDefault(one => one is not null) ?? new("The probe's own connection may have been the slow part.", Reason.Again)), excuse)];
+            .WhereInDoubt(beyond.Select(window => Casualties.Of(trial).Of(window.From, window.To)).FirstOrDefault(one => one is not null) ?? SlowProbe(beyond.Count > 0)), excuse)];
     }
+
+    private static string Describe(Trial trial, Window longest, TimeSpan limit)
+    {
+        var (from, length) = (FindingText.Seconds(longest.From), FindingText.Seconds(longest.Length));
+        var isTooLong = longest.Length > limit;
+        if (longest.Next is not null && Standstills.Of(trial).NeededUndo(longest.From, longest.To))
+        {
+            var over = isTooLong ? $", over the {FindingText.Seconds(limit)} limit" : "";
+            return $"The quorum accepted no write from {from} until the undo ({length}{over}).";
+        }
+
+        return isTooLong
+            ? $"The quorum accepted no write for {FindingText.Limited(longest.Length, limit)}, from {from}."
+            : $"The longest gap between quorum writes was {FindingText.Limited(longest.Length, limit)}, at {from}.";
+    }
+
+    // A fault that hinders the probe does so in every run. One session that is slow without one may not be again.
+    private static Reason SlowProbe(bool isByFault) => new(
+        "The probe's own connection may have been the slow part.",
+        Reason.Again,
+        isByFault ? null : ReasonCodes.HostOverloaded);
 
     /// <summary>When KRaft's probe may not reach the controller that leads a whole quorum, or not be answered in time.</summary>
     private static List<(TimeSpan From, TimeSpan Until)> Hindrances(Trial trial, MetadataModes modes) =>

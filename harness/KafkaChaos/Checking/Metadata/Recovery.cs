@@ -109,7 +109,7 @@ internal sealed class Recovery : IChecker
             {
                 var statement = $"The cluster had not recovered when the run was cut off, {details}";
                 return Inconclusive(Property, statement, figures, evidence).Against(_observed, _limit)
-                    .For(aborted ?? Reason.Overloaded("Not every observer looked to the end."));
+                    .For(aborted ?? PollReasons.StoppedEarly);
             }
 
             var casualties = Casualties.Of(trial);
@@ -175,13 +175,11 @@ internal sealed class Recovery : IChecker
             {
                 On = [undo, .. lastChanges],
             };
-            var justInTime = new Reason(
-                "KafkaChaos looks ten times a second, and the last node may have come just in time.", Reason.Again);
             var finding = Found(verdict, Property, statement, figures, [last, .. ProcessEvents()])
                 .Against(took.Most, _limit)
                 .WhereFailed(() =>
                     LimitCauses.Of(trial, "expect.recovered-within", expect => expect.RecoveredWithin, took.Most))
-                .WhereInDoubt(aborted ?? justInTime);
+                .WhereInDoubt(aborted ?? PollReasons.JustInTime("the last node"));
             return Excuse.Weigh(finding, timeline.Starvation.ExcuseOf(undo.At, took, _limit));
         }
 

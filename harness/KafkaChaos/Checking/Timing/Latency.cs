@@ -26,8 +26,19 @@ internal sealed class Latency : IChecker
         var windows = ledger.Latencies.Windows().ToList();
         var told = windows.Where(window => window.Acknowledged.Count > 0).Select(Sentence).ToList();
         var more = told.Count > MostInWords ? $" and {told.Count - MostInWords} stretches more" : "";
-        return [FindingText.Passed(Property, $"99% of acknowledged records took at most {FindingText.List(told.Take(MostInWords))}{more}.",
-            windows.SelectMany(Figures), windows.Select(Evidence))];
+        var statement = $"99% of acknowledged records took at most {FindingText.List(told.Take(MostInWords))}{more}."
+            + WaitsForUndo(trial, windows);
+        return [FindingText.Passed(Property, statement, windows.SelectMany(Figures), windows.Select(Evidence))];
+    }
+
+    // Such a latency only says how long the scenario waited before its undo.
+    private static string WaitsForUndo(Trial trial, List<LatencyWindow> windows)
+    {
+        var stalled = Standstills.Of(trial).Producers
+            .Select(standstill => windows.FindLast(window => window.From < standstill.Undo.Requested))
+            .ToHashSet();
+        var steps = windows.Where(stalled.Contains).Select(window => window.Fault?.Name).OfType<string>().ToList();
+        return steps.Count == 0 ? "" : $" During {Planning.Names.And(steps)}, records waited until the undo.";
     }
 
     private static string Sentence(LatencyWindow window) =>

@@ -1,0 +1,81 @@
+using KafkaChaos.Histories;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Measures who was the controller before and after one loss of nodes.</summary>
+internal sealed class ControllerOutcome
+{
+    private readonly Timeline _timeline;
+
+    private ControllerOutcome(Trial trial, NodeLoss loss)
+    {
+        (_timeline, Loss) = (Timeline.Of(trial), loss);
+        if (_timeline.ControllerAt(loss.Requested.At) is not { Broker: { } id } before)
+        {
+            return;
+        }
+
+        (Before, WasHit) = (before, _timeline.ControllersOf(loss).Contains(id));
+        Effect = loss.EffectOn(_timeline.NameOf(id));
+        if (!WasHit)
+        {
+            var last = _timeline.ControllerAt(loss.Undone < loss.Until ? loss.Undone.Value : loss.Until);
+            After = last?.Broker is null ? null : last;
+            return;
+        }
+
+        Stayed = StayedThrough(new Sessions(trial, _timeline), before);
+        After = Stayed ? before : FindSuccessor(before);
+        if (!Stayed && After is { } successor)
+        {
+            Took = Bracket.From(Effect, successor.Since, successor.At);
+            NeededUndo = Standstills.Of(trial).NeededUndo(Effect, successor.At);
+        }
+    }
+
+    public NodeLoss Loss { get; }
+
+    /// <summary>Null if no poll saw a controller before the fault. Then nothing else was measured.</summary>
+    public ControllerSeen? Before { get; }
+
+    /// <summary>Its successor if it was lost, or else the controller when the fault ended; null if none was seen.</summary>
+    public ControllerSeen? After { get; }
+
+    public string? NodeBefore => NameOf(Before);
+
+    public string? NodeAfter => NameOf(After);
+
+    public bool WasHit { get; }
+
+    /// <summary>Whether it was hit, but was back before it had to be replaced.</summary>
+    public bool Stayed { get; }
+
+    /// <summary>When the fault reached the controller.</summary>
+    public TimeSpan Effect { get; }
+
+    /// <summary>From the fault to the successor; null if none took over.</summary>
+    public Bracket? Took { get; }
+
+    /// <summary>Whether the successor took over only after an undo.</summary>
+    public bool NeededUndo { get; }
+
+    /// <summary>One for each loss of nodes; none if the topology has no brokers.</summary>
+    public static IReadOnlyList<ControllerOutcome> All(Trial trial) => trial.Scenario.Topology.Brokers.Any()
+        ? [.. Timeline.Of(trial).Strikes.Select(loss => new ControllerOutcome(trial, loss))]
+        : [];
+
+    private bool StayedThrough(Sessions sessions, ControllerSeen before)
+    {
+        var node = NameOf(before)!;
+        var keptItsRight = Loss.Topology.IsKRaft ? sessions.Led(Loss, node, before.Epoch) : sessions.Stood(Loss, node);
+        var until = _timeline.After(Loss).FirstOrDefault()?.Requested.At ?? _timeline.End;
+        return keptItsRight && _timeline.ControllersAfter(Loss.Requested.At)
+            .TakeWhile(seen => seen.At <= until)
+            .All(seen => seen.Broker == before.Broker && seen.Epoch == before.Epoch);
+    }
+
+    private ControllerSeen? FindSuccessor(ControllerSeen before) => _timeline.ControllersAfter(Loss.Requested.At)
+        .FirstOrDefault(seen => seen.Broker is { } id && seen.Epoch > before.Epoch && _timeline.IsUp(id, seen.At));
+
+    private string? NameOf(ControllerSeen? seen) => seen?.Broker is { } id ? _timeline.NameOf(id) : null;
+}

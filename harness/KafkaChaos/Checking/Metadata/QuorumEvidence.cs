@@ -1,0 +1,90 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using KafkaChaos.Histories;
+using static KafkaChaos.Checking.FindingText;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Collects the figures and the evidence of a <c>quorum</c> finding.</summary>
+internal sealed partial class QuorumEvidence
+{
+    private readonly Trial _trial;
+    private readonly Timeline _timeline;
+    private readonly QuorumOutcome _outcome;
+
+    public QuorumEvidence(Trial trial, QuorumOutcome outcome, ProbeWrites writes)
+    {
+        (_trial, _timeline, _outcome) = (trial, Timeline.Of(trial), outcome);
+        Evidence.Add(outcome.Loss.Shown);
+        AddLeader(outcome.LeaderBefore!, "");
+        AddWrites(writes);
+    }
+
+    public List<Figure> Figures { get; } = [];
+
+    public List<Evidence> Evidence { get; } = [];
+
+    public void AddSuccessor(QuorumLeader successor)
+    {
+        var effect = _outcome.SinceFault.From;
+        var seenAfter = Bracket.From(effect, successor.Seen.Since, successor.Seen.At);
+        Figures.Add(FindingText.Figure("leader seen after", seenAfter.Most));
+        Figures.Add(FindingText.Figure("leader seen after at least", seenAfter.Least));
+        AddEpoch("old epoch", _outcome.LeaderBefore!.Epoch);
+        AddEpoch("new epoch", successor.Epoch);
+        AddLeader(successor, $"; the look before was at {Seconds(successor.Seen.Since)}");
+        AddElectionLog(successor.Node, effect, _outcome.SuccessionEnds);
+    }
+
+    private void AddLeader(QuorumLeader leader, string note)
+    {
+        var source = _timeline.SourcesAt(leader.Seen.At).RoleOf(leader.Node);
+        Evidence.Add(new(leader.Seen.At, source, $"leader, {Epoch(leader.Epoch)}{note}") { On = [leader.Seen] });
+    }
+
+    private void AddWrites(ProbeWrites writes)
+    {
+        if (writes.FirstAccepted is { } accepted)
+        {
+            var through = accepted.Session is { } member ? $" through {member}" : "";
+            var source = _timeline.SourcesAt(accepted.At).Probe + through;
+            Figures.Add(FindingText.Figure("election-time", accepted.At - writes.From));
+            Evidence.Add(new(accepted.At, source, $"{Describe(accepted)}, succeeded") { On = [accepted] });
+        }
+        else if (writes.Tried is [var first, ..])
+        {
+            var text = $"{Describe(first)}, did not succeed; nor did {Count(writes.Tried.Count - 1, "other")} after it";
+            Evidence.Add(new(first.At, _timeline.SourcesAt(first.At).Probe, text)
+            {
+                On = [.. writes.Tried.Take(Checking.Evidence.MostLines)],
+            });
+        }
+    }
+
+    private void AddElectionLog(string node, TimeSpan from, TimeSpan until)
+    {
+        var lines = _trial.History.Of<LogLine>()
+            .Where(line => line.Node == node && line.At >= from && line.At <= until)
+            .Where(line => line.Sign is LogSign.ElectionWon or LogSign.LeaderServes)
+            .ToList();
+        Evidence.AddRange(lines.Select(line => new Evidence(line.At, $"log of {node}", line.Text) { On = [line] }));
+        if (lines.Select(line => ElectionTook().Match(line.Text)).FirstOrDefault(match => match.Success) is { } took)
+        {
+            var milliseconds = double.Parse(took.Groups[1].Value, CultureInfo.InvariantCulture);
+            Figures.Add(new("election by ZooKeeper's log", milliseconds, "ms"));
+        }
+    }
+
+    private void AddEpoch(string name, long? epoch)
+    {
+        if (epoch is { } known)
+        {
+            Figures.Add(new(name, known, "epoch"));
+        }
+    }
+
+    private static string Describe(QuorumWrite write) => $"write {write.Sequence}, begun at {Seconds(write.Invoked)}";
+
+    [GeneratedRegex(@"ELECTION TOOK - (\d+) MS", RegexOptions.IgnoreCase)]
+    private static partial Regex ElectionTook();
+}

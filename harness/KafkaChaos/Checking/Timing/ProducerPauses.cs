@@ -1,0 +1,78 @@
+namespace KafkaChaos.Checking;
+
+/// <summary>A time in which a producer got no acknowledgement from a partition.</summary>
+/// <param name="From">The acknowledgement before it, or the start of the load.</param>
+/// <param name="To">The next acknowledgement, or the end of the measurement.</param>
+/// <param name="IsOpen">Whether no acknowledgement ended it, so that its length is only a lower bound.</param>
+internal readonly record struct ProducerPause(TimeSpan From, TimeSpan To, bool IsOpen)
+{
+    public TimeSpan Length => To - From;
+}
+
+/// <summary>Measures the pauses of one producer in one partition, from the start of the load to its end.</summary>
+internal sealed class ProducerPauses
+{
+    private readonly Trial _trial;
+
+    private ProducerPauses(Trial trial, PartitionWriter writer, TimeSpan began, TimeSpan ended)
+    {
+        (_trial, Writer, From) = (trial, writer, began);
+        Acknowledgements = writer.Acknowledged(began, ended);
+
+        // While the producers are flushed, only records without an outcome are still waited for.
+        Until = writer.LastOutcome < ended ? writer.LastOutcome : ended;
+        Longest = All.Prepend(new ProducerPause(began, began, IsOpen: false)).MaxBy(pause => pause.Length);
+    }
+
+    public PartitionWriter Writer { get; }
+
+    public TimeSpan From { get; }
+
+    public TimeSpan Until { get; }
+
+    /// <summary>When its records were acknowledged, or its transactions committed; ascending.</summary>
+    public IReadOnlyList<TimeSpan> Acknowledgements { get; }
+
+    /// <summary>Every pause, however short, in order. The last one is <see cref="Last"/>.</summary>
+    public IEnumerable<ProducerPause> All => Acknowledgements.Prepend(From)
+        .Zip(Acknowledgements, (from, to) => new ProducerPause(from, to, IsOpen: false))
+        .Append(Last);
+
+    public ProducerPause Longest { get; }
+
+    /// <summary>The time after the last acknowledgement. It is zero if no record was still waited for.</summary>
+    public ProducerPause Last
+    {
+        get
+        {
+            var from = Acknowledgements.Count > 0 ? Acknowledgements[^1] : From;
+            return new(from, Until, IsOpen: Until > from);
+        }
+    }
+
+    /// <summary>One for each producer and partition with a send that asked for an acknowledgement.</summary>
+    /// <param name="trial">The run.</param>
+    /// <param name="whyNone">Why nothing could be measured, in a sentence; null if the list has entries.</param>
+    public static IReadOnlyList<ProducerPauses> Of(Trial trial, out string? whyNone)
+    {
+        var timeline = Timeline.Of(trial);
+        if (trial.Scenario.Load is not { } load || timeline.Began is not { } began)
+        {
+            whyNone = trial.Scenario.Load is null ? "The scenario has no load." : "The load never began.";
+            return [];
+        }
+
+        var ledger = Ledger.Of(trial.History);
+        var all = timeline.Partitions.SelectMany(partition => PartitionWriter.Of(partition, load, ledger))
+            .Select(writer => new ProducerPauses(trial, writer, began, timeline.Ended))
+            .ToList();
+        whyNone = all.Count == 0 ? "No record was sent that asked for an acknowledgement." : null;
+        return all;
+    }
+
+    /// <summary>Whether a pause lasted until an undo could have helped.</summary>
+    public bool LastedUntilUndo(ProducerPause pause) => Standstills.Of(_trial).Producers.Any(standstill =>
+        standstill.Client == Writer.Load.Name
+        && standstill.Partition == Writer.Partition
+        && standstill.Pause.From == pause.From);
+}
