@@ -14,6 +14,9 @@ public sealed record Trial(Scenario Scenario, History History, Expectations Expe
     /// <summary>What each topic may suffer by itself, where the scenario does not say; null where nobody derived it.</summary>
     internal Stalls? Stalls { get; init; }
 
+    /// <summary>The limits that follow from the settings, for each metadata mode of the run, whatever the scenario states.</summary>
+    internal IReadOnlyList<Bounds> Bounds { get; init; } = [];
+
     /// <summary>Whether no step but somebody else changed the cluster: then even that is only known from outside.</summary>
     internal bool IsChangedByOthers => History.IsWatched && Scenario.Steps.Count == 0;
 }

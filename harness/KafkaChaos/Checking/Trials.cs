@@ -13,8 +13,8 @@ public static class Trials
     {
         // From outside, a node is seen to start when it listens, which is almost when it serves.
         var settings = history.IsWatched && scenario.Steps.Count > 0 ? SettingsOf(scenario, history) : Starts.Measured(SettingsOf(scenario, history), scenario.Topology, history);
-        var (expect, derivations, stalls) = Expected(scenario, new MetadataModes(scenario.Topology, history), history, settings);
-        var trial = new Trial(scenario, history, expect) { Stalls = stalls };
+        var (expect, derivations, bounds) = Expected(scenario, new MetadataModes(scenario.Topology, history), history, settings);
+        var trial = new Trial(scenario, history, expect) { Stalls = bounds is [var only] ? only.Stalls : null, Bounds = bounds };
         return scenario.Expect.Lost is null && WipedRecords.Of(trial) is { } wiped
             ? (trial with { Expect = expect with { Lost = Limit.AtMost(wiped.Records) } }, [.. derivations, wiped.Derivation])
             : (trial, derivations);
@@ -28,7 +28,7 @@ public static class Trials
             : ClusterSettings.Of(scenario.Topology with { Exists = true });
 
     // Each place of the metadata has its own limits; of a run that saw several, the longest hold.
-    private static (Expectations Expect, IReadOnlyList<string> Derivations, Stalls? Stalls) Expected(Scenario scenario, MetadataModes modes, History history, ClusterSettings settings)
+    private static (Expectations Expect, IReadOnlyList<string> Derivations, List<Bounds> Bounds) Expected(Scenario scenario, MetadataModes modes, History history, ClusterSettings settings)
     {
         var (outages, replicas) = (OutagesOf(modes, history), ReplicasOf(history));
         var parts = modes.All.Select(mode => Planner.FillWithStalls(
@@ -37,7 +37,8 @@ public static class Trials
             settings with { IsKRaft = modes.All.Count == 1 ? settings.IsKRaft : mode.Topology.IsKRaft },
             modes.All.Count == 1 ? outages : [.. outages.Where(outage => modes.SinceWhen(outage.Began) == mode.Since)],
             replicas)).ToList();
-        return parts is [var only] ? only : (parts.Select(part => part.Expect).Aggregate(Wider), [.. parts.SelectMany(part => part.Derivations).Distinct()], null);
+        var derivations = parts is [var only] ? only.Derivations : [.. parts.SelectMany(part => part.Derivations).Distinct()];
+        return (parts.Select(part => part.Expect).Aggregate(Wider), derivations, parts.ConvertAll(part => part.Bounds));
     }
 
     private static Expectations Wider(Expectations one, Expectations other) => one with

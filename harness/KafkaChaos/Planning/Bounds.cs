@@ -4,7 +4,11 @@ namespace KafkaChaos.Planning;
 
 /// <summary>One bound and where it comes from, in one sentence.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Bound(TimeSpan Length, string Derivation);
+public sealed record Bound(TimeSpan Length, string Derivation)
+{
+    /// <summary>The times that it is the sum of, such as <c>session 10 s + controller 2 s</c>.</summary>
+    internal string Terms { get; init; } = "";
+}
 
 /// <summary>An outage with what the planner says of it.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

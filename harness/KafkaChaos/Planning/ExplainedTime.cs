@@ -20,10 +20,13 @@ internal sealed class ExplainedTime(params (string Name, TimeSpan Length)[] part
     public ExplainedTime Since(TimeSpan first, TimeSpan began) =>
         began > first ? new ExplainedTime().Add("since the fault before", began - first).Add(this) : this;
 
-    public Bound Bound(string name) =>
-        new(Total, parts.Length == 0
-            ? $"{name} 0 s: nothing is lost that it depends on"
-            : $"{name} {Show(Total)}: {string.Join(" + ", parts.Select(part => $"{part.Name} {Show(part.Length)}"))}");
+    public Bound Bound(string name)
+    {
+        var terms = parts.Length == 0
+            ? "nothing is lost that it depends on"
+            : string.Join(" + ", parts.Select(part => $"{part.Name} {Show(part.Length)}"));
+        return new(Total, $"{name} {Show(Total)}: {terms}") { Terms = terms };
+    }
 
     private ExplainedTime After((string Name, TimeSpan Length)[] before) => new([.. before, .. parts]);
 }

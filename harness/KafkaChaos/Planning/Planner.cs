@@ -60,12 +60,12 @@ public static class Planner
         IReadOnlyList<Outage> outages,
         IReadOnlyList<PartitionReplicas> replicas)
     {
-        var (expect, derivations, _) = FillWithStalls(given, scenario, settings, outages, replicas);
+        var (expect, derivations, _, _) = FillWithStalls(given, scenario, settings, outages, replicas);
         return (expect, derivations);
     }
 
     /// <summary>The same, with what each topic may suffer by itself.</summary>
-    internal static (Expectations Expect, IReadOnlyList<string> Derivations, Stalls Stalls) FillWithStalls(
+    internal static (Expectations Expect, IReadOnlyList<string> Derivations, Stalls Stalls, Bounds Bounds) FillWithStalls(
         Expectations given,
         Scenario scenario,
         ClusterSettings settings,
@@ -113,7 +113,7 @@ public static class Planner
             Failed = given.Failed ?? Limit.AtMost(long.MaxValue),
             DeliveredWithin = given.DeliveredWithin ?? bounds.Delivered.Length,
             Alerts = given.Alerts,
-        }, said, bounds.Stalls!);
+        }, said, bounds.Stalls!, bounds);
 
         void Say(bool derived, Bound bound)
         {

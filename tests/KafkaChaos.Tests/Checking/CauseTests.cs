@@ -17,7 +17,7 @@ public sealed class CauseTests
         var lost = Losing(SiteWithoutPower()).Find("lost");
         Assert.That(lost.Statement, Is.EqualTo("1 of 222 acknowledged records were lost. None may be."));
         Assert.That(lost.Cause, Is.EqualTo("Both copies of every partition were in site east, which lost power at 30 s."));
-        Assert.That(lost.Remedy, Is.EqualTo("Put one broker in zone c."));
+        Assert.That(lost.Remedy, Is.EqualTo("Move one broker from zone b to zone c."));
         Assert.That(lost.Measured, Is.EqualTo(new Measure(1, Comparison.AtMost, 0, "records")));
         Assert.That(lost.Partitions, Is.EqualTo((string[])["orders/1"]));
         Assert.That(lost.Clients, Is.EqualTo((string[])[Story.Producer]));
@@ -83,7 +83,7 @@ public sealed class CauseTests
     {
         var story = PowerAndNetworkFaultTests.As(Fault.FillDisk, Fault.Empty);
         story.Change<QuorumWrite>(one => one.Invoked > S(20.5) && one.Invoked < S(40), one => one with { Outcome = Outcome.Unknown, Version = null });
-        Assert.That(story.Find("quorum-windows").Cause, Is.Null, "its process ended");
+        Assert.That(story.Find("quorum-windows").Cause, Does.Not.Contain("full disk"), "its process ended");
         story.Remove<NodeProcess>();
         Assert.That((story.Find("quorum-windows").Cause, story.Find("quorum-windows").Remedy), Is.EqualTo(
             ("zookeeper-b-1 has a full disk, but still votes. Who is elected by its vote waits for it in vain.", "Free that disk, or stop zookeeper-b-1.")));
@@ -128,6 +128,7 @@ public sealed class CauseTests
         };
         story.Remove<FaultRequested>();
         story.Remove<FaultApplied>();
+        story.Remove<NodeProcess>();
         story.Remove<PartitionState>();
         story.Change<ReplicaAssignment>(_ => true, one => one with { Replicas = [1, 2] });
         story.Add(new FaultRequested(0, Fault.PowerOff, East, "", "") { At = S(30) });

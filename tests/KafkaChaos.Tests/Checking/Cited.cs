@@ -45,11 +45,18 @@ internal static class Cited
             Assert.That(finding.Verdict != Verdict.Inconclusive || finding.Cause is not null, Is.True, $"what is in doubt says why\n{said}");
             Assert.That(finding.Remedy is null || finding.Cause is not null, Is.True, $"no advice without a cause\n{said}");
             Assert.That(finding.Verdict != Verdict.Passed || finding.Cause is null, Is.True, $"what passed needs no cause\n{said}");
+            Assert.That(finding.Verdict != Verdict.Failed || IsTested(finding.Remedy), Is.True, $"advice is one of Remedies\n{said}");
             Assert.That(new[] { finding.Cause, finding.Remedy }.OfType<string>(), Has.All.EndsWith("."), said);
         }
 
         return judgement;
     }
+
+    // Whoever is only told to read a log changes nothing that a test could try.
+    private static bool IsTested(string? remedy) =>
+        remedy is null or LimitCauses.KeepLimit
+        || remedy.StartsWith("Read ", StringComparison.Ordinal)
+        || Planning.AdviceFollower.Unknown(remedy).Length == 0;
 
     private static bool IsHeld(Finding finding) =>
         (finding.Verdict == Verdict.Failed || (finding.Verdict == Verdict.Inconclusive && OfTheCluster.Contains(finding.Property)))

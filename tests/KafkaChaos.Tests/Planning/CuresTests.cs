@@ -9,8 +9,8 @@ public sealed class CuresTests
 {
     private static readonly string[] East = ["zookeeper-a-1", "kafka-a-1", "kafka-b-1"];
 
-    [TestCase(2, 2, "Put one broker in zone c.")]
-    [TestCase(2, 1, "Put one broker in zone c, and set min.insync.replicas to 2.")]
+    [TestCase(2, 2, "Move one broker from zone b to zone c.")]
+    [TestCase(2, 1, "Move one broker from zone b to zone c, and set min.insync.replicas to 2.")]
     public void ABrokerElsewhereKeepsTheRecordsOfASiteWithoutPower(int replicas, int minimum, string cure) =>
         Assert.That(new Cures(TwoSites(replicas, minimum), Acks.All, East).OfRecords(wiped: true), Is.EqualTo(cure));
 
@@ -23,12 +23,22 @@ public sealed class CuresTests
     {
         var topology = TwoSites(2, 2);
         topology = topology with { Nodes = [.. topology.Nodes.Select(node => node.Name == "zookeeper-c-1" ? node with { Zone = "b" } : node)] };
-        Assert.That(new Cures(topology, Acks.All, ["zookeeper-a-1", "kafka-a-1", "kafka-b-1", "zookeeper-c-1"]).OfQuorum(), Is.EqualTo("Put one ZooKeeper node in a third site."));
+        Assert.That(new Cures(topology, Acks.All, ["zookeeper-a-1", "kafka-a-1", "kafka-b-1", "zookeeper-c-1"]).OfQuorum(), Is.EqualTo("Move one ZooKeeper node from zone b to a new site."));
     }
 
     [Test]
     public void NodesThatFellAloneAreNotMoved() =>
         Assert.That(new Cures(TwoSites(1, 1), Acks.All, ["kafka-a-1"]).OfRecords(wiped: true), Is.EqualTo("Set replication to 2 and min.insync.replicas to 2."));
+
+    [Test]
+    public void OfQuorum_FiveVotersListedAndThreeRun_SaysWhichOneToMove()
+    {
+        var topology = Sketch.Of("a=a:1/1 b=b:1/1 c=c:1/1 absent=absent:2/0", Sketch.Topic(3, 2));
+
+        var cure = new Cures(topology, Acks.All, ["z-absent-1", "z-absent-2", "z-a-1", "k-a-1"]).OfQuorum();
+
+        Assert.That(cure, Is.EqualTo("Move one ZooKeeper node from zone absent to zone b."));
+    }
 
     /// <summary>Both brokers stand in zones a and b of one site, and two of three voters in zone c of the other.</summary>
     private static Topology TwoSites(int replicas, int minimum) => new(

@@ -66,8 +66,11 @@ public sealed class StallTests
         Assert.That(derivations, Has.One.StartsWith("delivered within ").And.One.Contains("session.timeout.ms"));
     }
 
-    private static (Expectations Expect, IReadOnlyList<string> Derivations, Stalls Stalls) Fill(Scenario scenario, Outage[] outages, params PartitionReplicas[] replicas) =>
-        Planner.FillWithStalls(new Expectations(), scenario, Settings(scenario), outages, replicas);
+    private static (Expectations Expect, IReadOnlyList<string> Derivations, Stalls Stalls) Fill(Scenario scenario, Outage[] outages, params PartitionReplicas[] replicas)
+    {
+        var filled = Planner.FillWithStalls(new Expectations(), scenario, Settings(scenario), outages, replicas);
+        return (filled.Expect, filled.Derivations, filled.Stalls);
+    }
 
     private static ClusterSettings Settings(Scenario scenario, params (string Name, string Value)[] more)
     {

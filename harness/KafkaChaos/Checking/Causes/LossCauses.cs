@@ -3,85 +3,148 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>How an acknowledged record went.</summary>
-/// <param name="Fault">The one that took it.</param>
+/// <summary>How an acknowledged record was lost.</summary>
+/// <param name="Fault">The fault that took it.</param>
 /// <param name="Partition">Where it stood.</param>
 /// <param name="At">When it was gone: the last broker that had it lost its data, or another came to lead.</param>
-/// <param name="Holders">All that ever had it.</param>
-/// <param name="Successor">Who led without it; null where no broker had it any more.</param>
-internal sealed record LossCause(FaultSpan Fault, PartitionName Partition, TimeSpan At, IReadOnlyCollection<int> Holders, int? Successor);
+/// <param name="Holders">All brokers that ever had it.</param>
+/// <param name="Successor">Who led without it; null if no broker had it any more.</param>
+/// <param name="DataLosses">The power losses and wipes that took it from a holder, in order.</param>
+internal sealed record LossCause(
+    FaultSpan Fault,
+    PartitionName Partition,
+    TimeSpan At,
+    IReadOnlyCollection<int> Holders,
+    int? Successor,
+    IReadOnlyList<FaultApplied> DataLosses)
+{
+    /// <summary>Whether only the leader had it, and the in-sync followers would have kept it.</summary>
+    public bool IsUnreplicated { get; init; }
+}
 
-/// <summary>Which fault took an acknowledged record: the one after which no broker had it any more, or another led that never had it.</summary>
+/// <summary>Finds the fault after which no broker had an acknowledged record, or one led that didn't have it.</summary>
 internal sealed class LossCauses
 {
     private readonly Timeline _timeline;
+    private readonly NetworkFaultSpans _network;
     private readonly Dictionary<int, FaultSpan> _spans;
-    private readonly List<(TimeSpan At, int Step, int Broker)> _taken;
-    private readonly Dictionary<(string Partition, bool ByAll, int States, int Taken), LossCause?> _known = [];
+    private readonly Dictionary<string, int> _ids;
+    private readonly List<FaultApplied> _dataLosses;
+    private readonly Dictionary<(string Partition, bool ByAll, int States, int Losses), LossCause?> _known = [];
 
     public LossCauses(Trial trial, Timeline timeline)
     {
-        _timeline = timeline;
+        (_timeline, _network) = (timeline, new NetworkFaultSpans(trial));
         _spans = FaultSpan.All(trial.History).ToDictionary(span => span.Step);
-        var ids = trial.Scenario.Topology.Brokers.ToDictionary(broker => broker.Name, broker => broker.Id);
-        _taken = [.. trial.History.Of<FaultApplied>().Where(one => one.Fault.TakesData() && ids.ContainsKey(one.Node)).Select(one => (one.Effect, one.Step, ids[one.Node])).OrderBy(one => one.Effect)];
+        _ids = trial.Scenario.Topology.Brokers.ToDictionary(broker => broker.Name, broker => broker.Id);
+        var settings = Trials.SettingsOf(trial.Scenario, trial.History).Kafka;
+        var flushes = settings.GetValueOrDefault("log.flush.interval.messages") == "1";
+        _dataLosses =
+        [
+            .. from fault in trial.History.Of<FaultApplied>()
+               where fault.Fault.TakesData() && _ids.ContainsKey(fault.Node)
+               where fault.Fault == Fault.Wipe || (!flushes && WasRunning(fault))
+               orderby fault.Effect
+               select fault,
+        ];
     }
 
     /// <param name="log">Where it stood.</param>
     /// <param name="at">When it was acknowledged.</param>
     /// <param name="byAll">By every in-sync replica, and not by the leader alone.</param>
-    /// <returns>Null where no fault explains it.</returns>
+    /// <returns>Null if no fault explains it.</returns>
     public LossCause? Of(PartitionLog log, TimeSpan at, bool byAll)
     {
-        if (_timeline.Partitions.FirstOrDefault(one => one.Topic == log.Topic && one.Partition == log.Partition) is not { } partition || _timeline.StateAt(partition, at) is not { } state)
+        var partition = _timeline.Partitions.FirstOrDefault(name => name.Topic == log.Topic && name.Partition == log.Partition);
+        if (partition is null || _timeline.StateAt(partition, at) is not { } state)
         {
             return null;
         }
 
         // An answer may be under way when its broker falls.
-        var taken = _taken.FindAll(one => one.At > at - Timeline.ClockTolerance);
+        var losses = _dataLosses.FindAll(loss => loss.Effect > at - Timeline.ClockTolerance);
         var later = _timeline.StatesAfter(partition, at).ToList();
-        var key = (log.Name, byAll, later.Count, taken.Count);
-        return _known.TryGetValue(key, out var known) ? known : _known[key] = Find(partition, state, later, taken, byAll);
+        var replicated = Follow(inSync: true);
+        if (byAll || Follow(inSync: false) is not { } alone)
+        {
+            return replicated;
+        }
+
+        // acks=1 is to blame only if the followers would have kept the record, or were kept from copying it.
+        var isLostAnyway = replicated is not null && (replicated.Fault == alone.Fault || CouldCopy(state, at));
+        return isLostAnyway ? replicated : alone;
+
+        LossCause? Follow(bool inSync)
+        {
+            var key = (log.Name, inSync, later.Count, losses.Count);
+            if (!_known.TryGetValue(key, out var cause))
+            {
+                cause = Find(partition, state.Leader, inSync ? state.InSync : [state.Leader], later, losses);
+                _known[key] = cause = cause is null ? null : cause with { IsUnreplicated = !inSync };
+            }
+
+            return cause;
+        }
     }
 
-    private LossCause? Find(PartitionName partition, PartitionState state, List<PartitionState> later, List<(TimeSpan At, int Step, int Broker)> taken, bool byAll)
+    // A broker that had ended before the power went has written its data.
+    private bool WasRunning(FaultApplied powerOff)
     {
-        var holders = (byAll ? state.InSync : [state.Leader]).ToHashSet();
-        var (leader, had) = (state.Leader, holders.ToHashSet());
-        foreach (var (at, step, broker, next) in taken.Select(one => (one.At, one.Step, one.Broker, Next: (PartitionState?)null)).Concat(later.Select(one => (one.At, -1, -1, (PartitionState?)one))).OrderBy(one => one.At))
-        {
-            if (next is null)
-            {
-                if (holders.Remove(broker) && holders.Count == 0)
-                {
-                    // Followers copy within milliseconds. If the same step took them too, acks=all would have lost as much.
-                    if (state.InSync.All(replica => taken.Exists(loss => loss.Step == step && loss.Broker == replica)))
-                    {
-                        had.UnionWith(state.InSync);
-                    }
+        var before = powerOff.Sent - Timeline.ClockTolerance;
+        return _timeline.IsUp(powerOff.Node, before) || _timeline.IsHidden(powerOff.Node, before);
+    }
 
-                    return Cause(step, at, null);
+    // Followers copy a record within milliseconds, unless a fault is in their way.
+    private bool CouldCopy(PartitionState state, TimeSpan at) => state.InSync.All(broker =>
+        _timeline.IsUp(broker, at) && !_network.On(_timeline.NameOf(broker), at).Any(fault => fault.MayHinderBrokers));
+
+    private LossCause? Find(
+        PartitionName partition, int leader, IReadOnlyList<int> first, List<PartitionState> later, List<FaultApplied> losses)
+    {
+        var (holders, everHad) = (first.ToHashSet(), first.ToHashSet());
+        var taken = new List<FaultApplied>();
+        var changes = losses.Select(loss => (At: loss.Effect, Change: (HistoryEvent)loss))
+            .Concat(later.Select(state => (state.At, Change: (HistoryEvent)state)));
+        foreach (var (at, change) in changes.OrderBy(change => change.At))
+        {
+            if (change is FaultApplied loss && holders.Remove(_ids[loss.Node]))
+            {
+                taken.Add(loss);
+                if (holders.Count == 0)
+                {
+                    return Cause(loss.Step, at, null);
                 }
             }
-            else if (next.Leader >= 0)
+            else if (change is PartitionState { Leader: >= 0 } state)
             {
-                if (!holders.Contains(next.Leader))
+                if (!holders.Contains(state.Leader))
                 {
-                    // It came to lead by the last fault that the one before it had, or else the last at all.
-                    var strikes = _timeline.Strikes.Where(strike => strike.First <= at).ToList();
-                    var struck = strikes.FindLast(strike => _timeline.BrokersOf(strike).Contains(leader)) ?? strikes.LastOrDefault();
-                    return struck is null ? null : Cause(struck.Requested.Step, at, next.Leader);
+                    return StepThatDeposed(leader, at) is { } step ? Cause(step, at, state.Leader) : null;
                 }
 
-                holders.UnionWith(next.InSync);
-                had.UnionWith(next.InSync);
-                leader = next.Leader;
+                holders.UnionWith(state.InSync);
+                everHad.UnionWith(state.InSync);
+                leader = state.Leader;
             }
         }
 
         return null;
 
-        LossCause? Cause(int step, TimeSpan at, int? successor) => _spans.TryGetValue(step, out var fault) ? new(fault, partition, at, had, successor) : null;
+        LossCause? Cause(int step, TimeSpan at, int? successor) =>
+            _spans.TryGetValue(step, out var fault) ? new(fault, partition, at, everHad, successor, taken) : null;
+    }
+
+    /// <summary>The last step that hit the leader. Failing that, the only fault so far.</summary>
+    private int? StepThatDeposed(int leader, TimeSpan at)
+    {
+        var name = _timeline.NameOf(leader);
+        var struck = _timeline.Strikes.LastOrDefault(strike => strike.First <= at && strike.Hit(name));
+        var hindered = _network.On(name, at).LastOrDefault()?.Step;
+        if (struck is not null && (hindered is null || !(struck.Undone < at)))
+        {
+            return struck.Requested.Step;
+        }
+
+        return hindered ?? (_spans.Values.Where(span => span.From <= at).ToList() is [var only] ? only.Step : null);
     }
 }

@@ -1,22 +1,45 @@
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
+using static KafkaChaos.Checking.FindingText;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>Why acknowledged records are gone, in a sentence for those that went in the same way, and what would have kept them.</summary>
+/// <summary>Why acknowledged records are gone, for each way in which they went, and what would have kept them.</summary>
 internal sealed class LossReasons(Trial trial, Timeline timeline)
 {
-    private readonly Dictionary<(int Step, bool Led, bool ByAll, bool Whole), (List<LossCause> Causes, long Records)> _alike = [];
+    private const int MostTold = 3;
+
+    private readonly Dictionary<(int Step, Way Way), Group> _groups = [];
     private long _all;
+
+    private enum Way
+    {
+        /// <summary>Only the leader had them, because of acks=1.</summary>
+        Unreplicated,
+
+        /// <summary>Every replica lost its data.</summary>
+        AllCopiesLost,
+
+        /// <summary>The in-sync replicas lost their data, and the others never had them.</summary>
+        InSyncCopiesLost,
+
+        /// <summary>A replica led after it had lost its data.</summary>
+        LeaderForgot,
+
+        /// <summary>A replica led that was out of sync.</summary>
+        LeaderOutOfSync,
+    }
+
+    private Topology Topology => trial.Scenario.Topology;
 
     /// <summary>Of records that were at an offset and are there no more.</summary>
     /// <param name="trial">As it was judged.</param>
     /// <param name="gone">Where, since when, and whether every in-sync replica had it.</param>
     public static Reason? Of(Trial trial, IEnumerable<(PartitionLog Log, TimeSpan At, bool ByAll)> gone)
     {
-        var (timeline, causes) = (Timeline.Of(trial), new LossCauses(trial, Timeline.Of(trial)));
-        var reasons = new LossReasons(trial, timeline);
+        var timeline = Timeline.Of(trial);
+        var (causes, reasons) = (new LossCauses(trial, timeline), new LossReasons(trial, timeline));
         foreach (var (log, at, byAll) in gone)
         {
             reasons.Add(causes.Of(log, at, byAll), byAll);
@@ -25,103 +48,190 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         return reasons.Most();
     }
 
-    /// <param name="cause">How it went; null where nothing explains it.</param>
+    /// <summary>What would make a scenario lose the records that it asks to see lost; null if the plan knows nothing.</summary>
+    public static string? ToLoseRecords(Trial trial)
+    {
+        var rows = Timeline.Of(trial).Strikes.Select(strike =>
+            new LossTable(strike.Topology, Acks.All).Row(LossKind.Single, Unit.Node, "", [.. strike.Lost], 1));
+        var wouldLose = rows.SelectMany(row => row.Topics).Any(topic => topic.LostByPowerLoss.Answer == Answer.Yes);
+        return wouldLose ? Remedies.UsePowerOff : null;
+    }
+
+    /// <param name="cause">How a record went; null if nothing explains it.</param>
     /// <param name="byAll">Whether every in-sync replica had acknowledged it.</param>
     public void Add(LossCause? cause, bool byAll)
     {
         _all++;
-        if (cause is not null)
+        if (cause is null)
         {
-            var key = (cause.Fault.Step, cause.Successor is not null, byAll, IsWhole(cause));
-            var (causes, records) = _alike.GetValueOrDefault(key, ([], 0));
-            if (causes.Count == 0 || (!ReferenceEquals(causes[^1], cause) && !causes.Exists(one => ReferenceEquals(one, cause))))
-            {
-                causes.Add(cause);
-            }
+            return;
+        }
 
-            _alike[key] = (causes, records + 1);
+        var key = (cause.Fault.Step, WayOf(cause));
+        if (!_groups.TryGetValue(key, out var group))
+        {
+            _groups[key] = group = new Group(key.Item2);
+        }
+
+        group.Records++;
+        group.NeedsAcksAll |= !byAll;
+        if (!group.Causes.Exists(known => ReferenceEquals(known, cause)))
+        {
+            group.Causes.Add(cause);
         }
     }
 
-    /// <summary>Of the way in which most went; null where nothing explains any.</summary>
+    /// <summary>Of the ways in which most went; null if nothing explains any.</summary>
     public Reason? Most()
     {
-        if (_alike.Count == 0)
+        var told = _groups.Values.OrderByDescending(group => group.Records).Take(MostTold).ToList();
+        if (told.Count == 0)
         {
             return null;
         }
 
-        var (key, (causes, records)) = _alike.MaxBy(one => one.Value.Records);
-        var reason = key switch
-        {
-            { Led: false, Whole: true } => OfAllCopies(causes),
-            { Led: false } => OfFewInSync(causes[0], key.ByAll || causes[0].Holders.Count > 1),
-            { ByAll: false } => new($"With acks=1, only the leader has to have a record. {Broker(causes[0].Successor)} took over {Where(causes)} at {FindingText.Seconds(causes[0].At)} without {(records == 1 ? "it" : "them")}.", "Use acks=all."),
-            _ => OfSuccessor(causes),
-        };
-        return records == _all ? reason : reason with { Cause = $"{reason.Cause} This explains {FindingText.Count(records)} of the {FindingText.Count(_all)}." };
+        // No change of the cluster protects a record that only its leader has to have.
+        var reasons = told.ConvertAll(Explain);
+        var acks = told.Zip(reasons).Any(pair => pair.First.NeedsAcksAll && pair.Second.Remedy is not null);
+        var remedy = Remedies.Together(reasons.Select(reason => reason.Remedy).Prepend(acks ? Remedies.UseAcksAll : null));
+        var causes = told.Zip(reasons, (group, reason) => group.Records == _all
+            ? reason.Cause
+            : $"{reason.Cause} This explains {Count(group.Records)} of the {Count(_all)}.");
+        return new(string.Join(' ', causes), remedy);
     }
 
-    private static bool IsWhole(LossCause cause) => cause.Holders.Count >= (cause.Partition.Replicas?.Count ?? cause.Partition.Replication);
+    private static Way WayOf(LossCause cause) => cause switch
+    {
+        { IsUnreplicated: true } => Way.Unreplicated,
+        { Successor: { } leader } => cause.Holders.Contains(leader) ? Way.LeaderForgot : Way.LeaderOutOfSync,
+        _ => cause.Holders.Count >= ReplicasOf(cause) ? Way.AllCopiesLost : Way.InSyncCopiesLost,
+    };
+
+    private static int ReplicasOf(LossCause cause) => cause.Partition.Replicas?.Count ?? cause.Partition.Replication;
+
+    private Reason Explain(Group group) => group.Way switch
+    {
+        Way.Unreplicated => OfUnreplicated(group),
+        Way.AllCopiesLost => OfAllCopies(group.Causes),
+        Way.InSyncCopiesLost => OfFewInSync(group.Causes),
+        Way.LeaderForgot => OfForgetfulLeader(group.Causes),
+        _ => OfOutOfSyncLeader(group.Causes),
+    };
+
+    private Reason OfUnreplicated(Group group)
+    {
+        var them = group.Records == 1 ? "it" : "them";
+        var losses = group.Causes.Where(cause => cause.Successor is null).SelectMany(cause => cause.DataLosses).ToList();
+        var ends = BySuccessor(group.Causes, (who, where, when) => $"{who} took over {where} at {when} without {them}")
+            .Concat(losses.Count == 0 ? [] : [$"{NodesOf(losses)} {LostWhat(losses)} before a follower had {them}"]);
+        return new($"With acks=1, only the leader has to have a record. {Names.And(ends)}.", Remedies.UseAcksAll);
+    }
 
     private Reason OfAllCopies(List<LossCause> causes)
     {
-        var holders = causes.SelectMany(cause => cause.Holders).Distinct().ToList();
-        var copies = causes.Select(cause => cause.Holders.Count).Distinct().ToList() switch
+        var counts = causes.Select(cause => cause.Holders.Count).Distinct().ToList();
+        var (copies, were) = counts switch
         {
-            [1] => "The only copy",
-            [2] => "Both copies",
-            [var same] => $"All {same} copies",
-            _ => "All copies",
+            [1] => ("The only copy", "was"),
+            [2] => ("Both copies", "were"),
+            [var same] => ($"All {same} copies", "were"),
+            _ => ("All copies", "were"),
         };
-        var (at, gone) = (causes.Max(cause => cause.At), Gone(causes.Max(cause => cause.At)));
-        var wiped = FaultOf(causes[0]) == Fault.Wipe;
-        var every = timeline.Partitions.All(partition => partition.Replicas?.All(holders.Contains) == true);
-        var (which, where) = (every ? "every partition" : Names.Some([.. causes.Select(cause => cause.Partition.ToString()).Distinct()]), holders.ConvertAll(timeline.NameOf));
-        var times = where.Select(node => Taken(at).LastOrDefault(one => one.Node == node)).OfType<FaultApplied>().OrderBy(one => one.Effect).ToList();
-        var cure = new Cures(trial.Scenario.Topology, trial.Scenario.Load!.StrictestAcks, gone).OfRecords(wiped);
-        return times.Select(one => one.Step).Distinct().Skip(1).Any()
-            ? new($"{copies} of {which} went one after the other: {FindingText.List(times.Select(one => $"{one.Node} at {FindingText.Seconds(one.Effect)} ({FindingText.Fault(one.Fault)})"))}.", cure)
-            : new($"{copies} of {which} {(copies.StartsWith("The", StringComparison.Ordinal) ? "was" : "were")} {Place(where, gone)}, which lost {(wiped ? "all data" : "power")} at {FindingText.Seconds(at)}.", cure);
+        var holders = causes.SelectMany(cause => cause.Holders).ToHashSet();
+        var isEvery = timeline.Partitions.All(partition => partition.Replicas?.All(holders.Contains) == true);
+        var subject = $"{copies} of {(isEvery ? "every partition" : PartitionsOf(causes))}";
+
+        var losses = causes.SelectMany(cause => cause.DataLosses).Distinct().OrderBy(loss => loss.Effect).ToList();
+        var steps = losses.Select(loss => loss.Step).ToHashSet();
+        var gone = trial.History.Of<FaultApplied>()
+            .Where(fault => steps.Contains(fault.Step) && fault.Fault.TakesData())
+            .Select(fault => fault.Node)
+            .ToHashSet();
+        var cure = new OutageCauses(trial, timeline).CuresOf(Topology, Acks.All, gone, losses[^1].Effect)
+            .OfRecords(wiped: losses.TrueForAll(loss => loss.Fault == Model.Fault.Wipe));
+        var inTurn = losses.Select(loss => $"{loss.Node} at {Seconds(loss.Effect)} ({Fault(loss.Fault)})");
+        return steps.Count > 1
+            ? new($"{subject} went one after the other: {List(inTurn)}.", cure)
+            : new($"{subject} {were} {Place(losses, gone)}, which {LostWhat(losses)}.", cure);
     }
 
-    private Reason OfFewInSync(LossCause cause, bool byAll)
+    private Reason OfFewInSync(List<LossCause> causes)
     {
-        var (holders, replicas) = (Names.And(cause.Holders.Select(timeline.NameOf)), cause.Partition.Replicas?.Count ?? cause.Partition.Replication);
-        var more = cause.Holders.Count + 1;
-        return new(
-            $"Only {holders} had {(byAll ? "them" : "them yet")} when {(cause.Holders.Count == 1 ? "it" : "they")} lost {(FaultOf(cause) == Fault.Wipe ? "all data" : "power")} at {FindingText.Seconds(cause.At)}. {(byAll ? "The other replicas were out of sync." : "acks=1 does not wait for the other replicas.")}",
-            !byAll ? "Use acks=all." : more <= replicas && trial.Scenario.Topology.Topics.First(topic => topic.Name == cause.Partition.Topic).MinimumThatCounts < more ? $"Set min.insync.replicas to {more}." : null);
+        var losses = causes.SelectMany(cause => cause.DataLosses).Distinct().ToList();
+        var they = losses.DistinctBy(loss => loss.Node).Count() == 1 ? "it" : "they";
+        var needed = causes.Max(cause => cause.Holders.Count) + 1;
+        var isPossible = causes.TrueForAll(cause => needed <= ReplicasOf(cause));
+        var minimum = causes.Min(cause => Topology.Topics.First(topic => topic.Name == cause.Partition.Topic).MinimumThatCounts);
+
+        // If the minimum is high enough already, only a producer that doesn't wait for it can have written.
+        var remedy = minimum < needed ? (isPossible ? Remedies.SetReplicas(null, needed) : null)
+            : trial.Scenario.Load!.Acks == Acks.All ? null
+            : Remedies.UseAcksAll;
+        return new($"Only {NodesOf(losses)} had them when {they} {LostWhat(losses)}. The other replicas were out of sync.", remedy);
     }
 
-    private Reason OfSuccessor(List<LossCause> causes)
+    private Reason OfForgetfulLeader(List<LossCause> causes)
     {
-        var cause = causes[0];
-        var (who, when) = (Broker(cause.Successor), FindingText.Seconds(cause.At));
-        return Taken(cause.At).LastOrDefault(one => one.Node == who) is { } taken
-            ? new($"{who} lost them at {FindingText.Seconds(taken.Effect)} ({FindingText.Fault(taken.Fault)}), and led {Where(causes)} again from {when} on.")
-            : Trials.SettingsOf(trial.Scenario, trial.History).HasUncleanElections
-            ? new($"{who} became the leader of {Where(causes)} at {when} without them. unclean.leader.election.enable lets a replica lead that is out of sync.", "Set unclean.leader.election.enable to false.")
-            : new($"{who} became the leader of {Where(causes)} at {when}, but was not in the in-sync set that had acknowledged them.");
+        var leaders = causes
+            .GroupBy(cause => cause.DataLosses.Last(loss => loss.Node == timeline.NameOf(cause.Successor!.Value)))
+            .ToList();
+        var sentences = leaders.Select(led =>
+            $"{led.Key.Node} lost them at {Seconds(led.Key.Effect)} ({Fault(led.Key.Fault)}), "
+            + $"and led {PartitionsOf(led)} again from {Seconds(led.Min(cause => cause.At))} on.");
+        var lostPower = leaders.Exists(led => led.Key.Fault != Model.Fault.Wipe);
+        return new(string.Join(' ', sentences), lostPower ? Remedies.Flush : null);
     }
 
-    /// <summary>As a place where all of it was lost, or else by the brokers' names.</summary>
-    private string Place(IReadOnlyList<string> brokers, HashSet<string> gone)
+    private Reason OfOutOfSyncLeader(List<LossCause> causes)
     {
-        var (topology, nodes) = (trial.Scenario.Topology, brokers.Select(trial.Scenario.Topology.NodeNamed).ToList());
-        var (zones, sites) = (nodes.Select(node => node.Zone).Distinct().ToList(), nodes.Select(topology.DomainOf).Distinct().ToList());
-        return zones.Count == 1 && topology.Nodes.Where(node => node.Zone == zones[0]).All(node => gone.Contains(node.Name)) ? $"in zone {zones[0]}"
-            : sites.Count == 1 && topology.Nodes.Where(node => topology.DomainOf(node) == sites[0]).All(node => gone.Contains(node.Name)) ? $"in site {sites[0]}"
-            : $"on {Names.And(brokers)}";
+        var elected = Names.And(BySuccessor(causes, (who, where, when) => $"{who} became the leader of {where} at {when}"));
+        return Trials.SettingsOf(trial.Scenario, trial.History).HasUncleanElections
+            ? new(
+                $"{elected} without them. unclean.leader.election.enable lets a replica lead that is out of sync.",
+                Remedies.DisableUncleanElections)
+            : new($"{elected}, but was not in the ISR that had acknowledged them.");
     }
 
-    private HashSet<string> Gone(TimeSpan at) => [.. Taken(at).Select(one => one.Node)];
+    private IEnumerable<string> BySuccessor(List<LossCause> causes, Func<string, string, string, string> describe) =>
+        from cause in causes
+        where cause.Successor is not null
+        group cause by cause.Successor!.Value into led
+        select describe(timeline.NameOf(led.Key), PartitionsOf(led), Seconds(led.Min(cause => cause.At)));
 
-    private IEnumerable<FaultApplied> Taken(TimeSpan at) => trial.History.Of<FaultApplied>().Where(one => one.Fault.TakesData() && one.Effect <= at + Timeline.ClockTolerance);
+    /// <summary>As a zone or a site if all of it was lost, or else by the brokers' names.</summary>
+    private string Place(List<FaultApplied> losses, HashSet<string> gone)
+    {
+        var brokers = losses.ConvertAll(loss => Topology.NodeNamed(loss.Node));
+        return WholePlace(node => node.Zone) is { } zone ? $"in zone {zone}"
+            : WholePlace(Topology.DomainOf) is { } site ? $"in site {site}"
+            : $"on {NodesOf(losses)}";
 
-    private Fault FaultOf(LossCause cause) => trial.History.Of<FaultRequested>().First(one => one.Step == cause.Fault.Step).Fault;
+        string? WholePlace(Func<Node, string> placeOf) =>
+            brokers.Select(placeOf).Distinct().ToList() is [var only]
+            && Topology.Nodes.Where(node => placeOf(node) == only).All(node => gone.Contains(node.Name)) ? only : null;
+    }
 
-    private string Broker(int? id) => timeline.NameOf(id!.Value);
+    /// <summary>Such as <c>lost power at 30 s</c>.</summary>
+    private static string LostWhat(List<FaultApplied> losses) => Names.And(
+        from loss in losses.OrderBy(loss => loss.Effect)
+        group loss by loss.Step into step
+        select $"lost {(step.First().Fault == Model.Fault.Wipe ? "all data" : "power")} at {Seconds(step.Last().Effect)}");
 
-    private static string Where(List<LossCause> causes) => Names.Some([.. causes.Select(cause => cause.Partition.ToString())]);
+    private static string NodesOf(IEnumerable<FaultApplied> losses) =>
+        Names.And(losses.Select(loss => loss.Node).Distinct().Order(StringComparer.Ordinal));
+
+    private static string PartitionsOf(IEnumerable<LossCause> causes) =>
+        Names.Some([.. causes.Select(cause => cause.Partition.ToString()).Distinct()]);
+
+    /// <summary>Records that one step took in the same way.</summary>
+    private sealed class Group(Way way)
+    {
+        public Way Way => way;
+
+        public List<LossCause> Causes { get; } = [];
+
+        public long Records { get; set; }
+
+        public bool NeedsAcksAll { get; set; }
+    }
 }

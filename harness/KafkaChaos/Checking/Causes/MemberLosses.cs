@@ -4,25 +4,45 @@ using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>Why acknowledged metadata is gone: a majority of the members lost it.</summary>
+/// <summary>Why acknowledged metadata is gone: a majority of the voters was without it at the same time.</summary>
 internal static class MemberLosses
 {
-    /// <returns>Null where a majority kept its disks and had written to them.</returns>
+    /// <returns>Null if a majority kept its data at all times.</returns>
     public static Reason? Of(Trial trial)
     {
-        var (topology, settings) = (trial.Scenario.Topology, Trials.SettingsOf(trial.Scenario, trial.History));
+        var (topology, timeline) = (trial.Scenario.Topology, Timeline.Of(trial));
         var voters = QuorumRules.VotersOf(topology).Select(voter => voter.Name).ToHashSet();
-        var gone = trial.History.Of<FaultApplied>().Where(one => voters.Contains(one.Node)).ToList();
-        var wiped = gone.Where(one => one.Fault == Fault.Wipe).ToList();
-        var off = settings.ZooKeeper.GetValueOrDefault("forceSync") == "no" ? gone.Where(one => one.Fault == Fault.PowerOff).ToList() : [];
-        return IsMajority(wiped) ? new($"{Who(wiped)} lost their disks, which is a majority.", new Cures(topology, Acks.All, Names(wiped)).OfQuorum())
-            : IsMajority(off) ? new($"With forceSync=no, ZooKeeper acknowledges writes before they are on disk, and {Who(off)} lost power.", "Leave forceSync out.")
-            : null;
+        var skipsSync = Trials.SettingsOf(trial.Scenario, trial.History).ZooKeeper.GetValueOrDefault("forceSync") == "no";
+        var losses = trial.History.Of<FaultApplied>()
+            .Where(fault => voters.Contains(fault.Node))
+            .Where(fault => fault.Fault == Fault.Wipe || (fault.Fault == Fault.PowerOff && skipsSync))
+            .ToList();
+        var fatal = losses.Select(loss => losses.FindAll(other => IsWithoutData(timeline, other, loss.Sent)))
+            .Where(together => !Planning.Quorum.Survives(topology, NodesOf(together)))
+            .MaxBy(together => together.Count);
+        if (fatal is null)
+        {
+            return null;
+        }
 
-        bool IsMajority(List<FaultApplied> taken) => Names(taken).Count >= Planning.Quorum.Majority(voters.Count);
+        var wiped = NodesOf(fatal.Where(loss => loss.Fault == Fault.Wipe));
+        if (!Planning.Quorum.Survives(topology, wiped))
+        {
+            var cures = new OutageCauses(trial, timeline).CuresOf(topology, Acks.All, wiped, fatal.Max(loss => loss.Effect));
+            return new($"{Names.And(wiped)} lost their disks, which is a majority.", cures.OfQuorum());
+        }
+
+        var off = Names.And(NodesOf(fatal.Where(loss => loss.Fault == Fault.PowerOff)));
+        var also = wiped.Count == 0 ? "" : $" {Names.And(wiped)} had lost all data.";
+        return new(
+            $"With forceSync=no, ZooKeeper acknowledges writes before they are on disk, and {off} lost power.{also}",
+            Remedies.KeepForceSync);
     }
 
-    private static string Who(List<FaultApplied> taken) => Planning.Names.And(Names(taken));
+    // A voter that has rejoined the quorum has copied the leader's data.
+    private static bool IsWithoutData(Timeline timeline, FaultApplied loss, TimeSpan at) =>
+        loss.Sent <= at && !timeline.Roles.Any(role =>
+            role.Node == loss.Node && role.Mode is MemberMode.Follower or MemberMode.Leader && role.At > loss.Sent && role.At < at);
 
-    private static List<string> Names(List<FaultApplied> taken) => [.. taken.Select(one => one.Node).Distinct()];
+    private static List<string> NodesOf(IEnumerable<FaultApplied> losses) => [.. losses.Select(loss => loss.Node).Distinct()];
 }

@@ -7,80 +7,113 @@ namespace KafkaChaos.Checking;
 /// <summary>Why the quorum or a partition could not go on at a moment: who was down, and what that costs by the rules of a plan.</summary>
 internal sealed class OutageCauses(Trial trial, Timeline timeline)
 {
-    /// <returns>Null where enough voters were up.</returns>
-    public Reason? OfQuorum(TimeSpan at)
-    {
-        var (topology, down) = (timeline.Modes.TopologyAt(at), Down(at));
-        if (!topology.Members.Any() || Planning.Quorum.Survives(topology, down))
-        {
-            return null;
-        }
+    private readonly Lazy<NetworkCauses> _network = new(() => new NetworkCauses(trial, timeline));
 
-        var voters = QuorumRules.VotersOf(topology).Select(voter => voter.Name).ToList();
-        var gone = voters.Where(down.Contains).ToList();
-        return new($"{gone.Count} of {voters.Count} {(topology.IsKRaft ? "controllers" : "ZooKeeper voters")} {(gone.Count == 1 ? "was" : "were")} down, so there was no quorum: {Words(gone, at)}.", new Cures(topology, Acks.All, down).OfQuorum());
-    }
+    /// <returns>Null if enough voters were up.</returns>
+    public Reason? OfQuorum(TimeSpan at) => NoQuorum(at) is { } cause ? new(cause, CuresAt(at, Acks.All).OfQuorum()) : null;
 
-    /// <summary>A ZooKeeper member that cannot write still votes.</summary>
-    /// <returns>Null where none had a full disk then.</returns>
+    /// <summary>A ZooKeeper voter that cannot write still votes.</summary>
+    /// <returns>Null if none had a full disk then.</returns>
     public Reason? OfFullVoter(TimeSpan at)
     {
         var topology = timeline.Modes.TopologyAt(at);
-        return topology.IsKRaft || QuorumRules.VotersOf(topology).FirstOrDefault(voter => HasFullDisk(voter.Name, at)) is not { Name: var full } ? null
-            : new($"{full} has a full disk, but still votes. Who is elected by its vote waits for it in vain.", $"Free that disk, or stop {full}.");
+        var full = QuorumRules.VotersOf(topology).FirstOrDefault(voter => HasFullDisk(voter.Name, at))?.Name;
+        return topology.IsKRaft || full is null ? null : new(
+            $"{full} has a full disk, but still votes. Who is elected by its vote waits for it in vain.",
+            Remedies.FreeVoterDisk(full));
     }
 
     /// <param name="partition">Which could not be read or written.</param>
     /// <param name="acks">Of whom it was to be written.</param>
     /// <param name="at">When it should have gone on.</param>
-    /// <returns>Null where its replicas do not explain it.</returns>
+    /// <returns>Null if neither its replicas nor the quorum explain it.</returns>
     public Reason? OfPartition(PartitionName partition, Acks acks, TimeSpan at)
     {
-        var topology = timeline.Modes.TopologyAt(at);
-        if (timeline.StateAt(partition, at) is not { } state || partition.Replicas is not { Count: > 0 } replicas || topology.Topics.FirstOrDefault(one => one.Name == partition.Topic) is not { } topic)
+        var topic = timeline.Modes.TopologyAt(at).Topics.FirstOrDefault(topic => topic.Name == partition.Topic);
+        if (topic is null || timeline.StateAt(partition, at) is not { } state || partition.Replicas is not { Count: > 0 } replicas)
         {
             return null;
         }
 
-        var lost = replicas.Where(id => !timeline.IsUp(id, at)).Select(timeline.NameOf).ToList();
-        var (live, needed, led) = (replicas.Count - lost.Count, Planner.Needed(topic, acks), timeline.IsUp(state.Leader, at));
-        if (live == 0)
+        var down = replicas.Where(id => !timeline.IsUp(id, at)).ToList();
+        var (live, needed) = (replicas.Count - down.Count, Planner.Needed(topic, acks));
+        var rule = $"acks=all needs {needed} (min.insync.replicas)";
+        if (live < needed)
         {
-            return new($"{All(replicas.Count)} of {partition} {(replicas.Count == 1 ? "was" : "were")} down: {Words(lost, at)}.", new Cures(topology, acks, Down(at)).OfWrites());
+            var cause = live == 0
+                ? $"{All(replicas.Count)} of {partition} {(replicas.Count == 1 ? "was" : "were")} down: {Brokers(down)}."
+                : $"{partition} had {live} of {replicas.Count} replicas, and {rule}. Down: {Brokers(down)}.";
+            return new(NoQuorum(at) is { } also ? $"{also} {cause}" : cause, CuresAt(at, acks).OfWrites());
         }
 
         // Only the quorum can elect a leader, or take a dead follower out of the ISR.
-        var waitsForFollower = acks == Acks.All && live >= needed && state.InSync.Any(id => !timeline.IsUp(id, at));
-        if ((!led || waitsForFollower) && OfQuorum(at) is { } quorum)
+        var isLed = timeline.IsUp(state.Leader, at);
+        var needsQuorum = !isLed || (acks == Acks.All && state.InSync.Any(down.Contains));
+        if (needsQuorum && OfQuorum(at) is { } quorum)
         {
             return quorum;
         }
 
-        return live < needed ? new($"{partition} had {live} of {replicas.Count} replicas, and acks=all needs {needed} (min.insync.replicas). Down: {Words(lost, at)}.", new Cures(topology, acks, Down(at)).OfWrites())
-            : !led && !state.InSync.Any(id => timeline.IsUp(id, at)) ? new($"The replicas of {partition} that were in sync were down: {Words([.. state.InSync.Select(timeline.NameOf)], at)}.")
-            : led && state.InSync.Count < needed ? new($"{partition} had {state.InSync.Count} of {replicas.Count} replicas in sync, and acks=all needs {needed} (min.insync.replicas).")
-            : null;
+        if (!isLed)
+        {
+            return state.InSync.All(down.Contains)
+                ? new($"The replicas of {partition} that were in sync were down: {Brokers(state.InSync)}.")
+                : null;
+        }
+
+        var liveInSync = state.InSync.Except(down).ToList();
+        return liveInSync.Count >= needed ? null : new(
+            $"{partition} had {liveInSync.Count} of {replicas.Count} replicas in sync, and {rule}. "
+            + $"Missing: {Brokers(replicas.Except(liveInSync))}.");
+
+        string Brokers(IEnumerable<int> ids) => Words([.. ids.Select(timeline.NameOf)], at);
     }
 
-    /// <summary>The same for a client, which the network can also keep from a healthy partition.</summary>
+    /// <summary>The same for a client, which the network can hold up as well.</summary>
     public Reason? OfClient(PartitionName partition, Acks acks, TimeSpan at) =>
-        OfPartition(partition, acks, at) ?? NetworkCauses.Of(trial, partition, at);
+        Reason.Both(OfPartition(partition, acks, at), _network.Value.Of(partition, acks, at));
 
-    /// <returns>Null unless enough brokers were down to take every replica of a group's offsets.</returns>
+    /// <summary>The same for a consumer, or for a group, which also needs its coordinator.</summary>
+    public Reason? OfReader(string reader, PartitionName partition, TimeSpan at)
+    {
+        var isGroup = trial.History.Of<ClientStarted>().Any(client => client.Group == reader);
+        var hasLeader = timeline.StateAt(partition, at) is { } state && timeline.IsUp(state.Leader, at);
+        return Reason.Both(OfClient(partition, Acks.Leader, at), isGroup && hasLeader ? OfGroupOffsets(at) : null);
+    }
+
+    /// <returns>Null unless the brokers that were down can leave a group's offsets with too few replicas.</returns>
     public Reason? OfGroupOffsets(TimeSpan at)
     {
-        const string Setting = "offsets.topic.replication.factor";
-        var brokers = trial.Scenario.Topology.Brokers.Select(broker => broker.Name).ToList();
+        var (settings, layout) = (Trials.SettingsOf(trial.Scenario, trial.History), timeline.Modes.TopologyAt(at));
+        var brokers = layout.Brokers.Select(broker => broker.Name).ToList();
         var down = brokers.Intersect(Down(at)).ToList();
-        var replicas = Trials.SettingsOf(trial.Scenario, trial.History).KafkaNumber(Setting);
-        if (down.Count < replicas || down.Count == brokers.Count)
+        var offsets = TopicClass.Offsets(layout, settings);
+        if (down.Count == 0 || down.Count == brokers.Count || offsets.Replication - down.Count >= offsets.MinInsyncReplicas)
         {
             return null;
         }
 
-        return new(
-            $"{Setting} is {replicas}, and a group needs a live replica of its offsets. Down: {Words(down, at)}.",
-            $"Set {Setting} to at least {down.Count + 1}. In a running cluster, also reassign __consumer_offsets.");
+        // Racks can keep a replica out of what was lost.
+        var cures = CuresOf(layout with { Kafka = layout.Kafka! with { Settings = settings.Kafka } }, Acks.All, Down(at), at);
+        var needs = offsets.MinInsyncReplicas > 1
+            ? $"{offsets.MinInsyncReplicas} live replicas of its offsets (min.insync.replicas)"
+            : "a live replica of its offsets";
+        return cures.GroupsSurvive ? null : new(
+            $"offsets.topic.replication.factor is {offsets.Replication}, and a group needs {needs}. Down: {Words(down, at)}.",
+            cures.OfGroups());
+    }
+
+    /// <summary>The changes that would have softened the loss of these nodes by the faults up to a moment.</summary>
+    public Cures CuresOf(Topology topology, Acks acks, IReadOnlyCollection<string> lost, TimeSpan at)
+    {
+        return new(topology, acks, lost, [.. lost.Where(node => !TookWholeZones(LastStrike(node, at)))]);
+
+        // Only then does a node get away by standing elsewhere.
+        bool TookWholeZones(NodeLoss? strike)
+        {
+            var zones = topology.Nodes.Where(node => strike?.Hit(node.Name) == true).Select(node => node.Zone).ToHashSet();
+            return strike is not null && topology.Nodes.All(node => !zones.Contains(node.Zone) || strike.Down.Contains(node.Name));
+        }
     }
 
     /// <summary>Such as <c>kafka-a-1 and kafka-b-1 (kill at 20 s)</c>.</summary>
@@ -95,17 +128,45 @@ internal sealed class OutageCauses(Trial trial, Timeline timeline)
         _ => $"All {replicas} replicas",
     };
 
+    private string? NoQuorum(TimeSpan at)
+    {
+        var (topology, down) = (timeline.Modes.TopologyAt(at), Down(at));
+        if (!topology.Members.Any() || Planning.Quorum.Survives(topology, down))
+        {
+            return null;
+        }
+
+        var voters = QuorumRules.VotersOf(topology).Select(voter => voter.Name).ToList();
+        var gone = voters.FindAll(down.Contains);
+        var subject = $"{gone.Count} of {voters.Count} {(topology.IsKRaft ? "controllers" : "ZooKeeper voters")}";
+        return $"{subject} {(gone.Count == 1 ? "was" : "were")} down, so there was no quorum: {Words(gone, at)}.";
+    }
+
+    private Cures CuresAt(TimeSpan at, Acks acks) => CuresOf(timeline.Modes.TopologyAt(at), acks, Down(at), at);
+
+    private NodeLoss? LastStrike(string node, TimeSpan at) =>
+        timeline.Strikes.LastOrDefault(strike => strike.First <= at && strike.Hit(node));
+
     private bool HasFullDisk(string node, TimeSpan at) => timeline.Strikes.Any(one =>
         one.Requested.Fault == Fault.FillDisk && one.Hit(node) && one.First <= at && !(timeline.UndoOf(one, node)?.Effect <= at)
         && !timeline.Exits.Any(exit => exit.Node == node && exit.At >= one.First && exit.At <= at));
 
     private List<string> Down(TimeSpan at) => [.. trial.Scenario.Topology.Nodes.Where(node => !timeline.IsUp(node.Name, at)).Select(node => node.Name)];
 
+    /// <summary>What took a node down; null if it was up.</summary>
     private string? Since(string node, TimeSpan at)
     {
-        var strike = timeline.Strikes.LastOrDefault(one => one.First <= at && one.Hit(node));
-        var exit = timeline.Exits.LastOrDefault(one => one.Node == node && one.At <= at);
-        return strike is not null && (exit is null || !UnexpectedExits.All(trial, timeline).Contains(exit)) ? $"{FindingText.Fault(strike.Requested.Fault)} at {FindingText.Seconds(strike.EffectOn(node))}"
-            : exit is null ? null : $"exited at {FindingText.Seconds(exit.At)}, {exit.Detail}";
+        if (timeline.IsUp(node, at))
+        {
+            return null;
+        }
+
+        var strike = LastStrike(node, at);
+        var exit = timeline.Exits.LastOrDefault(exit => exit.Node == node && exit.At <= at);
+        var endedByItself = exit is not null
+            && (strike is null || (exit.At >= strike.First && UnexpectedExits.All(trial, timeline).Contains(exit)));
+        return endedByItself ? $"exited at {FindingText.Seconds(exit!.At)}, {exit.Detail}"
+            : strike is null ? null
+            : $"{FindingText.Fault(strike.Requested.Fault)} at {FindingText.Seconds(strike.EffectOn(node))}";
     }
 }

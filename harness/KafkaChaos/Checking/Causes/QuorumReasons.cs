@@ -25,7 +25,7 @@ internal sealed class QuorumReasons(Trial trial, Timeline timeline)
         var survives = Planning.Quorum.Survives(kill.Topology, kill.Down);
         if (trial.Scenario.Expect.QuorumSurvives == false && survives)
         {
-            return new($"{QuorumRules.Quorum(kill.Topology, kill.Down)!.Reason} The scenario expects the quorum to be lost.", "Take more voters down, or expect the quorum to survive.");
+            return new($"{QuorumRules.Quorum(kill.Topology, kill.Down)!.Reason} The scenario expects the quorum to be lost.", Remedies.ExpectQuorum);
         }
 
         var (causes, bound, took) = (new OutageCauses(trial, timeline), trial.Expect.QuorumElectedWithin!.Value, First(kill));

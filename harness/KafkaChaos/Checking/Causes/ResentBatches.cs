@@ -1,5 +1,6 @@
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
@@ -33,7 +34,7 @@ internal static class ResentBatches
             .Select(send => refusals.Find(line => line.At >= send.Invoked && line.At <= send.At + Timeline.ClockTolerance)).ToList();
         return met.Contains(null) ? null : new(
             $"{FindingText.List([.. met.Select(line => line!.Node).Distinct()])} refused a batch as out of sequence meanwhile. librdkafka then sends what is in flight again under a new epoch, which idempotence doesn't cover.",
-            "Set max.in.flight to 1 in the producer's settings, or use transactions.",
+            Remedies.OneRequestInFlight,
             ReasonCodes.KnownDefect);
     }
 

@@ -61,7 +61,7 @@ internal sealed class ConsumerDelay : IChecker
     private static Reason? Why(Trial trial, Delay delay)
     {
         var (timeline, log) = (Timeline.Of(trial), delay.Of.Log);
-        return (timeline.Partitions.FirstOrDefault(one => one.Topic == log.Topic && one.Partition == log.Partition) is { } partition ? new OutageCauses(trial, timeline).OfClient(partition, Acks.Leader, delay.Since + delay.Allowed) : null)
+        return (timeline.Partitions.FirstOrDefault(one => one.Topic == log.Topic && one.Partition == log.Partition) is { } partition ? new OutageCauses(trial, timeline).OfReader(delay.Of.Reader.Name, partition, delay.Since + delay.Allowed) : null)
             ?? LimitCauses.Of(trial, "expect.consumer.delivered-within", expect => expect.DeliveredWithin, delay.Took);
     }
 

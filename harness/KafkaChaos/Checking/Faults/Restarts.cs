@@ -58,8 +58,8 @@ internal sealed class Restarts : IChecker
         var (all, names) = (wait.Partition.Replicas!.Count, wait.Lacking.Select(timeline.NameOf).ToList());
         var rule = $"and acks=all needs {wait.Needed} of the {all} replicas of {wait.Partition} (min.insync.replicas)";
         return all - 1 < wait.Needed
-            ? new($"{Names.And(names)} {(names.Count == 1 ? "was" : "were")} away, {rule}.", "Give topics at least one replica more than min.insync.replicas.")
-            : new($"{Names.And(names)} were away or out of sync at the same time, {rule}.", "Restart one broker at a time, and wait until all replicas are in sync before the next one.");
+            ? new($"{Names.And(names)} {(names.Count == 1 ? "was" : "were")} away, {rule}.", Remedies.AddSpareReplica)
+            : new($"{Names.And(names)} were away or out of sync at the same time, {rule}.", Remedies.RollingRestart);
     }
 
     private static Span? Longest(Timeline timeline, IEnumerable<PartitionWriter> writers)

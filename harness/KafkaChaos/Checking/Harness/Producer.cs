@@ -50,7 +50,14 @@ internal sealed class Producer : IChecker
     private static Reason? Why(Trial trial, ProducerFailed gone)
     {
         var isOutOfSequence = gone.Reason.StartsWith("OutOfOrderSequenceNumber", StringComparison.Ordinal);
-        return isOutOfSequence && new Lost().Check(trial).Any(finding => finding.Verdict == Verdict.Failed)
+        var reads = FinalReads.Of(trial);
+        var ownLosses =
+            from log in Ledger.Of(trial.History).Logs
+            from missing in Lost.Missing(log)
+            where missing.Session.Producer == gone.Producer && missing.Record.At < gone.At
+            where reads.Proves(log, missing.Record.Acknowledged, missing.Record.At)
+            select missing;
+        return isOutOfSequence && ownLosses.Any()
             ? new("The brokers no longer have earlier records of this idempotent producer, so they refuse its next ones.")
             : null;
     }

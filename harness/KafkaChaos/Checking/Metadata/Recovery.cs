@@ -129,7 +129,7 @@ internal sealed class Recovery : IChecker
 
             return Failed(Property, $"The cluster did not recover {details}", figures, evidence)
                 .Against(_observed, _limit)
-                .For(StillDown() ?? StuckLeader.Of(trial.History, timeline));
+                .For(StillDown() ?? StuckLeader.Of(trial, timeline));
         }
 
         private Finding NotObserved() => Inconclusive(

@@ -1,4 +1,5 @@
 using KafkaChaos.Model;
+using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
@@ -49,7 +50,7 @@ internal sealed class FailedSends : IChecker
 
         var (error, (count, first)) = ledger.Errors.MaxBy(one => one.Value.Count);
         return error.Contains("MsgTimedOut", StringComparison.Ordinal)
-            ? new($"{FindingText.Count(count, "send")} got no answer within message.timeout.ms, the first by {FindingText.Seconds(first)}.", "Set message.timeout.ms to more than the longest outage.")
+            ? new($"{FindingText.Count(count, "send")} got no answer within message.timeout.ms, the first by {FindingText.Seconds(first)}.", Remedies.RaiseMessageTimeout)
             : new($"{FindingText.Count(count, "send")} ended with {error}, the first at {FindingText.Seconds(first)}.");
     }
 }

@@ -1,5 +1,6 @@
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
@@ -59,9 +60,21 @@ internal static class LogAnomalies
         log.Strangers.Select(one => new Flaw(one.At, $"offset {one.Offset}: {one}", log.MarkOf(one.Offset)))));
 
     /// <summary>What producers without idempotence bring about; of others a broker has to keep it away.</summary>
-    public static Reason? Retries(Trial trial, IReadOnlyCollection<string> producers) => producers.Count > 0 && producers.All(producer => !trial.Scenario.Load!.IsIdempotent(producer))
-        ? new($"{FindingText.List(producers)} {(producers.Count == 1 ? "writes" : "write")} without idempotence, so a retry can write a record again, or behind later ones.", "Set idempotence to true.")
-        : null;
+    public static Reason? Retries(Trial trial, IReadOnlyCollection<string> producers)
+    {
+        var load = trial.Scenario.Load!;
+        if (producers.Count == 0 || producers.Any(load.IsIdempotent))
+        {
+            return null;
+        }
+
+        // Idempotence needs acks=all.
+        var acks = producers.All(producer => load.AcksOf(producer) == Acks.All) ? null : Remedies.UseAcksAll;
+        var subject = $"{FindingText.List(producers)} {(producers.Count == 1 ? "writes" : "write")}";
+        return new(
+            $"{subject} without idempotence, so a retry can write a record again, or behind later ones.",
+            Remedies.Together(acks, Remedies.EnableIdempotence));
+    }
 
     private static Func<Trial, IEnumerable<Flaw>> In(Func<PartitionLog, IEnumerable<Flaw>> flaws) =>
         trial => Ledger.Of(trial.History).Logs.SelectMany(flaws, (log, flaw) => flaw with { Text = $"{log.Name} {flaw.Text}" });

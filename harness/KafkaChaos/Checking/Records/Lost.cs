@@ -88,7 +88,7 @@ internal sealed class Lost : IChecker
     // A scenario that asks for a loss wants to see one.
     private static Reason? NothingLost(Trial trial) =>
         trial.History.Of<FaultApplied>().Any(one => one.Fault.TakesData()) || trial.Scenario.Load!.Acks != Acks.All || Trials.SettingsOf(trial.Scenario, trial.History).HasUncleanElections ? null
-            : new("No step took the power or the disk of a node. A process that ends leaves its records to the kernel.", "Use power-off in place of that step.");
+            : new("No step took the power or the disk of a node. A process that ends leaves its records to the kernel.", LossReasons.ToLoseRecords(trial));
 
     /// <summary>Acknowledged, read at no offset, and perhaps only not reached.</summary>
     internal static IEnumerable<(ProducerSession Session, SentRecord Record)> Unseen(FinalReads reads, PartitionLog log) =>

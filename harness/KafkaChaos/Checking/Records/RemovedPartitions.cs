@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
@@ -36,5 +37,5 @@ internal sealed class RemovedPartitions
     /// <summary>Why records are lost by it; null where no partition was removed.</summary>
     public Reason? Why(Scenario scenario) => _removed.Count == 0 ? null : new(
         $"Kafka removed {FindingText.List(_removed.Keys.Select(one => one.Topic).Distinct())} from its metadata at {FindingText.Seconds(_removed.Values.Min())}.",
-        scenario.Steps.Any(step => step.Fault == Fault.Migrate) ? "Before each move to KRaft, delete the znode /migration that an earlier one left." : null);
+        scenario.Steps.Any(step => step.Options is FaultOptions.Migration { ForgetsZnode: true }) ? Remedies.DeleteMigrationZnode : null);
 }

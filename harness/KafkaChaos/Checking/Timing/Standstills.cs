@@ -103,19 +103,12 @@ internal sealed class Standstills
         from pause in delays.Pauses
         let undo = UndoWithin(pause, MinWait)
         where undo is not null
-        let cause = CauseOf(delays.Reader, partition, JustBefore(undo))
+        let cause = _causes.OfReader(delays.Reader.Name, partition, JustBefore(undo))
         where cause is not null || undo.Requested - pause.From > 2 * FailoverTime
         select new Standstill(delays.Reader.Name, partition, pause, undo, cause);
 
     private TimeSpan FailoverTime =>
         Bounds.Expiry(_trial.Scenario.Topology, Trials.SettingsOf(_trial.Scenario, _trial.History), elected: true);
-
-    private Reason? CauseOf(Reader reader, PartitionName partition, TimeSpan at)
-    {
-        var isGroup = _trial.History.Of<ClientStarted>().Any(client => client.Group == reader.Name);
-        var hasLeader = _timeline.StateAt(partition, at) is { } state && _timeline.IsUp(state.Leader, at);
-        return _causes.OfClient(partition, Acks.Leader, at) ?? (isGroup && hasLeader ? _causes.OfGroupOffsets(at) : null);
-    }
 
     private static TimeSpan JustBefore(Undoing undo) => undo.Requested - Timeline.ClockTolerance;
 }

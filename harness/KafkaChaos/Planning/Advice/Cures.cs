@@ -2,129 +2,202 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Planning;
 
-/// <summary>The smallest change of a topology with which a loss that happened would have cost nothing. Each is tried by the rules of a plan, so that none is proposed that would not help.</summary>
+/// <summary>The smallest change of a topology with which a loss that happened would have cost less.</summary>
+/// <remarks>Each change is tried by the rules of a plan, so that none is proposed that would not help.</remarks>
 /// <param name="topology">As it was.</param>
 /// <param name="acks">The producer's.</param>
 /// <param name="lost">Names of the nodes that were lost together.</param>
-internal sealed class Cures(Topology topology, Acks acks, IReadOnlyCollection<string> lost)
+/// <param name="lostAlone">Those of them that a fault singled out. It would have found them in any zone.</param>
+internal sealed class Cures(
+    Topology topology, Acks acks, IReadOnlyCollection<string> lost, IReadOnlyCollection<string>? lostAlone = null)
 {
     private const int MostMoves = 4;
-    private const string Third = "a third site";
+
+    // No zone of a scenario has such a name.
+    private const string NewSite = "a new site";
+
+    private readonly IReadOnlyCollection<string> _lostAlone = lostAlone ?? [];
 
     // Whoever stands in a zone or a site of which nothing was left is lost with it.
-    private readonly HashSet<string> _places = Places(topology, lost);
+    private readonly HashSet<string> _lostZones = LostZones(topology, lost, lostAlone ?? []);
 
-    /// <summary>So that a loss of power takes no acknowledged record; null where no change that is tried would do.</summary>
+    /// <summary>So that a loss of power takes no acknowledged record; null if no change that is tried would do.</summary>
     /// <param name="wiped">Whether the disks were lost, too.</param>
     public string? OfRecords(bool wiped)
     {
         var changes = Changes(topology).ToList();
-        return First(changes, row => Lost(row, Answer.No), Others) ?? First(changes, Others, Others) ?? (wiped ? null : First([Flushed()], row => Lost(row, Answer.No), _ => true));
+        var cure = First(changes, IsSafe, IsNotCertain);
+        if (!IsNotCertain(Row(topology, lost)))
+        {
+            cure ??= First(changes, IsNotCertain, IsNotCertain);
+        }
 
-        // What is lost with a site must not become what is lost with another.
-        bool Others(PlanRow row) => Lost(row, Answer.No, Answer.Conditional);
+        return (cure ?? (wiped ? null : First([Flushed()], IsSafe, _ => true)))?.Remedy;
 
-        bool Lost(PlanRow row, params Answer[] answers) => row.Topics.All(topic => answers.Contains(topic.LostByPowerLoss.Answer));
+        static bool IsSafe(PlanRow row) => row.Topics.All(topic => topic.LostByPowerLoss.Answer == Answer.No);
+
+        static bool IsNotCertain(PlanRow row) => row.Topics.All(topic => topic.LostByPowerLoss.Answer != Answer.Yes);
     }
 
-    /// <summary>So that every topic stays writable.</summary>
-    public string? OfWrites() => First(Changes(topology), row => row.Topics.All(topic => topic.Writable.Answer == Answer.Yes), row => row.Topics.All(topic => topic.Writable.Answer != Answer.No));
+    /// <summary>So that every topic stays writable, for which the quorum must survive as well.</summary>
+    public string? OfWrites()
+    {
+        var changes = Quorum.Survives(topology, lost) ? Changes(topology)
+            : KeepQuorum() is { } voters ? Changes(voters.Changed).Select(voters.Then).Prepend(voters)
+            : [];
+        return First(changes, IsWritable, MayBeWritable)?.Remedy;
+
+        static bool IsWritable(PlanRow row) => row.Topics.All(topic => topic.Writable.Answer == Answer.Yes);
+
+        static bool MayBeWritable(PlanRow row) => row.Topics.All(topic => topic.Writable.Answer != Answer.No);
+    }
 
     /// <summary>So that the quorum survives.</summary>
-    public string? OfQuorum()
-    {
-        var noun = topology.IsKRaft ? "controller" : "ZooKeeper node";
-        return First([.. Moves(topology, QuorumRules.VotersOf, noun), .. Moves(topology with { Zones = [.. topology.Zones, new(Third, Third)] }, QuorumRules.VotersOf, noun, Third)], Survives, Survives);
+    public string? OfQuorum() => KeepQuorum()?.Remedy;
 
-        bool Survives(PlanRow row) => row.Quorum?.Answer == Answer.Yes;
+    /// <summary>Whether consumer groups keep their coordinator, wherever Kafka placed their offsets.</summary>
+    public bool GroupsSurvive => HasGroups(Row(topology, lost));
+
+    /// <summary>So that consumer groups keep their coordinator.</summary>
+    public string? OfGroups()
+    {
+        var changes =
+            from replicas in Enumerable.Range(1, topology.Brokers.Count())
+            let changed = With("offsets.topic.replication.factor", $"{replicas}") with { OwnTopics = [] }
+            select new Change(Remedies.ReplicateOffsets(replicas), changed);
+        return First(changes, HasGroups, _ => true)?.Remedy;
+    }
+
+    private static bool HasGroups(PlanRow row) => row.Groups?.Answer == Answer.Yes;
+
+    private Change? KeepQuorum()
+    {
+        var wider = topology with { Zones = [.. topology.Zones, new(NewSite, NewSite)] };
+        var moves = Moves(topology, QuorumRules.VotersOf, Describe)
+            .Concat(Moves(wider, QuorumRules.VotersOf, Describe, NewSite));
+        return First(moves, Survives, Survives);
+
+        string Describe(IEnumerable<NodeMove> routes) => Remedies.MoveVoters(topology.IsKRaft, routes);
+
+        static bool Survives(PlanRow row) => row.Quorum?.Answer == Answer.Yes;
     }
 
     /// <param name="changes">In the order in which they are preferred.</param>
-    /// <param name="isCured">Of the loss that happened.</param>
-    /// <param name="isBearable">Of the loss of each other site, where it was so before.</param>
-    private string? First(IEnumerable<(string Words, Topology Changed)> changes, Func<PlanRow, bool> isCured, Func<PlanRow, bool> isBearable)
+    /// <param name="isCured">Must hold for the loss that happened.</param>
+    /// <param name="isBearable">Must hold for the loss of each other site, where it did before.</param>
+    private Change? First(IEnumerable<Change> changes, Func<PlanRow, bool> isCured, Func<PlanRow, bool> isBearable)
     {
-        var before = new LossTable(topology, acks);
-        foreach (var (words, changed) in changes)
+        // If the plan sees no harm in the loss, it cannot tell what would help.
+        return isCured(Row(topology, lost)) ? null : changes.FirstOrDefault(change => Helps(change.Changed));
+
+        bool Helps(Topology changed)
         {
-            var (table, gone) = (new LossTable(changed, acks), LostIn(changed));
-            var others = changed.Zones.Select(zone => zone.Domain).Distinct().Where(site => !In(changed, site).All(gone.Contains));
-            if (isCured(Row(table, gone)) && others.All(site => isBearable(Row(table, In(changed, site))) || !isBearable(Row(before, In(topology, site)))))
-            {
-                return $"{words}.";
-            }
+            var gone = LostIn(changed);
+            var otherSites = changed.Zones.Select(zone => zone.Domain).Distinct()
+                .Where(site => !NodesIn(changed, site).All(gone.Contains));
+            return isCured(Row(changed, gone)) && otherSites.All(site => Bears(changed, site) || !Bears(topology, site));
         }
 
-        return null;
-
-        static PlanRow Row(LossTable table, IReadOnlyList<string> nodes) => table.Row(LossKind.Single, Unit.Domain, "", nodes, 1);
-
-        static List<string> In(Topology layout, string site) => [.. layout.Nodes.Where(node => layout.DomainOf(node) == site).Select(node => node.Name)];
+        bool Bears(Topology layout, string site) => isBearable(Row(layout, NodesIn(layout, site)));
     }
 
+    private PlanRow Row(Topology layout, IReadOnlyCollection<string> nodes) =>
+        new LossTable(layout, acks).Row(LossKind.Single, Unit.Domain, "", [.. nodes], 1);
+
+    private static List<string> NodesIn(Topology layout, string site) =>
+        [.. layout.Nodes.Where(node => layout.DomainOf(node) == site).Select(node => node.Name)];
+
     private List<string> LostIn(Topology changed) =>
-        [.. changed.Nodes.Where(node => _places.Contains(node.Zone) || (lost.Contains(node.Name) && !_places.Contains(topology.NodeNamed(node.Name).Zone))).Select(node => node.Name)];
+    [
+        .. from node in changed.Nodes
+           where _lostZones.Contains(node.Zone) || (lost.Contains(node.Name) && !IsMovable(topology.NodeNamed(node.Name)))
+           select node.Name,
+    ];
 
-    private static HashSet<string> Places(Topology topology, IReadOnlyCollection<string> lost)
+    private bool IsMovable(Node node) => _lostZones.Contains(node.Zone) && !_lostAlone.Contains(node.Name);
+
+    private static HashSet<string> LostZones(
+        Topology topology, IReadOnlyCollection<string> lost, IReadOnlyCollection<string> lostAlone)
     {
-        var zones = topology.Zones.Where(zone => IsGone(node => node.Zone == zone.Name)).Select(zone => zone.Name).ToHashSet();
-        zones.UnionWith(topology.Zones.Where(zone => IsGone(node => topology.DomainOf(node) == zone.Domain)).Select(zone => zone.Name));
-        return zones;
+        var zones = topology.Zones.Where(zone =>
+            IsGone(node => node.Zone == zone.Name) || IsGone(node => topology.DomainOf(node) == zone.Domain));
+        return [.. zones.Select(zone => zone.Name)];
 
-        bool IsGone(Func<Node, bool> stands) => topology.Nodes.Where(stands).ToList() is { Count: > 0 } nodes && nodes.TrueForAll(node => lost.Contains(node.Name));
+        bool IsGone(Func<Node, bool> standsThere)
+        {
+            var nodes = topology.Nodes.Where(standsThere).Select(node => node.Name).ToList();
+            return nodes.TrueForAll(lost.Contains) && !nodes.TrueForAll(lostAlone.Contains);
+        }
     }
 
     /// <summary>One alone first, then two together.</summary>
-    private IEnumerable<(string Words, Topology Changed)> Changes(Topology old)
+    private IEnumerable<Change> Changes(Topology old)
     {
-        var moves = Moves(old, layout => layout.Brokers, "broker").ToList();
-        return [.. moves, .. Replicas(old), .. moves.SelectMany(move => Replicas(move.Changed).Select(more => ($"{move.Words}, and {char.ToLowerInvariant(more.Words[0])}{more.Words[1..]}", more.Changed)))];
+        var moves = Moves(old, layout => layout.Brokers, Remedies.MoveBrokers).ToList();
+        return [.. moves, .. Replicas(old), .. moves.SelectMany(move => Replicas(move.Changed).Select(move.Then))];
     }
 
     /// <summary>Some of the lost nodes elsewhere, in zones of other sites that have fewest of their kind.</summary>
-    private IEnumerable<(string Words, Topology Changed)> Moves(Topology old, Func<Topology, IEnumerable<Node>> which, string noun, string? only = null)
+    private IEnumerable<Change> Moves(
+        Topology old,
+        Func<Topology, IEnumerable<Node>> ofKind,
+        Func<IEnumerable<NodeMove>, string> describe,
+        string? onlyTo = null)
     {
-        var all = which(old).ToList();
-        var movable = all.Where(node => _places.Contains(node.Zone)).Reverse().ToList();
-        var sites = old.Zones.Where(zone => _places.Contains(zone.Name)).Select(zone => zone.Domain).ToHashSet();
-        var zones = old.Zones.Where(zone => only is null ? !_places.Contains(zone.Name) : zone.Name == only)
-            .OrderBy(zone => sites.Contains(zone.Domain)).ThenBy(zone => all.Count(node => node.Zone == zone.Name)).Select(zone => zone.Name).ToList();
+        var all = ofKind(old).ToList();
+        var movable = all.Where(IsMovable).Reverse().ToList();
+        var hitSites = old.Zones.Where(zone => _lostZones.Contains(zone.Name)).Select(zone => zone.Domain).ToHashSet();
+        var zones = old.Zones.Where(zone => onlyTo is null ? !_lostZones.Contains(zone.Name) : zone.Name == onlyTo)
+            .OrderBy(zone => hitSites.Contains(zone.Domain))
+            .ThenBy(zone => all.Count(node => node.Zone == zone.Name))
+            .Select(zone => zone.Name)
+            .ToList();
         for (var count = 1; count <= Math.Min(MostMoves, movable.Count) && zones.Count > 0; count++)
         {
-            var moved = movable.Take(count).Select((node, place) => (node.Name, Zone: zones[place % zones.Count])).ToDictionary(one => one.Name, one => one.Zone);
-            var routes = movable.Take(count).CountBy(node => (From: node.Zone, To: moved[node.Name]));
-            var words = Names.And(routes.Select(route => Describe(route.Value, route.Key.From, route.Key.To)));
-            var nodes = old.Nodes.Select(node => node with { Zone = moved.GetValueOrDefault(node.Name, node.Zone) });
-            yield return ($"Move {words}", old with { Nodes = [.. nodes] });
+            var moved = movable.Take(count).ToList();
+            var target = moved.Index().ToDictionary(node => node.Item.Name, node => zones[node.Index % zones.Count]);
+            var routes = moved.CountBy(node => (From: node.Zone, To: target[node.Name]))
+                .Select(route => new NodeMove(route.Value, route.Key.From, route.Key.To == NewSite ? null : route.Key.To));
+            var nodes = old.Nodes.Select(node => node with { Zone = target.GetValueOrDefault(node.Name, node.Zone) });
+            yield return new(describe(routes), old with { Nodes = [.. nodes] });
         }
-
-        string Describe(int count, string from, string to) =>
-            $"{(count == 1 ? $"one {noun}" : $"{count} {noun}s")} from zone {from} to {(to == Third ? to : $"zone {to}")}";
     }
 
     /// <summary>More replicas, or more of them in sync; first those that a single broker's loss does not stop.</summary>
-    private static IEnumerable<(string Words, Topology Changed)> Replicas(Topology old)
+    private static IEnumerable<Change> Replicas(Topology old)
     {
         if (old.Topics.Count == 0 || old.Topics.Any(topic => topic.Placement is not null))
         {
             return [];
         }
 
-        var (replicas, minimum) = (old.Topics.Min(topic => topic.Replication), old.Topics.Min(topic => topic.MinInsyncReplicas));
-        return from all in Enumerable.Range(replicas, Math.Max(0, Math.Min(MostMoves, old.Brokers.Count() - replicas + 1)))
+        var replicas = old.Topics.Min(topic => topic.Replication);
+        var minimum = old.Topics.Min(topic => topic.MinInsyncReplicas);
+        return from all in Enumerable.Range(replicas, Math.Clamp(old.Brokers.Count() - replicas + 1, 0, MostMoves))
                from needed in Enumerable.Range(minimum, Math.Max(0, all - minimum + 1))
                where all > replicas || needed > minimum
                orderby needed == all, all, needed
-               let parts = new[] { all > replicas ? $"replication to {all}" : null, needed > minimum ? $"min.insync.replicas to {needed}" : null }
-               select ($"Set {Names.And(parts.OfType<string>())}", old with
-               {
-                   Topics = [.. old.Topics.Select(topic => topic with { Replication = Math.Max(topic.Replication, all), MinInsyncReplicas = Math.Max(topic.MinInsyncReplicas, needed) })],
-               });
+               let remedy = Remedies.SetReplicas(all > replicas ? all : null, needed > minimum ? needed : null)
+               select new Change(remedy, old with { Topics = [.. old.Topics.Select(topic => Raise(topic, all, needed))] });
+
+        static TopicLayout Raise(TopicLayout topic, int all, int needed) => topic with
+        {
+            Replication = Math.Max(topic.Replication, all),
+            MinInsyncReplicas = Math.Max(topic.MinInsyncReplicas, needed),
+        };
     }
 
-    private (string Words, Topology Changed) Flushed() =>
-        ("Set log.flush.interval.messages to 1, so that each record is on disk before it is acknowledged", topology with
-        {
-            Kafka = topology.Kafka! with { Settings = new Dictionary<string, string>(topology.Kafka.Settings) { ["log.flush.interval.messages"] = "1" } },
-        });
+    private Change Flushed() => new(Remedies.Flush, With("log.flush.interval.messages", "1"));
+
+    private Topology With(string setting, string value)
+    {
+        var settings = new Dictionary<string, string>(topology.Kafka!.Settings) { [setting] = value };
+        return topology with { Kafka = topology.Kafka with { Settings = settings } };
+    }
+
+    /// <summary>A piece of advice, and the topology of whoever follows it.</summary>
+    private sealed record Change(string Remedy, Topology Changed)
+    {
+        public Change Then(Change next) => next with { Remedy = Remedies.Together(Remedy, next.Remedy)! };
+    }
 }

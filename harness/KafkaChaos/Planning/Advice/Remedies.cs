@@ -1,0 +1,82 @@
+namespace KafkaChaos.Planning;
+
+/// <summary>Every kind of change to a cluster, a client or a scenario that a failed check may advise.</summary>
+/// <remarks>Each public member is one kind. The tests list them, and fail for a kind that none of them follows.</remarks>
+internal static class Remedies
+{
+    public const string UseAcksAll = "Use acks=all.";
+
+    public const string Flush =
+        "Set log.flush.interval.messages to 1, so that each record is on disk before it is acknowledged.";
+
+    public const string DisableUncleanElections = "Set unclean.leader.election.enable to false.";
+
+    public const string KeepForceSync = "Leave forceSync out.";
+
+    public const string EnableIdempotence = "Set idempotence to true.";
+
+    public const string OneRequestInFlight = "Set max.in.flight to 1 in the producer's settings, or use transactions.";
+
+    public const string RaiseMessageTimeout = "Set message.timeout.ms to more than the longest outage.";
+
+    public const string AddSpareReplica = "Give topics at least one replica more than min.insync.replicas.";
+
+    public const string RollingRestart =
+        "Restart one broker at a time, and wait until all replicas are in sync before the next one.";
+
+    public const string DeleteMigrationZnode =
+        "Before each move to KRaft, delete the znode /migration that an earlier one left.";
+
+    public const string UsePowerOff = "Use power-off in place of that step.";
+
+    public const string ExpectQuorum = "Take more voters down, or expect the quorum to survive.";
+
+    public static string MoveBrokers(IEnumerable<NodeMove> moves) => Move("broker", moves);
+
+    public static string MoveVoters(bool isKRaft, IEnumerable<NodeMove> moves) =>
+        Move(isKRaft ? "controller" : "ZooKeeper node", moves);
+
+    /// <summary>At least one of the two is given.</summary>
+    public static string SetReplicas(int? replication, int? minInSync)
+    {
+        string?[] settings =
+        [
+            replication is null ? null : $"replication to {replication}",
+            minInSync is null ? null : $"min.insync.replicas to {minInSync}",
+        ];
+        return $"Set {Names.And(settings.OfType<string>())}.";
+    }
+
+    public static string ReplicateOffsets(int replicas) =>
+        $"Set offsets.topic.replication.factor to {replicas}. In a running cluster, also reassign __consumer_offsets.";
+
+    public static string RaiseBandwidth(IEnumerable<string> brokers, long kilobits) =>
+        $"Give {Names.And(brokers)} at least {kilobits} kbit/s, or send less.";
+
+    public static string FreeVoterDisk(string voter) => $"Free that disk, or stop {voter}.";
+
+    public static string RestartBroker(string broker) => $"Restart {broker}.";
+
+    public static string RaiseStatedLimit(string key, long seconds) =>
+        $"This limit is your own. Allow {seconds} s in {key} if you can wait that long, or shorten one of these times.";
+
+    /// <summary>One sentence of changes that are needed together; null if there is none.</summary>
+    internal static string? Together(params IEnumerable<string?> remedies) =>
+        remedies.OfType<string>().Distinct().Aggregate((string?)null, (all, next) =>
+            all is null ? next : $"{all.TrimEnd('.')}, and {char.ToLowerInvariant(next[0])}{next[1..]}");
+
+    private static string Move(string noun, IEnumerable<NodeMove> moves)
+    {
+        return $"Move {Names.And(moves.Select(Describe))}.";
+
+        string Describe(NodeMove move)
+        {
+            var nodes = move.Count == 1 ? $"one {noun}" : $"{move.Count} {noun}s";
+            return $"{nodes} from zone {move.From} to {(move.To is null ? "a new site" : $"zone {move.To}")}";
+        }
+    }
+}
+
+/// <summary>Nodes of one kind that go from one zone to another.</summary>
+/// <param name="To">Null for a site that doesn't exist yet.</param>
+internal sealed record NodeMove(int Count, string From, string? To);

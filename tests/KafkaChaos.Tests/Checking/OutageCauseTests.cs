@@ -1,0 +1,146 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+using NUnit.Framework;
+using static KafkaChaos.Tests.Checking.FaultStory;
+using static KafkaChaos.Tests.Checking.Moment;
+
+namespace KafkaChaos.Tests.Checking;
+
+/// <summary>A stall is blamed on every fault that can bring it about, and on no other.</summary>
+internal sealed class OutageCauseTests
+{
+    [TestCase(A, 2, null, "kafka-a-1 led orders/0 and got packets 2 s late (step 1, slow).")]
+    [TestCase(B, 2, null, "kafka-b-1 followed orders/0 and got packets 2 s late (step 1, slow).")]
+    [TestCase(B, null, 0.4, "kafka-b-1 followed orders/0 and lost 40% of incoming packets (step 1, slow).")]
+    [TestCase(A, 0.02, 0.01, null)]
+    public void Slow_DelayOrLoss_IsACauseIfItIsHeavy(string node, double? delay, double? loss, string? cause) =>
+        Assert.That(Why(Quiet().Slow(node, delay, loss))?.Cause, Is.EqualTo(cause));
+
+    [Test]
+    public void Slow_OffTheClientsPath_IsNoCause()
+    {
+        Assert.That(Why(Quiet().Slow(B, delay: 2), Acks.Leader), Is.Null, "acks=1 waits for no follower");
+        Assert.That(Why(Quiet().Slow(B, delay: 2).Lead(21, 1, [1, 3])), Is.Null, "it has left the ISR");
+        Assert.That(Why(Quiet().Slow(B, delay: 2, toward: C)), Is.Null, "followers don't talk to each other");
+        Assert.That(Why(Quiet().Slow(A, delay: 2, toward: "zookeeper-a-1")), Is.Null, "records don't pass ZooKeeper");
+        Assert.That(Why(Quiet().Slow(A, delay: 2).Do(21, Fault.Heal, A)), Is.Null, "it was healed");
+    }
+
+    [Test]
+    public void Slow_OnlyAnotherNodeWasHealed_IsStillTheCause() =>
+        Assert.That(
+            Why(Quiet().Slow(A, delay: 2).Slow(B, delay: 2).Do(21, Fault.Heal, A))?.Cause,
+            Is.EqualTo("kafka-b-1 followed orders/0 and got packets 2 s late (step 2, slow)."));
+
+    [Test]
+    public void Availability_RateLimitBelowTheLoad_IsTheCauseUntilTheAdviceIsFollowed()
+    {
+        var finding = new Availability().Check(Limited(600).Trial).Single();
+
+        Assert.That(finding.Cause, Does.StartWith(
+            "kafka-a-1 led orders/0 and had 1067 kbit/s of uncompressed records to send over a link limited to 600 kbit/s (step 1, slow)."));
+        Assert.That(finding.Cause, Does.Contain("kafka-c-1 followed orders/0"));
+        Assert.That(finding.Remedy, Is.EqualTo("Give kafka-a-1, kafka-b-1 and kafka-c-1 at least 2133 kbit/s, or send less."));
+        Assert.That(Why(Limited(2133)), Is.Null);
+
+        static Story Limited(long kilobits)
+        {
+            var story = Quiet().Slow(A, kilobits: kilobits).Slow(B, kilobits: kilobits).Slow(C, kilobits: kilobits);
+            story.Scenario = story.Scenario with { Load = new Load(new ProducerLoad(100, Acks.All, true, 2000)) };
+            return story;
+        }
+    }
+
+    [Test]
+    public void Partition_OneFollowerKilledAndOneCutOff_NamesBoth()
+    {
+        var story = Quiet().Do(19, Fault.Kill, B).Isolate(19.5, Peers.Nodes, C).Lead(22, 1, [1]);
+
+        Assert.That(Why(story)?.Cause, Is.EqualTo(
+            "orders/0 had 1 of 3 replicas in sync, and acks=all needs 2 (min.insync.replicas). "
+            + "Missing: kafka-b-1 (kill at 19 s) and kafka-c-1. "
+            + "kafka-c-1 followed orders/0 and was cut off from other brokers (step 2, isolate)."));
+    }
+
+    [Test]
+    public void Partition_AllReplicasIsolatedTogether_StillReachEachOther() =>
+        Assert.That(Why(Quiet().Isolate(19, Peers.Nodes, A, B, C)), Is.Null);
+
+    [Test]
+    public void Partition_QuorumAndReplicasLost_NamesAndFixesBoth()
+    {
+        var reason = Why(Quiet().Do(19, Fault.Kill, "zookeeper-a-1", A, "zookeeper-b-1", B))!;
+
+        Assert.That(reason.Cause, Does.StartWith("2 of 3 ZooKeeper voters were down").And.Contain("orders/0 had 1 of 3 replicas"));
+        Assert.That(reason.Remedy, Is.EqualTo("Move one ZooKeeper node from zone b to a new site, and move one broker from zone b to a new site."));
+    }
+
+    [TestCase("1", "1", "a live replica", 2)]
+    [TestCase("2", "2", "2 live replicas", 3)]
+    [TestCase("2", "1", null, null)]
+    public void GroupOffsets_BrokerDown_AreACauseIfTooFewReplicasMayBeLeft(string factor, string minimum, string? needs, int? advised)
+    {
+        var story = Quiet().Do(19, Fault.Kill, B)
+            .SetOnBrokers("offsets.topic.replication.factor", factor).SetOnBrokers("min.insync.replicas", minimum);
+
+        var reason = CausesOf(story).OfGroupOffsets(S(25));
+
+        Assert.That(reason?.Cause, needs is null ? Is.Null : Does.Contain($"is {factor}, and a group needs {needs}").And.Contain(B));
+        Assert.That(reason?.Remedy, Is.EqualTo(advised is { } replicas ? Remedies.ReplicateOffsets(replicas) : null));
+    }
+
+    [Test]
+    public void GroupOffsets_BothLostBrokersShareARack_AreNoCause()
+    {
+        var story = Quiet().Do(19, Fault.Kill, B, C)
+            .SetOnBrokers("offsets.topic.replication.factor", "2").SetOnBrokers("min.insync.replicas", "1");
+        var topology = story.Scenario.Topology;
+        var nodes = topology.Nodes.Select(node => node.Name == C ? node with { Zone = "b" } : node);
+        story.Scenario = story.Scenario with { Topology = topology with { Nodes = [.. nodes] } };
+
+        Assert.That(CausesOf(story).OfGroupOffsets(S(25)), Is.Null);
+    }
+
+    [Test]
+    public void StuckLeader_NetworkFaultWasNeverHealed_AdvisesNoRestart()
+    {
+        var trial = Quiet().Slow(B, loss: 1, toward: A).Lead(30, 1, [1, 3]).Trial;
+
+        Assert.That(
+            StuckLeader.Of(trial, Timeline.Of(trial)),
+            Is.EqualTo(new Reason("kafka-b-1 followed orders/0 and lost 100% of incoming packets (step 1, slow).")));
+    }
+
+    [Test]
+    public void Limit_StatedAndTighterThanTheSettings_PassesOnceRaisedAsAdvised()
+    {
+        var story = new Story();
+        story.Scenario = story.Scenario with { Expect = new Expectations(UnavailableAtMost: S(5)) };
+        var derived = Math.Ceiling(story.Trial.Bounds[0].Unavailable.Length.TotalSeconds);
+
+        Assert.That(story.Find("availability").Remedy, Does.StartWith($"This limit is your own. Allow {derived} s in expect.producer."));
+
+        story.Scenario = story.Scenario with { Expect = new Expectations(UnavailableAtMost: S(derived)) };
+        Assert.That(story.Find("availability").Verdict, Is.EqualTo(Verdict.Passed));
+    }
+
+    [Test]
+    public void Limit_DerivedOneIsExceededToo_IsNotToBeWidened([Values] bool isStated)
+    {
+        var story = Quiet();
+        story.Scenario = story.Scenario with { Expect = new Expectations(UnavailableAtMost: isStated ? S(1) : null) };
+
+        Assert.That(new Availability().Check(story.Trial).Single().Remedy, Does.StartWith("Don't widen the limit."));
+    }
+
+    private static OutageCauses CausesOf(Story story)
+    {
+        var trial = story.Trial;
+        return new OutageCauses(trial, Timeline.Of(trial));
+    }
+
+    /// <summary>Why orders/0 stalls at 25 s.</summary>
+    private static Reason? Why(Story story, Acks acks = Acks.All) =>
+        CausesOf(story).OfClient(Timeline.Of(story.Trial).Partitions[0], acks, S(25));
+}

@@ -1,0 +1,266 @@
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Tests.Planning;
+
+/// <summary>A small scenario that fails a check, and passes it once the advice is followed.</summary>
+/// <param name="Name">Of its tests.</param>
+/// <param name="Check">The check that fails.</param>
+/// <param name="Advice">Its <c>do</c> line.</param>
+/// <param name="Yaml">The scenario without its question.</param>
+/// <param name="IsDoomed">Whether the planner expects the failure; null if it has no model of it.</param>
+internal sealed record AdviceCase(string Name, string Check, string Advice, string Yaml, Func<Scenario, bool>? IsDoomed = null)
+{
+    private const string OneBroker = "{ a: { zookeeper: 1, kafka: 1 } }";
+    private const string TwoBrokers = "{ a: { zookeeper: 1, kafka: 1 }, b: { kafka: 1 } }";
+    private const string ThreeBrokers = "{ a: { zookeeper: 1, kafka: 1 }, b: { kafka: 1 }, c: { kafka: 1 } }";
+    private const string ThreeVoters = "{ a: { zookeeper: 1 }, b: { zookeeper: 1 }, c: { zookeeper: 1 } }";
+
+    public static IReadOnlyList<AdviceCase> All { get; } =
+    [
+        new(
+            "AllBrokersLosePower",
+            "lost",
+            "Use acks=all, and set log.flush.interval.messages to 1, so that each record is on disk before it is acknowledged.",
+            Kafka(TwoBrokers, replicas: 2, minInSync: 1) + """
+            load: { rate: 20/s, acks: leader }
+            steps:
+              - { after: 2s, as: outage, power-off: { zone: [a, b], only: kafka } }
+              - { after: 1s, power-on: { same-as: outage } }
+            """,
+            MayLoseRecords),
+        new(
+            "BothReplicasInOneSite",
+            "lost",
+            "Move one broker from zone b to zone c.",
+            Kafka("{ a: { kafka: 1 }, b: { kafka: 1 }, c: { zookeeper: 1 } }", replicas: 2, minInSync: 2) + """
+              domains: { east: [a, b], west: [c] }
+            load: { rate: 20/s, idempotence: false }
+            steps:
+              - { after: 2s, as: outage, power-off: { domain: east } }
+              - { after: 7s, power-on: { same-as: outage } }
+            """,
+            MayLoseRecords),
+        new(
+            "OnlyReplicaLosesPower",
+            "lost",
+            "Set replication to 2 and min.insync.replicas to 2.",
+            Kafka(TwoBrokers, replicas: 1, minInSync: 1) + """
+            load: { rate: 20/s, idempotence: false }
+            steps:
+              - { after: 2s, as: outage, power-off: { node: kafka-a-1 } }
+              - { after: 7s, power-on: { same-as: outage } }
+            """,
+            MayLoseRecords),
+        new(
+            "LeaderDiesAheadOfItsFollower",
+            "lost",
+            "Use acks=all.",
+            Kafka(TwoBrokers, replicas: 2, minInSync: 1) + """
+            load: { rate: 20/s, acks: leader }
+            steps:
+              - { after: 1s, as: cut, isolate: { node: kafka-b-1, from: peers } }
+              - { after: 2s, as: crash, kill: { node: kafka-a-1 } }
+              - { after: 8s, heal: { same-as: cut } }
+              - { after: 0s, start: { same-as: crash } }
+            """,
+            MayLoseRecords),
+        new(
+            "OutOfSyncReplicaIsElected",
+            "lost",
+            "Set unclean.leader.election.enable to false.",
+            Kafka(TwoBrokers, replicas: 2, minInSync: 1, ", unclean.leader.election.enable: true") + """
+            load: { rate: 20/s, idempotence: false }
+            steps:
+              - { after: 1s, as: away, stop: { node: kafka-b-1 } }
+              - { after: 3s, as: crash, kill: { node: kafka-a-1 } }
+              - { after: 6s, start: { same-as: away } }
+              - { after: 2s, start: { same-as: crash } }
+            """,
+            MayLoseRecords),
+        new(
+            "KillIsExpectedToLoseRecords",
+            "lost",
+            "Use power-off in place of that step.",
+            Kafka(OneBroker, replicas: 1, minInSync: 1) + """
+            load: { rate: 20/s, idempotence: false }
+            steps:
+              - { after: 2s, as: outage, kill: { node: kafka-a-1 } }
+              - { after: 1s, start: { same-as: outage } }
+            expect: { producer: { lost: { at-least: 1 } } }
+            """,
+            scenario => !MayLoseRecords(scenario)),
+        new(
+            "MigrationFindsAnOldZnode",
+            "lost",
+            "Before each move to KRaft, delete the znode /migration that an earlier one left.",
+            Kafka(
+                "{ a: { zookeeper: 1, controllers: 1, kafka: 1 }, b: { kafka: 1 } }",
+                replicas: 2,
+                minInSync: 1,
+                ", broker.session.timeout.ms: 6000, broker.heartbeat.interval.ms: 1000") + """
+            load: { rate: 20/s }
+            steps:
+              - { after: 1s, migrate: { to: bridge } }
+              - { when: full-in-sync, within: 60s, migrate: { to: zookeeper, forget: migration } }
+              - { when: full-in-sync, within: 60s, migrate: { to: bridge } }
+            """),
+        new(
+            "RetriesWithoutIdempotence",
+            "duplicated",
+            "Use acks=all, and set idempotence to true.",
+            Kafka(OneBroker, replicas: 1, minInSync: 1) + """
+            load: { rate: 20/s, acks: leader, settings: { socket.timeout.ms: 1000, request.timeout.ms: 1000 } }
+            steps:
+              - { after: 1s, as: mute, isolate: { node: kafka-a-1, from: clients, direction: out } }
+              - { after: 5s, heal: { same-as: mute } }
+            expect: { producer: { duplicated: 0 } }
+            """),
+        new(
+            "OutageOutlastsTheMessageTimeout",
+            "failed-sends",
+            "Set message.timeout.ms to more than the longest outage.",
+            Kafka(OneBroker, replicas: 1, minInSync: 1) + """
+            load: { rate: 20/s, idempotence: false, settings: { message.timeout.ms: 2000 } }
+            steps:
+              - { after: 1s, as: cut, isolate: { node: kafka-a-1, from: clients } }
+              - { after: 5s, heal: { same-as: cut } }
+            expect: { producer: { failed: 0 } }
+            """),
+        new(
+            "ReplicationExceedsTheLink",
+            "availability",
+            "Give kafka-a-1 and kafka-b-1 at least 1600 kbit/s, or send less.",
+            Kafka(TwoBrokers, replicas: 2, minInSync: 2) + """
+            load: { rate: 100/s, record: 2000B }
+            steps:
+              - { after: 1s, as: limit, slow: { zone: [a, b], only: kafka, rate: 200kbit/s } }
+              - { after: 12s, heal: { same-as: limit } }
+            expect: { producer: { unavailable-at-most: 3s } }
+            """),
+        new(
+            "OffsetsHaveOneReplica",
+            "consumer-delay",
+            "Set offsets.topic.replication.factor to 2. In a running cluster, also reassign __consumer_offsets.",
+            Kafka(TwoBrokers, replicas: 2, minInSync: 1, ", offsets.topic.replication.factor: 1, offsets.topic.num.partitions: 1") + """
+            load:
+              producers: { writer: { rate: 20/s } }
+              consumers: { readers: { group: readers, settings: { session.timeout.ms: 6000, heartbeat.interval.ms: 1000 } } }
+            steps:
+              # Either broker may hold the offsets.
+              - { after: 1s, as: first, stop: { node: kafka-a-1 } }
+              - { after: 16s, start: { same-as: first } }
+              - { when: full-in-sync, within: 60s, as: second, stop: { node: kafka-b-1 } }
+              - { after: 16s, start: { same-as: second } }
+            expect: { consumer: { delivered-within: 8s } }
+            """,
+            scenario => RowOf(scenario).Groups!.Answer != Answer.Yes),
+        new(
+            "RestartWithoutASpareReplica",
+            "restarts",
+            "Give topics at least one replica more than min.insync.replicas.",
+            Kafka(ThreeBrokers, replicas: 2, minInSync: 2) + """
+            load: { rate: 20/s }
+            steps: [ { after: 1s, restart: { node: kafka-b-1 } } ]
+            expect: { restarts: harmless }
+            """,
+            StopsWrites),
+        new(
+            "BothBrokersRestartAtOnce",
+            "restarts",
+            "Restart one broker at a time, and wait until all replicas are in sync before the next one.",
+            Kafka(TwoBrokers, replicas: 2, minInSync: 1) + """
+            load: { rate: 20/s }
+            steps: [ { after: 1s, restart: { zone: [a, b], only: kafka, rolling: no } } ]
+            expect: { restarts: harmless }
+            """,
+            StopsWrites),
+        new(
+            "MajorityInOneZone",
+            "quorum",
+            "Move one ZooKeeper node from zone a to zone c.",
+            ZooKeeper("{ a: { zookeeper: 2 }, b: { zookeeper: 1 }, c: {} }") + """
+            steps:
+              - { after: 1s, as: outage, kill: { zone: a } }
+              - { after: 9s, start: { same-as: outage } }
+            expect: { quorum: survives }
+            """,
+            scenario => RowOf(scenario).Quorum!.Answer != Answer.Yes),
+        new(
+            "MinorityIsExpectedToEndTheQuorum",
+            "quorum",
+            "Take more voters down, or expect the quorum to survive.",
+            ZooKeeper(ThreeVoters) + """
+            steps:
+              - { after: 1s, as: outage, kill: { zone: a } }
+              - { after: 9s, start: { same-as: outage } }
+            expect: { quorum: lost }
+            """,
+            scenario => scenario.Expect.QuorumSurvives != (RowOf(scenario).Quorum!.Answer == Answer.Yes)),
+        new(
+            "UnsyncedVoterLosesPower",
+            "znode-loss",
+            "Leave forceSync out.",
+            ZooKeeper("{ a: { zookeeper: 1 } }", ", forceSync: no") + """
+            steps:
+              - { after: 2s, as: outage, power-off: { zone: a } }
+              - { after: 1s, power-on: { same-as: outage } }
+            """),
+        new(
+            "StatedLimitIsTooTight",
+            "recovery",
+            "This limit is your own. Allow 34 s in expect.recovered-within if you can wait that long, or shorten one of these times.",
+            ZooKeeper(ThreeVoters) + """
+            steps:
+              - { after: 1s, as: outage, kill: { zone: a } }
+              - { after: 3s, start: { same-as: outage } }
+            expect: { recovered-within: 100ms }
+            """,
+            scenario => scenario.Expect.RecoveredWithin < DerivedLimits(scenario).RecoveredWithin),
+    ];
+
+    /// <summary>Advice against races that no scenario brings about on demand. Only recorded histories test it.</summary>
+    public static IReadOnlyList<string> NotOnDemand { get; } =
+        [nameof(Remedies.OneRequestInFlight), nameof(Remedies.RestartBroker), nameof(Remedies.FreeVoterDisk)];
+
+    public string Text => $"question: Does the advice help?\n{Yaml}\n";
+
+    private static string ZooKeeper(string zones, string settings = "") => $$"""
+        topology:
+          zones: {{zones}}
+          zookeeper: { version: 3.9.4, settings: { tickTime: 500{{settings}} } }
+
+        """;
+
+    private static string Kafka(string zones, int replicas, int minInSync, string settings = "") => ZooKeeper(zones) + $$"""
+          kafka: { version: 3.9.2, metadata: zookeeper, settings: { zookeeper.session.timeout.ms: 5000{{settings}} } }
+          topics: { orders: { partitions: 2, replication: {{replicas}}, min.insync.replicas: {{minInSync}} } }
+
+        """;
+
+    private static bool MayLoseRecords(Scenario scenario)
+    {
+        var topic = RowOf(scenario).Topics.Single();
+        return (FirstOutage(scenario).Step.Fault.TakesData() ? topic.LostByPowerLoss : topic.LostByKill).Answer != Answer.No;
+    }
+
+    private static bool StopsWrites(Scenario scenario) => RowOf(scenario).Topics.Single().Writable.Answer != Answer.Yes;
+
+    private static Expectations DerivedLimits(Scenario scenario)
+    {
+        Outage[] outages = [new(FirstOutage(scenario).Nodes, TimeSpan.Zero, scenario.Steps[1].After)];
+        return Planner.Fill(new Expectations(), scenario, ClusterSettings.Of(scenario.Topology), outages, []).Expect;
+    }
+
+    private static PlanRow RowOf(Scenario scenario) => new LossTable(scenario.Topology, scenario.Load?.Acks ?? Acks.All)
+        .Row(LossKind.Single, Unit.Node, "", FirstOutage(scenario).Nodes, 1);
+
+    /// <summary>The first step that ends processes, and the nodes that it has down at a time.</summary>
+    private static (Step Step, List<string> Nodes) FirstOutage(Scenario scenario)
+    {
+        var step = scenario.Steps.First(step => step.Fault != Fault.Isolate);
+        var nodes = new StepTargets(scenario.Topology).Take(step).Single().Select(node => node.Name);
+        var isRolling = step.Options is FaultOptions.Replacement { Rolling: Rolling.NodeByNode };
+        return (step, [.. isRolling ? nodes.Take(1) : nodes]);
+    }
+}

@@ -1,0 +1,212 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using KafkaChaos.Planning;
+using YamlDotNet.RepresentationModel;
+
+namespace KafkaChaos.Tests.Planning;
+
+/// <summary>A user who reads a <c>do</c> line and edits the scenario file as it says. It knows only the words.</summary>
+internal static class AdviceFollower
+{
+    private const string Route = @"(?<count>one|\d+) NOUNs? from zone (?<from>[\w-]+) to (?:zone (?<to>[\w-]+)|a new site)";
+
+    private static readonly Edit[] Edits =
+    [
+        new(nameof(Remedies.UseAcksAll), "use acks=all", (file, _) => file.Set("load/acks", "all")),
+        new(nameof(Remedies.EnableIdempotence), "set idempotence to true", (file, _) => file.Set("load/idempotence", "true")),
+        new(
+            nameof(Remedies.Flush),
+            "set (?<name>log.flush.interval.messages) to (?<value>1), so that each record is on disk before it is acknowledged",
+            SetOnBrokers),
+        new(nameof(Remedies.DisableUncleanElections), "set (?<name>unclean.leader.election.enable) to (?<value>false)", SetOnBrokers),
+        new(
+            nameof(Remedies.ReplicateOffsets),
+            @"set (?<name>offsets.topic.replication.factor) to (?<value>\d+)\. In a running cluster, also reassign __consumer_offsets",
+            SetOnBrokers),
+        new(
+            nameof(Remedies.KeepForceSync),
+            "leave forceSync out",
+            (file, _) => file.At("topology/zookeeper/settings").Children.Remove("forceSync")),
+        new(
+            nameof(Remedies.OneRequestInFlight),
+            "set max.in.flight to 1 in the producer's settings, or use transactions",
+            (file, _) => file.Set("load/settings/max.in.flight", "1")),
+        new(
+            nameof(Remedies.RaiseMessageTimeout),
+            "set message.timeout.ms to more than the longest outage",
+            (file, _) => file.Set("load/settings/message.timeout.ms", "120000")),
+        new(
+            nameof(Remedies.SetReplicas),
+            @"set (?=replication|min\.)(?:replication to (?<all>\d+))?(?: and )?(?:min.insync.replicas to (?<min>\d+))?",
+            SetReplicas),
+        new(nameof(Remedies.AddSpareReplica), "give topics at least one replica more than min.insync.replicas", AddSpareReplica),
+        new(nameof(Remedies.MoveBrokers), Moves("(?<noun>broker)"), Move),
+        new(nameof(Remedies.MoveVoters), Moves("(?<noun>ZooKeeper node|controller)"), Move),
+        new(
+            nameof(Remedies.RollingRestart),
+            "restart one broker at a time, and wait until all replicas are in sync before the next one",
+            RestartInTurn),
+        new(
+            nameof(Remedies.DeleteMigrationZnode),
+            "before each move to KRaft, delete the znode /migration that an earlier one left",
+            (file, _) => file.Faults("migrate").ForEach(migrate => migrate.Children.Remove("forget"))),
+        new(nameof(Remedies.UsePowerOff), "use power-off in place of that step", UsePowerOff),
+        new(
+            nameof(Remedies.ExpectQuorum),
+            "take more voters down, or expect the quorum to survive",
+            (file, _) => file.Set("expect/quorum", "survives")),
+        new(
+            nameof(Remedies.RaiseBandwidth),
+            @"give [\w, -]+ at least (?<rate>\d+) kbit/s, or send less",
+            (file, words) => file.Faults("slow").ForEach(slow => slow.Set("rate", $"{words.Groups["rate"]}kbit/s"))),
+        new(
+            nameof(Remedies.RaiseStatedLimit),
+            @"this limit is your own\. Allow (?<time>\d+) s in (?<key>\S+) if you can wait that long, or shorten one of these times",
+            (file, words) => file.Set(words.Groups["key"].Value.Replace('.', '/'), $"{words.Groups["time"]}s")),
+        new(
+            nameof(Remedies.FreeVoterDisk),
+            @"free that disk, or stop (?<node>[\w-]+)",
+            (file, words) => file.InsertStep(file.Steps().FindIndex(step => step.Children.ContainsKey("fill-disk")) + 1, "empty", words)),
+        new(
+            nameof(Remedies.RestartBroker),
+            @"restart (?!one )(?<node>[\w-]+)",
+            (file, words) => file.InsertStep(file.Steps().Count, "restart", words)),
+    ];
+
+    /// <summary>The members of <see cref="Remedies"/> that it understands.</summary>
+    public static IEnumerable<string> Kinds => Edits.Select(edit => edit.Kind);
+
+    public static IEnumerable<string> KindsIn(string advice) =>
+        Edits.Where(edit => edit.Words.IsMatch(advice)).Select(edit => edit.Kind);
+
+    /// <summary>The words that it can't act on; empty if it understands all.</summary>
+    public static string Unknown(string advice)
+    {
+        var rest = Edits.Aggregate(advice, (text, edit) => edit.Words.Replace(text, ""));
+        return rest.Replace(", and ", "", StringComparison.Ordinal).Trim('.');
+    }
+
+    /// <returns>The edited file.</returns>
+    public static string Follow(string scenario, string advice)
+    {
+        if (Unknown(advice) is { Length: > 0 } unknown)
+        {
+            throw new ArgumentException($"No edit is known for \"{unknown}\".", nameof(advice));
+        }
+
+        var stream = new YamlStream();
+        stream.Load(new StringReader(scenario));
+        var found = Edits.SelectMany(edit => edit.Words.Matches(advice), (edit, words) => (edit.Apply, Words: words));
+        foreach (var (apply, words) in found.OrderBy(edit => edit.Words.Index))
+        {
+            apply((YamlMappingNode)stream.Documents[0].RootNode, words);
+        }
+
+        using var edited = new StringWriter();
+        stream.Save(edited, assignAnchors: false);
+        return edited.ToString();
+    }
+
+    private static string Moves(string noun) => $"move (?:(?:, | and )?{Route.Replace("NOUN", noun, StringComparison.Ordinal)})+";
+
+    private static void SetOnBrokers(YamlMappingNode file, Match words) =>
+        file.Set($"topology/kafka/settings/{words.Groups["name"]}", words.Groups["value"].Value);
+
+    private static void SetReplicas(YamlMappingNode file, Match words)
+    {
+        foreach (var (key, value) in new[] { ("replication", words.Groups["all"]), ("min.insync.replicas", words.Groups["min"]) })
+        {
+            if (value.Success)
+            {
+                file.Topics().ForEach(topic => topic.Set(key, value.Value));
+            }
+        }
+    }
+
+    private static void AddSpareReplica(YamlMappingNode file, Match words) =>
+        file.Topics().ForEach(topic => topic.Set("replication", $"{topic.Number("min.insync.replicas") + 1}"));
+
+    private static void Move(YamlMappingNode file, Match words)
+    {
+        var noun = words.Groups["noun"].Value;
+        var key = noun switch { "broker" => "kafka", "controller" => "controllers", _ => "zookeeper" };
+        foreach (var route in Regex.Matches(words.Value, Route.Replace("NOUN", noun, StringComparison.Ordinal)).Select(match => match.Groups))
+        {
+            var count = route["count"].Value == "one" ? 1 : int.Parse(route["count"].Value, CultureInfo.InvariantCulture);
+            var to = route["to"].Success ? route["to"].Value : "new";
+            if (!route["to"].Success && file.At("topology").Children.ContainsKey("domains"))
+            {
+                file.At("topology/domains").Children["new-site"] = new YamlSequenceNode(new YamlScalarNode(to));
+            }
+
+            Add(file.At($"topology/zones/{route["from"]}"), -count);
+            Add(file.At($"topology/zones/{to}"), count);
+        }
+
+        void Add(YamlMappingNode zone, int count) => zone.Set(key, $"{zone.Number(key) + count}");
+    }
+
+    private static void RestartInTurn(YamlMappingNode file, Match words)
+    {
+        foreach (var restart in file.Faults("restart"))
+        {
+            restart.Set("rolling", "node");
+            restart.Set("wait", "full-in-sync");
+        }
+    }
+
+    private static void UsePowerOff(YamlMappingNode file, Match words)
+    {
+        foreach (var step in file.Steps().Select(step => step.Children))
+        {
+            foreach (var (old, replacement) in new[] { ("kill", "power-off"), ("start", "power-on") })
+            {
+                if (step.TryGetValue(old, out var target))
+                {
+                    step.Remove(old);
+                    step[replacement] = target;
+                }
+            }
+        }
+    }
+
+    private static void InsertStep(this YamlMappingNode file, int index, string fault, Match words)
+    {
+        var step = new YamlMappingNode { { "after", "1s" }, { fault, new YamlMappingNode { { "node", words.Groups["node"].Value } } } };
+        ((YamlSequenceNode)file["steps"]).Children.Insert(index, step);
+    }
+
+    private static List<YamlMappingNode> Topics(this YamlMappingNode file) =>
+        [.. file.At("topology/topics").Children.Values.Cast<YamlMappingNode>()];
+
+    private static List<YamlMappingNode> Steps(this YamlMappingNode file) =>
+        [.. ((YamlSequenceNode)file["steps"]).Cast<YamlMappingNode>()];
+
+    private static List<YamlMappingNode> Faults(this YamlMappingNode file, string fault) =>
+        [.. file.Steps().Where(step => step.Children.ContainsKey(fault)).Select(step => step.At(fault))];
+
+    private static int Number(this YamlMappingNode map, string key) =>
+        map.Children.TryGetValue(key, out var value) ? int.Parse(value.ToString(), CultureInfo.InvariantCulture) : 0;
+
+    private static void Set(this YamlMappingNode map, string path, string value)
+    {
+        var last = path.LastIndexOf('/');
+        (last < 0 ? map : map.At(path[..last])).Children[path[(last + 1)..]] = value;
+    }
+
+    /// <summary>The mapping at a path, which is added if it is missing.</summary>
+    private static YamlMappingNode At(this YamlMappingNode map, string path) => path.Split('/').Aggregate(map, (parent, key) =>
+    {
+        parent.Children.TryAdd(key, new YamlMappingNode());
+        return (YamlMappingNode)parent[key];
+    });
+
+    private sealed class Edit(string kind, string pattern, Action<YamlMappingNode, Match> apply)
+    {
+        public string Kind => kind;
+
+        public Regex Words { get; } = new(pattern, RegexOptions.IgnoreCase);
+
+        public Action<YamlMappingNode, Match> Apply => apply;
+    }
+}

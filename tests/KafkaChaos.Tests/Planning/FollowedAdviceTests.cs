@@ -1,0 +1,110 @@
+using System.Reflection;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+using KafkaChaos.Scenarios;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Planning;
+
+/// <summary>Advice is applied to the scenario file as it reads, and the planner then predicts a better result.</summary>
+/// <remarks>The tests with containers run the same cases.</remarks>
+internal sealed class FollowedAdviceTests
+{
+    private static IEnumerable<string> Cases => AdviceCase.All.Select(example => example.Name);
+
+    [Test]
+    public void Remedies_EveryKind_IsFollowedByATest()
+    {
+        var members = typeof(Remedies).GetMembers(BindingFlags.Public | BindingFlags.Static | BindingFlags.DeclaredOnly);
+        var kinds = members.Select(member => member.Name).ToList();
+        var followed = AdviceCase.All.SelectMany(example => AdviceFollower.KindsIn(example.Advice)).Distinct();
+
+        Assert.That(AdviceFollower.Kinds, Is.EquivalentTo(kinds));
+        Assert.That(followed.Concat(AdviceCase.NotOnDemand), Is.EquivalentTo(kinds));
+    }
+
+    [TestCaseSource(nameof(Cases))]
+    public void Advice_Followed_GivesAValidScenarioThatThePlannerPrefers(string name)
+    {
+        var example = AdviceCase.All.Single(example => example.Name == name);
+
+        var (before, after) = (Read(example.Text), Read(AdviceFollower.Follow(example.Text, example.Advice)));
+
+        Assert.That(after, Is.Not.EqualTo(before).UsingPropertiesComparer());
+        if (example.IsDoomed is { } isDoomed)
+        {
+            Assert.That((isDoomed(before), isDoomed(after)), Is.EqualTo((true, false)));
+        }
+    }
+
+    [Seeded(47)]
+    public void Cures_FollowedOnRandomLayouts_ImproveThePlan(int? seed)
+    {
+        var chosen = seed ?? Random.Shared.Next();
+        var random = new Random(chosen);
+        var followed = new HashSet<string>();
+        for (var left = RandomCases.Of(1600); left > 0; left--)
+        {
+            var text = RandomLayout(random);
+            var layout = Read(text).Topology;
+            var site = layout.DomainOf(layout.Nodes[random.Next(layout.Nodes.Count)]);
+            var cures = new Cures(layout, Acks.All, NodesIn(layout, site));
+            (string? Advice, Func<PlanRow, int> Harm)[] offers =
+            [
+                (cures.OfQuorum(), row => (int)row.Quorum!.Answer),
+                (cures.OfGroups(), row => (int)row.Groups!.Answer),
+                (cures.OfWrites(), row => (int)row.Topics[0].Writable.Answer),
+                (cures.OfRecords(wiped: false), row => -(int)row.Topics[0].LostByPowerLoss.Answer),
+            ];
+            foreach (var (advice, harm) in offers.Where(offer => offer.Advice is not null))
+            {
+                var changed = Read(AdviceFollower.Follow(text, advice!)).Topology;
+                var context = $"seed {chosen}, loss of {site}: {advice}\n{text}";
+                Assert.That(harm(RowOf(changed, site)), Is.LessThan(harm(RowOf(layout, site))), context);
+                followed.UnionWith(AdviceFollower.KindsIn(advice!));
+            }
+        }
+
+        Assert.That(followed, Has.Count.EqualTo(5), "moves of brokers and of voters, replicas, offsets and flushing");
+    }
+
+    private static string RandomLayout(Random random)
+    {
+        var zones = "abcd"[..random.Next(2, 5)].Select((name, index) => (
+            Name: name,
+            Site: random.Next(3),
+            Voters: random.Next(index == 0 ? 1 : 0, 3),
+            Brokers: random.Next(index == 1 ? 1 : 0, 3))).ToList();
+        var (isKRaft, brokers) = (random.Next(2) == 0, zones.Sum(zone => zone.Brokers));
+        var replicas = random.Next(1, Math.Min(4, brokers) + 1);
+        var sites = zones.GroupBy(zone => zone.Site, zone => zone.Name).Select(site => $"site-{site.Key}: [{string.Join(", ", site)}]");
+        var nodes = zones.Select(zone => $"{zone.Name}: {{ {(isKRaft ? "controllers" : "zookeeper")}: {zone.Voters}, kafka: {zone.Brokers} }}");
+        return $$"""
+            question: Does the advice help?
+            topology:
+              domains: { {{string.Join(", ", sites)}} }
+              zones: { {{string.Join(", ", nodes)}} }
+              {{(isKRaft ? "" : "zookeeper: { version: 3.9.4 }")}}
+              kafka:
+                version: 3.9.2
+                metadata: {{(isKRaft ? "kraft" : "zookeeper")}}
+                settings: { offsets.topic.replication.factor: {{random.Next(1, brokers + 1)}} }
+              topics: { orders: { partitions: 6, replication: {{replicas}}, min.insync.replicas: {{random.Next(1, replicas + 1)}} } }
+            load: { rate: 60/s }
+            steps: [ { after: 1s, kill: { leader-of: orders/0 } } ]
+            """;
+    }
+
+    private static Scenario Read(string text)
+    {
+        var read = ScenarioReader.ReadText(text, "advice.yaml");
+        Assert.That(read.Scenario, Is.Not.Null, $"{string.Join('\n', read.Problems)}\n{text}");
+        return read.Scenario!;
+    }
+
+    private static List<string> NodesIn(Topology layout, string site) =>
+        [.. layout.Nodes.Where(node => layout.DomainOf(node) == site).Select(node => node.Name)];
+
+    private static PlanRow RowOf(Topology layout, string site) =>
+        new LossTable(layout, Acks.All).Row(LossKind.Single, Unit.Domain, site, NodesIn(layout, site), 1);
+}
