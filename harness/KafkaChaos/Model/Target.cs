@@ -60,6 +60,12 @@ public abstract record Target
     /// <summary>Every node of these physical domains.</summary>
     public static Target Domain(params string[] names) => new Domains(names);
 
+    /// <summary>Every node of these sites. It is the same as <see cref="Domain"/>.</summary>
+    public static Target Site(params string[] names) => new Domains(names);
+
+    /// <summary>Every node of the sites of another target. It is the same as <see cref="DomainOf"/>.</summary>
+    public static Target SiteOf(Target inner) => new DomainOf(inner);
+
     /// <summary>Nodes by name.</summary>
     /// <param name="Names">At least one.</param>
     public sealed record Nodes(IReadOnlyList<string> Names) : Target;

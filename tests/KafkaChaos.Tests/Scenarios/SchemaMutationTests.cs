@@ -28,7 +28,7 @@ public sealed class SchemaMutationTests
     [TestCase("\"racks\": {", "\"rack\": {", "stricter")]
     [TestCase("\"additionalProperties\": false", "\"additionalProperties\": true", "would not see")]
     [TestCase("\"enum\": [", "\"examples\": [", "would not see")]
-    [TestCase("\"required\": [", "\"examples\": [", "would not see")]
+    [TestCase("\"required\": [\n    \"zones\"", "\"examples\": [\n    \"zones\"", "would not see")]
     public async Task ASchemaThatIsTooStrictOrTooLaxIsFound(string part, string planted, string found)
     {
         Assert.That(Schemas.Topology.Text, Does.Contain(part));

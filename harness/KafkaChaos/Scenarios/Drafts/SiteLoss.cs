@@ -33,7 +33,7 @@ internal static class SiteLoss
 
     private static YamlNode Aim(YamlNode node, string site) => node switch
     {
-        YamlMap map => map with { Entries = [.. map.Entries.Select(entry => entry with { Value = entry.Key.Value == "domain" ? YamlScalar.Of(site) : Aim(entry.Value, site) })] },
+        YamlMap map => map with { Entries = [.. map.Entries.Select(entry => entry with { Value = entry.Key.Value is "domain" or "site" ? YamlScalar.Of(site) : Aim(entry.Value, site) })] },
         YamlList list => list with { Items = [.. list.Items.Select(item => Aim(item, site))] },
         _ => node,
     };

@@ -7,6 +7,12 @@ namespace KafkaChaos.Scenarios;
 internal abstract record Field(string Name, string Meaning, bool Required)
 {
     internal abstract Reader Value { get; }
+
+    /// <summary>A second key with the same meaning. A section may have either, but not both.</summary>
+    internal string? Alias { get; init; }
+
+    /// <summary>The name, and the alias if there is one.</summary>
+    internal IReadOnlyList<string> Keys => Alias is null ? [Name] : [Name, Alias];
 }
 
 internal sealed record Field<T>(string Name, Reader<T> Reader, string Meaning, bool Required = false) : Field(Name, Meaning, Required)

@@ -10,29 +10,32 @@ internal sealed class Section(YamlMap map, string key, Reading reading)
     /// <summary>The path of keys to the section.</summary>
     internal string Key => key;
 
-    internal bool Has(Field field) => entries.ContainsKey(field.Name);
+    internal bool Has(Field field) => entries.ContainsKey(NameOf(field));
+
+    /// <summary>The key by which the file gives a field; its name if it is absent.</summary>
+    internal string NameOf(Field field) => field.Keys.FirstOrDefault(entries.ContainsKey) ?? field.Name;
 
     /// <summary>Whether a key stands anywhere below a field.</summary>
-    internal bool HasBelow(Field field, string key) => entries.TryGetValue(field.Name, out var entry) && HasKey(entry.Value, key);
+    internal bool HasBelow(Field field, string key) => entries.TryGetValue(NameOf(field), out var entry) && HasKey(entry.Value, key);
 
     /// <summary>The field's value; null where it is absent, or wrong and reported.</summary>
     internal Placed<T>? Get<T>(Field<T> field) =>
-        entries.TryGetValue(field.Name, out var entry) ? field.Reader.Read(entry.Value, KeyOf(field.Name), reading) : null;
+        entries.TryGetValue(NameOf(field), out var entry) ? field.Reader.Read(entry.Value, KeyOf(field), reading) : null;
 
     /// <summary>Where a field's key stands; the field must be there.</summary>
     internal StepPlace PlaceOf(Field field)
     {
-        var at = entries[field.Name].Key.At;
+        var at = entries[NameOf(field)].Key.At;
         return new StepPlace(at.File, at.Line, at.Column, KeyOf(field));
     }
 
     /// <summary>The path of keys to a field.</summary>
-    internal string KeyOf(Field field) => KeyOf(field.Name);
+    internal string KeyOf(Field field) => KeyOf(NameOf(field));
 
     /// <summary>Reports a problem with a field, at its value or, where it is absent, at the section.</summary>
     internal void Error(Field field, string message, IEnumerable<string>? allowed = null)
     {
-        var value = entries.GetValueOrDefault(field.Name)?.Value;
+        var value = entries.GetValueOrDefault(NameOf(field))?.Value;
         reading.Problems.Error(value?.At ?? map.At, KeyOf(field), message, value is YamlScalar scalar ? scalar.Value : null, allowed);
     }
 
@@ -40,16 +43,22 @@ internal sealed class Section(YamlMap map, string key, Reading reading)
     internal void Error(string message) => reading.Problems.Error(map.At, key, message);
 
     /// <summary>Warns of a field's value.</summary>
-    internal void Warn(Field field, string message) => reading.Problems.Warning(entries[field.Name].Value.At, KeyOf(field), message);
+    internal void Warn(Field field, string message) => reading.Problems.Warning(entries[NameOf(field)].Value.At, KeyOf(field), message);
 
     /// <summary>Refuses keys that are no fields, and asks for those that are missing.</summary>
     internal void CheckKeys(IReadOnlyList<Field> fields, IReadOnlyList<IReadOnlyList<Field>> choices)
     {
-        var known = fields.Select(field => field.Name).ToList();
+        var known = fields.SelectMany(field => field.Keys).ToList();
         var foreign = map.Entries.Select(entry => entry.Key).Where(name => !known.Contains(name.Value)).ToList();
         foreach (var name in foreign)
         {
             reading.Problems.Error(name.At, KeyOf(name.Value), "unknown key", name.Value, known);
+        }
+
+        foreach (var field in fields.Where(field => field.Alias is not null && field.Keys.All(entries.ContainsKey)))
+        {
+            var message = $"{field.Alias} and {field.Name} mean the same; give only one of them";
+            reading.Problems.Error(entries[field.Alias!].Key.At, KeyOf(field.Alias!), message);
         }
 
         foreach (var field in fields.Where(field => field.Required && !Has(field)))
@@ -59,7 +68,7 @@ internal sealed class Section(YamlMap map, string key, Reading reading)
 
         foreach (var choice in choices)
         {
-            CheckChoice([.. choice.Select(field => field.Name)], foreign.Count > 0);
+            CheckChoice([.. choice.Select(NameOf)], foreign.Count > 0);
         }
     }
 

@@ -27,12 +27,22 @@ internal abstract class SectionReader<T> : Reader<T>
         var shape = new JsonObject
         {
             ["type"] = "object",
-            ["properties"] = new JsonObject(Fields.Select(field => KeyValuePair.Create(field.Name, (JsonNode?)Shape.Described(field.Meaning, field.Value.Schema(definitions))))),
+            ["properties"] = new JsonObject(
+                from field in Fields
+                from key in field.Keys
+                select KeyValuePair.Create(key, (JsonNode?)Shape.Described(field.Meaning, field.Value.Schema(definitions)))),
             ["additionalProperties"] = false,
         };
         if (Fields.Any(field => field.Required))
         {
             shape["required"] = Required(Fields.Where(field => field.Required));
+        }
+
+        // A choice already refuses a field together with its alias.
+        var aliased = Fields.Where(field => field.Alias is not null).Except(Choices.SelectMany(choice => choice)).ToList();
+        if (aliased.Count > 0)
+        {
+            shape["not"] = Shape.AnyOf(aliased.Select(field => Requiring(field.Keys)));
         }
 
         if (Choices.Count == 1)
@@ -69,7 +79,11 @@ internal abstract class SectionReader<T> : Reader<T>
     /// </summary>
     protected abstract T? Build(Section section);
 
-    private static JsonArray OneOf(IEnumerable<Field> choice) => new([.. choice.Select(field => new JsonObject { ["required"] = Required([field]) })]);
+    private static JsonArray OneOf(IEnumerable<Field> choice) =>
+        new([.. choice.SelectMany(field => field.Keys).Select(key => Requiring([key]))]);
+
+    private static JsonObject Requiring(IEnumerable<string> keys) =>
+        new() { ["required"] = new JsonArray([.. keys.Select(key => JsonValue.Create(key))]) };
 
     private static JsonArray Required(IEnumerable<Field> fields) => new([.. fields.Select(field => JsonValue.Create(field.Name))]);
 }

@@ -26,7 +26,12 @@ internal sealed class RoundsReader() : EitherReader<Rounds>(Times, Each)
 {
     private static readonly Reader<int> Times = Units.Count(1, StepsSoFar.Most);
 
-    private static readonly Reader<Unit> Each = Words.Choice(("each-node", Unit.Node), ("each-machine", Unit.Machine), ("each-zone", Unit.Zone), ("each-domain", Unit.Domain));
+    private static readonly Reader<Unit> Each = Words.Choice(
+        ("each-node", Unit.Node),
+        ("each-machine", Unit.Machine),
+        ("each-zone", Unit.Zone),
+        ("each-domain", Unit.Domain),
+        ("each-site", Unit.Domain));
 
     internal override Placed<Rounds>? Read(YamlNode node, string key, Reading reading) =>
         node is YamlScalar { Value: var text } && text.Length > 0 && char.IsAsciiLetter(text[0])

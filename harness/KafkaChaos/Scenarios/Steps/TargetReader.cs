@@ -8,7 +8,10 @@ internal sealed class TargetReader : SectionReader<Target>
     private static readonly Field<IReadOnlyList<Placed<string>>> Node = new("node", new NamesReader("a node or a list of nodes"), "Nodes by name.");
     private static readonly Field<IReadOnlyList<Placed<string>>> Machine = new("machine", new NamesReader("a machine or a list of machines"), "Every node on machines; a node without a named machine is one by itself.");
     private static readonly Field<IReadOnlyList<Placed<string>>> Zone = new("zone", new NamesReader("a zone or a list of zones"), "Every node of zones.");
-    private static readonly Field<IReadOnlyList<Placed<string>>> Domain = new("domain", new NamesReader("a domain or a list of domains"), "Every node of physical domains.");
+    private static readonly Field<IReadOnlyList<Placed<string>>> Domain = new("domain", new NamesReader("a site or a list of sites"), "Every node of sites.")
+    {
+        Alias = "site",
+    };
 
     // Who leads the quorum is another role in each metadata mode.
     private static readonly Field<Role?> RoleField = new(
@@ -20,13 +23,13 @@ internal sealed class TargetReader : SectionReader<Target>
 
     private static readonly Field<Unit> Random = new(
         "random",
-        Words.Choice(("node", Unit.Node), ("machine", Unit.Machine), ("zone", Unit.Zone), ("domain", Unit.Domain)),
-        "One node, machine, zone or domain, chosen with the scenario's seed.");
+        Words.Choice(("node", Unit.Node), ("machine", Unit.Machine), ("zone", Unit.Zone), ("domain", Unit.Domain), ("site", Unit.Domain)),
+        "One node, machine, zone or site, chosen with the scenario's seed.");
 
     private static readonly Field<Unit> Each = new(
         "each",
-        Words.Choice(("node", Unit.Node), ("machine", Unit.Machine), ("zone", Unit.Zone), ("domain", Unit.Domain)),
-        "The node, machine, zone or domain whose round it is, in a repetition for each of them.");
+        Words.Choice(("node", Unit.Node), ("machine", Unit.Machine), ("zone", Unit.Zone), ("domain", Unit.Domain), ("site", Unit.Domain)),
+        "The node, machine, zone or site whose round it is, in a repetition for each of them.");
 
     private static readonly Field<string> SameAs = new("same-as", Words.Text("the name of an earlier step"), "The nodes that an earlier step went to.");
 
@@ -44,7 +47,7 @@ internal sealed class TargetReader : SectionReader<Target>
     {
         machineOf = new("machine-of", this, "Every node on the machines of another target.");
         zoneOf = new("zone-of", this, "Every node of the zones of another target.");
-        domainOf = new("domain-of", this, "Every node of the domains of another target.");
+        domainOf = new("domain-of", this, "Every node of the sites of another target.") { Alias = "site-of" };
         ExactlyOneOf = [Node, Machine, Zone, Domain, RoleField, LeaderOf, Random, Each, machineOf, zoneOf, domainOf, SameAs];
         Fields = [.. ExactlyOneOf, Only];
     }
@@ -154,7 +157,7 @@ internal sealed class TargetReader : SectionReader<Target>
         var unknown = (names ?? []).Where(name => declared is not null && !declared.Contains(name.Value)).ToList();
         foreach (var name in unknown)
         {
-            section.Reading.Problems.Error(name.At, section.KeyOf(field), $"unknown {field.Name}", name.Value, declared);
+            section.Reading.Problems.Error(name.At, section.KeyOf(field), $"unknown {section.NameOf(field)}", name.Value, declared);
         }
 
         return unknown.Count > 0 ? null : names?.Select(name => name.Value).ToList();

@@ -9,16 +9,20 @@ internal sealed class TopologyReader : SectionReader<Topology>
     private const int MostPartitions = 200_000;
 
     private const string Voters = "voters";
+    private const string Sites = "sites";
 
     private static readonly Field<IReadOnlyList<Named<IReadOnlyList<Placed<string>>>>> DomainsField = new(
-        "domains", Domains.Reader, "The physical sites, with the zones in each; left out, each zone is a site of its own name.");
+        "domains", Domains.Reader, "The physical sites, with the zones in each; left out, each zone is a site of its own name.")
+    {
+        Alias = Sites,
+    };
 
     private static readonly Field<IReadOnlyList<Named<TimeSpan>>> Distance = new(
         "distance", DistanceReader.Reader, "How far sites are from each other, as the round trip that ping shows: { east-west: 2ms }. It holds for the whole run. For the clients, write clients-west.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Unknown = new(
         "unknown",
-        new NamesReader("domains, zones, voters, or a list of them", Words.Choice((DomainsField.Name, DomainsField.Name), ("zones", "zones"), (Voters, Voters))),
+        new NamesReader("domains, zones, voters, or a list of them", Words.Choice((DomainsField.Name, DomainsField.Name), (Sites, DomainsField.Name), ("zones", "zones"), (Voters, Voters))),
         "What nobody has said: domains, which zones share a site; zones, in which zones the nodes are; voters, where somebody else runs them. Then no result claims that you can lose one.");
 
     private static readonly Field<IReadOnlyList<Named<ZoneNodes>>> Zones = new(
@@ -56,7 +60,8 @@ internal sealed class TopologyReader : SectionReader<Topology>
         var problems = section.Reading.Problems;
         if (section.Has(DomainsField) && unknown.Contains(Unit.Domain))
         {
-            section.Error(Unknown, $"{DomainsField.Name} says which zones share a site; take {DomainsField.Name} out here");
+            var given = section.NameOf(DomainsField);
+            section.Error(Unknown, $"{given} says which zones share a site; take {given} out here");
         }
 
         // First of all: software and topics are checked against the nodes.
