@@ -30,7 +30,21 @@ public sealed record Evidence(TimeSpan? At, string Source, string Text)
 /// <param name="Name">Unique in the finding, such as <c>election-time</c> or <c>orders/0 unavailable</c>.</param>
 /// <param name="Value">The number.</param>
 /// <param name="Unit"><c>s</c>, <c>ms</c>, <c>records</c>, <c>epoch</c>, ...</param>
-public sealed record Figure(string Name, double Value, string Unit);
+public sealed record Figure(string Name, double Value, string Unit)
+{
+    /// <summary>
+    /// What is measured, such as <c>write-pause</c>. Unlike the name, it is never reworded, and it is the same for all
+    /// partitions or clients. Null for the figures that no report compares.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Id { get; init; }
+
+    /// <summary>Compares name, value and unit, so that a figure equals one that a caller makes without an id.</summary>
+    public bool Equals(Figure? other) => other is not null && (Name, Value, Unit).Equals((other.Name, other.Value, other.Unit));
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Name, Value, Unit);
+}
 
 /// <summary>A measured value and its limit. A statement that names both is made from it.</summary>
 /// <param name="Seen">What was measured.</param>

@@ -84,5 +84,6 @@ internal static class FindingText
     public static string Epoch(long? epoch) =>
         epoch is { } known ? $"epoch {known.ToString(CultureInfo.InvariantCulture)}" : "epoch unknown";
 
-    public static Figure Figure(string name, TimeSpan time) => new(name, Math.Round(time.TotalSeconds, 6), "s");
+    public static Figure Figure(string name, TimeSpan time, string? id = null) =>
+        new(name, Math.Round(time.TotalSeconds, 6), "s") { Id = id };
 }

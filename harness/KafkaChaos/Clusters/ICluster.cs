@@ -53,6 +53,9 @@ public interface ICluster
     /// <summary>By what means a fault is done, for the history.</summary>
     string MeansOf(Fault fault);
 
+    /// <summary>What injects a fault, for the checks.</summary>
+    internal Histories.Injector InjectorOf(Fault fault) => Histories.Injector.Other;
+
     /// <summary>Tells of every start and end of a node's process since the cluster was opened, until cancelled.</summary>
     Task FollowProcessesAsync(Action<ProcessEvent> tell, CancellationToken token);
 }

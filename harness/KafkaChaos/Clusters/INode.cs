@@ -36,6 +36,9 @@ public interface INode
     /// <summary>What it runs, or will run from its next start on, such as <c>Kafka 3.9.2</c>.</summary>
     string Software { get; }
 
+    /// <summary>The version of that software; null if only the topology tells it.</summary>
+    internal string? Version => null;
+
     /// <summary>Arguments of Java that give the class path of what it runs, for <see cref="ExecuteAsync"/>.</summary>
     IReadOnlyList<string> ClassPath { get; }
 

@@ -4,4 +4,11 @@ namespace KafkaChaos.Clusters;
 /// <param name="At">By the engine's clock.</param>
 /// <param name="Detail">Of an end, its exit code.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ProcessEvent(string Node, bool Running, DateTimeOffset At, string Detail);
+public sealed record ProcessEvent(string Node, bool Running, DateTimeOffset At, string Detail)
+{
+    /// <summary>The exit code that Docker reported; null for a start, and without Docker.</summary>
+    public long? ExitCode { get; init; }
+
+    /// <summary>Whether the kernel's OOM killer ended the process; null as above.</summary>
+    public bool? OomKilled { get; init; }
+}

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Polly;
 using Polly.Retry;
 using Polly.Timeout;
@@ -13,7 +14,14 @@ public sealed record Look(bool Holds, string Seen);
 /// <summary>A condition did not come true in time.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class WaitException(string condition, TimeSpan deadline, string seen)
-    : Exception($"waited {deadline.TotalSeconds:0.#} s for {condition}; last seen: {seen}");
+    : Exception($"waited {deadline.TotalSeconds:0.#} s for {condition}; last seen: {seen}")
+{
+    /// <summary>How long the wait took.</summary>
+    internal TimeSpan Waited { get; } = deadline;
+
+    /// <summary>When it timed out, as a <see cref="Stopwatch"/> time stamp.</summary>
+    internal long Ended { get; } = Stopwatch.GetTimestamp();
+}
 
 /// <summary>Waits for a named condition, and reports what it saw last.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

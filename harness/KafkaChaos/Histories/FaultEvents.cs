@@ -19,6 +19,23 @@ public sealed record FaultRequested(int Step, Fault Fault, IReadOnlyList<string>
 
     /// <summary>Of an isolation: which packets are dropped, as seen from the nodes; else null.</summary>
     public Direction? Direction { get; init; }
+
+    /// <summary>What injects the fault; null before format 5.</summary>
+    public Injector? Injector { get; init; }
+}
+
+/// <summary>What injects a fault. Of a fault with several parts, such as a restart, it injects the first.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public enum Injector
+{
+    /// <summary>KafkaChaos' agent, which acts on all nodes at one instant.</summary>
+    Agent = 0,
+
+    /// <summary>Docker's API, with one call for each node.</summary>
+    Docker = 1,
+
+    /// <summary>Anything else: the user's commands, Kubernetes, a request to Kafka, or the cluster's operators.</summary>
+    Other = 2,
 }
 
 /// <summary>A fault took effect on one node. The effect lies between <paramref name="Sent"/> and <paramref name="Seen"/>.</summary>
@@ -110,6 +127,13 @@ public enum ProcessChange
 }
 
 /// <summary>A node's process started or ended, whoever asked for it; <see cref="HistoryEvent.At"/> is the engine's time of it.</summary>
-/// <param name="Detail">Exit code and reason.</param>
+/// <param name="Detail">Exit code and reason, for people to read.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeProcess(string Node, ProcessChange Change, string Detail) : HistoryEvent;
+public sealed record NodeProcess(string Node, ProcessChange Change, string Detail) : HistoryEvent
+{
+    /// <summary>The exit code that Docker reported; null for a start, without Docker, and before format 5.</summary>
+    public long? ExitCode { get; init; }
+
+    /// <summary>Whether Docker reported that the kernel's OOM killer ended the process; null as above.</summary>
+    public bool? OomKilled { get; init; }
+}

@@ -8,6 +8,7 @@ namespace KafkaChaos.Histories;
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "type")]
 [JsonDerivedType(typeof(RunStarted), "run-started")]
 [JsonDerivedType(typeof(RunEnded), "run-ended")]
+[JsonDerivedType(typeof(WaitTimedOut), "wait-timed-out")]
 [JsonDerivedType(typeof(PhaseBegan), "phase")]
 [JsonDerivedType(typeof(ClusterDescribed), "cluster")]
 [JsonDerivedType(typeof(ClientStarted), "client")]

@@ -89,6 +89,9 @@ public enum LogSign
 
     /// <summary>Kafka: it refused a producer's batch as out of sequence.</summary>
     OutOfSequence,
+
+    /// <summary>Either, shortly before it exited: the host denied it memory, disk space or another resource.</summary>
+    HostError,
 }
 
 /// <summary>A line of a node's log that shows an event. <see cref="HistoryEvent.At"/> is when the engine read it.</summary>

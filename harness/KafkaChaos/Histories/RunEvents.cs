@@ -34,7 +34,22 @@ public enum RunEnd
 
 /// <summary>How the steps and the final read ended; logs and the clean-up follow. Its absence means that the run died.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RunEnded(RunEnd How, string? Reason) : HistoryEvent;
+public sealed record RunEnded(RunEnd How, string? Reason) : HistoryEvent
+{
+    /// <summary>What was observed, if the machine or a node ended the run; else null.</summary>
+    public string? Seen { get; init; }
+
+    /// <summary>What to do about that; null as above.</summary>
+    public string? Remedy { get; init; }
+}
+
+/// <summary>The run waited for a condition, and the timeout passed first.</summary>
+/// <param name="From">When the wait began.</param>
+/// <param name="To">When it timed out.</param>
+/// <param name="Reason">The condition, and what the last poll showed.</param>
+/// <param name="Aborted">Whether this aborted the run. If not, the run went on, and the checks judge the cluster.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record WaitTimedOut(TimeSpan From, TimeSpan To, string Reason, bool Aborted) : HistoryEvent;
 
 /// <summary>What a run is doing from now on.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

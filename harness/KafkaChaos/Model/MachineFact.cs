@@ -20,4 +20,8 @@ public enum FactState
 /// <param name="Needed">What a run needs of it.</param>
 /// <param name="Remedy">What to do; null where it is <see cref="FactState.Good"/>.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record MachineFact(string Subject, FactState State, string Seen, string Needed, string? Remedy);
+public sealed record MachineFact(string Subject, FactState State, string Seen, string Needed, string? Remedy)
+{
+    /// <summary>The fault that this fact says to be possible here, such as <c>kill</c>; null for other facts.</summary>
+    internal string? PossibleFault { get; init; }
+}

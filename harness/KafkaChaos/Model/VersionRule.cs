@@ -71,9 +71,6 @@ internal sealed record VersionRule(NodeKind Software, string What, string Source
     /// <summary>The first release that no longer does it, of each line that was mended; empty where all do.</summary>
     public IReadOnlyList<Version> Until { get; init; } = [];
 
-    /// <summary>Whether what an image contains does it, such as <c>Kafka 3.9.2</c>.</summary>
-    public bool HoldsFor(string software) => Holds(software.Split(' ')[^1]);
-
     /// <summary>Whether a version does it, as a topology calls that version.</summary>
     public bool Holds(string version)
     {

@@ -110,7 +110,7 @@ internal sealed class DiskFaults(ICluster cluster, SupervisedStart starter, Node
         }
         catch (WaitException late)
         {
-            throw new FaultException($"the full disk of {node.Name} was not seen to bite: {late.Message}", late);
+            throw new FaultException($"the full disk of {node.Name} was not seen to take effect: {late.Message}", late);
         }
     }
 }

@@ -239,6 +239,7 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
         {
             At = recorder.Now,
             Due = due,
+            Injector = faults.Cluster.InjectorOf(fault),
             From = isolation?.Each,
             Direction = isolation?.Direction,
         });

@@ -1,4 +1,5 @@
 using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Nemeses;
@@ -6,7 +7,7 @@ namespace KafkaChaos.Nemeses;
 /// <summary>A node that was started does not serve.</summary>
 /// <param name="node">Which.</param>
 /// <param name="kraft">Whether the cluster's metadata is in KRaft.</param>
-/// <param name="exitCode">Of its process, where that ended again and again with an error of its own (see <see cref="ExitCause"/>); else null.</param>
+/// <param name="exitCode">Of its process, where that ended again and again with an error of its own (see <see cref="ExitClassifier"/>); else null.</param>
 /// <param name="seen">What was observed, with the last lines of its log.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NotServingException(INode node, bool kraft, long? exitCode, string seen) : EnvironmentException(
@@ -19,6 +20,9 @@ public sealed class NotServingException(INode node, bool kraft, long? exitCode, 
     public string Node { get; } = node.Name;
 
     public long? ExitCode { get; } = exitCode;
+
+    /// <summary>The wait for the node, if that timed out; null if the node exited.</summary>
+    internal WaitException? Timeout { get; init; }
 
     private static string Service(Node node, bool kraft) => node.Role switch
     {

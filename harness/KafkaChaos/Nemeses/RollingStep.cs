@@ -79,7 +79,12 @@ internal sealed class RollingStep(Faults faults, Func<Condition, CancellationTok
     /// <summary>Does to nodes what is a part of another fault.</summary>
     public async Task PartAsync(int step, Fault part, FaultOptions? options, IReadOnlyList<INode> nodes, Fault whole, CancellationToken token)
     {
-        recorder.Record(new FaultRequested(step, part, [.. nodes.Select(node => node.Name)], $"part of {FaultKind.Of(whole).WithArticle}", faults.Method(part)) { At = recorder.Now });
+        var because = $"part of {FaultKind.Of(whole).WithArticle}";
+        recorder.Record(new FaultRequested(step, part, [.. nodes.Select(node => node.Name)], because, faults.Method(part))
+        {
+            At = recorder.Now,
+            Injector = faults.Cluster.InjectorOf(part),
+        });
         await faults.ApplyAsync(step, part, options, nodes, null, token);
     }
 

@@ -77,7 +77,7 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
         var state when state.HasFlag(NodeState.Full) => "started; its disk is full, so whether it serves shows when there is room again",
         var state when !state.HasFlag(NodeState.Isolated) => await ServeAsync(node, most, token),
         _ when (await node.StateAsync(token)).Running => "its process runs; it is isolated, so whether it serves shows when it is healed",
-        _ => throw await NotServingAsync(node, "its process does not run", null, token),
+        _ => throw await NotServingAsync(node, "its process does not run", null, null, token),
     };
 
     /// <summary>Waits until a node that runs serves, and starts a broker again that exits meanwhile for an excusable reason.</summary>
@@ -100,10 +100,13 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
                     var began = (await node.StateAsync(cancelled)).Started;
                     var log = (await node.LastLinesAsync(LinesOfAnEnd, cancelled)).Where(line => line.At >= began).Select(line => line.Text).ToList();
                     var excusable = IsExcusable(node, log);
-                    var last = own ? ExitCause.Code(code, log) : null;
+
+                    // An OOM kill gives exit code 137, which is never the node's own.
+                    var cause = ExitClassifier.Classify(code, oomKilled: false, log, states[node.Name]);
+                    long? last = own && cause == ExitCause.OwnError ? code : null;
                     if (!excusable && ends + 1 == most)
                     {
-                        throw await NotServingAsync(node, $"its process exited with {code}", most < MostEnds ? null : last, cancelled);
+                        throw await NotServingAsync(node, $"its process exited with {code}", most < MostEnds ? null : last, null, cancelled);
                     }
 
                     // Where the engine refuses, the same end is looked at again.
@@ -117,7 +120,7 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
                 var look = await readiness.LookAsync(node, cancelled);
                 if (look.Holds && ends > 0)
                 {
-                    throw await NotServingAsync(node, $"its process exited by itself, and serves now that it was started once more ({look.Seen})", null, cancelled);
+                    throw await NotServingAsync(node, $"its process exited by itself, and serves now that it was started once more ({look.Seen})", null, null, cancelled);
                 }
 
                 seen = attempts == 1 ? look.Seen : $"{look.Seen}, after {attempts} starts";
@@ -132,7 +135,7 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
         }
         catch (WaitException late)
         {
-            throw await NotServingAsync(node, late.Message, null, token);
+            throw await NotServingAsync(node, late.Message, null, late, token);
         }
         finally
         {
@@ -164,9 +167,11 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
         + (node.Node.IsController ? 2 * cluster.ElectionAtMost : node.Node.IsBroker ? TimeSpan.Zero : cluster.ElectionAtMost)
         + (node.Node.IsBroker ? cluster.RegistrationAtMost : TimeSpan.Zero);
 
-    private async Task<NotServingException> NotServingAsync(INode node, string seen, long? exitCode, CancellationToken token)
+    private async Task<NotServingException> NotServingAsync(
+        INode node, string seen, long? exitCode, WaitException? timeout, CancellationToken token)
     {
         var log = (await node.LastLinesAsync(LogLines, token)).TakeLast(LogLines).Select(line => line.Text).ToList();
-        return new(node, cluster.Metadata == MetadataMode.KRaft, exitCode, log.Count == 0 ? seen : $"{seen}; the last lines of its log:\n    {string.Join("\n    ", log)}");
+        var withLog = log.Count == 0 ? seen : $"{seen}; the last lines of its log:\n    {string.Join("\n    ", log)}";
+        return new(node, cluster.Metadata == MetadataMode.KRaft, exitCode, withLog) { Timeout = timeout };
     }
 }

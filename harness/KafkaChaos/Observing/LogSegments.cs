@@ -30,7 +30,8 @@ public sealed partial class LogSegments(ICluster cluster, Recorder recorder)
             {
                 await using (var file = new FileStream(path, FileMode.Create, FileAccess.Write))
                 {
-                    await broker.ExecuteAsync(["sh", "-c", Script(partitions, ToolOf(broker.Software)), "sh", .. broker.ClassPath, .. broker.ArchiveFlags], file, token);
+                    var script = Script(partitions, ToolOf(broker.Version ?? cluster.Topology.Kafka!.Version));
+                    await broker.ExecuteAsync(["sh", "-c", script, "sh", .. broker.ClassPath, .. broker.ArchiveFlags], file, token);
                 }
 
                 foreach (var log in Read(broker.Name, File.ReadLines(path), recorder.NumberedProducers))
@@ -96,8 +97,9 @@ public sealed partial class LogSegments(ICluster cluster, Recorder recorder)
     }
 
     /// <summary>The class of the tool in a version.</summary>
-    /// <param name="software">Such as <c>Kafka 4.3.1</c>.</param>
-    internal static string ToolOf(string software) => $"{(VersionRule.DumpLogSegmentsInTools.HoldsFor(software) ? "org.apache.kafka" : "kafka")}.tools.DumpLogSegments";
+    /// <param name="version">Such as <c>4.3.1</c>.</param>
+    internal static string ToolOf(string version) =>
+        $"{(VersionRule.DumpLogSegmentsInTools.Holds(version) ? "org.apache.kafka" : "kafka")}.tools.DumpLogSegments";
 
     internal static string Script(IReadOnlyList<(string Topic, int Partition)> partitions, string tool)
     {

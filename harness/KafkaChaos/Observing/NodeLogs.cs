@@ -38,14 +38,21 @@ public sealed partial class NodeLogs
         var forecast = new DiskForecast(_topology, faults.Of<DiskMeasured>(), _recorder.OnClock);
         foreach (var node in _topology.Nodes.Where(node => File.Exists(PathOf(folder, node.Name))))
         {
+            var hostErrors = new LastHostErrors(node.Name, faults, _recorder.OnClock);
             await foreach (var line in File.ReadLinesAsync(PathOf(folder, node.Name), token))
             {
                 summary.Add(node.Name, line);
                 forecast.Add(node.Name, line);
+                hostErrors.Add(line);
                 if (LogSigns.Read(node.Kind, line) is var (at, sign, text))
                 {
                     _recorder.Record(new LogLine(node.Name, sign, text) { At = _recorder.OnClock(at) });
                 }
+            }
+
+            foreach (var error in hostErrors.Lines)
+            {
+                _recorder.Record(error);
             }
         }
 

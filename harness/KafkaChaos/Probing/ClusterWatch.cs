@@ -39,7 +39,12 @@ public sealed class ClusterWatch(ICluster cluster, IMetadata metadata, Recorder 
     }
 
     private void Record(ProcessEvent told) => recorder.Record(
-        new NodeProcess(told.Node, told.Running ? ProcessChange.Started : ProcessChange.Exited, told.Detail) { At = recorder.OnClock(told.At) });
+        new NodeProcess(told.Node, told.Running ? ProcessChange.Started : ProcessChange.Exited, told.Detail)
+        {
+            At = recorder.OnClock(told.At),
+            ExitCode = told.ExitCode,
+            OomKilled = told.OomKilled,
+        });
 
     /// <param name="observer">Who looks now: another where the metadata has moved.</param>
     /// <param name="look">Whether it succeeded.</param>

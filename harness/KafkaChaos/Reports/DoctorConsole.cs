@@ -26,7 +26,7 @@ public static class DoctorConsole
         }
 
         // Each with its own needs would be a page of good news.
-        if (facts.Where(IsPossible).Select(fact => Printable.Line(fact.Subject["fault ".Length..])).ToList() is { Count: > 0 } possible)
+        if (facts.Select(fact => fact.PossibleFault).OfType<string>().ToList() is { Count: > 0 } possible)
         {
             table.AddRow(Word(FactState.Good), new Text("faults"), new Text(string.Join(", ", possible)), new Text(""));
         }
@@ -36,7 +36,7 @@ public static class DoctorConsole
         StandardOutput.Line(console, Last(facts, Printable.Line(what)));
     }
 
-    private static bool IsPossible(MachineFact fact) => fact is { State: FactState.Good, Seen: "possible" } && fact.Subject.StartsWith("fault ", StringComparison.Ordinal);
+    private static bool IsPossible(MachineFact fact) => fact.PossibleFault is not null;
 
     private static Rows Seen(MachineFact fact) => new(
     [

@@ -13,7 +13,8 @@ internal static class StepWords
     public static string Of(Fault fault) => FaultKind.Of(fault).Key;
 
     /// <summary>What a fault has done to a node.</summary>
-    public static string Done(Fault fault) => FaultKind.Of(fault).Done;
+    public static string Done(Fault fault) =>
+        FaultKind.Of(fault).Done + (fault.Returns() || fault.LetsRun() ? " and serves" : "");
 
     public static string Of(Condition condition) => condition switch
     {

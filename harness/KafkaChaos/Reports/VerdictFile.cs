@@ -40,7 +40,8 @@ public static class VerdictFile
         await using var file = File.OpenRead(path);
         try
         {
-            return await JsonSerializer.DeserializeAsync<Judgement>(file, Options, token) ?? throw new JsonException("it holds null");
+            var stored = await JsonSerializer.DeserializeAsync<Judgement>(file, Options, token);
+            return OlderFormats.WithFigureIds(stored ?? throw new JsonException("it holds null"));
         }
         catch (JsonException problem)
         {

@@ -49,6 +49,7 @@ internal static class VerdictSchema
         ["Measure.limit"] = "The limit.",
         ["Measure.unit"] = "Of both values.",
         ["Figure.name"] = "Unique in its finding.",
+        ["Figure.id"] = "What is measured, such as write-pause. It never changes, and several figures of a finding can share it.",
         ["Figure.value"] = "The number.",
         ["Figure.unit"] = "Such as s, ms or records.",
         ["Evidence.at"] = "Nanoseconds since the run began; null if it belongs to no moment.",

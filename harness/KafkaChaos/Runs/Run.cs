@@ -62,7 +62,7 @@ public static class Run
         catch (Exception problem)
         {
             broken = problem;
-            recorder.Record(new RunEnded(problem is DisturbedException ? RunEnd.Disturbed : RunEnd.Aborted, problem.Message) { At = recorder.Now });
+            recorder.RecordEnd(problem);
         }
 
         await using (monitor)

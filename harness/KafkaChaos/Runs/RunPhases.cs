@@ -175,7 +175,7 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
             recorder.Acknowledged -= conditions.Add;
             await nemesis.UndoAsync(token);
             recorder.Record(new PhaseBegan(Phase.Recovering) { At = recorder.Now });
-            await RecoverAsync(readiness, recovery, restarts, token);
+            await recorder.RecordIfTimedOutAsync(RecoverAsync(readiness, recovery, restarts, token));
         }
         finally
         {
@@ -184,7 +184,7 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
             if (clients is not null)
             {
                 await clients.FlushAsync(token);
-                await DrainAsync(clients, token);
+                await recorder.RecordIfTimedOutAsync(clients.DrainAsync(token));
             }
         }
     }
@@ -222,40 +222,30 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
     private List<string> SilentSince(Dictionary<(string Topic, int Partition), long> before) =>
         [.. _state.Partitions.Keys.Where(one => (scenario.Load?.Acknowledges(one.Topic) ?? false) && _state.AcknowledgedIn(one.Topic, one.Partition) <= before.GetValueOrDefault(one)).Select(one => $"{one.Topic}/{one.Partition}")];
 
-    // A consumer that does not come to the end is judged, too.
-    private static async Task DrainAsync(Clients clients, CancellationToken token)
-    {
-        try
-        {
-            await clients.DrainAsync(token);
-        }
-        catch (WaitException)
-        {
-        }
-    }
-
-    // A cluster that does not recover is judged, not waited for: the checkers see from the history that it did not.
     private async Task RecoverAsync(Readiness readiness, InSyncRecovery recovery, RestartWatch? restarts, CancellationToken token)
     {
-        // A producer that gave up meanwhile has a new client, and the probe a server to find: both must get the chance to show that they can write.
+        // A producer that gave up has a new client, and the probe must find a server. Both must show that they can write.
         var written = _state.Written;
-        var before = _state.Partitions.Keys.ToDictionary(one => one, one => _state.AcknowledgedIn(one.Topic, one.Partition));
-        try
+        var before = _state.Partitions.Keys.ToDictionary(key => key, key => _state.AcknowledgedIn(key.Topic, key.Partition));
+        var timeout = Deadlines.Recovery(scenario, cluster, recorder.Snapshot());
+        await Wait.UntilAsync("the cluster to be healthy and to accept writes again", timeout, PollAsync, token);
+
+        async Task<Look> PollAsync(CancellationToken cancelled)
         {
-            await Wait.UntilAsync("the cluster to be whole again, the quorum to take a write and every partition to acknowledge", Deadlines.Recovery(scenario, cluster, recorder.Snapshot()), async cancelled =>
-            {
-                var members = !cluster.Members.Any() ? new Look(true, "nobody asks the members") : await readiness.LookAtMembersAsync(cancelled);
-                var partitions = recovery.Look();
-                // The observer may still wait for an answer from before: what it has not recorded, no checker sees.
-                var observed = Conditions.Observed(_state, cluster);
-                var silent = SilentSince(before).Select(one => $"{one} silent").ToList();
-                var wrote = !cluster.HasProbe || _state.Written > written;
-                var away = (restarts?.Away ?? []).Select(broker => $"{broker} is away").ToList();
-                return new Look(members.Holds && partitions.Holds && observed.Holds && wrote && silent.Count == 0 && away.Count == 0, string.Join("; ", [members.Seen, partitions.Seen, observed.Seen, wrote ? "the quorum takes writes" : "no quorum write succeeded", .. silent, .. away]));
-            }, token);
-        }
-        catch (WaitException)
-        {
+            var voters = cluster.Members.Any() ? await readiness.LookAtMembersAsync(cancelled) : new Look(true, "");
+            Look[] conditions =
+            [
+                voters,
+                recovery.Look(),
+
+                // The checks only see what the pollers have recorded, and those may still wait for an answer.
+                Conditions.Observed(_state, cluster),
+                new(!cluster.HasProbe || _state.Written > written, "no quorum write succeeded"),
+                .. SilentSince(before).Select(partition => new Look(false, $"{partition} acknowledged nothing")),
+                .. (restarts?.Away ?? []).Select(broker => new Look(false, $"{broker} is away")),
+            ];
+            var unmet = conditions.Where(condition => !condition.Holds).Select(condition => condition.Seen).ToList();
+            return new Look(unmet.Count == 0, string.Join("; ", unmet));
         }
     }
 }

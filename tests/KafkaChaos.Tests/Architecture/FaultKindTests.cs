@@ -1,6 +1,10 @@
 using KafkaChaos.Checking;
+using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Nemeses;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tests.Checking;
 using KafkaChaos.Tests.Nemeses;
 using NUnit.Framework;
 
@@ -10,6 +14,8 @@ namespace KafkaChaos.Tests.Architecture;
 [NonParallelizable]
 public sealed class FaultKindTests
 {
+    private const string Voter = "zookeeper-a-1";
+
     private static string[] Document { get; } = File.ReadAllLines(Path.Combine(Repository.Root, "docs", "faults.md"));
 
     [Test]
@@ -27,17 +33,49 @@ public sealed class FaultKindTests
     public void EveryFaultCanBeWrittenInAStep() => Assert.That(new StepReader().ExactlyOneOf.Select(field => field.Name), Is.EqualTo(FaultKind.All.Select(kind => kind.Key)));
 
     [Test]
-    public async Task EveryFaultCanBeDone()
+    public async Task Action_OfEveryFault_ReachesDockerOrTheAgentAndIsRecorded([Values] Fault fault)
     {
-        await using var paper = new PaperDocker(agent: true);
-        foreach (var kind in FaultKind.All)
+        await using var docker = new PaperDocker(agent: true);
+        var nemesis = docker.MakeNemesis(() => new Look(true, ""));
+        var kind = FaultKind.Of(fault);
+        List<Step> steps = [.. kind.UndoneFaults.Take(1).Select(undone => StepOf(undone.Fault))];
+        await nemesis.RunAsync(steps, 0, CancellationToken.None);
+        var callsBefore = docker.Engine.Calls.Count;
+        steps.Add(StepOf(fault));
+
+        if (fault is Fault.Migrate or Fault.Finalize)
         {
-            Assert.That(paper.Faults.Method(kind.Fault), Is.Not.Empty, kind.Key);
+            await AssertNeedsControllersAsync(nemesis, steps[0]);
+            return;
         }
+
+        await nemesis.RunAsync(steps, steps.Count - 1, CancellationToken.None);
+
+        var request = docker.Recorded<FaultRequested>().Single(requested => requested.Fault == fault);
+        var applied = docker.Recorded<FaultApplied>().Single(effect => effect.Fault == fault);
+        var firstCall = docker.Engine.Calls.Skip(callsBefore).First();
+        Assert.That(applied.Node, Is.EqualTo(Voter));
+        Assert.That(request.Injector, Is.EqualTo(firstCall.StartsWith('{') ? Injector.Agent : Injector.Docker), firstCall);
+        Assert.That(FaultProof.Of(fault)(applied, Timeline.Of(new Story().Trial)), Is.Null);
     }
 
     [Test]
-    public void EveryFaultIsProved() => Assert.DoesNotThrow(() => FaultKind.All.ToList().ForEach(kind => FaultProof.Of(kind.Fault)));
+    public void Proof_OfEveryFault_RefusesAClaimWithoutEvidence([Values] Fault fault)
+    {
+        var story = new Story();
+        story.Scenario = story.Scenario with { Steps = [StepOf(fault)] };
+        story.Remove<FaultRequested>();
+        story.Remove<FaultApplied>();
+        story.Remove<MemberRole>(role => role.At > Moment.S(10));
+        story.Add(new FaultRequested(0, fault, [Voter], "node", "words") { At = Moment.S(15) });
+        story.Add(new FaultApplied(0, fault, Voter, Moment.S(15), Moment.S(15.2), Moment.S(15.1), "words") { At = Moment.S(15.2) });
+
+        var bite = new Bite().Check(story.Trial).Single();
+
+        var missing = MissingProofs(fault);
+        Assert.That(bite.Verdict, Is.EqualTo(missing.Length == 0 ? Verdict.Passed : Verdict.Inconclusive), bite.Statement);
+        Assert.That(missing.Where(words => !bite.Statement.Contains(words, StringComparison.Ordinal)), Is.Empty, bite.Statement);
+    }
 
     [Test]
     public void EveryFaultHasItsLineInTheDocumentWithItsUndo()
@@ -77,4 +115,50 @@ public sealed class FaultKindTests
     [TestCase(Fault.FillDisk, "empty")]
     public void AFaultEndsByItsUndoOrByThatOfWhatTookItsPlace(Fault fault, string undos) =>
         Assert.That(FaultKind.Undos.Where(undo => FaultKind.Of(fault).IsEndedBy(undo)).Select(undo => undo.Key), Is.EquivalentTo(undos.Split(' ')));
+
+    private static string[] MissingProofs(Fault fault) => fault switch
+    {
+        Fault.Kill or Fault.Stop or Fault.Pause => ["still answered afterwards"],
+        Fault.PowerOff => ["still sent packets", "still answered afterwards"],
+        Fault.PowerOn => ["while it was off were not counted"],
+        Fault.Isolate => ["was dropped"],
+        Fault.Slow => ["the delayed packets of zookeeper-a-1 were not counted"],
+        Fault.Heal => ["were not checked after the heal"],
+        Fault.FillDisk => ["did not get fuller"],
+        Fault.Empty => ["did not get emptier"],
+        Fault.Wipe => ["was replaced", "never stopped"],
+        Fault.Restart or Fault.HardRestart or Fault.Migrate => ["never stopped"],
+        Fault.Upgrade or Fault.Downgrade => ["did not log its version", "never stopped"],
+
+        // The check `recovery` judges whether nodes are back, and a finalization is recorded once Kafka has committed it.
+        Fault.Start or Fault.Resume or Fault.Finalize => [],
+        _ => throw new AssertionException($"Say here what proves {fault}."),
+    };
+
+    private static Step StepOf(Fault fault) => new(null, TimeSpan.Zero, fault, Target.Node(Voter))
+    {
+        Options = fault switch
+        {
+            Fault.Isolate => new FaultOptions.Isolation(Peers.All, Direction.Both),
+            Fault.Slow => new FaultOptions.Slowness(null, TimeSpan.FromMilliseconds(50), null, null, null),
+            Fault.Upgrade or Fault.Downgrade => new FaultOptions.Replacement(Rolling.No, false, PaperDocker.Other),
+            Fault.Migrate => new FaultOptions.Migration(default, Rolling.No, false),
+            Fault.Finalize => new FaultOptions.Finalization("4.0"),
+            _ => null,
+        },
+    };
+
+    // The fake cluster has no KRaft controllers. So these two faults only get as far as asking for them.
+    private static async Task AssertNeedsControllersAsync(Nemesis nemesis, Step step)
+    {
+        if (step.Fault == Fault.Migrate)
+        {
+            var refused = await Assert.ThrowsAsync<FaultException>(() => nemesis.RunAsync([step], 0, CancellationToken.None));
+            Assert.That(refused!.Message, Does.Contain("no controllers"));
+            return;
+        }
+
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(1));
+        await Assert.CatchAsync<OperationCanceledException>(() => nemesis.RunAsync([step], 0, timeout.Token));
+    }
 }

@@ -93,7 +93,7 @@ public sealed class CauseTests
     public void ANodeThatTheMachineEndedIsTheCauseOfAllThatIsInDoubt()
     {
         var story = new Story();
-        story.Add(new NodeProcess("kafka-c-1", ProcessChange.Exited, "exit code 137, out of memory") { At = S(49) });
+        story.Add(CasualtyTests.OomKill("kafka-c-1", 49));
         var causes = story.Judge().Findings.Where(finding => finding.Verdict != Verdict.Passed).Select(finding => finding.Cause).Distinct();
         Assert.That(causes, Is.EqualTo((string[])["kafka-c-1 ended at 49 s (exit code 137, out of memory), which no step caused."]));
     }

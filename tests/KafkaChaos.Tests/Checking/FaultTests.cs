@@ -49,7 +49,7 @@ public sealed class FaultTests
     {
         (string Words, Action<Story> Spoil)[] cases =
         [
-            ("never reached", story => story.Remove<FaultRequested>(one => one.Step == 1)),
+            ("never reached", story => story.Remove<FaultRequested>(one => one.Step == 0)),
             ("had no target", story => story.Change<FaultRequested>(one => one.Step == 0, one => one with { Nodes = [] })),
             ("no effect was seen on kafka-b-1", story => story.Remove<FaultApplied>(one => one is { Step: 0, Node: "kafka-b-1" })),
             ("it failed on kafka-b-1: no such container", story => story.Add(new FaultFailed(0, Fault.Kill, "kafka-b-1", "no such container") { At = S(20.1) })),
@@ -154,7 +154,7 @@ public sealed class FaultTests
     public void AMissingUndoIsInconclusive()
     {
         var story = new Story();
-        story.Remove<FaultRequested>(one => one.Step == 1);
+        story.Remove<FaultRequested>(one => one.Step == 0);
         story.IsInconclusiveBy("recovery");
     }
 

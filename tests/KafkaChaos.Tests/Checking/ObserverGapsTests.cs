@@ -101,7 +101,7 @@ public sealed class ObserverGapsTests
     {
         var story = new Story();
         story.Change<ObserverEnded>(one => one.Observer == Observers.Engine, one => one with { Last = S(49.9), Reason = "the engine ended its stream of events", At = S(49.9) });
-        Assert.That(story.OnlyObjects("harness", Verdict.Inconclusive).Statement, Does.Contain("engine from 49.9 s to 50 s (the engine ended its stream of events)"));
+        Assert.That(story.IsInconclusiveBy("harness").Statement, Does.Contain("engine from 49.9 s to 50 s (the engine ended its stream of events)"));
     }
 
     /// <summary>The state of the partitions is not seen to change after the kill.</summary>

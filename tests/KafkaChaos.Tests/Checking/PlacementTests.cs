@@ -38,6 +38,7 @@ public sealed class PlacementTests
             },
         };
         story.Change<ReplicaAssignment>(_ => true, one => one with { Replicas = [1, 2] });
+        story.Change<PartitionState>(_ => true, state => state with { Leader = 1, InSync = [1, 2] });
         Assert.That(story.Find("placement").Verdict, Is.EqualTo(verdict));
     }
 

@@ -35,12 +35,12 @@ public sealed class DamageRulesTests
 
     [TestCase(Fault.Pause, "nobody said how to pause a node here")]
     [TestCase(Fault.PowerOff, "a power loss isn't possible on a cluster that KafkaChaos didn't start")]
-    [TestCase(Fault.Wipe, "a wipe can't be done")]
-    [TestCase(Fault.FillDisk, "can't be done")]
-    [TestCase(Fault.Upgrade, "can't be done")]
-    [TestCase(Fault.Migrate, "can't be done")]
-    [TestCase(Fault.Finalize, "can't be done")]
-    [TestCase(Fault.Isolate, "can't be done")]
+    [TestCase(Fault.Wipe, "a disk wipe isn't possible")]
+    [TestCase(Fault.FillDisk, "isn't possible")]
+    [TestCase(Fault.Upgrade, "isn't possible")]
+    [TestCase(Fault.Migrate, "isn't possible")]
+    [TestCase(Fault.Finalize, "isn't possible")]
+    [TestCase(Fault.Isolate, "isn't possible")]
     public void WhatCannotBeUndoneFromOutsideIsRefused(Fault fault, string why) => Assert.That(Objection(fault, [A1], []), Does.Contain(why));
 
     [Test]
@@ -52,7 +52,7 @@ public sealed class DamageRulesTests
         Assert.That(rules.Objection(Fault.Isolate, [A1], [A1], _ => false), Is.EqualTo("a-1 is down, which has to be undone first"));
         Assert.That(rules.Objection(Fault.Kill, [A1], [A1], node => node == A1), Is.EqualTo("a-1 is isolated, which has to be undone first"), "its own network would end, and the isolation with it");
         Assert.That(rules.Objection(Fault.Heal, [A1], [A1], node => node == A1), Is.Null);
-        Assert.That(rules.Objection(Fault.Slow, [A1], [], _ => false), Does.Contain("can't be done"));
+        Assert.That(rules.Objection(Fault.Slow, [A1], [], _ => false), Does.Contain("isn't possible"));
     }
 
     [TestCase(Peers.All, Direction.Both, true)]

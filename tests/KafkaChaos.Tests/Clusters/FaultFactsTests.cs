@@ -23,7 +23,7 @@ public sealed class FaultFactsTests
     {
         var pause = FaultFacts.Of(Bare, []).Single(fact => fact.Subject == "fault pause");
         Assert.That((pause.State, pause.Seen, pause.Remedy), Is.EqualTo((FactState.Limited, "not possible: this kernel has no control-group freezer", "mount the control groups (version 2, or version 1 with freezer)")));
-        Assert.That(FaultFacts.Of(Bare, []).Single(fact => fact.Subject == "fault kill"), Is.EqualTo(new MachineFact("fault kill", FactState.Good, "possible", "any Docker", null)));
+        Assert.That(FaultFacts.Of(Bare, []).Single(fact => fact.Subject == "fault kill"), Is.EqualTo(new MachineFact("fault kill", FactState.Good, "possible", "any Docker", null) { PossibleFault = "kill" }));
     }
 
     [Test]

@@ -30,10 +30,10 @@ public sealed class LogSegmentsTests
         Assert.That(shell.ExitCode, Is.Zero);
     }
 
-    [TestCase("Kafka 3.9.2", "kafka.tools.DumpLogSegments")]
-    [TestCase("Kafka 4.2.0", "kafka.tools.DumpLogSegments")]
-    [TestCase("Kafka 4.3.1", "org.apache.kafka.tools.DumpLogSegments")]
-    public void TheToolIsCalledAsItsVersionCallsIt(string software, string tool) => Assert.That(LogSegments.ToolOf(software), Is.EqualTo(tool));
+    [TestCase("3.9.2", "kafka.tools.DumpLogSegments")]
+    [TestCase("4.2.0", "kafka.tools.DumpLogSegments")]
+    [TestCase("4.3.1", "org.apache.kafka.tools.DumpLogSegments")]
+    public void TheToolIsCalledAsItsVersionCallsIt(string version, string tool) => Assert.That(LogSegments.ToolOf(version), Is.EqualTo(tool));
 
     [Test]
     public void EachPartitionsRecordsAreSpansOfSequences()

@@ -22,6 +22,19 @@ public sealed class FormatTests
     }
 
     [Test]
+    public async Task Run_OfFormat4_KeepsTheVerdictOfEveryFinding()
+    {
+        var folder = Path.Combine(FirstVersion.Folder, "..", "format-4");
+        var run = await RecordedRun.ReadAsync(folder, CancellationToken.None);
+        var stored = await VerdictFile.ReadAsync(Path.Combine(folder, "verdict.json"), CancellationToken.None);
+
+        var judged = run.Judge().Findings.Select(finding => (finding.Property, finding.Verdict));
+
+        Assert.That(stored.Findings.Select(finding => finding.Property), Has.Member("bite"));
+        Assert.That(judged, Is.EquivalentTo(stored.Findings.Select(finding => (finding.Property, finding.Verdict))));
+    }
+
+    [Test]
     public void Suite_OfFormat4_StillOpens()
     {
         var nights = NightFile.Read(Path.Combine(FirstVersion.Folder, "..", "c0600d3", "suite.json")).Nights;

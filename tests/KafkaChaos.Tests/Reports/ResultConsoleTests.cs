@@ -68,7 +68,7 @@ public sealed class ResultConsoleTests
         ["passed"] = _ => { },
         ["lost"] = story => story.Remove<ReadRecord>(read => read is { Partition: 1, Sequence: 30 }),
         ["refuted"] = story => story.Remove<PartitionState>(state => state.Partition == 1 && state.At > At(20)),
-        ["in doubt"] = story => story.Add(new NodeProcess("kafka-c-1", ProcessChange.Exited, "exit code 137, out of memory") { At = At(49) }),
+        ["in doubt"] = story => story.Add(new NodeProcess("kafka-c-1", ProcessChange.Exited, "exit code 137, out of memory") { At = At(49), ExitCode = 137, OomKilled = true }),
         ["cut off"] = story => story.Keep(story.Events.Where(one => one.At <= At(30))),
     };
 

@@ -1,10 +1,9 @@
-using System.Text.RegularExpressions;
 using KafkaChaos.Histories;
 
 namespace KafkaChaos.Checking;
 
 /// <summary>Why a run did not come to its end. What nobody could see any more is in doubt for that reason.</summary>
-internal static partial class RunCauses
+internal static class RunCauses
 {
     public static Reason NoLoad { get; } = new("The history has no phase event with the phase load.", "Record that event.");
 
@@ -14,7 +13,7 @@ internal static partial class RunCauses
         null => new($"KafkaChaos ended at {FindingText.Seconds(history.Latest)}{While(history)}, before the run did.", Reason.Again),
         { How: RunEnd.Completed } => null,
         { How: RunEnd.Cancelled } end => new($"Someone stopped the run at {FindingText.Seconds(end.At)}, as Ctrl+C or the time limit of a CI job does.", "Run the scenario again and let it finish."),
-        var end => new($"{What(end.Reason)}{(Part(end.Reason, "seen") is { } seen ? $" {char.ToUpperInvariant(seen[0])}{seen[1..].TrimEnd('.')}." : "")}", Part(end.Reason, "do") is { } remedy ? $"{char.ToUpperInvariant(remedy[0])}{remedy[1..].TrimEnd('.')}." : null),
+        var end => AbortedRun.Explain(history, end),
     };
 
     /// <returns>Why a run came to its end without all of its steps; null where it took them.</returns>
@@ -34,11 +33,4 @@ internal static partial class RunCauses
         Phase.Recovering => ", while the cluster recovered",
         _ => ", during the final read",
     };
-
-    // A message of this program names its parts, a line each; what was seen may go on with lines of a log.
-    private static string? Part(string? reason, string name) =>
-        Parts().Matches(reason ?? "").FirstOrDefault(part => part.Groups[1].Value == name)?.Groups[2].Value.Trim() is { Length: > 0 } text ? text : null;
-
-    [GeneratedRegex(@"^  (where|seen|expected|do): +(.+)$", RegexOptions.Multiline)]
-    private static partial Regex Parts();
 }

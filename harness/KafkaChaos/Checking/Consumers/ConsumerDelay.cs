@@ -23,7 +23,7 @@ internal sealed class ConsumerDelay : IChecker
 
         var figures = readers.SelectMany(reader => new[]
         {
-            FindingText.Figure($"{reader.Key} longest", reader.Max(one => one.All.Most)),
+            FindingText.Figure($"{reader.Key} longest", reader.Max(one => one.All.Most), FigureIds.LongestDelivery),
             new Figure($"{reader.Key} late", reader.Sum(one => one.Late), "records"),
         });
         var slowest = FindingText.List(readers.Select(reader => $"{reader.Key} after at most {FindingText.Seconds(reader.Max(one => one.All.Most))}"));

@@ -59,6 +59,10 @@ internal sealed class BiteEvidence(Trial trial, Timeline timeline)
             {
                 yield return NotGone(kill, node);
             }
+            else if (EarlyReturn.Of(trial, kill, one) is { } back)
+            {
+                yield return $"{node.Name} was back at {FindingText.Seconds(back)}, before any undo";
+            }
         }
     }
 

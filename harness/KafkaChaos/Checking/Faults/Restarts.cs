@@ -33,18 +33,55 @@ internal sealed class Restarts : IChecker
 
         var writers = timeline.Partitions.SelectMany(partition => PartitionWriter.Of(partition, load, ledger)).ToList();
         var allowed = trial.Scenario.Expect.UnavailableAtMost;
-        var waits = writers.SelectMany(writer => Shortage.Of(trial, timeline, absences, writer)).Where(one => !(one.Pause.Length <= allowed) && (steps is null || IsTheirs(one.Pause))).OrderByDescending(one => one.Pause.Length).ToList();
+        var waits = writers.SelectMany(writer => Shortage.Of(trial, timeline, absences, writer))
+            .Where(wait => !(wait.Pause.Length <= allowed) && (steps is null || IsTheirs(wait.Pause)))
+            .OrderByDescending(wait => wait.Pause.Length)
+            .ToList();
         var longest = Longest(timeline, writers);
-        Figure[] figures = [new("restarts", absences.Count, "restarts"), .. longest is { } pause ? new[] { FindingText.Figure("longest pause", pause.Length) } : [], new("waited for a broker", waits.DistinctBy(one => one.Partition).Count(), "partitions")];
-        var evidence = absences.Select(one => one.Shown);
-        return [waits.Count == 0
-            ? FindingText.Passed(Property, $"{Told(absences)} Nobody had to wait for one to come back.{Cause(longest, absences)}", figures, evidence)
-            : FindingText.Failed(Property, $"Writing to {FindingText.Count(waits.DistinctBy(one => one.Partition).Count(), "partition")} stopped for up to {FindingText.Seconds(waits[0].Pause.Length)}, from {FindingText.Seconds(waits[0].Pause.From)} on, because too few brokers were there.", figures, evidence)
-                .For(Why(timeline, waits[0])) with { Partitions = [.. waits.Select(one => one.Partition.ToString()).Distinct()], Nodes = [.. waits.SelectMany(one => one.Lacking).Distinct().Select(timeline.NameOf)] }];
+        var stopped = waits.Select(wait => wait.Partition.ToString()).Distinct().ToList();
+        Figure[] figures =
+        [
+            new("restarts", absences.Count, "restarts"),
+            .. longest is { } pause ? new[] { FindingText.Figure("longest pause", pause.Length) } : [],
+            new("waited for a broker", stopped.Count, "partitions"),
+        ];
+        var evidence = absences.Select(absence => absence.Shown);
+        if (waits is [var worst, ..])
+        {
+            var statement = $"Writing to {FindingText.Count(stopped.Count, "partition")} stopped for up to "
+                + $"{FindingText.Seconds(worst.Pause.Length)}, from {FindingText.Seconds(worst.Pause.From)} on, "
+                + "because too few brokers were there.";
+            var nodes = waits.SelectMany(wait => wait.Lacking).Distinct().Select(timeline.NameOf).ToList();
+            var failed = FindingText.Failed(Property, statement, figures, evidence).For(Why(timeline, worst));
+            return [failed with { Partitions = stopped, Nodes = nodes }];
+        }
+
+        if (MissingEvidence(timeline, absences, writers) is { } missing)
+        {
+            var statement = $"{Told(absences)} KafkaChaos can't tell whether a producer had to wait for a broker.";
+            return [FindingText.Inconclusive(Property, statement, figures, evidence).For(RunCauses.Of(trial.History) ?? missing)];
+        }
+
+        var harmless = $"{Told(absences)} Nobody had to wait for one to come back.{Cause(longest, absences)}";
+        return [FindingText.Passed(Property, harmless, figures, evidence)];
 
         // What another fault takes as well may be missing by that alone.
         bool IsTheirs(Span pause) => absences.Any(one => one.DistanceTo(pause) <= Around)
             && !timeline.Strikes.Any(other => !steps!.Contains(other.Requested.Step) && other.Requested.At < pause.To && !(other.Undone <= pause.From));
+    }
+
+    // A pause counts as a wait for a broker only if the replicas and the ISR of that time show it.
+    private static Reason? MissingEvidence(Timeline timeline, IReadOnlyList<Absence> absences, List<PartitionWriter> writers)
+    {
+        if (writers.Find(writer => writer.Partition.Replicas is null) is { } unassigned)
+        {
+            return new($"The history doesn't say where the replicas of {unassigned.Partition} are.", Reason.Again);
+        }
+
+        var lastReturn = absences.Max(absence => absence.Until ?? timeline.Ended);
+        return timeline.ObserverGaps.StaleMetadata is { } lastPoll && lastPoll < lastReturn
+            ? new($"The last poll of the ISR was at {FindingText.Seconds(lastPoll)}, before the last broker was back.", Reason.Again)
+            : null;
     }
 
     private static string Told(IReadOnlyList<Absence> absences) =>

@@ -21,8 +21,8 @@ internal sealed class Targets(Trial trial, int step, TimeSpan at)
             Target.Machines machines => In(node => machines.Names.Contains(_topology.PlaceOf(node, Unit.Machine))),
             Target.Zones zones => In(node => zones.Names.Contains(node.Zone)),
             Target.Domains domains => In(node => domains.Names.Contains(_topology.DomainOf(node))),
-            Target.HolderOf role => Holder(role.Role) is { } one ? [one] : null,
-            Target.LeaderOf partition => Leader(partition) is { } one ? [one] : null,
+            Target.HolderOf role => Known(Holder(role.Role)),
+            Target.LeaderOf partition => Known(Leader(partition)),
             Target.Random random => RandomChoice.Of(_topology, random, trial.Scenario.Seed, step),
             Target.MachineOf machine => Around(machine.Inner, Unit.Machine),
             Target.ZoneOf zone => Around(zone.Inner, Unit.Zone),
@@ -32,6 +32,9 @@ internal sealed class Targets(Trial trial, int step, TimeSpan at)
         };
         return names?.Where(name => target.Only is not { } kind || _topology.NodeNamed(name).Kind == kind).ToHashSet();
     }
+
+    // A history may name a node that the scenario doesn't have. The check `recording` reports that.
+    private IReadOnlyList<string>? Known(string? name) => _topology.Nodes.Any(node => node.Name == name) ? [name!] : null;
 
     private string? Holder(Role role) => role switch
     {

@@ -1,54 +1,85 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
-using System.Text.RegularExpressions;
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>Processes that the machine ended, and no step: what follows is not the cluster's fault. One that ends with an error code of its own is not among them.</summary>
-internal sealed partial class Casualties
+/// <summary>
+/// The nodes that were down because the host ended their process. An outage at such a time is not held against the
+/// cluster. A node that exits with an error of its own is not among them.
+/// </summary>
+internal sealed class Casualties
 {
-    // From here on codes are the engine's and those of signals.
-    private const int Foreign = 125;
-
     private static readonly ConditionalWeakTable<Trial, Casualties> Known = [];
 
-    private readonly List<(NodeProcess Exit, TimeSpan Back)> _all;
+    private readonly Topology _topology;
+    private readonly List<Downtime> _byHost;
 
     private Casualties(Trial trial)
     {
-        var started = trial.History.Of<NodeProcess>().Where(one => one.Change == ProcessChange.Started).ToLookup(one => one.Node, one => one.At);
-        _all = [.. UnexpectedExits.All(trial, Timeline.Of(trial)).Where(exit => !trial.History.IsWatched && IsTheMachines(exit)).Select(exit => (exit, started[exit.Node].Where(at => at > exit.At).DefaultIfEmpty(TimeSpan.MaxValue).Min()))];
+        _topology = trial.Scenario.Topology;
+
+        // From outside, nobody sees why a process exited.
+        _byHost = trial.History.IsWatched ? [] : [.. Measure(trial).Where(IsCausedByHost)];
     }
 
-    public static Casualties Of(Trial trial) => Known.GetValue(trial, one => new Casualties(one));
+    public static Casualties Of(Trial trial) => Known.GetValue(trial, judged => new Casualties(judged));
 
-    /// <summary>In words, the first that was down at some time of a stretch; null where there was none.</summary>
-    public string? Between(TimeSpan from, TimeSpan to)
+    /// <summary>Names the first such node that was down between two moments; null if none was.</summary>
+    public string? Between(TimeSpan from, TimeSpan to) => Find(from, to) is { } downtime ? Describe(downtime) : null;
+
+    /// <summary>The same as a finding's reason, with a remedy.</summary>
+    public Reason? Of(TimeSpan from, TimeSpan to) =>
+        Find(from, to) is { } downtime ? new Reason($"{Describe(downtime)}.", Remedy(downtime)) : null;
+
+    private static IEnumerable<Downtime> Measure(Trial trial)
     {
-        var found = _all.Find(one => one.Exit.At < to && one.Back > from);
-        return found.Exit is { } exit ? $"{exit.Node} ended at {FindingText.Seconds(exit.At)} ({exit.Detail}), which no step caused" : null;
+        var starts = trial.History.Of<NodeProcess>()
+            .Where(process => process.Change == ProcessChange.Started)
+            .ToLookup(process => process.Node, process => process.At);
+        foreach (var exit in UnexpectedExits.All(trial, Timeline.Of(trial)))
+        {
+            var restarted = starts[exit.Node].Where(start => start > exit.At).DefaultIfEmpty(TimeSpan.MaxValue).Min();
+            yield return new Downtime(exit, ExitCauses.Of(trial.History, exit), restarted);
+        }
     }
 
-    /// <summary>The same with what to do about it.</summary>
-    public Reason? Of(TimeSpan from, TimeSpan to) => Reason.Of(Between(from, to), _all.Find(one => one.Exit.At < to && one.Back > from).Exit is { } exit ? Remedy(exit) : null);
+    private static bool IsCausedByHost(Downtime downtime) => downtime.Cause is not (ExitCause.OwnError or ExitCause.Fault);
 
-    private static string Remedy(NodeProcess exit) => exit.Detail switch
+    private Downtime? Find(TimeSpan from, TimeSpan to) =>
+        _byHost.Find(downtime => downtime.Exit.At < to && downtime.Restarted > from);
+
+    private static string Describe(Downtime downtime)
     {
-        var detail when detail.Contains("memory", StringComparison.OrdinalIgnoreCase) => "Free memory on this machine, or use a smaller cluster.",
-        var detail when detail.Contains("space", StringComparison.OrdinalIgnoreCase) => "Free disk space on this machine.",
-        _ => $"Read logs/{exit.Node}.log, and run the scenario again.",
-    };
+        var exit = downtime.Exit;
+        var logged = downtime.Cause switch
+        {
+            ExitCause.OutOfMemory when exit.OomKilled != true => ", out of memory",
+            ExitCause.DiskFull => ", disk full",
+            ExitCause.HostError => ", after an error of the host",
+            _ => "",
+        };
+        return $"{exit.Node} ended at {FindingText.Seconds(exit.At)} ({exit.Detail}{logged}), which no step caused";
+    }
 
-    private static bool IsTheMachines(NodeProcess exit) =>
-        ExitCode().Match(exit.Detail) is not { Success: true } code
-        || !int.TryParse(code.Groups[1].Value, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-        || number is 0 or >= Foreign
-        || OfTheMachine().IsMatch(exit.Detail);
+    private string Remedy(Downtime downtime)
+    {
+        var node = downtime.Exit.Node;
+        var isLimited = _topology.Nodes.Any(known => known.Name == node && _topology.HardwareOf(known).MemoryBytes is not null);
+        return downtime.Cause switch
+        {
+            ExitCause.OutOfMemory when downtime.Exit.OomKilled != true =>
+                $"Give {node} a larger heap in the topology, or free memory on this machine.",
+            ExitCause.OutOfMemory when isLimited => $"Give {node} more memory in the topology, or a smaller heap.",
+            ExitCause.OutOfMemory => "Free memory on this machine, or use a smaller cluster.",
+            ExitCause.DiskFull => $"Free disk space on this machine, or give {node} a larger disk in the topology.",
+            _ => $"Read logs/{node}.log, and run the scenario again.",
+        };
+    }
 
-    [GeneratedRegex(@"exit code (\d+)", RegexOptions.IgnoreCase)]
-    private static partial Regex ExitCode();
-
-    [GeneratedRegex("memory|signal|no space|disk|address already in use", RegexOptions.IgnoreCase)]
-    private static partial Regex OfTheMachine();
+    /// <summary>The time from an exit that no step asked for to the node's next start.</summary>
+    /// <param name="Exit">As Docker reported it.</param>
+    /// <param name="Cause">Why the process exited.</param>
+    /// <param name="Restarted"><see cref="TimeSpan.MaxValue"/> if the node never started again.</param>
+    private sealed record Downtime(NodeProcess Exit, ExitCause Cause, TimeSpan Restarted);
 }

@@ -22,8 +22,26 @@ internal sealed class Completed : IChecker
                 : FindingText.Inconclusive(Property, $"KafkaChaos left out the rest of the steps: {RunCauses.What(unfinished)}").For(new("The cluster did not get there in time.", "See what the other checks say. If the cluster only needs longer, give the step more time."))];
         }
 
-        return [end.How == RunEnd.Completed
-            ? FindingText.Passed(Property, $"The run took {FindingText.Seconds(end.At)}, with {(trial.IsChangedByOthers ? "" : "every step and ")}the final read.")
-            : FindingText.Inconclusive(Property, $"The run was {end.How.ToString().ToLowerInvariant()} at {FindingText.Seconds(end.At)}{RunCauses.While(trial.History)}{(end.How == RunEnd.Cancelled ? "." : $": {RunCauses.What(end.Reason)}")}", evidence: end.Reason is { Length: > 0 } reason ? [new Evidence(end.At, "run", reason)] : [])];
+        return [end.How == RunEnd.Completed ? Finished(trial, end) : EndedEarly(trial.History, end)];
+    }
+
+    // Other checks judge what the run waited for in vain. This one keeps what the wait itself saw.
+    private static Finding Finished(Trial trial, RunEnded end)
+    {
+        var timeouts = trial.History.Of<WaitTimedOut>().ToList();
+        var steps = trial.IsChangedByOthers ? "" : "every step and ";
+        var waits = string.Concat(timeouts.Select(wait => $" It {wait.Reason.TrimEnd('.')}."));
+        return FindingText.Passed(
+            Property,
+            $"The run took {FindingText.Seconds(end.At)}, with {steps}the final read.{waits}",
+            evidence: timeouts.Select(wait => new Evidence(wait.To, "run", wait.Reason) { On = [wait] }));
+    }
+
+    private static Finding EndedEarly(History history, RunEnded end)
+    {
+        var how = $"{end.How.ToString().ToLowerInvariant()} at {FindingText.Seconds(end.At)}{RunCauses.While(history)}";
+        var why = end.How == RunEnd.Cancelled ? "." : $": {RunCauses.What(end.Reason)}";
+        Evidence[] evidence = end.Reason is { Length: > 0 } reason ? [new(end.At, "run", reason)] : [];
+        return FindingText.Inconclusive(Property, $"The run was {how}{why}", evidence: evidence);
     }
 }

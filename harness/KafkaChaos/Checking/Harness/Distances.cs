@@ -1,54 +1,124 @@
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using static KafkaChaos.Checking.FindingText;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>The sites were as far apart as the topology says, all the time.</summary>
+/// <summary>The round-trip latency between sites was what the topology says, all the time.</summary>
 internal sealed class Distances : IChecker
 {
     private const string Property = "distance";
+    private const string Source = "round trips";
 
-    // Nodes that are down do not answer; about once a second, all others are measured.
+    // Every node that answers is measured about once a second.
     private static readonly TimeSpan LongestGap = TimeSpan.FromSeconds(10);
+
+    // A busy machine delays many packets, but not the fastest one by this much beyond twice the distance.
+    private static readonly TimeSpan Slack = TimeSpan.FromMilliseconds(10);
 
     public IEnumerable<Finding> Check(Trial trial)
     {
-        var (topology, history) = (trial.Scenario.Topology, trial.History);
-        if (topology.Distances.Count == 0 || history.Began(Phase.Load) is not { } began)
+        var history = trial.History;
+        if (trial.Scenario.Topology.Distances.Count == 0 || history.Began(Phase.Load) is not { } began)
         {
             return [];
         }
 
+        var load = new Span(began, history.Began(Phase.FinalRead) ?? history.Of<RunEnded>().LastOrDefault()?.At ?? began);
+        var links = Measure(trial, began);
+        var faults = FaultSpan.All(history);
+        var doubts = links.Select(link => Doubt(link, load, faults)).OfType<Evidence>().ToList();
+
+        var figures = links.Where(link => link.Trips.Count > 0).SelectMany(FiguresOf);
+        if (doubts.Count == 0)
+        {
+            return [Passed(Property, $"The sites were as far apart as asked: {List(links.Select(Describe))}.", figures)];
+        }
+
+        var statement = $"The sites were not always as far apart as asked: {List(doubts.Select(doubt => doubt.Text))}.";
+        Reason reason = links.Exists(link => link.Trips.Count == 0)
+            ? new("This machine may be unable to delay packets.", "The command doctor shows whether it has a packet queue.")
+            : new("The measurements don't show that KafkaChaos delayed every packet as asked.", Reason.Again);
+        return [Inconclusive(Property, statement, figures, doubts).For(RunCauses.Of(history) ?? reason)];
+    }
+
+    private static List<Link> Measure(Trial trial, TimeSpan began)
+    {
+        var topology = trial.Scenario.Topology;
         var siteOf = topology.Nodes.ToDictionary(node => node.Name, topology.DomainOf);
-        var trips = history.Of<RoundTripMeasured>().Where(trip => trip.Measured >= began && siteOf.ContainsKey(trip.To)).ToLookup(trip => (siteOf.GetValueOrDefault(trip.From, trip.From), siteOf[trip.To]));
-        var end = history.Began(Phase.FinalRead) ?? history.Of<RunEnded>().LastOrDefault()?.At ?? began;
-        var all = topology.Distances
-            .Where(distance => siteOf.ContainsValue(distance.Other) && (distance.IsOfClients || siteOf.ContainsValue(distance.One)))
-            .Select(distance => (distance, Trips: trips[(distance.One, distance.Other)].Concat(trips[(distance.Other, distance.One)]).ToList())).ToList();
-        var doubts = all.Select(one => Doubt(one.distance, one.Trips, end)).OfType<Evidence>().ToList();
-        var figures = all.Where(one => one.Trips.Count > 0).SelectMany(one => new[] { Milliseconds($"{one.distance} median", Median(one.Trips)), Milliseconds($"{one.distance} shortest", one.Trips.Min(trip => trip.Took)) });
+        var trips = trial.History.Of<RoundTripMeasured>()
+            .Where(trip => trip.Measured >= began && siteOf.ContainsKey(trip.To))
+            .ToLookup(trip => (siteOf.GetValueOrDefault(trip.From, trip.From), siteOf[trip.To]));
         return
         [
-            doubts.Count == 0
-                ? FindingText.Passed(Property, $"The sites were as far apart as asked: {FindingText.List(all.Select(Told))}.", figures)
-                : FindingText.Inconclusive(Property, $"The sites were not always as far apart as asked: {FindingText.List(doubts.Select(doubt => doubt.Text))}.", figures, doubts)
-                    .For(RunCauses.Of(history) ?? (all.Exists(one => one.Trips.Count == 0) ? new("This machine may be unable to delay packets.", "The command doctor shows whether it has a packet queue.") : new("KafkaChaos didn't delay every packet between them.", "Run the scenario again."))),
+            .. from distance in topology.Distances
+               where siteOf.ContainsValue(distance.Other) && (distance.IsOfClients || siteOf.ContainsValue(distance.One))
+               let both = trips[(distance.One, distance.Other)].Concat(trips[(distance.Other, distance.One)])
+               select new Link(distance, [.. both.OrderBy(trip => trip.Measured)]),
         ];
     }
 
-    private static string Told((SiteDistance Distance, List<RoundTripMeasured> Trips) one) =>
-        $"{one.Distance} {FindingText.Milliseconds(one.Distance.RoundTrip)} (measured {FindingText.Milliseconds(Median(one.Trips))})";
-
-    private static Evidence? Doubt(SiteDistance distance, List<RoundTripMeasured> trips, TimeSpan end)
+    private static Evidence? Doubt(Link link, Span load, IReadOnlyList<FaultSpan> faults)
     {
-        var (last, shortest) = (trips.Select(trip => trip.Measured).DefaultIfEmpty().Max(), trips.MinBy(trip => trip.Took));
-        return shortest is null ? new(null, "round trips", $"{distance} was never measured")
-            : shortest.Took < distance.RoundTrip ? new(shortest.Measured, "round trips", $"{distance} was only {FindingText.Milliseconds(shortest.Took)} at {FindingText.Seconds(shortest.Measured)}") { On = [shortest] }
-            : last < end - LongestGap ? new(last, "round trips", $"{distance} was last measured at {FindingText.Seconds(last)}")
+        var (distance, trips) = link;
+        if (trips.MinBy(trip => trip.Took) is not { } fastest)
+        {
+            return new(null, Source, $"{distance} was never measured");
+        }
+
+        if (fastest.Took < distance.RoundTrip)
+        {
+            var text = $"{distance} was only {Milliseconds(fastest.Took)} at {Seconds(fastest.Measured)}";
+            return new(fastest.Measured, Source, text) { On = [fastest] };
+        }
+
+        var last = trips[^1].Measured;
+        if (last < load.To - LongestGap)
+        {
+            return new(last, Source, $"{distance} was last measured at {Seconds(last)}");
+        }
+
+        // A fault may keep a site from answering, or slow it down.
+        var times = trips.Select(trip => trip.Measured).ToList();
+        var gaps = times.Prepend(load.From).Zip(times, (from, to) => new Span(from, to));
+        if (gaps.Where(gap => TimeWithoutFault(gap, faults) > LongestGap).ToList() is [var unmeasured, ..])
+        {
+            var text = $"{distance} was not measured from {Seconds(unmeasured.From)} to {Seconds(unmeasured.To)}";
+            return new(unmeasured.From, Source, text);
+        }
+
+        var hasUndisturbedTrip = trips.Any(trip => !faults.Any(fault => IsInEffect(fault, trip.Measured)));
+        return hasUndisturbedTrip && fastest.Took > (2 * distance.RoundTrip) + Slack
+            ? new(fastest.Measured, Source, $"{distance} was never less than {Milliseconds(fastest.Took)}") { On = [fastest] }
             : null;
     }
 
-    private static TimeSpan Median(List<RoundTripMeasured> trips) => trips.Select(trip => trip.Took).Order().ElementAt(trips.Count / 2);
+    /// <summary>The longest part of a span in which no fault was in effect.</summary>
+    private static TimeSpan TimeWithoutFault(Span span, IReadOnlyList<FaultSpan> faults)
+    {
+        var marks = faults.SelectMany(fault => new[] { fault.From, fault.Until ?? span.To })
+            .Where(at => at > span.From && at < span.To)
+            .Order()
+            .ToList();
+        return marks.Prepend(span.From)
+            .Zip(marks.Append(span.To), (from, to) => faults.Any(fault => IsInEffect(fault, from)) ? TimeSpan.Zero : to - from)
+            .Max();
+    }
 
-    private static Figure Milliseconds(string name, TimeSpan time) => new(name, Math.Round(time.TotalMilliseconds, 3), "ms");
+    private static bool IsInEffect(FaultSpan fault, TimeSpan at) => fault.From <= at && !(fault.Until <= at);
+
+    private static string Describe(Link link) =>
+        $"{link.Distance} {Milliseconds(link.Distance.RoundTrip)} (measured {Milliseconds(link.Median)})";
+
+    private static IEnumerable<Figure> FiguresOf(Link link) =>
+    [
+        new($"{link.Distance} median", Math.Round(link.Median.TotalMilliseconds, 3), "ms"),
+        new($"{link.Distance} shortest", Math.Round(link.Trips.Min(trip => trip.Took).TotalMilliseconds, 3), "ms"),
+    ];
+
+    /// <summary>A pair of sites, with the round trips between them in the order of their measurement.</summary>
+    private sealed record Link(SiteDistance Distance, IReadOnlyList<RoundTripMeasured> Trips)
+    {
+        public TimeSpan Median => Trips.Select(trip => trip.Took).Order().ElementAt(Trips.Count / 2);
+    }
 }

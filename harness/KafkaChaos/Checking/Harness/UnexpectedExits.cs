@@ -3,42 +3,88 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>No process ended that nobody ended: what follows such an end cannot be put down to the steps alone. And the engine told of every end that a step brought: else it would not have told of others.</summary>
+/// <summary>
+/// No process exited unless a step caused it, because what follows another exit can't be put down to the steps.
+/// That is only known if Docker reported until the end, and reported every exit that a step did cause.
+/// </summary>
 internal sealed class UnexpectedExits : IChecker
 {
     private const string Property = "unexpected-exits";
+    private const int MostNamed = 4;
+
+    private static readonly Reason Incomplete = new("Docker's events are incomplete.", Reason.Again);
 
     public IEnumerable<Finding> Check(Trial trial)
     {
         var timeline = Timeline.Of(trial);
         var unexpected = All(trial, timeline);
-        var evidence = unexpected.Select(exit => new Evidence(exit.At, "engine", $"process of {exit.Node} exited: {exit.Detail}") { On = [exit] });
+        var unreported = Untold(trial, timeline).ToList();
+        var gap = GapInEvents(trial, timeline);
+
+        var finding = unexpected.Count > 0 ? Unexpected(trial, unexpected)
+            : unreported.Count > 0 ? Unreported(unreported)
+            : gap is not null ? EndedEarly(trial, gap)
+            : FindingText.Passed(Property, AllExpected(trial, timeline.Exits.Count));
         Figure[] figures = [new("exits", timeline.Exits.Count, "exits"), new("unexpected", unexpected.Count, "exits")];
-        if (unexpected.Count > 0)
-        {
-            var told = FindingText.List(unexpected.Take(4).Select(exit => $"{exit.Node} at {FindingText.Seconds(exit.At)} ({exit.Detail})"));
-            return [FindingText.Inconclusive(Property, $"{FindingText.Count(unexpected.Count, "process exit")} {(unexpected.Count == 1 ? "was" : "were")} not caused by a step: {told}.", figures, evidence).For(Casualties.Of(trial).Of(TimeSpan.Zero, TimeSpan.MaxValue) ?? new($"{unexpected[0].Node} ended by itself, so what followed may not be the effect of a step.", $"Read logs/{unexpected[0].Node}.log.")) with { Nodes = [.. unexpected.Select(exit => exit.Node).Distinct()] }];
-        }
-
-        if (Untold(trial, timeline).ToList() is { Count: > 0 } untold)
-        {
-            return [FindingText.Inconclusive(Property, $"Docker did not report the exit of {FindingText.List(untold.Take(4).Select(one => $"{one.Node} ({FindingText.Fault(one.Fault)} at {FindingText.Seconds(one.Effect)})"))}, so it may have missed others.", figures,
-                untold.Select(one => new Evidence(one.Effect, "engine", $"no exit of {one.Node} after its {FindingText.Fault(one.Fault)}") { On = [one] })).For(new("Docker's events are incomplete.", Reason.Again))];
-        }
-
-        return [FindingText.Passed(Property, trial.History.Of<NodeProcess>().Any()
-            ? timeline.Exits.Count switch
-            {
-                0 => "No process exited.",
-                1 => "The only process exit was caused by a step or happened during startup.",
-                var count => $"All {FindingText.Count(count)} process exits were caused by a step or happened during startup.",
-            }
-            : "The history does not say when processes started or exited.", figures)];
+        return [finding with { Figures = figures }];
     }
 
-    /// <summary>Ends of processes, from the warm-up on, that no step and no start explains.</summary>
+    /// <summary>The exits, from the warm-up on, that no step and no start explains.</summary>
     public static IReadOnlyList<NodeProcess> All(Trial trial, Timeline timeline) =>
-        [.. timeline.Exits.Where(exit => exit.At >= timeline.Warming && !WasKilled(trial, timeline, exit) && !WasStarting(trial, exit))];
+        [.. timeline.Exits.Where(exit => exit.At >= timeline.Warming && !IsExpected(trial, timeline, exit))];
+
+    // No step uses the OOM killer, so such an exit is unexpected even while a step stops or starts the node.
+    private static bool IsExpected(Trial trial, Timeline timeline, NodeProcess exit) => exit.OomKilled != true
+        && (WasKilled(trial, timeline, exit) || WasStarting(trial, exit) || ExitCauses.Of(trial.History, exit) == ExitCause.Fault);
+
+    // A run that ends early stops listening early, and the check `completed` reports that.
+    private static ObserverGap? GapInEvents(Trial trial, Timeline timeline) =>
+        timeline.ObserverGaps.IsKnown && trial.History.Of<RunEnded>().Any(end => end.How == RunEnd.Completed)
+            ? timeline.ObserverGaps.Blind.Find(gap => gap.Observer == Observers.Engine)
+            : null;
+
+    private static Finding Unexpected(Trial trial, IReadOnlyList<NodeProcess> exits)
+    {
+        var count = $"{FindingText.Count(exits.Count, "process exit")} {(exits.Count == 1 ? "was" : "were")}";
+        var named = exits.Take(MostNamed).Select(exit => $"{exit.Node} at {FindingText.Seconds(exit.At)} ({exit.Detail})");
+        var evidence = exits.Select(exit =>
+            new Evidence(exit.At, "engine", $"process of {exit.Node} exited: {exit.Detail}") { On = [exit] });
+        var reason = Casualties.Of(trial).Of(TimeSpan.Zero, TimeSpan.MaxValue) ?? new(
+            $"{exits[0].Node} ended by itself, so what followed may not be the effect of a step.",
+            $"Read logs/{exits[0].Node}.log.");
+        var statement = $"{count} not caused by a step: {FindingText.List(named)}.";
+        return FindingText.Inconclusive(Property, statement, evidence: evidence).For(reason) with
+        {
+            Nodes = [.. exits.Select(exit => exit.Node).Distinct()],
+        };
+    }
+
+    private static Finding Unreported(List<FaultApplied> faults)
+    {
+        var named = faults.Take(MostNamed)
+            .Select(fault => $"{fault.Node} ({FindingText.Fault(fault.Fault)} at {FindingText.Seconds(fault.Effect)})");
+        var evidence = faults.Select(fault =>
+            new Evidence(fault.Effect, "engine", $"no exit of {fault.Node} after its {FindingText.Fault(fault.Fault)}") { On = [fault] });
+        var statement = $"Docker did not report the exit of {FindingText.List(named)}, so it may have missed others.";
+        return FindingText.Inconclusive(Property, statement, evidence: evidence).For(Incomplete);
+    }
+
+    private static Finding EndedEarly(Trial trial, ObserverGap gap)
+    {
+        var end = trial.History.Of<ObserverEnded>().LastOrDefault(ended => ended.Observer == Observers.Engine)
+            ?? (HistoryEvent)trial.History.Of<RunEnded>().Last();
+        var statement = $"Docker's events are only known until {FindingText.Seconds(gap.From)}, so an exit may be missing.";
+        return FindingText.Inconclusive(Property, statement, evidence: [new(gap.From, "engine", $"{gap}") { On = [end] }])
+            .For(Incomplete);
+    }
+
+    private static string AllExpected(Trial trial, int exits) => exits switch
+    {
+        _ when !trial.History.Of<NodeProcess>().Any() => "The history does not say when processes started or exited.",
+        0 => "No process exited.",
+        1 => "The only process exit was caused by a step or happened during startup.",
+        _ => $"All {FindingText.Count(exits)} process exits were caused by a step or happened during startup.",
+    };
 
     /// <summary>Faults that ended a process for certain, and of whose end nothing was told before the next one on that node. A process may live on with a full disk.</summary>
     private static IEnumerable<FaultApplied> Untold(Trial trial, Timeline timeline)
@@ -62,8 +108,18 @@ internal sealed class UnexpectedExits : IChecker
     private static bool WasKilled(Trial trial, Timeline timeline, NodeProcess exit)
     {
         var request = Requests(trial, exit.Node).LastOrDefault(one => one.At <= exit.At + Timeline.ClockTolerance);
-        return request is not null && request.Fault.EndsProcesses()
-            && !timeline.Exits.Any(other => other.Node == exit.Node && other.At < exit.At && other.At >= request.At - Timeline.ClockTolerance);
+        if (request is null || !request.Fault.EndsProcesses())
+        {
+            return false;
+        }
+
+        // A request alone ends nothing: a process that outlived a failed kill exited for another reason.
+        var hasFailed = request.Fault.EndsProcessesAtOnce() && trial.History.Of<FaultFailed>().Any(failed =>
+            (failed.Step, failed.Fault, failed.Node) == (request.Step, request.Fault, exit.Node)
+            && failed.At + Timeline.ClockTolerance < exit.At);
+        var hasExitedBefore = timeline.Exits.Any(other =>
+            other.Node == exit.Node && other.At < exit.At && other.At >= request.At - Timeline.ClockTolerance);
+        return !hasFailed && !hasExitedBefore;
     }
 
     /// <summary>A supervised start starts a node again that exits because its last session still stands.</summary>

@@ -84,7 +84,7 @@ internal sealed class Controller : IChecker
             var statement = isLate ? $"The failover took too long: {change} {when}.{But(doubt)}" : $"{change} {when}.";
             Figure[] figures =
             [
-                FindingText.Figure("time", took.Most),
+                FindingText.Figure("time", took.Most, FigureIds.ControllerElectionTime),
                 FindingText.Figure("time at least", took.Least),
                 new("old epoch", before.Epoch, "epoch"),
                 new("new epoch", successor.Epoch, "epoch"),

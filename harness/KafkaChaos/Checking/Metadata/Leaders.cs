@@ -177,8 +177,8 @@ internal sealed class Leaders : IChecker
             Kept,
             .. from failover in _failovers
                where failover.Took is not null
-               select FindingText.Figure($"{failover.Partition} elected", failover.Took!.Value.Most),
-            FindingText.Figure("slowest", Slowest),
+               select FindingText.Figure($"{failover.Partition} elected", failover.Took!.Value.Most, FigureIds.LeaderElectionTime),
+            FindingText.Figure("slowest", Slowest, FigureIds.SlowestLeaderElection),
         ];
 
         private Evidence Shown(PartitionFailover failover)

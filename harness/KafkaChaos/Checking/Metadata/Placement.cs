@@ -37,9 +37,34 @@ internal sealed class Placement : IChecker
         }
 
         Figure[] figures = [new("partitions", partitions.Count, "partitions"), new("misplaced", evidence.Count, "partitions")];
-        return [evidence.Count == 0
-            ? FindingText.Passed(Property, $"Every partition has its replicas {Meant(topology)}.", figures)
-            : FindingText.Failed(Property, $"{FindingText.Count(evidence.Count)} of {FindingText.Count(partitions.Count, "partition")} {(evidence.Count == 1 ? "is" : "are")} in the wrong place: {evidence[0].Text}.", figures, evidence)];
+        if (evidence.Count > 0)
+        {
+            var count = $"{FindingText.Count(evidence.Count)} of {FindingText.Count(partitions.Count, "partition")}";
+            var statement = $"{count} {(evidence.Count == 1 ? "is" : "are")} in the wrong place: {evidence[0].Text}.";
+            return [FindingText.Failed(Property, statement, figures, evidence)];
+        }
+
+        if (partitions.Select(partition => Reassigned(timeline, partition)).OfType<Evidence>().ToList() is [var first, ..] moved)
+        {
+            var reason = new Reason("Replicas were reassigned after KafkaChaos had read them.", Reason.Again);
+            var statement = $"KafkaChaos doesn't know where the replicas are now: {first.Text}.";
+            return [FindingText.Inconclusive(Property, statement, figures, moved).For(reason)];
+        }
+
+        return [FindingText.Passed(Property, $"Every partition has its replicas {Meant(topology)}.", figures)];
+    }
+
+    // The assignment is read once, before the load. The ISR is polled until the end, and shows if it is out of date.
+    private static Evidence? Reassigned(Timeline timeline, PartitionName partition)
+    {
+        if (timeline.StateAt(partition, timeline.End) is not { } state || state.InSync.All(partition.Replicas!.Contains))
+        {
+            return null;
+        }
+
+        var text = $"{partition} has the ISR [{string.Join(", ", state.InSync)}], "
+            + $"but had the replicas [{string.Join(", ", partition.Replicas!)}]";
+        return new(state.At, timeline.SourcesAt(state.At).ReplicasOf(partition.Topic), text) { On = [state] };
     }
 
     private static string? OtherThanPlaced(Topology topology, PartitionName one, IReadOnlyList<string> row)

@@ -28,7 +28,7 @@ internal sealed partial class QuorumEvidence
     {
         var effect = _outcome.SinceFault.From;
         var seenAfter = Bracket.From(effect, successor.Seen.Since, successor.Seen.At);
-        Figures.Add(FindingText.Figure("leader seen after", seenAfter.Most));
+        Figures.Add(FindingText.Figure("leader seen after", seenAfter.Most, FigureIds.QuorumLeaderSeen));
         Figures.Add(FindingText.Figure("leader seen after at least", seenAfter.Least));
         AddEpoch("old epoch", _outcome.LeaderBefore!.Epoch);
         AddEpoch("new epoch", successor.Epoch);
@@ -48,7 +48,7 @@ internal sealed partial class QuorumEvidence
         {
             var through = accepted.Session is { } member ? $" through {member}" : "";
             var source = _timeline.SourcesAt(accepted.At).Probe + through;
-            Figures.Add(FindingText.Figure("election-time", accepted.At - writes.From));
+            Figures.Add(FindingText.Figure("election-time", accepted.At - writes.From, FigureIds.QuorumElectionTime));
             Evidence.Add(new(accepted.At, source, $"{Describe(accepted)}, succeeded") { On = [accepted] });
         }
         else if (writes.Tried is [var first, ..])

@@ -56,7 +56,7 @@ internal sealed class QuorumWindows : IChecker
         var expired = trial.History.Of<SessionExpired>().ToList();
         Figure[] figures =
         [
-            FindingText.Figure("longest", longest.Length), FindingText.Figure("trailing", windows[^1].Length), FindingText.Figure("usual", usual), FindingText.Figure("longest across all members", alone.Length),
+            FindingText.Figure("longest", longest.Length, FigureIds.LongestQuorumGap), FindingText.Figure("trailing", windows[^1].Length), FindingText.Figure("usual", usual), FindingText.Figure("longest across all members", alone.Length),
             new("windows", notable.Count, "windows"), new("succeeded", done.Count, "writes"), new("not succeeded", failed, "writes"),
             .. Bound(trial, began, ended), new("sessions expired", expired.Count, "sessions"),
         ];

@@ -170,7 +170,7 @@ internal sealed class Recovery : IChecker
                 .ToList();
             var statement = verdict == Verdict.Passed ? InTime(took.Most) : TooLate(took.Most, lastChanges);
             Figure[] figures =
-                [FindingText.Figure("recovery-time", took.Most), FindingText.Figure("recovery-time at least", took.Least)];
+                [FindingText.Figure("recovery-time", took.Most, FigureIds.RecoveryTime), FindingText.Figure("recovery-time at least", took.Least)];
             var last = new Evidence(at, timeline.SourcesAt(at).Recovery, "the last of them was back")
             {
                 On = [undo, .. lastChanges],

@@ -65,7 +65,7 @@ internal sealed class Lost : IChecker
         }
 
         var span = lost > 0 ? last - first : TimeSpan.Zero;
-        figures.InsertRange(0, [new("acknowledged", ledger.Acknowledged, "records"), new("lost", lost, "records"), new("cut off at the tail", tail, "records"), FindingText.Figure("lost span", span)]);
+        figures.InsertRange(0, [new("acknowledged", ledger.Acknowledged, "records"), new("lost", lost, "records") { Id = FigureIds.LostRecords }, new("cut off at the tail", tail, "records"), FindingText.Figure("lost span", span)]);
         var allowed = trial.Expect.Lost!;
 
         // A limit above nothing is there for those to whom less was promised.

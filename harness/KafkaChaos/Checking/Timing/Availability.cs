@@ -76,7 +76,7 @@ internal sealed class Availability : IChecker
 
     private static Figure[] FiguresOf(ProducerPauses pauses) =>
     [
-        FindingText.Figure($"{pauses.Writer.Name} unavailable", pauses.Longest.Length),
+        FindingText.Figure($"{pauses.Writer.Name} unavailable", pauses.Longest.Length, FigureIds.WritePause),
         FindingText.Figure($"{pauses.Writer.Name} until the first", pauses.All.First().Length),
         FindingText.Figure($"{pauses.Writer.Name} after the last", pauses.Last.Length),
     ];

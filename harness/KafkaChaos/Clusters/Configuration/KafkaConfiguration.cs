@@ -65,7 +65,8 @@ internal static class KafkaConfiguration
         };
         string[] users = [.. security?.NewUsersOf(topology) ?? []];
         // Kafka's tool costs a second of processor time, so it runs only where it writes more than an identity and the default metadata version.
-        var formatted = node.IsController && (MigrationConfiguration.IsFor(topology) || users.Length > 0 || VersionRule.FeaturesFromFormatting.HoldsFor(image.Software));
+        var needsFeatures = VersionRule.FeaturesFromFormatting.Holds(image.Version ?? topology.Kafka!.Version);
+        var formatted = node.IsController && (MigrationConfiguration.IsFor(topology) || users.Length > 0 || needsFeatures);
         if (kraft && !formatted)
         {
             // A disk that is replaced in the middle of a migration keeps the old form: with the new one there is no way back to ZooKeeper.

@@ -210,6 +210,9 @@ public sealed class Cluster : ICluster, IMigration
 
     public string MeansOf(Fault fault) => DockerMeans.Of(fault, OneInstant is not null, (Power as HostPower)?.Hosts ?? []);
 
+    Histories.Injector ICluster.InjectorOf(Fault fault) =>
+        DockerMeans.InjectorOf(fault, OneInstant is not null, (Power as HostPower)?.Hosts ?? []);
+
     void IMigration.Put(INode node, MigrationStage stage)
     {
         ((ClusterNode)node).Migrate(stage);

@@ -62,6 +62,8 @@ public sealed class ClusterNode : INode
 
     string INode.Software => Image.Software;
 
+    string? INode.Version => Image.Version;
+
     IReadOnlyList<string> INode.ClassPath => Image.ClassPath;
 
     IReadOnlyList<string> INode.ArchiveFlags => Image.ArchiveFlags;

@@ -69,12 +69,13 @@ internal static class KeptCluster
     /// <returns>Null for a controller that is no broker, which no client can ask.</returns>
     private static NextStep? Question(Cluster cluster, ClusterNode node) => node.Node switch
     {
-        { IsBroker: true } => new("List the topics", $"{ToolOf(node.Image.Software)} --bootstrap-server {cluster.Bootstrap}{(cluster.Logins is null ? "" : $" --command-config {SecurityConfiguration.ClientFile}")} --describe"),
+        { IsBroker: true } => new("List the topics", $"{ToolOf(node.Image.Version ?? cluster.Topology.Kafka!.Version)} --bootstrap-server {cluster.Bootstrap}{(cluster.Logins is null ? "" : $" --command-config {SecurityConfiguration.ClientFile}")} --describe"),
         { Kind: NodeKind.ZooKeeper } => new("List the znodes", $"org.apache.zookeeper.ZooKeeperMain -server {node.Endpoint} ls -R /"),
         _ => null,
     };
 
-    private static string ToolOf(string software) => VersionRule.TopicCommandInTools.HoldsFor(software) ? "org.apache.kafka.tools.TopicCommand" : "kafka.admin.TopicCommand";
+    private static string ToolOf(string version) =>
+        VersionRule.TopicCommandInTools.Holds(version) ? "org.apache.kafka.tools.TopicCommand" : "kafka.admin.TopicCommand";
 
     // Of a class path, a shell would make a list of files.
     private static string Word(string argument) => argument.Contains('*') ? NodeConfiguration.Quoted(argument) : argument;

@@ -9,7 +9,13 @@ namespace KafkaChaos.Clusters;
 /// <param name="tell">Told each start and end.</param>
 internal sealed class ProcessFeed(DockerEngine engine, RunIdentity run, Action<ProcessEvent> tell)
 {
+    private const long KilledBySigkill = 137;
+
+    // Docker reports the OOM kill of any process in a container. Only one right before the exit was the node's own.
+    private static readonly TimeSpan OomWindow = TimeSpan.FromSeconds(5);
+
     // By node.
+    private readonly Dictionary<string, DateTimeOffset> _lastOom = [];
     private readonly HashSet<string> _running = [];
     private readonly HashSet<string> _lost = [];
 
@@ -38,33 +44,52 @@ internal sealed class ProcessFeed(DockerEngine engine, RunIdentity run, Action<P
     private Dictionary<string, IDictionary<string, bool>> Filters() => new()
     {
         ["type"] = new Dictionary<string, bool> { ["container"] = true },
-        ["event"] = new Dictionary<string, bool> { ["start"] = true, ["die"] = true },
+        ["event"] = new Dictionary<string, bool> { ["start"] = true, ["die"] = true, ["oom"] = true },
         // By labels: a node that is replaced gets another container.
         ["label"] = new Dictionary<string, bool> { [$"{RunIdentity.RunLabel}={run.Id}"] = true, [RunIdentity.NodeLabel] = true },
     };
 
-    private void Take(Message message)
+    /// <summary>Takes one of Docker's events.</summary>
+    internal void Take(Message message)
     {
-        var (node, started) = (message.Actor.Attributes[RunIdentity.NodeLabel], message.Action == "start");
-        if (started)
+        var node = message.Actor.Attributes[RunIdentity.NodeLabel];
+        var ticks = (message.TimeNano ?? 0) / TimeSpan.NanosecondsPerTick;
+        var at = engine.OnThisMachine(DateTimeOffset.UnixEpoch.AddTicks(ticks));
+        switch (message.Action)
         {
-            _running.Add(node);
-            _lost.Remove(node);
+            case "oom":
+                _lastOom[node] = at;
+                break;
+            case "start":
+                _running.Add(node);
+                _lost.Remove(node);
+                _lastOom.Remove(node);
+                tell(new ProcessEvent(node, true, at, "running"));
+                break;
+            default:
+                _running.Remove(node);
+                engine.Presence.Ended(node);
+
+                // An engine that comes back may report an exit that the loss of its host has told already.
+                if (!_lost.Remove(node))
+                {
+                    tell(Exit(node, at, message));
+                }
+
+                break;
         }
-        else
+    }
+
+    private ProcessEvent Exit(string node, DateTimeOffset at, Message message)
+    {
+        if (!message.Actor.Attributes.TryGetValue("exitCode", out var text)
+            || !long.TryParse(text, CultureInfo.InvariantCulture, out var code))
         {
-            _running.Remove(node);
-            engine.Presence.Ended(node);
+            return new ProcessEvent(node, false, at, "exit code unknown");
         }
 
-        // An engine that comes back may tell the end that it did not live to see.
-        if (started || !_lost.Remove(node))
-        {
-            tell(new ProcessEvent(
-                node,
-                started,
-                engine.OnThisMachine(DateTimeOffset.UnixEpoch.AddTicks((message.TimeNano ?? 0) / TimeSpan.NanosecondsPerTick)),
-                message.Actor.Attributes.TryGetValue("exitCode", out var code) ? $"exit code {code}" : "running"));
-        }
+        var oomKilled = code == KilledBySigkill && _lastOom.TryGetValue(node, out var oom) && at - oom <= OomWindow;
+        var detail = oomKilled ? $"exit code {text}, out of memory" : $"exit code {text}";
+        return new ProcessEvent(node, false, at, detail) { ExitCode = code, OomKilled = oomKilled };
     }
 }

@@ -52,6 +52,7 @@ internal static class HistoryRules
         QuorumRead { Invoked: { } invoked } read => Order(("invoked", invoked), ("at", read.At)),
         SessionRead read => Order(("invoked", read.Invoked), ("at", read.At)),
         FaultApplied fault => Order(("sent", fault.Sent), ("seen", fault.Seen)),
+        WaitTimedOut wait => Order(("from", wait.From), ("to", wait.To)),
         MemberRole role => Order(("since", role.Since), ("at", role.At)),
         BrokerRegistration registration => Order(("since", registration.Since), ("at", registration.At)),
         ControllerSeen controller => Order(("since", controller.Since), ("at", controller.At)),

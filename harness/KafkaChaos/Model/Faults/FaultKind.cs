@@ -62,18 +62,18 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
         new(Fault.Kill, "kill", "The processes crash; the kernel closes their connections.", NodeState.Dead, NodeState.Paused, Ability.None)
         { Noun = "kill", Did = "killed", Done = "was killed", Already = "is down", Undo = Fault.Start, Prefers = Ability.OneInstant, Running = true, IsAbrupt = true },
         new(Fault.Start, "start", "The undo of kill and stop.", NodeState.Well, NodeState.Dead, Ability.None)
-        { Noun = "start", Did = "started", Done = "was started again and serves", Turn = 5, Running = false, NotWhile = Frozen },
+        { Noun = "start", Did = "started", Done = "was started again", Turn = 5, Running = false, NotWhile = Frozen },
         new(Fault.Stop, "stop", "A controlled shutdown.", NodeState.Dead, NodeState.Paused, Ability.None)
         { Noun = "shutdown", Did = "stopped", Done = "was stopped", Already = "is down", Undo = Fault.Start, Running = true, NotWhile = NodeState.Paused },
         new(Fault.Pause, "pause", "The processes freeze; connections stay open.", NodeState.Paused, NodeState.Well, Ability.None)
         { Noun = "pause", Did = "paused", Done = "was frozen", Already = "is paused", Undo = Fault.Resume, Prefers = Ability.OneInstant, Running = true, IsAbrupt = true, IsSilent = true },
         new(Fault.Resume, "resume", "The undo of pause.", NodeState.Well, NodeState.Paused, Ability.None)
-        { Noun = "resume", Did = "resumed", Done = "runs on and serves", Turn = 1, Prefers = Ability.OneInstant },
+        { Noun = "resume", Did = "resumed", Done = "runs on", Turn = 1, Prefers = Ability.OneInstant },
         // A machine that is off has no process that is dead or paused: power-on starts it.
         new(Fault.PowerOff, "power-off", "The machine vanishes: silence on the network, and what was not fsynced is gone.", NodeState.Off, NodeState.Paused | NodeState.Dead, Ability.OneInstant | Ability.Network | Ability.Disks)
         { Noun = "power loss", Did = "powered off", Done = "lost power", Already = "is off", Undo = Fault.PowerOn, IsAbrupt = true, IsSilent = true, TakesData = true },
         new(Fault.PowerOn, "power-on", "The undo of power-off.", NodeState.Well, NodeState.Off, Ability.OneInstant | Ability.Network | Ability.Disks)
-        { Noun = "power-on", Did = "powered on", Done = "has power again and serves", Turn = 3 },
+        { Noun = "power-on", Did = "powered on", Done = "has power again", Turn = 3 },
         new(Fault.Isolate, "isolate", "Packets between the target and others are dropped.", NodeState.Isolated, NodeState.Well, Ability.Network)
         { Noun = "network partition", Did = "isolated", Done = "is isolated", Already = "is isolated at least so", Undo = Fault.Heal, IsAbrupt = true, IsSilent = true },
         new(Fault.Slow, "slow", "Packets between the target and others are delayed, lost or limited.", NodeState.Slow, NodeState.Well, Ability.Network)
@@ -86,17 +86,17 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
         new(Fault.Empty, "empty", "The undo of fill-disk.", NodeState.Well, NodeState.Full | NodeState.Dead, Ability.Disks)
         { Noun = "disk cleanup", Did = "emptied", Done = "has room on its disk again", Turn = 4, NotWhile = Frozen },
         new(Fault.Wipe, "wipe", "The data is lost; the node comes back empty.", NodeState.Well, NodeState.Full | NodeState.Paused, Ability.Disks)
-        { Noun = "disk wipe", Did = "wiped", Done = "lost its data and serves", BeginsWith = Fault.Stop, Running = true, NotWhile = NodeState.Paused, TakesData = true },
+        { Noun = "disk wipe", Did = "wiped", Done = "lost its data", BeginsWith = Fault.Stop, Running = true, NotWhile = NodeState.Paused, TakesData = true },
         new(Fault.Restart, "restart", "Stopped and started again, on the same disk.", NodeState.Well, NodeState.Paused, Ability.None)
-        { Noun = "restart", Did = "restarted", Done = "was restarted and serves", BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused },
+        { Noun = "restart", Did = "restarted", Done = "was restarted", BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused },
         new(Fault.HardRestart, "hard-restart", "Killed and started again at once, on the same disk, as a supervisor does after a crash.", NodeState.Well, NodeState.Paused, Ability.None)
-        { Noun = "hard restart", Did = "hard-restarted", Done = "crashed, was started again and serves", BeginsWith = Fault.Kill, IsRolling = true, Prefers = Ability.OneInstant, Running = true },
+        { Noun = "hard restart", Did = "hard-restarted", Done = "crashed, was started again", BeginsWith = Fault.Kill, IsRolling = true, Prefers = Ability.OneInstant, Running = true },
         new(Fault.Upgrade, "upgrade", "Replaced by a newer version, on the same disk.", NodeState.Well, NodeState.Paused, Ability.Releases)
-        { Noun = "upgrade", Did = "upgraded", Done = "was upgraded and serves", BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused },
+        { Noun = "upgrade", Did = "upgraded", Done = "was upgraded", BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused },
         new(Fault.Downgrade, "downgrade", "Replaced by an older version, on the same disk.", NodeState.Well, NodeState.Paused, Ability.Releases)
-        { Noun = "downgrade", Did = "downgraded", Done = "was downgraded and serves", BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused },
+        { Noun = "downgrade", Did = "downgraded", Done = "was downgraded", BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused },
         new(Fault.Migrate, "migrate", "One step of the way from ZooKeeper to KRaft, or back: nodes restart with other settings, and Kafka confirms it.", NodeState.Well, NodeState.Paused, Ability.Releases)
-        { Noun = "migration", Did = "migrated", Done = "was restarted for the migration and serves", BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused },
+        { Noun = "migration", Did = "migrated", Done = "was restarted for the migration", BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused },
         new(Fault.Finalize, "finalize", "Raises the level of KRaft's metadata, as the last step of an upgrade does.", NodeState.Well, NodeState.Well, Ability.None)
         { Noun = "finalization", Did = "raised the metadata level of", Done = "has a higher metadata level", Running = true, NotWhile = Frozen },
     ];

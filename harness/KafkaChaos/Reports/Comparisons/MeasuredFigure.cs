@@ -12,17 +12,17 @@ internal sealed record MeasuredFigure(string Name, double Value, [property: Json
     public string Unit => Scale.Name;
 
     // Of several figures of a finding, such as one for each partition, the slowest counts.
-    private static readonly (string Property, string Figure, string Name, Scale Scale)[] Known =
+    private static readonly (string Property, string Id, string Name, Scale Scale)[] Known =
     [
-        ("lost", "lost", "Acknowledged records lost", Scale.Records),
-        ("quorum", "election-time", "Quorum accepts writes again", Scale.Recovery),
-        ("quorum", "leader seen after", "A new quorum leader was seen", Scale.Recovery),
-        ("quorum-windows", "longest", "Longest gap between quorum writes", Scale.Recovery),
-        ("controller", "time", "A new controller took over", Scale.Recovery),
-        ("leaders", " elected", "Every partition has a leader again", Scale.Recovery),
-        ("availability", " unavailable", "Longest pause of writes to a partition", Scale.Recovery),
-        ("recovery", "recovery-time", "Everything in sync after the undo", Scale.Recovery),
-        ("consumer-delay", " longest", "Slowest delivery to a consumer", Scale.Recovery),
+        ("lost", FigureIds.LostRecords, "Acknowledged records lost", Scale.Records),
+        ("quorum", FigureIds.QuorumElectionTime, "Quorum accepts writes again", Scale.Recovery),
+        ("quorum", FigureIds.QuorumLeaderSeen, "A new quorum leader was seen", Scale.Recovery),
+        ("quorum-windows", FigureIds.LongestQuorumGap, "Longest gap between quorum writes", Scale.Recovery),
+        ("controller", FigureIds.ControllerElectionTime, "A new controller took over", Scale.Recovery),
+        ("leaders", FigureIds.LeaderElectionTime, "Every partition has a leader again", Scale.Recovery),
+        ("availability", FigureIds.WritePause, "Longest pause of writes to a partition", Scale.Recovery),
+        ("recovery", FigureIds.RecoveryTime, "Everything in sync after the undo", Scale.Recovery),
+        ("consumer-delay", FigureIds.LongestDelivery, "Slowest delivery to a consumer", Scale.Recovery),
     ];
 
     /// <summary>All that a run measured of its cluster, in the order in which a run goes.</summary>
@@ -33,12 +33,12 @@ internal sealed record MeasuredFigure(string Name, double Value, [property: Json
             yield return new("Start of the cluster", (ready - launched).TotalSeconds, Scale.Recovery);
         }
 
-        foreach (var (property, figure, name, scale) in Known)
+        foreach (var (property, id, name, scale) in Known)
         {
             // One finding for each fault.
             foreach (var (place, finding) in judgement.Findings.Where(finding => finding.Property == property).Index())
             {
-                var values = finding.Figures.Where(one => one.Name == figure || (figure[0] == ' ' && one.Name.EndsWith(figure, StringComparison.Ordinal))).Select(Amount).ToList();
+                var values = finding.Figures.Where(figure => figure.Id == id).Select(Amount).ToList();
                 if (values.Count > 0)
                 {
                     yield return new(place == 0 ? name : $"{name}, fault {place + 1}", values.Max(), scale);

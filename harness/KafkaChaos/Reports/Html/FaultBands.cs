@@ -48,12 +48,10 @@ internal static class FaultBands
 
     private static string Deed(FaultKind kind, FaultRequested request, bool isPlural)
     {
-        // "serves" is how its node is afterwards, which the axis shows by itself.
-        var done = kind.Done.Replace(" and serves", "", StringComparison.Ordinal);
         var from = request.From is { } peers && !peers.Contains(Peers.All) && peers.Distinct().Count() < FaultOptions.Isolation.Every.Count
             ? $" from {FindingText.List(peers.Select(NameOf))}"
             : "";
-        return (isPlural ? Plural(done) : done) + from;
+        return (isPlural ? Plural(kind.Done) : kind.Done) + from;
     }
 
     private static string Plural(string done) => done.Split(' ', 2) switch

@@ -12,10 +12,10 @@ internal static class PredictionTable
     {
         var expect = trial.Expect;
         var rows = string.Concat(
-            Row(judgement, "The quorum has a leader again", "quorum", expect.QuorumElectedWithin, "election-time"),
-            Row(judgement, "Every partition has a leader again", "leaders", expect.LeadersElectedWithin, "slowest"),
-            Row(judgement, "Every partition takes writes again", "availability", expect.UnavailableAtMost, "unavailable"),
-            Row(judgement, "The cluster has recovered", "recovery", expect.RecoveredWithin, "recovery-time"));
+            Row(judgement, "The quorum has a leader again", "quorum", expect.QuorumElectedWithin, FigureIds.QuorumElectionTime),
+            Row(judgement, "Every partition has a leader again", "leaders", expect.LeadersElectedWithin, FigureIds.SlowestLeaderElection),
+            Row(judgement, "Every partition takes writes again", "availability", expect.UnavailableAtMost, FigureIds.WritePause),
+            Row(judgement, "The cluster has recovered", "recovery", expect.RecoveredWithin, FigureIds.RecoveryTime));
         var answer = trial.History.IsWatched ? [] : Plans.Of(trial.Scenario.Name, trial.Scenario.Topology, trial.Scenario.Load?.Acks ?? Acks.All, new PlanScope(false, false)).Answer;
         var reasons = string.Concat(judgement.Derivations.Select(reason => $"<li>{Html.Text(reason)}</li>"));
         return $"""
@@ -25,7 +25,7 @@ internal static class PredictionTable
             """;
     }
 
-    private static string Row(Judgement judgement, string title, string property, TimeSpan? limit, string figure)
+    private static string Row(Judgement judgement, string title, string property, TimeSpan? limit, string figureId)
     {
         var findings = judgement.Findings.Where(finding => finding.Property == property).ToList();
         if (findings.Count == 0 || limit is not { } allowed)
@@ -34,7 +34,9 @@ internal static class PredictionTable
         }
 
         var verdict = findings.Max(finding => finding.Verdict);
-        var seen = findings.SelectMany(finding => finding.Figures).Where(one => one.Name.EndsWith(figure, StringComparison.Ordinal) && double.IsFinite(one.Value)).Select(one => (double?)one.Value).Max();
+        var seen = findings.SelectMany(finding => finding.Figures)
+            .Where(figure => figure.Id == figureId && double.IsFinite(figure.Value))
+            .Max(figure => (double?)figure.Value);
         var share = seen is { } value ? Math.Clamp(100 * value / allowed.TotalSeconds, 0, 100) : 0;
         return string.Create(CultureInfo.InvariantCulture, $"""
             <tr><th scope="row">{title}</th><td>{allowed.TotalSeconds:0.#} s</td><td class="value">{(seen is { } told ? $"{Html.Mark(verdict)}{told.ToString("0.0", CultureInfo.InvariantCulture)} s" : "not tried")}</td><td class="room"><span class="{Html.Class(verdict)}" style="width:{share:0}%"></span></td></tr>

@@ -38,6 +38,7 @@ internal sealed class Sentences(NotableChange story)
         ControllerSeen controller => OfController(controller),
         MetadataMoved moved => [new(one.At, $"Kafka now keeps its metadata in {(moved.Mode == MetadataMode.KRaft ? "its controllers" : "ZooKeeper")}")],
         PartitionState => OfPartitions(one.At),
+        WaitTimedOut { Aborted: false } wait => [new(one.At, $"timeout: {Printable.Line(wait.Reason)}")],
         RunEnded ended => [new(one.At, OfEnd(ended))],
         LeftoverAudit audit => [new(one.At, OfAudit(audit))],
         _ => [],

@@ -81,7 +81,7 @@ internal sealed class RestartWatch(Topology topology, Recorder recorder)
     {
         sight.IsAway = fault == Fault.Stop;
         var (name, now) = (sight.Broker.Name, recorder.Now);
-        recorder.Record(new FaultRequested(_step, fault, [name], why, "somebody else") { At = now });
+        recorder.Record(new FaultRequested(_step, fault, [name], why, "somebody else") { At = now, Injector = Injector.Other });
         recorder.Record(new FaultApplied(_step, fault, name, at, now, at, why) { At = recorder.Now });
         _step++;
     }

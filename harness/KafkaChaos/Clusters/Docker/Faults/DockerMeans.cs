@@ -1,3 +1,4 @@
+using KafkaChaos.Histories;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
@@ -18,6 +19,16 @@ internal static class DockerMeans
     public static string Of(Fault fault, bool agent, IReadOnlyList<RunHost> hosts) => fault is Fault.PowerOff or Fault.PowerOn && hosts.Count > 0
         ? $"the command of host {string.Join(", ", hosts.Select(host => host.Host!.Name))} ({string.Join(", ", hosts.Select(host => (fault == Fault.PowerOff ? host.Host!.Power!.Off : host.Host!.Power!.On).Program).Distinct())}); elsewhere {Of(fault, agent)}"
         : Of(fault, agent);
+
+    /// <inheritdoc cref="Of(Fault, bool, IReadOnlyList{RunHost})" path="/param"/>
+    public static Injector InjectorOf(Fault fault, bool agent, IReadOnlyList<RunHost> hosts) =>
+        (FaultKind.Of(fault).BeginsWith ?? fault) switch
+        {
+            Fault.PowerOff or Fault.PowerOn when hosts.Count > 0 => Injector.Other,
+            Fault.Finalize => Injector.Other,
+            Fault.Stop or Fault.Start => Injector.Docker,
+            _ => agent ? Injector.Agent : Injector.Docker,
+        };
 
     private static string Of(Fault fault, bool agent) => fault switch
     {

@@ -13,15 +13,18 @@ public sealed record NodeImage(string Reference, string Software, IReadOnlyList<
     /// <summary>Whether it has <c>ip</c>, <c>nsenter</c>, <c>setpriv</c> and <c>unshare</c>, by which a sandbox links itself.</summary>
     public bool HasNetworkTools { get; init; }
 
+    /// <summary>The version that it contains, such as <c>3.9.4</c>; null for an image that a caller describes.</summary>
+    internal string? Version { get; private init; }
+
     /// <summary>Arguments of Java that map the archive at its own address, where nothing in it need be adapted; none where there is no archive.</summary>
     internal IReadOnlyList<string> ArchiveFlags => Archive is null ? [] : [$"-XX:SharedArchiveFile={Archive}", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"];
 
     /// <summary>The image that the project's maintainers publish.</summary>
-    public static NodeImage Official(NodeKind kind, string version) => kind switch
+    public static NodeImage Official(NodeKind kind, string version) => (kind switch
     {
-        NodeKind.ZooKeeper => new($"zookeeper:{version}", $"ZooKeeper {version}", ["-cp", $"/apache-zookeeper-{version}-bin/lib/*"], null),
-        _ => new($"apache/kafka:{version}", $"Kafka {version}", ["-cp", "/opt/kafka/libs/*"], null),
-    };
+        NodeKind.ZooKeeper => new NodeImage($"zookeeper:{version}", $"ZooKeeper {version}", ["-cp", $"/apache-zookeeper-{version}-bin/lib/*"], null),
+        _ => new NodeImage($"apache/kafka:{version}", $"Kafka {version}", ["-cp", "/opt/kafka/libs/*"], null),
+    }) with { Version = version };
 
     /// <summary>The image that is made of the archive which Apache publishes.</summary>
     public static NodeImage OfArchive(NodeKind kind, string version) => Official(kind, version) with
@@ -35,8 +38,9 @@ public sealed record NodeImage(string Reference, string Software, IReadOnlyList<
     {
         NodeKind.ZooKeeper => new NodeImage($"kafkachaos/zookeeper:{version}", $"ZooKeeper {version}", ["@/opt/zookeeper/classpath.args"], "/opt/zookeeper/kafkachaos.jsa"),
         _ => new NodeImage($"kafkachaos/kafka:{version}", $"Kafka {version}", ["@/opt/kafka/classpath.args"], "/opt/kafka/kafkachaos.jsa"),
-    }) with { HasNetworkTools = true };
+    }) with { HasNetworkTools = true, Version = version };
 
     /// <summary>The image that <c>offline/images</c> builds from Debian's ZooKeeper, where there is no distribution.</summary>
-    public static NodeImage Debian { get; } = Built(NodeKind.ZooKeeper, "debian") with { Software = "ZooKeeper 3.8.0 of Debian" };
+    public static NodeImage Debian { get; } =
+        Built(NodeKind.ZooKeeper, "debian") with { Software = "ZooKeeper 3.8.0 of Debian", Version = "3.8.0" };
 }

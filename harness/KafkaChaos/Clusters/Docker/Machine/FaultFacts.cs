@@ -19,7 +19,10 @@ internal static class FaultFacts
             obstacles.Count == 0 ? FactState.Good : FactState.Limited,
             obstacles.Count == 0 ? "possible" : $"{(obstacles.Any(one => one.Certain) ? "not possible" : "uncertain")}: {string.Join("; ", obstacles.Select(one => one.Missing).Distinct())}",
             needs.Count == 0 ? "any Docker" : string.Join(", ", needs),
-            obstacles.Count == 0 ? null : string.Join("; ", obstacles.Select(one => one.Remedy).Distinct()));
+            obstacles.Count == 0 ? null : string.Join("; ", obstacles.Select(one => one.Remedy).Distinct()))
+        {
+            PossibleFault = obstacles.Count == 0 ? kind.Name : null,
+        };
     });
 
     // An undo needs what its fault needs.

@@ -1,0 +1,124 @@
+using KafkaChaos.Model;
+using static KafkaChaos.Checking.FindingText;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Writes the findings of <see cref="Bite"/>.</summary>
+internal static class BiteText
+{
+    private const string Property = "bite";
+    private const string RoleMoved = "the role moved before the fault took effect";
+
+    public static Finding NeverReached(Trial trial, int index)
+    {
+        var reason = RunCauses.Of(trial.History)
+            ?? RunCauses.OfSteps(trial.History)
+            ?? new("The history has no request of it.", Reason.Again);
+        return Inconclusive(Property, $"{NameOf(trial.Scenario.Steps[index], index)} was never reached.").For(reason);
+    }
+
+    public static Finding Describe(StepEffect effect, IReadOnlyList<StepDoubt> doubts)
+    {
+        if (doubts.Count == 0)
+        {
+            return Passed(Property, WhatItDid(effect) + WithoutAgent(effect), FiguresOf(effect), EvidenceOf(effect));
+        }
+
+        var request = effect.Request;
+        var clauses = string.Join("; ", doubts.SelectMany(doubt => Clauses(effect, doubt)));
+        var statement = $"{NameOf(effect.Step, request.Step)} may not have worked as asked: {clauses}.{WithoutAgent(effect)}";
+        var reason = new Reason(
+            $"What followed may not be the effect of step {request.Step + 1}.",
+            "Run the scenario again. If it repeats, change the step's target, or wait longer before it.");
+        return Inconclusive(Property, statement, FiguresOf(effect), EvidenceOf(effect)).For(reason) with
+        {
+            Nodes = request.Nodes.Count > 0 ? request.Nodes : null,
+        };
+    }
+
+    private static string NameOf(Step step, int index) => $"Step {index + 1} ({FaultKind.Of(step.Fault).Key})";
+
+    private static string WhatItDid(StepEffect effect)
+    {
+        var request = effect.Request;
+        var deed = $"{FaultKind.Of(request.Fault).Did} {List(request.Nodes)} at {Seconds(effect.FirstEffect!.Value)}";
+        var skew = request.Fault.TakesDown() && effect.Applied.Count > 1
+            ? $", within {Milliseconds(effect.NodeSkew!.Value)} of each other"
+            : "";
+        var role = effect.Step.Target.IsLookedUp ? $" ({request.Because})" : "";
+        return $"Step {request.Step + 1} {deed}{skew}{role}.";
+    }
+
+    private static string WithoutAgent(StepEffect effect) => effect.MissingAgent is { } missing
+        ? $" The agent could not start, so KafkaChaos used {effect.Request.Method}: {missing.Reason}"
+        : "";
+
+    private static IEnumerable<string> Clauses(StepEffect effect, StepDoubt doubt) => doubt switch
+    {
+        StepDoubt.NoTarget => ["it had no target"],
+        StepDoubt.OtherFault => [$"the history has {FaultKind.Of(effect.Request.Fault).WithArticle} instead"],
+        StepDoubt.InjectionFailed =>
+            effect.Failures.Select(failed => $"it failed on {failed.Node}: {failed.Reason.TrimEnd('.')}"),
+        StepDoubt.NoEffect => effect.Unaffected.Select(node => $"no effect was seen on {node}"),
+        StepDoubt.SkewOverBudget =>
+        [
+            $"the nodes were hit {Milliseconds(effect.NodeSkew!.Value)} apart "
+            + $"(limit {Milliseconds(effect.Step.SkewBudget!.Value)})",
+        ],
+        StepDoubt.Misdated => effect.Misdated.Select(applied =>
+            $"Docker says that {applied.Node} was hit at {Seconds(applied.Effect)}, "
+            + $"but KafkaChaos did it between {Seconds(applied.Sent)} and {Seconds(applied.Seen)}"),
+        StepDoubt.TargetUnknown => [$"nobody recorded what its target was at {Seconds(effect.Request.At)}"],
+        StepDoubt.WrongNodes => [$"it hit {List(effect.Request.Nodes)} instead of {List(effect.TargetAtRequest!)}"],
+        StepDoubt.RoleMoved =>
+        [
+            $"{RoleMoved}: it hit {List(effect.Request.Nodes)}, "
+            + $"but the target was {(effect.TargetAtInjection is { } target ? List(target) : "nowhere")} by then",
+        ],
+        StepDoubt.RoleMovedTooSoon => [$"{RoleMoved}: at {Seconds(effect.RoleChecks[0].At)}, {effect.RoleChecks[0].Seen}"],
+        StepDoubt.Unproven => effect.MissingProofs,
+        _ => throw new ArgumentOutOfRangeException(nameof(doubt), doubt, null),
+    };
+
+    private static IEnumerable<Figure> FiguresOf(StepEffect effect)
+    {
+        var applied = effect.Applied;
+        yield return new("nodes", applied.Count, "nodes");
+        if (effect.NodeSkew is not { } skew)
+        {
+            yield break;
+        }
+
+        if (effect.Request.Fault.TakesDown())
+        {
+            yield return InMilliseconds("skew", skew);
+        }
+
+        yield return InMilliseconds("bracket", applied.Max(node => node.Seen) - applied.Min(node => node.Sent));
+        if (Skew.OfDeaths(applied) is { } deaths)
+        {
+            yield return InMilliseconds("death skew", deaths);
+        }
+    }
+
+    private static Figure InMilliseconds(string name, TimeSpan time) => new(name, Math.Round(time.TotalMilliseconds, 3), "ms");
+
+    private static IEnumerable<Evidence> EvidenceOf(StepEffect effect)
+    {
+        var request = effect.Request;
+        var injector = OlderFormats.IsByAgent(request) ? "agent" : "engine";
+        return
+        [
+            new(request.At, "nemesis", $"{request.Because}; by {request.Method}{WithoutAgent(effect)}")
+            {
+                On = effect.MissingAgent is { } missing ? [request, missing] : [request],
+            },
+            .. effect.Applied.Select(applied =>
+                new Evidence(applied.Effect, injector, $"{applied.Node}: {applied.Proof}") { On = [applied] }),
+            .. effect.Failures.Select(failed =>
+                new Evidence(failed.At, "nemesis", $"{failed.Node}: {failed.Reason}") { On = [failed] }),
+            .. effect.RoleChecks.Select(check =>
+                new Evidence(check.At, "nemesis", $"a second look: {check.Seen}") { On = [check] }),
+        ];
+    }
+}

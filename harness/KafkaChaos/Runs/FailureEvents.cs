@@ -1,0 +1,54 @@
+using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
+using KafkaChaos.Nemeses;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>Records the timeouts of a run, and the exception that ends it.</summary>
+internal static class FailureEvents
+{
+    /// <summary>Waits, and records a timeout instead of throwing it: the checks judge a cluster that is too slow.</summary>
+    public static async Task RecordIfTimedOutAsync(this Recorder recorder, Task wait)
+    {
+        try
+        {
+            await wait;
+        }
+        catch (WaitException timeout)
+        {
+            Record(recorder, timeout, aborted: false);
+        }
+    }
+
+    /// <summary>Records that an exception ended the run.</summary>
+    public static void RecordEnd(this Recorder recorder, Exception problem)
+    {
+        if (TimeoutBehind(problem) is { } timeout)
+        {
+            Record(recorder, timeout, aborted: true);
+        }
+
+        var environment = problem as EnvironmentException;
+        recorder.Record(new RunEnded(problem is DisturbedException ? RunEnd.Disturbed : RunEnd.Aborted, problem.Message)
+        {
+            At = recorder.Now,
+            Seen = environment?.Seen,
+            Remedy = environment?.Remedy,
+        });
+    }
+
+    private static WaitException? TimeoutBehind(Exception? problem) => problem switch
+    {
+        null or DisturbedException => null,
+        WaitException timeout => timeout,
+        NotServingException notServing => notServing.Timeout,
+        _ => TimeoutBehind(problem.InnerException),
+    };
+
+    private static void Record(Recorder recorder, WaitException timeout, bool aborted)
+    {
+        var to = recorder.OnClock(timeout.Ended);
+        var from = to > timeout.Waited ? to - timeout.Waited : TimeSpan.Zero;
+        recorder.Record(new WaitTimedOut(from, to, timeout.Message, aborted) { At = recorder.Now });
+    }
+}
