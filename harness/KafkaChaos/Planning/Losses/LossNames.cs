@@ -46,9 +46,7 @@ internal sealed class LossNames(IReadOnlyList<PlanRow> all, IReadOnlyList<PlanCo
     private static string Any(LossKind kind, Unit unit) =>
         kind == LossKind.Pair ? $"any two {unit.Word()}s at once" : $"any one {unit.Word()} while a node restarts";
 
-    // A domain may be no more than its zone, by the same name.
-    public static string NameOf(PlanRow row) =>
-        row.Name.Split(' ') is ["domain", var domain, var zones] && zones == $"({domain})" ? $"domain {domain}" : row.Name;
+    public static string NameOf(PlanRow row) => row.ShortName ?? row.Name;
 
     private static bool IsSame(PlanRow one, PlanRow other) => one.Nodes.Count == other.Nodes.Count && one.Nodes.All(other.Nodes.Contains);
 

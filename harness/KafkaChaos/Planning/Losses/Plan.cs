@@ -53,6 +53,9 @@ public sealed record PlanRow(
     /// <summary>Of a single node: what it is, such as <c>broker</c>.</summary>
     internal string? Role { get; init; }
 
+    /// <summary>Of a site that is only the zone of the same name: its name without that zone.</summary>
+    internal string? ShortName { get; init; }
+
     /// <summary>How bad each cell is, 0 to 2, in the order of the columns; for comparison with other rows of the same plan.</summary>
     internal int[] Badness =>
     [

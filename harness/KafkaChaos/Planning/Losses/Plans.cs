@@ -24,7 +24,11 @@ public static class Plans
         var units = Loss.All(topology);
         var single = units
             .SelectMany(unit => unit)
-            .SelectMany(loss => loss.Members.Select(member => table.Row(LossKind.Single, loss.Unit, member.Name, member.Nodes, 1) with { Role = loss.Unit == Unit.Node ? RoleOf(topology.NodeNamed(member.Name)) : null }))
+            .SelectMany(loss => loss.Members.Select(member => table.Row(LossKind.Single, loss.Unit, member.Name, member.Nodes, 1) with
+            {
+                Role = loss.Unit == Unit.Node ? RoleOf(topology.NodeNamed(member.Name)) : null,
+                ShortName = loss.Unit == Unit.Domain ? ShortNameOfSite(topology, member.Nodes[0]) : null,
+            }))
             .ToList();
         var parts = single.ToDictionary(row => (row.Unit, row.Name), row => row.Badness);
         var rows = new List<PlanRow>(single);
@@ -143,5 +147,11 @@ public static class Plans
         }
 
         return true;
+    }
+
+    private static string? ShortNameOfSite(Topology topology, string node)
+    {
+        var site = topology.DomainOf(topology.NodeNamed(node));
+        return topology.Zones.All(zone => zone.Domain != site || zone.Name == site) ? $"domain {site}" : null;
     }
 }

@@ -35,16 +35,21 @@ internal static class AdviceWords
     [
         $"{rank}",
         AdviceAnswer.Shares(placement.Shares),
-        .. Cells(placement, rank).Skip(1 + placement.Shares.Count).Select(cell => cell.StartsWith(Any, StringComparison.Ordinal) ? Any : cell),
+        .. Results(placement, isShort: true),
     ];
 
     public static IEnumerable<string> Cells(Placement placement, int rank) =>
     [
         $"{rank}",
         .. placement.Shares.Select(Share),
-        Names(placement.Domains, loss => loss.Quorum),
-        Names(placement.Domains, loss => loss.Writable),
-        Names(placement.Domains, loss => loss.PowerSafe),
+        .. Results(placement, isShort: false),
+    ];
+
+    private static IEnumerable<string> Results(Placement placement, bool isShort) =>
+    [
+        Names(placement.Domains, loss => loss.Quorum, isShort),
+        Names(placement.Domains, loss => loss.Writable, isShort),
+        Names(placement.Domains, loss => loss.PowerSafe, isShort),
         $"{placement.Zones.Count(loss => loss.Writable)} of {placement.Zones.Count}",
         $"{placement.Alike}",
     ];
@@ -75,9 +80,12 @@ internal static class AdviceWords
 
     private static string Brokers(int count) => count == 1 ? "1 broker" : $"{count} brokers";
 
-    private static string Names(IReadOnlyList<LossAnswer> losses, Func<LossAnswer, bool> holds)
+    private static string Names(IReadOnlyList<LossAnswer> losses, Func<LossAnswer, bool> holds, bool isShort)
     {
         var names = losses.Where(holds).Select(loss => loss.Lost).ToList();
-        return names.Count == 0 ? "none" : names.Count == losses.Count ? $"{Any} ({string.Join(", ", names)})" : string.Join(", ", names);
+        var list = string.Join(", ", names);
+        return names.Count == 0 ? "none"
+            : names.Count < losses.Count ? list
+            : isShort ? Any : $"{Any} ({list})";
     }
 }
