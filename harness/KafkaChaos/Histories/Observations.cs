@@ -92,6 +92,9 @@ public enum LogSign
 
     /// <summary>Either, shortly before it exited: the host denied it memory, disk space or another resource.</summary>
     HostError,
+
+    /// <summary>ZooKeeper: it has no transactions, and refused a client that had seen some.</summary>
+    RefusedWithoutData,
 }
 
 /// <summary>A line of a node's log that shows an event. <see cref="HistoryEvent.At"/> is when the engine read it.</summary>

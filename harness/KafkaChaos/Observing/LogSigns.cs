@@ -19,6 +19,7 @@ internal static partial class LogSigns
         NodeKind.ZooKeeper when ElectionWon().IsMatch(line) => LogSign.ElectionWon,
         NodeKind.ZooKeeper when LeaderServes().IsMatch(line) => LogSign.LeaderServes,
         NodeKind.ZooKeeper when SessionExpired().IsMatch(line) => LogSign.SessionExpired,
+        NodeKind.ZooKeeper when RefusedWithoutData().IsMatch(line) => LogSign.RefusedWithoutData,
         NodeKind.Kafka when VoteWon().IsMatch(line) => LogSign.ElectionWon,
         NodeKind.Kafka when ControllerElected().IsMatch(line) => LogSign.ControllerElected,
         NodeKind.Kafka when PartitionLed().IsMatch(line) => LogSign.PartitionLed,
@@ -37,6 +38,10 @@ internal static partial class LogSigns
 
     [GeneratedRegex(@"Expiring session 0x[0-9a-f]+, timeout of \d+ms exceeded")]
     private static partial Regex SessionExpired();
+
+    // The leader of an empty ensemble has the first zxid of epoch 1. A server that only lags has a higher one.
+    [GeneratedRegex(@"Refusing session.* our last zxid is 0x(0|100000000) ")]
+    private static partial Regex RefusedWithoutData();
 
     [GeneratedRegex(@"\[RaftManager id=\d+\] Completed transition to Leader\(")]
     private static partial Regex VoteWon();

@@ -39,15 +39,24 @@ public sealed partial class NodeLogs
         foreach (var node in _topology.Nodes.Where(node => File.Exists(PathOf(folder, node.Name))))
         {
             var hostErrors = new LastHostErrors(node.Name, faults, _recorder.OnClock);
+            LogSign? previous = null;
             await foreach (var line in File.ReadLinesAsync(PathOf(folder, node.Name), token))
             {
                 summary.Add(node.Name, line);
                 forecast.Add(node.Name, line);
                 hostErrors.Add(line);
-                if (LogSigns.Read(node.Kind, line) is var (at, sign, text))
+                if (LogSigns.Read(node.Kind, line) is not var (at, sign, text))
+                {
+                    continue;
+                }
+
+                // Refused clients try again several times a second, and the first refusal says it all.
+                if (sign != LogSign.RefusedWithoutData || previous != sign)
                 {
                     _recorder.Record(new LogLine(node.Name, sign, text) { At = _recorder.OnClock(at) });
                 }
+
+                previous = sign;
             }
 
             foreach (var error in hostErrors.Lines)

@@ -89,7 +89,7 @@ public sealed class AvailabilityTests
 
         // Given when they were due, the cluster had them all that time.
         story.Change<SendOperation>(send => send.Partition == 2 && send.Scheduled > S(28), send => send with { Invoked = send.Scheduled });
-        story.OnlyObjects("availability");
+        story.RefutesBy("availability");
     }
 
     [Test]
@@ -99,7 +99,7 @@ public sealed class AvailabilityTests
         {
             var story = Stalled(S(until), S(43));
             story.Change<SendOperation>(send => send.Partition == 2 && send.Scheduled > S(28) && send.Scheduled < S(until), send => send with { Invoked = send.Scheduled, At = S(until), Outcome = Outcome.Unknown, Offset = null });
-            story.OnlyObjects("availability", verdict);
+            _ = verdict == Verdict.Failed ? story.RefutesBy("availability") : story.OnlyObjects("availability", verdict);
         }
     }
 
@@ -109,7 +109,7 @@ public sealed class AvailabilityTests
         var story = Short();
         story.Change<SendOperation>(send => send.Partition == 2 && send.Scheduled > S(28) && send.Scheduled < S(43), send => send with { Outcome = Outcome.Failed, Offset = null });
         story.Remove<ReadRecord>(read => read is { Partition: 2, Sequence: > 36 and < 66 });
-        story.OnlyObjects("availability");
+        story.RefutesBy("availability");
     }
 
     [Test]
@@ -147,7 +147,7 @@ public sealed class AvailabilityTests
     {
         var story = Stalled(S(28), S(43));
         story.Change<SendOperation>(send => send.Partition == 2 && send.Scheduled > S(28), send => send with { Invoked = send.Scheduled });
-        var evidence = story.OnlyObjects("availability").Evidence[0];
+        var evidence = story.RefutesBy("availability").Evidence[0];
         Assert.That(evidence.Lines!.Select(line => story.History.Events.ElementAt((int)line - 1)), Has.All.Matches<HistoryEvent>(one => one is SendOperation { Partition: 2, Outcome: Outcome.Ok }));
         Assert.That(evidence.Lines!.Select(line => ((SendOperation)story.History.Events.ElementAt((int)line - 1)).Scheduled).Distinct().Order(), Is.EqualTo(new[] { S(28), S(43) }));
         Assert.That(evidence.Fault, Does.StartWith("during step 1"));

@@ -105,9 +105,7 @@ public sealed class LatencyTests
     [Test]
     public void ItNeverObjects()
     {
-        var story = new Story(outcome: _ => Outcome.Unknown);
-        Assert.That(story.Find("latency"), Has.Property(nameof(Finding.Verdict)).EqualTo(Verdict.Passed).And.Property(nameof(Finding.Figures)).Empty);
-        story = new Story();
+        var story = new Story();
         story.Change<SendOperation>(_ => true, send => send with { At = S(49.9) });
         Assert.That(story.Find("latency").Verdict, Is.EqualTo(Verdict.Passed));
     }

@@ -20,7 +20,7 @@ public sealed class ObserverGapsTests
         story.Passes();
         Blind(story, observer, 44.5, double.MaxValue);
         story.Change<ObserverEnded>(one => one.Observer == observer, one => one with { Last = S(44.05), Reason = "its session was stuck" });
-        Assert.That(story.OnlyObjects("harness", Verdict.Inconclusive).Statement, Does.Contain($"{observer} from 44.1 s to 50 s (its session was stuck)"));
+        Assert.That(story.IsInconclusiveBy("harness").Statement, Does.Contain($"{observer} from 44.1 s to 50 s (its session was stuck)"));
     }
 
     [TestCase(Observers.Znodes)]
@@ -29,7 +29,7 @@ public sealed class ObserverGapsTests
     {
         var story = new Story();
         story.Remove<ObserverLooked>(one => one.Observer == observer && one.At > S(43));
-        var finding = story.OnlyObjects("harness", Verdict.Inconclusive);
+        var finding = story.IsInconclusiveBy("harness");
         Assert.That(finding.Statement, Does.Contain($"{observer} from 42.1 s to 50 s"));
     }
 
@@ -59,7 +59,7 @@ public sealed class ObserverGapsTests
         Blind(story, Member, 30, 34);
         story.Passes();
         Blind(story, Member, 30, 36);
-        Assert.That(story.OnlyObjects("harness", Verdict.Inconclusive).Statement, Does.Contain($"{Member} from 29.1 s to 36.1 s"));
+        Assert.That(story.IsInconclusiveBy("harness").Statement, Does.Contain($"{Member} from 29.1 s to 36.1 s"));
     }
 
     [Test]

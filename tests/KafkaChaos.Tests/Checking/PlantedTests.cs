@@ -111,7 +111,8 @@ public sealed class PlantedTests
         new("quorum-leadership", Verdict.Failed, (story, random) => story.Add(new MemberRole("zookeeper-a-1", S(30), MemberMode.Leader, 2) { At = S(30 + random.Next(9)) })),
         new("quorum-windows", Verdict.Failed, (story, random) =>
         {
-            var from = random.Next(22, 39);
+            // It ends before the undo. A quorum that is away until then has not survived, either.
+            var from = random.Next(22, 33);
             story.Change<QuorumWrite>(one => one.Invoked > S(from) && one.Invoked < S(from + 7), one => one with { Outcome = Outcome.Failed, Version = null });
         }),
         new("double-leadership", Verdict.Failed, (story, random) =>

@@ -79,6 +79,7 @@ internal sealed class AlertReactions : IChecker
             : null;
         if (within is not { } limit)
         {
+            blind ??= NotEvaluatedThroughout(timeline, evaluated);
             return fired.Count > 0 ? FindingText.Failed(Property, $"{alert} fired at {FindingText.Seconds(fired[0].Fired!.Value)}, expected it to stay silent.", evidence: fired.Select(Shown))
                 : blind is null ? FindingText.Passed(Property, $"{alert} stayed silent.")
                 : FindingText.Inconclusive(Property, $"{alert} was not seen to fire.").For(blind);
@@ -87,6 +88,14 @@ internal sealed class AlertReactions : IChecker
         if (faults.Count == 0)
         {
             return FindingText.Inconclusive(Property, $"No fault took effect for which {alert} could fire.").For(RunCauses.Of(trial.History));
+        }
+
+        // An alert that was pending long before any fault would have fired without one.
+        if (fired.Count > 0 && fired.TrueForAll(one => one.Fired >= faults[0].From && WasPendingBeforeFaults(timeline, one)))
+        {
+            var statement = $"{alert} fired, but its condition had held since {FindingText.Seconds(fired[0].At)}, before any fault.";
+            return FindingText.Inconclusive(Property, statement, evidence: fired.Select(Shown))
+                .For(new("Its condition holds in a healthy cluster, so it says nothing about the fault."));
         }
 
         // Of several faults, the last one before it is what it tells of.
@@ -102,6 +111,19 @@ internal sealed class AlertReactions : IChecker
         var pending = raised.Count > 0 ? $" Its condition held from {FindingText.Seconds(raised[0].At)}{(raised[0].Until is { } until ? $" to {FindingText.Seconds(until)}" : "")}." : "";
         return FindingText.Found(blind is null ? Verdict.Failed : Verdict.Inconclusive, Property, $"{alert} did not fire (limit {FindingText.Seconds(limit)}).{pending}", evidence: raised.Select(Shown)).For(blind);
     }
+
+    /// <returns>Why silence proves nothing; null if the rules were evaluated from the first fault to the last undo.</returns>
+    private static Reason? NotEvaluatedThroughout(Timeline timeline, AlertsEvaluated evaluated)
+    {
+        var isLate = evaluated.From - (timeline.FirstFault ?? timeline.Began) > LongestGap;
+        var endedEarly = timeline.Recovering - evaluated.To > LongestGap;
+        var evaluatedOnly = $"only from {FindingText.Seconds(evaluated.From)} to {FindingText.Seconds(evaluated.To)}";
+        return isLate || endedEarly ? Reason.Overloaded($"Prometheus evaluated the alerts {evaluatedOnly}.") : null;
+    }
+
+    // What the cluster's start raises takes a few evaluations to clear.
+    private static bool WasPendingBeforeFaults(Timeline timeline, AlertRaised alert) =>
+        timeline.FirstFault - alert.At > LongestGap && timeline.FirstFault - timeline.Began >= LongestGap;
 
     private static Evidence Shown(AlertRaised one)
     {

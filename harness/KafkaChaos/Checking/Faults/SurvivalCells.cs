@@ -47,7 +47,9 @@ internal sealed class SurvivalCells(Trial trial, Timeline timeline, NodeLoss kil
         var ledger = Ledger.Of(trial.History);
         var elects = !hindered && !fell && !kill.IsOpen && Planning.Quorum.Survives(_topology, kill.Down);
         var hit = timeline.Partitions.Where(one => one.Replicas is not null && one.Replicas.Any(dead.Contains)).Select(one => (Partition: one, Writers: load is null ? [] : PartitionWriter.Of(one, load, ledger))).ToList();
-        var silences = hit.SelectMany(one => one.Writers).Where(writer => writer.Acknowledged(_from, _to).Count == 0).Select(writer => new Silence(writer, kill.Last, _to)).ToList();
+        var silences = hit.SelectMany(one => one.Writers)
+            .Select(writer => new Silence(writer, writer.Acknowledged(_from, _to).LastOrDefault(kill.Last), _to))
+            .ToList();
         var tried = InFlight.Of(trial, silences).ToDictionary(one => one.Key.Writer, one => one.Value.Longest);
         foreach (var (partition, writers) in hit)
         {
@@ -70,10 +72,25 @@ internal sealed class SurvivalCells(Trial trial, Timeline timeline, NodeLoss kil
         var tried = trial.History.Of<QuorumWrite>().Where(write => write.Invoked >= _from && write.At < _to).ToList();
         var done = tried.FirstOrDefault(write => write.Outcome == Outcome.Ok);
         var patience = Bounds.Election(_topology, _settings, kill.Requested.Fault.IsSilent());
-        var shown = done is not null
-            ? new Flaw(done.At, $"write {done.Sequence} of the {timeline.SourcesAt(_from).Probe} succeeded, begun at {FindingText.Seconds(done.Invoked)}", EventSubject.QuorumWrite(done.Session, done.Sequence))
-            : new Flaw(_from, $"no write of the {timeline.SourcesAt(_from).Probe} succeeded up to {FindingText.Seconds(_to)}", [.. tried.Take(1).Select(write => EventSubject.QuorumWrite(write.Session, write.Sequence))]) { Until = _to };
-        return new SurvivalCell("the quorum", "", "", predicted, done is not null ? true : tried.Count > 0 && Lasted > patience ? false : null, shown) { Expected = Stated.QuorumSurvives is { } given && given != predicted, Excuse = predicted ? ExcuseOf(patience) : null, Why = () => new OutageCauses(trial, timeline).OfQuorum(_to) };
+
+        // One write refutes a predicted loss, but a quorum survives only if it keeps accepting them.
+        var last = predicted ? new Aftermath(trial, kill).LastBeforeRelapse(tried, patience) : null;
+        var failed = tried.Where(write => !(write.Invoked <= last?.At)).ToList();
+        var accepts = done is not null && last is null;
+        bool? survived = accepts ? true : failed.Count > 0 && Lasted > patience ? false : null;
+
+        var probe = timeline.SourcesAt(_from).Probe;
+        var shown = accepts
+            ? new Flaw(done!.At, $"write {done.Sequence} of the {probe} succeeded, begun at {FindingText.Seconds(done.Invoked)}", MarkOf(done))
+            : new Flaw(last?.At ?? _from, $"no write of the {probe} succeeded up to {FindingText.Seconds(_to)}", [.. failed.Take(1).Select(MarkOf)]) { Until = _to };
+        return new SurvivalCell("the quorum", "", "", predicted, survived, shown)
+        {
+            Expected = Stated.QuorumSurvives is { } given && given != predicted,
+            Excuse = predicted ? timeline.Starvation.ExcuseOf(last?.At ?? kill.Last, _to, patience) : null,
+            Why = () => new OutageCauses(trial, timeline).OfQuorum(_to),
+        };
+
+        static EventSubject MarkOf(QuorumWrite write) => EventSubject.QuorumWrite(write.Session, write.Sequence);
     }
 
     private SurvivalCell OfLeader(PartitionName partition, int live)
@@ -86,7 +103,7 @@ internal sealed class SurvivalCells(Trial trial, Timeline timeline, NodeLoss kil
         return new SurvivalCell("the leader of", partition.ToString(), $"{live} of {partition.Replicas!.Count} replicas alive", predicted, led ? true : Lasted > trial.Expect.LeadersElectedWithin!.Value || !predicted ? false : null, shown) { Expected = expected, Excuse = predicted ? ExcuseOf(trial.Expect.LeadersElectedWithin!.Value) : null, Why = () => WhyNot(partition, Acks.Leader) };
     }
 
-    /// <param name="tried">Where nothing was acknowledged: the longest part of that in which something was with the cluster all along.</param>
+    /// <param name="tried">Of the time after the last acknowledgement, the longest part in which a request was with the cluster.</param>
     private SurvivalCell OfWriter(PartitionWriter writer, TopicPrediction predicted, TopicLayout topic, TimeSpan tried)
     {
         // Until then what a dead broker held may still be answered, or be counted as in sync.
@@ -98,16 +115,33 @@ internal sealed class SurvivalCells(Trial trial, Timeline timeline, NodeLoss kil
         var shown = times.Count > 0
             ? new Flaw(times[0], $"{writer.Name} got {FindingText.Count(times.Count, "acknowledgement")} from {FindingText.Seconds(times[0])} to {FindingText.Seconds(times[^1])}", [.. writer.MarksOf(times[0]), .. writer.MarksOf(times[^1])]) { Until = times[^1] }
             : new Flaw(_from, $"{writer.Name} got no acknowledgement from {FindingText.Seconds(since)} to {FindingText.Seconds(_to)}", [.. writer.Acknowledged(TimeSpan.Zero, since).TakeLast(1).SelectMany(writer.MarksOf)]) { Until = _to };
-        bool? survived = times.Count > 0 ? true
-            : predicted.Writable ? (tried > trial.Expect.UnavailableAtMost!.Value && writer.Acknowledged(TimeSpan.Zero, kill.First).Count > 0 ? false : null)
-            : noticed < _to ? false : null;
+        var survived = predicted.Writable ? KeptWriting(writer, times, tried)
+            : times.Count > 0 ? true
+            : noticed < _to && tried > TimeSpan.Zero ? false
+            : null;
         return new SurvivalCell("writing to", writer.Name, basis, predicted.Writable, survived, shown)
         {
             Expected = predicted.Writable ? Stated.UnavailableAtMost >= Lasted || Stated.UnavailableAtLeast > TimeSpan.Zero : Stated.UnavailableAtMost < Lasted,
-            Thin = times.Count is > 0 and < Enough,
+            Thin = survived == true && times.Count < Enough,
             Excuse = predicted.Writable ? ExcuseOf(trial.Expect.UnavailableAtMost!.Value) : null,
             Why = () => WhyNot(writer.Partition, writer.Load.Acks),
         };
+    }
+
+    // Acknowledgements right after the fault show nothing if writing then stops until the undo.
+    private bool? KeptWriting(PartitionWriter writer, List<TimeSpan> acknowledged, TimeSpan tried)
+    {
+        var stoppedUntilUndo = Standstills.Of(trial).Producers.Any(standstill =>
+            standstill.Client == writer.Load.Name
+            && standstill.Partition == writer.Partition
+            && standstill.Undo.Requested == _to);
+        if (acknowledged.Count > 0 && !stoppedUntilUndo)
+        {
+            return true;
+        }
+
+        var wroteBefore = writer.Acknowledged(TimeSpan.Zero, kill.First).Count > 0;
+        return tried > trial.Expect.UnavailableAtMost!.Value && wroteBefore ? false : null;
     }
 
     /// <summary>Of all faults up to its end.</summary>

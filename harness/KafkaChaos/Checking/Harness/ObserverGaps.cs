@@ -102,8 +102,10 @@ internal sealed class ObserverGaps
     private static TimeSpan Later(TimeSpan one, TimeSpan other) => one > other ? one : other;
 
     /// <summary>Why a check that needs the final state can't pass with <see cref="StaleMetadata"/>.</summary>
-    public static Reason Stale { get; } =
-        new("The last poll of the metadata is too old to show how the run ended.", Reason.Again, ReasonCodes.HostOverloaded);
+    public static Reason WhyStale(Trial trial) =>
+        EmptyEnsemble.Of(trial)?.Reason
+        ?? RunCauses.Of(trial.History)
+        ?? new("The last poll of the metadata is too old to show how the run ended.", Reason.Again, ReasonCodes.HostOverloaded);
 
     /// <summary>The last poll of Kafka's metadata, if it was long before the end, for whatever reason.</summary>
     public TimeSpan? StaleMetadata { get; }

@@ -41,6 +41,14 @@ internal sealed class Controller : IChecker
                 return Unchanged(before, $"The {_loss.Name} did not hit the controller, {outcome.NodeBefore}.");
             }
 
+            // That nothing changed is known only from a later poll.
+            if (outcome.Stayed && timeline.ObserverGaps.StaleMetadata < _loss.Undone)
+            {
+                var statement = $"KafkaChaos did not see who was the controller after the {_loss.Name}.";
+                return Inconclusive(Property, statement, evidence: [_loss.Shown, Shown(before)])
+                    .For(ObserverGaps.WhyStale(trial));
+            }
+
             if (outcome.Stayed)
             {
                 var how = IsKRaft ? "led on" : "kept its session";
@@ -64,7 +72,8 @@ internal sealed class Controller : IChecker
             var verdict = hadTime && doubt is null ? Verdict.Failed : Verdict.Inconclusive;
 
             var early = hadTime ? "" : ", but the run ended before one had to";
-            var statement = $"No {Candidate} became the controller after the {_loss.Name} "
+            var briefly = timeline.ControllersAfter(_loss.Requested.At).Any(seen => seen.Broker is not null && seen.Epoch > before.Epoch);
+            var statement = $"No {Candidate} {(briefly ? "remained" : "became")} the controller after the {_loss.Name} "
                 + $"(limit {Seconds(Limit)}){early}.{But(doubt)}";
             return Found(verdict, Property, statement, [new("old epoch", before.Epoch, "epoch")], [_loss.Shown, Shown(before)])
                 .WhereFailed(() => new OutageCauses(trial, timeline).OfQuorum(outcome.Effect + Limit))

@@ -25,7 +25,7 @@ internal sealed class ControllerOutcome
         }
 
         Stayed = StayedThrough(new Sessions(trial, _timeline), before);
-        After = Stayed ? before : FindSuccessor(before);
+        After = Stayed ? before : FindSuccessor(new Aftermath(trial, loss), before);
         if (!Stayed && After is { } successor)
         {
             Took = Bracket.From(Effect, successor.Since, successor.At);
@@ -38,7 +38,7 @@ internal sealed class ControllerOutcome
     /// <summary>Null if no poll saw a controller before the fault. Then nothing else was measured.</summary>
     public ControllerSeen? Before { get; }
 
-    /// <summary>Its successor if it was lost, or else the controller when the fault ended; null if none was seen.</summary>
+    /// <summary>Its lasting successor if it was lost, or else the controller when the fault ended; null if none.</summary>
     public ControllerSeen? After { get; }
 
     public string? NodeBefore => NameOf(Before);
@@ -74,8 +74,12 @@ internal sealed class ControllerOutcome
             .All(seen => seen.Broker == before.Broker && seen.Epoch == before.Epoch);
     }
 
-    private ControllerSeen? FindSuccessor(ControllerSeen before) => _timeline.ControllersAfter(Loss.Requested.At)
-        .FirstOrDefault(seen => seen.Broker is { } id && seen.Epoch > before.Epoch && _timeline.IsUp(id, seen.At));
+    private ControllerSeen? FindSuccessor(Aftermath aftermath, ControllerSeen before)
+    {
+        var changes = _timeline.ControllersAfter(Loss.Requested.At).Select(seen => (seen.At, seen.Broker is null));
+        return _timeline.ControllersAfter(aftermath.LastVacated(changes))
+            .FirstOrDefault(seen => seen.Broker is { } id && seen.Epoch > before.Epoch && aftermath.CanTakeOver(id, seen.At));
+    }
 
     private string? NameOf(ControllerSeen? seen) => seen?.Broker is { } id ? _timeline.NameOf(id) : null;
 }

@@ -35,6 +35,12 @@ internal sealed class DoubleLeadership : IChecker
                 Examples.Of(trial.History, timeline.SourcesAt(timeline.End).Leaders, [.. reverted.SelectMany(pair => new[] { pair.Highest, pair.Last }).Take(Finding.MostEvidence).Select(Shown)])).For(MemberLosses.Of(trial))];
         }
 
+        if (clashes.Count == 0 && timeline.ObserverGaps.StaleMetadata is { } lastPoll)
+        {
+            var statement = $"KafkaChaos did not see the epochs of any leader after {FindingText.Seconds(lastPoll)}.";
+            return [FindingText.Inconclusive(Property, statement, figures).For(ObserverGaps.WhyStale(trial))];
+        }
+
         var evidence = Examples.Of(trial.History, timeline.SourcesAt(timeline.End).Leaders, [.. clashes.SelectMany(clash => clash).Take(Finding.MostEvidence).Select(Shown)]);
         return [clashes.Count == 0
             ? FindingText.Passed(Property, $"{FindingText.Count(epochs.Count, "epoch")} of controllers and partition leaders had one holder each.", figures)

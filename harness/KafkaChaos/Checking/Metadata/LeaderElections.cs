@@ -9,7 +9,7 @@ namespace KafkaChaos.Checking;
 /// <param name="Effect">When the fault reached that broker.</param>
 internal sealed record PartitionFailover(PartitionName Partition, PartitionState Before, string OldLeader, TimeSpan Effect)
 {
-    /// <summary>Its next live leader, which may be the old one again; null if none was seen until the end.</summary>
+    /// <summary>Its next lasting leader, which may be the old one again; null if none was seen until the end.</summary>
     public string? NewLeader { get; init; }
 
     /// <summary>The state with the new leader; null if there is none, or if the old state became valid again.</summary>
@@ -33,10 +33,12 @@ internal sealed class LeaderElections
 {
     private readonly Trial _trial;
     private readonly Timeline _timeline;
+    private readonly Aftermath _aftermath;
 
     private LeaderElections(Trial trial, NodeLoss loss)
     {
         (_trial, _timeline, Loss) = (trial, Timeline.Of(trial), loss);
+        _aftermath = new Aftermath(trial, loss);
         var states = _timeline.Partitions
             .Select(partition => (Partition: partition, State: _timeline.StateAt(partition, loss.Requested.At)))
             .ToList();
@@ -86,8 +88,9 @@ internal sealed class LeaderElections
     {
         var oldLeader = _timeline.NameOf(before.Leader);
         var failover = new PartitionFailover(partition, before, oldLeader, Loss.EffectOn(oldLeader));
-        var after = _timeline.StatesAfter(partition, Loss.Requested.At)
-            .FirstOrDefault(state => state.LeaderEpoch > before.LeaderEpoch && _timeline.IsUp(state.Leader, state.At));
+        var changes = _timeline.StatesAfter(partition, Loss.Requested.At).Select(state => (state.At, state.Leader < 0));
+        var after = _timeline.StatesAfter(partition, _aftermath.LastVacated(changes))
+            .FirstOrDefault(state => state.LeaderEpoch > before.LeaderEpoch && _aftermath.CanTakeOver(state.Leader, state.At));
         var poll = after is null ? _timeline.Reinstated(partition, lost, Loss.Requested.At) : (after.At, after.Since);
         if (poll is not (var at, var since))
         {

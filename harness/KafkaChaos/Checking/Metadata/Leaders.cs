@@ -67,7 +67,8 @@ internal sealed class Leaders : IChecker
 
             if (elections.LedThrough > 0)
             {
-                return LedThrough();
+                // That nothing changed is known only from a later poll.
+                return timeline.ObserverGaps.StaleMetadata < _loss.Undone ? NotSeenAfter() : LedThrough();
             }
 
             return isTested ? NoneNeeded() : NotTested();
@@ -115,6 +116,10 @@ internal sealed class Leaders : IChecker
             return Inconclusive(Property, statement, evidence: [_loss.Shown])
                 .For(RunCauses.Of(trial.History) ?? PollReasons.NotSeenYet);
         }
+
+        private Finding NotSeenAfter() =>
+            Inconclusive(Property, $"KafkaChaos did not see who led the partitions after the {_loss.Name}.", evidence: [_loss.Shown])
+                .For(ObserverGaps.WhyStale(trial));
 
         private Finding LedThrough() => Passed(
             Property,

@@ -30,7 +30,7 @@ internal static class LeadersAtEnd
             var statement = $"KafkaChaos did not see who led the partitions after {Seconds(lastPoll)}.";
             var evidence = timeline.Partitions.Select(partition =>
                 Leaders.On(timeline, LastState(partition)!, partition, "the last change that was seen"));
-            return Inconclusive(Property, statement, evidence: evidence).For(aborted ?? ObserverGaps.Stale);
+            return Inconclusive(Property, statement, evidence: evidence).For(ObserverGaps.WhyStale(trial));
         }
 
         return Passed(Property, "Every partition had a live leader at the end.");

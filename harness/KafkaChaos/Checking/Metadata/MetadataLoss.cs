@@ -43,6 +43,11 @@ internal sealed class MetadataLoss : IChecker
             return FindingText.Failed(Property, $"{FindingText.Count(lost.Count, "acknowledged metadata write")} of the {Source} {(lost.Count == 1 ? "was" : "were")} lost: the last read shows {seen} instead of {sequence}.", figures, Examples.Of(history, Source, [last, .. flaws])).For(MemberLosses.Of(trial));
         }
 
+        if (gone.Count == 0 && ProbeTerm.ReadBeforeLastFault(trial, Property, read) is { } stale)
+        {
+            return stale with { Figures = figures };
+        }
+
         Evidence[] evidence = [new(read.At, Source, last.Text) { On = [read] }];
         return gone.Count > 0
             ? FindingText.Inconclusive(Property, $"The last read shows {seen} instead of sequence {sequence}, but {(read.Invoked is { } invoked ? $"it began at {FindingText.Seconds(invoked)}, before the last acknowledgement at {FindingText.Seconds(written.Max(write => write.At))}" : "the history does not say when it began")}.", figures, evidence).For(new("The read may have come before the write, so nothing shows whether that write is lost.", Reason.Again))

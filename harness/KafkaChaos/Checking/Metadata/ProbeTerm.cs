@@ -16,4 +16,19 @@ internal sealed record ProbeTerm(Topology Topology, IReadOnlyList<QuorumWrite> W
         List<T> Within<T>(TimeSpan since, TimeSpan end)
             where T : HistoryEvent => [.. history.Of<T>().Where(one => one.At >= since && one.At < end)];
     }
+
+    /// <summary>The finding of a last read that came before a fault, and so shows nothing of what that fault lost.</summary>
+    /// <returns>Null if no fault followed. In a migration, later faults belong to the next probe.</returns>
+    public static Finding? ReadBeforeLastFault(Trial trial, string property, QuorumRead read)
+    {
+        var timeline = Timeline.Of(trial);
+        if (timeline.Modes.All.Count > 1 || timeline.Strikes.LastOrDefault(loss => loss.First > read.At) is not { } loss)
+        {
+            return null;
+        }
+
+        var statement = $"The probe's last read was at {FindingText.Seconds(read.At)}, before the {loss.Name}.";
+        return FindingText.Inconclusive(property, statement, evidence: [loss.Shown])
+            .For(RunCauses.Of(trial.History) ?? new("Without a later read, a loss would not show.", Reason.Again));
+    }
 }

@@ -35,4 +35,7 @@ internal sealed class ProbeWrites
     public TimeSpan Watched => Tried.Select(write => write.At - From).DefaultIfEmpty().Max();
 
     public bool AcceptedBeforeUndo => FirstAccepted is { } first && !(first.At >= Undone);
+
+    /// <summary>Whether writes were tried for longer than this, undo or not, and none was accepted.</summary>
+    public bool NoneAcceptedFor(TimeSpan time) => FirstAccepted is null && Watched > time;
 }

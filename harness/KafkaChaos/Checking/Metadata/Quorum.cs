@@ -1,3 +1,4 @@
+using KafkaChaos.Histories;
 using static KafkaChaos.Checking.FindingText;
 
 namespace KafkaChaos.Checking;
@@ -90,6 +91,7 @@ internal sealed class Quorum : IChecker
         private readonly TimeSpan _limit;
         private readonly ProbeWrites _writes;
         private readonly QuorumEvidence _shown;
+        private readonly EmptyEnsemble? _emptyEnsemble;
 
         public AfterLoss(Trial trial, QuorumOutcome outcome, bool? mustSurvive)
         {
@@ -97,12 +99,18 @@ internal sealed class Quorum : IChecker
             _limit = trial.Expect.QuorumElectedWithin!.Value;
             _writes = mustSurvive == false ? outcome.SinceMajorityLost : outcome.SinceFault;
             _shown = new QuorumEvidence(trial, outcome, _writes);
+            _emptyEnsemble = EmptyEnsemble.Of(trial);
         }
 
         private string ElectionTime => Seconds(_outcome.ElectionTime);
 
         public Finding Judge()
         {
+            if (_emptyEnsemble is { } empty && empty.At <= _loss.Until && _writes.NoneAcceptedFor(empty.At - _writes.From))
+            {
+                return CameBackEmpty(empty);
+            }
+
             if (_outcome.InterruptedBy(_writes) is { } next)
             {
                 return JudgedWith(next);
@@ -131,6 +139,12 @@ internal sealed class Quorum : IChecker
         // For as long as an election may take, a lost quorum looks like one that still elects.
         private bool EndedTooSoon(bool accepted)
         {
+            // However short the fault was, the quorum had to be back by now.
+            if (_writes.NoneAcceptedFor(_limit) && _writes.NoneAcceptedFor(_writes.FaultLasted + _outcome.ElectionTime))
+            {
+                return false;
+            }
+
             // If a majority is expected to fail, only a write before the undo refutes that.
             var isUnrefuted = _mustSurvive == false && _outcome.LeftMajority
                 && !(_writes.FirstAccepted?.At < _writes.Undone);
@@ -139,6 +153,11 @@ internal sealed class Quorum : IChecker
 
         private Finding JudgeSurvival(TimeSpan took)
         {
+            if (_outcome.LastBeforeRelapse is { } last)
+            {
+                return Relapsed(last);
+            }
+
             var finding = _outcome.HitLeader ? JudgeSuccession(took) : LeaderNotHit(took);
             if (took <= _limit || finding.Verdict == Verdict.Failed)
             {
@@ -245,11 +264,31 @@ internal sealed class Quorum : IChecker
 
         private Finding DidNotSurvive()
         {
-            var until = _loss.Undone is null ? "the end of the load" : "the undo";
+            var (until, lasted) = _writes.FirstAccepted is null
+                ? (_loss.Undone < _loss.Until ? ", not even after the undo" : "", _writes.Watched)
+                : (" until the undo", _writes.FaultLasted);
             return Say(
                 Verdict.Failed,
-                $"The quorum did not survive the {_loss.Name}: no write succeeded until {until} "
-                    + $"({Seconds(_writes.FaultLasted)}). An election may take {ElectionTime}.");
+                $"The quorum did not survive the {_loss.Name}: no write succeeded{until} ({Seconds(lasted)}). "
+                    + $"An election may take {ElectionTime}.");
+        }
+
+        private Finding Relapsed(QuorumWrite last)
+        {
+            _shown.AddRelapse(last);
+            var until = _outcome.NeededUndo ? " until the undo" : "";
+            var statement = $"The quorum did not survive the {_loss.Name}: it accepted writes up to {Seconds(last.At)}, "
+                + $"and then none{until}. An election may take {ElectionTime}.";
+            var verdict = _mustSurvive is null ? Verdict.Passed : Verdict.Failed;
+            var excuse = _timeline.Starvation.ExcuseOf(last.At, _writes.From + _writes.FaultLasted, _outcome.ElectionTime);
+            return Excuse.Weigh(Say(verdict, statement), excuse);
+        }
+
+        private Finding CameBackEmpty(EmptyEnsemble empty)
+        {
+            _shown.Evidence.AddRange(empty.Evidence);
+            return Say(Verdict.Failed, $"ZooKeeper came back empty after the {_loss.Name}, and no write succeeded.")
+                .For(empty.Reason);
         }
 
         private Finding DidNotReturn() => Say(

@@ -36,6 +36,12 @@ internal sealed partial class QuorumEvidence
         AddElectionLog(successor.Node, effect, _outcome.SuccessionEnds);
     }
 
+    public void AddRelapse(QuorumWrite last)
+    {
+        var text = $"{Describe(last)}, was the last that succeeded";
+        Evidence.Add(new(last.At, _timeline.SourcesAt(last.At).Probe, text) { On = [last] });
+    }
+
     private void AddLeader(QuorumLeader leader, string note)
     {
         var source = _timeline.SourcesAt(leader.Seen.At).RoleOf(leader.Node);

@@ -28,10 +28,30 @@ internal sealed class QuorumLeadership : IChecker
         var evidence = (clash ?? terms.AsEnumerable()).Select(term => new Evidence(term.At, timeline.SourcesAt(term.At).RoleOf(term.Node), $"leader, {FindingText.Epoch(term.Epoch)}") { On = [.. term.Looks] });
         var both = LongestAtOnce(terms);
         Figure[] figures = [new("epochs", terms.DistinctBy(term => (term.Quorum, term.Epoch)).Count(), "epochs"), FindingText.Figure("two at once", both)];
-        var atOnce = both > TimeSpan.Zero ? $" Two believed that they led for {FindingText.Seconds(both)}, as an old leader may until its timeout." : "";
-        return [clash is null
-            ? FindingText.Passed(Property, $"Each epoch had one leader: {FindingText.List(terms.OrderBy(term => term.At).Select(term => $"{term.Node} in {term.Epoch}"))}.{atOnce}", figures, evidence)
-            : FindingText.Failed(Property, $"{FindingText.List(clash.Select(term => term.Node).Distinct())} all led in epoch {clash.Key.Epoch}.", figures, evidence) with { Nodes = [.. clash.Select(term => term.Node).Distinct()] }];
+        if (clash is not null)
+        {
+            var nodes = clash.Select(term => term.Node).Distinct().ToList();
+            var statement = $"{FindingText.List(nodes)} all led in epoch {clash.Key.Epoch}.";
+
+            // An ensemble without data counts its epochs anew.
+            var empty = EmptyEnsemble.Of(trial);
+            var reason = clash.Min(term => term.At) < empty?.At ? empty.Reason : null;
+            return [FindingText.Failed(Property, statement, figures, evidence).For(reason) with { Nodes = nodes }];
+        }
+
+        // A voter that nobody polled may have led beside the others.
+        var voters = timeline.Roles.Select(role => role.Node).ToHashSet();
+        if (timeline.ObserverGaps is { IsKnown: true } gaps && gaps.Blind.Find(gap => voters.Contains(gap.Observer)) is { } blind)
+        {
+            var reason = RunCauses.Of(trial.History) ?? Reason.Overloaded("A second leader in that time would have gone unseen.");
+            return [FindingText.Inconclusive(Property, $"KafkaChaos did not poll {blind}.", figures, evidence).For(reason)];
+        }
+
+        var leaders = FindingText.List(terms.OrderBy(term => term.At).Select(term => $"{term.Node} in {term.Epoch}"));
+        var atOnce = both > TimeSpan.Zero
+            ? $" Two believed that they led for {FindingText.Seconds(both)}, as an old leader may until its timeout."
+            : "";
+        return [FindingText.Passed(Property, $"Each epoch had one leader: {leaders}.{atOnce}", figures, evidence)];
     }
 
     /// <summary>A term's first look may still show the epoch before, so its highest counts.</summary>

@@ -28,6 +28,7 @@ internal sealed class QuorumOutcome
         SinceFault = new ProbeWrites(trial.History, effect, loss.Undone, loss.Until);
         SinceMajorityLost = new ProbeWrites(trial.History, loss.QuorumLost(), loss.QuorumUndone, loss.Until);
         Successor = FindSuccessor();
+        LastBeforeRelapse = new Aftermath(trial, loss).LastBeforeRelapse(SinceFault.Tried, ElectionTime);
         (Survived, WhyUnknown) = MeasureSurvival();
     }
 
@@ -64,8 +65,9 @@ internal sealed class QuorumOutcome
     /// <summary>From the fault to the first accepted write; null if none came before the next fault or the end.</summary>
     public TimeSpan? TimeToWrite => Writes.Took;
 
-    /// <summary>Whether writes were accepted again, but only after the undo.</summary>
-    public bool NeededUndo => Survived == false && Writes.FirstAccepted is not null;
+    /// <summary>Whether writes were accepted again for good, but only after the undo.</summary>
+    public bool NeededUndo =>
+        Survived == false && Writes.Tried.Any(write => write.Outcome == Outcome.Ok && write.At >= Writes.Undone);
 
     /// <summary>The writes since the fault reached the leader, or else its last node.</summary>
     public ProbeWrites SinceFault { get; }
@@ -75,6 +77,9 @@ internal sealed class QuorumOutcome
 
     /// <summary>The first other leader after the fault; null if the fault missed the leader, or none was seen.</summary>
     public QuorumLeader? Successor { get; }
+
+    /// <summary>The last accepted write, if the quorum then stopped again although nothing else had happened.</summary>
+    public QuorumWrite? LastBeforeRelapse { get; }
 
     /// <summary>How long an election may take with this cluster's settings.</summary>
     public TimeSpan ElectionTime { get; }
@@ -126,7 +131,7 @@ internal sealed class QuorumOutcome
 
         if (AcceptedUnaided(Writes))
         {
-            return (true, null);
+            return (LastBeforeRelapse is null, null);
         }
 
         // For as long as an election may take, a lost quorum looks like one that still elects.
@@ -135,7 +140,7 @@ internal sealed class QuorumOutcome
             return (null, $"The {next.Name} came before an election after the {Loss.Name} had to end.");
         }
 
-        return Writes.FaultLasted < ElectionTime
+        return Writes.FaultLasted < ElectionTime && !Writes.NoneAcceptedFor(ElectionTime)
             ? (null, $"The {Loss.Name} ended before an election had to end.")
             : (false, null);
     }

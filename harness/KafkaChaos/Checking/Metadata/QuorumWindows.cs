@@ -37,7 +37,7 @@ internal sealed class QuorumWindows : IChecker
         // A write through any session proves a quorum.
         var own = Windows(done, began, ended);
         var windows = Windows(all.Where(write => write.Outcome == Outcome.Ok), began, ended);
-        var usual = Usual(windows);
+        var usual = Usual(windows, all);
         var (longest, alone) = (windows.MaxBy(window => window.Length)!, own.MaxBy(window => window.Length)!);
 
         // Writes do not come at every instant: what is between two of them on a quiet day is no outage.
@@ -47,7 +47,7 @@ internal sealed class QuorumWindows : IChecker
         var beyond = windows.Where(window => window.Length > bound).ToList();
         var fallen = beyond.Select(window => Casualties.Of(trial).Between(window.From, window.To)).FirstOrDefault(one => one is not null);
         var objected = beyond.Where(window => !window.IsHindered(hindrances, bound) && Casualties.Of(trial).Between(window.From, window.To) is null).ToList();
-        var verdict = objected.Count > 0 ? Verdict.Failed : beyond.Count > 0 || alone.Length > elected + (2 * Usual(own)) ? Verdict.Inconclusive : Verdict.Passed;
+        var verdict = objected.Count > 0 ? Verdict.Failed : beyond.Count > 0 || alone.Length > elected + (2 * Usual(own, across)) ? Verdict.Inconclusive : Verdict.Passed;
         // Of several that are too long, one that nothing excuses decides; and nothing excuses a write that never came.
         var excuses = objected.Select(window => window.Next is null ? null : timeline.Starvation.ExcuseOf(window.From, window.To, bound)).ToList();
         var excuse = excuses.Contains(null) ? null : excuses.MaxBy(one => one!.Starved);
@@ -75,9 +75,12 @@ internal sealed class QuorumWindows : IChecker
             : $" One client wrote nothing for {FindingText.Seconds(alone.Length)} from {FindingText.Seconds(alone.From)} while others did, so this may not be the quorum's fault.";
         var causes = new OutageCauses(trial, timeline);
         var finding = FindingText.Found(verdict, Property, Describe(trial, longest, bound) + client, figures, evidence);
-        return [Excuse.Weigh(finding.Against(longest.Length, bound).WhereFailed(() => causes.OfQuorum(objected[0].From + bound) ?? causes.OfFullVoter(objected[0].From + bound) ?? LimitCauses.Of(trial, "expect.quorum.elected-within", expect => expect.QuorumElectedWithin, objected[0].Length - (2 * usual)))
+        return [Excuse.Weigh(finding.Against(longest.Length, bound).WhereFailed(() => RefusedByEmptyEnsemble(trial, objected[0]) ?? causes.OfQuorum(objected[0].From + bound) ?? causes.OfFullVoter(objected[0].From + bound) ?? LimitCauses.Of(trial, "expect.quorum.elected-within", expect => expect.QuorumElectedWithin, objected[0].Length - (2 * usual)))
             .WhereInDoubt(beyond.Select(window => Casualties.Of(trial).Of(window.From, window.To)).FirstOrDefault(one => one is not null) ?? SlowProbe(beyond.Count > 0)), excuse)];
     }
+
+    private static Reason? RefusedByEmptyEnsemble(Trial trial, Window window) =>
+        window.Next is null && EmptyEnsemble.Of(trial) is { } empty && empty.At < window.To ? empty.Reason : null;
 
     private static string Describe(Trial trial, Window longest, TimeSpan limit)
     {
@@ -123,8 +126,16 @@ internal sealed class QuorumWindows : IChecker
         return [.. windows, last];
     }
 
-    // The median.
-    private static TimeSpan Usual(List<Window> windows) => windows.Select(window => window.Length).Order().ElementAt(windows.Count / 2);
+    // If few writes succeeded, the median window is the outage itself. Then the pace of the attempts is what is usual.
+    private static TimeSpan Usual(List<Window> windows, List<QuorumWrite> tried)
+    {
+        var between = Median([.. windows.Select(window => window.Length)]);
+        var starts = tried.Where(write => write.Session is null).Select(write => write.Invoked).Order().ToList();
+        var pace = Median([.. starts.Zip(starts.Skip(1), (start, next) => next - start).DefaultIfEmpty(between)]);
+        return between > 2 * pace ? pace : between;
+
+        static TimeSpan Median(List<TimeSpan> times) => times.Order().ElementAt(times.Count / 2);
+    }
 
     /// <summary>The longest stretch without a write through each member that has a session of its own.</summary>
     private static IEnumerable<Figure> Bound(Trial trial, TimeSpan began, TimeSpan ended) =>

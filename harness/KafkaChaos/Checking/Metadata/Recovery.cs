@@ -60,6 +60,11 @@ internal sealed class Recovery : IChecker
                 return CrashLooping(crashed);
             }
 
+            if (EmptyEnsemble.Of(trial) is { } empty && timeline.ObserverGaps.StaleMetadata < empty.At)
+            {
+                return MetadataGone(empty);
+            }
+
             if (_state.Unrecovered.Count > 0)
             {
                 return NotRecovered();
@@ -70,7 +75,14 @@ internal sealed class Recovery : IChecker
                 return NotObserved();
             }
 
-            return timeline.ObserverGaps.StaleMetadata is { } lastPoll ? Stale(lastPoll) : Recovered();
+            if (timeline.ObserverGaps.StaleMetadata is { } lastPoll)
+            {
+                return Stale(lastPoll);
+            }
+
+            return timeline.ObserverGaps is { IsKnown: true } gaps && gaps.Until < timeline.Ended
+                ? StaleVoter(gaps.Until)
+                : Recovered();
         }
 
         // Only a node on its own software counts. What an upgrade puts in its place may be what doesn't fit.
@@ -150,7 +162,20 @@ internal sealed class Recovery : IChecker
             }
 
             return Inconclusive(Property, $"{unread}, so no recovery was seen.", evidence: WithContext([]))
-                .For(aborted ?? ObserverGaps.Stale);
+                .For(ObserverGaps.WhyStale(trial));
+        }
+
+        private Finding StaleVoter(TimeSpan lastPoll)
+        {
+            var statement = $"KafkaChaos did not poll every voter after {Seconds(lastPoll)}, so no recovery was seen.";
+            return Inconclusive(Property, statement, evidence: WithContext([])).For(aborted ?? PollReasons.StoppedEarly);
+        }
+
+        // More time would not help: nothing brings the metadata back.
+        private Finding MetadataGone(EmptyEnsemble empty)
+        {
+            var statement = $"The cluster did not recover: ZooKeeper came back at {Seconds(empty.At)} without Kafka's metadata.";
+            return Failed(Property, statement, evidence: WithContext(empty.Evidence)).For(empty.Reason);
         }
 
         private Finding Recovered()

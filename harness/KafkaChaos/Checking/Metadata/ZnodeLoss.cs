@@ -11,7 +11,10 @@ internal sealed class ZnodeLoss : IChecker
     private static readonly Reason TooEarly = new("The read may have come before the write, so nothing shows whether that write is lost.", Reason.Again);
 
     // What was never there cannot be missed.
-    private static Reason Unproven(Trial trial) => RunCauses.Of(trial.History) ?? new("Without an acknowledged write and a last read, a loss would not show.", Reason.Again);
+    private static Reason Unproven(Trial trial) =>
+        EmptyEnsemble.Of(trial)?.Reason
+        ?? RunCauses.Of(trial.History)
+        ?? new("Without an acknowledged write and a last read, a loss would not show.", Reason.Again);
 
     public IEnumerable<Finding> Check(Trial trial)
     {
@@ -71,6 +74,11 @@ internal sealed class ZnodeLoss : IChecker
         {
             var when = read.Invoked is { } invoked ? $"it began at {FindingText.Seconds(invoked)}, before the last acknowledgement at {FindingText.Seconds(ended)}" : "the history does not say when it began";
             return FindingText.Inconclusive(Property, $"The last read of the {probe} shows {seen} instead of at least sequence {sequence}, version {version}, but {when}.", figures, [new(read.At, Source, last)]).For(TooEarly);
+        }
+
+        if (read.At >= ended && ProbeTerm.ReadBeforeLastFault(trial, Property, read) is { } stale)
+        {
+            return stale with { Figures = figures };
         }
 
         return read.At < ended

@@ -22,7 +22,9 @@ internal sealed class LostOnDisk : IChecker
         var missing = trial.History.Of<ReplicaLogsMissing>().LastOrDefault()?.Reason;
         if (logs.Count == 0 || (read.Count == 0 && !isWanted))
         {
-            return missing is null ? [] : [FindingText.Passed(Property, $"KafkaChaos could not count the records on the disks, so only the final read counted them: {missing}")];
+            // The final read decides, so this is no objection. But nobody should take it for a second count.
+            var statement = $"KafkaChaos could not count the records on the disks, so only the final read counted them: {missing}";
+            return missing is null ? [] : [FindingText.Passed(Property, statement) with { Note = "the disks were not read" }];
         }
 
         var timeline = Timeline.Of(trial);

@@ -17,10 +17,11 @@ internal sealed class Latency : IChecker
             return [];
         }
 
+        // Without a latency there is nothing to pass. That the run proves nothing is told by lost.
         var ledger = Ledger.Of(trial.History);
         if (ledger.Acknowledged == 0)
         {
-            return [FindingText.Passed(Property, "No record was acknowledged.")];
+            return [];
         }
 
         var windows = ledger.Latencies.Windows().ToList();
@@ -38,7 +39,7 @@ internal sealed class Latency : IChecker
             .Select(standstill => windows.FindLast(window => window.From < standstill.Undo.Requested))
             .ToHashSet();
         var steps = windows.Where(stalled.Contains).Select(window => window.Fault?.Name).OfType<string>().ToList();
-        return steps.Count == 0 ? "" : $" During {Planning.Names.And(steps)}, records waited until the undo.";
+        return steps.Count == 0 ? "" : $" During {Planning.Names.And(steps)}, producers waited until the undo.";
     }
 
     private static string Sentence(LatencyWindow window) =>

@@ -1,0 +1,61 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>The time after a loss of nodes in which nothing else happens to the cluster.</summary>
+/// <remarks>What comes back in this time and goes again has not come back: only its last return counts.</remarks>
+internal sealed class Aftermath
+{
+    // What is away for less has only changed hands.
+    private static readonly TimeSpan MinLapse = TimeSpan.FromSeconds(1);
+
+    private readonly Timeline _timeline;
+    private readonly NodeLoss _loss;
+    private readonly bool _isLast;
+
+    public Aftermath(Trial trial, NodeLoss loss)
+    {
+        (_timeline, _loss) = (Timeline.Of(trial), loss);
+        var requests = trial.History.Of<FaultRequested>().Where(request => request.At > loss.Requested.At).ToList();
+        var exits = _timeline.Exits.Where(exit => exit.At > loss.Requested.At && !loss.Down.Contains(exit.Node)).ToList();
+        Until = requests.Concat<HistoryEvent>(exits).Select(next => next.At).Append(_timeline.End).Min();
+        _isLast = exits.Count == 0 && requests.TrueForAll(request => request.Fault.IsUndo());
+    }
+
+    /// <summary>The next step or undo, the exit of another node, or the end of the run.</summary>
+    public TimeSpan Until { get; }
+
+    /// <summary>Whether a node that takes over at a moment can keep its role: one that is being stopped can't.</summary>
+    public bool CanTakeOver(int id, TimeSpan at) =>
+        _timeline.IsUp(id, at) && !(_loss.Hit(_timeline.NameOf(id)) && at < _loss.EffectOn(_timeline.NameOf(id)));
+
+    /// <summary>When a role last became vacant in this time, or for good after it; else when the loss was requested.</summary>
+    /// <param name="changes">Every change of the role since the loss, in order.</param>
+    public TimeSpan LastVacated(IEnumerable<(TimeSpan At, bool IsVacant)> changes)
+    {
+        var last = _loss.Requested.At;
+        TimeSpan? vacantSince = null;
+        foreach (var (at, isVacant) in changes.TakeWhile(change => change.At <= _timeline.End))
+        {
+            if (!isVacant && vacantSince < Until && at - vacantSince >= MinLapse)
+            {
+                last = vacantSince.Value;
+            }
+
+            vacantSince = isVacant ? vacantSince ?? at : null;
+        }
+
+        var isForGood = (_isLast || vacantSince < Until) && _timeline.End - vacantSince >= MinLapse;
+        return isForGood ? vacantSince!.Value : last;
+    }
+
+    /// <summary>The last accepted quorum write, if the writes after it failed for longer than an election may take.</summary>
+    /// <returns>Null if the quorum accepted writes to the end of this time, or never did.</returns>
+    public QuorumWrite? LastBeforeRelapse(IEnumerable<QuorumWrite> tried, TimeSpan electionTime)
+    {
+        var writes = tried.Where(write => write.Invoked < Until).ToList();
+        var accepted = writes.Where(write => write.Outcome == Outcome.Ok).MaxBy(write => write.At);
+        return accepted is not null && writes.Exists(write => write.Invoked - accepted.At > electionTime) ? accepted : null;
+    }
+}
