@@ -53,6 +53,18 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
             """,
             MayLoseRecords),
         new(
+            "OnlyInSyncReplicaLosesPower",
+            "lost",
+            "Set min.insync.replicas to 2, and set log.flush.interval.messages to 1, so that each record is on disk before it is acknowledged.",
+            Kafka(TwoBrokers, replicas: 2, minInSync: 1) + """
+            load: { rate: 20/s, idempotence: false }
+            steps:
+              - { after: 1s, as: away, stop: { node: kafka-b-1 } }
+              - { after: 5s, as: outage, power-off: { node: kafka-a-1 } }
+              - { after: 1s, power-on: { same-as: outage } }
+              - { after: 0s, start: { same-as: away } }
+            """),
+        new(
             "LeaderDiesAheadOfItsFollower",
             "lost",
             "Use acks=all.",
@@ -198,13 +210,22 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
             """,
             scenario => scenario.Expect.QuorumSurvives != (RowOf(scenario).Quorum!.Answer == Answer.Yes)),
         new(
-            "UnsyncedVoterLosesPower",
+            "UnsyncedVotersLosePower",
             "znode-loss",
             "Leave forceSync out.",
-            ZooKeeper("{ a: { zookeeper: 1 } }", ", forceSync: no") + """
+            ZooKeeper(ThreeVoters, ", forceSync: no") + """
             steps:
-              - { after: 2s, as: outage, power-off: { zone: a } }
-              - { after: 1s, power-on: { same-as: outage } }
+              - { after: 3s, as: outage, power-off: { zone: [a, b, c] } }
+              - { after: 2s, power-on: { same-as: outage } }
+            """),
+        new(
+            "VoterWithAFullDiskStillVotes",
+            "quorum-windows",
+            "Free that disk, or stop zookeeper-a-1.",
+            ZooKeeper(ThreeVoters) + """
+            steps:
+              - { after: 3s, fill-disk: { node: zookeeper-a-1 } }
+              - { after: 3s, hard-restart: { zone: [b, c], wait: nothing } }
             """),
         new(
             "StatedLimitIsTooTight",
@@ -221,7 +242,7 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
 
     /// <summary>Advice against races that no scenario brings about on demand. Only recorded histories test it.</summary>
     public static IReadOnlyList<string> NotOnDemand { get; } =
-        [nameof(Remedies.OneRequestInFlight), nameof(Remedies.RestartBroker), nameof(Remedies.FreeVoterDisk)];
+        [nameof(Remedies.OneRequestInFlight), nameof(Remedies.RestartBroker)];
 
     public string Text => $"question: Does the advice help?\n{Yaml}\n";
 
