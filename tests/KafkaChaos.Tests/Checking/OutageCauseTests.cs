@@ -1,4 +1,5 @@
 using KafkaChaos.Checking;
+using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using NUnit.Framework;
@@ -132,6 +133,15 @@ internal sealed class OutageCauseTests
         story.Scenario = story.Scenario with { Expect = new Expectations(UnavailableAtMost: isStated ? S(1) : null) };
 
         Assert.That(new Availability().Check(story.Trial).Single().Remedy, Does.StartWith("Don't widen the limit."));
+    }
+
+    [Test]
+    public void Availability_OnlyAShorterPauseHasACause_StillTellsIt()
+    {
+        var story = Quiet(Acks.Leader).Slow(B, delay: 2);
+        story.Change<SendOperation>(send => send.Partition == 0 && send.At > S(27) && send.At < S(28), send => send with { At = S(28) });
+
+        Assert.That(new Availability().Check(story.Trial).Single().Cause, Does.StartWith("kafka-b-1 led orders/1"));
     }
 
     private static OutageCauses CausesOf(Story story)

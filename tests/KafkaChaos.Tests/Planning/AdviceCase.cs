@@ -240,7 +240,7 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
             scenario => scenario.Expect.RecoveredWithin < DerivedLimits(scenario).RecoveredWithin),
     ];
 
-    /// <summary>Advice against races that no scenario brings about on demand. Only recorded histories test it.</summary>
+    /// <summary>Advice against races that no scenario brings about on demand, and that the planner has no model of.</summary>
     public static IReadOnlyList<string> NotOnDemand { get; } =
         [nameof(Remedies.OneRequestInFlight), nameof(Remedies.RestartBroker)];
 

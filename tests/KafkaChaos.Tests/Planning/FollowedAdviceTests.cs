@@ -37,7 +37,19 @@ internal sealed class FollowedAdviceTests
         }
     }
 
-    [Seeded(47)]
+    [Test]
+    public void Advice_AgainstARace_GivesAValidScenario()
+    {
+        var text = AdviceCase.All[0].Text;
+
+        var careful = Read(AdviceFollower.Follow(text, Remedies.OneRequestInFlight));
+        var restarted = Read(AdviceFollower.Follow(text, Remedies.RestartBroker("kafka-a-1")));
+
+        Assert.That(careful.Load!.Producers[0].Settings, Does.ContainKey("max.in.flight").WithValue("1"));
+        Assert.That(restarted.Steps[^1].Fault, Is.EqualTo(Fault.Restart));
+    }
+
+    [Seeded(1)]
     public void Cures_FollowedOnRandomLayouts_ImproveThePlan(int? seed)
     {
         var chosen = seed ?? Random.Shared.Next();

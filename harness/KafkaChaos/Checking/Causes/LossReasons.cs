@@ -11,6 +11,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
     private const int MostTold = 3;
 
     private readonly Dictionary<(int Step, Way Way), Group> _groups = [];
+    private readonly HashSet<LossCause> _seen = new(ReferenceEqualityComparer.Instance);
     private long _all;
 
     private enum Way
@@ -75,7 +76,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
 
         group.Records++;
         group.NeedsAcksAll |= !byAll;
-        if (!group.Causes.Exists(known => ReferenceEquals(known, cause)))
+        if (_seen.Add(cause))
         {
             group.Causes.Add(cause);
         }

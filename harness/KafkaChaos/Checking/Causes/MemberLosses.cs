@@ -42,7 +42,9 @@ internal static class MemberLosses
     // A voter that has rejoined the quorum has copied the leader's data.
     private static bool IsWithoutData(Timeline timeline, FaultApplied loss, TimeSpan at) =>
         loss.Sent <= at && !timeline.Roles.Any(role =>
-            role.Node == loss.Node && role.Mode is MemberMode.Follower or MemberMode.Leader && role.At > loss.Sent && role.At < at);
+            role.Node == loss.Node && role.Mode is MemberMode.Follower or MemberMode.Leader
+            && role.At > loss.Sent && role.At < at);
 
-    private static List<string> NodesOf(IEnumerable<FaultApplied> losses) => [.. losses.Select(loss => loss.Node).Distinct()];
+    private static List<string> NodesOf(IEnumerable<FaultApplied> losses) =>
+        [.. losses.Select(loss => loss.Node).Distinct().Order(StringComparer.Ordinal)];
 }

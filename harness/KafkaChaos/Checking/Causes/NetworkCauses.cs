@@ -49,7 +49,8 @@ internal sealed class NetworkCauses(Trial trial, Timeline timeline)
     {
         var leader = timeline.NameOf(leaderId);
         var followers = replicas.Where(id => id != leaderId && timeline.IsUp(id, at)).Order().Select(timeline.NameOf).ToList();
-        var onLeader = _faults.On(leader, at).Where(fault => (withClients && fault.AffectsClients) || followers.Exists(fault.Affects));
+        var onLeader = _faults.On(leader, at)
+            .Where(fault => (withClients && fault.AffectsClients) || followers.Exists(fault.Affects));
         var onFollowers = followers.SelectMany(follower => _faults.On(follower, at)).Where(fault => fault.Affects(leader));
         var hindrances = onLeader.Concat(onFollowers).SelectMany(fault => Hindrances(fault, at)).ToList();
         if (hindrances.Count == 0)
@@ -127,12 +128,14 @@ internal sealed class NetworkCauses(Trial trial, Timeline timeline)
             from partition in timeline.Partitions
             let state = timeline.StateAt(partition, at)
             where state is not null && timeline.NameOf(state.Leader) == fault.Node
-            let followers = (partition.Replicas ?? state.InSync).Count(id => timeline.IsUp(id, at) && fault.Affects(timeline.NameOf(id)))
+            let followers = (partition.Replicas ?? state.InSync)
+                .Count(id => timeline.IsUp(id, at) && fault.Affects(timeline.NameOf(id)))
             let readers = load.Consumers.Where(consumer => fault.AffectsClients && consumer.Reads(partition.Topic))
                 .Sum(consumer => consumer.Group is null ? consumer.Members : 1)
             from producer in load.Producers
             where producer.Writes(partition.Topic)
-            let partitions = timeline.Partitions.Count(other => producer.Writes(other.Topic))
+            let partitions = trial.Scenario.Topology.Topics.Where(topic => producer.Writes(topic.Name))
+                .Sum(topic => topic.Partitions)
             select producer.Rate * producer.RecordBytes / partitions * (followers + readers);
         return rates.Sum();
     }

@@ -9,8 +9,11 @@ internal sealed class PauseObjections
 
     public Verdict Verdict => _all.Select(one => one.Verdict).DefaultIfEmpty(Verdict.Passed).Max();
 
-    /// <summary>Of the worst that has one.</summary>
-    public Reason? Reason => Worst.FirstOrDefault(one => one.Verdict == Verdict && one.Reason is not null).Reason;
+    /// <summary>Of the worst that has one. A cause that was found goes before the remark that none was.</summary>
+    public Reason? Reason => Worst.Where(objection => objection.Verdict == Verdict)
+        .Select(objection => objection.Reason)
+        .OfType<Reason>()
+        .MinBy(reason => reason.Remedy == LimitCauses.KeepLimit);
 
     /// <summary>Null where nothing was objected to.</summary>
     public string? Sentence

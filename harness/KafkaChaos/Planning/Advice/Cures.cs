@@ -16,6 +16,7 @@ internal sealed class Cures(
     // No zone of a scenario has such a name.
     private const string NewSite = "a new site";
 
+    private readonly Dictionary<Topology, LossTable> _tables = new(ReferenceEqualityComparer.Instance);
     private readonly IReadOnlyCollection<string> _lostAlone = lostAlone ?? [];
 
     // Whoever stands in a zone or a site of which nothing was left is lost with it.
@@ -101,8 +102,15 @@ internal sealed class Cures(
         bool Bears(Topology layout, string site) => isBearable(Row(layout, NodesIn(layout, site)));
     }
 
-    private PlanRow Row(Topology layout, IReadOnlyCollection<string> nodes) =>
-        new LossTable(layout, acks).Row(LossKind.Single, Unit.Domain, "", [.. nodes], 1);
+    private PlanRow Row(Topology layout, IReadOnlyCollection<string> nodes)
+    {
+        if (!_tables.TryGetValue(layout, out var table))
+        {
+            _tables[layout] = table = new LossTable(layout, acks);
+        }
+
+        return table.Row(LossKind.Single, Unit.Domain, "", [.. nodes], 1);
+    }
 
     private static List<string> NodesIn(Topology layout, string site) =>
         [.. layout.Nodes.Where(node => layout.DomainOf(node) == site).Select(node => node.Name)];
