@@ -88,7 +88,8 @@ internal sealed record EmptyEnsemble(IReadOnlyList<FaultApplied> Wipes, IReadOnl
         const string Refused = "refused the clients that had seen a higher zxid";
         if (wipes.Count == 0)
         {
-            return $"{Names.And(refusals.Select(line => line.Node).Order(StringComparer.Ordinal))} came back empty and {Refused}.";
+            var refusing = Names.And(refusals.Select(line => line.Node).Order(StringComparer.Ordinal));
+            return $"{refusing} came back empty and {Refused}.";
         }
 
         var voters = Names.And(wipes.Select(wipe => wipe.Node).Order(StringComparer.Ordinal));

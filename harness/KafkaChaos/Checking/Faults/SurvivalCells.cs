@@ -79,10 +79,11 @@ internal sealed class SurvivalCells(Trial trial, Timeline timeline, NodeLoss kil
         var accepts = done is not null && last is null;
         bool? survived = accepts ? true : failed.Count > 0 && Lasted > patience ? false : null;
 
-        var probe = timeline.SourcesAt(_from).Probe;
+        var probe = $"of the {timeline.SourcesAt(_from).Probe} succeeded";
+        var none = $"no write {probe} up to {FindingText.Seconds(_to)}";
         var shown = accepts
-            ? new Flaw(done!.At, $"write {done.Sequence} of the {probe} succeeded, begun at {FindingText.Seconds(done.Invoked)}", MarkOf(done))
-            : new Flaw(last?.At ?? _from, $"no write of the {probe} succeeded up to {FindingText.Seconds(_to)}", [.. failed.Take(1).Select(MarkOf)]) { Until = _to };
+            ? new Flaw(done!.At, $"write {done.Sequence} {probe}, begun at {FindingText.Seconds(done.Invoked)}", MarkOf(done))
+            : new Flaw(last?.At ?? _from, none, [.. failed.Take(1).Select(MarkOf)]) { Until = _to };
         return new SurvivalCell("the quorum", "", "", predicted, survived, shown)
         {
             Expected = Stated.QuorumSurvives is { } given && given != predicted,

@@ -72,7 +72,8 @@ internal sealed class Controller : IChecker
             var verdict = hadTime && doubt is null ? Verdict.Failed : Verdict.Inconclusive;
 
             var early = hadTime ? "" : ", but the run ended before one had to";
-            var briefly = timeline.ControllersAfter(_loss.Requested.At).Any(seen => seen.Broker is not null && seen.Epoch > before.Epoch);
+            var briefly = timeline.ControllersAfter(_loss.Requested.At)
+                .Any(seen => seen.Broker is not null && seen.Epoch > before.Epoch);
             var statement = $"No {Candidate} {(briefly ? "remained" : "became")} the controller after the {_loss.Name} "
                 + $"(limit {Seconds(Limit)}){early}.{But(doubt)}";
             return Found(verdict, Property, statement, [new("old epoch", before.Epoch, "epoch")], [_loss.Shown, Shown(before)])

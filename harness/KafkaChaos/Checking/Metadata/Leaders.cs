@@ -117,9 +117,11 @@ internal sealed class Leaders : IChecker
                 .For(RunCauses.Of(trial.History) ?? PollReasons.NotSeenYet);
         }
 
-        private Finding NotSeenAfter() =>
-            Inconclusive(Property, $"KafkaChaos did not see who led the partitions after the {_loss.Name}.", evidence: [_loss.Shown])
-                .For(ObserverGaps.WhyStale(trial));
+        private Finding NotSeenAfter()
+        {
+            var statement = $"KafkaChaos did not see who led the partitions after the {_loss.Name}.";
+            return Inconclusive(Property, statement, evidence: [_loss.Shown]).For(ObserverGaps.WhyStale(trial));
+        }
 
         private Finding LedThrough() => Passed(
             Property,

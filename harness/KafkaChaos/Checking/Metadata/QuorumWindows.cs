@@ -18,66 +18,114 @@ internal sealed class QuorumWindows : IChecker
         }
 
         var timeline = Timeline.Of(trial);
-        var source = timeline.SourcesAt(timeline.Ended).Probe;
         var all = trial.History.Of<QuorumWrite>().ToList();
-        var across = all.Where(write => write.Session is null).ToList();
-        var done = across.Where(write => write.Outcome == Outcome.Ok).ToList();
-        if (timeline.Began is not { } began || done.Count == 0)
+        var across = all.FindAll(write => write.Session is null);
+        if (timeline.Began is not { } began || !across.Exists(Succeeded))
         {
-            return [FindingText.Inconclusive(Property, "No quorum write succeeded during the load.").For(RunCauses.Of(trial.History) ?? (timeline.Began is null ? null : new OutageCauses(trial, timeline).OfQuorum(timeline.Began.Value)) ?? new("Without one, nothing shows how long the quorum was away.", Reason.Again))];
+            var outage = timeline.Began is { } at ? new OutageCauses(trial, timeline).OfQuorum(at) : null;
+            var reason = RunCauses.Of(trial.History)
+                ?? outage
+                ?? new("Without one, nothing shows how long the quorum was away.", Reason.Again);
+            return [FindingText.Inconclusive(Property, "No quorum write succeeded during the load.").For(reason)];
         }
 
         // The probe may rest while the producers are flushed at the end; before that, its silence hides something.
         var ended = across.Max(write => write.At);
         if (ended < timeline.Recovering - MostSilence)
         {
-            return [FindingText.Inconclusive(Property, $"The {source} stopped at {FindingText.Seconds(ended)}, before the last undo at {FindingText.Seconds(timeline.Recovering)}.").For(RunCauses.Of(trial.History) ?? new("What the quorum did after that is not known.", Reason.Again))];
+            var statement = $"The {timeline.SourcesAt(timeline.Ended).Probe} stopped at {FindingText.Seconds(ended)}, "
+                + $"before the last undo at {FindingText.Seconds(timeline.Recovering)}.";
+            var reason = RunCauses.Of(trial.History) ?? new("What the quorum did after that is not known.", Reason.Again);
+            return [FindingText.Inconclusive(Property, statement).For(reason)];
         }
 
         // A write through any session proves a quorum.
-        var own = Windows(done, began, ended);
-        var windows = Windows(all.Where(write => write.Outcome == Outcome.Ok), began, ended);
-        var usual = Usual(windows, all);
-        var (longest, alone) = (windows.MaxBy(window => window.Length)!, own.MaxBy(window => window.Length)!);
+        var limit = trial.Expect.QuorumElectedWithin!.Value;
+        var load = new Span(began, ended);
+        return [Judge(trial, timeline, new Gaps(all, load, limit), new Gaps(across, load, limit))];
+    }
 
-        // Writes do not come at every instant: what is between two of them on a quiet day is no outage.
-        var elected = trial.Expect.QuorumElectedWithin!.Value;
-        var bound = elected + (2 * usual);
-        var hindrances = Hindrances(trial, timeline.Modes);
-        var beyond = windows.Where(window => window.Length > bound).ToList();
-        var fallen = beyond.Select(window => Casualties.Of(trial).Between(window.From, window.To)).FirstOrDefault(one => one is not null);
-        var objected = beyond.Where(window => !window.IsHindered(hindrances, bound) && Casualties.Of(trial).Between(window.From, window.To) is null).ToList();
-        var verdict = objected.Count > 0 ? Verdict.Failed : beyond.Count > 0 || alone.Length > elected + (2 * Usual(own, across)) ? Verdict.Inconclusive : Verdict.Passed;
+    /// <param name="trial">The run.</param>
+    /// <param name="timeline">Its timeline.</param>
+    /// <param name="gaps">Between the writes of all sessions.</param>
+    /// <param name="alone">Between those of the session that may use any member.</param>
+    private static Finding Judge(Trial trial, Timeline timeline, Gaps gaps, Gaps alone)
+    {
+        var (casualties, hindrances) = (Casualties.Of(trial), Hindrances(trial, timeline.Modes));
+        var objected = gaps.TooLong.FindAll(window =>
+            !window.IsHindered(hindrances, gaps.Limit) && casualties.Between(window.From, window.To) is null);
+        var isInDoubt = gaps.TooLong.Count + alone.TooLong.Count > 0;
+        var verdict = objected.Count > 0 ? Verdict.Failed : isInDoubt ? Verdict.Inconclusive : Verdict.Passed;
+
         // Of several that are too long, one that nothing excuses decides; and nothing excuses a write that never came.
-        var excuses = objected.Select(window => window.Next is null ? null : timeline.Starvation.ExcuseOf(window.From, window.To, bound)).ToList();
-        var excuse = excuses.Contains(null) ? null : excuses.MaxBy(one => one!.Starved);
-        var notable = windows.Where(window => window.Length > 3 * usual && window.Length > TimeSpan.FromMilliseconds(200)).ToList();
-        var failed = across.LongCount(write => write.Outcome != Outcome.Ok);
-        var expired = trial.History.Of<SessionExpired>().ToList();
-        Figure[] figures =
-        [
-            FindingText.Figure("longest", longest.Length, FigureIds.LongestQuorumGap), FindingText.Figure("trailing", windows[^1].Length), FindingText.Figure("usual", usual), FindingText.Figure("longest across all members", alone.Length),
-            new("windows", notable.Count, "windows"), new("succeeded", done.Count, "writes"), new("not succeeded", failed, "writes"),
-            .. Bound(trial, began, ended), new("sessions expired", expired.Count, "sessions"),
-        ];
-        var spans = FaultSpan.All(trial.History);
-        var shown = notable.OrderByDescending(window => window.Length).Select(window => window.Shown("no write succeeded"));
-        if (verdict == Verdict.Inconclusive && beyond.Count == 0)
+        var excuses = objected.ConvertAll(window =>
+            window.Next is null ? null : timeline.Starvation.ExcuseOf(window.From, window.To, gaps.Limit));
+        var excuse = excuses.Contains(null) ? null : excuses.MaxBy(starved => starved!.Starved);
+
+        var doubt = verdict == Verdict.Inconclusive ? DescribeDoubt(casualties, gaps, alone) : "";
+        var statement = Describe(trial, gaps.Longest, gaps.Limit) + doubt;
+        var hostCausedExit = gaps.TooLong.Select(window => casualties.Of(window.From, window.To)).OfType<Reason>().FirstOrDefault();
+        var finding = FindingText.Found(verdict, Property, statement, Figures(trial, gaps, alone), Shown(trial, gaps, alone))
+            .Against(gaps.Longest.Length, gaps.Limit)
+            .WhereFailed(() => WhyFailed(trial, gaps, objected[0]))
+            .WhereInDoubt(hostCausedExit ?? SlowProbe(isByFault: gaps.TooLong.Count > 0));
+        return Excuse.Weigh(finding, excuse);
+    }
+
+    private static string DescribeDoubt(Casualties casualties, Gaps gaps, Gaps alone)
+    {
+        const string NotTheQuorum = "so this may not be the quorum's fault.";
+        if (gaps.TooLong.Count == 0)
         {
-            shown = shown.Prepend(alone.Shown("no write succeeded through the session across all members"));
+            return $" One client wrote nothing for {FindingText.Seconds(alone.Longest.Length)} "
+                + $"from {FindingText.Seconds(alone.Longest.From)} while others did, {NotTheQuorum}";
         }
 
-        var evidence = Examples.Of(trial.History, source, [.. shown.Take(Finding.MostEvidence)])
-            .Concat(expired.Select(one => new Evidence(one.At, source, $"its session {(one.Session is null ? "across all members" : $"to {one.Session}")} expired") { Fault = FaultSpan.At(spans, one.At) }));
-        var client = verdict != Verdict.Inconclusive ? ""
-            : fallen is not null ? $" But {fallen}."
-            : beyond.Count > 0 ? " But a controller was cut off from clients then, or slow, so this may not be the quorum's fault."
-            : $" One client wrote nothing for {FindingText.Seconds(alone.Length)} from {FindingText.Seconds(alone.From)} while others did, so this may not be the quorum's fault.";
-        var causes = new OutageCauses(trial, timeline);
-        var finding = FindingText.Found(verdict, Property, Describe(trial, longest, bound) + client, figures, evidence);
-        return [Excuse.Weigh(finding.Against(longest.Length, bound).WhereFailed(() => RefusedByEmptyEnsemble(trial, objected[0]) ?? causes.OfQuorum(objected[0].From + bound) ?? causes.OfFullVoter(objected[0].From + bound) ?? LimitCauses.Of(trial, "expect.quorum.elected-within", expect => expect.QuorumElectedWithin, objected[0].Length - (2 * usual)))
-            .WhereInDoubt(beyond.Select(window => Casualties.Of(trial).Of(window.From, window.To)).FirstOrDefault(one => one is not null) ?? SlowProbe(beyond.Count > 0)), excuse)];
+        var exit = gaps.TooLong.Select(window => casualties.Between(window.From, window.To)).OfType<string>().FirstOrDefault();
+        return exit is null ? $" But a controller was cut off from clients then, or slow, {NotTheQuorum}" : $" But {exit}.";
     }
+
+    private static Figure[] Figures(Trial trial, Gaps gaps, Gaps alone) =>
+    [
+        FindingText.Figure("longest", gaps.Longest.Length, FigureIds.LongestQuorumGap),
+        FindingText.Figure("trailing", gaps.All[^1].Length),
+        FindingText.Figure("usual", gaps.Usual),
+        FindingText.Figure("longest across all members", alone.Longest.Length),
+        new("windows", gaps.Notable.Count(), "windows"),
+        new("succeeded", alone.Tried.Count(Succeeded), "writes"),
+        new("not succeeded", alone.Tried.Count(write => !Succeeded(write)), "writes"),
+        .. Bound(trial, gaps.Load.From, gaps.Load.To),
+        new("sessions expired", trial.History.Of<SessionExpired>().Count(), "sessions"),
+    ];
+
+    private static IEnumerable<Evidence> Shown(Trial trial, Gaps gaps, Gaps alone)
+    {
+        var shown = gaps.Notable.OrderByDescending(window => window.Length).Select(window => window.Shown("no write succeeded"));
+        if (gaps.TooLong.Count == 0 && alone.TooLong.Count > 0)
+        {
+            shown = shown.Prepend(alone.Longest.Shown("no write succeeded through the session across all members"));
+        }
+
+        var (timeline, faults) = (Timeline.Of(trial), FaultSpan.All(trial.History));
+        var source = timeline.SourcesAt(timeline.Ended).Probe;
+        var expiries =
+            from expiry in trial.History.Of<SessionExpired>()
+            let session = expiry.Session is null ? "across all members" : $"to {expiry.Session}"
+            select new Evidence(expiry.At, source, $"its session {session} expired") { Fault = FaultSpan.At(faults, expiry.At) };
+        return Examples.Of(trial.History, source, [.. shown.Take(Finding.MostEvidence)]).Concat(expiries);
+    }
+
+    private static Reason? WhyFailed(Trial trial, Gaps gaps, Window window)
+    {
+        const string Key = "expect.quorum.elected-within";
+        var causes = new OutageCauses(trial, Timeline.Of(trial));
+        return RefusedByEmptyEnsemble(trial, window)
+            ?? causes.OfQuorum(window.From + gaps.Limit)
+            ?? causes.OfFullVoter(window.From + gaps.Limit)
+            ?? LimitCauses.Of(trial, Key, expect => expect.QuorumElectedWithin, window.Length - (2 * gaps.Usual));
+    }
+
+    private static bool Succeeded(QuorumWrite write) => write.Outcome == Outcome.Ok;
 
     private static Reason? RefusedByEmptyEnsemble(Trial trial, Window window) =>
         window.Next is null && EmptyEnsemble.Of(trial) is { } empty && empty.At < window.To ? empty.Reason : null;
@@ -143,6 +191,40 @@ internal sealed class QuorumWindows : IChecker
         let marks = session.Where(write => write.Outcome == Outcome.Ok && write.At > began && write.At < ended).Select(write => write.At).Order().Prepend(began).Append(ended).ToList()
         orderby session.Key
         select FindingText.Figure($"longest through {session.Key}", marks.Zip(marks.Skip(1), (one, next) => next - one).Max());
+
+    /// <summary>Measures the windows between the writes that succeeded.</summary>
+    private sealed class Gaps
+    {
+        private static readonly TimeSpan MinNotable = TimeSpan.FromMilliseconds(200);
+
+        public Gaps(List<QuorumWrite> tried, Span load, TimeSpan electionLimit)
+        {
+            (Tried, Load) = (tried, load);
+            All = Windows(tried.Where(Succeeded), load.From, load.To);
+            Longest = All.MaxBy(window => window.Length)!;
+            Usual = QuorumWindows.Usual(All, tried);
+
+            // Writes do not come at every instant: what is between two of them on a quiet day is no outage.
+            Limit = electionLimit + (2 * Usual);
+            TooLong = All.FindAll(window => window.Length > Limit);
+        }
+
+        public List<QuorumWrite> Tried { get; }
+
+        public Span Load { get; }
+
+        public List<Window> All { get; }
+
+        public Window Longest { get; }
+
+        public TimeSpan Usual { get; }
+
+        public TimeSpan Limit { get; }
+
+        public List<Window> TooLong { get; }
+
+        public IEnumerable<Window> Notable => All.Where(window => window.Length > 3 * Usual && window.Length > MinNotable);
+    }
 
     /// <param name="From">Where it begins.</param>
     /// <param name="To">Where it ends.</param>
