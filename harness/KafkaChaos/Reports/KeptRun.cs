@@ -14,4 +14,7 @@ internal sealed record KeptRun(string Path, string? Id, DateTimeOffset? Started,
 
     /// <summary>Whether its program still runs, so that it has no result yet.</summary>
     public bool GoesOn { get; init; }
+
+    /// <summary>Whether it passed although it lost records or had an outage.</summary>
+    public bool HasExpectedDamage { get; init; }
 }

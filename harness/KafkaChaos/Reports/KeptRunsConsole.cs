@@ -23,9 +23,16 @@ internal static class KeptRunsConsole
         foreach (var run in runs)
         {
             console.Write(new Text((run.Started?.UtcDateTime.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture) ?? "unknown date").PadRight(Indent)));
-            console.Write(run.Verdict is { } verdict ? VerdictWords.Of(verdict) : new Text("no verdict", new Style(Color.Grey)));
+            console.Write(VerdictOf(run));
             StandardOutput.Line(console, $"  {Printable.Line(run.Name)}");
             console.Write(new Padder(new Text(Printable.Line(run.Sentence), new Style(Color.Grey)), new Padding(Indent, 0, 0, 0)));
         }
     }
+
+    private static Text VerdictOf(KeptRun run) => run switch
+    {
+        { HasExpectedDamage: true } => VerdictWords.Damaged,
+        { Verdict: { } verdict } => VerdictWords.Of(verdict),
+        _ => new Text("no verdict", new Style(Color.Grey)),
+    };
 }

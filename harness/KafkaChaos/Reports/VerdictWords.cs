@@ -16,6 +16,8 @@ internal static class VerdictWords
     public static Verdict Tone(Judgement judgement) =>
         judgement.ExpectedDamage is null ? judgement.Verdict : Verdict.Inconclusive;
 
+    public static Text Damaged => new($"passed{WithDamage}", new Style(Color.Yellow));
+
     public static Text Of(Verdict verdict) => verdict switch
     {
         Verdict.Passed => new Text("passed", new Style(Color.Green)),

@@ -85,7 +85,8 @@ internal sealed class KeptRuns(string folder, Func<string, bool> isAlive)
             if (there.Contains(files.Verdict))
             {
                 var judgement = await VerdictFile.ReadAsync(files.Verdict, token);
-                return Entry(judgement.Verdict, RunSummary.Of(judgement).Sentence);
+                var entry = Entry(judgement.Verdict, RunSummary.Of(judgement).Sentence);
+                return entry with { HasExpectedDamage = judgement.ExpectedDamage is not null };
             }
 
             return started is null ? Entry(null, there.Contains(files.Scenario) ? "The run ended before it recorded anything." : "This folder holds no run.")

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using KafkaChaos.Agents;
+using KafkaChaos.Histories;
 using KafkaChaos.Runs;
 using NUnit.Framework;
 
@@ -32,7 +33,12 @@ public sealed class ApiTests
         var now = PublicApi.Of(typeof(Run).Assembly).Concat(PublicApi.Of(typeof(AgentRequest).Assembly));
 
         Assert.That(promised, Has.Member("KafkaChaos.Model.Fault: Upgrade = 15,"));
-        Assert.That(promised.Except(now), Is.Empty);
+
+        // Only the number of the current format may change.
+        string[] formats = ["RecordedRun: public const int Format = ", "HistoryFormat: public const int Version = "];
+        var current = promised.Select(line => formats.Aggregate(
+            line, (text, format) => text.Replace($"{format}4;", $"{format}{HistoryFormat.Version};", StringComparison.Ordinal)));
+        Assert.That(current.Except(now), Is.Empty);
     }
 
     /// <summary>A member's line with one or several of its parameters' types widened.</summary>

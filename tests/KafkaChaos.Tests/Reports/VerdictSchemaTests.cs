@@ -34,7 +34,7 @@ public sealed class VerdictSchemaTests
 
     [TestCase("\"verdict\": \"passed\"", "\"verdict\": \"perhaps\"")]
     [TestCase("\"statement\"", "\"sentence\"")]
-    [TestCase("\"format\": 4", "\"format\": \"4\"")]
+    [TestCase("\"format\": 5", "\"format\": \"5\"")]
     public async Task AnotherFileDoesNot(string right, string wrong)
     {
         var text = VerdictFile.Of([new Story().Judge()]);

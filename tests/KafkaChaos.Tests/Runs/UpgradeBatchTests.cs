@@ -85,6 +85,18 @@ public sealed class UpgradeBatchTests
     }
 
     [Test]
+    public async Task Rehearsal_WithAnExpectedOutage_IsNotCalledSafe()
+    {
+        var run = new BatchRun(1, BatchOutcome.Damaged, new RunSummary("Stopped.", null, null), TimeSpan.Zero, null);
+        BatchEntry[] entries = [new("whole-way", [run]), new("with-a-zone-lost-in-each-stage", [run])];
+        var result = new BatchResult("upgrade", DateTimeOffset.UnixEpoch, TimeSpan.Zero, entries, false);
+
+        var table = await Of(ZooKeeper, "3.6.0", "4.3.1").ReadAsync(result, CancellationToken.None);
+
+        Assert.That(table.Headline, Does.StartWith("Not every way").And.Contain("whole-way passed with expected damage"));
+    }
+
+    [Test]
     public void TheNamesOnThePageStayText()
     {
         var table = new UpgradeTable("<script>", [new("<b>", null, new(TimeSpan.FromSeconds(12), TimeSpan.FromSeconds(2.44)), null)], [new("whole-way", BatchOutcome.Passed, 0, null)]);

@@ -59,7 +59,7 @@ internal static class BatchOutcomes
     };
 
     // As it goes on after a number of scenarios.
-    private static string Told(BatchOutcome outcome, int number) => outcome switch
+    public static string Told(BatchOutcome outcome, int number) => outcome switch
     {
         BatchOutcome.NotRun => "did not run",
         BatchOutcome.Skipped => number == 1 ? "was skipped" : "were skipped",

@@ -20,6 +20,10 @@ internal sealed partial record ComparedRun(
     /// <summary>For which share of the load the machine was short of CPU or disk; null where that was not measured.</summary>
     public double? Starved { get; init; }
 
+    /// <summary>Whether it passed although it lost records or had an outage.</summary>
+    [JsonIgnore]
+    public bool HasExpectedDamage { get; init; }
+
     /// <summary>Runs that have it in common are repetitions.</summary>
     [JsonIgnore]
     public (string Scenario, string Software, string File) Kind => (Facts[Scenario], Facts[Software], Facts[ScenarioFile]);
@@ -44,7 +48,11 @@ internal sealed partial record ComparedRun(
                 ["monitoring"] = run.History.Of<AlertsEvaluated>().Any() ? "watched by Prometheus" : "none",
                 ["KafkaChaos"] = run.History.Of<RunStarted>().FirstOrDefault() is { } started ? Build().Replace(started.Tool, "$1") : "unknown",
             },
-            [.. MeasuredFigure.Of(run.History, judgement)]) { Starved = StarvedIn(run.History) };
+            [.. MeasuredFigure.Of(run.History, judgement)])
+        {
+            Starved = StarvedIn(run.History),
+            HasExpectedDamage = judgement.ExpectedDamage is not null,
+        };
     }
 
     private static double? StarvedIn(History history)

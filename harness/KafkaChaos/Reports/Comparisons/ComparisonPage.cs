@@ -24,7 +24,7 @@ internal static class ComparisonPage
             ["rows"] = string.Join('\n', comparison.Rows.Select(Row)),
             ["notes"] = string.Concat(ComparisonWords.Notes(comparison).Select(note => $"""<p class="notes small soft">{Html.Text(note)}</p>""")),
             ["runs"] = string.Concat(comparison.Groups.SelectMany(group => group.Runs.Select(run =>
-                $"""<li>{Html.Mark(run.Verdict)}<span>{Html.Text(group.Label)}: <b>{Html.Text(run.Name)}</b> <span class="soft">{Html.Text(run.Sentence)}</span></span></li>"""))),
+                $"""<li>{(run.HasExpectedDamage ? Html.DamageMark : Html.Mark(run.Verdict))}<span>{Html.Text(group.Label)}: <b>{Html.Text(run.Name)}</b> <span class="soft">{Html.Text(run.Sentence)}</span></span></li>"""))),
         });
     }
 

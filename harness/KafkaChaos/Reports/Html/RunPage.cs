@@ -45,7 +45,7 @@ internal static class RunPage
             ["disks"] = DiskTable.Of(run.History, run.Scenario.Topology),
             ["command"] = Html.Text(run.Environment.GetValueOrDefault("command") is { Length: > 0 } command ? command : Command(judgement)),
             ["facts"] = string.Concat(Facts(run, judgement, started).Select(fact => $"<dt>{Html.Text(fact.Name)}</dt><dd>{Html.Text(fact.Value)}</dd>")),
-            ["story"] = string.Concat(StoryLines.Of(data, run.History).Select(line => $"""<li data-at="{line.At}">{Html.Moment(line.At)}<span>{Html.Text(line.Text)}</span></li>""")),
+            ["story"] = string.Concat(StoryLines.Of(data, trial).Select(line => $"""<li data-at="{line.At}">{Html.Moment(line.At)}<span>{Html.Text(line.Text)}</span></li>""")),
             ["data"] = JsonSerializer.Serialize(data, Options),
         });
     }

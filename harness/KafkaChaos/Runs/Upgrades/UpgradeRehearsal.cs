@@ -42,10 +42,18 @@ internal sealed record UpgradeRehearsal(string From, string To, IReadOnlyList<Ba
 
     private string HeadlineOf(List<UpgradeRun> runs)
     {
-        var unsafeWays = runs.FindAll(run => run.Outcome is not (BatchOutcome.Passed or BatchOutcome.Damaged or BatchOutcome.Skipped));
-        var untried = Items.Take(2).Select(item => item.Name).Where(name => !runs.Exists(run => run.Name == name && run.Outcome is BatchOutcome.Passed or BatchOutcome.Damaged)).ToList();
-        return unsafeWays.Count > 0 ? $"Not every way from Kafka {From} to {To} is safe: {Names.And(unsafeWays.Select(run => $"{run.Name} {BatchOutcomes.Word(run.Outcome)}"))}."
-            : untried.Count > 0 ? $"This doesn't tell whether the cluster can go from Kafka {From} to {To}: {Names.And(untried)} did not run."
+        // An outage is no safe way, even if the planner expected it.
+        var unsafeWays = runs.FindAll(run => run.Outcome is not (BatchOutcome.Passed or BatchOutcome.Skipped));
+        if (unsafeWays.Count > 0)
+        {
+            var outcomes = unsafeWays.Select(run => $"{run.Name} {BatchOutcomes.Told(run.Outcome, 1)}");
+            return $"Not every way from Kafka {From} to {To} is safe: {Names.And(outcomes)}.";
+        }
+
+        var passed = runs.Where(run => run.Outcome == BatchOutcome.Passed).Select(run => run.Name);
+        var untried = Items.Take(2).Select(item => item.Name).Except(passed).ToList();
+        return untried.Count > 0
+            ? $"This doesn't tell whether the cluster can go from Kafka {From} to {To}: {Names.And(untried)} did not run."
             : $"The cluster can go from Kafka {From} to {To} while it is written, also if a zone fails on the way.";
     }
 
