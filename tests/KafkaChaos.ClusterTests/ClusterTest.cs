@@ -70,9 +70,17 @@ public abstract class ClusterTest
     /// <param name="run">Runs it once.</param>
     internal async Task<string> PassesAsync(Func<Task<(int Code, string Output)>> run)
     {
-        var (code, output) = await OnceMore.IfInDoubtAsync(run, clear: () => Directory.Delete(RunFolder, recursive: true));
+        var (code, output) = await OnceMore.IfInDoubtAsync(run, clear: KeepRepeatedRun);
         Assert.That(code, Is.Zero, output);
         return output;
+    }
+
+    /// <summary>Moves the run out of the way of its repeat, and keeps it for a look.</summary>
+    internal void KeepRepeatedRun()
+    {
+        var kept = Directory.CreateTempSubdirectory("kafkachaos-repeated-").FullName;
+        Directory.Move(RunFolder, Path.Combine(kept, Path.GetFileName(RunFolder)));
+        TestContext.Out.WriteLine($"The repeated run is kept in {kept}");
     }
 
     /// <summary>Runs a scenario to its end, by the tool.</summary>

@@ -1,20 +1,19 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Runs;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
 
 internal sealed class OnceMoreTests
 {
-    [TestCase("quorum", Verdict.Inconclusive, ReasonCodes.HostOverloaded, true)]
-    [TestCase("duplicated", Verdict.Failed, ReasonCodes.KnownDefect, true)]
-    [TestCase("duplicated", Verdict.Failed, null, false)]
-    [TestCase("bite", Verdict.Inconclusive, ReasonCodes.CheckerError, false)]
-    [TestCase("leftovers", Verdict.Inconclusive, null, false)]
-    public void Run_WithOurOwnBug_IsNotRepeated(string check, Verdict verdict, string? code, bool isRepeated)
+    [TestCase(true, ReasonCodes.HostOverloaded)]
+    [TestCase(true, ReasonCodes.HostOverloaded, ReasonCodes.KnownDefect)]
+    [TestCase(false, ReasonCodes.KnownDefect, null)]
+    [TestCase(false, ReasonCodes.HostOverloaded, ReasonCodes.CheckerError)]
+    [TestCase(false)]
+    public void Run_IsRepeated_OnlyIfEveryObjectionIsExcused(bool isRepeated, params string?[] codes)
     {
-        var finding = new Finding(check, verdict, "", [], []) { ReasonCode = code };
+        var objections = codes.Select(code => new Finding("", Verdict.Inconclusive, "", [], []) { ReasonCode = code });
 
-        Assert.That(OnceMore.MayRepeat(ExitCode.Of(verdict), [finding]), Is.EqualTo(isRepeated));
+        Assert.That(OnceMore.MayRepeat([.. objections]), Is.EqualTo(isRepeated));
     }
 }

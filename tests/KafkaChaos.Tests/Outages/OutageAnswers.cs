@@ -1,0 +1,131 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Reports;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Outages;
+
+/// <summary>Replays of outages, with the answer that each must get.</summary>
+/// <remarks>Each has a folder with its scenario and a real run. The cluster tests run the scenario again.</remarks>
+internal static class OutageAnswers
+{
+    private static readonly Dictionary<string, Action<RecordedRun>> Answers = new()
+    {
+        ["limit-all-brokers"] = FailsForTheRateLimit,
+        ["limit-each-broker"] = FailsForTheRateLimit,
+        ["all-brokers-lose-power"] = FailsBecauseAllCopiesLostPower,
+        ["leader-shrinks-first"] = PassesWithEveryStep,
+        ["stop-zookeeper-after-migration"] = PassesWithEveryStep,
+        ["five-voters-listed-three-run"] = SaysThatAllWritingStopped,
+        ["zookeeper-comes-back-empty"] = FailsBecauseTheMetadataIsGone,
+        ["stock-timeouts"] = NamesTheClientSetting,
+        ["cut-clients-off-from-a-leader"] = SaysThatWritingWaitedForTheHeal,
+        ["offsets-with-one-replica"] = NamesTheGroupAndItsOffsets,
+    };
+
+    public static IEnumerable<string> Names => Answers.Keys;
+
+    public static string FolderOf(string checkout, string name) =>
+        Path.Combine(checkout, "tests", "KafkaChaos.Tests", "Outages", name);
+
+    public static void AssertRight(string name, RecordedRun run)
+    {
+        Assert.That(run.Judge().Findings.Where(finding => finding.ReasonCode == ReasonCodes.CheckerError), Is.Empty);
+        Answers[name](run);
+    }
+
+    private static void FailsForTheRateLimit(RecordedRun run)
+    {
+        var summary = SummaryOf(run.Judge(), Verdict.Failed);
+
+        var longest = FindingText.Seconds(ProducerPauses.Of(TrialOf(run), out _).Max(writer => writer.Longest.Length));
+        Assert.That(summary.Sentence, Does.Contain(longest));
+        Assert.That(summary.Why, Does.Contain("600 kbit/s"));
+        Assert.That(summary.Remedy, Is.Not.Null);
+    }
+
+    private static void FailsBecauseAllCopiesLostPower(RecordedRun run)
+    {
+        var summary = SummaryOf(run.Judge(), Verdict.Failed);
+
+        Assert.That(summary.Why, Does.Contain("All 3 copies").And.Contain("lost power"));
+        Assert.That(summary.Remedy, Does.Contain("flush").And.Not.EqualTo("Use acks=all."));
+    }
+
+    private static void PassesWithEveryStep(RecordedRun run)
+    {
+        SummaryOf(run.Judge(), Verdict.Passed);
+
+        Assert.That(run.Judge().Outage, Is.Null);
+        Assert.That(run.History.Of<FaultApplied>().Max(fault => fault.Step), Is.EqualTo(run.Scenario.Steps.Count - 1));
+    }
+
+    private static void SaysThatAllWritingStopped(RecordedRun run)
+    {
+        var summary = SummaryOf(run.Judge(), Verdict.Passed);
+
+        Assert.That(summary.Sentence, Does.StartWith("The quorum was lost").And.Contain("All writing stopped until the undo"));
+        Assert.That(FindingOf(run, "availability").Statement, Does.Not.Contain("limit"));
+        Assert.That(run.Judge().Derivations, Has.Some.Contains("orders cannot be written"));
+        var recovering = run.History.Began(Phase.FinalRead) - run.History.Began(Phase.Recovering);
+        Assert.That(recovering, Is.LessThan(TimeSpan.FromSeconds(30)));
+
+        var strict = SummaryOf(WithoutUndo(run), Verdict.Failed);
+        Assert.That(strict.Remedy, Does.StartWith("Move one ZooKeeper node from zone "));
+    }
+
+    private static void FailsBecauseTheMetadataIsGone(RecordedRun run)
+    {
+        var summary = SummaryOf(run.Judge(), Verdict.Failed);
+
+        Assert.That($"{summary.Sentence} {summary.Why}", Does.Contain("metadata").And.Contain("register"));
+        Assert.That(FindingOf(run, "recovery").Verdict, Is.EqualTo(Verdict.Failed));
+        Assert.That(FindingOf(run, "leaders-at-end").Verdict, Is.Not.EqualTo(Verdict.Passed));
+        Assert.That(run.Judge().ToString(), Does.Not.Contain("did not test the quorum"));
+    }
+
+    private static void NamesTheClientSetting(RecordedRun run)
+    {
+        SummaryOf(run.Judge(), Verdict.Passed);
+
+        var pause = FindingOf(run, "availability").Statement;
+        Assert.That(pause, Does.Contain("Producer stock").And.Contain("socket.timeout.ms (60000)"));
+        Assert.That(RunPage.Of(run, run.Judge()), Does.Match(@"All writing is back after [5-7]\d\.\d s"));
+    }
+
+    private static void SaysThatWritingWaitedForTheHeal(RecordedRun run)
+    {
+        var summary = SummaryOf(run.Judge(), Verdict.Passed);
+
+        Assert.That(summary.Sentence, Does.StartWith("Writing to orders/0").And.Contain("stopped until the undo"));
+        Assert.That(summary.Why, Does.Contain("cut off from clients"));
+        SummaryOf(WithoutUndo(run), Verdict.Failed);
+    }
+
+    private static void NamesTheGroupAndItsOffsets(RecordedRun run)
+    {
+        foreach (var summary in new[] { SummaryOf(run.Judge(), Verdict.Passed), SummaryOf(WithoutUndo(run), Verdict.Failed) })
+        {
+            Assert.That(summary.Sentence, Does.StartWith("Reading by billing stopped until the undo"));
+            Assert.That(summary.Why, Does.StartWith("offsets.topic.replication.factor is 1"));
+        }
+    }
+
+    private static RunSummary SummaryOf(Judgement judgement, Verdict expected)
+    {
+        Assert.That(judgement.Verdict, Is.EqualTo(expected), judgement.ToString());
+        return RunSummary.Of(judgement);
+    }
+
+    // The same run, judged as if its scenario had `recovers-by-itself: true`.
+    private static Judgement WithoutUndo(RecordedRun run)
+    {
+        var strict = run.Scenario with { Expect = run.Scenario.Expect with { RecoversByItself = true } };
+        return (run with { Scenario = strict }).Judge();
+    }
+
+    private static Finding FindingOf(RecordedRun run, string check) =>
+        run.Judge().Findings.Single(finding => finding.Property == check);
+
+    private static Trial TrialOf(RecordedRun run) => run.Judge().Trial!;
+}

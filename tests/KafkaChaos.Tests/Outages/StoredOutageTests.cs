@@ -1,0 +1,56 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Reports;
+using KafkaChaos.Runs;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Outages;
+
+internal sealed class StoredOutageTests
+{
+    [TestCaseSource(typeof(OutageAnswers), nameof(OutageAnswers.Names))]
+    public async Task Outage_AsItWasRecorded_GetsTheRightAnswer(string name) =>
+        OutageAnswers.AssertRight(name, await StoredOutages.ReadAsync(name));
+
+    [TestCase("five-voters-listed-three-run", "All writing stopped until the undo")]
+    [TestCase("offsets-with-one-replica", "Reading by billing stopped until the undo")]
+    public async Task ExpectedOutage_InEveryReport_ComesFirstAndIsNotGreen(string name, string outage)
+    {
+        var run = await StoredOutages.ReadAsync(name);
+        var judgement = run.Judge();
+        using var terminal = new StringWriter();
+        ResultConsole.Write(StandardOutput.Plain(terminal), judgement, "report.html");
+        var page = RunPage.Of(run, judgement);
+
+        Assert.That(ExitCode.Of(judgement.Verdict), Is.Zero);
+        Assert.That(FirstTwoLines(terminal.ToString()), Does.StartWith("PASSED with expected damage").And.Contain(outage));
+        Assert.That(FirstTwoLines(judgement.ToString()), Does.Contain(outage));
+        Assert.That(FirstTwoLines(GitHubReport.Summary(judgement)), Does.Contain(outage));
+        Assert.That(JUnitReport.Of([(judgement, TimeSpan.Zero)]), Does.Match($"<skipped [^>]*{outage}"));
+        Assert.That(page, Does.Contain("Passed with expected damage").And.Contain(outage));
+        Assert.That(VerdictWords.Tone(judgement), Is.Not.EqualTo(Verdict.Passed));
+        Assert.That(BatchOutcomes.Of(judgement), Is.EqualTo(BatchOutcome.Damaged));
+    }
+
+    [Test]
+    public async Task ExpectedOutage_InTheListOfRuns_IsNotJustPassed()
+    {
+        var runs = Directory.CreateTempSubdirectory("kafkachaos-runs-");
+        try
+        {
+            var verdict = Path.Combine(runs.CreateSubdirectory("outage").FullName, "verdict.json");
+            await VerdictFile.WriteAsync(verdict, await StoredOutages.JudgeAsync("five-voters-listed-three-run"), default);
+            using var terminal = new StringWriter();
+
+            KeptRunsConsole.Write(StandardOutput.Plain(terminal), await new KeptRuns(runs.FullName).AllAsync(default), "");
+
+            Assert.That(terminal.ToString(), Does.Contain("passed with expected damage").And.Contain("The quorum was lost"));
+        }
+        finally
+        {
+            runs.Delete(recursive: true);
+        }
+    }
+
+    private static string FirstTwoLines(string text) =>
+        string.Join('\n', text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Take(2));
+}

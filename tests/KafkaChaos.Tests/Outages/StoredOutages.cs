@@ -1,0 +1,18 @@
+using System.Collections.Concurrent;
+using KafkaChaos.Checking;
+
+namespace KafkaChaos.Tests.Outages;
+
+/// <summary>The real runs in this folder, each read once.</summary>
+internal static class StoredOutages
+{
+    private static readonly ConcurrentDictionary<string, Lazy<Task<RecordedRun>>> Runs = new();
+
+    public static Task<RecordedRun> ReadAsync(string name)
+    {
+        var history = Path.Combine(OutageAnswers.FolderOf(Repository.Root, name), "history.jsonl.gz");
+        return Runs.GetOrAdd(name, _ => new(() => RecordedRun.ReadAsync(history, CancellationToken.None))).Value;
+    }
+
+    public static async Task<Judgement> JudgeAsync(string name) => (await ReadAsync(name)).Judge();
+}
