@@ -16,6 +16,31 @@ public sealed class TestScenario
     /// <summary>The scenario's name, such as <c>lose-a-site</c>, or <c>lose-a-site-kraft</c> for the second mode of a scenario that has both.</summary>
     public string Name { get; }
 
+    /// <summary>One scenario: a file of your own, or a built-in one, as <c>kafkachaos list</c> shows them.</summary>
+    /// <param name="name">
+    /// A file, from the current folder or beside the program, or a built-in name such as <c>lose-the-controller</c>.
+    /// A scenario with both metadata modes runs on ZooKeeper. A built-in name with <c>-kraft</c> runs it on KRaft.
+    /// </param>
+    /// <exception cref="ScenarioException">There is no such scenario, or its file is wrong.</exception>
+    public static TestScenario Named(string name)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        var path = BesideProgram(name);
+        if (File.Exists(path))
+        {
+            return In(path) is [var first, ..]
+                ? first
+                : throw Refused(BatchInput.Read([path]).Items[0].Skipped!, []);
+        }
+
+        return BuiltInScenarios.Read(name) is { } read
+            ? new TestScenario(name, read)
+            : throw Refused("there is no such file, and no built-in scenario has that name", BuiltInScenarios.Names);
+
+        ScenarioException Refused(string reason, IReadOnlyList<string> known) =>
+            new([new Problem("scenario", 0, 0, "", reason, name, known)]);
+    }
+
     /// <summary>The scenarios of a folder or file that can be run, from the current folder or beside the program. Topologies and batch files are passed over.</summary>
     /// <param name="path">A folder or a scenario file.</param>
     /// <exception cref="ScenarioException">A file is wrong, or there is no scenario: the exception lists every problem.</exception>
@@ -31,7 +56,7 @@ public sealed class TestScenario
     /// <param name="runs">The folder in which the run gets a folder of its own, with its report, history and logs. Relative to the current folder.</param>
     /// <param name="progress">Gets a line for everything notable that happens, such as NUnit's <c>TestContext.Progress</c>; null for silence.</param>
     /// <param name="token">Breaks the run off. The cluster is removed all the same.</param>
-    /// <returns>The verdict with its findings.</returns>
+    /// <returns>The verdict with its findings, and what was measured, such as <see cref="Judgement.Quorum"/>.</returns>
     /// <exception cref="EnvironmentException">This machine lacks something, or a node doesn't serve.</exception>
     public async Task<Judgement> RunAsync(string runs = "runs", TextWriter? progress = null, CancellationToken token = default)
     {

@@ -20,7 +20,9 @@ public sealed class OrderServiceTests : ClusterTest
         await cluster.InjectAsync(Fault.PowerOn, Target.Zone("a"), token);
 
         Assert.That(await service.CountAsync(token), Is.EqualTo(10_000));
-        var judgement = await cluster.JudgeAsync(token);
-        Assert.That(judgement.Verdict, Is.EqualTo(Verdict.Passed), judgement.ToString());
+        var run = await cluster.JudgeAsync(token);
+        Assert.That(run.Quorum.Survived);
+        Assert.That(run.Step(1).Producer.StoppedUntilUndo, Is.False);
+        Assert.That(run.Verdict, Is.EqualTo(Verdict.Passed), run.ToString());
     }
 }

@@ -31,6 +31,45 @@ public sealed record Judgement(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? OutageCause { get; init; }
 
+    /// <inheritdoc cref="Measurements.Quorum"/>
+    /// <exception cref="InvalidOperationException">
+    /// The run is inconclusive, or this wasn't measured. The same holds for all of the following results.
+    /// </exception>
+    [JsonIgnore]
+    public QuorumResult Quorum => Measured.Quorum;
+
+    /// <inheritdoc cref="Measurements.Controller"/>
+    [JsonIgnore]
+    public ControllerResult Controller => Measured.Controller;
+
+    /// <inheritdoc cref="Measurements.Partitions"/>
+    [JsonIgnore]
+    public PartitionsResult Partitions => Measured.Partitions;
+
+    /// <inheritdoc cref="Measurements.Producer"/>
+    [JsonIgnore]
+    public ClientResult Producer => Measured.Producer;
+
+    /// <inheritdoc cref="Measurements.Producers"/>
+    [JsonIgnore]
+    public IReadOnlyDictionary<string, ClientResult> Producers => Measured.Producers;
+
+    /// <inheritdoc cref="Measurements.Groups"/>
+    [JsonIgnore]
+    public IReadOnlyDictionary<string, ClientResult> Groups => Measured.Groups;
+
+    /// <inheritdoc cref="Measurements.Records"/>
+    [JsonIgnore]
+    public RecordsResult Records => Measured.Records;
+
+    /// <summary>What the results are measured from; null if only the verdict was kept.</summary>
+    internal Trial? Trial { get; init; }
+
+    private Measurements Measured => new(Scope);
+
+    private ResultScope Scope => Trial is not null ? new(Trial, this) : throw new InvalidOperationException(
+        "A verdict file has no results. Read the run's folder with RecordedRun.ReadAsync, and call Judge.");
+
     /// <summary>The lost records and the outage of a run that passed because it expected them; otherwise null.</summary>
     internal string? ExpectedDamage
     {
@@ -46,6 +85,18 @@ public sealed record Judgement(
     /// <summary>The run's folder, with its history and logs; null where the judgement was read from a file.</summary>
     [JsonIgnore]
     public string? Folder { get; init; }
+
+    /// <summary>The results of one fault, until the first fault that began after it was undone.</summary>
+    /// <param name="number">
+    /// From 1, as reports count steps: undos count, too. With a <see cref="TestCluster"/>, each injection is a step.
+    /// </param>
+    /// <exception cref="ArgumentException">That step injected no fault.</exception>
+    public Measurements Step(int number) => new(Scope.OfStep(number));
+
+    /// <inheritdoc cref="Step(int)"/>
+    /// <param name="name">What the step's <c>as</c> says. Within a <c>repeat</c>, the round follows: <c>outage.2</c>.</param>
+    /// <exception cref="ArgumentException">No step has that name.</exception>
+    public Measurements Step(string name) => Step(Scope.NumberOf(name));
 
     /// <summary>The verdict with every finding that did not pass, what was not checked, and the run's folder: the message of a test that fails.</summary>
     public override string ToString()

@@ -38,6 +38,12 @@ public sealed record RunOptions(string Runs, string? Home, bool Keep, bool Agent
     }
 
     /// <summary>For a program that uses the library, such as a test: there is no tool that could watch it.</summary>
-    internal static RunOptions InProcess(string runs, bool keep) =>
-        new(Path.GetFullPath(runs), Environment.GetEnvironmentVariable("KAFKACHAOS_HOME") is { Length: > 0 } home ? home : null, keep, true, null);
+    internal static RunOptions InProcess(string runs, bool keep)
+    {
+        // An IDE starts a checkout's own tests without the launcher's variable, so their build names the checkout.
+        var home = Environment.GetEnvironmentVariable("KAFKACHAOS_HOME") is { Length: > 0 } named
+            ? named
+            : AppContext.GetData("KafkaChaos.Home") as string;
+        return new(Path.GetFullPath(runs), home, keep, true, null);
+    }
 }

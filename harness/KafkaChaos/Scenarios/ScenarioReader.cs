@@ -51,10 +51,13 @@ public static class ScenarioReader
     }
 
     /// <summary>Reads text once for each metadata mode that it has a topology for. The one on KRaft is named for it.</summary>
-    internal static IReadOnlyList<ReadResult> ReadModes(string text, string fileName)
+    internal static IReadOnlyList<ReadResult> ReadModes(string text, string fileName, bool isBuiltIn = false)
     {
-        var first = ReadText(text, fileName);
-        return first.HasBothModes ? [first, Read(text, new Reading(fileName) { Mode = MetadataMode.KRaft })] : [first];
+        var first = ReadIn(MetadataMode.ZooKeeper);
+        return first.HasBothModes ? [first, ReadIn(MetadataMode.KRaft)] : [first];
+
+        ReadResult ReadIn(MetadataMode mode) =>
+            Read(text, new Reading(fileName) { Mode = mode, IsBuiltIn = isBuiltIn });
     }
 
     /// <summary>Reads a scenario, or a topology's own file: a map with <c>zones:</c> at its top, which may say where nodes could stand and hold none.</summary>

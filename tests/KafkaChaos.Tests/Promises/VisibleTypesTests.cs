@@ -13,6 +13,8 @@ public sealed class VisibleTypesTests
         "Topology", "Zone", "Node", "NodeKind", "NodeRole", "ZooKeeperSoftware", "KafkaSoftware", "MetadataMode", "TopicLayout", "Load", "ProducerLoad", "ConsumerLoad", "Acks", "Keys",
         "Fault", "FaultOptions", "Peers", "Direction", "Rolling", "Release", "Target", "Role", "Unit", "Condition", "Await", "Step", "Scenario", "Expectations", "Limit", "Limit`1", "Comparison",
         "Judgement", "Verdict", "Finding", "Evidence", "Figure", "Measure", "RecordedRun",
+        "Measurements", "QuorumResult", "ControllerResult", "PartitionsResult", "ClientResult", "RecordsResult",
+        "LeadershipChange",
         "Problem", "ScenarioException", "EnvironmentException",
     ];
 

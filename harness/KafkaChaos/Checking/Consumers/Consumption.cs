@@ -17,10 +17,12 @@ internal sealed class Consumption
     private readonly Dictionary<(string Reader, string Topic, int Partition), Delays> _delays = [];
     private readonly List<Delivery> _odd = [];
     private readonly Trial _trial;
+    private readonly TimeSpan[] _steps;
 
     private Consumption(Trial trial)
     {
         (_trial, _ledger) = (trial, Ledger.Of(trial.History));
+        _steps = [.. trial.History.Of<FaultRequested>().DistinctBy(request => request.Step).Select(request => request.At)];
         _clients = trial.History.Of<ClientStarted>().Where(client => client.Kind == ClientKind.Consumer).GroupBy(client => client.Client).ToDictionary(group => group.Key, group => group.Last());
         foreach (var changed in trial.History.Of<AssignmentChanged>())
         {
@@ -104,7 +106,15 @@ internal sealed class Consumption
     private Delays DelaysOf(Reader reader, PartitionLog log, string client)
     {
         ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(_delays, (reader.Name, log.Topic, log.Partition), out _);
-        return known ??= new Delays(reader, log, WaitLimits.OfConsumers(_trial, _trial.Scenario.Load?.Consumers.FirstOrDefault(one => _trial.Scenario.Load.IsOf(one, client))?.Name, log.Topic), Timeline.Of(_trial).Began ?? TimeSpan.Zero);
+        if (known is null)
+        {
+            var load = _trial.Scenario.Load;
+            var consumer = load?.Consumers.FirstOrDefault(candidate => load.IsOf(candidate, client))?.Name;
+            var limit = WaitLimits.OfConsumers(_trial, consumer, log.Topic);
+            known = new Delays(reader, log, limit, Timeline.Of(_trial).Began ?? TimeSpan.Zero, _steps);
+        }
+
+        return known;
     }
 
     private Reader ReaderOf(string consumer)

@@ -8,9 +8,12 @@ namespace KafkaChaos.Checking;
 /// <param name="log">The partition.</param>
 /// <param name="limit">How late they may be; null where nobody says.</param>
 /// <param name="from">What was acknowledged before counts from then on.</param>
-internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit, TimeSpan from)
+/// <param name="steps">When each step was requested, ascending.</param>
+internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit, TimeSpan from, TimeSpan[] steps)
 {
     private readonly List<Delay> _late = [];
+    private readonly Span[] _longest = new Span[steps.Length + 1];
+    private int _stepsTaken;
     private TimeSpan _lastHanded;
 
     public Reader Reader { get; } = reader;
@@ -21,6 +24,9 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
 
     /// <summary>The long times in which it received nothing, although a record was waiting.</summary>
     public List<Span> Pauses { get; } = [];
+
+    /// <summary>Of the records that arrived between one step and the next, the wait of the latest.</summary>
+    public IReadOnlyList<Span> LongestBetweenSteps => _longest;
 
     /// <summary>How many came later than they may.</summary>
     public long Late { get; private set; }
@@ -43,13 +49,7 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
         var since = known > from ? known : from;
         var took = one.Handed.At > since ? one.Handed.At - since : TimeSpan.Zero;
         All.Add(took);
-        var waitingSince = since > _lastHanded ? since : _lastHanded;
-        _lastHanded = one.Handed.At;
-        if (_lastHanded - waitingSince > Standstills.MinWait)
-        {
-            Pauses.Add(new Span(waitingSince, _lastHanded));
-        }
-
+        AddWait(new Span(since, one.Handed.At));
         if (took > limit?.Usual && limit.Of(since, one.Handed.At) is var allowed && took > allowed)
         {
             Late++;
@@ -59,6 +59,26 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
             {
                 _late.Add(delay);
             }
+        }
+    }
+
+    private void AddWait(Span wait)
+    {
+        var idleSince = wait.From > _lastHanded ? wait.From : _lastHanded;
+        _lastHanded = wait.To;
+        if (wait.To - idleSince > Standstills.MinWait)
+        {
+            Pauses.Add(new Span(idleSince, wait.To));
+        }
+
+        while (_stepsTaken < steps.Length && steps[_stepsTaken] <= wait.To)
+        {
+            _stepsTaken++;
+        }
+
+        if (wait.Length > _longest[_stepsTaken].Length)
+        {
+            _longest[_stepsTaken] = wait;
         }
     }
 }

@@ -38,4 +38,6 @@ internal sealed class ProbeWrites
 
     /// <summary>Whether writes were tried for longer than this, undo or not, and none was accepted.</summary>
     public bool NoneAcceptedFor(TimeSpan time) => FirstAccepted is null && Watched > time;
+
+    public int CountAcceptedBeforeUndo() => Tried.Count(write => write.Outcome == Outcome.Ok && !(write.At >= Undone));
 }

@@ -94,7 +94,8 @@ internal sealed class QuorumOutcome
     /// <summary>Until the next fault on a voter. Faults on brokers don't change who leads.</summary>
     public TimeSpan SuccessionEnds => _timeline.After(Loss).FirstOrDefault(HitsVoter)?.Requested.At ?? _timeline.Ended;
 
-    private ProbeWrites Writes => LeftMajority ? SinceFault : SinceMajorityLost;
+    /// <summary>The writes that show whether it survived.</summary>
+    public ProbeWrites Writes => LeftMajority ? SinceFault : SinceMajorityLost;
 
     /// <summary>One for each loss of nodes; none if the topology names no voters.</summary>
     public static IReadOnlyList<QuorumOutcome> All(Trial trial) => trial.Scenario.Topology.Members.Any()

@@ -95,7 +95,10 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
         {
             var result = item.Obstacle is { } obstacle ? throw obstacle : await run(item, number, token);
             var (outcome, summary) = KnownFailures.Weigh(result.Judgement, item.Known, DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime));
-            return result.Cancelled ? null : new BatchRun(round, outcome, summary, time.GetElapsedTime(began), result.Judgement);
+
+            // A batch keeps every verdict to its end, and must not keep every history with it.
+            var verdict = result.Judgement with { Trial = null };
+            return result.Cancelled ? null : new BatchRun(round, outcome, summary, time.GetElapsedTime(began), verdict);
         }
         catch (Exception) when (token.IsCancellationRequested)
         {

@@ -49,6 +49,9 @@ internal sealed class Reading(string file)
     /// <summary>The file of the topology, where it has one of its own.</summary>
     internal SourceFile? TopologyFile { get; set; }
 
+    /// <summary>Whether the scenario, and so its topology, comes from the library and not from the disk.</summary>
+    internal bool IsBuiltIn { get; init; }
+
     /// <summary>Null until the topology is read, and where a layout of a topic is wrong.</summary>
     internal IReadOnlyList<TopicLayout>? Topics { get; set; }
 

@@ -1,0 +1,48 @@
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>What the final read found of the records that KafkaChaos's producers wrote.</summary>
+public sealed class RecordsResult
+{
+    private const string Subject = "the records";
+
+    private readonly ResultScope _scope;
+    private readonly Load _load;
+    private readonly Ledger _ledger;
+
+    internal RecordsResult(ResultScope scope)
+    {
+        _scope = scope;
+        _load = scope.Trial.Scenario.Load ?? throw scope.NotMeasured(Subject, "The scenario has no load.");
+        scope.RequireConclusive(Subject, "lost", "unseen", "lost-on-disk", "duplicated");
+        _ledger = Ledger.Of(scope.Trial.History);
+    }
+
+    /// <summary>How many Kafka acknowledged.</summary>
+    public long Acknowledged => _scope.Step is null
+        ? _ledger.Acknowledged
+        : Sessions.Sum(session => session.Records.LongCount(record =>
+            record.Outcome == Histories.Outcome.Ok && _scope.Includes(record.At)));
+
+    /// <summary>How many acknowledged records are gone. Of a step, those that its fault took, whenever they were written.</summary>
+    public long Lost
+    {
+        get
+        {
+            var causes = new LossCauses(_scope.Trial, _scope.Timeline);
+            return _ledger.Logs.Sum(log => Checking.Lost.Missing(log).LongCount(lost =>
+                _scope.Step is null || StepThatTook(log, lost.Session, lost.Record) == _scope.Step));
+
+            int StepThatTook(PartitionLog log, ProducerSession session, SentRecord record) =>
+                causes.Of(log, record.At, _load.AcksOf(session.Producer) == Acks.All)?.Fault.Step
+                ?? throw _scope.NotMeasured("the lost records", "The history doesn't show which fault took them.");
+        }
+    }
+
+    /// <summary>How many are in the log more than once, even if their producer has no idempotence.</summary>
+    public long Duplicated => Sessions.Sum(session => session.Odd.LongCount(record =>
+        record.Copies > 1 && (_scope.Step is null || _scope.Includes(record.At))));
+
+    private IEnumerable<ProducerSession> Sessions => _ledger.Logs.SelectMany(log => log.Sessions);
+}

@@ -1,0 +1,106 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>The part of a run that results are about: all of it, or one fault. It refuses what is in doubt.</summary>
+internal sealed class ResultScope
+{
+    // Every value rests on these, even if another check has failed the run.
+    private static readonly string[] Foundation = ["completed", "bite", "harness", "software", "recording"];
+
+    private readonly Judgement _judgement;
+
+    public ResultScope(Trial trial, Judgement judgement)
+    {
+        (Trial, Timeline, _judgement) = (trial, Timeline.Of(trial), judgement);
+        Window = new Span(Timeline.Began ?? TimeSpan.Zero, Timeline.End);
+        if (judgement.Verdict == Verdict.Inconclusive)
+        {
+            throw new InvalidOperationException($"The run is inconclusive, so it has no results.\n{judgement}");
+        }
+
+        RequireConclusive("the run", Foundation);
+    }
+
+    private ResultScope(ResultScope run, int step, Span window) =>
+        (Trial, Timeline, _judgement, Step, Window) = (run.Trial, run.Timeline, run._judgement, step, window);
+
+    public Trial Trial { get; }
+
+    public Timeline Timeline { get; }
+
+    /// <summary>From 0; null for the whole run.</summary>
+    public int? Step { get; }
+
+    /// <summary>Of a step, from its fault until the first fault that began after this one was undone.</summary>
+    public Span Window { get; }
+
+    public ResultScope OfStep(int number)
+    {
+        var spans = FaultSpan.All(Trial.History);
+        if (spans.FirstOrDefault(span => span.Step == number - 1) is not { } own)
+        {
+            var faults = FindingText.List(spans.Select(span => span.ToString()).DefaultIfEmpty("none"));
+            var message = $"Step {number} injected no fault. The faults were {faults}.";
+            throw new ArgumentOutOfRangeException(nameof(number), message);
+        }
+
+        var next = spans.FirstOrDefault(span => span.Step > own.Step && span.From >= own.Until);
+        var end = next is null ? Timeline.End : RequestOf(next);
+        return new ResultScope(this, own.Step, new Span(RequestOf(own), end));
+
+        TimeSpan RequestOf(FaultSpan span) => Trial.History.Of<FaultRequested>().First(step => step.Step == span.Step).At;
+    }
+
+    public int NumberOf(string name)
+    {
+        var names = Trial.Scenario.Steps.Select(step => step.Name).ToList();
+        if (names.IndexOf(name) is >= 0 and var index)
+        {
+            return index + 1;
+        }
+
+        var known = string.Join(", ", names.OfType<string>().DefaultIfEmpty("none"));
+        throw new ArgumentException($"No step has `as: {name}`. The names are: {known}.", nameof(name));
+    }
+
+    public bool Includes(NodeLoss loss) => Step is null || loss.Requested.Step == Step;
+
+    public bool Includes(TimeSpan moment) => moment >= Window.From && moment < Window.To;
+
+    /// <summary>The longest of the pauses that reach into the window; zero if there is none.</summary>
+    public TimeSpan Longest(IEnumerable<Span> pauses) => pauses
+        .Where(pause => pause.To > Window.From && pause.From < Window.To)
+        .Select(LengthOf)
+        .DefaultIfEmpty()
+        .Max();
+
+    /// <summary>Throws if one of these checks is inconclusive.</summary>
+    public void RequireConclusive(string subject, params string[] checks) =>
+        Refuse(subject, checks, verdict => verdict == Verdict.Inconclusive);
+
+    /// <summary>Throws unless all of these checks passed.</summary>
+    public void RequirePassed(string subject, params string[] checks) =>
+        Refuse(subject, checks, verdict => verdict != Verdict.Passed);
+
+    public InvalidOperationException NotMeasured(string subject, string reason) =>
+        new($"There is no result for {subject}{(Step is null ? "" : $" in step {Step + 1}")}. {reason}");
+
+    private void Refuse(string subject, string[] checks, Func<Verdict, bool> isObstacle)
+    {
+        var obstacles = _judgement.Findings.Where(finding => checks.Contains(finding.Property) && isObstacle(finding.Verdict));
+        if (obstacles.FirstOrDefault() is { } obstacle)
+        {
+            throw NotMeasured(subject, obstacle.Statement);
+        }
+    }
+
+    // The pause that the next fault causes begins with the last record before it, and is not this fault's.
+    private TimeSpan LengthOf(Span pause)
+    {
+        var untilNextFault = Window.To - pause.From;
+        var isOfNextFault = Step is not null && pause.To > Window.To && untilNextFault < Standstills.MinWait;
+        return isOfNextFault ? untilNextFault : pause.Length;
+    }
+}

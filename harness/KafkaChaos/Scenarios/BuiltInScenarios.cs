@@ -1,0 +1,31 @@
+namespace KafkaChaos.Scenarios;
+
+/// <summary>The scenarios that are embedded in the library, so that a test needs no checkout.</summary>
+internal static class BuiltInScenarios
+{
+    private const string Prefix = "scenarios/";
+
+    /// <summary>The names of their files, without the extension.</summary>
+    public static IReadOnlyList<string> Names { get; } =
+    [
+        .. typeof(BuiltInScenarios).Assembly.GetManifestResourceNames()
+            .Where(resource => resource.StartsWith(Prefix, StringComparison.Ordinal))
+            .Select(resource => resource[Prefix.Length..]),
+    ];
+
+    /// <param name="name">A file's name, or that with <c>-kraft</c> for the second mode of a file that has both.</param>
+    /// <returns>Null if no scenario has that name.</returns>
+    public static ReadResult? Read(string name) => Names
+        .Where(file => name.StartsWith(file, StringComparison.Ordinal))
+        .SelectMany(file => ScenarioReader.ReadModes(TextOf(Prefix + file), $"{file}.yaml", isBuiltIn: true))
+        .FirstOrDefault(read => read.Required.Name == name);
+
+    public static SourceFile OpenTopology(string path) =>
+        new(path, TextOf($"topologies/{Path.GetFileNameWithoutExtension(path)}"));
+
+    private static string TextOf(string resource)
+    {
+        using var reader = new StreamReader(typeof(BuiltInScenarios).Assembly.GetManifestResourceStream(resource)!);
+        return reader.ReadToEnd();
+    }
+}
