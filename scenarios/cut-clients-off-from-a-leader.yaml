@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 # For the cluster, nothing is wrong with this broker. It stays leader, and its partitions wait.
 question: Do clients go on without loss or duplicates after they could not reach a partition leader?
-tags: [network, clients]
+tags: [network, clients, outage]
 topology: { zookeeper: topologies/three-zones.yaml, kraft: topologies/three-zones-kraft.yaml }
 load: { rate: 60/s }
 steps:

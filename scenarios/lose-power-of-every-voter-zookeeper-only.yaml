@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 # Nobody survives who could have kept what was acknowledged: what is there afterwards was on the disks.
 question: Does the ensemble keep every acknowledged znode when all of its voters lose power at one instant?
-tags: [power, quorum, zookeeper]
+tags: [power, quorum, zookeeper, outage]
 topology:
   domains: { east: [a, b], west: [c, d] }
   zones:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 # Zones a and b are one building with two of three controllers; every partition has a replica in c, which goes on alone.
 question: What stops, and is anything lost, when the site with the majority of the KRaft controllers loses power?
-tags: [site, power, quorum, kraft]
+tags: [site, power, quorum, kraft, outage]
 
 topology:
   domains: { east: [a, b], west: [c] }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 # Nobody can write orders until a second broker is back. Clicks go on, but their readers can't commit what they have read.
 question: Which topics can be written when two of three brokers are dead?
-tags: [clients]
+tags: [clients, outage]
 topology: { zookeeper: topologies/strict-and-lax-topics.yaml, kraft: topologies/strict-and-lax-topics-kraft.yaml }
 load:
   producers:

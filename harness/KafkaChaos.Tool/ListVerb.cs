@@ -14,9 +14,14 @@ internal static class ListVerb
         verb.SetAction(_ =>
         {
             Console.Out.WriteLine($"Scenarios ({ToolName.Here} run NAME):");
-            foreach (var file in BuiltIns.Scenarios)
+            var scenarios = BuiltIns.Scenarios.Select(file => ScenarioReader.Read(file).Scenario).OfType<Scenario>();
+            foreach (var group in ScenarioGroups.Of(scenarios))
             {
-                Console.Out.WriteLine($"\n  {BuiltIns.NameOf(file)}\n      {ScenarioReader.Read(file).Scenario?.Question}");
+                Console.Out.WriteLine($"\n{group.Key}\n");
+                foreach (var scenario in group)
+                {
+                    Console.Out.WriteLine($"  {scenario.Name}\n      {scenario.Question}");
+                }
             }
 
             Console.Out.WriteLine($"\nBatches ({ToolName.Here} run NAME):\n\n  {string.Join("\n  ", BuiltIns.Batches.Select(BuiltIns.NameOf))}");

@@ -9,7 +9,8 @@ fingerprint() {
   local folders=(harness offline/packages)
   cd "$KAFKACHAOS_HOME" || return
   if [ "$1" = $solution ]; then
-    folders+=(tests)
+    folders+=(tests scenarios)
+    cksum README.md 2>/dev/null || true # its test is compiled
     echo "strict=${KAFKACHAOS_STRICT:-}"
   fi
   if [ -e .git ]; then git rev-parse HEAD 2>/dev/null || true; fi

@@ -5,7 +5,8 @@
 test_help() {
   cat <<'END'
 Description:
-  Run the project's own tests: those without containers, then three real runs. They need only what run needs.
+  Run the project's own tests: those without containers, then the resilience suite's three quick runs.
+  They need only what run needs.
 
 Usage:
   kafkachaos test [--fast | --second-tier | --all] [<arguments of dotnet test>]
@@ -62,9 +63,10 @@ run_tests() {
   [ $tier = second ] || run_project KafkaChaos.StandInTests "$filtered" "$@"
   run_project KafkaChaos.Tests "$filtered" "$@"
   if [ -n "$engine" ]; then
-    run_project KafkaChaos.ClusterTests "$filtered" "$@"
+    [ $tier = second ] || run_project KafkaChaos.ResilienceTests "$filtered" "$@"
+    if [ $tier != first ] || [ -n "$filtered" ]; then run_project KafkaChaos.ClusterTests "$filtered" "$@"; fi
   elif [ -n "$cluster" ]; then
-    count_failure 'KafkaChaos.ClusterTests: not run, for they need containers (see above)'
+    count_failure 'the real runs: not run, for they need containers (see above)'
   fi
   if [ $((passed + failed)) = 0 ]; then count_failure 'no test ran at all'; fi
   if [ "$failed" != 0 ]; then exit 1; fi
@@ -96,10 +98,17 @@ sum() {
   end_background_jobs
   if [ "$1" != 0 ] && [ "$failed" = 0 ]; then count_failure 'the tests did not come to their end'; fi
   # Once more, for a log of which only the end is read.
-  cat "$results"/*.repeat 2>/dev/null || true
+  list_repeats
   printf '%s' "$failures"
   echo "$passed passed, $failed failed$([ "$skipped" = 0 ] || echo ", $skipped skipped")"
   exit "$1"
+}
+
+# A test that repeats a run says so in a line of its output.
+list_repeats() {
+  local repeats
+  repeats=$(sed -n 's/^\( *<StdOut>\)\{0,1\}\(repeated: [^<]*\).*/\2/p' "$results"/*.trx 2>/dev/null | sort -u) || true
+  [ -z "$repeats" ] || printf '%s\n' "$repeats" "repeated runs: $(grep -c . <<<"$repeats")"
 }
 
 count_failure() {

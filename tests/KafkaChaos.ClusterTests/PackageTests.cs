@@ -24,6 +24,37 @@ public sealed class PackageTests : ClusterTest
     [Test]
     public async Task TheInstalledLibraryPassesTheTestOfAnotherProject()
     {
+        await CreateTestProjectAsync();
+        foreach (var file in (string[])["OrderService.cs", "OrderServiceTests.cs", "three-zones.yaml"])
+        {
+            File.Copy(Path.Combine(ToolProcess.Home, "tests", "KafkaChaos.ClusterTests", file), Path.Combine(Runs, file));
+        }
+
+        await File.WriteAllTextAsync(Path.Combine(Runs, "ClusterTest.cs"), "namespace KafkaChaos.ClusterTests;\n\npublic abstract class ClusterTest;\n\npublic sealed class OnlyWithAllAttribute : Attribute;\n");
+        Assert.That(await ShellAsync(Runs, "dotnet test"), Does.Match(@"Passed:\s+1, Skipped:\s+0"));
+    }
+
+    [Test]
+    public async Task ReadmeTest_InAnotherProject_PassesAndFailsWithoutAQuorum()
+    {
+        await CreateTestProjectAsync();
+        var readme = await File.ReadAllTextAsync(Path.Combine(ToolProcess.Home, "README.md"));
+        var test = readme.Split("```csharp")[1].Split("```")[0];
+        var file = Path.Combine(Runs, "ZoneLossTests.cs");
+
+        await File.WriteAllTextAsync(file, test);
+        Assert.That(await ShellAsync(Runs, "dotnet test"), Does.Match(@"Passed:\s+1, Skipped:\s+0"));
+
+        await File.WriteAllTextAsync(
+            file, test.Replace("lose-one-zone-of-three", "lose-the-majority-of-the-voters", StringComparison.Ordinal));
+        Assert.That(
+            await ShellAsync(Runs, "! dotnet test"),
+            Does.Match(@"Assert.That\(run.Quorum.Survived, Is.True\)\s+Expected: True\s+But was:\s+False"));
+    }
+
+    // An NUnit project outside of the checkout, with the package.
+    private async Task CreateTestProjectAsync()
+    {
         // What a registry would have; the project itself knows no checkout that could make it.
         var images = new ImageSource(Engine, ToolProcess.Home, TestContext.Out.WriteLine);
         await images.GetAsync(NodeKind.ZooKeeper, "3.9.4", ImageFlavour.Any, CancellationToken.None);
@@ -32,13 +63,7 @@ public sealed class PackageTests : ClusterTest
         // NuGet keeps packages by their version: this one is another each time, and is kept nowhere.
         var version = string.Create(CultureInfo.InvariantCulture, $"0.1.0.{Environment.ProcessId}");
         await ShellAsync(Runs, $"dotnet pack '{ToolProcess.Home}/harness/KafkaChaos' --no-build -c Release -o '{Runs}/packages' -p:PackageVersion={version}");
-        foreach (var file in (string[])["OrderService.cs", "OrderServiceTests.cs", "three-zones.yaml"])
-        {
-            File.Copy(Path.Combine(ToolProcess.Home, "tests", "KafkaChaos.ClusterTests", file), Path.Combine(Runs, file));
-        }
-
         File.Copy(Path.Combine(ToolProcess.Home, "Directory.Packages.props"), Path.Combine(Runs, "Directory.Packages.props"));
-        await File.WriteAllTextAsync(Path.Combine(Runs, "ClusterTest.cs"), "namespace KafkaChaos.ClusterTests;\n\npublic abstract class ClusterTest;\n\npublic sealed class OnlyWithAllAttribute : Attribute;\n");
         await File.WriteAllTextAsync(Path.Combine(Runs, "OrderService.csproj"), $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
@@ -59,7 +84,6 @@ public sealed class PackageTests : ClusterTest
               </ItemGroup>
             </Project>
             """);
-        Assert.That(await ShellAsync(Runs, "dotnet test"), Does.Match(@"Passed:\s+1, Skipped:\s+0"));
     }
 
     [Test]

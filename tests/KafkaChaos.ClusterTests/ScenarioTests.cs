@@ -20,20 +20,14 @@ public sealed class ScenarioTests : ClusterTest
     internal static IReadOnlyList<string> Files { get; } =
         [.. Directory.GetFiles(Path.Combine(ToolProcess.Home, "scenarios"), "*.yaml").Select(path => Path.GetFileName(path)!).OrderByDescending(file => file == Default).ThenByDescending(file => file, StringComparer.Ordinal)];
 
-    // ZooKeeper, KRaft and a power loss, all on the images of the default scenario.
-    private static readonly string[] FirstTier =
-        [Default, "lose-one-zone-of-three-kraft.yaml", "lose-power-of-one-of-two-sites.yaml"];
+    private const string ZooKeeperOnly = "lose-one-zone-zookeeper-only.yaml";
+    private const string ReplicasInOneSite = "lose-power-of-two-zones-of-one-site.yaml";
+    private const string OtherSiteOutOfSync = "lose-power-of-a-site-with-the-other-out-of-sync.yaml";
+    private const string ReplicasInTwoSites = "lose-power-of-one-of-two-sites.yaml";
+    private const string Upgrade = "upgrade-one-node-at-a-time.yaml";
 
-    // No other test has this fault.
-    private const string SecondTier = "upgrade-one-node-at-a-time.yaml";
-
-    private static IEnumerable<TestCaseData> Due() =>
-    [
-        .. FirstTier.Select(file => new TestCaseData(file).SetCategory(nameof(FirstTier))),
-        .. Files.Except(FirstTier)
-            .Where(file => OnlyWithAllAttribute.IsAll || file == SecondTier)
-            .Select(file => new TestCaseData(file)),
-    ];
+    private static IEnumerable<string> WithoutOwnTest() =>
+        Files.Except([ZooKeeperOnly, ReplicasInOneSite, OtherSiteOutOfSync, ReplicasInTwoSites, Upgrade]);
 
     // Those of files with both modes: the files' own test takes the first.
     private static IEnumerable<TestScenario> SecondModes() =>
@@ -47,32 +41,58 @@ public sealed class ScenarioTests : ClusterTest
         return (ExitCode.Of(judgement.Verdict), judgement.ToString());
     });
 
-    [TestCaseSource(nameof(Due))]
-    public async Task PassesOnRealContainersAndWhenJudgedAgain(string file)
+    [OnlyWithAll]
+    [TestCaseSource(nameof(WithoutOwnTest))]
+    public Task PassesOnRealContainersAndWhenJudgedAgain(string file) => PassesTwiceAsync(file);
+
+    // No other test of the second tier has this fault.
+    [Test]
+    public Task RollingUpgrade_OfZooKeeperAndKafka_Passes() => PassesTwiceAsync(Upgrade);
+
+    [Test, OnlyWithAll]
+    public async Task Kill_OfAZone_FreezesItsCgroupAndRechecksTheRole()
+    {
+        await PassesTwiceAsync(ZooKeeperOnly);
+
+        var history = await File.ReadAllTextAsync(Path.Combine(RunFolder, "history.jsonl"));
+        Assert.That(history, Does.Match("\"agent-acted\".*echo (FROZEN|1 .*cgroup\\.freeze)"));
+        Assert.That(history, Does.Match("\"fault-applied\".*\"kill\".*\"freezing\":[0-9]+,\"died\":[0-9]+"));
+        Assert.That(history, Does.Match("\"role-checked\",\"step\":0"));
+    }
+
+    [Test, OnlyWithAll]
+    public async Task PowerLoss_OfEveryReplica_TakesTheYoungestRecordsFromTheDisks()
+    {
+        await PassesTwiceAsync(ReplicasInOneSite);
+
+        await TheDisksLackWhatIsLostAsync(Is.GreaterThan(0));
+        await OnlyTheYoungestRecordsAreLostAsync();
+    }
+
+    [Test, OnlyWithAll]
+    public async Task PowerLoss_OfEveryInSyncReplica_TakesRecordsFromTheDisks()
+    {
+        await PassesTwiceAsync(OtherSiteOutOfSync);
+
+        await TheDisksLackWhatIsLostAsync(Is.GreaterThan(0));
+    }
+
+    [Test]
+    public async Task PowerLoss_OfOneOfTwoSites_LeavesEveryRecordOnADisk()
+    {
+        await PassesTwiceAsync(ReplicasInTwoSites);
+
+        await TheDisksLackWhatIsLostAsync(Is.Zero);
+    }
+
+    // It passes on real containers, and again when its stored run is judged.
+    private async Task PassesTwiceAsync(string file)
     {
         await PassesAsync(Path.Combine(ToolProcess.Home, "scenarios", file), tool: file == Default);
         Assert.That(
             Directory.GetFileSystemEntries(RunFolder).Select(Path.GetFileName),
             Is.SupersetOf((string[])["scenario.yaml", "history.jsonl", "verdict.json", "environment.json", "logs"]));
         await NothingIsLeftAsync(RunOf(RunFolder));
-        switch (file)
-        {
-            case "lose-one-zone-zookeeper-only.yaml":
-                // A whole zone by its control group, and a second look at who led.
-                Assert.That(await File.ReadAllTextAsync(Path.Combine(RunFolder, "history.jsonl")), Does.Match("\"agent-acted\".*echo (FROZEN|1 .*cgroup\\.freeze)")
-                    .And.Match("\"fault-applied\".*\"kill\".*\"freezing\":[0-9]+,\"died\":[0-9]+").And.Match("\"role-checked\",\"step\":0"));
-                break;
-            case "lose-power-of-two-zones-of-one-site.yaml":
-                await TheDisksLackWhatIsLostAsync(Is.GreaterThan(0));
-                await OnlyTheYoungestRecordsAreLostAsync();
-                break;
-            case "lose-power-of-a-site-with-the-other-out-of-sync.yaml":
-                await TheDisksLackWhatIsLostAsync(Is.GreaterThan(0));
-                break;
-            case "lose-power-of-one-of-two-sites.yaml":
-                await TheDisksLackWhatIsLostAsync(Is.Zero);
-                break;
-        }
 
         var again = await Recheck.RunAsync(StoredRun.Find(RunFolder, null, out _)!, CancellationToken.None);
         Assert.That(again.Verdict, Is.EqualTo(Verdict.Passed), string.Join('\n', again.Findings.Select(finding => $"{finding.Property} {finding.Verdict}: {finding.Statement}")));

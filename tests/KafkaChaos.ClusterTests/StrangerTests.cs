@@ -15,7 +15,7 @@ internal sealed class StrangerTests : ClusterTest
 
     // The launcher builds the whole solution for any filter. These tests use the package or the images.
     private static readonly string[] Tests =
-        ["Packages", "MigrationZnodes", "QuorumProbe", "LaunchTests", "lose-one-zone-of-three-kraft"];
+        ["Packages", "MigrationZnodes", "QuorumProbe", "LaunchTests", "Producer_ZoneLosesPower"];
 
     [Test]
     public async Task RunAndTest_InAFreshCloneOfAnOrdinaryUser_Pass()

@@ -23,7 +23,7 @@ internal sealed class PlayedMachine : IDisposable
     /// <summary>Of a user on Debian without Docker, with a .NET SDK that builds, tests and runs everything.</summary>
     public PlayedMachine()
     {
-        foreach (var folder in new[] { "programs", "home", "run", "log", "checkout/harness", "checkout/tests", "checkout/offline/packages/ZooKeeperNetEx", "checkout/offline/launcher" })
+        foreach (var folder in new[] { "programs", "home", "run", "log", "checkout/harness", "checkout/tests", "checkout/scenarios", "checkout/offline/packages/ZooKeeperNetEx", "checkout/offline/launcher" })
         {
             Directory.CreateDirectory(At(folder));
         }

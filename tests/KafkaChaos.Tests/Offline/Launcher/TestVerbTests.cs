@@ -121,7 +121,7 @@ internal sealed class TestVerbTests
         File.Delete(_machine.At("engine"));
         var ended = await _machine.RunAsync("test");
         Assert.That((ended.Code, ended.Output), Is.EqualTo((1, "the runner's own words on fast tests\n15 passed, 1 failed\n")), ended.Errors);
-        Assert.That(ended.Errors, Does.Contain("no Docker engine answers").And.Contain("KafkaChaos.ClusterTests: not run"));
+        Assert.That(ended.Errors, Does.Contain("no Docker engine answers").And.Contain("the real runs: not run"));
     }
 
     [TestCase("--help")]
@@ -229,6 +229,41 @@ internal sealed class TestVerbTests
         var ended = await _machine.RunAsync("test");
         Assert.That(ended.Code, Is.Zero, ended.Errors);
         Assert.That(_machine.Calls, Has.None.StartsWith("apt-get"));
+    }
+
+    [TestCase("", "KafkaChaos.StandInTests KafkaChaos.Tests KafkaChaos.ResilienceTests")]
+    [TestCase("--second-tier", "KafkaChaos.Tests KafkaChaos.ClusterTests")]
+    [TestCase("--all", "KafkaChaos.StandInTests KafkaChaos.Tests KafkaChaos.ResilienceTests KafkaChaos.ClusterTests")]
+    [TestCase("--filter=x", "KafkaChaos.StandInTests KafkaChaos.Tests KafkaChaos.ResilienceTests KafkaChaos.ClusterTests")]
+    public async Task Tier_ChosenByItsOption_RunsItsProjects(string option, string projects)
+    {
+        _machine.Tests(Runner.Replace("mkdir -p", "echo \"${file%.trx}\" >>\"$machine/ran\"; mkdir -p", StringComparison.Ordinal));
+
+        await _machine.RunAsync(option.Length == 0 ? ["test"] : ["test", option]);
+
+        Assert.That(File.ReadAllLines(_machine.At("ran")), Is.EqualTo(projects.Split(' ')));
+    }
+
+    [Test]
+    public async Task RepeatedRuns_AreListedAndCounted_AboveTheSum()
+    {
+        File.AppendAllText(_machine.At("cluster"), """
+            cat >"$folder/$file" <<END
+                    <StdOut>repeated: one (host-overloaded)
+            its output
+            repeated: two (known-defect)</StdOut>
+            END
+            """);
+
+        var ended = await _machine.RunAsync("test");
+
+        Assert.That(ended.Output, Does.EndWith("""
+            repeated: one (host-overloaded)
+            repeated: two (known-defect)
+            repeated runs: 2
+            18 passed, 0 failed
+
+            """));
     }
 
     private void Counts(string which, int total, int executed, int passed) =>
