@@ -12,7 +12,7 @@ public sealed class CompletenessTests
     private const int Seed = 20261223;
     private const int Cuts = 60;
 
-    private static Story Whole { get; } = new Story(interval: 2).Transact().Consume();
+    private static Story Whole { get; } = new Story(interval: 2).Transact().Consume().LogVersions();
 
     [Test]
     public void AWholeHistoryPassesAndSaysThatItIsWhole()

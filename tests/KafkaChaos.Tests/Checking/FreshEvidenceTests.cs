@@ -24,6 +24,17 @@ internal sealed class FreshEvidenceTests
         Assert.That(finding.Statement, Does.StartWith($"{node} {expected}"));
     }
 
+    [Test]
+    public void Software_OneNodeLoggedNoVersion_DoesNotSpeakForIt()
+    {
+        var story = new Story().LogVersions();
+        Assert.That(story.Find("software").Statement, Does.StartWith("Every node ran"));
+
+        story.Remove<LogLine>(line => line.Node == "kafka-a-1");
+
+        Assert.That(story.Find("software").Statement, Does.StartWith("5 of 6 nodes logged"));
+    }
+
     [TestCase(4, Verdict.Passed)]
     [TestCase(5, Verdict.Inconclusive)]
     public void Software_WithoutLoggedVersions_PassesOnlyInEarlierFormats(int format, Verdict expected)

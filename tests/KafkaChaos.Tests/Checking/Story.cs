@@ -94,6 +94,19 @@ internal sealed class Story
         return this;
     }
 
+    /// <summary>Every node logs its version, as the current format requires.</summary>
+    /// <returns>The story.</returns>
+    internal Story LogVersions()
+    {
+        foreach (var node in Scenario.Topology.Nodes)
+        {
+            var line = node.Kind == NodeKind.Kafka ? "Kafka version: 3.9.2" : "zookeeper.version=3.9.4-abc";
+            Add(new LogLine(node.Name, LogSign.Release, line) { At = S(1) });
+        }
+
+        return this;
+    }
+
     internal ReadRecord Read(int partition, long sequence) => Of<ReadRecord>().First(one => one.Partition == partition && one.Sequence == sequence);
 
     internal SendOperation Sent(int partition, long sequence) => Of<SendOperation>().First(one => one.Partition == partition && one.Sequence == sequence);

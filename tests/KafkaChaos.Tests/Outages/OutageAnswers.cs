@@ -66,6 +66,7 @@ internal static class OutageAnswers
 
         Assert.That(summary.Sentence, Does.StartWith("The quorum was lost").And.Contain("All writing stopped until the undo"));
         Assert.That(FindingOf(run, "availability").Statement, Does.Not.Contain("limit"));
+        Assert.That(PredictionTable.Of(TrialOf(run), run.Judge()), Does.Match(@"takes writes again.*\n.*not before the undo"));
         Assert.That(run.Judge().Derivations, Has.Some.Contains("orders cannot be written"));
         var recovering = run.History.Began(Phase.FinalRead) - run.History.Began(Phase.Recovering);
         Assert.That(recovering, Is.LessThan(TimeSpan.FromSeconds(30)));

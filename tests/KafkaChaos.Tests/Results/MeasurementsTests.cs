@@ -142,7 +142,8 @@ internal sealed class MeasurementsTests
         Assert.That(() => run.Step("outtage"), Throws.ArgumentException.With.Message.Contains("The names are: outage."));
     }
 
-    private static Constraint IsRefused(string reason) => Throws.InvalidOperationException.With.Message.Contains(reason);
+    private static ContainsConstraint IsRefused(string reason) =>
+        Throws.InvalidOperationException.With.Message.Contains(reason);
 
     private static IEnumerable<string> Moves(IEnumerable<LeadershipChange> changes) =>
         changes.Select(change => $"{change.Of}: {change.From} to {change.To}");

@@ -57,7 +57,9 @@ internal sealed partial class Software : IChecker
         if (unconfirmed.Count == 0)
         {
             var all = FindingText.List(releases.Select(release => release.Key));
-            return FindingText.Passed(Property, $"Every node ran the requested version: {all}.", figures);
+            var logged = nodes.Count(node => node.Logged is not null);
+            var who = logged == nodes.Count ? "Every node ran" : $"{logged} of {nodes.Count} nodes logged";
+            return FindingText.Passed(Property, $"{who} the requested version: {all}.", figures);
         }
 
         var statement = $"No node's log confirms {FindingText.List(unconfirmed.Select(release => release.Key))}.";

@@ -11,11 +11,25 @@ internal static class PredictionTable
     public static string Of(Trial trial, Judgement judgement)
     {
         var expect = trial.Expect;
-        var rows = string.Concat(
-            Row(judgement, "The quorum has a leader again", "quorum", expect.QuorumElectedWithin, FigureIds.QuorumElectionTime),
-            Row(judgement, "Every partition has a leader again", "leaders", expect.LeadersElectedWithin, FigureIds.SlowestLeaderElection),
-            Row(judgement, "Every partition takes writes again", "availability", expect.UnavailableAtMost, FigureIds.WritePause),
-            Row(judgement, "The cluster has recovered", "recovery", expect.RecoveredWithin, FigureIds.RecoveryTime));
+        var standstills = Standstills.Of(trial);
+        var failovers = LeaderElections.All(trial).SelectMany(elections => elections.Failovers);
+        Timed[] times =
+        [
+            new("The quorum has a leader again", "quorum", expect.QuorumElectedWithin, FigureIds.QuorumElectionTime)
+            {
+                NeededUndo = standstills.QuorumLosses.Count > 0,
+            },
+            new("Every partition has a leader again", "leaders", expect.LeadersElectedWithin, FigureIds.SlowestLeaderElection)
+            {
+                NeededUndo = failovers.Any(failover => failover.NeededUndo),
+            },
+            new("Every partition takes writes again", "availability", expect.UnavailableAtMost, FigureIds.WritePause)
+            {
+                NeededUndo = standstills.Producers.Count > 0,
+            },
+            new("The cluster has recovered", "recovery", expect.RecoveredWithin, FigureIds.RecoveryTime),
+        ];
+        var rows = string.Concat(times.Select(time => Row(judgement, time)));
         var answer = trial.History.IsWatched ? [] : Plans.Of(trial.Scenario.Name, trial.Scenario.Topology, trial.Scenario.Load?.Acks ?? Acks.All, new PlanScope(false, false)).Answer;
         var reasons = string.Concat(judgement.Derivations.Select(reason => $"<li>{Html.Text(reason)}</li>"));
         return $"""
@@ -25,8 +39,9 @@ internal static class PredictionTable
             """;
     }
 
-    private static string Row(Judgement judgement, string title, string property, TimeSpan? limit, string figureId)
+    private static string Row(Judgement judgement, Timed time)
     {
+        var (title, property, limit, figureId) = time;
         var findings = judgement.Findings.Where(finding => finding.Property == property).ToList();
         if (findings.Count == 0 || limit is not { } allowed)
         {
@@ -34,6 +49,15 @@ internal static class PredictionTable
         }
 
         var verdict = findings.Max(finding => finding.Verdict);
+        if (time.NeededUndo && verdict == Verdict.Passed)
+        {
+            // Such a limit includes the time until the undo, so any length would have been within it.
+            return $"""
+                <tr><th scope="row">{title}</th><td></td>
+                <td class="value" colspan="2">{Html.DamageMark}not before the undo</td></tr>
+                """;
+        }
+
         var seen = findings.SelectMany(finding => finding.Figures)
             .Where(figure => figure.Id == figureId && double.IsFinite(figure.Value))
             .Max(figure => (double?)figure.Value);
@@ -41,5 +65,10 @@ internal static class PredictionTable
         return string.Create(CultureInfo.InvariantCulture, $"""
             <tr><th scope="row">{title}</th><td>{allowed.TotalSeconds:0.#} s</td><td class="value">{(seen is { } told ? $"{Html.Mark(verdict)}{told.ToString("0.0", CultureInfo.InvariantCulture)} s" : "not tried")}</td><td class="room"><span class="{Html.Class(verdict)}" style="width:{share:0}%"></span></td></tr>
             """);
+    }
+
+    private sealed record Timed(string Title, string Property, TimeSpan? Limit, string FigureId)
+    {
+        public bool NeededUndo { get; init; }
     }
 }
