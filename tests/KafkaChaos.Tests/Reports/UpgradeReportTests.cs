@@ -15,7 +15,7 @@ public sealed class UpgradeReportTests
     {
         var lines = Shown(platform, ReportFormat.Table, reasons: false).Split('\n');
         Assert.That(lines[0], Does.StartWith("Kafka 3.6.0 can go to 4.3.1 in ").And.Contain("KRaft"));
-        Assert.That(lines[1], Does.StartWith("There is no way back from"));
+        Assert.That(lines[1], Does.StartWith("There is no rollback from"));
         Assert.That(lines, Has.All.Length.LessThanOrEqualTo(100));
         Assert.That(lines, Has.None.Contains("KIP-896").And.Some.StartsWith("--reasons"));
     }

@@ -97,9 +97,10 @@ internal sealed class FailingAssertionTests
     {
         var story = new Story();
         var end = story.Of<ReadEnded>().First(read => read.Partition == 0);
-        var last = story.Of<ReadRecord>().Last(read => read.Partition == 0);
-        story.Add(story.Read(0, 5) with { Offset = end.EndOffset, At = last.At });
-        story.Change<ReadEnded>(read => read == end, read => read with { EndOffset = end.EndOffset + 1, Position = end.Position + 1 });
+        var next = end.EndOffset + 1;
+        story.Add(story.Read(0, 5) with { Offset = end.EndOffset });
+        story.Change<ReadEnded>(
+            read => read == end, read => read with { EndOffset = next, Position = next, EndAfter = next });
 
         Assert.That(story.Judge().Records.Duplicated, Is.EqualTo(1));
         Assert.That(story.Judge().Step(1).Records.Duplicated, Is.Zero, "it was written before the fault");

@@ -39,8 +39,8 @@ internal sealed record UpgradePlan(
         yield return $"{ProjectVersion.Name(NodeKind.Kafka, kafka.Version)} can go to {to} in {stages.Count} stage{(stages.Count == 1 ? "" : "s")}{through}.{(first == 0 ? "" : $" {first} thing{(first == 1 ? " stands" : "s stand")} in the way.")}";
         var final = stages.Index().Where(one => one.Item.Back is null).Select(one => $"{one.Index + 1}").ToList();
         yield return final.Count == 0 ? $"You can go back{(stages.Count == 1 ? "" : " from every stage")}."
-            : final.Count == stages.Count ? $"There is no way back{(stages.Count == 1 ? "" : " from any of them")}."
-            : $"There is no way back from stage{(final.Count == 1 ? "" : "s")} {Names.And(final)}.";
+            : final.Count == stages.Count ? $"There is no rollback{(stages.Count == 1 ? "" : " from any of them")}."
+            : $"There is no rollback from stage{(final.Count == 1 ? "" : "s")} {Names.And(final)}.";
         yield return platform.Waits;
         if (UpgradeRoute.LineOf(to) > LastKnown)
         {

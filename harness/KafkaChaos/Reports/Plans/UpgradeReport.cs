@@ -37,7 +37,7 @@ internal static class UpgradeReport
         }
 
         var table = new Table { Border = TableBorder.Simple };
-        table.AddColumns(new TableColumn("") { NoWrap = true, Padding = new Padding(0, 0, 0, 0) }, new TableColumn("stage") { Padding = new Padding(1, 0, 2, 0) }, new TableColumn("way back") { Padding = new Padding(0, 0, 0, 0) });
+        table.AddColumns(new TableColumn("") { NoWrap = true, Padding = new Padding(0, 0, 0, 0) }, new TableColumn("stage") { Padding = new Padding(1, 0, 2, 0) }, new TableColumn("rollback") { Padding = new Padding(0, 0, 0, 0) });
         foreach (var (index, stage) in plan.Stages.Index())
         {
             table.AddRow(new Text(Number(index)), new Text(Printable.Line(stage.Do)), new Text(Printable.Line(stage.Back ?? None), stage.Back is null ? new Style(Color.Yellow) : Style.Plain));
@@ -67,7 +67,7 @@ internal static class UpgradeReport
     {
         var text = new StringBuilder().Append(CultureInfo.InvariantCulture, $"# {Markdown.Text($"Upgrade of {plan.Name} from {plan.From} to {plan.To} on {plan.Platform}")}\n\n");
         Items(plan.Answer);
-        text.Append("\n| | Stage | Way back |\n|---|---|---|\n");
+        text.Append("\n| | Stage | Rollback |\n|---|---|---|\n");
         foreach (var (index, stage) in plan.Stages.Index())
         {
             text.Append(CultureInfo.InvariantCulture, $"| {Number(index)} | {Markdown.Text(stage.Do)} | {Markdown.Text(stage.Back ?? None)} |\n");

@@ -6,7 +6,7 @@ namespace KafkaChaos.Reports;
 /// <summary>A rehearsal for a terminal: a line for each stage.</summary>
 internal static class UpgradeConsole
 {
-    private static readonly string[] Titles = ["Stage", "Took", "Writes paused", "with a zone lost", "Way back"];
+    private static readonly string[] Titles = ["Stage", "Took", "Writes paused", "with a zone lost", "Rollback"];
 
     public static void Write(IAnsiConsole console, UpgradeTable table, string page)
     {
