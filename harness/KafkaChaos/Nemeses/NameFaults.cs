@@ -34,7 +34,10 @@ internal sealed class NameFaults(ICluster cluster, SupervisedStart starter, Node
         foreach (var node in nodes)
         {
             const string Proof = "its name is in no node's hosts file";
-            recorder.Record(new FaultApplied(step, Fault.HideName, node.Name, sent, recorder.Now, recorder.Now, Proof) { At = recorder.Now });
+            recorder.Record(new FaultApplied(step, Fault.HideName, node.Name, sent, recorder.Now, recorder.Now, Proof)
+            {
+                At = recorder.Now,
+            });
         }
     }
 
@@ -56,7 +59,10 @@ internal sealed class NameFaults(ICluster cluster, SupervisedStart starter, Node
         foreach (var node in nodes)
         {
             var proof = seen.TryGetValue(node, out var serving) ? $"its name resolves; {serving}" : "its name resolves";
-            recorder.Record(new FaultApplied(step, Fault.RestoreName, node.Name, sent, recorder.Now, restored, proof) { At = recorder.Now });
+            recorder.Record(new FaultApplied(step, Fault.RestoreName, node.Name, sent, recorder.Now, restored, proof)
+            {
+                At = recorder.Now,
+            });
         }
     }
 
@@ -84,7 +90,11 @@ internal sealed class NameFaults(ICluster cluster, SupervisedStart starter, Node
             states.In(NodeState.Unresolved), [.. nodes.Select(node => node.Name)], cancellationToken);
         foreach (var node in nodes)
         {
-            recorder.Record(new NameResolved(step, node.Name, Names.AddressOf(node), answers[node.Name]) { At = recorder.Now, Before = before });
+            recorder.Record(new NameResolved(step, node.Name, Names.AddressOf(node), answers[node.Name])
+            {
+                At = recorder.Now,
+                Before = before,
+            });
         }
     }
 }

@@ -33,12 +33,13 @@ internal sealed class NetworkFaultSpans
     {
         var applied = trial.History.Of<FaultApplied>().ToList();
         var targets = new StepTargets(trial.Scenario.Topology);
+        var knowsLinks = trial.History.Of<FaultRequested>().Any(request => request.Others is not null);
         foreach (var (index, step) in trial.Scenario.Steps.Index())
         {
             targets.Take(step);
 
             // LinkCauses knows more of these.
-            if (step.Options?.BlockedDirection is not null && trial.History.Of<FaultRequested>().Any(request => request.Others is not null))
+            if (step.Options?.BlockedDirection is not null && knowsLinks)
             {
                 continue;
             }
@@ -51,15 +52,18 @@ internal sealed class NetworkFaultSpans
             var nodes = own.ConvertAll(fault => fault.Node);
             foreach (var fault in own)
             {
-                // A heal removes all rules of its node, whichever step set them.
-                var heal = applied.Find(undo => undo.Fault == Fault.Heal && undo.Node == fault.Node && undo.Effect > fault.Effect);
-                _all.Add((fault.Effect, heal?.Effect, new(fault.Node, index, options, nodes, toward)));
+                _all.Add((fault.Effect, HealedAt(fault, applied), new(fault.Node, index, options, nodes, toward)));
             }
         }
 
         static List<string> Certain(IReadOnlyList<IReadOnlyList<Node>> candidates) =>
             candidates is [var only] ? [.. only.Select(node => node.Name)] : [];
     }
+
+    /// <summary>When a network fault ended; null if it never did.</summary>
+    /// <remarks>A heal removes all rules of its node, whichever step set them.</remarks>
+    public static TimeSpan? HealedAt(FaultApplied fault, List<FaultApplied> applied) =>
+        applied.Find(undo => undo.Fault == Fault.Heal && undo.Node == fault.Node && undo.Effect > fault.Effect)?.Effect;
 
     /// <summary>In the order of their steps.</summary>
     public IEnumerable<NetworkFault> On(string node, TimeSpan at) =>

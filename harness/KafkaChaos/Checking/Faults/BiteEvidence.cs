@@ -79,7 +79,7 @@ internal sealed class BiteEvidence(Trial trial, Timeline timeline)
             : NotGone(kill, node);
     }
 
-    // A machine can lose its power after a step has ended its process.
+    // Another fault may hide the node or hold its disk, and a machine can lose its power after its process has ended.
     private bool WasLostBefore(NodeLoss kill, string node) => timeline.IsHidden(node, kill.Requested.At)
         || WaitedForDisk(kill, node)
         || (FaultKind.Of(kill.Requested.Fault).Running is null

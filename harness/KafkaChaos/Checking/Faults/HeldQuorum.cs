@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
@@ -10,12 +11,14 @@ internal sealed class HeldQuorum
 {
     private const string Property = "quorum";
 
+    private static readonly ConditionalWeakTable<Trial, HeldQuorum> Known = [];
+
     private readonly Trial _trial;
     private readonly Timeline _timeline;
     private readonly List<Holdup> _holdups;
     private readonly List<Episode> _episodes;
 
-    public HeldQuorum(Trial trial)
+    private HeldQuorum(Trial trial)
     {
         (_trial, _timeline) = (trial, Timeline.Of(trial));
         _holdups = Holdup.All(trial.History).FindAll(holdup => IsVoter(holdup.Node, holdup.From));
@@ -26,6 +29,8 @@ internal sealed class HeldQuorum
         var byLosses = _timeline.Strikes.Where(Judges).Select(loss => Measure(loss.Name, loss.Last, loss.Requested));
         _episodes = [.. byHoldups.Concat(byLosses).OfType<Episode>().OrderBy(episode => episode.Writes.From)];
     }
+
+    public static HeldQuorum Of(Trial trial) => Known.GetValue(trial, one => new HeldQuorum(one));
 
     /// <summary>Whether at some time too few voters could write, although enough of them ran.</summary>
     public bool TookMajority => _episodes.Exists(episode => !episode.LeftMajority);

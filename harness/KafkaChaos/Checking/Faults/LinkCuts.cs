@@ -1,5 +1,4 @@
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
@@ -17,8 +16,7 @@ internal sealed class LinkCuts
                where request.Others is not null
                from rule in applied
                where rule.Step == request.Step && rule.Fault == request.Fault
-               let heal = applied.Find(undo => undo.Fault == Fault.Heal && undo.Node == rule.Node && undo.Effect > rule.Effect)
-               select (request, rule, heal?.Effect),
+               select (request, rule, NetworkFaultSpans.HealedAt(rule, applied)),
         ];
     }
 

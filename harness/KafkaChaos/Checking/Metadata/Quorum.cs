@@ -27,7 +27,7 @@ internal sealed class Quorum : IChecker
         }
 
         var outcomes = QuorumOutcome.All(trial);
-        var held = new HeldQuorum(trial);
+        var held = HeldQuorum.Of(trial);
         foreach (var outcome in outcomes.Where(outcome => !held.Judges(outcome.Loss)))
         {
             var loss = outcome.Loss;

@@ -9,7 +9,7 @@ internal static class StandstillText
     public static string? Headline(Trial trial)
     {
         var found = Standstills.Of(trial);
-        var lost = found.QuorumLosses is [var first, ..] ? first.QuorumLost() : new HeldQuorum(trial).LostAt;
+        var lost = found.QuorumLosses is [var first, ..] ? first.QuorumLost() : HeldQuorum.Of(trial).LostAt;
         var quorum = lost is { } at ? $"The quorum was lost at {FindingText.Seconds(at)}." : null;
         var topics = TopicText.Outages(TopicOutage.All(trial.History));
         var sentences = new[] { quorum, OfProducers(trial), OfConsumers(trial), topics }.OfType<string>().ToList();
@@ -44,7 +44,7 @@ internal static class StandstillText
         var causes = new OutageCauses(trial, Timeline.Of(trial));
         return found.Producers.Concat(found.Consumers).Select(standstill => standstill.Cause)
             .Concat(found.QuorumLosses.Select(loss => causes.OfQuorum(loss.Last)))
-            .Append(new HeldQuorum(trial).LostAt is { } held ? causes.OfQuorum(held) : null)
+            .Append(HeldQuorum.Of(trial).LostAt is { } held ? causes.OfQuorum(held) : null)
             .FirstOrDefault(reason => reason is not null)?.Cause;
     }
 

@@ -110,8 +110,10 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
         new(Fault.Resume, "resume", "The undo of pause.", NodeState.Well, NodeState.Paused, Ability.None)
         { Noun = "resume", Did = "resumed", Done = "runs on", Turn = 20, Prefers = Ability.OneInstant },
         // A machine that is off has no process that is dead or paused: power-on starts it.
-        new(Fault.PowerOff, "power-off", "The machine vanishes: silence on the network, and what was not fsynced is gone.", NodeState.Off, OfProcess | NodeState.Dead, Ability.OneInstant | Ability.Network | Ability.Disks)
-        { Noun = "power loss", Did = "powered off", Done = "lost power", Already = "is off", Undo = Fault.PowerOn, NotWhile = NodeState.Damaged,
+        new(Fault.PowerOff, "power-off", "The machine vanishes: silence on the network, and what was not fsynced is gone.",
+            NodeState.Off, OfProcess | NodeState.Dead, Ability.OneInstant | Ability.Network | Ability.Disks)
+        { Noun = "power loss", Did = "powered off", Done = "lost power", Already = "is off",
+          Undo = Fault.PowerOn, NotWhile = NodeState.Damaged,
           IsAbrupt = true, IsSilent = true, Harm = DataHarm.Unsynced, Lost = "power" },
         new(Fault.PowerOn, "power-on", "The undo of power-off.", NodeState.Well, NodeState.Off, Ability.OneInstant | Ability.Network | Ability.Disks)
         { Noun = "power-on", Did = "powered on", Done = "has power again", Turn = 40 },
@@ -129,18 +131,21 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
         new(Fault.RestoreName, "restore-name", "The undo of hide-name.", NodeState.Well, NodeState.Unresolved, Ability.Network)
         { Noun = "name repair", Did = "restored the name of", Done = "has a name in DNS again", Turn = 35 },
         new(Fault.FillDisk, "fill-disk", "The data disk is full.", NodeState.Full, NodeState.Well, Ability.Disks)
-        { Noun = "full disk", Did = "filled the disk of", Done = "has a full disk", Already = "has a full disk", Undo = Fault.Empty, Running = true, NotWhile = OfProcess,
+        { Noun = "full disk", Did = "filled the disk of", Done = "has a full disk", Already = "has a full disk",
+          Undo = Fault.Empty, Running = true, NotWhile = OfProcess,
           MayExit = true, ExitLogs = "No space left on device" },
         // A process that ended by the full disk, or by a kill since, is started by it.
         new(Fault.Empty, "empty", "The undo of fill-disk.", NodeState.Well, NodeState.Full | NodeState.Dead, Ability.Disks)
         { Noun = "disk cleanup", Did = "emptied", Done = "has room on its disk again", Turn = 50, NotWhile = Frozen },
-        new(Fault.StallDisk, "stall-disk", "The data disk hangs, while the process lives and answers.", NodeState.DiskStalled, NodeState.Well, Ability.Disks)
+        new(Fault.StallDisk, "stall-disk", "The data disk hangs, while the process lives and answers.",
+            NodeState.DiskStalled, NodeState.Well, Ability.Disks)
         {
             Noun = "disk stall", Did = "stalled the disk of", Done = "has a stalled disk", Already = "has a stalled disk",
             Undo = Fault.ReleaseDisk, Running = true, NotWhile = NodeState.Paused | NodeState.Full | NodeState.DiskSlow,
             Degrades = true, Blocks = true, IsSilent = true,
         },
-        new(Fault.SlowDisk, "slow-disk", "The data disk takes only a few writes a second.", NodeState.DiskSlow, NodeState.Well, Ability.Disks)
+        new(Fault.SlowDisk, "slow-disk", "The data disk takes only a few writes a second.",
+            NodeState.DiskSlow, NodeState.Well, Ability.Disks)
         {
             Noun = "disk slowdown", Did = "slowed the disk of", Done = "has a slow disk", Already = "has a slow disk",
             Undo = Fault.ReleaseDisk, Running = true, NotWhile = NodeState.Paused | NodeState.Full | NodeState.DiskStalled,
@@ -148,21 +153,27 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
         },
         new(Fault.ReleaseDisk, "release-disk", "The undo of stall-disk and slow-disk.", NodeState.Well, DiskHeld, Ability.Disks)
         { Noun = "disk release", Did = "released the disk of", Done = "has a working disk again", Turn = 10, MayComeLate = true },
-        new(Fault.Damage, "damage", "Files of a stopped node are torn, changed, emptied or removed.", NodeState.Damaged, NodeState.Well, Ability.Disks)
+        new(Fault.Damage, "damage", "Files of a stopped node are torn, changed, emptied or removed.",
+            NodeState.Damaged, NodeState.Well, Ability.Disks)
         {
             Noun = "file damage", Did = "damaged files of", Done = "has damaged files", Already = "has damaged files",
             Undo = Fault.Repair, Running = false, NotWhile = Frozen | NodeState.Full,
             Harm = DataHarm.Files, Lost = "part of its files", MayExit = true,
         },
-        new(Fault.Repair, "repair", "The undo of damage: starts the node, with its original files if it refuses the damaged ones.", NodeState.Well, NodeState.Damaged | NodeState.Dead, Ability.Disks)
+        new(Fault.Repair, "repair",
+            "The undo of damage: starts the node, with its original files if it refuses the damaged ones.",
+            NodeState.Well, NodeState.Damaged | NodeState.Dead, Ability.Disks)
         { Noun = "repair", Did = "repaired", Done = "runs again", Turn = 55, NotWhile = Frozen | NodeState.Isolated, MayComeLate = true },
         new(Fault.Wipe, "wipe", "The data is lost; the node comes back empty.", NodeState.Well, NodeState.Full | OfProcess, Ability.Disks)
         { Noun = "disk wipe", Did = "wiped", Done = "lost its data", BeginsWith = Fault.Stop, Running = true, NotWhile = NodeState.Paused, Harm = DataHarm.All, Lost = "all data" },
         new(Fault.Restart, "restart", "Stopped and started again, on the same disk.", NodeState.Well, OfProcess, Ability.None)
         { Noun = "restart", Did = "restarted", Done = "was restarted", BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused },
-        new(Fault.HardRestart, "hard-restart", "Killed and started again at once, on the same disk, as a supervisor does after a crash.", NodeState.Well, OfProcess, Ability.None)
+        new(Fault.HardRestart, "hard-restart",
+            "Killed and started again at once, on the same disk, as a supervisor does after a crash.",
+            NodeState.Well, OfProcess, Ability.None)
         { Noun = "hard restart", Did = "hard-restarted", Done = "crashed, was started again", BeginsWith = Fault.Kill, IsRolling = true, Prefers = Ability.OneInstant, Running = true },
-        new(Fault.NewAddress, "new-address", "Restarted with another address under the same name, as a replaced pod is.", NodeState.Well, OfProcess, Ability.Network)
+        new(Fault.NewAddress, "new-address", "Restarted with another address under the same name, as a replaced pod is.",
+            NodeState.Well, OfProcess, Ability.Network)
         {
             Noun = "address change", Did = "changed the address of", Done = "has a new address",
             BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused, NamesCachedFor = AddressCacheTime,
@@ -171,7 +182,9 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
         { Noun = "upgrade", Did = "upgraded", Done = "was upgraded", BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused },
         new(Fault.Downgrade, "downgrade", "Replaced by an older version, on the same disk.", NodeState.Well, OfProcess, Ability.Releases)
         { Noun = "downgrade", Did = "downgraded", Done = "was downgraded", BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused },
-        new(Fault.Migrate, "migrate", "One step of the way from ZooKeeper to KRaft, or back: nodes restart with other settings, and Kafka confirms it.", NodeState.Well, OfProcess, Ability.Releases)
+        new(Fault.Migrate, "migrate",
+            "One step of the way from ZooKeeper to KRaft, or back: nodes restart with other settings, and Kafka confirms it.",
+            NodeState.Well, OfProcess, Ability.Releases)
         { Noun = "migration", Did = "migrated", Done = "was restarted for the migration", BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused },
         new(Fault.Finalize, "finalize", "Raises the level of KRaft's metadata, as the last step of an upgrade does.", NodeState.Well, NodeState.Well, Ability.None)
         { Noun = "finalization", Did = "raised the metadata level of", Done = "has a higher metadata level", Running = true, NotWhile = Frozen },

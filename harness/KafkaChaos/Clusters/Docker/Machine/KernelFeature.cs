@@ -8,6 +8,8 @@ namespace KafkaChaos.Clusters;
 /// <param name="Ways">Each a list of kernel options with their modules; the module is empty where there is none.</param>
 internal sealed record KernelFeature(string Subject, string Needed, params (string Option, string Module)[][] Ways)
 {
+    private const string OwnDisks = "nodes with disks of their own: power-off and the disk faults";
+
     // iptables-nft has nf_tables look at packets with the matches and targets of iptables by the one, iptables-legacy by the other.
     private static readonly (string Option, string Module) Compatible = ("NFT_COMPAT", "nft_compat");
     private static readonly (string Option, string Module) Legacy = ("IP_NF_FILTER", "iptable_filter");
@@ -26,13 +28,15 @@ internal sealed record KernelFeature(string Subject, string Needed, params (stri
 
     public static KernelFeature PacketClasses { get; } = new("packet classes (htb, u32)", "fault slow: rate", [("NET_SCH_HTB", "sch_htb"), ("NET_CLS_U32", "cls_u32")]);
 
-    public static KernelFeature LoopDevices { get; } = new("loop devices", "nodes with disks of their own: power-off and the disk faults", [("BLK_DEV_LOOP", "loop")]);
+    public static KernelFeature LoopDevices { get; } = new("loop devices", OwnDisks, [("BLK_DEV_LOOP", "loop")]);
 
-    public static KernelFeature Ext4 { get; } = new("file system ext4", "nodes with disks of their own: power-off and the disk faults", [("EXT4_FS", "ext4")]);
+    public static KernelFeature Ext4 { get; } = new("file system ext4", OwnDisks, [("EXT4_FS", "ext4")]);
 
-    public static KernelFeature DiskThrottle { get; } = new("disk throttle of cgroups", "faults stall-disk and slow-disk", [("BLK_DEV_THROTTLING", "")]);
+    public static KernelFeature DiskThrottle { get; } =
+        new("disk throttle of cgroups", "faults stall-disk and slow-disk", [("BLK_DEV_THROTTLING", "")]);
 
-    public static IReadOnlyList<KernelFeature> All { get; } = [Freezer, PacketFilter, PacketQueue, PacketLoss, PacketClasses, LoopDevices, Ext4, DiskThrottle];
+    public static IReadOnlyList<KernelFeature> All { get; } =
+        [Freezer, PacketFilter, PacketQueue, PacketLoss, PacketClasses, LoopDevices, Ext4, DiskThrottle];
 
     /// <summary>Every module that belongs to it, such as <c>nfnetlink_queue, xt_NFQUEUE</c>; empty where it is never a module.</summary>
     public string Modules => string.Join(" or ", Ways.Select(way => string.Join(", ", way.Select(part => part.Module).Where(module => module.Length > 0))));
