@@ -165,7 +165,7 @@ internal sealed class BatchOptions
             return null;
         }
 
-        const string Refusal = "spread and upgrade compare their runs, so these need one machine, and clients is one run; leave it out";
+        const string Refusal = "spread, upgrade and move compare their runs, so these need one machine, and clients is one run; leave it out";
         return isComparison
             ? throw new ScenarioException([new Problem(_shard.Name, 0, 0, "", Refusal, null, [])])
             : Shard.Of(number, count, suite);

@@ -18,10 +18,7 @@ internal sealed class MoveOptions
         HelpName = "file or name",
     };
 
-    private readonly Option<string?> _method = new("--voters-by")
-    {
-        Description = "With --move-to: restart or reconfig, how ZooKeeper's voters are changed. [default: restart]",
-    };
+    private readonly Option<string?> _method = MethodOption();
 
     private readonly Option<string?> _folder = new("--files")
     {
@@ -33,7 +30,6 @@ internal sealed class MoveOptions
     /// <param name="others">What asks another question.</param>
     public MoveOptions(Command verb, params Option[] others)
     {
-        _method.AcceptOnlyFromAmong("restart", ByReconfig);
         Option[] own = [_wanted, _method, _folder];
         Array.ForEach(own, verb.Options.Add);
         verb.Validators.Add(given =>
@@ -48,6 +44,13 @@ internal sealed class MoveOptions
         });
     }
 
+    public static Option<string?> MethodOption() => new Option<string?>("--voters-by")
+    {
+        Description = "With --move-to: restart or reconfig, how ZooKeeper's voters are changed. [default: restart]",
+    }.AcceptOnlyFromAmong("restart", ByReconfig);
+
+    public static VoterMethod MethodOf(string? word) => word == ByReconfig ? VoterMethod.Reconfig : VoterMethod.Restart;
+
     public bool Asks(ParseResult parsed) => parsed.GetValue(_wanted) is not null;
 
     /// <exception cref="ScenarioException">The wanted layout is wrong, or no runbook leads there.</exception>
@@ -57,7 +60,7 @@ internal sealed class MoveOptions
         var read = ScenarioReader.ReadTopology(path);
         var request = new MoveRequest(today, read.Topology ?? throw new ScenarioException(read.Problems))
         {
-            Method = parsed.GetValue(_method) == ByReconfig ? VoterMethod.Reconfig : VoterMethod.Restart,
+            Method = MethodOf(parsed.GetValue(_method)),
         };
         if (MoveObjections.Of(request).ToList() is { Count: > 0 } objections)
         {

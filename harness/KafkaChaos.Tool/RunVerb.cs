@@ -30,6 +30,7 @@ internal static class RunVerb
         batch.AddTo(verb);
         var upgrade = new RehearsalOptions();
         upgrade.AddTo(verb);
+        var move = new MoveRehearsalOptions(verb, scenarios);
         var clients = new ClientOptions();
         clients.AddTo(verb);
         var result = new ResultOptions();
@@ -50,10 +51,14 @@ internal static class RunVerb
                     ClientOptions.Single(batch.Plan(parsed, ClientBatch.Name, items, isObserved, isLaidOut: true));
             }
 
-            if (RehearsalOptions.AreMeant(given))
+            IRehearsal? rehearsal = RehearsalOptions.AreMeant(given) ? upgrade.Rehearsal(parsed, batch.Layouts(parsed))
+                : MoveRehearsalOptions.AreMeant(given) ? move.Rehearsal(parsed, batch.Layouts(parsed))
+                : null;
+            if (rehearsal is not null)
             {
-                var rehearsal = upgrade.Rehearsal(parsed, batch.Layouts(parsed));
-                return RunAllAsync(new BatchInput(rehearsal.Items, []), items => batch.Plan(parsed, UpgradeBatch.Name, items, isObserved, isLaidOut: true), options, parsed, result, token, rehearsal);
+                return RunAllAsync(new BatchInput(rehearsal.Items, []), Plan, options, parsed, result, token, rehearsal);
+
+                BatchPlan Plan(IReadOnlyList<BatchItem> items) => batch.Plan(parsed, rehearsal.Name, items, isObserved, isLaidOut: true);
             }
 
             var paths = BuiltIns.FindAll(given);
@@ -132,7 +137,7 @@ internal static class RunVerb
         return result.Code;
     }
 
-    private static async Task<int> RunAllAsync(BatchInput input, Func<IReadOnlyList<BatchItem>, BatchPlan> choose, RunOptions options, ParseResult parsed, ResultOptions show, CancellationToken token, UpgradeRehearsal? rehearsal = null, ClientComparison? comparison = null)
+    private static async Task<int> RunAllAsync(BatchInput input, Func<IReadOnlyList<BatchItem>, BatchPlan> choose, RunOptions options, ParseResult parsed, ResultOptions show, CancellationToken token, IRehearsal? rehearsal = null, ClientComparison? comparison = null)
     {
         await TellAsync(input.Problems);
         if (input.HasErrors)
@@ -161,7 +166,7 @@ internal static class RunVerb
         var folder = new BatchFolder(options.Runs, _ => { });
         if (plan.IsSpread)
         {
-            var columns = await Spread.ReadAsync(plan, result, CancellationToken.None);
+            var columns = await Spread.ReadAsync(plan, result, CancellationToken.None, BuiltIns.Layouts);
             WholeFile.Write(folder.Spread, SpreadPage.Of(columns, options.Runs, plan.Throughput));
             show.Write(parsed, result, columns, folder.Spread, plan.Throughput);
             return code;
@@ -170,10 +175,10 @@ internal static class RunVerb
         if (rehearsal is not null)
         {
             var table = await rehearsal.ReadAsync(result, CancellationToken.None);
-            WholeFile.Write(folder.Upgrade, UpgradePage.Of(table, options.Runs));
+            WholeFile.Write(folder.PageOf(rehearsal), UpgradePage.Of(table, options.Runs));
             if (show.AreForPeople(parsed))
             {
-                UpgradeConsole.Write(StandardOutput.Console(), table, folder.Upgrade);
+                UpgradeConsole.Write(StandardOutput.Console(), table, folder.PageOf(rehearsal));
             }
         }
 

@@ -14,6 +14,7 @@ internal static class ScenarioGroups
         ("Do clients get what they were promised?", ["clients"]),
         ("Is a rolling restart or an upgrade safe?", ["restart", "upgrade"]),
         ("Is the migration to KRaft safe?", ["migration"]),
+        ("Can voters and replicas move while the cluster runs?", ["members"]),
         ("Meant to lose records or to stop", ["negative-control", "outage"]),
     ];
 

@@ -44,9 +44,9 @@ internal sealed class Timeline
         Links = new LinkCuts(history);
         Strikes = NodeLoss.All(history, Modes, Ended);
         FirstFault = history.Of<FaultRequested>().FirstOrDefault(one => !one.Fault.IsUndo())?.At;
-        var assigned = history.Of<ReplicaAssignment>().Where(one => one.Replicas.Count > 0).GroupBy(one => (one.Topic, one.Partition)).ToDictionary(group => group.Key, group => group.Last().Replicas);
+        Replicas = new ReplicaHistory(history);
         Partitions = [.. trial.Scenario.Topology.Topics.SelectMany(topic => Enumerable.Range(0, topic.Partitions).Select(partition =>
-            new PartitionName(topic.Name, partition, topic.Replication, assigned.GetValueOrDefault((topic.Name, partition)))))];
+            new PartitionName(topic.Name, partition, topic.Replication, Replicas.Last(topic.Name, partition))))];
     }
 
     public static Timeline Of(Trial trial) => Known.GetValue(trial, one => new Timeline(one));
@@ -102,6 +102,16 @@ internal sealed class Timeline
     /// <summary>All that the scenario asks for, whether seen or not.</summary>
     public IReadOnlyList<PartitionName> Partitions { get; }
 
+    public ReplicaHistory Replicas { get; }
+
+    /// <inheritdoc cref="ReplicaHistory.At"/>
+    public IReadOnlyList<int>? ReplicasAt(PartitionName partition, TimeSpan at) =>
+        Replicas.At(partition.Topic, partition.Partition, at);
+
+    /// <summary>Whether all the replicas that a partition had then were in sync.</summary>
+    public bool IsWhole(PartitionName partition, PartitionState state) =>
+        state.InSync.Distinct().Count() >= (Replicas.During(state)?.Count ?? partition.Replication);
+
     public IReadOnlyList<MemberRole> Roles => _roles;
 
     /// <summary>The last that was seen of a member until a moment.</summary>
@@ -130,7 +140,7 @@ internal sealed class Timeline
     /// <returns>When the last of the registrations and the controller were seen, and the last look before; null where one was not seen, or the state was written since.</returns>
     public (TimeSpan At, TimeSpan Since)? Reinstated(PartitionName partition, IReadOnlySet<int> dead, TimeSpan fault)
     {
-        if (StateAt(partition, fault) is not { } before || StatesAfter(partition, fault).Any(state => state.LeaderEpoch > before.LeaderEpoch) || partition.Replicas is not { } replicas)
+        if (StateAt(partition, fault) is not { } before || StatesAfter(partition, fault).Any(state => state.LeaderEpoch > before.LeaderEpoch) || ReplicasAt(partition, fault) is not { } replicas)
         {
             return null;
         }
@@ -161,10 +171,18 @@ internal sealed class Timeline
 
     public bool IsUp(string node, TimeSpan at) => LifeAt(node, at) is Life.Up or Life.Muted;
 
-    /// <summary>Whether it is a ZooKeeper node of a cluster whose migration had ended by then. Such a node may stay down.</summary>
-    public bool IsRetired(string node, TimeSpan at) =>
-        _trial.History.Of<MigrationEnded>().Any(ended => ended.At <= at)
-        && _trial.Scenario.Topology.NodeNamed(node).Kind == NodeKind.ZooKeeper;
+    /// <summary>Whether the cluster had no use for a node then, so that it may be down.</summary>
+    /// <remarks>That is a spare or removed node, a drained broker that left for good, or ZooKeeper after a migration.</remarks>
+    public bool IsRetired(string node, TimeSpan at)
+    {
+        var history = _trial.History;
+        var isMigrated = history.Of<MigrationEnded>().Any(ended => ended.At <= at);
+        var lastStop = history.Of<FaultRequested>().LastOrDefault(request => request.Nodes.Contains(node));
+        var hasLeft = history.Of<BrokerDrained>().LastOrDefault(drained => drained.Node == node)?.At >= lastStop?.At;
+        return hasLeft
+            || Modes.TopologyAt(at).Nodes.FirstOrDefault(known => known.Name == node) is not { } member
+            || (isMigrated && member.Kind == NodeKind.ZooKeeper);
+    }
 
     /// <summary>Whether a fault hides from all others whether a node lives: its process runs, and is frozen or cut off.</summary>
     public bool IsHidden(string node, TimeSpan at) => LifeAt(node, at) is Life.Muted or Life.Hidden;
@@ -176,7 +194,9 @@ internal sealed class Timeline
         Exits.LastOrDefault(exit => exit.Node == node) is { } exit && !_lives[node].Any(change => change.Life != Life.Down && change.At >= exit.At && change.At <= End) ? exit : null;
 
     /// <summary>Of the Kafka of an id: a broker, or one of KRaft's controllers.</summary>
-    public bool IsUp(int id, TimeSpan at) => Kafka(id) is { } node && IsUp(node.Name, at);
+    /// <remarks>Of a broker that joined a watched cluster, only its registration tells.</remarks>
+    public bool IsUp(int id, TimeSpan at) =>
+        Kafka(id) is { } node ? IsUp(node.Name, at) : IsWatched && RegistrationAt(id, at) is { Registered: true };
 
     /// <summary>The last that was seen of a broker until a moment.</summary>
     public BrokerRegistration? RegistrationAt(int broker, TimeSpan at) => _registrations[broker].LastOrDefault(one => one.At <= at);
@@ -207,6 +227,12 @@ internal sealed class Timeline
     {
         var requests = history.Of<FaultRequested>().ToList();
         var (losses, stopped, lives) = (new LossTracker(modes), new HashSet<string>(), new Dictionary<string, Life>());
+        foreach (var spare in trial.Scenario.Topology.Nodes.Where(node => node.IsSpare).Select(node => node.Name))
+        {
+            stopped.Add(spare);
+            yield return (spare, TimeSpan.MinValue, lives[spare] = Life.Down);
+        }
+
         var changes = history.Of<FaultApplied>().Select(one => (one.Node, At: one.Effect, Change: (HistoryEvent)one))
             .Concat(history.Of<NodeProcess>().Where(one => one.Change == ProcessChange.Started).Concat(exits).Select(one => (one.Node, one.At, Change: (HistoryEvent)one)));
         foreach (var (node, at, change) in changes.OrderBy(one => one.At))
@@ -250,10 +276,8 @@ internal sealed class Timeline
 /// <param name="Topic">Its topic.</param>
 /// <param name="Partition">Its number.</param>
 /// <param name="Replication">Replicas that the scenario asks for.</param>
-/// <param name="Replicas">As the cluster's metadata says; null where that was not seen.</param>
+/// <param name="Replicas">As the cluster's metadata said last; null where that was not seen.</param>
 internal sealed record PartitionName(string Topic, int Partition, int Replication, IReadOnlyList<int>? Replicas)
 {
-    public bool IsWhole(PartitionState state) => state.InSync.Distinct().Count() >= (Replicas?.Count ?? Replication);
-
     public override string ToString() => $"{Topic}/{Partition}";
 }

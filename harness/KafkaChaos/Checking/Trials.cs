@@ -30,7 +30,7 @@ public static class Trials
     // Each place of the metadata has its own limits; of a run that saw several, the longest hold.
     private static (Expectations Expect, IReadOnlyList<string> Derivations, List<Bounds> Bounds) Expected(Scenario scenario, MetadataModes modes, History history, ClusterSettings settings)
     {
-        var (outages, replicas) = (OutagesOf(scenario, modes, history), ReplicasOf(history));
+        var (outages, replicas) = (RecordedOutages.Of(scenario, modes, history), new ReplicaHistory(history).AllAt(TimeSpan.MaxValue));
         var parts = modes.All.Select(mode => Planner.FillWithStalls(
             scenario.Expect,
             scenario with { Topology = mode.Topology },
@@ -56,50 +56,4 @@ public static class Trials
     // What a description leaves out is as the scenario states it.
     private static IReadOnlyDictionary<string, string> Over(IReadOnlyDictionary<string, string>? stated, IReadOnlyDictionary<string, string> described) =>
         stated is null || stated.All(one => described.ContainsKey(one.Key)) ? described : stated.Where(one => !described.ContainsKey(one.Key)).Concat(described).ToDictionary();
-
-    private static List<Outage> OutagesOf(Scenario scenario, MetadataModes modes, History history)
-    {
-        var losses = new LossTracker(modes);
-        var outages = new List<Outage>();
-        var undos = history.Of<FaultRequested>().Where(request => request.Fault.IsUndo()).ToList();
-        var end = history.Latest;
-        foreach (var request in history.Of<FaultRequested>())
-        {
-            var lost = losses.Take(request);
-            var isPartial = request.Others is not null;
-            var cutsKafka = isPartial && request.Nodes.Concat(request.Others!).Any(IsKafka);
-
-            // A client in a zone may lose leaders that the cluster has no reason to replace.
-            var muted = cutsKafka ? HasClientsInZones(scenario.Load) || !losses.WritesDespiteCuts() : losses.Mutes(request, lost);
-            if (lost.Count > 0 || muted || isPartial)
-            {
-                var down = losses.Down;
-                var concerned = down.Concat(request.Nodes).ToHashSet();
-                var undone = undos.FirstOrDefault(undo => undo.At >= request.At && undo.Nodes.Any(concerned.Contains))?.At ?? end;
-                outages.Add(new Outage(down, request.At, undone - request.At)
-                {
-                    Silent = request.Fault.IsSilent() || isPartial,
-                    Muted = muted,
-                    HandsOver = request.Fault == Fault.Stop,
-                    IsPartial = isPartial,
-                    CutsFollowers = cutsKafka,
-                });
-            }
-
-            outages.AddRange(HoldupLimits.Of(request, lost.Count > 0, losses, (modes.TopologyAt(request.At), scenario.Expect, history)));
-        }
-
-        return outages;
-
-        bool IsKafka(string node) => scenario.Topology.Nodes.Any(known => known.Name == node && known.Kind == NodeKind.Kafka);
-    }
-
-    private static bool HasClientsInZones(Load? load) => load is not null
-        && (load.Producers.Any(producer => producer.Program?.Zone is not null)
-            || load.Consumers.Any(consumer => consumer.Program?.Zone is not null));
-
-    private static List<PartitionReplicas> ReplicasOf(History history) =>
-        [.. history.Of<ReplicaAssignment>().Where(one => one.Replicas.Count > 0)
-            .GroupBy(one => (one.Topic, one.Partition))
-            .Select(group => new PartitionReplicas(group.Key.Topic, group.Key.Partition, group.Last().Replicas))];
 }

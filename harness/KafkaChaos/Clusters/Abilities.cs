@@ -104,3 +104,16 @@ internal interface IMigration
     /// <summary>Takes note that Kafka keeps its metadata there from now on.</summary>
     void Move(MetadataMode mode);
 }
+
+/// <summary>Changes which nodes a cluster counts on, and which voters their configurations name.</summary>
+internal interface IMembership
+{
+    /// <summary>The cluster as it is by now. Setting it changes no node.</summary>
+    Membership Current { get; set; }
+
+    /// <summary>Has a node that is stopped come back with these voters in its configuration.</summary>
+    void Configure(INode node, QuorumList quorum);
+
+    /// <summary>Takes note that a node has learned of these voters by itself, for whenever it is replaced.</summary>
+    void Note(INode node, QuorumList quorum);
+}

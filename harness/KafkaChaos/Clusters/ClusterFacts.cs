@@ -18,7 +18,21 @@ public static class ClusterFacts
         internal bool HasProbe => cluster.Members.Any() && !cluster.Topology.HidesVoters;
 
         /// <summary>Those of KRaft, also while they wait beside ZooKeeper for a migration.</summary>
-        internal IEnumerable<INode> Controllers => cluster.Nodes.Where(node => node.Node.IsController);
+        internal IEnumerable<INode> Controllers =>
+            cluster.Nodes.Where(node => node.Node.IsController && !cluster.LacksVote(node));
+
+        /// <summary>Whether a node is made to vote, but doesn't yet, or no longer.</summary>
+        internal bool LacksVote(INode node) =>
+            node.Node.CanVote && cluster.Membership?.Current.Voters.Contains(node.Name) == false;
+
+        /// <summary>The topology with the nodes that belong to the cluster now.</summary>
+        internal Topology Layout => cluster.Membership?.Current.Of(cluster.Topology) ?? cluster.Topology;
+
+        /// <summary>Every node that is ever a controller. Clients that last for the whole run must know them all.</summary>
+        internal IEnumerable<INode> AllControllers => cluster.AllNodes.Where(node => node.Node.IsController);
+
+        /// <summary>Every node that is ever a broker.</summary>
+        internal IEnumerable<INode> AllBrokers => cluster.AllNodes.Where(node => node.Node.IsBroker);
 
         /// <summary>The members among which a node votes; empty for a broker alone.</summary>
         internal IEnumerable<INode> PeersOf(INode node) => (node.Node.IsController ? cluster.Controllers : node.Node.Kind == NodeKind.ZooKeeper ? cluster.Ensemble : []).Where(other => other != node);
@@ -26,7 +40,8 @@ public static class ClusterFacts
         public IEnumerable<INode> Brokers => cluster.Nodes.Where(node => node.Node.IsBroker);
 
         /// <summary>Connect string of the ensemble, for clients on this host.</summary>
-        public string ZooKeeperConnect => string.Join(',', cluster.Ensemble.Select(node => node.Endpoint));
+        public string ZooKeeperConnect => string.Join(
+            ',', cluster.AllNodes.Where(node => node.Node.Kind == NodeKind.ZooKeeper).Select(node => node.Endpoint));
 
         /// <summary>Bootstrap servers, for clients on this host.</summary>
         public string Bootstrap => string.Join(',', cluster.Brokers.Select(node => node.Endpoint));
@@ -56,7 +71,7 @@ public static class ClusterFacts
     }
 
     /// <summary>The node of that name.</summary>
-    public static INode Named(this ICluster cluster, string name) => cluster.Nodes.Single(node => node.Name == name);
+    public static INode Named(this ICluster cluster, string name) => cluster.AllNodes.Single(node => node.Name == name);
 
     private static TimeSpan Time(IReadOnlyDictionary<string, string> settings, string key) =>
         TimeSpan.FromMilliseconds(int.Parse(settings[key], CultureInfo.InvariantCulture));

@@ -14,8 +14,14 @@ public interface ICluster
     /// <summary>How clients of this host reach it.</summary>
     internal ClusterAccess Access => new(this.Bootstrap);
 
-    /// <summary>In the topology's order.</summary>
+    /// <summary>Those that belong to it now, in the topology's order.</summary>
     IReadOnlyList<INode> Nodes { get; }
+
+    /// <summary>Also the spare ones, and those that a step has removed.</summary>
+    internal IReadOnlyList<INode> AllNodes => Nodes;
+
+    /// <summary>Null where no node can be added or removed.</summary>
+    internal IMembership? Membership => null;
 
     /// <summary>Does the same to several nodes at one instant; null where each must be asked by itself.</summary>
     IOneInstant? OneInstant => null;

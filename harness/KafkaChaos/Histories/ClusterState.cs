@@ -25,6 +25,9 @@ public sealed class ClusterState
     /// <summary>Where Kafka's metadata has moved; null while it is where the topology says.</summary>
     internal MetadataMode? Metadata { get; private set; }
 
+    /// <summary>The nodes that belong to the cluster; null while they are those that were launched.</summary>
+    internal IReadOnlyList<string>? Nodes { get; private set; }
+
     /// <summary>By broker id.</summary>
     public IReadOnlyDictionary<int, BrokerRegistration> Brokers => _brokers;
 
@@ -61,6 +64,9 @@ public sealed class ClusterState
                 break;
             case MetadataMoved moved:
                 Metadata = moved.Mode;
+                break;
+            case MembersChanged members:
+                Nodes = members.Nodes;
                 break;
             case MemberRole role:
                 _roles[role.Node] = role;

@@ -2,20 +2,32 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Histories;
 
-/// <summary>Where Kafka kept its metadata at which moment: where its topology says, until a migration moved it.</summary>
+/// <summary>Where Kafka kept its metadata at which moment, and who kept it: as the topology says, until a step changed that.</summary>
 internal sealed class MetadataModes
 {
     private readonly List<(TimeSpan Since, Topology Topology)> _all;
+    private readonly List<(TimeSpan Since, Topology Topology)> _layouts;
 
     public MetadataModes(Topology topology, History history)
         : this(topology, history.Of<MetadataMoved>())
     {
+        HistoryEvent[] changes =
+            [.. history.Of<MetadataMoved>(), .. history.Of<MembersChanged>(), .. history.Of<TopicLaidOut>()];
+        _layouts = LayoutHistory.Of(topology, changes);
     }
 
-    public MetadataModes(Topology topology, IEnumerable<MetadataMoved> moves) =>
-        _all = [(TimeSpan.MinValue, topology), .. moves.Where(_ => topology.Kafka is not null).Select(one => (one.At, topology with { Kafka = topology.Kafka! with { Metadata = one.Mode } }))];
+    public MetadataModes(Topology topology, IEnumerable<MetadataMoved> moves)
+    {
+        var moved = moves.Where(_ => topology.Kafka is not null).ToList();
+        _all =
+        [
+            (TimeSpan.MinValue, topology),
+            .. moved.Select(move => (move.At, LayoutHistory.After(topology, move, topology))),
+        ];
+        _layouts = LayoutHistory.Of(topology, moved);
+    }
 
-    /// <summary>Every mode that there was, in order, with the time from which on it held.</summary>
+    /// <summary>Every mode that there was, in order, with the time from which on it held. Spare nodes are in each.</summary>
     public IReadOnlyList<(TimeSpan Since, Topology Topology)> All => _all;
 
     public MetadataMode At(TimeSpan at) => TopologyAt(at).IsKRaft ? MetadataMode.KRaft : MetadataMode.ZooKeeper;
@@ -26,8 +38,8 @@ internal sealed class MetadataModes
     /// <summary>Those that kept the metadata between them.</summary>
     public IReadOnlyList<Node> MembersAt(TimeSpan at) => [.. TopologyAt(at).Members];
 
-    /// <summary>The topology with the mode of that moment.</summary>
-    public Topology TopologyAt(TimeSpan at) => _all.FindLast(one => one.Since <= at).Topology;
+    /// <summary>The topology with the mode, the nodes, the voters and the topics of that moment.</summary>
+    public Topology TopologyAt(TimeSpan at) => _layouts.FindLast(one => one.Since <= at).Topology;
 
     /// <summary>What members said of themselves while they kept the metadata; what they had said before the metadata moved to them, as of that moment.</summary>
     public IEnumerable<MemberRole> RolesOf(History history)

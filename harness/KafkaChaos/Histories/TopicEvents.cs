@@ -58,7 +58,11 @@ internal sealed record TopicsWatched(
     TimeSpan LongestGap,
     NameSample Unverified,
     NameSample OutOfSync,
-    NameSample Deleted) : HistoryEvent;
+    NameSample Deleted) : HistoryEvent
+{
+    /// <summary>How many partitions got other replicas; null if none did.</summary>
+    public int? Reassigned { get; init; }
+}
 
 /// <summary>The size of a set that may be huge, and its first names.</summary>
 internal sealed record NameSample(int Count, IReadOnlyList<string> Names)

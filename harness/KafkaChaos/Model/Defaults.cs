@@ -53,7 +53,7 @@ internal static class Defaults
     public static IReadOnlyDictionary<string, string> Effective(Topology topology, NodeKind kind)
     {
         // Controllers read the numbers of replicas, too, and refuse 0.
-        var brokers = Math.Max(1, topology.Brokers.Count());
+        var brokers = Math.Max(1, topology.Brokers.Count(broker => !broker.IsSpare));
         // Where controllers wait beside ZooKeeper, the cluster may come to either.
         var mode = topology.IsKRaft ? MetadataMode.KRaft : topology.Controllers.Any() ? (MetadataMode?)null : MetadataMode.ZooKeeper;
         var settings = (kind == NodeKind.ZooKeeper ? ZooKeeper : Kafka)

@@ -59,6 +59,15 @@ public sealed record Node(string Name, NodeKind Kind, int Id, string Zone)
     /// <summary>How often it began anew after a migration that was undone.</summary>
     internal int Attempt { get; init; }
 
+    /// <summary>Whether a run starts it only when a step adds it.</summary>
+    internal bool IsSpare { get; init; }
+
+    /// <summary>The voters in its configuration; null for those that the cluster is launched with.</summary>
+    internal QuorumList? Quorum { get; init; }
+
+    /// <summary>Whether it is made to vote, on ZooKeeper or on KRaft.</summary>
+    internal bool CanVote => Role == NodeRole.Voter || IsController;
+
     /// <summary>Whether it holds partitions.</summary>
     public bool IsBroker => Role is NodeRole.Broker or NodeRole.Combined;
 

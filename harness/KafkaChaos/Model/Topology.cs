@@ -22,6 +22,9 @@ public sealed record Topology(
     /// <summary>The topics that Kafka made for itself in a cluster that exists; empty where its settings say what they would be.</summary>
     internal IReadOnlyList<TopicLayout> OwnTopics { get; init; } = [];
 
+    /// <summary>Whether <see cref="OwnTopics"/> is what the cluster has even if it is empty.</summary>
+    internal bool KnowsOwnTopics { get; init; }
+
     /// <summary>Whether somebody else runs the voters, and nobody can see them: those of the topology stand in for them.</summary>
     internal bool HasUnknownVoters { get; init; }
 
@@ -48,6 +51,15 @@ public sealed record Topology(
 
     /// <summary>Where there are several, each zone is on one; empty where one machine runs all nodes.</summary>
     internal IReadOnlyList<Host> Hosts { get; init; } = [];
+
+    /// <summary>The same without its spare nodes.</summary>
+    internal Topology AtLaunch =>
+        Nodes.Any(node => node.IsSpare) ? this with { Nodes = [.. Nodes.Where(node => !node.IsSpare)] } : this;
+
+    /// <summary>The ZooKeepers and controllers that a node's configuration names.</summary>
+    internal Topology KnownTo(Node node) => node.Quorum is { Voters: var voters }
+        ? this with { Nodes = [.. Nodes.Where(other => voters.Contains(other.Name) || !other.CanVote)] }
+        : AtLaunch;
 
     /// <summary>Every ZooKeeper, observers included.</summary>
     public IEnumerable<Node> Ensemble => Nodes.Where(node => node.Kind == NodeKind.ZooKeeper);

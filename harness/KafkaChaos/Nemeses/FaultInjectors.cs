@@ -53,6 +53,11 @@ internal sealed class FaultInjectors
 
     public FaultMeans MeansOf(Fault fault)
     {
+        if (fault.ChangesMembers())
+        {
+            return new(Injector.Other, "Apache's own tools, and restarts by Docker");
+        }
+
         var (kind, means) = (FaultKind.Of(fault), this[fault].Means);
         if (kind.BeginsWith is not null)
         {

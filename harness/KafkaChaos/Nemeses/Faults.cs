@@ -45,9 +45,9 @@ public sealed partial class Faults
     /// <exception cref="EnvironmentException">A node does not serve again, or the engine refused; the history says so for each node.</exception>
     public async Task ApplyAsync(int step, Fault fault, FaultOptions? options, IReadOnlyList<INode> nodes, IReadOnlyList<INode>? toward, CancellationToken token)
     {
-        if (fault.Returns())
+        if (fault.Returns() || fault.ChangesMembers())
         {
-            throw new ArgumentOutOfRangeException(nameof(fault), fault, $"only {nameof(RollingStep)} can do it, in parts");
+            throw new ArgumentOutOfRangeException(nameof(fault), fault, $"only {nameof(Nemesis)} can do it, in parts");
         }
 
         var due = new Injection(step, options, nodes, toward);

@@ -30,6 +30,9 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
     /// <summary>Null where the cluster is not made for a migration.</summary>
     internal MigrationMeans? Migration { get; init; }
 
+    /// <summary>Null where no step can change the cluster's members.</summary>
+    internal MembershipMeans? Membership { get; init; }
+
     /// <summary>The nodes of a step's target by what the observers have recorded so far, or null where they know no holder. Null where nobody observes.</summary>
     internal Func<int, Target, IReadOnlySet<string>?>? Observed { get; init; }
 
@@ -38,6 +41,14 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
 
     // Several looks of an observer.
     private static TimeSpan ObserverLag { get; } = TimeSpan.FromSeconds(1);
+
+    // It remembers from step to step whether the quorum is dynamic, and what is being reassigned.
+    private MembershipSteps MemberSteps => field ??= new(new MemberWork(
+        faults,
+        _rolling,
+        Membership ?? throw new FaultException("the members of this cluster can't be changed"),
+        patience,
+        recorder));
 
     private readonly RoleRecheck _second = new(recorder);
 
@@ -207,17 +218,18 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
 
     private static IReadOnlyList<string> NamesOf(ResolvedTarget resolution) => [.. resolution.Nodes.Select(node => node.Name)];
 
-    /// <summary>Undoes every state that a node is still in. A ZooKeeper that is down after a migration stays down.</summary>
+    /// <summary>Undoes every state that a node is still in. What a migration or a step has retired stays as it is.</summary>
     /// <exception cref="EnvironmentException">One does not serve again.</exception>
     public async Task UndoAsync(CancellationToken token)
     {
         var isMigrated = recorder.Snapshot().Of<MigrationEnded>().Any();
         var retired = faults.Cluster.Ensemble.Where(_ => isMigrated).Select(node => node.Name).ToList();
+        var removed = faults.Cluster.AllNodes.Except(faults.Cluster.Nodes).Select(node => node.Name).ToList();
         foreach (var undo in FaultKind.Undos)
         {
             // A repaired node can only serve if enough of the others are started with it.
             var states = undo.MayComeLate && faults.States.In(undo.Undoes).Count > 0 ? undo.Leaves : undo.Undoes;
-            var staysDown = states.HasFlag(NodeState.Dead) ? retired : [];
+            var staysDown = states.HasFlag(NodeState.Dead) ? removed.Concat(retired) : removed;
             if (faults.States.In(states).Except(staysDown).ToList() is { Count: > 0 } names)
             {
                 await ApplyAsync(Undo, null, undo.Fault, null, targets.Still(names, undo.Fault), null, token);
@@ -258,6 +270,7 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
             Direction = blocked ?? isolation?.Direction,
         });
         await (options is FaultOptions.Migration migration ? MigrateAsync(step, migration, resolution.Nodes, token)
+            : fault.ChangesMembers() ? MemberSteps.ApplyAsync(step, fault, options, resolution.Nodes, token)
             : fault.Returns() ? _rolling.ApplyAsync(step, fault, options, resolution.Nodes, token)
             : faults.ApplyAsync(step, fault, options, resolution.Nodes, toward?.Nodes, token));
     }

@@ -33,6 +33,9 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
     // A controller that led, was deposed before its first records were committed, and leads again, misreads its log.
     private const string LostFirstRecords = "Should not have ZK migrations enabled on a cluster running metadata.version 3.0-IV1";
 
+    // The only voter of a rebuilt quorum first has to get over the election in which it was stopped.
+    private const string LostItsVoters = "Cannot transition to Candidate";
+
     // Those that have served since their last start, and what they need for another is on their disks.
     private readonly ConcurrentDictionary<INode, bool> _onDisk = new();
 
@@ -204,7 +207,11 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
         }
     }
 
-    private bool IsExcusable(INode node, IEnumerable<string> log) => node.Node.IsBroker
+    private bool IsExcusable(INode node, IReadOnlyList<string> log) =>
+        (node.Node.IsController && log.Any(line => line.Contains(LostItsVoters, StringComparison.Ordinal)))
+        || IsExcusableForItsRole(node, log);
+
+    private bool IsExcusableForItsRole(INode node, IEnumerable<string> log) => node.Node.IsBroker
         ? IsExcusable(log, cluster.Metadata, mayMigrate: cluster.Migration is not null)
         : cluster.Migration is not null && HasLostFirstRecords(log);
 

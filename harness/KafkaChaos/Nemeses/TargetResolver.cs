@@ -47,11 +47,12 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
             Target.Domains domains => In(Unit.Domain, domains.Names),
             Target.HolderOf holder => Alive(await HolderAsync(holder.Role, token), gone),
             Target.LeaderOf partition => Alive(await LeaderOfAsync(partition, token), gone),
-            Target.Random random => Chosen(RandomChoice.Of(cluster.Topology, random, seed, step), random.Unit),
+            Target.Random random => Chosen(RandomChoice.Of(cluster.Layout, random, seed, step), random.Unit),
             Target.MachineOf outer => Widen(await FindAsync(step, outer.Inner, gone, token), Unit.Machine),
             Target.ZoneOf outer => Widen(await FindAsync(step, outer.Inner, gone, token), Unit.Zone),
             Target.DomainOf outer => Widen(await FindAsync(step, outer.Inner, gone, token), Unit.Domain),
-            Target.SameAs same => _named[same.Step] with { Because = $"same as {same.Step}: {_named[same.Step].Because}" },
+            Target.SameAs same => new(
+                [.. _named[same.Step].Nodes.Intersect(cluster.Nodes)], $"same as {same.Step}: {_named[same.Step].Because}"),
             _ => throw new InvalidOperationException($"target {target} is not known"),
         };
         var narrowed = target.Only is { } kind ? found with { Nodes = [.. found.Nodes.Where(node => node.Node.Kind == kind)] } : found;

@@ -47,8 +47,8 @@ public sealed record Bounds(Bound QuorumElected, Bound LeadersElected, Bound Una
         var times = IMetadataTimes.Of(topology, settings);
         var members = topology.Members.Select(node => node.Name).ToHashSet();
         var brokers = topology.Brokers.Select(node => node.Name).ToHashSet();
-        var anyMember = plans.Any(plan => plan.Outage.IsPartial || plan.Outage.Nodes.Any(members.Contains));
-        var anyBroker = plans.Any(plan => plan.Outage.Muted || plan.Outage.CutsFollowers || plan.Outage.Nodes.Any(brokers.Contains));
+        var anyMember = plans.Any(plan => HitsMember(plan.Outage));
+        var anyBroker = plans.Any(plan => HitsBroker(plan.Outage));
 
         var stalls = new Stalls(scenario, settings);
         var counts = new PartitionCounts(topology);
@@ -76,8 +76,7 @@ public sealed record Bounds(Bound QuorumElected, Bound LeadersElected, Bound Una
         Outage? earlier = null;
         foreach (var (outage, prediction) in plans)
         {
-            var member = outage.IsPartial || outage.Nodes.Any(members.Contains);
-            var broker = outage.Muted || outage.CutsFollowers || outage.Nodes.Any(brokers.Contains);
+            var (member, broker) = (HitsMember(outage), HitsBroker(outage));
             var silent = outage.Silent;
             var lasts = new ExplainedTime().Add("until the undo", outage.Lasts);
             var write = (prediction.QuorumSurvives ? new ExplainedTime() : lasts.Add($"start of {times.Member}{settings.Measured}", settings.MemberStart))
@@ -110,6 +109,11 @@ public sealed record Bounds(Bound QuorumElected, Bound LeadersElected, Bound Una
             stalls.Unavailable.Bound("unavailable at most"),
             recovery.Bound("recovered within"))
         { Stalls = stalls, Delivered = stalls.Delivered.Bound(DeliveredWithin) };
+
+        bool HitsMember(Outage outage) => outage.IsPartial || outage.ChangesMembers || outage.Nodes.Any(members.Contains);
+
+        bool HitsBroker(Outage outage) =>
+            outage.Muted || outage.CutsFollowers || (outage.ChangesMembers && brokers.Count > 0) || outage.Nodes.Any(brokers.Contains);
     }
 
     /// <summary>How long a quorum that survives a fault may take until a client writes through it again.</summary>

@@ -1,3 +1,5 @@
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Planning;
 
 /// <summary>Nodes that are down at the same time, from one fault on.</summary>
@@ -15,6 +17,12 @@ public sealed record Outage(IReadOnlyCollection<string> Nodes, TimeSpan Began, T
 
     /// <summary>Whether brokers have others lead before they end, as with a stop.</summary>
     internal bool HandsOver { get; init; }
+
+    /// <summary>Whether a step moves votes or replicas, so that any leader may change although no node is lost.</summary>
+    internal bool ChangesMembers { get; init; }
+
+    /// <summary>The cluster as the outage found it, if steps change that; null for the scenario's own.</summary>
+    internal (Topology Topology, IReadOnlyList<PartitionReplicas> Replicas)? Layout { get; init; }
 
     /// <summary>Whether only some links are cut, so that who drops out depends on who leads.</summary>
     internal bool IsPartial { get; init; }

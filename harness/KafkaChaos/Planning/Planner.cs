@@ -75,7 +75,9 @@ public static class Planner
         var acks = scenario.Load?.Acks ?? Acks.All;
         var strictest = scenario.Load?.StrictestAcks ?? Acks.All;
         var plans = outages
-            .Select(outage => new PlannedOutage(outage, Predict(scenario.Topology, strictest, outage.Nodes, replicas)))
+            .Select(outage => new PlannedOutage(
+                outage,
+                Predict(outage.Layout?.Topology ?? scenario.Topology, strictest, outage.Nodes, outage.Layout?.Replicas ?? replicas)))
             .ToList();
         var bounds = Bounds.Of(scenario, settings, plans);
         var said = plans.SelectMany(plan => plan.Prediction.Because).Distinct().ToList();

@@ -88,12 +88,14 @@ internal sealed class Stalls
         var groups = LotOf(TopicClass.Offsets(_settings));
         foreach (var lane in _lanes)
         {
+            var layout = outage.Layout?.Topology.Topics.FirstOrDefault(one => one.Name == lane.Topic.Name) ?? lane.Topic;
+
             // Who asks for an outage in general says nothing of topics: then each loses a replica, and no more.
             var topic = prediction.Topics.FirstOrDefault(one => one.Topic == lane.Topic.Name) ?? new(lane.Topic.Name, Math.Max(0, lane.Topic.Replication - 1), true, true);
 
             // Where fewer than the minimum are in sync, readers are shown no more, whatever the producer asks for.
-            var enough = topic.Writable && (!lane.Reads || topic.FewestReplicas >= lane.Topic.MinimumThatCounts);
-            var lot = LotBy(topic.FewestReplicas >= lane.Topic.Replication, enough);
+            var enough = topic.Writable && (!lane.Reads || topic.FewestReplicas >= layout.MinimumThatCounts);
+            var lot = LotBy(topic.FewestReplicas >= layout.Replication, enough);
             var stall = Time(lane.Transacts && transactions > lot ? transactions : lot, lane.Client, lane.Own);
             if (lane.Rejoins is { } rejoins && groups != Lot.Untouched)
             {
@@ -111,7 +113,7 @@ internal sealed class Stalls
 
         Lot LotBy(bool isWhole, bool isEnough) =>
             outage.Muted ? Lot.Waits
-            : isWhole && !outage.CutsFollowers ? Lot.Untouched
+            : isWhole && !outage.CutsFollowers && !outage.ChangesMembers ? Lot.Untouched
             : prediction.QuorumSurvives && isEnough ? Lot.Moves
             : Lot.Waits;
 

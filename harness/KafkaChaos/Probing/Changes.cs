@@ -13,6 +13,13 @@ public sealed class Changes(Recorder recorder)
     /// <summary>Now, on the run's clock.</summary>
     public TimeSpan Now => recorder.Now;
 
+    /// <summary>Records where a partition's replicas are, if they were elsewhere at the look before.</summary>
+    internal void SeeReplicas(string topic, int partition, IReadOnlyList<int> replicas) => See(
+        $"replicas of {topic}/{partition}",
+        string.Join(',', replicas),
+        Now,
+        _ => new ReplicaAssignment(topic, partition, replicas) { At = Now });
+
     /// <summary>Records that something which was there is gone.</summary>
     /// <param name="what">That was looked for.</param>
     /// <param name="began">When the look began.</param>

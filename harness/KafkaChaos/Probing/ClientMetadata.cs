@@ -19,6 +19,9 @@ internal sealed class ClientMetadata(ICluster cluster) : IMetadata
     private readonly IAdminClient _client = new AdminClientBuilder(new AdminClientConfig { ClientId = "kafkachaos-metadata", SocketTimeoutMs = (int)Patience.TotalMilliseconds, ReconnectBackoffMs = 50, ReconnectBackoffMaxMs = 500 }.To(cluster.Access))
         .SetLogHandler((_, _) => { }).SetErrorHandler((_, _) => { }).Build();
 
+    // A broker may join while the cluster is watched.
+    private readonly SortedSet<int> _seenBrokers = [.. cluster.Brokers.Select(node => node.Node.Id)];
+
     private bool _hasTopics;
     private Task _look = Task.CompletedTask;
 
@@ -93,6 +96,11 @@ internal sealed class ClientMetadata(ICluster cluster) : IMetadata
         {
             foreach (var partition in topic.Partitions)
             {
+                if (partition.Replicas.Length > 0)
+                {
+                    changes.SeeReplicas(topic.Topic, partition.PartitionId, partition.Replicas);
+                }
+
                 var inSync = partition.InSyncReplicas.Order().ToList();
                 changes.See($"{topic.Topic}/{partition.PartitionId}", (partition.Leader, string.Join(',', inSync)), began, since =>
                     new PartitionState(topic.Topic, partition.PartitionId, since, partition.Leader, NoEpoch, inSync, NoEpoch) { At = changes.Now });
@@ -103,7 +111,8 @@ internal sealed class ClientMetadata(ICluster cluster) : IMetadata
     private void See(Changes changes, TimeSpan began, IEnumerable<int> brokers)
     {
         var live = brokers.ToHashSet();
-        foreach (var broker in cluster.Brokers.Select(node => node.Node.Id))
+        _seenBrokers.UnionWith(live);
+        foreach (var broker in _seenBrokers)
         {
             var isThere = live.Contains(broker);
             changes.See($"broker {broker}", isThere, began, since => new BrokerRegistration(broker, since, isThere, null) { At = changes.Now });

@@ -17,7 +17,7 @@ public sealed class ClusterWatch(ICluster cluster, IMetadata metadata, Recorder 
 
     /// <summary>Watches until cancelled. A look that fails changes nothing: the next one that succeeds has a longer bracket.</summary>
     public Task RunAsync(CancellationToken token) => Task.WhenAll(
-        [.. cluster.Nodes.Where(node => node.Node.Role != NodeRole.Broker).Select(member => LoopAsync(() => member.Name, () => LookAtMemberAsync(member, token), token)),
+        [.. cluster.AllNodes.Where(node => node.Node.Role != NodeRole.Broker).Select(member => LoopAsync(() => member.Name, () => LookAtMemberAsync(member, token), token)),
         FollowProcessesAsync(token),
         .. cluster.Brokers.Any() ? new[] { LoopAsync(() => metadata.Observer, () => metadata.LookAsync(_changes, token), token) } : []]);
 

@@ -67,6 +67,13 @@ public sealed class Readiness(ICluster cluster, IMetadata metadata)
     private async Task<Look> LookAtMemberAsync(INode node, CancellationToken token)
     {
         var status = await metadata.MemberAsync(node, token);
+        var said = $"{metadata.Means} says {status.Mode.ToString().ToLowerInvariant()}, epoch {status.Epoch ?? 0}";
+
+        // A newcomer can only follow. Whom it follows is for the step that adds it to find out.
+        if (cluster.LacksVote(node))
+        {
+            return new(status.Mode is not (MemberMode.Silent or MemberMode.NotServing), said);
+        }
         // One that slept through the election of another still says that it leads, until it hears of it.
         if (status.Mode == MemberMode.Leader)
         {
@@ -78,9 +85,7 @@ public sealed class Readiness(ICluster cluster, IMetadata metadata)
             }
         }
 
-        return new(
-            Serves(node.Node, status.Mode),
-            $"{metadata.Means} says {status.Mode.ToString().ToLowerInvariant()}, epoch {status.Epoch ?? 0}");
+        return new(Serves(node.Node, status.Mode), said);
     }
 
     private async Task<Look> LookAtBrokerAsync(INode node, CancellationToken token)

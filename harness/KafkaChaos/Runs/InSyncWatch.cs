@@ -68,6 +68,12 @@ internal sealed class InSyncWatch(ClusterState state, Topology topology)
 
     private void Forget()
     {
+        // A broker that a step has removed never registers again.
+        foreach (var removed in _killed.Keys.Where(id => state.Nodes?.Contains(topology.Broker(id).Name) == false).ToList())
+        {
+            _killed.Remove(removed);
+        }
+
         foreach (var back in _killed.Where(one => state.Brokers.GetValueOrDefault(one.Key) is { Registered: true } now && now != one.Value).ToList())
         {
             // Seen before it is forgotten: it is how the recovery knows who was away.

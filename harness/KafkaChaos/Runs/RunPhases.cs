@@ -42,14 +42,14 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
             await KeepApartAsync(apart, token);
         }
 
-        var restarts = plan.IsWatched && plan.Scenario.Steps.Count == 0 ? new RestartWatch(cluster.Topology, recorder) : null;
         using var topics = plan.IsWatched ? new TopicWatch(cluster, recorder) : null;
+        var restarts = topics is not null && plan.Scenario.Steps.Count == 0 ? RestartWatchOf(topics) : null;
         var followingTopics = topics?.RunAsync(background.Token) ?? Task.CompletedTask;
         var watching = new ClusterWatch(cluster, metadata, recorder).RunAsync(background.Token);
         var sampling = Task.WhenAll(followingTopics, restarts?.RunAsync(background.Token) ?? Task.CompletedTask, new LagSampler(recorder).RunAsync(background.Token), new PressureSampler(recorder).RunAsync(background.Token), cluster.Distances is { } distances ? new DistanceSampler(distances, recorder).RunAsync(background.Token) : Task.CompletedTask);
         try
         {
-            await ReadyAsync(readiness, starter, metadata, token);
+            await ReadyAsync(readiness, starter, token);
             await BrokerLoggers.SetAsync(cluster.Brokers.Select(broker => (broker.Name, broker.Node.Id, broker.Endpoint)), cluster.Access.Security, LogLevels, token);
             await probe.PrepareAsync(token);
             await (ensemble?.PrepareAsync(token) ?? Task.CompletedTask);
@@ -77,6 +77,13 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
 
         await Task.WhenAll(watching, sampling);
     }
+
+    private RestartWatch RestartWatchOf(TopicWatch topics) => new(cluster.Topology, recorder)
+    {
+        HasReplicas = broker => topics.HasReplicasOn(broker)
+            || _state.Assignments.Count == 0
+            || _state.Assignments.Values.Any(assignment => assignment.Replicas.Contains(broker)),
+    };
 
     // Where a machine cannot delay packets, all else can still be seen, and a check says that this was missing.
     private static async Task KeepApartAsync(IDistances distances, CancellationToken token)
@@ -127,7 +134,7 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
             ((MigratingProbe)probe).MoveAsync(mode, () => migrating.MoveAsync(mode, recorder, token), token);
     }
 
-    private async Task ReadyAsync(Readiness readiness, SupervisedStart starter, IMetadata metadata, CancellationToken token)
+    private async Task ReadyAsync(Readiness readiness, SupervisedStart starter, CancellationToken token)
     {
         await starter.LaunchedAsync(token);
         if (cluster.Members.Any())
@@ -136,7 +143,7 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
         }
 
         recorder.Record(new ClusterDescribed(
-            cluster.Nodes.ToDictionary(node => node.Name, node => node.Software),
+            cluster.AllNodes.ToDictionary(node => node.Name, node => node.Software),
             cluster.ZooKeeperSettings,
             cluster.KafkaSettings,
             Clients.Bounding(scenario.Load))
@@ -146,33 +153,16 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
             // Before the topics: who learns of them then knows the rights, too.
             await LoadRights.GrantAsync(cluster, scenario.Load);
             await new TopicSetup(cluster).RunAsync();
-            await AssignedAsync(metadata, token);
             await Wait.UntilAsync("every partition to have all its replicas in sync", Deadlines.Topics(cluster), _ => Task.FromResult(new InSyncRecovery(_state, scenario.Topology).Look()), token);
-        }
-    }
-
-    private async Task AssignedAsync(IMetadata metadata, CancellationToken token)
-    {
-        foreach (var topic in scenario.Topology.Topics)
-        {
-            await Wait.UntilAsync($"the replicas of {topic.Name} to be told", Deadlines.Ensemble(cluster), async cancelled =>
-            {
-                var assignment = await metadata.AssignmentAsync(topic.Name, cancelled);
-                foreach (var (partition, replicas) in assignment)
-                {
-                    recorder.Record(new ReplicaAssignment(topic.Name, partition, replicas) { At = recorder.Now });
-                }
-
-                return new Look(assignment.Count == topic.Partitions, $"{assignment.Count} of {topic.Partitions} partitions");
-            }, token);
         }
     }
 
     private async Task LoadAsync(Readiness readiness, Faults faults, IMetadata metadata, IQuorumProbe probe, EnsembleLoad? ensemble, RestartWatch? restarts, TopicWatch? topics, CancellationToken token)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(token);
-        var stage = cluster.Clients is { } containers ? new ClientStage(containers, cluster.Access.OfLoad, scenario, recorder, folder.Logs) : null;
-        using var clients = scenario.Load is { } load ? new Clients(cluster.Access.OfLoad, scenario.Topology, load, recorder, stage) : null;
+        var access = AccessOfLoad();
+        var stage = cluster.Clients is { } containers ? new ClientStage(containers, access, scenario, recorder, folder.Logs) : null;
+        using var clients = scenario.Load is { } load ? new Clients(access, scenario.Topology, load, recorder, stage) : null;
         var hasLoadBegun = false;
         recorder.Record(new PhaseBegan(Phase.WarmingUp) { At = recorder.Now });
         var warming = Task.WhenAll(WarmAsync(clients, token), new DiskSampler(cluster, recorder).MeasureAsync(withSync: false, token));
@@ -193,6 +183,7 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
             {
                 Ready = cancelled => TriedAsync(clients, cancelled),
                 Migration = MeansOf(metadata, probe),
+                Membership = new(metadata, [MetadataProbe.Topic]),
                 Observed = (step, target) => new Targets(Trials.Prepare(scenario, recorder.Snapshot()).Trial, step, recorder.Now).Of(target),
                 IsSeenUp = _state.IsUp,
             };
@@ -223,6 +214,11 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
             await writingZnodes;
         }
     }
+
+    // A client may start anew when all the first brokers have left, so it knows the spare ones, too.
+    private ClusterAccess AccessOfLoad() => cluster.Membership is null
+        ? cluster.Access.OfLoad
+        : cluster.Access.OfLoad with { Bootstrap = string.Join(',', cluster.AllBrokers.Select(broker => broker.Endpoint)) };
 
     // To be called before the first record is sent.
     private Task WarmAsync(Clients? clients, CancellationToken token) => AcknowledgedAsync(

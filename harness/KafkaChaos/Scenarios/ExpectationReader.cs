@@ -38,10 +38,12 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
     private static readonly Field<int> Elections = new(
         "elections-at-most", Units.Count(0, int.MaxValue), "How often the quorum may elect a leader once the load has begun.");
 
+    private static readonly Field<bool> SplitBrain = new(
+        "split-brain", Words.YesNo, "Whether new voters must form a second ensemble, as in a negative control.");
+
     internal override IReadOnlyList<Field> Fields { get; } =
     [
-        Quorum, Leaders, Producer, Consumer, Clients, Recovered, ByItself, Restarts, Replicas, FalseHealth, StaleLeader, Elections,
-        MayStop, Alerts,
+        Quorum, Leaders, Producer, Consumer, Clients, Recovered, ByItself, Restarts, Replicas, FalseHealth, StaleLeader, Elections, SplitBrain, MayStop, Alerts,
     ];
 
     protected override Expectations Build(Section section)
@@ -68,7 +70,7 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
         }
 
         var isRunning = section.Reading is { Running: not null } or { StartsNothing: true, OnlyPlanned: false };
-        foreach (var field in new Field[] { Replicas, FalseHealth, StaleLeader, Elections }.Where(field => isRunning && section.Has(field)))
+        foreach (var field in new Field[] { Replicas, FalseHealth, StaleLeader, Elections, SplitBrain }.Where(field => isRunning && section.Has(field)))
         {
             section.Error(field, "only with a cluster that KafkaChaos launches; leave it out");
         }
@@ -99,6 +101,7 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
             FalseHealthAtMost = falseHealth,
             StaleLeaderAtMost = section.Get(StaleLeader)?.Value,
             ElectionsAtMost = section.Get(Elections)?.Value,
+            SplitBrain = section.Get(SplitBrain)?.Value ?? false,
             MayStop = (mayStop?.Value ?? []).Select(topic => topic.Value).ToArray(),
             Alerts = (alerts?.Value ?? []).Where(alert => alert.Value is not null).ToImmutableDictionary(alert => alert.Name.Value, alert => alert.Value!.Value),
         };

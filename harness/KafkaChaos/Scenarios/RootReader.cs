@@ -58,6 +58,11 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
             section.Error(Steps, StepsSoFar.TooMany);
         }
 
+        if (section.Reading.Steps.Members is { Reassigning: not null })
+        {
+            section.Error(Steps, MemberOrder.Unfinished);
+        }
+
         if (topology is not null && section.Reading.Steps.Hosts.Names is { Count: > 0 } lost)
         {
             topology = topology with { Hosts = [.. topology.Hosts.Select(host => host with { LosesPower = lost.Contains(host.Name) })] };
@@ -103,6 +108,7 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
         if (topology is not null)
         {
             reading.Steps.Versions.Launch(topology);
+            reading.Steps.Members = new MemberOrder(topology);
         }
     }
 

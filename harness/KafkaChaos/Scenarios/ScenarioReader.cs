@@ -136,7 +136,7 @@ public static class ScenarioReader
             return new TopologyRead(null, null, [new Problem(fileName, 0, 0, RootReader.ClusterKey, $"only the cluster itself knows its topology; write it down with {ToolName.Here} import --bootstrap", null, [])]);
         }
 
-        return new TopologyRead(read.Scenario?.Topology, read.Scenario, read.Problems);
+        return new TopologyRead(read.Scenario?.Topology.AtLaunch, read.Scenario, read.Problems);
     }
 
     /// <summary>Reads text that must be a topology's own file.</summary>
@@ -145,6 +145,6 @@ public static class ScenarioReader
         var reading = new Reading(fileName) { OnlyPlanned = true, StartsNothing = true };
         var root = YamlDocument.Parse(text, fileName, reading.Problems);
         var topology = root is null ? null : new TopologyReader().Read(root, "", reading);
-        return new TopologyRead(reading.Problems.HasErrors || topology is null ? null : topology.Value with { Exists = true }, null, reading.Problems.InOrder());
+        return new TopologyRead(reading.Problems.HasErrors || topology is null ? null : topology.Value.AtLaunch with { Exists = true }, null, reading.Problems.InOrder());
     }
 }

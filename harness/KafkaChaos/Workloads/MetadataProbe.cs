@@ -15,13 +15,13 @@ namespace KafkaChaos.Workloads;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MetadataProbe(ICluster cluster, KRaftMetadata metadata, TimeSpan patience, TimeSpan interval, Recorder recorder) : IQuorumProbe
 {
-    private const string Topic = "kafkachaos-probe";
+    internal const string Topic = "kafkachaos-probe";
     private const string Setting = "retention.ms";
 
     // Thirty years in milliseconds: nothing would be deleted by it.
     private const long Base = 1_000_000_000_000;
 
-    private readonly MetadataWriter _writer = new([.. cluster.Controllers.Select(node => node.ControllerEndpoint)], KRaftMetadata.Patience(cluster));
+    private readonly MetadataWriter _writer = new([.. cluster.AllControllers.Select(node => node.ControllerEndpoint)], KRaftMetadata.Patience(cluster));
 
     public Task PrepareAsync(CancellationToken token) => new TopicSetup(cluster).CreateAsync(
         [new TopicSpecification { Name = Topic, NumPartitions = 1, ReplicationFactor = (short)Math.Min(3, cluster.Brokers.Count()) }]);

@@ -18,7 +18,7 @@ public sealed partial class RoomTests
         ["Reports"] = ["Model", "Histories", "Planning", "Checking"],
         ["Clusters"] = ["Model", "Histories"],
         ["Probing"] = ["Model", "Histories", "Clusters"],
-        ["Nemeses"] = ["Model", "Histories", "Clusters", "Probing"],
+        ["Nemeses"] = ["Model", "Histories", "Planning", "Clusters", "Probing"],
         ["Workloads"] = ["Model", "Histories", "Clusters", "Probing"],
         ["Observing"] = ["Model", "Histories", "Clusters", "Probing"],
         ["Monitoring"] = ["Model", "Scenarios", "Alerts", "Histories", "Clusters"],

@@ -14,7 +14,7 @@ public sealed class FormatTests
     public async Task ARunOfAnEarlierFormatKeepsItsVerdict(int format)
     {
         var folder = format == 1 ? FirstVersion.Run : Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Promises", $"format-{format}");
-        var run = await RecordedRun.ReadAsync(folder, CancellationToken.None);
+        var run = await ReadAsync(folder);
         var stored = await VerdictFile.ReadAsync(Path.Combine(folder, "verdict.json"), CancellationToken.None);
         Assert.That(run.History.Of<RunStarted>().Single().Format ?? 1, Is.EqualTo(format));
         Assert.That(run.Environment["cores"], Is.EqualTo("2"));
@@ -24,10 +24,11 @@ public sealed class FormatTests
     [TestCase("format-4")]
     [TestCase("format-5")]
     [TestCase("format-6")]
+    [TestCase("format-7")]
     public async Task Run_OfAnEarlierFormat_KeepsTheVerdictOfEveryFinding(string name)
     {
         var folder = Path.Combine(FirstVersion.Folder, "..", name);
-        var run = await RecordedRun.ReadAsync(folder, CancellationToken.None);
+        var run = await ReadAsync(folder);
         var stored = await VerdictFile.ReadAsync(Path.Combine(folder, "verdict.json"), CancellationToken.None);
 
         var judged = run.Judge().Findings.Select(finding => (finding.Property, finding.Verdict));
@@ -42,5 +43,11 @@ public sealed class FormatTests
         var nights = NightFile.Read(Path.Combine(FirstVersion.Folder, "..", "c0600d3", "suite.json")).Nights;
 
         Assert.That(nights.Single().Runs.Single().Outcome, Is.EqualTo(BatchOutcome.Passed));
+    }
+
+    private static Task<RecordedRun> ReadAsync(string folder)
+    {
+        var packed = Path.Combine(folder, "history.jsonl.gz");
+        return RecordedRun.ReadAsync(File.Exists(packed) ? packed : folder, CancellationToken.None);
     }
 }

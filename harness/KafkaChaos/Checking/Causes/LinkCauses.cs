@@ -54,7 +54,7 @@ internal sealed class LinkCauses(Trial trial, Timeline timeline)
     /// <returns>Null unless a cut stops the partition for as long as it lasts.</returns>
     public Reason? OfPartition(PartitionName partition, Acks acks, TimeSpan at)
     {
-        if (timeline.StateAt(partition, at) is not { } state || partition.Replicas is not { } replicas)
+        if (timeline.StateAt(partition, at) is not { } state || timeline.ReplicasAt(partition, at) is not { } replicas)
         {
             return null;
         }
@@ -113,7 +113,7 @@ internal sealed class LinkCauses(Trial trial, Timeline timeline)
         }
 
         var formerLeaders =
-            from replica in partition.Replicas!
+            from replica in timeline.ReplicasAt(partition, at)!
             let name = timeline.NameOf(replica)
             let apart = timeline.Links.Between(name, controller, at)
             where apart is not null && timeline.StateAt(partition, apart.At)?.Leader == replica

@@ -36,7 +36,7 @@ internal sealed class NetworkCauses(Trial trial, Timeline timeline)
         // Followers outside the ISR matter only while it is too small.
         var topic = trial.Scenario.Topology.Topics.First(topic => topic.Name == partition.Topic);
         var awaited = acks != Acks.All ? []
-            : state.InSync.Count < Planner.Needed(topic, acks) ? partition.Replicas ?? state.InSync
+            : state.InSync.Count < Planner.Needed(topic, acks) ? timeline.ReplicasAt(partition, at) ?? state.InSync
             : state.InSync;
         return Between(partition, state.Leader, awaited, at, withClients: true);
     }
@@ -128,7 +128,7 @@ internal sealed class NetworkCauses(Trial trial, Timeline timeline)
             from partition in timeline.Partitions
             let state = timeline.StateAt(partition, at)
             where state is not null && timeline.NameOf(state.Leader) == fault.Node
-            let followers = (partition.Replicas ?? state.InSync)
+            let followers = (timeline.Replicas.During(state) ?? state.InSync)
                 .Count(id => timeline.IsUp(id, at) && fault.Affects(timeline.NameOf(id)))
             let readers = load.Consumers.Where(consumer => fault.AffectsClients && consumer.Reads(partition.Topic))
                 .Sum(consumer => consumer.Group is null ? consumer.Members : 1)

@@ -64,7 +64,7 @@ internal sealed record StuckLeader(int Id, IReadOnlyList<PartitionName> Lacking,
             let state = timeline.StateAt(partition, timeline.End)
             where partition.Replicas is not null && state is not null
             select (Partition: partition, State: state)).ToList();
-        var lacking = states.FindAll(last => !last.Partition.IsWhole(last.State));
+        var lacking = states.FindAll(last => !timeline.IsWhole(last.Partition, last.State));
         if (lacking.Select(last => last.State.Leader).Distinct().ToList() is not [>= 0 and var leader])
         {
             return null;
@@ -92,7 +92,7 @@ internal sealed record StuckLeader(int Id, IReadOnlyList<PartitionName> Lacking,
         var isSameProcess = !history.Of<NodeProcess>()
             .Any(process => process.Node == name && process.Change == ProcessChange.Started && process.At > takeover);
         var hasLackedSince = Lacking.Any(partition =>
-            StatesOf(partition).TrueForAll(state => state.Leader == Id && !partition.IsWhole(state)));
+            StatesOf(partition).TrueForAll(state => state.Leader == Id && !timeline.IsWhole(partition, state)));
         return isSameProcess && hasLackedSince && !timeline.Partitions.Any(partition => HasExpanded(StatesOf(partition)));
 
         List<PartitionState> StatesOf(PartitionName partition) =>

@@ -1,3 +1,5 @@
+using KafkaChaos.Histories;
+
 namespace KafkaChaos.Checking;
 
 /// <summary>Acknowledged znodes that no server has: the servers agree, and all of them are wrong.</summary>
@@ -6,7 +8,8 @@ internal static class TrailLoss
     /// <returns>One failed finding; none if no znode is missing.</returns>
     public static IEnumerable<Finding> Check(Trial trial, string property)
     {
-        if (ZnodeAgreement.ComparisonOf(trial) is not { Lost.Count: > 0 } compared)
+        // After a rebuild from a minority, `rebuild` counts them.
+        if (ZnodeAgreement.ComparisonOf(trial) is not { Lost.Count: > 0 } compared || trial.History.Of<QuorumRebuilt>().Any())
         {
             return [];
         }

@@ -24,7 +24,7 @@ internal sealed class LossTracker(MetadataModes modes)
     public IReadOnlyList<string> CutOff => _isolations.CutOff(_states.In(Stands));
 
     /// <summary>Nodes that the cluster cannot count on.</summary>
-    public IReadOnlyList<string> Down => [.. _states.In(Stands).Union(CutOff)];
+    public IReadOnlyList<string> Down => [.. _states.In(Stands).Union(CutOff).Where(Belongs)];
 
     /// <summary>Whether it cannot be said if the ensemble has a quorum: <see cref="Down"/> then goes by the isolated nodes alone.</summary>
     public bool IsOpen => _isolations.IsOpen(_states.In(Stands));
@@ -55,7 +55,9 @@ internal sealed class LossTracker(MetadataModes modes)
             return [.. CutOff.Where(node => request.Nodes.Contains(node) || !before.Contains(node))];
         }
 
-        return FaultKind.Of(request.Fault).LosesNodes ? request.Nodes : [];
+        // A removed node is not missed, unless the quorum could not do without it.
+        var hasQuorum = Planning.Quorum.Survives(_isolations.Topology, Down);
+        return FaultKind.Of(request.Fault).LosesNodes ? [.. request.Nodes.Where(node => Belongs(node) || !hasQuorum)] : [];
     }
 
     /// <summary>Takes a request on one of its nodes.</summary>
@@ -75,4 +77,6 @@ internal sealed class LossTracker(MetadataModes modes)
     public bool Mutes(FaultRequested request, IReadOnlyList<string> lost) =>
         request.Fault == Fault.Isolate && request.From?.Any(one => one != Peers.ZooKeeper) == true
         && request.Nodes.Any(node => modes.TopologyAt(request.At).NodeNamed(node).IsBroker && !lost.Contains(node));
+
+    private bool Belongs(string node) => _isolations.Topology.Nodes.Any(member => member.Name == node);
 }

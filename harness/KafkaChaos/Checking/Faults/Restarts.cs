@@ -24,6 +24,12 @@ internal sealed class Restarts : IChecker
         var steps = trial.IsChangedByOthers ? null : trial.History.Of<FaultRequested>().Where(one => FaultKind.Of(one.Fault).IsRolling).Select(one => one.Step).ToHashSet();
         var brokers = trial.Scenario.Topology.Brokers.Select(broker => broker.Name).ToHashSet();
         IReadOnlyList<Absence> absences = [.. Absence.All(trial.History, steps).Where(one => brokers.Contains(one.Node))];
+        var others = trial.IsChangedByOthers ? WatchedChanges.Describe(trial) : "";
+        if (absences.Count == 0 && others.Length > 0)
+        {
+            return [FindingText.Passed(Property, $"No broker was restarted.{others}")];
+        }
+
         if (absences.Count == 0)
         {
             return [FindingText.Inconclusive(Property, "No broker left the cluster, so this run says nothing about restarts.").For(RunCauses.Of(trial.History) ?? (steps is null
@@ -63,7 +69,10 @@ internal sealed class Restarts : IChecker
         }
 
         var nobody = TopicOutage.All(trial.History).Count == 0 ? "Nobody" : "No write to KafkaChaos's own topic";
-        var harmless = $"{Told(absences)} {nobody} had to wait for one to come back.{Cause(longest, absences)}";
+        var restarted = absences.Where(absence => absence.Until is not null || !timeline.IsRetired(absence.Node, timeline.End)).ToList();
+        var harmless = restarted.Count == 0
+            ? $"No broker was restarted.{others}"
+            : $"{Told(restarted)} {nobody} had to wait for one to come back.{Cause(longest, restarted)}{others}";
         return [FindingText.Passed(Property, harmless, figures, evidence)];
 
         // What another fault takes as well may be missing by that alone.
@@ -97,7 +106,7 @@ internal sealed class Restarts : IChecker
 
     private static Reason Why(Timeline timeline, Shortage wait)
     {
-        var (all, names) = (wait.Partition.Replicas!.Count, wait.Lacking.Select(timeline.NameOf).ToList());
+        var (all, names) = (timeline.ReplicasAt(wait.Partition, wait.Pause.From)!.Count, wait.Lacking.Select(timeline.NameOf).ToList());
         var rule = $"and acks=all needs {wait.Needed} of the {all} replicas of {wait.Partition} (min.insync.replicas)";
         return all - 1 < wait.Needed
             ? new($"{Names.And(names)} {(names.Count == 1 ? "was" : "were")} away, {rule}.", Remedies.AddSpareReplica)

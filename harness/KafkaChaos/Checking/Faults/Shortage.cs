@@ -18,7 +18,7 @@ internal sealed record Shortage(PartitionName Partition, Span Pause, IReadOnlyLi
     public static IEnumerable<Shortage> Of(Trial trial, Timeline timeline, IReadOnlyList<Absence> absences, PartitionWriter writer)
     {
         var (partition, topology) = (writer.Partition, trial.Scenario.Topology);
-        if (partition.Replicas is not { } replicas || timeline.Began is not { } began)
+        if (partition.Replicas is null || timeline.Began is not { } began)
         {
             yield break;
         }
@@ -35,7 +35,8 @@ internal sealed record Shortage(PartitionName Partition, Span Pause, IReadOnlyLi
             var (lasted, lacking) = (TimeSpan.Zero, new HashSet<int>());
             foreach (var (from, to) in marks.Zip(marks.Skip(1).Append(pause.To)))
             {
-                var missing = Missing(from);
+                var replicas = timeline.ReplicasAt(partition, from)!;
+                var missing = Missing(replicas, from);
                 if (replicas.Count - missing.Count < needed)
                 {
                     lasted += to - from;
@@ -49,7 +50,7 @@ internal sealed record Shortage(PartitionName Partition, Span Pause, IReadOnlyLi
             }
         }
 
-        List<int> Missing(TimeSpan at)
+        List<int> Missing(IReadOnlyList<int> replicas, TimeSpan at)
         {
             var inSync = timeline.StateAt(partition, at)?.InSync ?? replicas;
             return [.. replicas.Where(id => !inSync.Contains(id) || absences.Any(one => one.Node == names.GetValueOrDefault(id) && one.Holds(at)))];

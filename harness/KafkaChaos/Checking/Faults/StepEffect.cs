@@ -62,7 +62,7 @@ internal sealed record StepEffect(Step Step, FaultRequested Request, IReadOnlyLi
             TargetAtInjection = new Targets(trial, index, injected).Of(step.Target),
             RoleChecks = [.. history.Of<RoleChecked>().Where(check => check.Step == index)],
             RoleOutlivesNodeFor = SessionOfRole(trial, step.Target, applied.Max(fault => (TimeSpan?)fault.Effect) ?? injected),
-            MissingProofs = applied.Count > 0 ? [.. new BiteEvidence(trial, Timeline.Of(trial)).Doubts(request, applied)] : [],
+            MissingProofs = applied.Count > 0 ? [.. new BiteEvidence(trial, Timeline.Of(trial)).Doubts(request, applied).Distinct()] : [],
             MissingAgent = wantsAgent && !OlderFormats.IsByAgent(request) ? history.Of<AgentMissing>().LastOrDefault() : null,
         };
     }

@@ -13,7 +13,7 @@ internal sealed class SurvivalCells(Trial trial, Timeline timeline, NodeLoss kil
     private readonly Topology _topology = kill.Topology;
     private readonly ClusterSettings _settings = Trials.SettingsOf(trial.Scenario, trial.History);
     private readonly TimeSpan _from = kill.Last + Timeline.ClockTolerance;
-    private readonly TimeSpan _to = kill.Undone < kill.Until ? kill.Undone.Value : kill.Until;
+    private readonly TimeSpan _to = EndOf(trial.History, kill);
 
     private TimeSpan Lasted => _to - kill.Last;
 
@@ -47,7 +47,7 @@ internal sealed class SurvivalCells(Trial trial, Timeline timeline, NodeLoss kil
         var load = trial.Scenario.Load;
         var ledger = Ledger.Of(trial.History);
         var elects = !hindered && !fell && !kill.IsOpen && Planning.Quorum.Survives(_topology, kill.Down);
-        var hit = timeline.Partitions.Where(one => one.Replicas is not null && one.Replicas.Any(dead.Contains)).Select(one => (Partition: one, Writers: WritersOf(one))).ToList();
+        var hit = timeline.Partitions.Where(one => ReplicasOf(one)?.Any(dead.Contains) == true).Select(one => (Partition: one, Writers: WritersOf(one))).ToList();
         var silences = hit.SelectMany(one => one.Writers)
             .Select(writer => new Silence(writer, writer.Acknowledged(_from, _to).LastOrDefault(kill.Last), _to))
             .ToList();
@@ -55,8 +55,8 @@ internal sealed class SurvivalCells(Trial trial, Timeline timeline, NodeLoss kil
         foreach (var (partition, writers) in hit)
         {
             var topic = _topology.Topics.First(one => one.Name == partition.Topic);
-            var live = partition.Replicas!.Count(broker => !dead.Contains(broker));
-            var full = timeline.StateAt(partition, kill.Requested.At) is { } before && partition.IsWhole(before);
+            var live = ReplicasOf(partition)!.Count(broker => !dead.Contains(broker));
+            var full = timeline.StateAt(partition, kill.Requested.At) is { } before && timeline.IsWhole(partition, before);
             var cells = writers.Select(writer => OfWriter(writer, Planner.PredictTopic(topic, writer.Load.Acks, live), topic, tried.GetValueOrDefault(writer))).Prepend(OfLeader(partition, live));
             foreach (var cell in cells.Where(cell => cell.Predicted ? elects && full : !cut))
             {
@@ -67,6 +67,16 @@ internal sealed class SurvivalCells(Trial trial, Timeline timeline, NodeLoss kil
         List<PartitionWriter> WritersOf(PartitionName partition) =>
             load is null ? [] : [.. PartitionWriter.Of(partition, load, ledger).Where(writer => !writer.WasAbsent(trial, _from, _to))];
     }
+
+    // The prediction is for the members that the fault found.
+    private static TimeSpan EndOf(History history, NodeLoss loss)
+    {
+        var change = history.Of<FaultRequested>()
+            .FirstOrDefault(request => request.Fault.ChangesMembers() && request.At > loss.Requested.At);
+        return new[] { loss.Undone, loss.Until, change?.At }.Min()!.Value;
+    }
+
+    private IReadOnlyList<int>? ReplicasOf(PartitionName partition) => timeline.ReplicasAt(partition, kill.Requested.At);
 
     private Reason? WhyNot(PartitionName partition, Acks acks) => new OutageCauses(trial, timeline).OfPartition(partition, acks, _to);
 
@@ -105,7 +115,7 @@ internal sealed class SurvivalCells(Trial trial, Timeline timeline, NodeLoss kil
         var predicted = live > 0;
         var shown = new Flaw(led ? state!.At : _from, led ? $"{partition} was led by {timeline.NameOf(state!.Leader)}" : $"{partition} had no live leader at {FindingText.Seconds(_to)}", [.. state is null ? [] : new[] { EventSubject.State(partition.Topic, partition.Partition, state.At) }]) { Until = _to };
         var expected = Stated.LeadersElectedWithin is { } within && within >= Lasted == predicted;
-        return new SurvivalCell("the leader of", partition.ToString(), $"{live} of {partition.Replicas!.Count} replicas alive", predicted, led ? true : Lasted > trial.Expect.LeadersElectedWithin!.Value || !predicted ? false : null, shown) { Expected = expected, Excuse = predicted ? ExcuseOf(trial.Expect.LeadersElectedWithin!.Value) : null, Why = () => WhyNot(partition, Acks.Leader) };
+        return new SurvivalCell("the leader of", partition.ToString(), $"{live} of {ReplicasOf(partition)!.Count} replicas alive", predicted, led ? true : Lasted > trial.Expect.LeadersElectedWithin!.Value || !predicted ? false : null, shown) { Expected = expected, Excuse = predicted ? ExcuseOf(trial.Expect.LeadersElectedWithin!.Value) : null, Why = () => WhyNot(partition, Acks.Leader) };
     }
 
     /// <param name="tried">Of the time after the last acknowledgement, the longest part in which a request was with the cluster.</param>

@@ -10,6 +10,7 @@ namespace KafkaChaos.Checking;
 internal sealed class Targets(Trial trial, int step, TimeSpan at)
 {
     private readonly Topology _topology = trial.Scenario.Topology;
+    private readonly Topology _layout = Timeline.Of(trial).Modes.TopologyAt(at);
     private readonly Timeline _timeline = Timeline.Of(trial);
 
     /// <summary>Null where a role or an earlier step that it depends on was not seen.</summary>
@@ -23,7 +24,7 @@ internal sealed class Targets(Trial trial, int step, TimeSpan at)
             Target.Domains domains => In(node => domains.Names.Contains(_topology.DomainOf(node))),
             Target.HolderOf role => Known(Holder(role.Role)),
             Target.LeaderOf partition => Known(Leader(partition)),
-            Target.Random random => RandomChoice.Of(_topology, random, trial.Scenario.Seed, step),
+            Target.Random random => RandomChoice.Of(_layout, random, trial.Scenario.Seed, step),
             Target.MachineOf machine => Around(machine.Inner, Unit.Machine),
             Target.ZoneOf zone => Around(zone.Inner, Unit.Zone),
             Target.DomainOf domain => Around(domain.Inner, Unit.Domain),
@@ -46,10 +47,11 @@ internal sealed class Targets(Trial trial, int step, TimeSpan at)
         _timeline.Partitions.FirstOrDefault(one => one.Topic == target.Topic && one.Partition == target.Partition) is { } partition
         && _timeline.StateAt(partition, at) is { Leader: >= 0 } state ? _timeline.NameOf(state.Leader) : null;
 
-    private IReadOnlyList<string>? Went(string earlier)
+    private List<string>? Went(string earlier)
     {
         var position = trial.Scenario.Steps.ToList().FindIndex(one => one.Name == earlier);
-        return trial.History.Of<FaultRequested>().FirstOrDefault(one => one.Step == position)?.Nodes;
+        var went = trial.History.Of<FaultRequested>().FirstOrDefault(one => one.Step == position)?.Nodes;
+        return went?.Intersect(In(_ => true)).ToList();
     }
 
     private List<string>? Around(Target inner, Unit unit)
@@ -58,5 +60,5 @@ internal sealed class Targets(Trial trial, int step, TimeSpan at)
         return places is null ? null : In(node => places.Contains(_topology.PlaceOf(node, unit)));
     }
 
-    private List<string> In(Func<Node, bool> where) => [.. _topology.Nodes.Where(where).Select(node => node.Name)];
+    private List<string> In(Func<Node, bool> where) => [.. _layout.Nodes.Where(where).Select(node => node.Name)];
 }

@@ -11,10 +11,12 @@ internal static class Contradictions
         var (topology, steps) = (scenario.Topology, scenario.Steps.Count);
         var ids = topology.Nodes.Where(node => node.Kind == NodeKind.Kafka).Select(node => node.Id).ToHashSet();
         var names = topology.Nodes.Select(node => node.Name).ToHashSet();
+
+        // Brokers may join a cluster that somebody else runs.
         var strangers = history.Of<MemberRole>().Select(role => (role.At, role.Node))
             .Concat(history.Of<NodeProcess>().Select(process => (process.At, process.Node)))
             .Where(one => !names.Contains(one.Node))
-            .Concat(Brokers(history).Where(one => !ids.Contains(one.Broker)).Select(one => (one.At, Node: $"broker {one.Broker}")));
+            .Concat(Brokers(history).Where(one => !history.IsWatched && !ids.Contains(one.Broker)).Select(one => (one.At, Node: $"broker {one.Broker}")));
         foreach (var stranger in strangers.DistinctBy(one => one.Node))
         {
             yield return new Flaw(stranger.At, $"{stranger.Node} was observed at {FindingText.Seconds(stranger.At)}, but the scenario has no such node");

@@ -23,12 +23,14 @@ internal sealed class Placement : IChecker
             return [FindingText.Inconclusive(Property, $"KafkaChaos did not see where the replicas of {FindingText.Count(unseen.Count, "partition")} are, such as {unseen[0]}.").For(RunCauses.Of(trial.History) ?? new("The observer of the metadata recorded no assignment.", Reason.Again)) with { Partitions = [.. unseen.Select(one => one.ToString())] }];
         }
 
-        var topology = trial.Scenario.Topology;
+        var topology = timeline.Modes.TopologyAt(timeline.End);
         var placements = topology.Topics.ToDictionary(topic => topic.Name, topic => topic.Placement);
         var evidence = new List<Evidence>();
         foreach (var one in partitions)
         {
-            var misplaced = placements[one.Topic] is { } rows ? OtherThanPlaced(topology, one, rows[one.Partition]) : NotSpread(topology, one);
+            var misplaced = placements[one.Topic] is { } rows
+                ? OtherThanPlaced(topology, one, rows[one.Partition])
+                : NotSpread(trial.Scenario.Topology.AtLaunch, one);
             if (misplaced is not null)
             {
                 var seen = trial.History.Of<ReplicaAssignment>().Last(assigned => assigned.Topic == one.Topic && assigned.Partition == one.Partition && assigned.Replicas.Count > 0);
@@ -54,7 +56,7 @@ internal sealed class Placement : IChecker
         return [FindingText.Passed(Property, $"Every partition has its replicas {Meant(topology)}.", figures)];
     }
 
-    // The assignment is read once, before the load. The ISR is polled until the end, and shows if it is out of date.
+    // A history may have the assignment only from before the load. The ISR shows if that is out of date.
     private static Evidence? Reassigned(Timeline timeline, PartitionName partition)
     {
         if (timeline.StateAt(partition, timeline.End) is not { } state || state.InSync.All(partition.Replicas!.Contains))

@@ -41,7 +41,7 @@ internal static class ProbeGaps
         }
 
         // Each member has a session of its own, or none has.
-        var without = term.Topology.Ensemble.Where(member => !sessions.Contains(member.Name)).Select(member => member.Name).ToList();
+        var without = term.Topology.AtLaunch.Ensemble.Where(member => !sessions.Contains(member.Name)).Select(member => member.Name).ToList();
         if (sessions.Any(session => session is not null) && without.Count > 0)
         {
             yield return new Flaw(history.Latest, $"the quorum probe through {FindingText.List(without)} is missing, although other members have one");

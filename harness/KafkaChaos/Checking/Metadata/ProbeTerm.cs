@@ -11,10 +11,23 @@ internal sealed record ProbeTerm(Topology Topology, IReadOnlyList<QuorumWrite> W
     public static IReadOnlyList<ProbeTerm> All(History history, MetadataModes modes)
     {
         var ends = modes.All.Skip(1).Select(one => one.Since).Append(TimeSpan.MaxValue);
-        return [.. modes.All.Zip(ends, (mode, end) => new ProbeTerm(mode.Topology, Within<QuorumWrite>(mode.Since, end), Within<SessionRead>(mode.Since, end), Within<QuorumRead>(mode.Since, end)))];
 
-        List<T> Within<T>(TimeSpan since, TimeSpan end)
-            where T : HistoryEvent => [.. history.Of<T>().Where(one => one.At >= since && one.At < end)];
+        // What a rebuild took back is for `rebuild` to count. The other checks judge all that came before and after it.
+        var (takenBack, outdated) = (RebuildLoss.Writes(history).ToHashSet(), RebuildLoss.Reads(history).ToHashSet());
+        var writes = history.Of<QuorumWrite>()
+            .Select(write => takenBack.Count > 0 && takenBack.Contains(write) ? write with { Outcome = Outcome.Unknown } : write);
+        var reads = history.Of<SessionRead>().Where(read => outdated.Count == 0 || !outdated.Contains(read));
+        return
+        [
+            .. modes.All.Zip(ends, (mode, end) => new ProbeTerm(
+                mode.Topology,
+                Within(writes, mode.Since, end),
+                Within(reads, mode.Since, end),
+                Within(history.Of<QuorumRead>(), mode.Since, end))),
+        ];
+
+        static List<T> Within<T>(IEnumerable<T> events, TimeSpan since, TimeSpan end)
+            where T : HistoryEvent => [.. events.Where(one => one.At >= since && one.At < end)];
     }
 
     /// <summary>The finding of a last read that came before a fault, and so shows nothing of what that fault lost.</summary>

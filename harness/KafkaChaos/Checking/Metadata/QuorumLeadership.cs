@@ -16,7 +16,10 @@ internal sealed class QuorumLeadership : IChecker
         }
 
         var timeline = Timeline.Of(trial);
-        var terms = LeaderTerm.All(timeline).FindAll(term => term.Epoch is not null);
+
+        // A second ensemble counts its epochs by itself, and is for `split-brain` to judge.
+        var apart = SplitBrain.All(trial).Select(split => split.Newcomer);
+        var terms = LeaderTerm.All(timeline).Except(apart).Where(term => term.Epoch is not null).ToList();
         if (terms.Count == 0)
         {
             return [FindingText.Inconclusive(Property, "KafkaChaos saw no quorum leader with its epoch.").For(RunCauses.Of(trial.History) ?? new("No member said that it leads.", Reason.Again))];

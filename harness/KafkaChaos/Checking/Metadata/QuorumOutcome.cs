@@ -89,7 +89,9 @@ internal sealed class QuorumOutcome
     public bool LeftMajority => Planning.Quorum.Survives(Loss.Topology, Loss.Down);
 
     /// <summary>Whether the step starts its nodes again by itself, as a restart does.</summary>
-    public bool IsRestart => _trial.Scenario.Steps.ElementAtOrDefault(Loss.Requested.Step)?.Fault.Returns() == true;
+    public bool IsRestart =>
+        _trial.Scenario.Steps.ElementAtOrDefault(Loss.Requested.Step)?.Fault is { } fault
+        && (fault.Returns() || fault.ChangesMembers());
 
     /// <summary>Until the next fault on a voter. Faults on brokers don't change who leads.</summary>
     public TimeSpan SuccessionEnds => _timeline.After(Loss).FirstOrDefault(HitsVoter)?.Requested.At ?? _timeline.Ended;

@@ -15,7 +15,7 @@ internal sealed class Recovery : IChecker
     {
         var timeline = Timeline.Of(trial);
         var aborted = RunCauses.Of(trial.History);
-        if (trial.IsChangedByOthers && Absence.All(trial.History).FirstOrDefault(gone => gone.Until is null) is { } away)
+        if (trial.IsChangedByOthers && Absence.All(trial.History).FirstOrDefault(IsMissed) is { } away)
         {
             return [StillAway(away, timeline, aborted)];
         }
@@ -26,7 +26,13 @@ internal sealed class Recovery : IChecker
             return trial.IsChangedByOthers ? [] : [untested.For(aborted ?? QuorumReasons.Untouched)];
         }
 
-        var undo = trial.History.Of<FaultRequested>().LastOrDefault(step => step.Fault.IsUndo() && step.Nodes.Count > 0);
+        var (undo, since) = LastUndo(trial.History);
+        if (undo is null && trial.IsChangedByOthers)
+        {
+            // Only drained brokers have left.
+            return [];
+        }
+
         if (undo is null)
         {
             var losses = timeline.Strikes.Select(loss => loss.Shown);
@@ -34,7 +40,20 @@ internal sealed class Recovery : IChecker
             return [finding.For(aborted ?? new("The history has no undo.", Reason.Again))];
         }
 
-        return [new AfterUndo(trial, timeline, undo, aborted).Judge()];
+        return [new AfterUndo(trial, timeline, undo, since, aborted).Judge()];
+
+        bool IsMissed(Absence gone) => gone.Until is null && !timeline.IsRetired(gone.Node, timeline.End);
+    }
+
+    // A change of the members restarts nodes and moves leaders, so the time counts from its end.
+    private static (FaultRequested? Undo, TimeSpan Since) LastUndo(History history)
+    {
+        var requests = history.Of<FaultRequested>();
+        var undo = requests.LastOrDefault(step => step.Fault.IsUndo() && step.Nodes.Count > 0);
+        var change = history.Of<FaultApplied>().LastOrDefault(applied => applied.Fault.ChangesMembers());
+        return change is null || undo?.At > change.At
+            ? (undo, undo?.At ?? TimeSpan.Zero)
+            : (requests.FirstOrDefault(request => request.Step == change.Step), change.At);
     }
 
     private static Finding StillAway(Absence away, Timeline timeline, Reason? aborted)
@@ -47,11 +66,11 @@ internal sealed class Recovery : IChecker
         return Found(verdict, Property, statement, evidence: [away.Shown]).For(reason) with { Nodes = [away.Node] };
     }
 
-    private sealed class AfterUndo(Trial trial, Timeline timeline, FaultRequested undo, Reason? aborted)
+    private sealed class AfterUndo(Trial trial, Timeline timeline, FaultRequested undo, TimeSpan undone, Reason? aborted)
     {
-        private readonly RecoveryState _state = new(trial, undo.At);
+        private readonly RecoveryState _state = new(trial, undone);
         private readonly TimeSpan _limit = trial.Expect.RecoveredWithin!.Value;
-        private readonly TimeSpan _observed = timeline.End - undo.At;
+        private readonly TimeSpan _observed = timeline.End - undone;
 
         public Finding Judge()
         {
@@ -125,10 +144,10 @@ internal sealed class Recovery : IChecker
             }
 
             var casualties = Casualties.Of(trial);
-            if (casualties.Between(undo.At, timeline.End) is { } hostCausedExit)
+            if (casualties.Between(undone, timeline.End) is { } hostCausedExit)
             {
                 return Inconclusive(Property, $"{named}, but {hostCausedExit}.", figures, evidence)
-                    .For(casualties.Of(undo.At, timeline.End));
+                    .For(casualties.Of(undone, timeline.End));
             }
 
             // Our own runs wait for the limit. Another tool's recording may end while the cluster still recovers.
@@ -181,7 +200,7 @@ internal sealed class Recovery : IChecker
         private Finding Recovered()
         {
             var (at, since) = _state.Latest;
-            var took = Bracket.From(undo.At, since, at);
+            var took = Bracket.From(undone, since, at);
             var verdict = took.Within(_limit);
             if (verdict == Verdict.Failed && !timeline.SeenThrough)
             {
@@ -205,14 +224,16 @@ internal sealed class Recovery : IChecker
                 .WhereFailed(() =>
                     LimitCauses.Of(trial, "expect.recovered-within", expect => expect.RecoveredWithin, took.Most))
                 .WhereInDoubt(aborted ?? PollReasons.JustInTime("the last node"));
-            return Excuse.Weigh(finding, timeline.Starvation.ExcuseOf(undo.At, took, _limit));
+            return Excuse.Weigh(finding, timeline.Starvation.ExcuseOf(undone, took, _limit));
         }
 
         private string InTime(TimeSpan took)
         {
             var member = timeline.Modes.At(_state.Latest.At) == MetadataMode.KRaft ? "controller" : "ZooKeeper node";
             var members = timeline.IsWatched ? "" : $"and every {member} served ";
-            var start = trial.IsChangedByOthers ? "the last broker was back" : "the undo";
+            var start = trial.IsChangedByOthers ? "the last broker was back"
+                : undo.Fault.ChangesMembers() ? $"the {FaultKind.Of(undo.Fault).Noun}"
+                : "the undo";
             return $"All replicas were in sync {members}{Limited(took, _limit)} after {start}.";
         }
 
@@ -242,7 +263,7 @@ internal sealed class Recovery : IChecker
 
         private List<Evidence> WithContext(IEnumerable<Evidence> observations) =>
         [
-            new(undo.At, "nemesis", $"{FaultKind.Of(undo.Fault).Noun} of {List(undo.Nodes)}, the last undo") { On = [undo] },
+            new(undone, "nemesis", $"{FaultKind.Of(undo.Fault).Noun} of {List(undo.Nodes)}, the last undo") { On = [undo] },
             .. observations,
             .. FailedUndos(),
             .. ProcessEvents(),
@@ -256,7 +277,7 @@ internal sealed class Recovery : IChecker
 
         private IEnumerable<Evidence> ProcessEvents() =>
             from process in trial.History.Of<NodeProcess>()
-            where process.At >= undo.At
+            where process.At >= undone
             let text = $"{process.Change.ToString().ToLowerInvariant()}: {process.Detail}"
             select new Evidence(process.At, $"process of {process.Node}", text) { On = [process] };
     }

@@ -24,7 +24,8 @@ internal sealed class RecoveryState
         (_trial, _timeline, _undo) = (trial, Timeline.Of(trial), undo);
         Latest = AtUndo;
         MeasurePartitions();
-        foreach (var node in trial.Scenario.Topology.Nodes.Where(node => !_timeline.IsRetired(node.Name, _timeline.End)))
+        var nodes = _timeline.Modes.TopologyAt(_timeline.End).Nodes;
+        foreach (var node in nodes.Where(node => !_timeline.IsRetired(node.Name, _timeline.End)))
         {
             MeasureProcess(node);
             if (node.IsBroker)
@@ -76,7 +77,7 @@ internal sealed class RecoveryState
             else
             {
                 var text = $"{partition} has only replicas [{string.Join(", ", last.InSync)}] in sync";
-                Unrecovered.Add(new(text, last, _timeline.StatesAfter(partition, _undo).Any(partition.IsWhole)));
+                Unrecovered.Add(new(text, last, _timeline.StatesAfter(partition, _undo).Any(state => _timeline.IsWhole(partition, state))));
             }
         }
     }
@@ -95,7 +96,7 @@ internal sealed class RecoveryState
     /// <returns>When its ISR was full for good; null if it wasn't.</returns>
     private (TimeSpan At, TimeSpan Since)? InSyncAgain(PartitionName partition, HashSet<int> lostBrokers)
     {
-        if (!partition.IsWhole(_timeline.StateAt(partition, _timeline.End)!))
+        if (!_timeline.IsWhole(partition, _timeline.StateAt(partition, _timeline.End)!))
         {
             return null;
         }
@@ -104,7 +105,7 @@ internal sealed class RecoveryState
         var fault = _timeline.IsWatched ? TimeSpan.MinValue : _timeline.FirstFault!.Value;
         var before = _timeline.StateAt(partition, fault);
         var states = _timeline.StatesAfter(partition, fault).TakeWhile(state => state.At <= _timeline.End).ToList();
-        var lastShrunk = states.FindLastIndex(state => !partition.IsWhole(state));
+        var lastShrunk = states.FindLastIndex(state => !_timeline.IsWhole(partition, state));
 
         // An ISR can look full because nobody has noticed the fault yet, so it must be known to be newer.
         var full = states.Skip(lastShrunk + 1)
@@ -114,12 +115,12 @@ internal sealed class RecoveryState
             return (full.At, full.Since);
         }
 
-        if (before is null || !partition.IsWhole(before))
+        if (before is null || !_timeline.IsWhole(partition, before))
         {
             return null;
         }
 
-        var lostAReplica = (partition.Replicas ?? before.InSync).Any(lostBrokers.Contains);
+        var lostAReplica = (_timeline.ReplicasAt(partition, _undo) ?? before.InSync).Any(lostBrokers.Contains);
         return lostAReplica ? _timeline.Reinstated(partition, lostBrokers, fault) : AtUndo;
     }
 

@@ -107,7 +107,7 @@ internal sealed class FinalReads
             return $"the final read began at {FindingText.Seconds(end.Began)}, {(phase is { } known ? $"before recovery ended at {FindingText.Seconds(known)}" : "and recovery never ended")}";
         }
 
-        return timeline.StateAt(partition, end.Began) is { } state && !partition.IsWhole(state)
+        return timeline.StateAt(partition, end.Began) is { } state && !timeline.IsWhole(partition, state)
             ? $"only replicas [{string.Join(", ", state.InSync)}] were in sync when the final read began"
             : null;
     }

@@ -135,7 +135,7 @@ internal sealed class Availability : IChecker
                 return LostLeader;
             }
 
-            if ((partition.Replicas ?? state?.InSync ?? []).Any(lost.Contains))
+            if ((timeline.ReplicasAt(partition, loss.Requested.At) ?? state?.InSync ?? []).Any(lost.Contains))
             {
                 damage = LostFollower;
             }

@@ -9,7 +9,7 @@ internal static class KafkaConfiguration
     // 16 bytes in base64, as Kafka wants it; runs have networks of their own, so one for all of them will do.
     private const string ClusterId = "a2Fma2FjaGFvcy1jbHVzdA";
 
-    private const string File = $"{NodeConfiguration.Folder}/server.properties";
+    public const string File = $"{NodeConfiguration.Folder}/server.properties";
 
     /// <inheritdoc cref="NodeConfiguration.Of"/>
     public static NodeConfiguration Of(Node node, Topology topology, NodeImage image, string address, ClusterLogins? logins)
@@ -46,12 +46,12 @@ internal static class KafkaConfiguration
         lines["listeners"] = Listeners(node, listener);
         if (kraft || node.Migration == MigrationStage.Bridge)
         {
-            Join(lines, topology, listener);
+            Join(lines, node, topology, listener);
         }
 
         if (MigrationConfiguration.KnowsZooKeeper(node, topology))
         {
-            lines["zookeeper.connect"] = ZooKeeperConnect(topology);
+            lines["zookeeper.connect"] = ZooKeeperConnect(topology.KnownTo(node));
         }
 
         MigrationConfiguration.Add(lines, node, topology);
@@ -64,6 +64,7 @@ internal static class KafkaConfiguration
             [$"{NodeConfiguration.Folder}/log4j2.properties"] = LogConfiguration.Log4J2,
         };
         string[] users = [.. security?.NewUsersOf(topology) ?? []];
+        string[] joining = node.Quorum is { IsDynamic: true } ? ["--no-initial-controllers"] : [];
         // Kafka's tool costs a second of processor time, so it runs only where it writes more than an identity and the default metadata version.
         var needsFeatures = VersionRule.FeaturesFromFormatting.Holds(version);
         var formatted = node.IsController && (MigrationConfiguration.IsFor(topology) || users.Length > 0 || needsFeatures);
@@ -78,8 +79,9 @@ internal static class KafkaConfiguration
         var heap = NodeConfiguration.Heap(node, topology);
         return new(files, [.. NodeConfiguration.Java(image, heap, [LogConfiguration.Log4JFlag, LogConfiguration.Log4J2Flag, .. security?.FlagsOf(node, topology) ?? []]), "kafka.Kafka", File])
         {
+            Then = ForgetVoters(node, version),
             Secrets = security?.SecretsOf(node, topology) ?? ImmutableDictionary<string, string>.Empty,
-            First = formatted ? new(identity, [.. Format(image, version, heap, MigrationConfiguration.IsFor(topology) ? MigrationConfiguration.LevelOf(node, topology) : null), .. users])
+            First = formatted ? new(identity, [.. Format(image, version, heap, MigrationConfiguration.IsFor(topology) ? MigrationConfiguration.LevelOf(node, topology) : null), .. users, .. joining])
                 : !kraft && MigrationConfiguration.IsFor(topology) ? MigrationConfiguration.GiveId(image, topology, ClusterId, identity)
                 : null,
         };
@@ -110,11 +112,36 @@ internal static class KafkaConfiguration
         node.IsController ? $"CONTROLLER://:{NodeConfiguration.ControllerPort}" : null,
     }.OfType<string>());
 
-    private static void Join(Dictionary<string, string> lines, Topology topology, string listener)
+    private static void Join(Dictionary<string, string> lines, Node node, Topology topology, string listener)
     {
         lines["controller.listener.names"] = "CONTROLLER";
         lines["listener.security.protocol.map"] = $"{listener}:{listener},CONTROLLER:PLAINTEXT";
-        lines["controller.quorum.voters"] = string.Join(',', topology.Controllers.Select(one => $"{NodeConfiguration.Text(one.Id)}@{one.Name}:{NodeConfiguration.ControllerPort}"));
+        var voters = topology.KnownTo(node).Controllers;
+        if (node.Quorum is not { IsDynamic: true })
+        {
+            lines["controller.quorum.voters"] =
+                string.Join(',', voters.Select(voter => $"{NodeConfiguration.Text(voter.Id)}@{AddressOf(voter)}"));
+            return;
+        }
+
+        lines["controller.quorum.bootstrap.servers"] = string.Join(',', voters.Select(AddressOf));
+        if (node.IsController)
+        {
+            // Without it, add-controller tells the others that this one is at localhost.
+            var ofBroker = lines.TryGetValue("advertised.listeners", out var advertised) ? $"{advertised}," : "";
+            lines["advertised.listeners"] = $"{ofBroker}CONTROLLER://{AddressOf(node)}";
+        }
+
+        static string AddressOf(Node controller) => $"{controller.Name}:{NodeConfiguration.ControllerPort}";
+    }
+
+    // The marker keeps a later start of the same container from forgetting its votes again.
+    private static string ForgetVoters(Node node, string version)
+    {
+        const string Marker = $"{NodeConfiguration.Folder}/forced";
+        return node.Quorum is { IsForced: true } && !VersionRule.QuorumStateWithoutVoters.Holds(version)
+            ? $"[ -e {Marker} ] || {{ rm -f {DataOf(node)}/__cluster_metadata-0/quorum-state; : >{Marker}; }}; "
+            : "";
     }
 
     /// <summary>Where a node keeps its data.</summary>

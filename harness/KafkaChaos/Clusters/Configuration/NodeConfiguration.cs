@@ -25,6 +25,11 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
     /// <summary>Of KRaft's controllers.</summary>
     public const int ControllerPort = 9093;
 
+    /// <summary>Of ZooKeeper's super user, who may reconfigure. A run's ZooKeeper is open to its whole network anyway.</summary>
+    public const string SuperPassword = "kafkachaos";
+
+    private const string SuperUserFlag = "-Dzookeeper.DigestAuthenticationProvider.superDigest=super:Q9NIvnc82YmepEcUU7JFKICC4lw=";
+
     /// <summary>Where a container finds its files.</summary>
     public const string Folder = "/kafkachaos";
 
@@ -74,7 +79,7 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
             ["dataDir"] = Data,
             ["clientPort"] = Text(ZooKeeperPort),
         };
-        Ensemble(lines, node, topology);
+        Ensemble(lines, node, topology.KnownTo(node));
 
         return new(
             new Dictionary<string, string>
@@ -84,7 +89,8 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
                 [$"{Folder}/logback.xml"] = LogConfiguration.Logback,
                 [$"{Folder}/log4j.properties"] = LogConfiguration.Log4J,
             },
-            [.. Java(image, Heap(node, topology), LogConfiguration.Log4JFlag, $"-Dlogback.configurationFile={Folder}/logback.xml"), "org.apache.zookeeper.server.quorum.QuorumPeerMain", $"{Folder}/zoo.cfg"]);
+            [.. Java(image, Heap(node, topology), LogConfiguration.Log4JFlag, $"-Dlogback.configurationFile={Folder}/logback.xml"),
+                .. node.Quorum is { IsDynamic: true } ? (string[])[SuperUserFlag] : [], "org.apache.zookeeper.server.quorum.QuorumPeerMain", $"{Folder}/zoo.cfg"]);
     }
 
     // Who the members are, which of them vote, and in which groups with how many votes.
@@ -100,10 +106,16 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
             lines["peerType"] = "observer";
         }
 
-        // A single voter would run alone, and refuse observers.
-        if (topology.Voters.Count() == 1 && topology.Ensemble.Count() > 1)
+        // A single voter would run alone: it would refuse observers and newcomers, and begin no new epoch.
+        var isAlone = topology.Voters.Count() == 1 && (topology.Ensemble.Count() > 1 || node.Quorum is not null);
+        if (isAlone || node.Quorum is { IsDynamic: true })
         {
             lines["standaloneEnabled"] = "false";
+        }
+
+        if (node.Quorum is { IsDynamic: true })
+        {
+            lines["reconfigEnabled"] = "true";
         }
 
         foreach (var (group, number) in (topology.ZooKeeper?.Groups ?? []).Select((group, place) => (group, place + 1)))

@@ -29,7 +29,7 @@ public static class AgentRightsOf
     private static AgentRights Of(Fault fault)
     {
         var kind = FaultKind.Of(fault);
-        var able = (kind.Needs | kind.Prefers) & ~Ability.Releases;
+        var able = (kind.Needs | kind.Prefers) & ~(Ability.Releases | Ability.Members);
         return able == Ability.None ? AgentRights.None
             : AgentRights.Processes
             | (able.HasFlag(Ability.Network) ? AgentRights.Networks : AgentRights.None)

@@ -12,6 +12,7 @@ public sealed class Cluster : ICluster, IMigration
     private readonly RunIdentity _run;
     private readonly DateTimeOffset _launched;
     private readonly Dictionary<INode, string> _levels;
+    private readonly ClusterMembership _membership;
     private AgentDistances? _distances;
     private FileEditor? _files;
     private HostsFiles? _names;
@@ -24,16 +25,24 @@ public sealed class Cluster : ICluster, IMigration
         (_run, _launched) = (run, launched);
         Topology = topology;
         Nodes = nodes;
+        _membership = new ClusterMembership(topology, nodes);
         _levels = nodes.Where(node => node.Node.IsController).ToDictionary(node => (INode)node, LevelOf);
         Metadata = topology.IsKRaft ? MetadataMode.KRaft : MetadataMode.ZooKeeper;
     }
 
     public Topology Topology { get; }
 
-    /// <summary>In the topology's order.</summary>
+    /// <summary>In the topology's order, with the spare ones.</summary>
     public IReadOnlyList<ClusterNode> Nodes { get; }
 
-    IReadOnlyList<INode> ICluster.Nodes => Nodes;
+    IReadOnlyList<INode> ICluster.Nodes => _membership.Nodes;
+
+    IReadOnlyList<INode> ICluster.AllNodes => Nodes;
+
+    IMembership? ICluster.Membership => _membership;
+
+    /// <summary>Those that have a container, which a spare one has only once a step has added it.</summary>
+    internal IEnumerable<ClusterNode> Started => Nodes.Where(node => node.WasStarted);
 
     public IEnumerable<ClusterNode> Ensemble => Facts.Ensemble.Cast<ClusterNode>();
 
@@ -146,7 +155,7 @@ public sealed class Cluster : ICluster, IMigration
             await Task.WhenAll(members);
             if (topology is { Security: { IsScram: true, Mechanism: { } mechanism }, IsKRaft: false })
             {
-                await ZooKeeperUsers.WriteAsync(string.Join(',', topology.Ensemble.Select(member => $"{hosts[member.Name]}:{NodeConfiguration.ZooKeeperPort}")), mechanism, logins!.Passwords, token);
+                await ZooKeeperUsers.WriteAsync(string.Join(',', topology.AtLaunch.Ensemble.Select(member => $"{hosts[member.Name]}:{NodeConfiguration.ZooKeeperPort}")), mechanism, logins!.Passwords, token);
             }
         }
 
@@ -161,13 +170,13 @@ public sealed class Cluster : ICluster, IMigration
             var place = new NodePlace(engine, node, topology, hosts[node.Name], sandbox.Id, group, disks.GetValueOrDefault(node.Name), zoned, run) { Exporter = exporter, Logins = logins };
             place.Configuration(image).WriteTo(Path.Combine(folder, node.Name));
             var process = place.Container(image, 1);
-            await StartAsync(node, process);
+            await (node.IsSpare ? Task.CompletedTask : StartAsync(node, process));
             ClusterNode? placed = null;
             return placed = new ClusterNode(
                 engine,
                 node,
                 hosts[node.Name],
-                process.Id,
+                node.IsSpare ? null : process.Id,
                 image,
                 (configured, other, number) => (place with { Node = configured, Address = placed!.CurrentAddress }).Container(other, number),
                 ControlGroups.PathOf(group, engine.SystemdDriver),
@@ -205,7 +214,7 @@ public sealed class Cluster : ICluster, IMigration
 
     /// <summary>The fewest control groups that hold these nodes and no others: a zone's where all of it is among them, else the nodes' own.</summary>
     public IReadOnlyList<string> GroupsOver(IReadOnlyCollection<ClusterNode> nodes) =>
-        [.. nodes.GroupBy(node => node.ZoneGroup).SelectMany(zone => Nodes.Where(node => node.ZoneGroup == zone.Key).All(nodes.Contains) ? [zone.Key] : zone.Select(node => node.Group))];
+        [.. nodes.GroupBy(node => node.ZoneGroup).SelectMany(zone => Started.Where(node => node.ZoneGroup == zone.Key).All(nodes.Contains) ? [zone.Key] : zone.Select(node => node.Group))];
 
     /// <summary>Whether the run's network stands, as seen from here; without it every node is cut off.</summary>
     public bool HasNetwork => RunNetwork.Stands(_run);

@@ -23,10 +23,10 @@ public sealed class ClusterNode : INode, ISandbox
     private IContainer? _replacement;
 
     /// <param name="make">A container for it, with other settings or from another image, as the so many-th of the node; not started.</param>
-    internal ClusterNode(DockerEngine engine, Node node, string address, string container, NodeImage image, Func<Node, NodeImage, int, IContainer> make, string zoneGroup, string sandboxGroup)
+    internal ClusterNode(DockerEngine engine, Node node, string address, string? container, NodeImage image, Func<Node, NodeImage, int, IContainer> make, string zoneGroup, string sandboxGroup)
     {
         (ZoneGroup, SandboxGroup) = (zoneGroup, sandboxGroup);
-        (_engine, _make, _containers) = (engine, make, [container]);
+        (_engine, _make, _containers) = (engine, make, container is null ? [] : [container]);
         Node = _configured = node;
         Address = CurrentAddress = address;
         Image = image;
@@ -63,6 +63,9 @@ public sealed class ClusterNode : INode, ISandbox
     /// <summary>The engine's id of the container that runs the node's process.</summary>
     public string Container => _containers[^1];
 
+    /// <summary>False for a spare node until a step adds it. It has no <see cref="Container"/> then.</summary>
+    internal bool WasStarted => _containers.Count > 0;
+
     private ContainerProcess Process => new(_engine, Container);
 
     /// <summary>What it runs, or will run from its next start on.</summary>
@@ -86,8 +89,8 @@ public sealed class ClusterNode : INode, ISandbox
     public string Group => ControlGroups.OfContainer(ZoneGroup, Container, _engine.SystemdDriver);
 
     /// <exception cref="EnvironmentException">The container is gone.</exception>
-    public async Task<ProcessState> StateAsync(CancellationToken token) => _engine.Presence.AwaySince is { } since
-        ? new ProcessState(false, false, 0, DateTimeOffset.MinValue, since) { Sign = "its host has no power" }
+    public async Task<ProcessState> StateAsync(CancellationToken token) => !WasStarted ? new ProcessState(false, false, 0, DateTimeOffset.MinValue, null)
+        : _engine.Presence.AwaySince is { } since ? new ProcessState(false, false, 0, DateTimeOffset.MinValue, since) { Sign = "its host has no power" }
         : await Process.StateAsync(token) ?? throw new EnvironmentException(
         $"The container of {Name} is gone.",
         Container,
@@ -142,6 +145,9 @@ public sealed class ClusterNode : INode, ISandbox
         _configured = settings is null ? _configured : _configured with { Settings = Defaults.Over(new(_configured.Settings), settings) };
         (Image, _replacement) = (image, _make(_configured, image, _containers.Count + 1));
     }
+
+    /// <summary>Names other voters in the configuration of its next container.</summary>
+    internal void Know(QuorumList quorum) => _configured = _configured with { Quorum = quorum };
 
     /// <summary>Has a node that is stopped use a new address of its sandbox from its next start on.</summary>
     internal void Move(string address)

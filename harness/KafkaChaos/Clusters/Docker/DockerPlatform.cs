@@ -292,6 +292,6 @@ internal sealed class DockerPlatform : IPlatform
     private List<string> FrozenNodes()
     {
         var frozen = ControlGroups.Frozen(Run).Select(one => Path.GetDirectoryName(one.File)!).ToList();
-        return [.. (_cluster?.Nodes ?? []).Where(node => frozen.Any(group => group.EndsWith($"/{node.Group}", StringComparison.Ordinal) || group.EndsWith($"/{node.ZoneGroup}", StringComparison.Ordinal))).Select(node => node.Name)];
+        return [.. (_cluster?.Started ?? []).Where(node => frozen.Any(group => group.EndsWith($"/{node.Group}", StringComparison.Ordinal) || group.EndsWith($"/{node.ZoneGroup}", StringComparison.Ordinal))).Select(node => node.Name)];
     }
 }

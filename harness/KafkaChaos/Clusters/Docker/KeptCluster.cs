@@ -32,7 +32,7 @@ internal static class KeptCluster
     {
         var nodes = new List<(ClusterNode Node, string Container, bool Runs)>();
         // The commands ask this machine's engine.
-        foreach (var node in cluster.Nodes.Where(node => node.Engine == engine).OrderByDescending(node => node.Node.IsBroker))
+        foreach (var node in cluster.Started.Where(node => node.Engine == engine).OrderByDescending(node => node.Node.IsBroker))
         {
             if (await engine.InspectAsync(node.Container, token) is { } container)
             {

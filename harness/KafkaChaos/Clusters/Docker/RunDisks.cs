@@ -28,5 +28,6 @@ internal sealed class RunDisks(DockerEngine engine, RunIdentity run, RunLock hel
 
     /// <summary>Whether a node comes back in another container, in which its data would not be.</summary>
     internal static bool ReplacesContainers(Step step) =>
-        step.Fault.Replaces() || step.Fault == Fault.NewAddress || step.Options is FaultOptions.Replacement { Settings: not null };
+        step.Fault.Replaces() || step.Fault.ChangesMembers() || step.Fault == Fault.NewAddress
+        || step.Options is FaultOptions.Replacement { Settings: not null };
 }

@@ -17,4 +17,7 @@ internal enum Ability
 
     /// <summary>Start another version on the same disk.</summary>
     Releases = 8,
+
+    /// <summary>Start spare nodes, and give nodes other lists of voters.</summary>
+    Members = 16,
 }

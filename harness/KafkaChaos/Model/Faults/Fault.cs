@@ -83,4 +83,28 @@ public enum Fault
 
     /// <summary>The undo of <see cref="HideName"/>.</summary>
     RestoreName,
+
+    /// <summary>The quorum becomes one that changes its voters while it runs.</summary>
+    MakeDynamic,
+
+    /// <summary>Kafka's nodes restart with the addresses of the spare voters.</summary>
+    AnnounceVoters,
+
+    /// <summary>A spare node starts and gets a vote.</summary>
+    AddVoter,
+
+    /// <summary>A node loses its vote, and stops unless it is a broker.</summary>
+    RemoveVoter,
+
+    /// <summary>A spare broker starts.</summary>
+    AddBroker,
+
+    /// <summary>Replicas move to other brokers.</summary>
+    Reassign,
+
+    /// <summary>A broker is drained and leaves for good.</summary>
+    RemoveBroker,
+
+    /// <summary>The voters that are left go on without the others.</summary>
+    RebuildQuorum,
 }

@@ -188,6 +188,22 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
         { Noun = "migration", Did = "migrated", Done = "was restarted for the migration", BeginsWith = Fault.Stop, IsRolling = true, Running = true, NotWhile = NodeState.Paused },
         new(Fault.Finalize, "finalize", "Raises the level of KRaft's metadata, as the last step of an upgrade does.", NodeState.Well, NodeState.Well, Ability.None)
         { Noun = "finalization", Did = "raised the metadata level of", Done = "has a higher metadata level", Running = true, NotWhile = Frozen },
+        OfMembers(Fault.MakeDynamic, "make-dynamic", "Lets the quorum change its voters while it runs.",
+            "switch to a dynamic quorum", "made a dynamic quorum of", "is in a dynamic quorum"),
+        OfMembers(Fault.AnnounceVoters, "announce-voters", "Restarts Kafka's nodes with the spare voters' addresses.",
+            "announcement", "announced the new voters to", "knows the new voters"),
+        OfMembers(Fault.AddVoter, "add-voter", "Starts spare voters, and gives them a vote.",
+            "addition of a voter", "added", "was added"),
+        OfMembers(Fault.RemoveVoter, "remove-voter", "Takes the vote from nodes, and stops those that are no brokers.",
+            "removal of a voter", "took the vote from", "has no vote any more"),
+        OfMembers(Fault.AddBroker, "add-broker", "Starts spare brokers.",
+            "addition of a broker", "added", "has joined"),
+        OfMembers(Fault.Reassign, "reassign", "Moves the replicas of all topics, Kafka's own included.",
+            "reassignment", "reassigned partitions to", "is assigned its replicas"),
+        OfMembers(Fault.RemoveBroker, "remove-broker", "Moves all replicas off brokers, and stops them for good.",
+            "removal of a broker", "removed", "has left"),
+        OfMembers(Fault.RebuildQuorum, "rebuild-quorum", "Has these voters go on without the others, which are down.",
+            "rebuild of the quorum", "rebuilt the quorum from", "is in the rebuilt quorum"),
     ];
 
     private static readonly Dictionary<Fault, FaultKind> ByFault = All.ToDictionary(kind => kind.Fault);
@@ -232,6 +248,9 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
     /// <summary>Whether what is done to a node later ends this fault on it: its own undo, or that of a fault that took its place, as a paused node that is killed is started.</summary>
     public bool IsEndedBy(FaultKind later) =>
         (later.Leaves & (Enters | All.Where(kind => (kind.Leaves & Enters) != 0).Aggregate(NodeState.Well, (states, kind) => states | kind.Enters))) != 0 && later.Enters == NodeState.Well;
+
+    private static FaultKind OfMembers(Fault fault, string key, string meaning, string noun, string did, string done) =>
+        new(fault, key, meaning, NodeState.Well, NodeState.Well, Ability.Members) { Noun = noun, Did = did, Done = done };
 
     private static NodeState StatesOf(Func<FaultKind, bool> hasTrait) =>
         All.Where(hasTrait).Aggregate(NodeState.Well, (states, kind) => states | kind.Enters);

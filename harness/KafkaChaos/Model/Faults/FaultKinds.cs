@@ -51,5 +51,8 @@ public static class FaultKinds
     /// <inheritdoc cref="FaultKind.Harm"/>
     internal static DataHarm Harm(this Fault fault) => FaultKind.Of(fault).Harm;
 
+    /// <summary>Whether it changes for good which nodes belong to the cluster, vote, or hold replicas.</summary>
+    internal static bool ChangesMembers(this Fault fault) => FaultKind.Of(fault).Needs.HasFlag(Ability.Members);
+
     private static bool Enters(this Fault fault, NodeState any) => (FaultKind.Of(fault).Enters & any) != 0;
 }

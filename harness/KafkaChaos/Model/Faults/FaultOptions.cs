@@ -169,4 +169,23 @@ public abstract record FaultOptions
         /// <summary>A node must get over what a crash leaves. With other damage, it may as well refuse to start.</summary>
         internal StartOutcome RequiredOutcome => Outcome ?? (IsOfCrash ? StartOutcome.Starts : StartOutcome.Either);
     }
+
+    /// <summary>Of <see cref="Fault.AddVoter"/>.</summary>
+    /// <param name="Replaced">The voters that leave in the same change.</param>
+    /// <param name="AtOnce">Whether all newcomers start together with the final list, and not one at a time.</param>
+    internal sealed record NewVoters(IReadOnlyList<string> Replaced, bool AtOnce) : FaultOptions;
+
+    /// <summary>Of <see cref="Fault.Reassign"/>.</summary>
+    /// <param name="Topics">The topics that get another layout.</param>
+    /// <param name="Throttle">In bytes a second.</param>
+    /// <param name="Waits">Whether the step ends when all is copied, and not when the copying has begun.</param>
+    internal sealed record Reassignment(IReadOnlyList<TopicLayout> Topics, long Throttle, bool Waits) : FaultOptions
+    {
+        public const long UsualThrottle = 50_000_000;
+    }
+
+    /// <summary>Of <see cref="Fault.RebuildQuorum"/>.</summary>
+    /// <param name="ElectsUnclean">Whether partitions without a live in-sync replica get another as leader.</param>
+    /// <param name="MinInSync">What <c>min.insync.replicas</c> is lowered to; null if it stays.</param>
+    internal sealed record Rebuild(bool ElectsUnclean, int? MinInSync) : FaultOptions;
 }

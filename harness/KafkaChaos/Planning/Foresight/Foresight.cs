@@ -27,7 +27,12 @@ internal sealed class Foresight
     }
 
     /// <returns>In the order of the steps; what hangs on a choice of the run is told only where it holds for each.</returns>
-    public static IEnumerable<Foreseen> Of(Scenario scenario) => new Foresight(scenario).All();
+    public static IEnumerable<Foreseen> Of(Scenario scenario) => new Foresight(scenario with
+    {
+        // After a change of the members, the topology no longer tells what a step costs.
+        Topology = scenario.Topology.AtLaunch,
+        Steps = [.. scenario.Steps.TakeWhile(step => !step.Fault.ChangesMembers())],
+    }).All();
 
     private IEnumerable<Foreseen> All()
     {

@@ -10,7 +10,8 @@ internal sealed class BrokerStages(MoveRequest request, MovedNodes nodes)
 
     private List<Node> Members => [.. nodes.All.Where(node => _isKRaft ? node.IsController : node.Kind == NodeKind.ZooKeeper)];
 
-    public MoveStage Start(List<Node> joining)
+    /// <summary>How new brokers or controllers are configured and started.</summary>
+    public List<Instruction> Launch(List<Node> joining)
     {
         var changesVoters = nodes.Joining.Concat(nodes.Leaving).Any(MovedNodes.Votes);
         List<Instruction> steps = [.. joining.Select(node => Configure(node, changesVoters))];
@@ -18,11 +19,16 @@ internal sealed class BrokerStages(MoveRequest request, MovedNodes nodes)
         {
             var quorum = changesVoters ? " --no-initial-controllers" : "";
             steps.Add(new(
-                "On each, format the disk with the cluster's id, which meta.properties of any running node has:",
+                "On each new node, format the disk with the cluster's id, which meta.properties of any running node has:",
                 $"kafka-storage.sh format --cluster-id \"$CLUSTER_ID\" --config server.properties{quorum}"));
         }
 
-        steps.Add(new("Start them."));
+        return [.. steps, new($"Start {Names(joining)}.")];
+    }
+
+    public MoveStage Start(List<Node> joining)
+    {
+        var steps = Launch(joining);
         Instruction verify = _isKRaft
             ? new("Each must be listed as an observer with a lag near 0:", KRaftStages.Describe(nodes.Today.First(node => node.IsBroker)))
             : new("Each must be listed:", $"kafka-broker-api-versions.sh {Bootstrap(nodes)} | grep 'id:'");
@@ -51,25 +57,20 @@ internal sealed class BrokerStages(MoveRequest request, MovedNodes nodes)
 
     public MoveStage Stop(List<Node> leaving)
     {
-        var brokers = leaving.FindAll(node => node.IsBroker);
-        List<Instruction> steps = [];
-        if (brokers.Count > 0)
-        {
-            steps.Add(new(
+        List<Instruction> steps =
+        [
+            new(
                 "A topic that was created during the move may have replicas here. Plan again unless this lists no partition:",
-                $"kafka-log-dirs.sh {Bootstrap(nodes)} --describe --broker-list {string.Join(',', brokers.Select(IdOf))}"));
-        }
-
-        steps.Add(new("Stop them, and keep their disks until you are sure."));
-        if (_isKRaft && brokers.Count > 0)
+                $"kafka-log-dirs.sh {Bootstrap(nodes)} --describe --broker-list {string.Join(',', leaving.Select(IdOf))}"),
+            new("Stop them, and keep their disks until you are sure."),
+        ];
+        if (_isKRaft)
         {
-            steps.Add(new("Unregister the brokers:", [.. brokers.Select(node => $"kafka-cluster.sh unregister {Bootstrap(nodes)} --id {IdOf(node)}")]));
+            steps.Add(new("Unregister the brokers:", [.. leaving.Select(node => $"{ToolCall.Unregister(Broker(nodes), IdOf(node))}")]));
         }
 
-        Instruction[] verify = nodes.Wanted.Any(node => node.IsBroker)
-            ? [AllInSync(nodes, "Afterward")]
-            : [ZooKeeperStages.Roles(nodes.Wanted)];
-        return new($"Stop {Names(leaving)}", steps, verify, [new("Start them again. They have neither votes nor replicas.")]);
+        Instruction rollback = new("Start them again. They have neither votes nor replicas.");
+        return new($"Stop {Names(leaving)}", steps, [AllInSync(nodes, "Afterward")], [rollback]);
     }
 
     private Instruction Configure(Node node, bool changesVoters)
@@ -83,7 +84,8 @@ internal sealed class BrokerStages(MoveRequest request, MovedNodes nodes)
             node.IsBroker && request.Wanted.Kafka is { Racks: true } ? $"broker.rack={request.Wanted.RackOf(node)}" : null,
             changesVoters ? QuorumSetting(Members, _isKRaft) : null,
         ];
-        var text = $"Give {node.Name} in zone {node.Zone} the settings of a running node of its kind, its own listeners, and";
+        var listeners = node.IsController ? "listeners, whose advertised CONTROLLER must have its host name" : "listeners";
+        var text = $"Give {node.Name} in zone {node.Zone} the settings of a running node of its kind, its own {listeners}, and";
         text += _isKRaft && changesVoters ? ", without controller.quorum.voters:" : ":";
         return new(text, [.. lines.OfType<string>()]);
     }

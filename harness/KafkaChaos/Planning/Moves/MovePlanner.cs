@@ -3,7 +3,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Planning;
 
 /// <summary>Puts the stages of a move in order, and tells what the cluster survives after each.</summary>
-/// <remarks>Nodes start first and stop last. In between, the replicas move, and then the votes.</remarks>
+/// <remarks>The replicas move first, and then the votes.</remarks>
 internal sealed class MovePlanner
 {
     private readonly MoveRequest _request;
@@ -17,12 +17,14 @@ internal sealed class MovePlanner
     // What a loss does after the stages so far.
     private Dictionary<string, Harm> _ofReplicas;
     private IReadOnlyList<Node> _voters;
+    private List<Node> _running;
 
     private MovePlanner(MoveRequest request)
     {
         (_request, _nodes) = (request, new MovedNodes(request.Today, request.Wanted));
         (_replicas, _risk) = (new MovedReplicas(request, _nodes), new MoveRisk(_nodes, request.Today.HidesVoters));
         (_ofReplicas, _voters) = (_risk.OfReplicas(_replicas.Before), [.. _nodes.Today.Where(MovedNodes.Votes)]);
+        _running = [.. _nodes.Today];
         _today = Now;
         _end = MoveRisk.Both(_risk.OfReplicas(_replicas.After), _risk.OfVoters([.. _nodes.Wanted.Where(MovedNodes.Votes)]));
     }
@@ -43,21 +45,40 @@ internal sealed class MovePlanner
         var changes = VoterOrder.Of(_nodes, canSwap, voters => MoveRisk.Worse(_risk.OfVoters(voters), _today, _end).Count > 0);
         if (IsKRaft && changes.Count > 0)
         {
-            Add(KRaftStages.MakeDynamic(_voters));
+            Add(KRaftStages.MakeDynamic(_voters), new(Fault.MakeDynamic, []));
         }
 
-        AddIfAny(_nodes.Joining.Where(node => node.Kind == NodeKind.Kafka), brokers.Start);
+        if (_nodes.Joining.Where(node => node.IsBroker).ToList() is { Count: > 0 } joining)
+        {
+            _running.AddRange(joining);
+            Add(brokers.Start(joining), new(Fault.AddBroker, joining));
+        }
+
         MoveReplicas(replicas);
-        AddIfAny(_nodes.Leaving.Where(node => node.Role == NodeRole.Broker), brokers.Stop);
+        Stop(NodeRole.Broker, brokers);
+        if (changes.Any(change => change.Joins is not null)
+            && _running.Except(_nodes.Joining).Where(node => node.Kind == NodeKind.Kafka).ToList() is { Count: > 0 } uninformed)
+        {
+            Add(brokers.Repoint(uninformed), new(Fault.AnnounceVoters, []));
+        }
 
-        var running = _nodes.Staying.Concat(_nodes.Leaving.Where(MovedNodes.Votes)).Where(node => node.Kind == NodeKind.Kafka);
-        AddIfAny(changes.Count > 0 ? running : [], brokers.Repoint);
-        MoveVoters(changes);
+        MoveVoters(changes, brokers);
+        Stop(NodeRole.Combined, brokers);
+        var sites = _nodes.Zones.Where(zone => _nodes.Wanted.Any(node => node.Zone == zone.Name)).Select(zone => zone.Domain);
+        return new(from, to, [.. Answer()], _stages.Count == 0 ? [] : [.. Notes()], _stages, replicas.Files)
+        {
+            ExpendableZones = Expendable(_today, _nodes.Today),
+            Sites = [.. sites.Distinct().Select(site => (site, MoveRisk.GoesOnWithoutSite(_end, site)))],
+        };
+    }
 
-        // A rolling restart stops each voter that it removes.
-        var stillRun = IsKRaft || _request.Method == VoterMethod.Reconfig;
-        AddIfAny(stillRun ? _nodes.Leaving.Where(MovedNodes.Votes) : [], brokers.Stop);
-        return new(from, to, [.. Answer()], _stages.Count == 0 ? [] : [.. Notes()], _stages, replicas.Files);
+    private void Stop(NodeRole role, BrokerStages stages)
+    {
+        if (_nodes.Leaving.Where(node => node.Role == role).ToList() is { Count: > 0 } leaving)
+        {
+            _running.RemoveAll(leaving.Contains);
+            Add(stages.Stop(leaving), new(Fault.RemoveBroker, leaving));
+        }
     }
 
     // A lower minimum comes before fewer replicas, and a higher one after more.
@@ -70,36 +91,55 @@ internal sealed class MovePlanner
         {
             _ofReplicas = _risk.OfReplicas(
                 WithMinInSync(_replicas.Before, lowered.Select(change => (change.Topic, change.To))));
-            Add(stages.SetMinInSync("Lower", lowered));
+            Add(stages.SetMinInSync("Lower", lowered), _replicas.Moves.Count + raised.Count == 0 ? Reassignment() : null);
         }
 
         if (_replicas.Moves.Count > 0)
         {
             _ofReplicas = _risk.OfReplicas(
                 WithMinInSync(_replicas.After, raised.Select(change => (change.Topic, change.From))));
-            Add(stages.Reassign());
+            Add(stages.Reassign(), raised.Count == 0 ? Reassignment() : null);
         }
 
         if (raised.Count > 0)
         {
             _ofReplicas = _risk.OfReplicas(_replicas.After);
-            Add(stages.SetMinInSync("Raise", raised));
+            Add(stages.SetMinInSync("Raise", raised), Reassignment());
         }
     }
 
-    private void MoveVoters(IReadOnlyList<VoterChange> changes)
+    // One step does what up to three stages do.
+    private StageStep Reassignment()
+    {
+        var before = _replicas.Before.Topics.ToDictionary(topic => topic.Name);
+        var stated = _request.Wanted.Topics.Where(topic => topic.Placement is not null).Select(topic => topic.Name).ToHashSet();
+        var changed = from topic in _replicas.After.Topics
+                      let old = before[topic.Name]
+                      where stated.Contains(topic.Name) || (old.Replication, old.MinInsyncReplicas) != (topic.Replication, topic.MinInsyncReplicas)
+                      select stated.Contains(topic.Name) ? topic : topic with { Placement = null };
+        var options = new FaultOptions.Reassignment([.. changed], FaultOptions.Reassignment.UsualThrottle, Waits: true);
+        return new(Fault.Reassign, [.. _nodes.Wanted.Where(node => node.IsBroker)], options);
+    }
+
+    private void MoveVoters(IReadOnlyList<VoterChange> changes, BrokerStages brokers)
     {
         var zooKeeper = new ZooKeeperStages([.. _nodes.Staying.Where(node => node.Role == NodeRole.Observer)]);
         var byReconfig = !IsKRaft && _request.Method == VoterMethod.Reconfig;
         if (byReconfig && changes.Count > 0)
         {
-            Add(ZooKeeperStages.EnableReconfig(_voters));
+            Add(ZooKeeperStages.EnableReconfig(_voters), new(Fault.MakeDynamic, []));
         }
 
         foreach (var change in changes)
         {
             _voters = change.After;
-            Add(IsKRaft ? KRaftStages.Change(change) : byReconfig ? zooKeeper.ByReconfig(change) : zooKeeper.ByRestart(change));
+            _running = [.. _running.Where(node => node.IsBroker || !node.CanVote).Union(_voters)];
+            var stage = IsKRaft ? KRaftStages.Change(change, brokers.Launch)
+                : byReconfig ? zooKeeper.ByReconfig(change)
+                : zooKeeper.ByRestart(change);
+            Add(stage, change.Joins is { } joins
+                ? new(Fault.AddVoter, [joins], new FaultOptions.NewVoters(change.Leaves is { } leaves ? [leaves.Name] : [], AtOnce: false))
+                : new(Fault.RemoveVoter, [change.Leaves!]));
         }
     }
 
@@ -112,16 +152,24 @@ internal sealed class MovePlanner
         };
     }
 
-    private void AddIfAny(IEnumerable<Node> nodes, Func<List<Node>, MoveStage> stage)
+    private void Add(MoveStage stage, StageStep? step)
     {
-        if (nodes.ToList() is { Count: > 0 } some)
+        var now = Now;
+        _stages.Add(stage with
         {
-            Add(stage(some));
-        }
+            CanLose = _risk.Sentences(now, _nodes.All),
+            WorseFor = MoveRisk.Worse(now, _today, _end),
+            Step = step,
+            ExpendableZones = Expendable(now, _running),
+        });
     }
 
-    private void Add(MoveStage stage) =>
-        _stages.Add(stage with { CanLose = _risk.Sentences(Now, _nodes.All), WorseFor = MoveRisk.Worse(Now, _today, _end) });
+    private List<string> Expendable(Dictionary<string, Harm> harms, IEnumerable<Node> running) =>
+    [
+        .. from zone in _nodes.Zones
+           where running.Any(node => node.Zone == zone.Name) && MoveRisk.GoesOnWithoutZone(harms, zone)
+           select zone.Name,
+    ];
 
     private IEnumerable<string> Answer()
     {

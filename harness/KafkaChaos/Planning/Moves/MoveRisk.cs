@@ -59,6 +59,13 @@ internal sealed class MoveRisk
     public static List<string> Worse(Dictionary<string, Harm> now, Dictionary<string, Harm> today, Dictionary<string, Harm> end) =>
         [.. now.Where(place => (place.Value & ~today[place.Key] & ~end[place.Key]) != Harm.None).Select(place => place.Key)];
 
+    /// <summary>Whether the quorum and all writes go on without a site.</summary>
+    public static bool GoesOnWithoutSite(Dictionary<string, Harm> harms, string site) => GoesOn(harms[$"site {site}"]);
+
+    /// <summary>The same of a zone, which may be all of its site.</summary>
+    public static bool GoesOnWithoutZone(Dictionary<string, Harm> harms, Zone zone) =>
+        GoesOn(harms.TryGetValue($"zone {zone.Name}", out var harm) ? harm : harms[$"site {zone.Domain}"]);
+
     public static Dictionary<string, Harm> Both(Dictionary<string, Harm> one, Dictionary<string, Harm> other) =>
         one.ToDictionary(place => place.Key, place => place.Value | other[place.Key]);
 
@@ -74,6 +81,8 @@ internal sealed class MoveRisk
             : $"If you lose {Names.Or(alike.Select(place => place == AnyNode ? "the wrong node" : place))}, "
                 + $"{Words(alike.Key)}.")];
     }
+
+    private static bool GoesOn(Harm harm) => (harm & ~Harm.RecordsLost) == Harm.None;
 
     private static string Words(Harm harm)
     {

@@ -62,5 +62,5 @@ internal sealed class MovedNodes
     public Node OfWanted(string name) => _byWantedName[name];
 
     /// <summary>Whether a node has a vote in the quorum that keeps the metadata.</summary>
-    public static bool Votes(Node node) => node.Role == NodeRole.Voter || node.IsController;
+    public static bool Votes(Node node) => node.CanVote;
 }

@@ -86,7 +86,7 @@ internal sealed class MovedReplicas
     private static IReadOnlyList<TopicLayout> InternalTopics(Topology layout)
     {
         var brokers = layout.Brokers.Count();
-        if (layout.OwnTopics.Count > 0 || brokers == 0)
+        if (layout.KnowsOwnTopics || layout.OwnTopics.Count > 0 || brokers == 0)
         {
             return layout.OwnTopics;
         }

@@ -45,11 +45,11 @@ internal sealed class ReplicaStages
         Instruction[] steps =
         [
             new($"Take these files one at a time, each as FILE: {string.Join(", ", files)}.{mayBeMissing}"),
-            new("Start the copying. The throttle, in bytes per second, must be above what producers write:", Command("--execute --throttle 50000000")),
+            new("Start the copying. The throttle, in bytes per second, must be above what producers write:", Command("--execute", "--throttle", $"{FaultOptions.Reassignment.UsualThrottle}")),
             new("Repeat this until every partition is complete. Only then does it remove the throttle:", Command("--verify")),
             new(
                 "After the last file, let the preferred replicas lead:",
-                $"kafka-leader-election.sh {Bootstrap(_nodes)} --election-type preferred --all-topic-partitions"),
+                $"{ToolCall.Elect(Broker(_nodes), "preferred")}"),
         ];
         var undo = Undoable.Count() == _batches.Count
             ? "For a file that is complete, do the same with the one that ends in -undo.json."
@@ -73,10 +73,7 @@ internal sealed class ReplicaStages
             [new("Set the old values:", [.. changes.Select(change => Alter(change.Topic, change.From))])]);
     }
 
-    private string Alter(string topic, int value) =>
-        $"kafka-configs.sh {Bootstrap(_nodes)} --alter --entity-type topics "
-        + $"--entity-name={FilledCommand.Quoted(topic)} --add-config min.insync.replicas={value}";
+    private string Alter(string topic, int value) => $"{ToolCall.SetMinInSync(Broker(_nodes), topic, value)}";
 
-    private string Command(string action) =>
-        $"kafka-reassign-partitions.sh {Bootstrap(_nodes)} --reassignment-json-file \"$FILE\" {action}";
+    private string Command(params IReadOnlyList<string> action) => $"{ToolCall.Reassign(Broker(_nodes), "$FILE", action)}";
 }

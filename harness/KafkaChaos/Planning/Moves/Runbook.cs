@@ -17,6 +17,12 @@ internal enum VoterMethod
 /// <param name="Lines">Commands, or lines of a configuration file, that belong to it.</param>
 internal sealed record Instruction(string Text, params IReadOnlyList<string> Lines);
 
+/// <summary>What a stage does, as a scenario says it.</summary>
+/// <param name="Fault">The step.</param>
+/// <param name="Nodes">Its target; empty for a step that has none.</param>
+/// <param name="Options">Null if it has none.</param>
+internal sealed record StageStep(Fault Fault, IReadOnlyList<Node> Nodes, FaultOptions? Options = null);
+
 /// <summary>A part of a move after which the cluster can stay as it is.</summary>
 /// <param name="Title">What it achieves.</param>
 /// <param name="Do">In order.</param>
@@ -33,6 +39,12 @@ internal sealed record MoveStage(
 
     /// <summary>The losses that do more harm afterward than both today and in the end.</summary>
     public IReadOnlyList<string> WorseFor { get; init; } = [];
+
+    /// <summary>The step of a scenario that does the same; null if another stage's step does it, too.</summary>
+    internal StageStep? Step { get; init; }
+
+    /// <summary>The zones with nodes whose processes can all die afterward, and stop nobody.</summary>
+    internal IReadOnlyList<string> ExpendableZones { get; init; } = [];
 }
 
 /// <summary>The way from one layout of a running cluster to another.</summary>
@@ -48,7 +60,14 @@ internal sealed record Runbook(
     IReadOnlyList<string> Answer,
     IReadOnlyList<string> Notes,
     IReadOnlyList<MoveStage> Stages,
-    IReadOnlyDictionary<string, string> Files);
+    IReadOnlyDictionary<string, string> Files)
+{
+    /// <summary>As <see cref="MoveStage.ExpendableZones"/>, before the first stage.</summary>
+    internal IReadOnlyList<string> ExpendableZones { get; init; } = [];
+
+    /// <summary>The sites of the wanted layout, and whether all can be written without each.</summary>
+    internal IReadOnlyList<(string Name, bool IsExpendable)> Sites { get; init; } = [];
+}
 
 /// <summary>What is asked of a runbook.</summary>
 /// <param name="Today">The cluster as it runs.</param>

@@ -29,6 +29,9 @@ internal sealed class ZooKeeperStages(IReadOnlyList<Node> observers)
         List<Instruction> steps =
         [
             Healthy(change),
+            .. change.Leaves is { Name: var old }
+                ? [new($"If {old} leads, restart it first. Nobody follows a leader that is not in their list.")]
+                : Array.Empty<Instruction>(),
             new($"Make these the only server lines in zoo.cfg of {Names(change.After.Concat(observers))}:", [.. Lines(change.After)]),
         ];
         if (change.Joins is { } joins)
@@ -64,8 +67,9 @@ internal sealed class ZooKeeperStages(IReadOnlyList<Node> observers)
         Instruction verify = new(
             $"The participants must be {Planning.Names.And(change.After.Select(voter => $"server.{IdOf(voter)}"))}:",
             $"zkCli.sh -server {Address(asked, ClientPort)} config");
-        Instruction rollback = new("While the old voter still runs:", Reconfig(asked, change.Leaves, change.Joins));
-        return new(VoterTitle.Of(change), steps, [verify], [rollback]);
+        Instruction rollback = new("Start a voter again that you have stopped, and then:", Reconfig(asked, change.Leaves, change.Joins));
+        Instruction[] stop = change.Leaves is { } leaves ? [VoterTitle.Stop(leaves)] : [];
+        return new(VoterTitle.Of(change), steps, [verify, .. stop], [rollback]);
     }
 
     private static Instruction Healthy(VoterChange change) =>
@@ -73,23 +77,24 @@ internal sealed class ZooKeeperStages(IReadOnlyList<Node> observers)
 
     private static string Reconfig(Node asked, Node? joins, Node? leaves)
     {
-        var add = joins is null ? "" : $" -add {Line(joins)}:participant;{ClientPort}";
-        var remove = leaves is null ? "" : $" -remove {IdOf(leaves)}";
+        var request = ReconfigRequest(joins is null ? null : (IdOf(joins), HostOf(joins)), leaves?.ExistingId);
 
         // The client echoes what it reads, and so the password.
-        return $"printf '%s\\n' \"addauth digest super:$SUPER_PASSWORD\" {FilledCommand.Quoted($"reconfig{add}{remove}")} quit "
+        return $"printf '%s\\n' \"addauth digest super:$SUPER_PASSWORD\" {FilledCommand.Quoted(request)} quit "
             + $"| zkCli.sh -server {Address(asked, ClientPort)} | grep -v addauth";
     }
 
-    private static string Line(Node member) => $"server.{IdOf(member)}={HostOf(member)}:2888:3888";
+    private static string Line(Node member) => ServerLine(IdOf(member), HostOf(member));
 
     private IEnumerable<string> Lines(IEnumerable<Node> voters) =>
         voters.OrderBy(IdOf).Select(Line).Concat(observers.Select(observer => $"{Line(observer)}:observer"));
 }
 
-/// <summary>Names a change of the voters.</summary>
+/// <summary>The words that all changes of the voters share.</summary>
 internal static class VoterTitle
 {
+    public static Instruction Stop(Node removed) => new($"Only then stop {removed.Name}, and keep its disk until you are sure.");
+
     public static string Of(VoterChange change) => change switch
     {
         { Joins: { } joins, Leaves: { } leaves } => $"Replace the voter {leaves.Name} with {joins.Name}",

@@ -44,16 +44,31 @@ internal sealed record ControllerStatus(MemberMode Mode, int? Leader, int Epoch)
     {
         using var connection = new KafkaConnection(controllers[id]);
         var told = await AskAsync(id, connection, token);
-        var serves = told.Mode switch
+        var mode = told.Mode;
+        if (mode == MemberMode.Follower)
         {
-            MemberMode.Leader => true,
-            MemberMode.Follower => controllers.TryGetValue(told.Leader!.Value, out var endpoint) && Follows(id, told.Epoch, late, await QuorumDescription.AskAsync(endpoint, token)),
-            _ => false,
-        };
-        return serves ? new(told.Mode, told.Epoch) : new(told.Mode == MemberMode.Silent ? MemberMode.Silent : MemberMode.NotServing, null);
+            var isKnown = controllers.TryGetValue(told.Leader!.Value, out var endpoint);
+            mode = AsLeaderSees(id, told.Epoch, late, isKnown ? await QuorumDescription.AskAsync(endpoint!, token) : null);
+        }
+
+        return new(mode, mode is MemberMode.Silent or MemberMode.NotServing ? null : told.Epoch);
     }
 
     // All clocks are this machine's.
-    private static bool Follows(int id, int epoch, TimeSpan late, QuorumDescription? quorum) =>
-        quorum?.Epoch == epoch && quorum.Voters.Any(voter => voter.Id == id && DateTimeOffset.UtcNow - voter.Fetched <= late);
+    private static MemberMode AsLeaderSees(int id, int epoch, TimeSpan late, QuorumDescription? quorum)
+    {
+        if (quorum?.Epoch != epoch)
+        {
+            return MemberMode.NotServing;
+        }
+
+        if (quorum.Voters.Any(voter => voter.Id == id))
+        {
+            return quorum.Voters.Any(HasFetched) ? MemberMode.Follower : MemberMode.NotServing;
+        }
+
+        return quorum.Observers.Any(HasFetched) ? MemberMode.Observer : MemberMode.NotServing;
+
+        bool HasFetched(QuorumVoter replica) => replica.Id == id && DateTimeOffset.UtcNow - replica.Fetched <= late;
+    }
 }

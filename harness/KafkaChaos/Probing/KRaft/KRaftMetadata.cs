@@ -58,6 +58,9 @@ public sealed class KRaftMetadata(ICluster cluster) : IMetadata
     /// <exception cref="NoQuorumException">No controller that leads answered.</exception>
     internal Task<MetadataImage> ImageAsync(CancellationToken token) => ReadAsync(token);
 
+    /// <summary>What was read last, whether a controller leads now or not.</summary>
+    internal MetadataImage LastImage => _log.Image;
+
     public Task<bool> LookAsync(Changes changes, CancellationToken token)
     {
         _changes = changes;
@@ -126,7 +129,7 @@ public sealed class KRaftMetadata(ICluster cluster) : IMetadata
         }
 
         changes.See("controller", (image.Leader, image.Epoch), from, since => new ControllerSeen(since, image.Leader, image.Epoch) { At = changes.Now });
-        foreach (var broker in cluster.Brokers.Select(node => node.Node.Id))
+        foreach (var broker in cluster.AllBrokers.Select(node => node.Node.Id))
         {
             var epoch = image.Brokers.GetValueOrDefault(broker) is { Fenced: false } one ? one.Epoch : (long?)null;
             changes.See($"broker {broker}", epoch, from, since => new BrokerRegistration(broker, since, epoch is not null, epoch) { At = changes.Now });
@@ -136,6 +139,7 @@ public sealed class KRaftMetadata(ICluster cluster) : IMetadata
         {
             foreach (var (partition, state) in image.Topics.GetValueOrDefault(topic)?.Partitions ?? [])
             {
+                changes.SeeReplicas(topic, partition, state.Replicas);
                 var seen = (state.Leader, state.LeaderEpoch, string.Join(',', state.InSync), state.ControllerEpoch);
                 changes.See($"{topic}/{partition}", seen, from, since =>
                     new PartitionState(topic, partition, since, state.Leader, state.LeaderEpoch, state.InSync, state.ControllerEpoch) { At = changes.Now });
@@ -143,5 +147,5 @@ public sealed class KRaftMetadata(ICluster cluster) : IMetadata
         }
     }
 
-    private static List<(int Id, string Endpoint)> Endpoints(ICluster cluster) => [.. cluster.Controllers.Select(node => (node.Node.Id, node.ControllerEndpoint))];
+    private static List<(int Id, string Endpoint)> Endpoints(ICluster cluster) => [.. cluster.AllControllers.Select(node => (node.Node.Id, node.ControllerEndpoint))];
 }

@@ -17,6 +17,9 @@ internal sealed record MetadataImage(
     ImmutableDictionary<int, BrokerImage> Brokers,
     ImmutableDictionary<(string Topic, string Name), string> Settings)
 {
+    /// <summary>The offset at which the leader began its epoch; 0 if that is before the snapshot that was read.</summary>
+    public long EpochBegan { get; init; }
+
     /// <summary>The level of <c>metadata.version</c>; 0 before it was written.</summary>
     public short Level { get; init; }
 

@@ -71,7 +71,7 @@ internal sealed class MetadataReplay
         if (key.Int16() == LeaderChange)
         {
             value.Skip(2); // version
-            Image = Image with { Leader = value.Int32(), Epoch = epoch };
+            Image = Image with { Leader = value.Int32(), Epoch = epoch, EpochBegan = Image.Offset };
         }
     }
 

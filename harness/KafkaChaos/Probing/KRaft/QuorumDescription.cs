@@ -12,6 +12,9 @@ internal sealed record QuorumDescription(int Leader, int Epoch, long HighWaterma
     // The first that tells when a voter fetched; 3.3 to 4.3 speak it all.
     public const short Version = 1;
 
+    /// <summary>The nodes that read the log without a vote: brokers, and controllers that have none yet.</summary>
+    public IReadOnlyList<QuorumVoter> Observers { get; init; } = [];
+
     /// <summary>Voters whose log has all that is committed, the leader left out.</summary>
     /// <remarks>An idle leader writes a record every 500 ms, so one that is gone falls behind.</remarks>
     public int Synced => Voters.Count(voter => voter.Id != Leader && HighWatermark >= 0 && voter.LogEnd >= HighWatermark);
@@ -47,9 +50,9 @@ internal sealed record QuorumDescription(int Leader, int Epoch, long HighWaterma
         var error = answer.Int16();
         var (leader, epoch, highWatermark) = (answer.Int32(), answer.Int32(), answer.Int64());
         var voters = answer.Array(Replica);
-        answer.Array(Replica); // observers
+        var observers = answer.Array(Replica);
         answer.Tagged();
-        return error == 0 ? new(leader, epoch, highWatermark, voters) : null;
+        return error == 0 ? new(leader, epoch, highWatermark, voters) { Observers = observers } : null;
     }
 
     private static QuorumVoter Replica(KafkaReader answer)

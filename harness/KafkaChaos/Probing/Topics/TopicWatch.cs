@@ -17,6 +17,7 @@ internal sealed class TopicWatch : IDisposable
     private readonly TopicPoller _offsetPoller;
     private readonly AvailabilityTracker _availability;
     private readonly OffsetWatch _offsets;
+    private readonly Dictionary<Confluent.Kafka.TopicPartition, IReadOnlyList<int>> _firstReplicas = [];
     private IReadOnlyList<PolledPartition> _partitions = [];
     private TimeSpan? _lastAnswer;
     private TimeSpan _longestGap;
@@ -65,6 +66,10 @@ internal sealed class TopicWatch : IDisposable
         return WaitAsync("your topics to recover", timeout, FindRecoveryObstacle, token);
     }
 
+    /// <summary>Whether the last poll showed a replica of the team's topics on a broker; true before the first poll.</summary>
+    public bool HasReplicasOn(int broker) =>
+        _lastAnswer is null || _partitions.Any(partition => partition.Replicas.Contains(broker));
+
     public void Dispose()
     {
         _metadataPoller.Dispose();
@@ -102,6 +107,10 @@ internal sealed class TopicWatch : IDisposable
             {
                 _longestGap = LongestGap();
                 (_partitions, _lastAnswer) = (partitions, _recorder.Now);
+                foreach (var partition in partitions)
+                {
+                    _firstReplicas.TryAdd(partition.Key, partition.Replicas);
+                }
             }
 
             // Even without an answer, brokers may have gone down.
@@ -159,6 +168,7 @@ internal sealed class TopicWatch : IDisposable
     {
         var last = _offsets.LastRound;
         var unverified = last is { IsFinal: true } ? last.Unverified : [.. _partitions.Select(partition => partition.Name)];
+        var reassigned = _partitions.Count(partition => !partition.Replicas.Order().SequenceEqual(_firstReplicas[partition.Key].Order()));
         return new TopicsWatched(
             Topics().Count(),
             _partitions.Count,
@@ -169,6 +179,7 @@ internal sealed class TopicWatch : IDisposable
             NameSample.Of(_offsets.Deleted))
         {
             At = _recorder.Now,
+            Reassigned = reassigned > 0 ? reassigned : null,
         };
     }
 }

@@ -39,6 +39,8 @@ internal static class KafkaZnodes
     /// <exception cref="KeeperException">ZooKeeper did not answer.</exception>
     public static Task<Stat?> ReadRegistrationAsync(ZooKeeper client, int broker) => client.existsAsync($"/brokers/ids/{broker}", false);
 
+    public static string TopicPath(string topic) => $"/brokers/topics/{topic}";
+
     public static string StatePath(string topic, int partition) => $"/brokers/topics/{topic}/partitions/{partition}/state";
 
     /// <returns>Null where the controller has not written it yet. Then the watcher gets no watch.</returns>
@@ -64,7 +66,7 @@ internal static class KafkaZnodes
     public static async Task<IReadOnlyDictionary<int, IReadOnlyList<int>>> ReadAssignmentAsync(ZooKeeper client, string topic)
     {
         var assignment = new Dictionary<int, IReadOnlyList<int>>();
-        await JsonAsync(client, $"/brokers/topics/{topic}", json =>
+        await JsonAsync(client, TopicPath(topic), json =>
         {
             foreach (var partition in json.GetProperty("partitions").EnumerateObject())
             {

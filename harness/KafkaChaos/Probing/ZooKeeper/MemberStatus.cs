@@ -20,6 +20,24 @@ public sealed record MemberStatus(MemberMode Mode, long? Epoch)
             ? (int)double.Parse(text, CultureInfo.InvariantCulture)
             : null;
 
+    /// <summary>The ids of the voters in a member's configuration, in order; null where it does not serve.</summary>
+    internal static async Task<IReadOnlyList<int>?> ParticipantsAsync(string endpoint, CancellationToken token) =>
+        ParseParticipants(await FourLetterWord.AskAsync(endpoint, "conf", token));
+
+    internal static IReadOnlyList<int>? ParseParticipants(string? answer)
+    {
+        const string Server = "server.";
+        if (answer is null || Value(answer, "serverId=") is null)
+        {
+            return null;
+        }
+
+        var ids = from line in answer.Split('\n')
+                  where line.StartsWith(Server, StringComparison.Ordinal) && line.Contains(":participant", StringComparison.Ordinal)
+                  select int.Parse(line.Split('=')[0].AsSpan(Server.Length), CultureInfo.InvariantCulture);
+        return [.. ids.Order()];
+    }
+
     internal static MemberStatus Parse(string? answer)
     {
         var mode = answer is null ? MemberMode.Silent : Value(answer, "Mode: ") switch

@@ -15,6 +15,8 @@ public sealed class ZooKeeperMetadata(ICluster cluster, ZooKeeperSession session
     private readonly Lazy<PartitionWatches?> _watches = new(() =>
         PartitionsOf(cluster).Count() > PartitionCounts.Few ? new PartitionWatches(PartitionsOf(cluster)) : null);
 
+    private readonly AssignmentPoll _assignments = new(cluster, session);
+
     public string Observer => Observers.Znodes;
 
     public string Means => "srvr";
@@ -41,7 +43,8 @@ public sealed class ZooKeeperMetadata(ICluster cluster, ZooKeeperSession session
             await Task.WhenAll(
             [
                 LookAtControllerAsync(changes),
-                .. cluster.Brokers.Select(node => LookAtBrokerAsync(changes, node.Node.Id)),
+                _assignments.LookAsync(changes),
+                .. cluster.AllBrokers.Select(node => LookAtBrokerAsync(changes, node.Node.Id)),
                 _watches.Value is { } watches ? LookAtChangedPartitionsAsync(changes, watches) : LookAtAllPartitionsAsync(changes),
             ]);
             return true;
@@ -52,6 +55,9 @@ public sealed class ZooKeeperMetadata(ICluster cluster, ZooKeeperSession session
             return false;
         }
     }
+
+    /// <summary>Asks only today's members from now on. Each one without power would cost seconds of every search.</summary>
+    internal void ForgetRemovedMembers() => session.Redirect(string.Join(',', cluster.Ensemble.Select(member => member.Endpoint)));
 
     public ValueTask DisposeAsync() => session.DisposeAsync();
 

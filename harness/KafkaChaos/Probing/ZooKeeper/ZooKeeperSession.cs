@@ -8,12 +8,14 @@ namespace KafkaChaos.Probing;
 public sealed class ZooKeeperSession(string connect, TimeSpan timeout) : IAsyncDisposable
 {
     private ZooKeeper? _client;
+    private string _connect = connect;
+    private Task _closing = Task.CompletedTask;
 
     /// <summary>Runs a request in the session.</summary>
     /// <exception cref="KeeperException">The request failed; where it says that the session expired, the next one has a new session.</exception>
     public async Task<T> AskAsync<T>(Func<ZooKeeper, Task<T>> request)
     {
-        var client = _client ??= ZooKeeperClients.Create(connect, timeout);
+        var client = _client ??= ZooKeeperClients.Create(_connect, timeout);
         try
         {
             return await request(client);
@@ -25,8 +27,19 @@ public sealed class ZooKeeperSession(string connect, TimeSpan timeout) : IAsyncD
         }
     }
 
+    /// <summary>Has the next request open a new session to these servers alone.</summary>
+    internal void Redirect(string servers)
+    {
+        _connect = servers;
+        if (Interlocked.Exchange(ref _client, null) is { } old)
+        {
+            _closing = Task.WhenAll(_closing, old.closeAsync());
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
+        await _closing;
         if (_client is { } client)
         {
             await client.closeAsync();

@@ -31,7 +31,10 @@ internal sealed class NodeBoard(Topology topology)
 
     public Topology Topology { get; } = topology;
 
-    public int Up => Topology.Nodes.Count(node => Of(node).IsUp);
+    /// <summary>The nodes that belong to the cluster by now.</summary>
+    public IReadOnlyList<string> Members { get; private set; } = Membership.AtLaunch(topology).Nodes;
+
+    public int Up => Topology.Nodes.Count(node => Members.Contains(node.Name) && Of(node).IsUp);
 
     /// <summary>False only where its end was seen, and no start after it.</summary>
     public bool Runs(string node) => _runs.GetValueOrDefault(node, true);
@@ -47,6 +50,9 @@ internal sealed class NodeBoard(Topology topology)
         {
             case FaultApplied applied when applied.Fault.TakesDown() || applied.Fault.LetsRun():
                 Set(applied.Node, applied.Fault.IsUndo() && !HasRefused(applied.Node));
+                break;
+            case MembersChanged members:
+                Members = members.Nodes;
                 break;
             case StartRefused refused:
                 _refusing.Add(refused.Node);
@@ -70,7 +76,9 @@ internal sealed class NodeBoard(Topology topology)
     }
 
     public NodeStand Of(Node node) =>
-        !Runs(node.Name) ? new(NodeHealth.Down, "down")
+        node.IsSpare && !_runs.ContainsKey(node.Name) ? new(NodeHealth.Unknown, "spare")
+        : !Runs(node.Name) && !Members.Contains(node.Name) ? new(NodeHealth.Unknown, "removed")
+        : !Runs(node.Name) ? new(NodeHealth.Down, "down")
         : node.IsBroker ? OfBroker(node) : OfMember(node);
 
     private NodeStand OfMember(Node node) => _modes.TryGetValue(node.Name, out var mode) ? mode switch

@@ -64,6 +64,10 @@ internal sealed class NotableChange
         {
             Partitions.Add(state);
         }
+        else if (one is ReplicaAssignment assignment)
+        {
+            Partitions.Add(assignment);
+        }
 
         return [.. before.Concat(_sentences.After(one))];
     }

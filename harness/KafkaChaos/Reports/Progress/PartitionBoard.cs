@@ -1,5 +1,4 @@
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
 
 namespace KafkaChaos.Reports;
 
@@ -7,22 +6,35 @@ namespace KafkaChaos.Reports;
 internal sealed class PartitionBoard(NodeBoard nodes)
 {
     private readonly Dictionary<(string Topic, int Partition), PartitionState> _states = [];
+    private readonly Dictionary<(string Topic, int Partition), int> _replicas = [];
+
+    // It is kept along, because its size is read after each of what may be thousands of changes.
+    private readonly HashSet<(string Topic, int Partition)> _whole = [];
 
     public int Expected { get; } = nodes.Topology.Topics.Sum(topic => topic.Partitions);
 
     public int Led => _states.Values.Count(state => state.Leader >= 0 && nodes.Runs(nodes.NameOf(state.Leader)));
 
-    // It is counted along, because it is read after each of what may be thousands of changes.
-    public int Whole { get; private set; }
+    public int Whole => _whole.Count;
 
     public void Add(PartitionState state)
     {
-        var wasWhole = _states.TryGetValue((state.Topic, state.Partition), out var before) && IsWhole(before);
-        Whole += (IsWhole(state) ? 1 : 0) - (wasWhole ? 1 : 0);
         _states[(state.Topic, state.Partition)] = state;
+        Count((state.Topic, state.Partition));
     }
 
-    private bool IsWhole(PartitionState state) => state.Leader >= 0 && state.InSync.Count >= ReplicationOf(state.Topic);
+    public void Add(ReplicaAssignment assignment)
+    {
+        _replicas[(assignment.Topic, assignment.Partition)] = assignment.Replicas.Count;
+        Count((assignment.Topic, assignment.Partition));
+    }
 
-    private int ReplicationOf(string topic) => nodes.Topology.Topics.FirstOrDefault(one => one.Name == topic)?.Replication ?? int.MaxValue;
+    private void Count((string Topic, int Partition) key)
+    {
+        var replicas = _replicas.TryGetValue(key, out var assigned)
+            ? assigned
+            : nodes.Topology.Topics.FirstOrDefault(topic => topic.Name == key.Topic)?.Replication;
+        var isWhole = _states.GetValueOrDefault(key) is { Leader: >= 0 } state && state.InSync.Count >= replicas;
+        _ = isWhole ? _whole.Add(key) : _whole.Remove(key);
+    }
 }

@@ -41,7 +41,8 @@ internal sealed class Sentences(NotableChange story)
         MetadataMoved moved => [new(one.At, $"Kafka now keeps its metadata in {(moved.Mode == MetadataMode.KRaft ? "its controllers" : "ZooKeeper")}")],
         MigrationEnded => [new(one.At, "the migration is over, and Kafka no longer uses ZooKeeper")],
         BrokerHung hung => [new(one.At, $"{hung.Node} has changed no ISR since KRaft took over, a known defect of Kafka")],
-        PartitionState => OfPartitions(one.At),
+        BrokerDrained drained => [new(one.At, $"{drained.Node} has left, and has no replica")],
+        PartitionState or ReplicaAssignment => OfPartitions(one.At),
         WaitTimedOut { Aborted: false } wait => [new(one.At, $"timeout: {Printable.Line(wait.Reason)}")],
         RunEnded ended => [new(one.At, OfEnd(ended))],
         LeftoverAudit audit => [new(one.At, OfAudit(audit))],
@@ -52,7 +53,7 @@ internal sealed class Sentences(NotableChange story)
 
     private string OfPhase(Phase phase)
     {
-        var topology = story.Scenario.Topology;
+        var topology = story.Scenario.Topology.AtLaunch;
         var detail = phase switch
         {
             Phase.StartingCluster => $": {Printable.Count(topology.Members.Count(), topology.IsKRaft ? "controller" : "ZooKeeper node")}, {Printable.Count(topology.Brokers.Count(), "broker")} in zone{(topology.Zones.Count == 1 ? "" : "s")} {string.Join(", ", topology.Zones.Select(zone => zone.Name))}",

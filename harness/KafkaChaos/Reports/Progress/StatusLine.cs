@@ -21,7 +21,7 @@ internal static class StatusLine
             parts.Add($"{Printable.Count(story.Read, "record")} read");
         }
 
-        parts.Add($"{story.Nodes.Up} of {story.Nodes.Topology.Nodes.Count} nodes up");
+        parts.Add($"{story.Nodes.Up} of {story.Nodes.Members.Count} nodes up");
         if (story.Partitions.Expected > 0 && story.Phase is Phase.WarmingUp or Phase.Load or Phase.Recovering)
         {
             parts.Add($"{story.Partitions.Led} of {story.Partitions.Expected} partitions have a leader, {story.Partitions.Whole} are fully in sync");

@@ -11,6 +11,9 @@ namespace KafkaChaos.Reports;
 /// <param name="Sites">What the loss of each did; at least one.</param>
 internal sealed record SpreadColumn(string Name, Topology Topology, Plan Plan, IReadOnlyList<SpreadSite> Sites)
 {
+    /// <summary>What names its layout on a command line: a built-in name, or a file.</summary>
+    public string Argument { get; init; } = Name;
+
     public SpreadSite Worst => Sites.MaxBy(site =>
         (site.Lost, site.Waits, !site.KeepsQuorum, site.Runs.Count == 0, site.Pauses.DefaultIfEmpty().Max()))!;
 

@@ -19,10 +19,16 @@ internal static class SpreadPage
             ["headline"] = Html.Text(headline),
             ["unknown"] = string.Concat(columns.SelectMany(column => UnknownPlaces.Of(column.Topology).Select(sentence => $"<p>{Html.Text(column.Name)}: {Html.Text(sentence)}</p>"))),
             ["columns"] = string.Concat(columns.Select(column => Column(column, width, folder, throughput))),
+            ["move"] = Move(columns),
             ["count"] = Printable.Count(Math.Min(columns.Count, 5)),
             ["footer"] = Html.Text($"{Names.And(columns.SelectMany(column => column.Topology.Releases).Distinct().Select(release => $"{release.Kind} {release.Version}"))}. {Runs(columns)} Traffic is computed for producers that write {SpreadWords.Rate(throughput)}, with clients spread over the sites as the brokers are, and each record read once. How long writes take, and servers to start, is this machine's own. {SpreadWords.Timeouts(columns)}"),
         });
     }
+
+    private static string Move(IReadOnlyList<SpreadColumn> columns) => SpreadMove.Command(columns) is not { } command
+        ? ""
+        : "<section class=\"lesson\"><h2>How to get there</h2><p>This rehearses the move of a running cluster, stage by stage. "
+            + $"<code>plan --move-to</code> prints its runbook.</p><p><code>{Html.Text(command)}</code></p></section>";
 
     private static string Column(SpreadColumn column, int width, string folder, long throughput)
     {

@@ -6,20 +6,23 @@ namespace KafkaChaos.Reports;
 /// <summary>A rehearsal for a terminal: a line for each stage.</summary>
 internal static class UpgradeConsole
 {
-    private static readonly string[] Titles = ["Stage", "Took", "Writes paused", "with a zone lost", "Rollback"];
+    private static readonly string[] Titles = ["Stage", "Took", "Writes paused", "with a zone lost"];
 
     public static void Write(IAnsiConsole console, UpgradeTable table, string page)
     {
+        string[] titles = [.. Titles, table.IsOfMove ? "Zone" : "Rollback"];
         var grid = new Grid();
-        foreach (var _ in Titles)
+        foreach (var _ in titles)
         {
             grid.AddColumn(new GridColumn { Padding = new Padding(2, 0, 1, 0) });
         }
 
-        grid.AddRow([.. Titles.Select(title => new Text(title, new Style(Color.Grey)))]);
+        grid.AddRow([.. titles.Select(title => new Text(title, new Style(Color.Grey)))]);
         foreach (var row in table.Rows)
         {
-            grid.AddRow(new Text(row.Stage), new Text(Told(row.Alone?.Took)), new Text(Told(row.Alone?.Pause)), new Text(Told(row.WithLoss?.Pause)), new Text(row.BackVerdict));
+            var last = table.IsOfMove ? row.LostZone ?? "-" : row.BackVerdict;
+            string[] cells = [row.Stage, Told(row.Alone?.Took), Told(row.Alone?.Pause), Told(row.WithLoss?.Pause), last];
+            grid.AddRow([.. cells.Select(cell => new Text(Printable.Line(cell)))]);
         }
 
         console.WriteLine();

@@ -2,7 +2,7 @@ using KafkaChaos.Checking;
 
 namespace KafkaChaos.Reports;
 
-/// <summary>A rehearsal of an upgrade as one page (<c>upgrade.html</c>), a row for each stage. It needs no server, no network and no script.</summary>
+/// <summary>A rehearsal as one page (<c>upgrade.html</c>, <c>move.html</c>), a row for each stage. It needs no server, no network and no script.</summary>
 internal static class UpgradePage
 {
     /// <param name="table">What is shown.</param>
@@ -12,7 +12,9 @@ internal static class UpgradePage
         ["title"] = Html.Text(table.Headline),
         ["headline"] = Html.Text(table.Headline),
         ["runs"] = string.Concat(table.Runs.Select(run => Run(run, folder))),
-        ["rows"] = string.Concat(table.Rows.Select(Row)),
+        ["subject"] = table.IsOfMove ? "a move" : "an upgrade",
+        ["last"] = table.IsOfMove ? "Lost zone" : "Rollback once it is done",
+        ["rows"] = string.Concat(table.Rows.Select(row => Row(row, table.IsOfMove ? row.LostZone ?? "-" : Rollback(row)))),
         ["footer"] = Html.Text($"{table.WritesTold} Times are this machine's own."),
     });
 
@@ -24,8 +26,11 @@ internal static class UpgradePage
         return $"<li>{linked}: {Html.Text(BatchOutcomes.Word(run.Outcome))}{Html.Text(lost)}</li>";
     }
 
-    private static string Row(UpgradeRow row) =>
-        $"<tr><th scope=\"row\">{Html.Text(row.Stage)}</th>{Cell(row.Alone?.Took)}{Cell(row.Alone?.Pause)}{Cell(row.WithLoss?.Pause)}<td class=\"back\">{Html.Text(row.Back is null ? "None." : $"{row.Back} Worked here: {row.BackVerdict}.")}</td></tr>\n";
+    private static string Rollback(UpgradeRow row) => row.Back is null ? "None." : $"{row.Back} Worked here: {row.BackVerdict}.";
+
+    private static string Row(UpgradeRow row, string last) =>
+        $"<tr><th scope=\"row\">{Html.Text(row.Stage)}</th>{Cell(row.Alone?.Took)}{Cell(row.Alone?.Pause)}"
+        + $"{Cell(row.WithLoss?.Pause)}<td class=\"back\">{Html.Text(last)}</td></tr>\n";
 
     private static string Cell(TimeSpan? time) => $"<td>{Html.Text(UpgradeConsole.Told(time))}</td>";
 }

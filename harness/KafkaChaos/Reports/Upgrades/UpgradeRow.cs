@@ -9,6 +9,9 @@ namespace KafkaChaos.Reports;
 /// <param name="WithLoss">While a zone was lost; null where the run did not come so far.</param>
 internal sealed record UpgradeRow(string Stage, string? Back, StageTimes? Alone, StageTimes? WithLoss)
 {
+    /// <summary>Of a move: the zone that was lost in the stage; null if none could be.</summary>
+    public string? LostZone { get; init; }
+
     /// <summary>Of the run that tried the rollback; null if none did.</summary>
     public BatchOutcome? BackOutcome { get; init; }
 
@@ -39,9 +42,12 @@ internal sealed record UpgradeRun(string Name, BatchOutcome Outcome, long? Lost,
 /// <param name="Runs">In their order.</param>
 internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> Rows, IReadOnlyList<UpgradeRun> Runs)
 {
+    /// <summary>Whether a move to another layout was rehearsed, whose rollbacks only its runbook has.</summary>
+    public bool IsOfMove { get; init; }
+
     /// <summary>How long half of all writes took before the first step, and after the last; null where nothing was measured.</summary>
     public (TimeSpan Before, TimeSpan After)? Writes { get; init; }
 
     /// <summary>The same in a sentence; empty where nothing was measured.</summary>
-    public string WritesTold => Writes is { } writes ? $"Half of all writes took up to {FindingText.Milliseconds(writes.Before)} before the upgrade, and {FindingText.Milliseconds(writes.After)} after it." : "";
+    public string WritesTold => Writes is { } writes ? $"Half of all writes took up to {FindingText.Milliseconds(writes.Before)} before the {(IsOfMove ? "move" : "upgrade")}, and {FindingText.Milliseconds(writes.After)} after it." : "";
 }

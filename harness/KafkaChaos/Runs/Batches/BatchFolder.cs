@@ -23,8 +23,8 @@ internal sealed class BatchFolder(string runs, Action<string> say)
     /// <summary>The comparison of clients.</summary>
     public string Clients { get; } = Path.Combine(runs, "clients.html");
 
-    /// <summary>The rehearsal of an upgrade.</summary>
-    public string Upgrade { get; } = Path.Combine(runs, "upgrade.html");
+    /// <summary>The page of a rehearsal.</summary>
+    public string PageOf(IRehearsal rehearsal) => Path.Combine(runs, $"{rehearsal.Name}.html");
 
     /// <summary>Replaces what was kept of the batch. Called after each run, so that a machine that is taken away leaves what it did.</summary>
     public void Keep(BatchResult batch)

@@ -44,12 +44,16 @@ internal sealed record BuiltInFit(params LayoutNeed[] Needs)
         "controllers beside ZooKeeper. `run upgrade` adds them, and rehearses the migration",
         layout => layout.Controllers.Any());
 
+    private static readonly LayoutNeed SpareNodes =
+        new("the spare nodes of its own layout. `run move` rehearses a move of any layout", _ => false);
+
     private static readonly Dictionary<string, BuiltInFit> ByName = new()
     {
         ["cut-a-leader-off-from-zookeeper"] = new(ZooKeeper),
         ["cut-the-link-between-two-zones"] = new(OwnLayout),
         ["find-clients-that-kafka-4-refuses"] = new(OwnLayout),
         ["freeze-the-controllers-zone"] = new(SeveralZones) { Otherwise = ["freeze-the-leader-zookeeper-only"] },
+        ["grow-to-five-voters-and-lose-two"] = new(SpareNodes),
         ["isolate-the-controllers-zone"] = new(SeveralZones) { Otherwise = ["isolate-the-leader-zookeeper-only"] },
         ["kill-the-controller-that-copies-the-metadata"] = new(ZooKeeper, WaitingControllers),
         ["lose-a-random-zone-of-three"] = new(OwnLayout) { Otherwise = [EachZone] },
@@ -57,6 +61,8 @@ internal sealed record BuiltInFit(params LayoutNeed[] Needs)
         {
             OfEnsemble = "Is a znode lost when a second zone dies while the first is still catching up?",
         },
+        ["lose-a-site-for-good"] = new(OwnLayout),
+        ["lose-a-zone-during-a-reassignment"] = new(SpareNodes),
         ["lose-a-zone-in-each-stage-of-a-migration"] = new(ZooKeeper, WaitingControllers),
         ["lose-each-site-in-turn"] = new() { OfEnsemble = "Does the ensemble survive the loss of each of its sites?" },
         [EachZone] = new() { OfEnsemble = "Does the ensemble survive the loss of each of its zones?" },
@@ -88,6 +94,8 @@ internal sealed record BuiltInFit(params LayoutNeed[] Needs)
         },
         ["lose-two-of-three-brokers"] = new(OwnLayout),
         ["migrate-to-kraft"] = new(ZooKeeper, WaitingControllers),
+        ["remove-a-live-voter-beside-a-dead-one-kraft"] = new(OwnLayout),
+        ["replace-a-dead-voter"] = new(SpareNodes),
         ["replace-the-disks-of-a-zone"] = new(SeveralZones)
         {
             OfEnsemble = "Does a zone with new, empty disks copy every znode back while clients write?",

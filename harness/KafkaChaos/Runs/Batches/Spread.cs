@@ -19,7 +19,9 @@ internal static class Spread
     /// <param name="plan">What was run.</param>
     /// <param name="result">What came of it.</param>
     /// <param name="token">Ends the reading of histories.</param>
-    public static async Task<IReadOnlyList<SpreadColumn>> ReadAsync(BatchPlan plan, BatchResult result, CancellationToken token)
+    /// <param name="builtIn">The files of the layouts that a command line can give by their names.</param>
+    public static async Task<IReadOnlyList<SpreadColumn>> ReadAsync(
+        BatchPlan plan, BatchResult result, CancellationToken token, params IReadOnlyList<string> builtIn)
     {
         var layouts = plan.Items.Zip(result.Entries, (item, entry) => (Item: item, Entry: entry))
             .Where(run => run.Item.Skipped is null)
@@ -33,9 +35,10 @@ internal static class Spread
                 sites.Add(await ReadSiteAsync(SiteLoss.SitesOf(item.Read.Required)[0], entry, token));
             }
 
-            var (_, name) = layout.Key;
+            var (file, name) = layout.Key;
+            var argument = file.Path is { } path && !builtIn.Contains(Path.GetFullPath(path)) ? path : file.Name;
             var topology = layout.First().Item.Read.Required.Topology;
-            columns.Add(new SpreadColumn(name, topology, PlanOf(name, topology), sites));
+            columns.Add(new SpreadColumn(name, topology, PlanOf(name, topology), sites) { Argument = argument });
         }
 
         return columns;

@@ -23,7 +23,9 @@ internal sealed class IdeaMaker(Layout layout, bool withinSite, string? release)
 
     private readonly Fault[] _faults =
     [
-        .. FaultKind.All.Where(kind => !kind.IsUndo && kind.Needs != Ability.Releases && kind.Fault != Fault.Finalize).Select(kind => kind.Fault),
+        .. from kind in FaultKind.All
+           where !kind.IsUndo && kind.Needs is not (Ability.Releases or Ability.Members) && kind.Fault != Fault.Finalize
+           select kind.Fault,
         .. release is null ? Array.Empty<Fault>() : [Fault.Upgrade],
     ];
 

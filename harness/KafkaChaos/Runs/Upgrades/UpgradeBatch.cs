@@ -13,7 +13,7 @@ internal static class UpgradeBatch
     private const string LastZooKeeper = "3.9.4";
 
     // With more requests in flight, librdkafka can write a record twice when a leader changes, and the upgrade would be blamed.
-    private const string Load = "{ rate: 60/s, acks: all, idempotence: true, record: 100B, settings: { max.in.flight: 1 } }";
+    internal const string Load = "{ rate: 60/s, acks: all, idempotence: true, record: 100B, settings: { max.in.flight: 1 } }";
 
     /// <param name="layout">The cluster; its Kafka is taken to run <paramref name="from"/>.</param>
     /// <param name="from">The release of Kafka before.</param>

@@ -1,6 +1,4 @@
 using System.Globalization;
-using KafkaChaos.Checking;
-using KafkaChaos.Histories;
 using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 
@@ -16,7 +14,10 @@ internal sealed record StageSteps(UpgradeStage Stage, int First, int Last);
 /// <param name="Alone">The stages of the first.</param>
 /// <param name="WithLoss">Those of the second.</param>
 internal sealed record UpgradeRehearsal(string From, string To, IReadOnlyList<BatchItem> Items, IReadOnlyList<StageSteps> Alone, IReadOnlyList<StageSteps> WithLoss)
+    : IRehearsal
 {
+    public string Name => UpgradeBatch.Name;
+
     /// <summary>For each stage with a rollback, the name of the item that tries it.</summary>
     public IReadOnlyDictionary<UpgradeStage, string> Rollbacks { get; init; } = new Dictionary<UpgradeStage, string>();
 
@@ -24,26 +25,17 @@ internal sealed record UpgradeRehearsal(string From, string To, IReadOnlyList<Ba
     /// <param name="token">Ends the reading of histories.</param>
     public async Task<UpgradeTable> ReadAsync(BatchResult result, CancellationToken token)
     {
-        var runs = new List<(BatchEntry Entry, RecordedRun? Run)>();
-        foreach (var entry in result.Entries)
+        var runs = await RehearsedRuns.ReadAsync(result, token);
+        var rows = Alone.Select((steps, place) => new UpgradeRow(
+            Titled(steps.Stage),
+            steps.Stage.Back,
+            runs.TimesOf(Items[0].Name, steps.First, steps.Last),
+            WithLoss.ElementAtOrDefault(place) is { } lossy ? runs.TimesOf(Items[1].Name, lossy.First, lossy.Last) : null)
         {
-            runs.Add((entry, entry.Runs.Select(run => run.Judgement?.Folder).OfType<string>().FirstOrDefault() is { } folder ? await RecordedRun.ReadAsync(folder, token) : null));
-        }
-
-        // Only some of them may have been asked for.
-        var (whole, lossy) = (RunOf(0), RunOf(1));
-        var (alone, loss) = (Times(whole, Alone), Times(lossy, WithLoss));
-        var told = runs.Select(one => new UpgradeRun(one.Entry.Name, one.Entry.Outcome, LostIn(one.Entry), one.Entry.Report)).ToList();
-        return new UpgradeTable(
-            string.Join(' ', WorkaroundsIn(result).Prepend(HeadlineOf(told))),
-            [.. Alone.Select((steps, place) => new UpgradeRow(Titled(steps.Stage), steps.Stage.Back, alone.ElementAtOrDefault(place), loss.ElementAtOrDefault(place))
-            {
-                BackOutcome = told.Find(run => run.Name == Rollbacks.GetValueOrDefault(steps.Stage))?.Outcome,
-            })],
-            told)
-        { Writes = whole is null ? null : WritesOf(whole.History) };
-
-        RecordedRun? RunOf(int item) => runs.Find(one => one.Entry.Name == Items[item].Name).Run;
+            BackOutcome = runs.Told.Find(run => run.Name == Rollbacks.GetValueOrDefault(steps.Stage))?.Outcome,
+        });
+        var headline = string.Join(' ', WorkaroundsIn(result).Prepend(HeadlineOf(runs.Told)));
+        return new UpgradeTable(headline, [.. rows], runs.Told) { Writes = runs.WritesOf(Items[0].Name) };
     }
 
     private string HeadlineOf(List<UpgradeRun> runs)
@@ -88,48 +80,4 @@ internal sealed record UpgradeRehearsal(string From, string To, IReadOnlyList<Ba
         UpgradeWork.End => "ZooKeeper switched off",
         _ => $"metadata of Kafka {UpgradeRoute.LineOf(stage.To)}",
     };
-
-    private static long? LostIn(BatchEntry entry) => (entry.Runs is [.., { Judgement: { } judgement }] ? judgement.Findings : []).Where(finding => finding.Property == "lost").SelectMany(finding => finding.Figures).Where(figure => figure.Name == "lost").Select(figure => (long?)figure.Value).FirstOrDefault();
-
-    private static List<StageTimes?> Times(RecordedRun? run, IReadOnlyList<StageSteps> stages)
-    {
-        if (run is null)
-        {
-            return [];
-        }
-
-        var data = RunData.Of(Trials.Prepare(run.Scenario, run.History).Trial, int.MaxValue);
-        var pauses = data.Partitions.SelectMany(partition => partition.Stalled).ToList();
-        return [.. stages.Select(stage =>
-        {
-            var began = run.History.Of<FaultRequested>().FirstOrDefault(one => one.Step == stage.First)?.At;
-            var ended = run.History.Of<FaultApplied>().LastOrDefault(one => one.Step == stage.Last)?.At;
-            if (began is not { } from || ended is not { } to)
-            {
-                return null;
-            }
-
-            var (first, last) = (from.TotalMilliseconds, to.TotalMilliseconds);
-            return new StageTimes(to - from, TimeSpan.FromMilliseconds(pauses.Where(pause => pause.From < last && pause.To > first).Select(pause => pause.To - pause.From).DefaultIfEmpty().Max()));
-        })];
-    }
-
-    private static (TimeSpan Before, TimeSpan After)? WritesOf(History history)
-    {
-        if (history.Of<FaultRequested>().FirstOrDefault()?.At is not { } began || history.Of<FaultApplied>().LastOrDefault()?.At is not { } ended || history.Began(Phase.FinalRead) is null)
-        {
-            return null;
-        }
-
-        var (before, after, sends) = (new Histogram(), new Histogram(), history.Sends());
-        while (sends.Next(out var send))
-        {
-            if (send.Outcome == Outcome.Ok && (send.At <= began || send.Scheduled >= ended))
-            {
-                (send.At <= began ? before : after).Add(send.At - send.Scheduled);
-            }
-        }
-
-        return (before.PerMille(500), after.PerMille(500));
-    }
 }

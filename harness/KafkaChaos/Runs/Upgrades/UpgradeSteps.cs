@@ -156,9 +156,11 @@ internal sealed class UpgradeSteps(Topology topology, UpgradePlatform platform)
     }
 
     // A wait that outlasts an election and a session, wherever the metadata is by then, is a hang.
-    private static string WithinOf(Topology before)
+    internal static string WithinOf(Topology before)
     {
-        Topology[] modes = [before, before with { Kafka = before.Kafka! with { Metadata = MetadataMode.KRaft } }];
+        Topology[] modes = before.Kafka is { } kafka
+            ? [before, before with { Kafka = kafka with { Metadata = MetadataMode.KRaft } }]
+            : [before];
         var failover = modes.Max(mode =>
         {
             var settings = ClusterSettings.Of(mode);

@@ -16,8 +16,11 @@ internal sealed class RestartWatch(Topology topology, Recorder recorder)
     private readonly List<Sight> _all = [.. topology.Brokers.Select(broker => new Sight(broker))];
     private int _step;
 
-    /// <summary>Names of the brokers that have left and are not back.</summary>
-    public IReadOnlyList<string> Away => [.. _all.Where(one => one.IsAway).Select(one => one.Broker.Name)];
+    /// <summary>Whether a broker, by its id, may have a replica. One that has none may leave for good.</summary>
+    public Func<int, bool> HasReplicas { get; init; } = _ => true;
+
+    /// <summary>Names of the brokers that have left with replicas, and are not back.</summary>
+    public IReadOnlyList<string> Away => [.. _all.Where(one => one is { IsAway: true, IsDrained: false }).Select(one => one.Broker.Name)];
 
     /// <summary>Watches until cancelled.</summary>
     public async Task RunAsync(CancellationToken token)
@@ -74,12 +77,19 @@ internal sealed class RestartWatch(Topology topology, Recorder recorder)
             {
                 Record(Fault.Start, sight, since, "it accepts connections, and the cluster counts on it");
             }
+
+            // Its replicas may also be moved after it has left, as when a dead broker is replaced.
+            if (sight is { IsAway: true, IsDrained: false } && !HasReplicas(sight.Broker.Id))
+            {
+                sight.IsDrained = true;
+                recorder.Record(new BrokerDrained(sight.Broker.Name) { At = recorder.Now });
+            }
         }
     }
 
     private void Record(Fault fault, Sight sight, TimeSpan at, string why)
     {
-        sight.IsAway = fault == Fault.Stop;
+        (sight.IsAway, sight.IsDrained) = (fault == Fault.Stop, false);
         var (name, now) = (sight.Broker.Name, recorder.Now);
         recorder.Record(new FaultRequested(_step, fault, [name], why, "somebody else") { At = now, Injector = Injector.Other });
         recorder.Record(new FaultApplied(_step, fault, name, at, now, at, why) { At = recorder.Now });
@@ -96,6 +106,9 @@ internal sealed class RestartWatch(Topology topology, Recorder recorder)
         public Node Broker => broker;
 
         public bool IsAway { get; set; }
+
+        /// <summary>Whether it is away, and was seen to have no replica.</summary>
+        public bool IsDrained { get; set; }
 
         public void Connect(bool isConnected, TimeSpan at, string detail) => (_connected, _refusal) = ((isConnected, at), detail);
 

@@ -16,6 +16,16 @@ internal static class NetworkUnits
     /// <summary>Whole bytes a second: 8bit/s to 100Gbit/s.</summary>
     internal static Reader<long> BytesPerSecond { get; } = new ScalarReader<long>("a rate such as 10Mbit/s", ParseBitRate, pattern: @"^[0-9]+(\.[0-9]+)?(bit|kbit|Mbit|Gbit)/s$");
 
+    /// <summary>Bytes a second: 1KB/s to 100GB/s.</summary>
+    internal static Reader<long> Throughput { get; } = new ScalarReader<long>(
+        "a rate from 1KB/s to 100GB/s, such as 50MB/s",
+        (string text, out long value, out string refusal) =>
+        {
+            (value, refusal) = (ParseThroughput(text) ?? 0, "");
+            return value > 0;
+        },
+        pattern: @"^[0-9]+(\.[0-9]+)?[KkMG]B/s$");
+
     /// <summary>What producers write, such as <c>20MB/s</c>, in bytes a second; null where the text is no such rate.</summary>
     internal static long? ParseThroughput(string text) => Units.Quantity(text, ByteRates, out var bytes, out _) && bytes is >= 1_000 and <= 100_000_000_000 ? (long)bytes : null;
 

@@ -124,6 +124,7 @@ internal sealed class NodeVersions
 
     private static int Compare(NodeKind kind, string one, string other) => ProjectVersion.Of(kind, one).CompareTo(ProjectVersion.Of(kind, other));
 
-    private string? Running(Node node) =>
+    /// <summary>The version that a node runs by then; null where only the run decides.</summary>
+    internal string? Running(Node node) =>
         replaced.TryGetValue(node.Name, out var version) ? version.Length > 0 ? version : null : launched.GetValueOrDefault(node.Kind);
 }

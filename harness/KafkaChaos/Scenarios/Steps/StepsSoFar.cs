@@ -19,6 +19,9 @@ internal sealed class StepsSoFar
 
     internal MigrationOrder Migration { get; } = new();
 
+    /// <summary>Null until the topology is read, and where it can't be.</summary>
+    internal MemberOrder? Members { get; set; }
+
     /// <summary>Where each step that could be read is written; by the step itself, because two may say the same.</summary>
     internal Dictionary<Step, StepPlace> Places { get; } = new(ReferenceEqualityComparer.Instance);
 

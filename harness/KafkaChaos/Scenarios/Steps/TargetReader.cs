@@ -157,7 +157,11 @@ internal sealed class TargetReader : SectionReader<Target>
         var unknown = (names ?? []).Where(name => declared is not null && !declared.Contains(name.Value)).ToList();
         foreach (var name in unknown)
         {
-            section.Reading.Problems.Error(name.At, section.KeyOf(field), $"unknown {section.NameOf(field)}", name.Value, declared);
+            var isAbsent = field == Node && section.Reading.Launched?.Nodes.Any(node => node.Name == name.Value) == true;
+            var message = isAbsent
+                ? "this node is spare or removed by then; add it first"
+                : $"unknown {section.NameOf(field)}";
+            section.Reading.Problems.Error(name.At, section.KeyOf(field), message, name.Value, isAbsent ? null : declared);
         }
 
         return unknown.Count > 0 ? null : names?.Select(name => name.Value).ToList();

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Scenarios;
@@ -13,6 +14,9 @@ internal sealed record Places(IReadOnlyList<Zone> Zones, IReadOnlyList<Node> Nod
     private const int MostZooKeepers = 255;
     private const int MostKafkas = 1000;
 
+    // By the list of nodes, because a copy with other nodes must not keep the old words.
+    private static readonly ConditionalWeakTable<IReadOnlyList<Node>, Dictionary<string, string>> KnownWords = [];
+
     /// <summary>Whether nobody has said which zones share a domain.</summary>
     internal bool HasUnknownDomains { get; init; }
 
@@ -25,8 +29,11 @@ internal sealed record Places(IReadOnlyList<Zone> Zones, IReadOnlyList<Node> Nod
     internal IReadOnlyList<string> NodeNames => [.. Nodes.Select(node => node.Name)];
 
     /// <summary>The name of each broker, by the name and by the id that it has in a cluster that exists.</summary>
-    internal IReadOnlyDictionary<string, string> BrokerWords => field ??= Brokers
-        .SelectMany(broker => new[] { broker.Name, broker.ExistingId?.ToString(CultureInfo.InvariantCulture) }.OfType<string>().Select(word => (Word: word, broker.Name))).DistinctBy(one => one.Word).ToDictionary(one => one.Word, one => one.Name);
+    internal IReadOnlyDictionary<string, string> BrokerWords => KnownWords.GetValue(Nodes, _ => Brokers
+        .SelectMany(broker => new[] { broker.Name, broker.ExistingId?.ToString(CultureInfo.InvariantCulture) }
+            .OfType<string>().Select(word => (Word: word, broker.Name)))
+        .DistinctBy(word => word.Word)
+        .ToDictionary());
 
     internal IReadOnlyList<Node> Brokers => [.. Nodes.Where(node => node.IsBroker)];
 

@@ -46,6 +46,11 @@ internal sealed class TopologyReader : SectionReader<Topology>
     private static readonly Field<IReadOnlyList<Named<IReadOnlyList<Placed<string>>>>> MachinesField = new(
         "machines", Machines.Reader, "Machines with several nodes, which fail together; every other node has a machine of its own.");
 
+    private static readonly Field<IReadOnlyList<Placed<string>>> Spare = new(
+        SpareNodes.Key,
+        new NamesReader("a node, a zone, or a list of them"),
+        "Nodes, or all nodes of zones, that start only when a step adds them.");
+
     private static readonly Field<PlacedZooKeeper> ZooKeeper = new("zookeeper", new ZooKeeperReader(), "The ZooKeeper of the ensemble.");
 
     private static readonly Field<PlacedKafka> Kafka = new("kafka", new KafkaReader(), "The Kafka of brokers and controllers.");
@@ -56,7 +61,7 @@ internal sealed class TopologyReader : SectionReader<Topology>
     private static readonly Field<ClusterSecurity> Security = new(
         "security", new ClusterSecurityReader(), "Encryption, login and rights for clients and brokers. A run makes certificates and passwords for itself. Left out, brokers take anybody.");
 
-    internal override IReadOnlyList<Field> Fields { get; } = [DomainsField, Distance, Unknown, Unconfirmed, Down, Zones, HostsField, MachinesField, ZooKeeper, Kafka, Topics, Security];
+    internal override IReadOnlyList<Field> Fields { get; } = [DomainsField, Distance, Unknown, Unconfirmed, Down, Zones, HostsField, MachinesField, Spare, ZooKeeper, Kafka, Topics, Security];
 
     /// <summary>Whether a file's root is a topology; a scenario has its zones one level below.</summary>
     internal static bool IsTopology(YamlMap root) => root.Entries.Any(entry => entry.Key.Value == Zones.Name);
@@ -92,6 +97,8 @@ internal sealed class TopologyReader : SectionReader<Topology>
             section.Reading.Places = Machines.On(whole, machines, section.KeyOf(MachinesField), problems);
         }
 
+        // All that follows is about the cluster as it is launched.
+        var declared = SpareNodes.Mark(section.Reading, section.Get(Spare)?.Value ?? [], section.KeyOf(Spare));
         var zooKeeper = section.Get(ZooKeeper)?.Value;
         var kafka = section.Get(Kafka)?.Value;
         section.Reading.KafkaVersion = kafka?.Software.QualifiedVersion;
@@ -121,7 +128,7 @@ internal sealed class TopologyReader : SectionReader<Topology>
             section.Warn(Topics, $"in a run, Kafka makes {own[0].Name} by its own settings; only plan reads this");
         }
 
-        return new Topology(places.Zones, places.Nodes, zooKeeper?.Software, kafka?.Software, [.. layouts.Except(own)])
+        return new Topology(places.Zones, declared, zooKeeper?.Software, kafka?.Software, [.. layouts.Except(own)])
         {
             Unknown = unknown,
             OwnTopics = section.Reading.StartsNothing ? own : [],

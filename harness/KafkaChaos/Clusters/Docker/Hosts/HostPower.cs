@@ -83,5 +83,5 @@ internal sealed class HostPower(Cluster cluster, RunHosts hosts, IPower agents, 
         host.Engine.Presence.Return();
     }
 
-    private IEnumerable<INode> NodesOf(RunHost host) => cluster.Nodes.Where(node => node.Engine == host.Engine);
+    private IEnumerable<INode> NodesOf(RunHost host) => cluster.Started.Where(node => node.Engine == host.Engine);
 }

@@ -1,0 +1,21 @@
+namespace KafkaChaos.Histories;
+
+/// <summary>The cluster consists of other nodes, or has other voters, from now on.</summary>
+/// <param name="Nodes">All that belong to it, whether they run or not.</param>
+/// <param name="Voters">Those of them that have a vote.</param>
+internal sealed record MembersChanged(IReadOnlyList<string> Nodes, IReadOnlyList<string> Voters) : HistoryEvent;
+
+/// <summary>A step has given a topic other replicas, or another <c>min.insync.replicas</c>.</summary>
+/// <param name="Topic">Its name.</param>
+/// <param name="MinInSync">From now on.</param>
+/// <param name="Placement">The brokers that the step asked for, by partition; null if it moved none.</param>
+internal sealed record TopicLaidOut(string Topic, int MinInSync, IReadOnlyList<IReadOnlyList<string>>? Placement)
+    : HistoryEvent;
+
+/// <summary>The voters that were left of a lost quorum have a leader again.</summary>
+/// <param name="Step">The index of the step that rebuilt it.</param>
+/// <param name="LostRecords">On KRaft, the committed records of the metadata log that they lacked; else null.</param>
+internal sealed record QuorumRebuilt(int Step, long? LostRecords) : HistoryEvent;
+
+/// <summary>A broker of a watched cluster has left and has no replica, so it need not come back.</summary>
+internal sealed record BrokerDrained(string Node) : HistoryEvent;

@@ -1,0 +1,78 @@
+using System.Text;
+using KafkaChaos.Clusters;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Nemeses;
+
+/// <summary>How a tool ended.</summary>
+/// <param name="Succeeded">Whether its exit code was 0.</param>
+/// <param name="Output">All that it printed.</param>
+internal sealed record ToolResult(bool Succeeded, string Output)
+{
+    private const int MaxLines = 4;
+
+    /// <summary>What it said of an error, without its stack traces.</summary>
+    public string Gist => string.Join(
+        " ",
+        Output.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+            .Where(line => !line.StartsWith("at ", StringComparison.Ordinal) && !line.StartsWith("...", StringComparison.Ordinal))
+            .TakeLast(MaxLines));
+}
+
+/// <summary>Runs Apache's command line tools beside a node, from the node's own jars.</summary>
+internal sealed class ApacheTools(ICluster cluster)
+{
+    private const string NoSuchClass = "Could not find or load main class";
+
+    // If the node's memory runs short, the kernel is to end the tool and not the node.
+    private const string FirstToDie = "echo 1000 2>/dev/null >/proc/self/oom_score_adj";
+
+    /// <returns>What the tool printed.</returns>
+    /// <exception cref="FaultException">It failed.</exception>
+    public async Task<string> RunAsync(INode node, ToolCall call, CancellationToken cancellationToken)
+    {
+        var result = await TryAsync(node, call, cancellationToken);
+        return result.Succeeded ? result.Output : throw new FaultException($"{call} failed on {node.Name}: {result.Gist}");
+    }
+
+    public async Task<ToolResult> TryAsync(INode node, ToolCall call, CancellationToken cancellationToken)
+    {
+        var logsIn = cluster.Topology.Security is not null && call.Arguments.Contains(ToolCall.ByBroker);
+        string[] login = logsIn ? [call.Tool.LoginOption, SecurityConfiguration.ClientFile] : [];
+        var result = new ToolResult(false, NoSuchClass);
+        foreach (var name in call.Tool.Classes.TakeWhile(_ => result.Output.Contains(NoSuchClass, StringComparison.Ordinal)))
+        {
+            result = await JavaAsync(node, "", [name, .. call.Arguments, .. login], cancellationToken);
+        }
+
+        return result;
+    }
+
+    /// <summary>Has ZooKeeper's command line client send one request as the super user.</summary>
+    public static Task<ToolResult> AskZooKeeperAsync(INode member, string request, CancellationToken cancellationToken)
+    {
+        var input = $"addauth digest super:{NodeConfiguration.SuperPassword}\n{request}\nquit\n";
+        return JavaAsync(member, input, ["org.apache.zookeeper.ZooKeeperMain", "-server", member.Endpoint], cancellationToken);
+    }
+
+    /// <summary>Writes a file beside a node. Each line is an argument, because the kernel limits the size of one.</summary>
+    public static Task WriteAsync(INode node, string path, string text, CancellationToken cancellationToken) =>
+        node.ExecuteAsync(["sh", "-c", $"printf '%s\\n' \"$@\" >{path}", "sh", .. text.Split('\n')], Stream.Null, cancellationToken);
+
+    private static async Task<ToolResult> JavaAsync(
+        INode node, string input, IEnumerable<string> arguments, CancellationToken cancellationToken)
+    {
+        string[] java = ["java", "-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", .. node.ClassPath, .. node.ArchiveFlags];
+        var script = $"{FirstToDie}; printf %s {NodeConfiguration.Quoted(input)} | \"$@\" 2>&1";
+        using var output = new MemoryStream();
+        try
+        {
+            await node.ExecuteAsync(["sh", "-c", script, "sh", .. java, .. arguments], output, cancellationToken);
+            return new(true, Encoding.UTF8.GetString(output.ToArray()));
+        }
+        catch (EnvironmentException failure)
+        {
+            return new(false, output.Length > 0 ? Encoding.UTF8.GetString(output.ToArray()) : failure.Seen);
+        }
+    }
+}

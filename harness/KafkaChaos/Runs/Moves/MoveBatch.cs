@@ -1,0 +1,112 @@
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+using KafkaChaos.Scenarios;
+using static KafkaChaos.Scenarios.YamlEdit;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>Rehearses the runbook of a move: the whole way and a power loss of each site, and the way with losses.</summary>
+internal sealed class MoveBatch
+{
+    public const string Name = "move";
+
+    private const int Rate = 60;
+
+    // Kafka throttles nothing that fits into one fetch, and a run has far fewer records than a real cluster.
+    private const string FetchSetting = "replica.fetch.max.bytes";
+    private const string SmallFetch = "4096";
+
+    private readonly Layout _today;
+    private readonly Layout _wanted;
+    private readonly MoveRequest _request;
+    private readonly IReadOnlyList<string> _notChecked;
+
+    private MoveBatch(Layout today, Layout wanted, MoveRequest request, IReadOnlyList<string> notChecked)
+    {
+        (_today, _wanted, _request, _notChecked) = (today, wanted, request, notChecked);
+        if (MoveObjections.Of(request).ToList() is { Count: > 0 } objections)
+        {
+            throw Refusal(objections);
+        }
+    }
+
+    /// <param name="today">The cluster as it runs.</param>
+    /// <param name="wanted">The same in another layout.</param>
+    /// <param name="method">How ZooKeeper's voters are changed.</param>
+    /// <param name="hasRoom">Whether the machine can run a topology.</param>
+    /// <exception cref="ScenarioException">No runbook leads there, or a run can't follow it.</exception>
+    public static MoveRehearsal Of(Layout today, Layout wanted, VoterMethod method, Func<Topology, bool> hasRoom)
+    {
+        var whole = new MoveBatch(today, wanted, new(today.Read(), wanted.Read()) { Method = method }, []);
+        var both = whole._request.Today with { Nodes = [.. new MovedNodes(whole._request.Today, whole._request.Wanted).All] };
+        var fits = hasRoom(both) && both.Topics.Sum(topic => topic.Partitions) <= Rate;
+        return (fits ? whole : whole.OnSmallerCopies()).Rehearsal();
+    }
+
+    private MoveBatch OnSmallerCopies()
+    {
+        var (today, leftOut) = SmallerCopies.Of(_today, Rate, hasRoom: _ => false);
+        var (wanted, _) = SmallerCopies.Of(_wanted, Rate, hasRoom: _ => false);
+
+        // The two copies may have kept different topics, so today's say which there are.
+        var (from, asked) = (today.Read(), _request.Wanted.Topics.ToDictionary(topic => topic.Name));
+        var topics = from.Topics.Where(topic => asked.ContainsKey(topic.Name))
+            .Select(topic => asked[topic.Name] with { Partitions = topic.Partitions, Placement = null });
+        var request = _request with { Today = from, Wanted = wanted.Read() with { Topics = [.. topics] } };
+        var note = $"This rehearsal used smaller copies of both layouts. Of today's, it left out {Names.And(leftOut)}.";
+        return new MoveBatch(today, wanted, request, leftOut.Count > 0 ? [note] : []);
+    }
+
+    private MoveRehearsal Rehearsal()
+    {
+        var runbook = MovePlanner.Of(_today.Name, _wanted.Name, _request);
+        if (runbook.Stages.Count == 0)
+        {
+            throw Refusal([$"has the same nodes and replicas as {_today.Name}, so there is nothing to rehearse"]);
+        }
+
+        var layout = MoveLayout.Of(_today, _wanted, _request);
+        var sites = runbook.Sites.Where(site => site.IsExpendable).Select(site => site.Name);
+        var alone = new MoveSteps(_request.Today).Take(runbook, withLosses: false).LoseSites(sites);
+        var lossy = new MoveSteps(_request.Today).Take(runbook, withLosses: true);
+        var way = $"the move from {_today.Name} to {_wanted.Name}";
+        var withLosses = Item(WithSmallFetches(layout), "with-a-zone-lost-in-each-stage", $"Does {way} survive the loss of a zone in each stage?", lossy);
+        BatchItem[] items =
+        [
+            Item(layout, "whole-way", $"Does writing go on during {way}, and afterward when a site loses power?", alone),
+            lossy.Rows.Any(row => row.LostZone is not null) ? withLosses : withLosses with { Skipped = "No stage can lose a zone." },
+        ];
+        return new MoveRehearsal(runbook, items, alone.Rows, lossy.Rows);
+    }
+
+    private static YamlMap WithSmallFetches(YamlMap layout) => ValueOf(layout, "kafka") is null
+        ? layout
+        : Set(layout, "kafka", kafka => Set(Map(kafka), "settings", settings =>
+            Set(Map(settings), FetchSetting, _ => YamlScalar.Of(SmallFetch))));
+
+    private BatchItem Item(YamlMap layout, string name, string question, MoveSteps steps)
+    {
+        var load = _request.Today.Brokers.Any() ? $"load: {UpgradeBatch.Load}" : "";
+        var notChecked = _notChecked.Count > 0 ? $"{RootReader.NotCheckedKey}: {YamlText.List(_notChecked.Select(YamlText.Word))}" : "";
+        var text = $"""
+            question: {YamlText.Word(question)}
+            tags: [members]
+            topology:
+            {YamlText.Indented(layout).TrimEnd('\n')}
+            {load}
+            {notChecked}
+            steps:
+            {steps.Text}
+            """;
+        var read = ScenarioReader.ReadText(text, $"{name}.yaml");
+
+        // Nobody has seen this text, so its lines would mean nothing.
+        var errors = read.Problems.Where(problem => problem.Severity == Severity.Error);
+        return read.Scenario is null
+            ? throw Refusal(errors.Select(problem => $"a run can't follow the runbook: {problem.Message}"))
+            : new BatchItem(name, read) { Skipped = BatchInput.Refused(read.Required) };
+    }
+
+    private ScenarioException Refusal(IEnumerable<string> reasons) =>
+        new([.. reasons.Select(reason => new Problem(_wanted.Path ?? _wanted.Name, 0, 0, "", reason, null, []))]);
+}

@@ -1,0 +1,69 @@
+using KafkaChaos.Planning;
+using KafkaChaos.Reports;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>What the rehearsal of a move runs, and what its runs showed.</summary>
+/// <param name="Runbook">What it follows.</param>
+/// <param name="Items">The whole way with the loss of the sites, and the way with losses.</param>
+/// <param name="Alone">The rows of the first.</param>
+/// <param name="WithLoss">Those of the second.</param>
+internal sealed record MoveRehearsal(
+    Runbook Runbook, IReadOnlyList<BatchItem> Items, IReadOnlyList<MoveRow> Alone, IReadOnlyList<MoveRow> WithLoss) : IRehearsal
+{
+    public string Name => MoveBatch.Name;
+
+    public async Task<UpgradeTable> ReadAsync(BatchResult result, CancellationToken token)
+    {
+        var runs = await RehearsedRuns.ReadAsync(result, token);
+        var rows = Alone.Select((row, index) =>
+        {
+            var lossy = WithLoss.ElementAtOrDefault(index);
+            var withLoss = lossy?.LostZone is null ? null : runs.TimesOf(Items[1].Name, lossy.First, lossy.Last);
+            return new UpgradeRow(row.Title, null, runs.TimesOf(Items[0].Name, row.First, row.Last), withLoss) { LostZone = lossy?.LostZone };
+        });
+        return new UpgradeTable(HeadlineOf(runs.Told), [.. rows], runs.Told) { IsOfMove = true, Writes = runs.WritesOf(Items[0].Name) };
+    }
+
+    internal string HeadlineOf(IReadOnlyList<UpgradeRun> runs)
+    {
+        var way = $"from {Runbook.From} to {Runbook.To}";
+        var due = WithLoss.Any(row => row.LostZone is not null) ? Items : Items.Take(1);
+        var outcomes = due.Select(item => (item.Name, Outcome: runs.FirstOrDefault(run => run.Name == item.Name)?.Outcome ?? BatchOutcome.NotRun))
+            .Where(run => run.Outcome != BatchOutcome.Passed)
+            .ToList();
+        var told = Names.And(outcomes.Select(run => $"{run.Name} {BatchOutcomes.Told(run.Outcome, 1)}"));
+
+        // An outage is no safe way, even if the planner expected it.
+        if (outcomes.Exists(run => run.Outcome is BatchOutcome.Failed or BatchOutcome.Known or BatchOutcome.Damaged))
+        {
+            return $"The move {way} is not safe: {told}.";
+        }
+
+        return outcomes.Count > 0
+            ? $"This doesn't tell whether the cluster can move {way}: {told}."
+            : string.Join(' ', [$"The cluster can move {way} while it is written.", Losses(), .. Sites()]);
+    }
+
+    private string Losses()
+    {
+        var tried = WithLoss.Count(row => row.LostZone is not null);
+        return tried == WithLoss.Count
+            ? "It lost a zone in each stage, one that the runbook says it can lose."
+            : $"It lost a zone in {tried} of {WithLoss.Count} stages. The others can lose none.";
+    }
+
+    private IEnumerable<string> Sites()
+    {
+        var sites = Runbook.Sites.ToLookup(site => site.IsExpendable, site => site.Name);
+        if (sites[true].Any())
+        {
+            yield return $"Afterward it kept writing through a power loss of {(sites[false].Any() ? $"site {Names.And(sites[true])}" : "each site")}.";
+        }
+
+        if (sites[false].Any())
+        {
+            yield return $"It still can't lose site {Names.Or(sites[false])}, as plan shows.";
+        }
+    }
+}

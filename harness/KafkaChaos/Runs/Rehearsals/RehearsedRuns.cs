@@ -1,0 +1,80 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Reports;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>What the runs of a rehearsal measured. Only some of them may have been asked for.</summary>
+internal sealed class RehearsedRuns
+{
+    private readonly Dictionary<string, RecordedRun> _runs = [];
+    private readonly Dictionary<string, PageData> _data = [];
+
+    /// <summary>Each run in a line, in their order.</summary>
+    public List<UpgradeRun> Told { get; } = [];
+
+    public static async Task<RehearsedRuns> ReadAsync(BatchResult result, CancellationToken token)
+    {
+        var runs = new RehearsedRuns();
+        foreach (var entry in result.Entries)
+        {
+            runs.Told.Add(new UpgradeRun(entry.Name, entry.Outcome, LostIn(entry), entry.Report));
+            if (entry.Decisive?.Judgement?.Folder is { } folder)
+            {
+                runs._runs[entry.Name] = await RecordedRun.ReadAsync(folder, token);
+            }
+        }
+
+        return runs;
+    }
+
+    /// <summary>What some steps of a run took; null if it did not come so far.</summary>
+    /// <param name="name">Of the run.</param>
+    /// <param name="firstStep">Its index.</param>
+    /// <param name="lastStep">Its index.</param>
+    public StageTimes? TimesOf(string name, int firstStep, int lastStep)
+    {
+        if (_runs.GetValueOrDefault(name) is not { } run
+            || run.History.Of<FaultRequested>().FirstOrDefault(request => request.Step == firstStep)?.At is not { } began
+            || run.History.Of<FaultApplied>().LastOrDefault(applied => applied.Step == lastStep)?.At is not { } to)
+        {
+            return null;
+        }
+
+        if (!_data.TryGetValue(name, out var data))
+        {
+            _data[name] = data = RunData.Of(Trials.Prepare(run.Scenario, run.History).Trial, int.MaxValue);
+        }
+
+        var pauses = from partition in data.Partitions
+                     from pause in partition.Stalled
+                     where pause.From < to.TotalMilliseconds && pause.To > began.TotalMilliseconds
+                     select pause.To - pause.From;
+        return new StageTimes(to - began, TimeSpan.FromMilliseconds(pauses.DefaultIfEmpty().Max()));
+    }
+
+    /// <summary>How long half of a run's writes took before its first step and after its last; null if it broke off.</summary>
+    public (TimeSpan Before, TimeSpan After)? WritesOf(string name) =>
+        _runs.GetValueOrDefault(name) is { } run ? WritesOf(run.History) : null;
+
+    private static long? LostIn(BatchEntry entry) => (entry.Runs is [.., { Judgement: { } judgement }] ? judgement.Findings : []).Where(finding => finding.Property == "lost").SelectMany(finding => finding.Figures).Where(figure => figure.Name == "lost").Select(figure => (long?)figure.Value).FirstOrDefault();
+
+    private static (TimeSpan Before, TimeSpan After)? WritesOf(History history)
+    {
+        if (history.Of<FaultRequested>().FirstOrDefault()?.At is not { } began || history.Of<FaultApplied>().LastOrDefault()?.At is not { } ended || history.Began(Phase.FinalRead) is null)
+        {
+            return null;
+        }
+
+        var (before, after, sends) = (new Histogram(), new Histogram(), history.Sends());
+        while (sends.Next(out var send))
+        {
+            if (send.Outcome == Outcome.Ok && (send.At <= began || send.Scheduled >= ended))
+            {
+                (send.At <= began ? before : after).Add(send.At - send.Scheduled);
+            }
+        }
+
+        return (before.PerMille(500), after.PerMille(500));
+    }
+}
