@@ -19,9 +19,11 @@ public sealed class FaultKindTests
 
     private static string[] Document { get; } = File.ReadAllLines(Path.Combine(Repository.Root, "docs", "faults.md"));
 
-    // The fake engine runs no commands in containers. NameFaultTests does the same for the faults that need them.
+    // The fake engine runs no commands in containers. NameFaultTests does the same for the faults that need them,
+    // and the cluster tests' MoveTests for the changes of the members.
     private static IEnumerable<Fault> WithoutCommands =>
-        Enum.GetValues<Fault>().Except([Fault.NewAddress, Fault.HideName, Fault.RestoreName]);
+        Enum.GetValues<Fault>().Except([Fault.NewAddress, Fault.HideName, Fault.RestoreName])
+            .Where(fault => !fault.ChangesMembers());
 
     [Test]
     public void EveryFaultHasOneRow() => Assert.That(FaultKind.All.Select(kind => kind.Fault), Is.EquivalentTo(Enum.GetValues<Fault>()));
@@ -161,6 +163,14 @@ public sealed class FaultKindTests
         Fault.NewAddress => ["nobody looked the name", "never stopped"],
         Fault.HideName or Fault.RestoreName => ["nobody looked the name"],
         Fault.Upgrade or Fault.Downgrade => ["did not log its version", "never stopped"],
+        Fault.AddVoter => ["was not seen to get a vote"],
+        Fault.RemoveVoter => ["was not seen to lose its vote"],
+        Fault.AddBroker => ["was not seen to join"],
+        Fault.RemoveBroker => ["was not seen to leave"],
+        Fault.RebuildQuorum => ["was not seen to have a leader"],
+
+        // Their stops and starts have proofs of their own, and the check `placement` judges where replicas are.
+        Fault.MakeDynamic or Fault.AnnounceVoters or Fault.Reassign => [],
 
         // The check `recovery` judges whether nodes are back, and a finalization is recorded once Kafka has committed it.
         Fault.Start or Fault.Resume or Fault.ReleaseDisk or Fault.Repair or Fault.Finalize => [],

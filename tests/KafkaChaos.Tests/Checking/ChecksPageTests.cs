@@ -21,12 +21,16 @@ public sealed partial class ChecksPageTests
         story.Remove<ReadRecord>(read => read is { Partition: 1, Sequence: 30 });
         story.Add(new ReplicaLog("kafka-a-1", Story.Topic, 1, 0, []) { At = TimeSpan.FromSeconds(51) });
         story.Add(new AlertsEvaluated([new("NodeDown", "up == 0", TimeSpan.Zero)], TimeSpan.Zero, TimeSpan.FromSeconds(51), TimeSpan.FromSeconds(2)) { At = TimeSpan.FromSeconds(52) });
-        var (kraft, watched) = (KRaftStory.Of(), WatchedStory.Of());
-        var silent = Judge.Checkers.Where(checker => !checker.Check(story.Trial).Concat(checker.Check(kraft.Trial)).Concat(checker.Check(watched.Trial)).Any()).Select(checker => checker.GetType().Name);
+        var rebuilt = new Story();
+        rebuilt.Scenario = rebuilt.Scenario with { Expect = new() { SplitBrain = true } };
+        rebuilt.Add(new QuorumRebuilt(1, null) { At = TimeSpan.FromSeconds(41) });
+        Story[] stories = [story, KRaftStory.Of(), WatchedStory.Of(), rebuilt];
+        var trials = stories.Select(told => told.Trial).ToList();
+        var silent = Judge.Checkers.Where(checker => !trials.SelectMany(checker.Check).Any()).Select(checker => checker.GetType().Name);
         Assert.That(silent, Is.Empty, "each checker has something to say of a run that lost a record");
 
         var sections = Section().Matches(Document).Select(section => section.Groups[1].Value).ToList();
-        Assert.That(sections, Is.EquivalentTo(story.Judge().Findings.Concat(kraft.Judge().Findings).Concat(watched.Judge().Findings).Select(finding => finding.Property).Distinct()));
+        Assert.That(sections, Is.EquivalentTo(stories.SelectMany(told => told.Judge().Findings).Select(finding => finding.Property).Distinct()));
     }
 
     [Test]

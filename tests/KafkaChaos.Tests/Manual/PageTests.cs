@@ -11,7 +11,7 @@ public sealed partial class PageTests
     private static IEnumerable<string> Pages =>
         [.. Directory.GetFiles(Repository.Root, "*.md"), .. Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md")];
 
-    private static readonly string[] PagesOfTheLanguage = ["scenarios.md", "faults.md", "running-clusters.md", "clients.md"];
+    private static readonly string[] PagesOfTheLanguage = ["scenarios.md", "faults.md", "running-clusters.md", "clients.md", "moves.md"];
 
     [Test]
     public void EveryLinkLeadsToAFileAndAHeading()

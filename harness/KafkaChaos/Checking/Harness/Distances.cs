@@ -25,9 +25,9 @@ internal sealed class Distances : IChecker
         }
 
         var load = new Span(began, history.Began(Phase.FinalRead) ?? history.Of<RunEnded>().LastOrDefault()?.At ?? began);
-        var links = Measure(trial, began);
+        var links = Measure(trial, load);
         var faults = FaultSpan.All(history);
-        var doubts = links.Select(link => Doubt(link, load, faults)).OfType<Evidence>().ToList();
+        var doubts = links.Select(link => Doubt(link, faults)).OfType<Evidence>().ToList();
 
         var figures = links.Where(link => link.Trips.Count > 0).SelectMany(FiguresOf);
         if (doubts.Count == 0)
@@ -42,25 +42,52 @@ internal sealed class Distances : IChecker
         return [Inconclusive(Property, statement, figures, doubts).For(RunCauses.Of(history) ?? reason)];
     }
 
-    private static List<Link> Measure(Trial trial, TimeSpan began)
+    private static List<Link> Measure(Trial trial, Span load)
     {
         var topology = trial.Scenario.Topology;
         var siteOf = topology.Nodes.ToDictionary(node => node.Name, topology.DomainOf);
         var trips = trial.History.Of<RoundTripMeasured>()
-            .Where(trip => trip.Measured >= began && siteOf.ContainsKey(trip.To))
+            .Where(trip => trip.Measured >= load.From && siteOf.ContainsKey(trip.To))
             .ToLookup(trip => (siteOf.GetValueOrDefault(trip.From, trip.From), siteOf[trip.To]));
         return
         [
             .. from distance in topology.Distances
-               where siteOf.ContainsValue(distance.Other) && (distance.IsOfClients || siteOf.ContainsValue(distance.One))
+               let one = distance.IsOfClients ? load : WithNodes(trial, distance.One, load)
+               let other = WithNodes(trial, distance.Other, load)
+               let due = new Span(Max(one.From, other.From), Min(one.To, other.To))
+               where due.From <= due.To
                let both = trips[(distance.One, distance.Other)].Concat(trips[(distance.Other, distance.One)])
-               select new Link(distance, [.. both.OrderBy(trip => trip.Measured)]),
+               select new Link(distance, due, [.. both.OrderBy(trip => trip.Measured)]),
         ];
+
+        static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;
+        static TimeSpan Min(TimeSpan one, TimeSpan other) => one < other ? one : other;
     }
 
-    private static Evidence? Doubt(Link link, Span load, IReadOnlyList<FaultSpan> faults)
+    /// <summary>The part of the load in which a site had nodes. Its first may join late, and its last leave for good.</summary>
+    /// <returns>A span that ends before it begins if the site never had one.</returns>
+    private static Span WithNodes(Trial trial, string site, Span load)
     {
-        var (distance, trips) = link;
+        var (topology, timeline) = (trial.Scenario.Topology, Timeline.Of(trial));
+        var nodes = topology.Nodes.Where(node => topology.DomainOf(node) == site).Select(node => node.Name).ToList();
+        var changes = trial.History.Of<MembersChanged>().ToList();
+        var joined = topology.AtLaunch.Nodes.Any(node => nodes.Contains(node.Name))
+            ? load.From
+            : changes.FirstOrDefault(change => change.Nodes.Intersect(nodes).Any())?.At ?? TimeSpan.MaxValue;
+        if (changes.Count == 0 || changes[^1].Nodes.Intersect(nodes).Any())
+        {
+            return new(joined, load.To);
+        }
+
+        // Its nodes may have been down for long before they were removed.
+        var lastLoss = trial.History.Of<FaultApplied>().LastOrDefault(applied =>
+            nodes.Exists(node => timeline.IsUp(node, applied.Sent - TimeSpan.FromTicks(1))));
+        return new(joined, lastLoss?.Sent ?? load.To);
+    }
+
+    private static Evidence? Doubt(Link link, IReadOnlyList<FaultSpan> faults)
+    {
+        var (distance, due, trips) = link;
         if (trips.MinBy(trip => trip.Took) is not { } fastest)
         {
             return new(null, Source, $"{distance} was never measured");
@@ -73,14 +100,14 @@ internal sealed class Distances : IChecker
         }
 
         var last = trips[^1].Measured;
-        if (last < load.To - LongestGap)
+        if (last < due.To - LongestGap)
         {
             return new(last, Source, $"{distance} was last measured at {Seconds(last)}");
         }
 
         // A fault may keep a site from answering, or slow it down.
         var times = trips.Select(trip => trip.Measured).ToList();
-        var gaps = times.Prepend(load.From).Zip(times, (from, to) => new Span(from, to));
+        var gaps = times.Prepend(due.From).Zip(times, (from, to) => new Span(from, to));
         if (gaps.Where(gap => TimeWithoutFault(gap, faults) > LongestGap).ToList() is [var unmeasured, ..])
         {
             var text = $"{distance} was not measured from {Seconds(unmeasured.From)} to {Seconds(unmeasured.To)}";
@@ -116,8 +143,8 @@ internal sealed class Distances : IChecker
         new($"{link.Distance} shortest", Math.Round(link.Trips.Min(trip => trip.Took).TotalMilliseconds, 3), "ms"),
     ];
 
-    /// <summary>A pair of sites, with the round trips between them in the order of their measurement.</summary>
-    private sealed record Link(SiteDistance Distance, IReadOnlyList<RoundTripMeasured> Trips)
+    /// <summary>A pair of sites, when both had nodes, and the round trips between them in their order.</summary>
+    private sealed record Link(SiteDistance Distance, Span Due, IReadOnlyList<RoundTripMeasured> Trips)
     {
         public TimeSpan Median => Trips.Select(trip => trip.Took).Order().ElementAt(Trips.Count / 2);
     }

@@ -28,7 +28,8 @@ internal sealed class Quorum : IChecker
 
         var outcomes = QuorumOutcome.All(trial);
         var held = HeldQuorum.Of(trial);
-        foreach (var outcome in outcomes.Where(outcome => !held.Judges(outcome.Loss)))
+        var judged = outcomes.Where(outcome => !held.Judges(outcome.Loss) && !IsOfRebuild(trial, outcome.Loss));
+        foreach (var outcome in judged)
         {
             var loss = outcome.Loss;
             var finding = outcome.LeaderBefore is null
@@ -69,6 +70,10 @@ internal sealed class Quorum : IChecker
         var anotherLosesIt = held.TookMajority || all.Any(other => !other.LeftMajority);
         return trial.Expect.QuorumSurvives!.Value || (outcome.LeftMajority && anotherLosesIt);
     }
+
+    // A rebuild restarts the voters of a quorum that is lost already. Its own check judges whether that helped.
+    private static bool IsOfRebuild(Trial trial, NodeLoss loss) =>
+        loss.FoundNoQuorum && trial.History.Of<QuorumRebuilt>().Any(rebuilt => rebuilt.Step == loss.Requested.Step);
 
     private static Finding LeaderNotSeen(NodeLoss loss) =>
         Inconclusive(Property, $"KafkaChaos did not see which member led before the {loss.Name}.", evidence: [loss.Shown]);

@@ -40,15 +40,15 @@ internal sealed class MemberWork(
 
     public Membership Members => _membership.Current;
 
-    public List<INode> Voters => [.. Members.Voters.Select(name => Cluster.Named(name))];
+    public List<INode> Voters => [.. Members.Voters.Select(name => faults.Cluster.Named(name))];
 
     /// <summary>What Kafka's nodes are told: today's voters and, where they can come, the spare ones.</summary>
     public QuorumList Announced
     {
         get
         {
-            var mayJoin = IsDynamic || !Cluster.Topology.IsKRaft;
-            var coming = Cluster.AllNodes.Where(node => mayJoin && node.Node is { IsSpare: true, CanVote: true });
+            var mayJoin = IsDynamic || !faults.Cluster.Topology.IsKRaft;
+            var coming = faults.Cluster.AllNodes.Where(node => mayJoin && node.Node is { IsSpare: true, CanVote: true });
             return new([.. Members.Voters.Union(coming.Select(node => node.Name))], IsDynamic);
         }
     }
@@ -116,18 +116,18 @@ internal sealed class MemberWork(
     }
 
     public void BecomeVoters(IEnumerable<INode> voters) =>
-        Become(Members.WithVoters([.. voters.Select(voter => voter.Name)], Cluster.Topology));
+        Become(Members.WithVoters([.. voters.Select(voter => voter.Name)], faults.Cluster.Topology));
 
     /// <exception cref="WaitException">The cluster did not get there in the time that a recovery may take.</exception>
     public Task UntilAsync(MemberStep step, string condition, Func<CancellationToken, Task<Look>> poll) =>
         Wait.UntilAsync(condition, patience(), poll, step.Token);
 
     /// <summary>Waits until all replicas are in sync, unless a broker is down, so that they can't be.</summary>
-    public Task InSyncAsync(MemberStep step) => Cluster.Brokers.Any() && Cluster.Brokers.All(IsUp)
+    public Task InSyncAsync(MemberStep step) => faults.Cluster.Brokers.Any() && faults.Cluster.Brokers.All(IsUp)
         ? rolling.InSyncAsync(step.Index, timeout: null, step.Token)
         : Task.CompletedTask;
 
     /// <summary>Waits until the pollers have seen every voter serve, unless one is down.</summary>
     public Task QuorumWholeAsync(MemberStep step) =>
-        Cluster.Members.All(IsUp) ? rolling.QuorumWholeAsync(step.Index, step.Token) : Task.CompletedTask;
+        faults.Cluster.Members.All(IsUp) ? rolling.QuorumWholeAsync(step.Index, step.Token) : Task.CompletedTask;
 }

@@ -23,7 +23,7 @@ internal sealed record ToolCall(KafkaTool Tool, params IReadOnlyList<string> Arg
         [ByBroker, broker, "--alter", "--entity-type", "topics", $"--entity-name={topic}", "--add-config", $"min.insync.replicas={value}"]);
 
     public static ToolCall Unregister(string broker, int id) =>
-        new(KafkaTool.Cluster, "unregister", ByBroker, broker, "--id", $"{id}");
+        new(KafkaTool.Registrations, "unregister", ByBroker, broker, "--id", $"{id}");
 
     public static ToolCall MakeDynamic(string controller) =>
         new(KafkaTool.Features, ByController, controller, "upgrade", "--feature", "kraft.version=1");
@@ -66,7 +66,7 @@ internal sealed record KafkaTool(string Script, string LoginOption, params IRead
 
     public static KafkaTool Configs { get; } = new("kafka-configs.sh", CommandConfig, $"{Tools}.ConfigCommand", "kafka.admin.ConfigCommand");
 
-    public static KafkaTool Cluster { get; } = new("kafka-cluster.sh", "--config", $"{Tools}.ClusterTool", "kafka.tools.ClusterTool");
+    public static KafkaTool Registrations { get; } = new("kafka-cluster.sh", "--config", $"{Tools}.ClusterTool", "kafka.tools.ClusterTool");
 
     public static KafkaTool Features { get; } = new("kafka-features.sh", CommandConfig, $"{Tools}.FeatureCommand");
 

@@ -67,7 +67,9 @@ internal sealed class Sentences(NotableChange story)
 
     private string OfRequest(FaultRequested requested)
     {
-        var what = $"{StepWords.Of(requested.Fault)} {string.Join(", ", requested.Nodes)} ({Printable.Line(requested.Because)})";
+        var nodes = string.Join(", ", requested.Nodes);
+        var because = requested.Fault.ChangesMembers() ? "" : $" ({Printable.Line(requested.Because)})";
+        var what = $"{StepWords.Of(requested.Fault)} {nodes}{because}";
         return requested.Step < 0 ? $"undo: {what}" : $"step {requested.Step + 1} of {story.Steps.Steps.Count}: {what}";
     }
 

@@ -49,5 +49,5 @@ internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> R
     public (TimeSpan Before, TimeSpan After)? Writes { get; init; }
 
     /// <summary>The same in a sentence; empty where nothing was measured.</summary>
-    public string WritesTold => Writes is { } writes ? $"Half of all writes took up to {FindingText.Milliseconds(writes.Before)} before the {(IsOfMove ? "move" : "upgrade")}, and {FindingText.Milliseconds(writes.After)} after it." : "";
+    public string WritesTold => Writes is { } writes ? $"Half of all writes took up to {FindingText.Milliseconds(writes.Before)} before the upgrade, and {FindingText.Milliseconds(writes.After)} after it." : "";
 }

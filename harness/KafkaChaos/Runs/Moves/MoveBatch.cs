@@ -30,6 +30,9 @@ internal sealed class MoveBatch
         }
     }
 
+    /// <summary>Today's layout with the nodes that join it.</summary>
+    private Topology Both => _request.Today with { Nodes = [.. new MovedNodes(_request.Today, _request.Wanted).All] };
+
     /// <param name="today">The cluster as it runs.</param>
     /// <param name="wanted">The same in another layout.</param>
     /// <param name="method">How ZooKeeper's voters are changed.</param>
@@ -38,9 +41,16 @@ internal sealed class MoveBatch
     public static MoveRehearsal Of(Layout today, Layout wanted, VoterMethod method, Func<Topology, bool> hasRoom)
     {
         var whole = new MoveBatch(today, wanted, new(today.Read(), wanted.Read()) { Method = method }, []);
-        var both = whole._request.Today with { Nodes = [.. new MovedNodes(whole._request.Today, whole._request.Wanted).All] };
-        var fits = hasRoom(both) && both.Topics.Sum(topic => topic.Partitions) <= Rate;
-        return (fits ? whole : whole.OnSmallerCopies()).Rehearsal();
+        var hasFewPartitions = whole.Both.Topics.Sum(topic => topic.Partitions) <= Rate;
+        if (hasFewPartitions && hasRoom(whole.Both))
+        {
+            return whole.Rehearsal();
+        }
+
+        // Without fewer or smaller nodes, a copy would make no room.
+        var copy = whole.OnSmallerCopies();
+        var savesRoom = hasRoom(copy.Both) || copy.Both.Nodes.Count < whole.Both.Nodes.Count;
+        return (hasFewPartitions && !savesRoom ? whole : copy).Rehearsal();
     }
 
     private MoveBatch OnSmallerCopies()

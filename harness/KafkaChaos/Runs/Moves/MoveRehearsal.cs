@@ -22,7 +22,7 @@ internal sealed record MoveRehearsal(
             var withLoss = lossy?.LostZone is null ? null : runs.TimesOf(Items[1].Name, lossy.First, lossy.Last);
             return new UpgradeRow(row.Title, null, runs.TimesOf(Items[0].Name, row.First, row.Last), withLoss) { LostZone = lossy?.LostZone };
         });
-        return new UpgradeTable(HeadlineOf(runs.Told), [.. rows], runs.Told) { IsOfMove = true, Writes = runs.WritesOf(Items[0].Name) };
+        return new UpgradeTable(HeadlineOf(runs.Told), [.. rows], runs.Told) { IsOfMove = true };
     }
 
     internal string HeadlineOf(IReadOnlyList<UpgradeRun> runs)

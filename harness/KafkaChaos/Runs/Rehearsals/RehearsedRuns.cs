@@ -5,27 +5,27 @@ using KafkaChaos.Reports;
 namespace KafkaChaos.Runs;
 
 /// <summary>What the runs of a rehearsal measured. Only some of them may have been asked for.</summary>
-internal sealed class RehearsedRuns
+/// <param name="runs">Those that have a history, by name.</param>
+internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> runs)
 {
-    private readonly Dictionary<string, RecordedRun> _runs = [];
     private readonly Dictionary<string, PageData> _data = [];
 
     /// <summary>Each run in a line, in their order.</summary>
-    public List<UpgradeRun> Told { get; } = [];
+    public List<UpgradeRun> Told { get; private init; } = [];
 
     public static async Task<RehearsedRuns> ReadAsync(BatchResult result, CancellationToken token)
     {
-        var runs = new RehearsedRuns();
+        var runs = new Dictionary<string, RecordedRun>();
         foreach (var entry in result.Entries)
         {
-            runs.Told.Add(new UpgradeRun(entry.Name, entry.Outcome, LostIn(entry), entry.Report));
             if (entry.Decisive?.Judgement?.Folder is { } folder)
             {
-                runs._runs[entry.Name] = await RecordedRun.ReadAsync(folder, token);
+                runs[entry.Name] = await RecordedRun.ReadAsync(folder, token);
             }
         }
 
-        return runs;
+        var told = result.Entries.Select(entry => new UpgradeRun(entry.Name, entry.Outcome, LostIn(entry), entry.Report));
+        return new(runs) { Told = [.. told] };
     }
 
     /// <summary>What some steps of a run took; null if it did not come so far.</summary>
@@ -34,7 +34,7 @@ internal sealed class RehearsedRuns
     /// <param name="lastStep">Its index.</param>
     public StageTimes? TimesOf(string name, int firstStep, int lastStep)
     {
-        if (_runs.GetValueOrDefault(name) is not { } run
+        if (runs.GetValueOrDefault(name) is not { } run
             || run.History.Of<FaultRequested>().FirstOrDefault(request => request.Step == firstStep)?.At is not { } began
             || run.History.Of<FaultApplied>().LastOrDefault(applied => applied.Step == lastStep)?.At is not { } to)
         {
@@ -46,16 +46,20 @@ internal sealed class RehearsedRuns
             _data[name] = data = RunData.Of(Trials.Prepare(run.Scenario, run.History).Trial, int.MaxValue);
         }
 
+        // A pause belongs to the stage in which it began. It is counted from the last acknowledgment, a little earlier.
+        var lead = (2 * run.Scenario.Load?.IntervalOn(run.Scenario.Topology)) ?? TimeSpan.Zero;
+        var next = run.History.Of<FaultRequested>().FirstOrDefault(request => request.Step > lastStep)?.At;
         var pauses = from partition in data.Partitions
                      from pause in partition.Stalled
-                     where pause.From < to.TotalMilliseconds && pause.To > began.TotalMilliseconds
+                     let since = TimeSpan.FromMilliseconds(pause.From) + lead
+                     where since >= began && !(since >= next)
                      select pause.To - pause.From;
         return new StageTimes(to - began, TimeSpan.FromMilliseconds(pauses.DefaultIfEmpty().Max()));
     }
 
     /// <summary>How long half of a run's writes took before its first step and after its last; null if it broke off.</summary>
     public (TimeSpan Before, TimeSpan After)? WritesOf(string name) =>
-        _runs.GetValueOrDefault(name) is { } run ? WritesOf(run.History) : null;
+        runs.GetValueOrDefault(name) is { } run ? WritesOf(run.History) : null;
 
     private static long? LostIn(BatchEntry entry) => (entry.Runs is [.., { Judgement: { } judgement }] ? judgement.Findings : []).Where(finding => finding.Property == "lost").SelectMany(finding => finding.Figures).Where(figure => figure.Name == "lost").Select(figure => (long?)figure.Value).FirstOrDefault();
 

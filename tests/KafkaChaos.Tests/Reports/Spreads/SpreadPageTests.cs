@@ -100,6 +100,18 @@ public sealed class SpreadPageTests
     public void NoLostRecord_WhereThePlanAllowsSome_ComesWithAWarning(string layout, string expected) =>
         Assert.That(SpreadWords.Risk(Column(layout, lost: 0)), Is.EqualTo(expected));
 
+    [Test]
+    public void Page_WhereOneLayoutStoppedAndAnotherDidNot_EndsWithTheMoveBetweenThem()
+    {
+        IReadOnlyList<SpreadColumn> columns = [Column(Layouts[0], lost: 812), WithWest(west => west)];
+
+        var html = SpreadPage.Of(columns, "runs", 1_000_000);
+
+        Assert.That(html, Does.Contain($"run move --topology {Layouts[0]} --move-to {Layouts[2]}"));
+        Assert.That(SpreadMove.Command([columns[1]]), Is.Null);
+        Assert.That(SpreadMove.Command([columns[0]]), Does.EndWith("--move-to wanted.yaml"));
+    }
+
     private static SpreadColumn WithWest(Func<SpreadSite, SpreadSite> change)
     {
         var column = Column(Layouts[2], lost: 0);

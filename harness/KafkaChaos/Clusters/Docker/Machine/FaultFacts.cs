@@ -28,7 +28,7 @@ internal static class FaultFacts
     // An undo needs what its fault needs.
     private static IEnumerable<(string Name, Fault Fault, FaultOptions? Options)> Kinds()
     {
-        foreach (var kind in FaultKind.All.Where(kind => !kind.IsUndo && kind.Fault != Fault.Slow && !kind.Fault.ChangesMembers()))
+        foreach (var kind in FaultKind.All.Where(kind => !kind.IsUndo && kind.Fault != Fault.Slow))
         {
             yield return (kind.Key, kind.Fault, null);
         }

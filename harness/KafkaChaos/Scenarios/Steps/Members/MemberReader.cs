@@ -11,6 +11,8 @@ internal class MemberReader(Fault fault, params IReadOnlyList<Field> own) : Faul
     {
         if (section.Reading is not { Places.Complete: true, Steps.Members: { } members })
         {
+            // Without the nodes, only the form of the target can be checked.
+            _ = ExactlyOneOf.Count > 0 ? Where.Of(section) : null;
             return null;
         }
 
@@ -27,6 +29,7 @@ internal class MemberReader(Fault fault, params IReadOnlyList<Field> own) : Faul
     {
         if (target is not Target.Nodes { Names: var nodes })
         {
+            CheckOptions(section);
             return null;
         }
 
@@ -44,6 +47,9 @@ internal class MemberReader(Fault fault, params IReadOnlyList<Field> own) : Faul
 
     /// <summary>Reads the options; with defaults in place of what is wrong and reported.</summary>
     protected virtual FaultOptions? OptionsOf(Section section, IReadOnlyList<string> nodes) => null;
+
+    /// <summary>Reports what is wrong with the options of a step whose nodes are unknown.</summary>
+    protected virtual void CheckOptions(Section section) => OptionsOf(section, []);
 
     /// <returns>Null if the target is wrong and reported.</returns>
     protected virtual IReadOnlyList<string>? NodesOf(Section section, MemberOrder members) =>

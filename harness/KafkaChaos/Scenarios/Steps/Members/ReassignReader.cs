@@ -44,6 +44,9 @@ internal sealed class ReassignReader() : MemberReader(Fault.Reassign, Topics, Th
         return new FaultOptions.Reassignment(layouts, throttle, section.Get(Wait)?.Value ?? true);
     }
 
+    protected override void CheckOptions(Section section) =>
+        _ = (section.Get(Topics), section.Get(Throttle), section.Get(Wait));
+
     internal override IEnumerable<(string Key, string Value)> Write(FaultOptions options)
     {
         var how = (FaultOptions.Reassignment)options;

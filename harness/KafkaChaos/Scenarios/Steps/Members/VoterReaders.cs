@@ -45,6 +45,8 @@ internal sealed class AddVoterReader() : MemberReader(Fault.AddVoter, InPlaceOf,
         Narrowed(section, Fault.RemoveVoter, () => section.Get(InPlaceOf)?.Value) ?? [],
         AtOnce: section.Get(Rolling)?.Value == false);
 
+    protected override void CheckOptions(Section section) => _ = (section.Get(InPlaceOf), section.Get(Rolling));
+
     internal override IEnumerable<(string Key, string Value)> Write(FaultOptions options)
     {
         var voters = (FaultOptions.NewVoters)options;

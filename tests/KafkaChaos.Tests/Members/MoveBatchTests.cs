@@ -1,0 +1,106 @@
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+using KafkaChaos.Reports;
+using KafkaChaos.Runs;
+using KafkaChaos.Scenarios;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Members;
+
+/// <summary>What the rehearsal of a move makes of two layouts, and what it says of its runs.</summary>
+internal sealed class MoveBatchTests
+{
+    private const string Today = "six-servers-in-a-and-b";
+    private const string Wanted = "seven-servers-with-a-tiebreaker";
+
+    [TestCase("", "AddBroker Reassign RemoveBroker AnnounceVoters AddVoter AddVoter RemoveVoter RemoveVoter")]
+    [TestCase(
+        "-kraft",
+        "MakeDynamic AddBroker Reassign RemoveBroker AnnounceVoters AddVoter AddVoter RemoveVoter RemoveVoter")]
+    public void WholeWay_ToTwoSitesAndATiebreaker_TakesEachStageAndThenLosesEachSite(string mode, string stages)
+    {
+        var steps = Of(BuiltIn(Today + mode), BuiltIn(Wanted + mode)).Items[0].Read.Required.Steps;
+
+        var faults = string.Join(' ', steps.Select(step => step.Fault));
+
+        Assert.That(faults, Is.EqualTo($"{stages} PowerOff PowerOn PowerOff PowerOn PowerOff PowerOn"));
+    }
+
+    [Test]
+    public void WayWithLosses_InTheReassignment_LosesAZoneWhileReplicasAreCopied()
+    {
+        var steps = Of(BuiltIn(Today), BuiltIn(Wanted)).Items[1].Read.Required.Steps;
+
+        var stage = steps.SkipWhile(step => step.Fault != Fault.Reassign).Take(4)
+            .Select(step => (step.Fault, (step.Options as FaultOptions.Reassignment)?.Waits));
+
+        (Fault, bool?)[] expected = [(Fault.Reassign, false), (Fault.Kill, null), (Fault.Start, null), (Fault.Reassign, true)];
+        Assert.That(stage, Is.EqualTo(expected));
+    }
+
+    [Test]
+    public void Rehearsal_WithoutRoomOnTheMachine_RunsSmallerCopiesAndSaysSo()
+    {
+        var today = Own("a: { zookeeper: 3, kafka: 9 }, b: { kafka: 9 }", partitions: 900);
+        var wanted = Own("a: { zookeeper: 1, kafka: 6 }, c: { zookeeper: 1, kafka: 6 }, d: { zookeeper: 1, kafka: 6 }", 900);
+
+        var scenario = MoveBatch.Of(today, wanted, VoterMethod.Restart, hasRoom: _ => false).Items[0].Read.Required;
+
+        Assert.That(scenario.Topology.Brokers.Count(), Is.LessThan(18));
+        Assert.That(scenario.Topology.Brokers.Select(broker => broker.Zone).Distinct().Count(), Is.EqualTo(4));
+        Assert.That(scenario.NotChecked, Has.Some.Contains("smaller copies"));
+    }
+
+    [Test]
+    public void Rehearsal_ToTheSameLayout_IsRefused() => Assert.That(
+        () => Of(BuiltIn(Today), BuiltIn(Today)),
+        Throws.InstanceOf<ScenarioException>().With.Message.Contains("nothing to rehearse"));
+
+    [TestCase(BatchOutcome.Passed, BatchOutcome.Passed, "The cluster can move", "a power loss of each site")]
+    [TestCase(BatchOutcome.Passed, BatchOutcome.NotRun, "This doesn't tell", "each-stage did not run")]
+    [TestCase(BatchOutcome.Inconclusive, BatchOutcome.Passed, "This doesn't tell", "whole-way is inconclusive")]
+    [TestCase(BatchOutcome.Passed, BatchOutcome.Damaged, "The move from", "is not safe")]
+    [TestCase(BatchOutcome.Failed, BatchOutcome.NotRun, "The move from", "is not safe: whole-way failed")]
+    public async Task Headline_UnlessBothRunsPassed_PromisesNothing(
+        BatchOutcome whole, BatchOutcome lossy, string start, string part)
+    {
+        var headline = await HeadlineAsync(Wanted, whole, lossy);
+
+        Assert.That(headline, Does.StartWith(start).And.Contain(part));
+    }
+
+    [Test]
+    public async Task Headline_OfALayoutWithoutATiebreaker_NamesTheSiteThatItCannotLose()
+    {
+        var headline = await HeadlineAsync("six-servers-in-a-and-c", BatchOutcome.Passed, BatchOutcome.Passed);
+
+        Assert.That(headline, Does.Contain("It still can't lose site east").And.Not.Contain("each site"));
+    }
+
+    private static Layout BuiltIn(string name) =>
+        Layout.Read(Path.Combine(Repository.Root, "scenarios", "topologies", $"{name}.yaml"), out _)!;
+
+    private static async Task<string> HeadlineAsync(string wanted, params BatchOutcome[] outcomes)
+    {
+        var rehearsal = Of(BuiltIn(Today), BuiltIn(wanted));
+        var summary = new RunSummary("Ended.", null, null);
+        var entries = rehearsal.Items.Zip(
+            outcomes, (item, outcome) => new BatchEntry(item.Name, [new BatchRun(1, outcome, summary, TimeSpan.Zero, null)]));
+        var result = new BatchResult(MoveBatch.Name, DateTimeOffset.UnixEpoch, TimeSpan.Zero, [.. entries], true);
+        return (await rehearsal.ReadAsync(result, CancellationToken.None)).Headline;
+    }
+
+    private static MoveRehearsal Of(Layout today, Layout wanted) =>
+        MoveBatch.Of(today, wanted, VoterMethod.Restart, hasRoom: _ => true);
+
+    private static Layout Own(string zones, int partitions)
+    {
+        var text = $$"""
+            zones: { {{zones}} }
+            zookeeper: { version: 3.9.4 }
+            kafka: { version: 3.9.2, metadata: zookeeper }
+            topics: { events: { partitions: {{partitions}}, replication: 3, min.insync.replicas: 2 } }
+            """;
+        return new("mine", null, (YamlMap)YamlDocument.Parse(text, "mine.yaml", new Problems())!);
+    }
+}

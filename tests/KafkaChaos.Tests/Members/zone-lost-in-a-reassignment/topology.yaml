@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../schema/topology.schema.json
+# Zones d and e start only when a step adds their nodes.
+zones:
+  a: { zookeeper: 1, kafka: 1 }
+  b: { zookeeper: 1, kafka: 1 }
+  c: { zookeeper: 1, kafka: 1 }
+  d: { zookeeper: 1, kafka: 1 }
+  e: { zookeeper: 1 }
+spare: [d, e]
+zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
+kafka:
+  version: 3.9.2
+  metadata: zookeeper
+  settings: { zookeeper.session.timeout.ms: 10000 }
+topics:
+  orders: { partitions: 6, replication: 3, min.insync.replicas: 2 }
