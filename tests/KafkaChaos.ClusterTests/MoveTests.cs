@@ -21,7 +21,10 @@ internal sealed class MoveTests : ClusterTest
     // It moves every topic, as a team does that lists them just before.
     private const string Drain = """
         set -e
-        tool() { class=$1; shift; java -cp '/opt/kafka/libs/*' "org.apache.kafka.tools.$class" --bootstrap-server "$(hostname -i):9092" "$@"; }
+        tool() {
+          class=$1; shift
+          java -cp '/opt/kafka/libs/*' "org.apache.kafka.tools.$class" --bootstrap-server "$(hostname -i):9092" "$@"
+        }
         reassign() { tool reassign.ReassignPartitionsCommand "$@"; }
         topics=$(tool TopicCommand --list | sed 's/.*/{"topic":"&"}/' | paste -sd,)
         echo "{\"version\":1,\"topics\":[$topics]}" >/tmp/topics.json
@@ -59,16 +62,17 @@ internal sealed class MoveTests : ClusterTest
     public async Task Watch_WhileABrokerIsReplaced_PassesAndNamesTheChanges(string kafka, string voters)
     {
         var topology = Scenario($$"""
-            zones: { a: { {{voters}}: 1, kafka: 1 }, b: { kafka: 1 }, c: { kafka: 1 }, d: { kafka: 1 } }
+            zones: { a: { kafka: 1 }, b: { kafka: 1 }, c: { kafka: 1 }, d: { kafka: 1 }, e: { {{voters}}: 1 } }
             spare: [d]
             {{(voters == "zookeeper" ? "zookeeper: { version: 3.9.4 }" : "")}}
             kafka: { {{kafka}}, settings: { default.replication.factor: 3, min.insync.replicas: 2 } }
             topics: { invoices: { partitions: 4, replication: 3, min.insync.replicas: 2 } }
             """);
-        Fault[] faults = [Fault.MakeDynamic, Fault.AddBroker, Fault.RemoveBroker];
+        Fault[] faults = [Fault.AddBroker, Fault.RemoveBroker];
         await using var cluster = await TestCluster.StartAsync(topology, faults, new TestClusterOptions { Runs = Runs });
         var description = Path.Combine(Runs, "staging.yaml");
-        await File.WriteAllTextAsync(description, $"cluster: {{ bootstrap: [{cluster.Bootstrap.Replace(",", ", ", StringComparison.Ordinal)}] }}");
+        var brokers = cluster.Bootstrap.Replace(",", ", ", StringComparison.Ordinal);
+        await File.WriteAllTextAsync(description, $"cluster: {{ bootstrap: [{brokers}] }}");
         using var tool = ToolProcess.Start("watch", description, "--runs", Path.Combine(Runs, "watched"));
         await tool.PrintedAsync("change the cluster now");
 

@@ -41,8 +41,15 @@ internal sealed record Property(string Name, string Meaning, IChecker Checker, s
         new("quorum", "The quorum survived or was lost, as expected.", new Quorum(), "quorum"),
         new("quorum-windows", "The quorum never took longer to accept a write than an election may take.", new QuorumWindows()),
         new("quorum-leadership", "No two quorum members led in the same epoch.", new QuorumLeadership()),
-        new(SplitBrain.Property, "New voters joined the quorum, and formed no second one.", new SplitBrain(), SplitBrain.Property),
-        new(Rebuild.Property, "How long writes stopped until a lost quorum was rebuilt, and what metadata it lacked.", new Rebuild()),
+        new(
+            SplitBrain.Property,
+            "New voters joined the quorum, and formed no second one.",
+            new SplitBrain(),
+            SplitBrain.Property),
+        new(
+            Rebuild.Property,
+            "How long writes stopped until a lost quorum was rebuilt, and what metadata it lacked.",
+            new Rebuild()),
         new(ElectionCount.Property, "The quorum had no more elections than expected.", new ElectionCount(), "elections-at-most"),
         new(StaleLeader.Property, "A deposed quorum leader soon stopped claiming to lead.", new StaleLeader(), "stale-leader-at-most"),
         new("znode-loss", "No acknowledged write to ZooKeeper was lost.", new ZnodeLoss()),

@@ -17,14 +17,16 @@ internal sealed class ReplicaHistory(History history)
     /// <summary>The partitions whose replicas changed.</summary>
     public IEnumerable<(string Topic, int Partition)> Reassigned =>
         from partition in _assignments
-        where partition.Value.Exists(assignment => !assignment.Replicas.Order().SequenceEqual(partition.Value[0].Replicas.Order()))
+        where partition.Value.Exists(assignment =>
+            !assignment.Replicas.Order().SequenceEqual(partition.Value[0].Replicas.Order()))
         select partition.Key;
 
     /// <summary>The last assignment that was seen; null if none was.</summary>
     public IReadOnlyList<int>? Last(string topic, int partition) =>
         _assignments.GetValueOrDefault((topic, partition))?[^1].Replicas;
 
-    /// <summary>The replicas that a partition could count on. One that is still being copied for the first time is none yet.</summary>
+    /// <summary>The replicas that a partition could count on.</summary>
+    /// <remarks>One that is still being copied for the first time is none yet.</remarks>
     /// <returns>Null if no assignment was seen.</returns>
     public IReadOnlyList<int>? At(string topic, int partition, TimeSpan at)
     {

@@ -30,7 +30,8 @@ public static class Trials
     // Each place of the metadata has its own limits; of a run that saw several, the longest hold.
     private static (Expectations Expect, IReadOnlyList<string> Derivations, List<Bounds> Bounds) Expected(Scenario scenario, MetadataModes modes, History history, ClusterSettings settings)
     {
-        var (outages, replicas) = (RecordedOutages.Of(scenario, modes, history), new ReplicaHistory(history).AllAt(TimeSpan.MaxValue));
+        var outages = RecordedOutages.Of(scenario, modes, history);
+        var replicas = new ReplicaHistory(history).AllAt(TimeSpan.MaxValue);
         var parts = modes.All.Select(mode => Planner.FillWithStalls(
             scenario.Expect,
             scenario with { Topology = mode.Topology },

@@ -51,7 +51,10 @@ internal sealed record VersionRule(NodeKind Software, string What, string Source
         NodeKind.Kafka, "a static quorum of controllers can be made dynamic", "KIP-853, KAFKA-16538", new Version(4, 1, 0));
 
     public static VersionRule QuorumStateWithoutVoters { get; } = new(
-        NodeKind.Kafka, "a controller starts with other voters than its file quorum-state names", "KAFKA-16207", new Version(3, 8, 0));
+        NodeKind.Kafka,
+        "a controller starts with other voters than its file quorum-state names",
+        "KAFKA-16207",
+        new Version(3, 8, 0));
 
     public static VersionRule Reconfig { get; } = new(
         NodeKind.ZooKeeper, "reconfig changes the members, behind reconfigEnabled", "ZOOKEEPER-2014", new Version(3, 5, 3));

@@ -113,7 +113,8 @@ public sealed record Bounds(Bound QuorumElected, Bound LeadersElected, Bound Una
         bool HitsMember(Outage outage) => outage.IsPartial || outage.ChangesMembers || outage.Nodes.Any(members.Contains);
 
         bool HitsBroker(Outage outage) =>
-            outage.Muted || outage.CutsFollowers || (outage.ChangesMembers && brokers.Count > 0) || outage.Nodes.Any(brokers.Contains);
+            outage.Muted || outage.CutsFollowers || (outage.ChangesMembers && brokers.Count > 0)
+            || outage.Nodes.Any(brokers.Contains);
     }
 
     /// <summary>How long a quorum that survives a fault may take until a client writes through it again.</summary>

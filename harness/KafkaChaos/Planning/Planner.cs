@@ -77,7 +77,8 @@ public static class Planner
         var plans = outages
             .Select(outage => new PlannedOutage(
                 outage,
-                Predict(outage.Layout?.Topology ?? scenario.Topology, strictest, outage.Nodes, outage.Layout?.Replicas ?? replicas)))
+                Predict(
+                    outage.Layout?.Topology ?? scenario.Topology, strictest, outage.Nodes, outage.Layout?.Replicas ?? replicas)))
             .ToList();
         var bounds = Bounds.Of(scenario, settings, plans);
         var said = plans.SelectMany(plan => plan.Prediction.Because).Distinct().ToList();

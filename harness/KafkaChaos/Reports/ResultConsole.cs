@@ -19,7 +19,8 @@ public static class ResultConsole
     // What people ask of a cluster that survived: how long it took.
     private static readonly string[] Times =
     [
-        "restarts", Rebuild.Property, "quorum", "leaders", "availability", "recovery", TopicAvailability.Property, TopicOffsets.Property,
+        "restarts", Rebuild.Property, "quorum", "leaders", "availability", "recovery",
+        TopicAvailability.Property, TopicOffsets.Property,
         FalseHealth.Property, StaleLeader.Property, LockSafety.Property,
     ];
 

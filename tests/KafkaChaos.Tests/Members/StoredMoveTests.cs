@@ -117,7 +117,9 @@ internal sealed class StoredMoveTests
         var began = RebuildLoss.BeginOf(run.History, run.History.Of<QuorumRebuilt>().Single());
 
         var lagging = Changed(run, change =>
-            change is QuorumWrite { Session: null } write && write.At > began ? write with { Version = write.Version - 3 } : change);
+            change is QuorumWrite { Session: null } write && write.At > began
+                ? write with { Version = write.Version - 3 }
+                : change);
 
         Assert.That(RebuildLoss.Writes(lagging.History), Has.Count.EqualTo(before + 3));
     }

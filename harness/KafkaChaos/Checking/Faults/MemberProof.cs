@@ -16,7 +16,8 @@ internal static class MemberProof
         {
             // Newcomers that elect a leader of their own have done what the step made them do.
             Fault.AddVoter when SplitBrain.All(trial).Any(split => split.From <= applied.At) => null,
-            Fault.AddVoter when node is not { CanVote: true } || before is { CanVote: true } => $"{applied.Node} was not seen to get a vote",
+            Fault.AddVoter when node is not { CanVote: true } || before is { CanVote: true } =>
+                $"{applied.Node} was not seen to get a vote",
             Fault.RemoveVoter when node is { CanVote: true } => $"{applied.Node} was not seen to lose its vote",
             Fault.AddBroker when node is null || before is not null => $"{applied.Node} was not seen to join",
             Fault.RemoveBroker when node is not null => $"{applied.Node} was not seen to leave",

@@ -10,7 +10,8 @@ internal sealed class RecordedOutages(Scenario scenario, MetadataModes modes, Hi
     private readonly LossTracker _losses = new(modes);
     private readonly ReplicaHistory _replicas = new(history);
     private readonly List<FaultRequested> _undos = [.. history.Of<FaultRequested>().Where(request => request.Fault.IsUndo())];
-    private readonly List<FaultApplied> _changes = [.. history.Of<FaultApplied>().Where(applied => applied.Fault.ChangesMembers())];
+    private readonly List<FaultApplied> _changes =
+        [.. history.Of<FaultApplied>().Where(applied => applied.Fault.ChangesMembers())];
 
     /// <summary>In order of time.</summary>
     public static List<Outage> Of(Scenario scenario, MetadataModes modes, History history) =>
@@ -33,7 +34,8 @@ internal sealed class RecordedOutages(Scenario scenario, MetadataModes modes, Hi
         var muted = cutsKafka ? HasClientsInZones(scenario.Load) || !_losses.WritesDespiteCuts() : _losses.Mutes(request, lost);
         if (request.Fault.ChangesMembers())
         {
-            yield return new Outage(_losses.Down, request.At, EndOfChange(request) - request.At) { ChangesMembers = true, HandsOver = true };
+            var lasted = EndOfChange(request) - request.At;
+            yield return new Outage(_losses.Down, request.At, lasted) { ChangesMembers = true, HandsOver = true };
         }
         else if (lost.Count > 0 || muted || isPartial)
         {
@@ -47,7 +49,8 @@ internal sealed class RecordedOutages(Scenario scenario, MetadataModes modes, Hi
             };
         }
 
-        foreach (var outage in HoldupLimits.Of(request, lost.Count > 0, _losses, (modes.TopologyAt(request.At), scenario.Expect, history)))
+        var run = (modes.TopologyAt(request.At), scenario.Expect, history);
+        foreach (var outage in HoldupLimits.Of(request, lost.Count > 0, _losses, run))
         {
             yield return outage;
         }
@@ -73,14 +76,16 @@ internal sealed class RecordedOutages(Scenario scenario, MetadataModes modes, Hi
     private TimeSpan EndOfChange(FaultRequested request)
     {
         var goesOn = scenario.Steps.ElementAtOrDefault(request.Step)?.Options is FaultOptions.Reassignment { Waits: false };
-        var end = _changes.Find(change => goesOn ? change.Step > request.Step && change.Fault == request.Fault : change.Step == request.Step);
+        var end = _changes.Find(change =>
+            goesOn ? change.Step > request.Step && change.Fault == request.Fault : change.Step == request.Step);
         return end?.At ?? history.Latest;
     }
 
     private Outage WithLayout(Outage outage) =>
         outage with { Layout = (modes.TopologyAt(outage.Began), _replicas.AllAt(outage.Began)) };
 
-    private bool IsKafka(string node) => scenario.Topology.Nodes.Any(known => known.Name == node && known.Kind == NodeKind.Kafka);
+    private bool IsKafka(string node) =>
+        scenario.Topology.Nodes.Any(known => known.Name == node && known.Kind == NodeKind.Kafka);
 
     private static bool HasClientsInZones(Load? load) =>
         load is not null

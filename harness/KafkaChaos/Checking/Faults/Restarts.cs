@@ -69,7 +69,9 @@ internal sealed class Restarts : IChecker
         }
 
         var nobody = TopicOutage.All(trial.History).Count == 0 ? "Nobody" : "No write to KafkaChaos's own topic";
-        var restarted = absences.Where(absence => absence.Until is not null || !timeline.IsRetired(absence.Node, timeline.End)).ToList();
+        var restarted = absences
+            .Where(absence => absence.Until is not null || !timeline.IsRetired(absence.Node, timeline.End))
+            .ToList();
         var harmless = restarted.Count == 0
             ? $"No broker was restarted.{others}"
             : $"{Told(restarted)} {nobody} had to wait for one to come back.{Cause(longest, restarted)}{others}";
@@ -106,7 +108,8 @@ internal sealed class Restarts : IChecker
 
     private static Reason Why(Timeline timeline, Shortage wait)
     {
-        var (all, names) = (timeline.ReplicasAt(wait.Partition, wait.Pause.From)!.Count, wait.Lacking.Select(timeline.NameOf).ToList());
+        var all = timeline.ReplicasAt(wait.Partition, wait.Pause.From)!.Count;
+        var names = wait.Lacking.Select(timeline.NameOf).ToList();
         var rule = $"and acks=all needs {wait.Needed} of the {all} replicas of {wait.Partition} (min.insync.replicas)";
         return all - 1 < wait.Needed
             ? new($"{Names.And(names)} {(names.Count == 1 ? "was" : "were")} away, {rule}.", Remedies.AddSpareReplica)

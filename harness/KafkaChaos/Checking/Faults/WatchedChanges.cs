@@ -16,7 +16,8 @@ internal static class WatchedChanges
             .Select(timeline.NameOf)
             .ToList();
         var left = brokers.Select(broker => broker.Name).Where(broker => timeline.IsRetired(broker, timeline.End)).ToList();
-        var reassigned = timeline.Replicas.Reassigned.Count() + (trial.History.Of<TopicsWatched>().LastOrDefault()?.Reassigned ?? 0);
+        var reassigned = timeline.Replicas.Reassigned.Count()
+            + (trial.History.Of<TopicsWatched>().LastOrDefault()?.Reassigned ?? 0);
         var copying = timeline.Replicas.CopyingAt(timeline.End).Count();
         string?[] sentences =
         [

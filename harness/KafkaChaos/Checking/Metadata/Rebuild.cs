@@ -3,7 +3,8 @@ using static KafkaChaos.Checking.FindingText;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>Measures what the rebuild of a lost quorum cost. Lost records and late leaders are for other checks to judge.</summary>
+/// <summary>Measures what the rebuild of a lost quorum cost.</summary>
+/// <remarks>Lost records and late leaders are for other checks to judge.</remarks>
 internal sealed class Rebuild : IChecker
 {
     public const string Property = "rebuild";
@@ -21,8 +22,8 @@ internal sealed class Rebuild : IChecker
             var reason = RunCauses.Of(trial.History) ?? new(
                 "A quorum alone gives no partition enough replicas.",
                 "Add brokers and remove the lost ones, or give the step unclean or min.insync.replicas.");
-            return Found(verdict, Property, $"Writes did not return after the rebuild at {Seconds(began)}. {lacked}", [lost], evidence)
-                .For(reason);
+            var failure = $"Writes did not return after the rebuild at {Seconds(began)}. {lacked}";
+            return Found(verdict, Property, failure, [lost], evidence).For(reason);
         }
 
         var loss = Timeline.Of(trial).Strikes.LastOrDefault(strike => strike.Requested.At < began && !strike.FoundNoQuorum);
@@ -35,11 +36,14 @@ internal sealed class Rebuild : IChecker
     private static TimeSpan? WritesReturned(Trial trial, TimeSpan began)
     {
         var timeline = Timeline.Of(trial);
-        List<TimeSpan?> first = [trial.History.Of<QuorumWrite>().FirstOrDefault(write => write.Outcome == Outcome.Ok && write.At > began)?.At];
+        var accepted = trial.History.Of<QuorumWrite>().Where(write => write.Outcome == Outcome.Ok);
+        List<TimeSpan?> first = [accepted.FirstOrDefault(write => write.At > began)?.At];
         if (trial.Scenario.Load is { } load)
         {
-            var writers = timeline.Partitions.SelectMany(partition => PartitionWriter.Of(partition, load, Ledger.Of(trial.History)));
-            first.AddRange(writers.Select(writer => writer.Acknowledged(began, timeline.Ended).Cast<TimeSpan?>().FirstOrDefault()));
+            var writers = timeline.Partitions
+                .SelectMany(partition => PartitionWriter.Of(partition, load, Ledger.Of(trial.History)));
+            first.AddRange(writers.Select(writer =>
+                writer.Acknowledged(began, timeline.Ended).Cast<TimeSpan?>().FirstOrDefault()));
         }
 
         return first.Contains(null) ? null : first.Max();
@@ -49,7 +53,10 @@ internal sealed class Rebuild : IChecker
     {
         var znodes = ZnodeAgreement.ComparisonOf(trial)?.Lost.Count ?? 0;
         var lost = rebuilt.LostRecords ?? (RebuildLoss.Writes(trial.History).Count + znodes);
-        var what = rebuilt.LostRecords is null ? "of KafkaChaos's acknowledged writes to ZooKeeper" : "of the metadata log's committed records";
-        return (new("metadata lost", lost, "writes"), $"The voters that were left lacked {(lost == 0 ? "none" : Count(lost))} {what}.");
+        var what = rebuilt.LostRecords is null
+            ? "of KafkaChaos's acknowledged writes to ZooKeeper"
+            : "of the metadata log's committed records";
+        var amount = lost == 0 ? "none" : Count(lost);
+        return (new("metadata lost", lost, "writes"), $"The voters that were left lacked {amount} {what}.");
     }
 }

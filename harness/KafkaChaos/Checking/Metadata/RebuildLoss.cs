@@ -2,7 +2,8 @@ using KafkaChaos.Histories;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>What the voters of a rebuilt ensemble lacked. They were a minority, so the last writes may not have reached them.</summary>
+/// <summary>What the voters of a rebuilt ensemble lacked.</summary>
+/// <remarks>They were a minority, so the last writes may not have reached them.</remarks>
 internal static class RebuildLoss
 {
     /// <summary>The probe's acknowledged writes that were gone after a rebuild.</summary>

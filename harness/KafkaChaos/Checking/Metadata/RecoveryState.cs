@@ -77,7 +77,8 @@ internal sealed class RecoveryState
             else
             {
                 var text = $"{partition} has only replicas [{string.Join(", ", last.InSync)}] in sync";
-                Unrecovered.Add(new(text, last, _timeline.StatesAfter(partition, _undo).Any(state => _timeline.IsWhole(partition, state))));
+                var wasWhole = _timeline.StatesAfter(partition, _undo).Any(state => _timeline.IsWhole(partition, state));
+                Unrecovered.Add(new(text, last, wasWhole));
             }
         }
     }

@@ -28,7 +28,9 @@ internal sealed class SplitBrain : IChecker
         if (added.Count == 0)
         {
             var untested = Inconclusive(Property, "No voter was added, so none could form a second ensemble.");
-            return isExpected ? [untested.For(RunCauses.Of(trial.History) ?? new("No step added one.", "Add a step add-voter."))] : [];
+            return isExpected
+                ? [untested.For(RunCauses.Of(trial.History) ?? new("No step added one.", "Add a step add-voter."))]
+                : [];
         }
 
         var joined = $"{List(added.Select(applied => applied.Node))} joined the quorum";

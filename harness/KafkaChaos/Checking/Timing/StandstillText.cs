@@ -12,7 +12,8 @@ internal static class StandstillText
         var lost = found.QuorumLosses is [var first, ..] ? first.QuorumLost() : HeldQuorum.Of(trial).LostAt;
         var quorum = lost is { } at ? $"The quorum was lost at {FindingText.Seconds(at)}." : null;
         var topics = TopicText.Outages(TopicOutage.All(trial.History));
-        var sentences = new[] { SplitBrain.Headline(trial), quorum, OfProducers(trial), OfConsumers(trial), topics }.OfType<string>().ToList();
+        var sentences = new[] { SplitBrain.Headline(trial), quorum, OfProducers(trial), OfConsumers(trial), topics }
+            .OfType<string>().ToList();
         return sentences.Count == 0 ? null : string.Join(' ', sentences);
     }
 

@@ -28,7 +28,8 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
     /// <summary>Of ZooKeeper's super user, who may reconfigure. A run's ZooKeeper is open to its whole network anyway.</summary>
     public const string SuperPassword = "kafkachaos";
 
-    private const string SuperUserFlag = "-Dzookeeper.DigestAuthenticationProvider.superDigest=super:Q9NIvnc82YmepEcUU7JFKICC4lw=";
+    private const string SuperUserFlag =
+        "-Dzookeeper.DigestAuthenticationProvider.superDigest=super:Q9NIvnc82YmepEcUU7JFKICC4lw=";
 
     /// <summary>Where a container finds its files.</summary>
     public const string Folder = "/kafkachaos";

@@ -89,14 +89,25 @@ public sealed class ClusterNode : INode, ISandbox
     public string Group => ControlGroups.OfContainer(ZoneGroup, Container, _engine.SystemdDriver);
 
     /// <exception cref="EnvironmentException">The container is gone.</exception>
-    public async Task<ProcessState> StateAsync(CancellationToken token) => !WasStarted ? new ProcessState(false, false, 0, DateTimeOffset.MinValue, null)
-        : _engine.Presence.AwaySince is { } since ? new ProcessState(false, false, 0, DateTimeOffset.MinValue, since) { Sign = "its host has no power" }
-        : await Process.StateAsync(token) ?? throw new EnvironmentException(
-        $"The container of {Name} is gone.",
-        Container,
-        "the engine knows no container of that id",
-        "a container that only this run removes",
-        "find out who removes containers on this machine while a run goes on");
+    public async Task<ProcessState> StateAsync(CancellationToken token)
+    {
+        if (!WasStarted)
+        {
+            return new(false, false, 0, DateTimeOffset.MinValue, null);
+        }
+
+        if (_engine.Presence.AwaySince is { } since)
+        {
+            return new(false, false, 0, DateTimeOffset.MinValue, since) { Sign = "its host has no power" };
+        }
+
+        return await Process.StateAsync(token) ?? throw new EnvironmentException(
+            $"The container of {Name} is gone.",
+            Container,
+            "the engine knows no container of that id",
+            "a container that only this run removes",
+            "find out who removes containers on this machine while a run goes on");
+    }
 
     /// <summary>Waits for the end of the process; at once where it does not run.</summary>
     /// <returns>Its exit code.</returns>

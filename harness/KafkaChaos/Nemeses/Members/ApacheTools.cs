@@ -15,7 +15,8 @@ internal sealed record ToolResult(bool Succeeded, string Output)
     public string Gist => string.Join(
         " ",
         Output.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-            .Where(line => !line.StartsWith("at ", StringComparison.Ordinal) && !line.StartsWith("...", StringComparison.Ordinal))
+            .Where(line => !line.StartsWith("at ", StringComparison.Ordinal)
+                && !line.StartsWith("...", StringComparison.Ordinal))
             .TakeLast(MaxLines));
 }
 
@@ -57,12 +58,14 @@ internal sealed class ApacheTools(ICluster cluster)
 
     /// <summary>Writes a file beside a node. Each line is an argument, because the kernel limits the size of one.</summary>
     public static Task WriteAsync(INode node, string path, string text, CancellationToken cancellationToken) =>
-        node.ExecuteAsync(["sh", "-c", $"printf '%s\\n' \"$@\" >{path}", "sh", .. text.Split('\n')], Stream.Null, cancellationToken);
+        node.ExecuteAsync(
+            ["sh", "-c", $"printf '%s\\n' \"$@\" >{path}", "sh", .. text.Split('\n')], Stream.Null, cancellationToken);
 
     private static async Task<ToolResult> JavaAsync(
         INode node, string input, IEnumerable<string> arguments, CancellationToken cancellationToken)
     {
-        string[] java = ["java", "-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", .. node.ClassPath, .. node.ArchiveFlags];
+        string[] java =
+            ["java", "-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", .. node.ClassPath, .. node.ArchiveFlags];
         var script = $"{FirstToDie}; printf %s {NodeConfiguration.Quoted(input)} | \"$@\" 2>&1";
         using var output = new MemoryStream();
         try

@@ -92,7 +92,8 @@ internal sealed partial class KRaftVoters(MemberWork work) : IVoterChanges
         return work.UntilAsync(step, $"the leader to have the voters {string.Join(", ", wanted)}", async token =>
         {
             var answers = await Task.WhenAll(asked.Select(node => QuorumDescription.AskAsync(node.ControllerEndpoint, token)));
-            var seen = answers.OfType<QuorumDescription>().MaxBy(quorum => quorum.Epoch)?.Voters.Select(voter => voter.Id).Order();
+            var seen = answers.OfType<QuorumDescription>().MaxBy(quorum => quorum.Epoch)?.Voters
+                .Select(voter => voter.Id).Order();
             return new(seen?.SequenceEqual(wanted) == true, seen is null ? "nobody leads" : $"it has {string.Join(", ", seen)}");
         });
     }

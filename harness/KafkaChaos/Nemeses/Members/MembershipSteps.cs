@@ -26,7 +26,8 @@ internal sealed class MembershipSteps(MemberWork work)
     /// <exception cref="FaultException">The cluster refused it.</exception>
     /// <exception cref="WaitException">The cluster did not confirm it in time.</exception>
     /// <exception cref="StalledException">New voters formed an ensemble of their own.</exception>
-    public async Task ApplyAsync(int index, Fault fault, FaultOptions? options, IReadOnlyList<INode> nodes, CancellationToken token)
+    public async Task ApplyAsync(
+        int index, Fault fault, FaultOptions? options, IReadOnlyList<INode> nodes, CancellationToken token)
     {
         var (step, sent) = (new MemberStep(index, fault, token), work.Recorder.Now);
         var names = nodes.Select(node => node.Name).ToList();
@@ -46,7 +47,8 @@ internal sealed class MembershipSteps(MemberWork work)
         void Record(string proof)
         {
             var now = work.Recorder.Now;
-            names.ForEach(name => work.Recorder.Record(new FaultApplied(index, fault, name, sent, now, now, proof) { At = now }));
+            names.ForEach(name =>
+                work.Recorder.Record(new FaultApplied(index, fault, name, sent, now, now, proof) { At = now }));
         }
     }
 

@@ -55,7 +55,9 @@ internal sealed class Reassignments(MemberWork work)
 
     /// <summary>Lowers <c>min.insync.replicas</c> of every topic that has a higher one.</summary>
     public Task LowerMinInSyncAsync(MemberStep step, int value) =>
-        SetMinInSyncAsync(step, [.. _minInSync.Where(topic => topic.Value > value).Select(topic => (topic.Key, topic.Value, value))]);
+        SetMinInSyncAsync(
+            step,
+            [.. _minInSync.Where(topic => topic.Value > value).Select(topic => (topic.Key, topic.Value, value))]);
 
     /// <summary>Elects leaders. The tool fails if one partition can't have the one it asks for, which is no error here.</summary>
     /// <param name="step">Of which it is a part.</param>
@@ -87,7 +89,8 @@ internal sealed class Reassignments(MemberWork work)
         {
             var topics = await Task.WhenAll(layout.Topics.Select(topic => ReadAsync(topic, token)));
             var own = await Task.WhenAll(others.Select(topic => ReadAsync(topic, token)));
-            layout = layout with { Topics = topics, OwnTopics = [.. own.Where(topic => topic.Partitions > 0)], KnowsOwnTopics = true };
+            var existing = own.Where(topic => topic.Partitions > 0).ToList();
+            layout = layout with { Topics = topics, OwnTopics = existing, KnowsOwnTopics = true };
             return new(true, "");
         });
         return layout;
@@ -97,7 +100,8 @@ internal sealed class Reassignments(MemberWork work)
     {
         var assignment = await work.Metadata.AssignmentAsync(topic.Name, cancellationToken);
         List<IReadOnlyList<string>> rows =
-            [.. assignment.OrderBy(row => row.Key).Select(row => row.Value.Select(id => work.Cluster.Topology.Broker(id).Name).ToList())];
+            [.. assignment.OrderBy(row => row.Key)
+                .Select(row => row.Value.Select(id => work.Cluster.Topology.Broker(id).Name).ToList())];
         return topic with
         {
             Partitions = rows.Count,
@@ -130,10 +134,14 @@ internal sealed class Reassignments(MemberWork work)
         }
 
         await Wait.UntilAsync(
-            "the reassignment to complete", CopyTimeout, token => PollAsync(plan.Moves, Enumerable.SequenceEqual, token), step.Token);
+            "the reassignment to complete",
+            CopyTimeout,
+            token => PollAsync(plan.Moves, Enumerable.SequenceEqual, token),
+            step.Token);
         foreach (var topic in plan.After.Topics)
         {
-            work.Recorder.Record(new TopicLaidOut(topic.Name, _minInSync[topic.Name], topic.Placement) { At = work.Recorder.Now });
+            work.Recorder.Record(
+                new TopicLaidOut(topic.Name, _minInSync[topic.Name], topic.Placement) { At = work.Recorder.Now });
         }
 
         // The tool asks a broker, which hears of the end a moment later. Only then does it remove the throttle.
@@ -146,14 +154,18 @@ internal sealed class Reassignments(MemberWork work)
     }
 
     private async Task<Look> PollAsync(
-        IReadOnlyList<PartitionMove> moves, Func<IEnumerable<int>, IEnumerable<int>, bool> isThere, CancellationToken cancellationToken)
+        IReadOnlyList<PartitionMove> moves,
+        Func<IEnumerable<int>, IEnumerable<int>, bool> isThere,
+        CancellationToken cancellationToken)
     {
         foreach (var topic in moves.GroupBy(move => move.Topic))
         {
             var assignment = await work.Metadata.AssignmentAsync(topic.Key, cancellationToken);
-            if (topic.FirstOrDefault(move => !isThere(assignment[move.Partition], move.To.Select(broker => broker.Id))) is { } late)
+            var late = topic.FirstOrDefault(move => !isThere(assignment[move.Partition], move.To.Select(node => node.Id)));
+            if (late is not null)
             {
-                return new(false, $"{late.Topic}/{late.Partition} has the replicas {string.Join(", ", assignment[late.Partition])}");
+                var replicas = string.Join(", ", assignment[late.Partition]);
+                return new(false, $"{late.Topic}/{late.Partition} has the replicas {replicas}");
             }
         }
 

@@ -28,7 +28,8 @@ internal sealed class ZooKeeperVoters(MemberWork work) : IVoterChanges
         await work.QuorumWholeAsync(step);
     }
 
-    private async Task ReconfigAsync(MemberStep step, IReadOnlyList<INode> joining, IReadOnlyList<INode> leaving, List<INode> after)
+    private async Task ReconfigAsync(
+        MemberStep step, IReadOnlyList<INode> joining, IReadOnlyList<INode> leaving, List<INode> after)
     {
         await StartAsync(step, joining, ListOf([.. work.Voters, .. joining]));
         var request = MoveCommands.ReconfigRequest(
@@ -44,7 +45,8 @@ internal sealed class ZooKeeperVoters(MemberWork work) : IVoterChanges
         }
     }
 
-    private async Task RestartAsync(MemberStep step, IReadOnlyList<INode> joining, IReadOnlyList<INode> leaving, List<INode> after)
+    private async Task RestartAsync(
+        MemberStep step, IReadOnlyList<INode> joining, IReadOnlyList<INode> leaving, List<INode> after)
     {
         // Nobody follows a leader that is not in their list.
         foreach (var leader in (await LeadersAsync(leaving, step.Token)).Where(_ => joining.Count < 2))
@@ -81,7 +83,8 @@ internal sealed class ZooKeeperVoters(MemberWork work) : IVoterChanges
         await work.UntilAsync(step, "the newcomers to follow the ensemble's leader", async token =>
         {
             leaders = await LeadersAsync([.. work.Voters, .. joining], token);
-            return new(leaders.Count == 1 || (leaders.Count > 1 && work.Recorder.Now - began > SplitLasts), $"{leaders.Count} lead");
+            var isSplit = leaders.Count > 1 && work.Recorder.Now - began > SplitLasts;
+            return new(leaders.Count == 1 || isSplit, $"{leaders.Count} lead");
         });
         if (leaders.Count > 1)
         {
@@ -103,7 +106,8 @@ internal sealed class ZooKeeperVoters(MemberWork work) : IVoterChanges
                 // ZooKeeper 3.4 lists none. It has read them from its file, and serves.
                 if (listed is null || (listed.Count > 0 && !listed.SequenceEqual(wanted)))
                 {
-                    return new(false, $"{voter.Name} {(listed is null ? "doesn't serve" : $"has {string.Join(", ", listed)}")}{hint}");
+                    var seen = listed is null ? "doesn't serve" : $"has {string.Join(", ", listed)}";
+                    return new(false, $"{voter.Name} {seen}{hint}");
                 }
             }
 

@@ -115,7 +115,8 @@ internal sealed class MovePlanner
         var stated = _request.Wanted.Topics.Where(topic => topic.Placement is not null).Select(topic => topic.Name).ToHashSet();
         var changed = from topic in _replicas.After.Topics
                       let old = before[topic.Name]
-                      where stated.Contains(topic.Name) || (old.Replication, old.MinInsyncReplicas) != (topic.Replication, topic.MinInsyncReplicas)
+                      where stated.Contains(topic.Name)
+                          || (old.Replication, old.MinInsyncReplicas) != (topic.Replication, topic.MinInsyncReplicas)
                       select stated.Contains(topic.Name) ? topic : topic with { Placement = null };
         var options = new FaultOptions.Reassignment([.. changed], FaultOptions.Reassignment.UsualThrottle, Waits: true);
         return new(Fault.Reassign, [.. _nodes.Wanted.Where(node => node.IsBroker)], options);

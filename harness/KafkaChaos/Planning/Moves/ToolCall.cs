@@ -20,7 +20,10 @@ internal sealed record ToolCall(KafkaTool Tool, params IReadOnlyList<string> Arg
 
     public static ToolCall SetMinInSync(string broker, string topic, int value) => new(
         KafkaTool.Configs,
-        [ByBroker, broker, "--alter", "--entity-type", "topics", $"--entity-name={topic}", "--add-config", $"min.insync.replicas={value}"]);
+        [
+            ByBroker, broker, "--alter", "--entity-type", "topics", $"--entity-name={topic}",
+            "--add-config", $"min.insync.replicas={value}",
+        ]);
 
     public static ToolCall Unregister(string broker, int id) =>
         new(KafkaTool.Registrations, "unregister", ByBroker, broker, "--id", $"{id}");
@@ -46,7 +49,8 @@ internal sealed record ToolCall(KafkaTool Tool, params IReadOnlyList<string> Arg
 
     /// <summary>As a line of a shell.</summary>
     public override string ToString() =>
-        string.Join(' ', Arguments.Select(word => word.StartsWith('$') ? $"\"{word}\"" : FilledCommand.Quoted(word)).Prepend(Tool.Script));
+        string.Join(
+            ' ', Arguments.Select(word => word.StartsWith('$') ? $"\"{word}\"" : FilledCommand.Quoted(word)).Prepend(Tool.Script));
 }
 
 /// <summary>A script in Kafka's folder <c>bin</c>.</summary>
@@ -59,16 +63,22 @@ internal sealed record KafkaTool(string Script, string LoginOption, params IRead
     private const string CommandConfig = "--command-config";
 
     public static KafkaTool Reassign { get; } = new(
-        "kafka-reassign-partitions.sh", CommandConfig, $"{Tools}.reassign.ReassignPartitionsCommand", "kafka.admin.ReassignPartitionsCommand");
+        "kafka-reassign-partitions.sh",
+        CommandConfig,
+        $"{Tools}.reassign.ReassignPartitionsCommand",
+        "kafka.admin.ReassignPartitionsCommand");
 
     public static KafkaTool LeaderElection { get; } = new(
         "kafka-leader-election.sh", "--admin.config", $"{Tools}.LeaderElectionCommand", "kafka.admin.LeaderElectionCommand");
 
-    public static KafkaTool Configs { get; } = new("kafka-configs.sh", CommandConfig, $"{Tools}.ConfigCommand", "kafka.admin.ConfigCommand");
+    public static KafkaTool Configs { get; } =
+        new("kafka-configs.sh", CommandConfig, $"{Tools}.ConfigCommand", "kafka.admin.ConfigCommand");
 
-    public static KafkaTool Registrations { get; } = new("kafka-cluster.sh", "--config", $"{Tools}.ClusterTool", "kafka.tools.ClusterTool");
+    public static KafkaTool Registrations { get; } =
+        new("kafka-cluster.sh", "--config", $"{Tools}.ClusterTool", "kafka.tools.ClusterTool");
 
     public static KafkaTool Features { get; } = new("kafka-features.sh", CommandConfig, $"{Tools}.FeatureCommand");
 
-    public static KafkaTool MetadataQuorum { get; } = new("kafka-metadata-quorum.sh", CommandConfig, $"{Tools}.MetadataQuorumCommand");
+    public static KafkaTool MetadataQuorum { get; } =
+        new("kafka-metadata-quorum.sh", CommandConfig, $"{Tools}.MetadataQuorumCommand");
 }

@@ -67,7 +67,8 @@ internal sealed class ZooKeeperStages(IReadOnlyList<Node> observers)
         Instruction verify = new(
             $"The participants must be {Planning.Names.And(change.After.Select(voter => $"server.{IdOf(voter)}"))}:",
             $"zkCli.sh -server {Address(asked, ClientPort)} config");
-        Instruction rollback = new("Start a voter again that you have stopped, and then:", Reconfig(asked, change.Leaves, change.Joins));
+        Instruction rollback =
+            new("Start a voter again that you have stopped, and then:", Reconfig(asked, change.Leaves, change.Joins));
         Instruction[] stop = change.Leaves is { } leaves ? [VoterTitle.Stop(leaves)] : [];
         return new(VoterTitle.Of(change), steps, [verify, .. stop], [rollback]);
     }

@@ -168,7 +168,8 @@ internal sealed class TopicWatch : IDisposable
     {
         var last = _offsets.LastRound;
         var unverified = last is { IsFinal: true } ? last.Unverified : [.. _partitions.Select(partition => partition.Name)];
-        var reassigned = _partitions.Count(partition => !partition.Replicas.Order().SequenceEqual(_firstReplicas[partition.Key].Order()));
+        var reassigned = _partitions.Count(partition =>
+            !partition.Replicas.Order().SequenceEqual(_firstReplicas[partition.Key].Order()));
         return new TopicsWatched(
             Topics().Count(),
             _partitions.Count,

@@ -33,7 +33,8 @@ public sealed record MemberStatus(MemberMode Mode, long? Epoch)
         }
 
         var ids = from line in answer.Split('\n')
-                  where line.StartsWith(Server, StringComparison.Ordinal) && line.Contains(":participant", StringComparison.Ordinal)
+                  where line.StartsWith(Server, StringComparison.Ordinal)
+                      && line.Contains(":participant", StringComparison.Ordinal)
                   select int.Parse(line.Split('=')[0].AsSpan(Server.Length), CultureInfo.InvariantCulture);
         return [.. ids.Order()];
     }

@@ -57,7 +57,8 @@ public sealed class ZooKeeperMetadata(ICluster cluster, ZooKeeperSession session
     }
 
     /// <summary>Asks only today's members from now on. Each one without power would cost seconds of every search.</summary>
-    internal void ForgetRemovedMembers() => session.Redirect(string.Join(',', cluster.Ensemble.Select(member => member.Endpoint)));
+    internal void ForgetRemovedMembers() =>
+        session.Redirect(string.Join(',', cluster.Ensemble.Select(member => member.Endpoint)));
 
     public ValueTask DisposeAsync() => session.DisposeAsync();
 

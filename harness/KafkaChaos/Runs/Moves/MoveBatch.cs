@@ -80,11 +80,17 @@ internal sealed class MoveBatch
         var alone = new MoveSteps(_request.Today).Take(runbook, withLosses: false).LoseSites(sites);
         var lossy = new MoveSteps(_request.Today).Take(runbook, withLosses: true);
         var way = $"the move from {_today.Name} to {_wanted.Name}";
-        var withLosses = Item(WithSmallFetches(layout), "with-a-zone-lost-in-each-stage", $"Does {way} survive the loss of a zone in each stage?", lossy);
+        var withLosses = Item(
+            WithSmallFetches(layout),
+            "with-a-zone-lost-in-each-stage",
+            $"Does {way} survive the loss of a zone in each stage?",
+            lossy);
         BatchItem[] items =
         [
             Item(layout, "whole-way", $"Does writing go on during {way}, and afterward when a site loses power?", alone),
-            lossy.Rows.Any(row => row.LostZone is not null) ? withLosses : withLosses with { Skipped = "No stage can lose a zone." },
+            lossy.Rows.Any(row => row.LostZone is not null)
+                ? withLosses
+                : withLosses with { Skipped = "No stage can lose a zone." },
         ];
         return new MoveRehearsal(runbook, items, alone.Rows, lossy.Rows);
     }
@@ -97,7 +103,9 @@ internal sealed class MoveBatch
     private BatchItem Item(YamlMap layout, string name, string question, MoveSteps steps)
     {
         var load = _request.Today.Brokers.Any() ? $"load: {UpgradeBatch.Load}" : "";
-        var notChecked = _notChecked.Count > 0 ? $"{RootReader.NotCheckedKey}: {YamlText.List(_notChecked.Select(YamlText.Word))}" : "";
+        var notChecked = _notChecked.Count > 0
+            ? $"{RootReader.NotCheckedKey}: {YamlText.List(_notChecked.Select(YamlText.Word))}"
+            : "";
         var text = $"""
             question: {YamlText.Word(question)}
             tags: [members]

@@ -24,7 +24,9 @@ internal static class MoveLayout
             layout = WithNode(layout, nodes.OfWanted(original.Name), EntryOf(wanted, original));
         }
 
-        return nodes.Joining.Count == 0 ? layout : Set(layout, SpareNodes.Key, _ => List(nodes.Joining.Select(node => Name(node.Name))));
+        return nodes.Joining.Count == 0
+            ? layout
+            : Set(layout, SpareNodes.Key, _ => List(nodes.Joining.Select(node => Name(node.Name))));
     }
 
     private static YamlMap WithSites(YamlMap layout, IReadOnlyList<Zone> zones) => Set(
@@ -37,7 +39,8 @@ internal static class MoveLayout
     private static YamlMap WithDistances(YamlMap layout, MoveRequest request)
     {
         var added = request.Wanted.Distances.Where(distance => !request.Today.Distances.Any(known =>
-            (known.One, known.Other) == (distance.One, distance.Other) || (known.One, known.Other) == (distance.Other, distance.One)));
+            (known.One, known.Other) == (distance.One, distance.Other)
+            || (known.One, known.Other) == (distance.Other, distance.One)));
         return added.Aggregate(layout, (all, distance) => Set(all, "distance", distances => Set(
             Map(distances),
             $"{distance.One}-{distance.Other}",
@@ -50,9 +53,11 @@ internal static class MoveLayout
             Set(Map(zone), ZoneReader.Nodes.Name, named => Set(Map(named), node.Name, _ => entry))));
         return node.Machine is not { } machine
             ? layout
-            : Set(layout, "machines", machines => Set(Map(machines), machine, others => List([.. ItemsOf(others), Name(node.Name)])));
+            : Set(layout, "machines", machines =>
+                Set(Map(machines), machine, others => List([.. ItemsOf(others), Name(node.Name)])));
 
-        static IEnumerable<YamlNode> ItemsOf(YamlNode? names) => names is YamlList list ? list.Items : names is null ? [] : [names];
+        static IEnumerable<YamlNode> ItemsOf(YamlNode? names) =>
+            names is YamlList list ? list.Items : names is null ? [] : [names];
     }
 
     // A node with a name of its own keeps its settings. Its id may be one of today's.

@@ -20,16 +20,18 @@ internal sealed record MoveRehearsal(
         {
             var lossy = WithLoss.ElementAtOrDefault(index);
             var withLoss = lossy?.LostZone is null ? null : runs.TimesOf(Items[1].Name, lossy.First, lossy.Last);
-            return new UpgradeRow(row.Title, null, runs.TimesOf(Items[0].Name, row.First, row.Last), withLoss) { LostZone = lossy?.LostZone };
+            var alone = runs.TimesOf(Items[0].Name, row.First, row.Last);
+            return new UpgradeRow(row.Title, null, alone, withLoss) { LostZone = lossy?.LostZone };
         });
         return new UpgradeTable(HeadlineOf(runs.Told), [.. rows], runs.Told) { IsOfMove = true };
     }
 
-    internal string HeadlineOf(IReadOnlyList<UpgradeRun> runs)
+    private string HeadlineOf(IReadOnlyList<UpgradeRun> runs)
     {
         var way = $"from {Runbook.From} to {Runbook.To}";
         var due = WithLoss.Any(row => row.LostZone is not null) ? Items : Items.Take(1);
-        var outcomes = due.Select(item => (item.Name, Outcome: runs.FirstOrDefault(run => run.Name == item.Name)?.Outcome ?? BatchOutcome.NotRun))
+        var ended = runs.ToDictionary(run => run.Name, run => run.Outcome);
+        var outcomes = due.Select(item => (item.Name, Outcome: ended.GetValueOrDefault(item.Name, BatchOutcome.NotRun)))
             .Where(run => run.Outcome != BatchOutcome.Passed)
             .ToList();
         var told = Names.And(outcomes.Select(run => $"{run.Name} {BatchOutcomes.Told(run.Outcome, 1)}"));
@@ -58,7 +60,8 @@ internal sealed record MoveRehearsal(
         var sites = Runbook.Sites.ToLookup(site => site.IsExpendable, site => site.Name);
         if (sites[true].Any())
         {
-            yield return $"Afterward it kept writing through a power loss of {(sites[false].Any() ? $"site {Names.And(sites[true])}" : "each site")}.";
+            var lost = sites[false].Any() ? $"site {Names.And(sites[true])}" : "each site";
+            yield return $"Afterward it kept writing through a power loss of {lost}.";
         }
 
         if (sites[false].Any())

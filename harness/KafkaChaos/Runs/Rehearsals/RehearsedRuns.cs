@@ -61,11 +61,18 @@ internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> run
     public (TimeSpan Before, TimeSpan After)? WritesOf(string name) =>
         runs.GetValueOrDefault(name) is { } run ? WritesOf(run.History) : null;
 
-    private static long? LostIn(BatchEntry entry) => (entry.Runs is [.., { Judgement: { } judgement }] ? judgement.Findings : []).Where(finding => finding.Property == "lost").SelectMany(finding => finding.Figures).Where(figure => figure.Name == "lost").Select(figure => (long?)figure.Value).FirstOrDefault();
+    private static long? LostIn(BatchEntry entry) => (entry.Runs is [.., { Judgement: { } judgement }] ? judgement.Findings : [])
+        .Where(finding => finding.Property == "lost")
+        .SelectMany(finding => finding.Figures)
+        .Where(figure => figure.Name == "lost")
+        .Select(figure => (long?)figure.Value)
+        .FirstOrDefault();
 
     private static (TimeSpan Before, TimeSpan After)? WritesOf(History history)
     {
-        if (history.Of<FaultRequested>().FirstOrDefault()?.At is not { } began || history.Of<FaultApplied>().LastOrDefault()?.At is not { } ended || history.Began(Phase.FinalRead) is null)
+        if (history.Of<FaultRequested>().FirstOrDefault()?.At is not { } began
+            || history.Of<FaultApplied>().LastOrDefault()?.At is not { } ended
+            || history.Began(Phase.FinalRead) is null)
         {
             return null;
         }

@@ -20,7 +20,8 @@ internal sealed class RestartWatch(Topology topology, Recorder recorder)
     public Func<int, bool> HasReplicas { get; init; } = _ => true;
 
     /// <summary>Names of the brokers that have left with replicas, and are not back.</summary>
-    public IReadOnlyList<string> Away => [.. _all.Where(one => one is { IsAway: true, IsDrained: false }).Select(one => one.Broker.Name)];
+    public IReadOnlyList<string> Away =>
+        [.. _all.Where(one => one is { IsAway: true, IsDrained: false }).Select(one => one.Broker.Name)];
 
     /// <summary>Watches until cancelled.</summary>
     public async Task RunAsync(CancellationToken token)

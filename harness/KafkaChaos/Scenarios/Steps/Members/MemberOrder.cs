@@ -120,7 +120,9 @@ internal sealed class MemberOrder(Topology topology)
             return NeedsDynamic() ?? "a second voter can't join by a rolling restart; put make-dynamic: {} before this step";
         }
 
-        return how.Replaced.Count > nodes.Count ? "more voters are replaced than added; remove the others by themselves" : objection;
+        return how.Replaced.Count > nodes.Count
+            ? "more voters are replaced than added; remove the others by themselves"
+            : objection;
     }
 
     private string? ChangeVoters(IReadOnlyList<string> voters)
