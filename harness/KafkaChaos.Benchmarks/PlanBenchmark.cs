@@ -46,7 +46,26 @@ internal static class PlanBenchmark
 
         AnsiConsole.Write(table);
         Console.Out.WriteLine($"{Repetitions} repetitions each, in one process; goal for the largest: under 2000 ms and 500 MiB");
+        MeasureRunbook();
         return ExitCode.Passed;
+    }
+
+    private static void MeasureRunbook()
+    {
+        var today = Topology(domains: 3, zones: 3, brokers: 30, partitions: 10_000, byHand: true);
+        var wanted = Topology(domains: 5, zones: 5, brokers: 30, partitions: 10_000, byHand: false);
+        var times = new List<double>();
+        for (var repetition = 0; repetition < Repetitions; repetition++)
+        {
+            var watch = Stopwatch.StartNew();
+            _ = RunbookReport.Of(MovePlanner.Of("today", "wanted", new(today, wanted)), ReportFormat.Markdown);
+            times.Add(watch.Elapsed.TotalMilliseconds);
+        }
+
+        var median = times.Order().ElementAt(Repetitions / 2);
+        Console.Out.WriteLine(
+            $"the runbook that takes 30 brokers with 10,000 partitions from 3 zones to 5: first {Text(times[0])} ms, "
+            + $"median {Text(median)} ms; goal: under 2000 ms");
     }
 
     private static Topology Topology(int domains, int zones, int brokers, int partitions, bool byHand)

@@ -39,16 +39,25 @@ internal sealed class MoveBatchTests
     }
 
     [Test]
-    public void Rehearsal_WithoutRoomOnTheMachine_RunsSmallerCopiesAndSaysSo()
+    public async Task Rehearsal_WithoutRoomOnTheMachine_RunsSmallerCopiesAndSaysSo()
     {
         var today = Own("a: { zookeeper: 3, kafka: 9 }, b: { kafka: 9 }", partitions: 900);
         var wanted = Own("a: { zookeeper: 1, kafka: 6 }, c: { zookeeper: 1, kafka: 6 }, d: { zookeeper: 1, kafka: 6 }", 900);
 
-        var scenario = MoveBatch.Of(today, wanted, VoterMethod.Restart, hasRoom: _ => false).Items[0].Read.Required;
+        var rehearsal = MoveBatch.Of(today, wanted, VoterMethod.Restart, hasRoom: _ => false);
 
+        var scenario = rehearsal.Items[0].Read.Required;
         Assert.That(scenario.Topology.Brokers.Count(), Is.LessThan(18));
         Assert.That(scenario.Topology.Brokers.Select(broker => broker.Zone).Distinct().Count(), Is.EqualTo(4));
-        Assert.That(scenario.NotChecked, Has.Some.Contains("smaller copies"));
+        Assert.That(UpgradePage.Of(await TableAsync(rehearsal), "runs"), Does.Contain("smaller copies"));
+    }
+
+    [Test]
+    public void Rehearsal_WhoseCopyWouldHaveAsManyNodes_KeepsItsPartitions()
+    {
+        var rehearsal = MoveBatch.Of(BuiltIn(Today), BuiltIn(Wanted), VoterMethod.Restart, hasRoom: _ => false);
+
+        Assert.That(rehearsal.Items[0].Read.Required.NotChecked, Is.Empty);
     }
 
     [Test]
@@ -64,30 +73,31 @@ internal sealed class MoveBatchTests
     public async Task Headline_UnlessBothRunsPassed_PromisesNothing(
         BatchOutcome whole, BatchOutcome lossy, string start, string part)
     {
-        var headline = await HeadlineAsync(Wanted, whole, lossy);
+        var table = await TableAsync(Of(BuiltIn(Today), BuiltIn(Wanted)), whole, lossy);
 
-        Assert.That(headline, Does.StartWith(start).And.Contain(part));
+        Assert.That(table.Headline, Does.StartWith(start).And.Contain(part));
     }
 
     [Test]
     public async Task Headline_OfALayoutWithoutATiebreaker_NamesTheSiteThatItCannotLose()
     {
-        var headline = await HeadlineAsync("six-servers-in-a-and-c", BatchOutcome.Passed, BatchOutcome.Passed);
+        var rehearsal = Of(BuiltIn(Today), BuiltIn("six-servers-in-a-and-c"));
 
-        Assert.That(headline, Does.Contain("It still can't lose site east").And.Not.Contain("each site"));
+        var table = await TableAsync(rehearsal, BatchOutcome.Passed, BatchOutcome.Passed);
+
+        Assert.That(table.Headline, Does.Contain("It still can't lose site east").And.Not.Contain("each site"));
     }
 
     private static Layout BuiltIn(string name) =>
         Layout.Read(Path.Combine(Repository.Root, "scenarios", "topologies", $"{name}.yaml"), out _)!;
 
-    private static async Task<string> HeadlineAsync(string wanted, params BatchOutcome[] outcomes)
+    private static Task<UpgradeTable> TableAsync(MoveRehearsal rehearsal, params BatchOutcome[] outcomes)
     {
-        var rehearsal = Of(BuiltIn(Today), BuiltIn(wanted));
         var summary = new RunSummary("Ended.", null, null);
         var entries = rehearsal.Items.Zip(
             outcomes, (item, outcome) => new BatchEntry(item.Name, [new BatchRun(1, outcome, summary, TimeSpan.Zero, null)]));
         var result = new BatchResult(MoveBatch.Name, DateTimeOffset.UnixEpoch, TimeSpan.Zero, [.. entries], true);
-        return (await rehearsal.ReadAsync(result, CancellationToken.None)).Headline;
+        return rehearsal.ReadAsync(result, CancellationToken.None);
     }
 
     private static MoveRehearsal Of(Layout today, Layout wanted) =>

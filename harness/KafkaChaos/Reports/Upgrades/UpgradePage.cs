@@ -13,9 +13,9 @@ internal static class UpgradePage
         ["headline"] = Html.Text(table.Headline),
         ["runs"] = string.Concat(table.Runs.Select(run => Run(run, folder))),
         ["subject"] = table.IsOfMove ? "a move" : "an upgrade",
-        ["last"] = table.IsOfMove ? "Lost zone" : "Rollback once it is done",
+        ["last"] = table.IsOfMove ? "lost zone" : "Rollback once it is done",
         ["rows"] = string.Concat(table.Rows.Select(row => Row(row, table.IsOfMove ? row.LostZone ?? "-" : Rollback(row)))),
-        ["footer"] = Html.Text($"{table.WritesTold} Times are this machine's own."),
+        ["footer"] = Html.Text(string.Join(' ', [.. table.NotChecked, table.WritesTold, "Times are this machine's own."])),
     });
 
     private static string Run(UpgradeRun run, string folder)

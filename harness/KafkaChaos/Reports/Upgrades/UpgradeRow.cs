@@ -45,6 +45,9 @@ internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> R
     /// <summary>Whether a move to another layout was rehearsed, whose rollbacks only its runbook has.</summary>
     public bool IsOfMove { get; init; }
 
+    /// <summary>What the runs say nothing of, such as the parts of the layout that a smaller copy left out.</summary>
+    public IReadOnlyList<string> NotChecked { get; init; } = [];
+
     /// <summary>How long half of all writes took before the first step, and after the last; null where nothing was measured.</summary>
     public (TimeSpan Before, TimeSpan After)? Writes { get; init; }
 

@@ -23,7 +23,11 @@ internal sealed record MoveRehearsal(
             var alone = runs.TimesOf(Items[0].Name, row.First, row.Last);
             return new UpgradeRow(row.Title, null, alone, withLoss) { LostZone = lossy?.LostZone };
         });
-        return new UpgradeTable(HeadlineOf(runs.Told), [.. rows], runs.Told) { IsOfMove = true };
+        return new UpgradeTable(HeadlineOf(runs.Told), [.. rows], runs.Told)
+        {
+            IsOfMove = true,
+            NotChecked = Items[0].Read.Required.NotChecked,
+        };
     }
 
     private string HeadlineOf(IReadOnlyList<UpgradeRun> runs)

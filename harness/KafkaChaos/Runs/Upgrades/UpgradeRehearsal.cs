@@ -35,7 +35,11 @@ internal sealed record UpgradeRehearsal(string From, string To, IReadOnlyList<Ba
             BackOutcome = runs.Told.Find(run => run.Name == Rollbacks.GetValueOrDefault(steps.Stage))?.Outcome,
         });
         var headline = string.Join(' ', WorkaroundsIn(result).Prepend(HeadlineOf(runs.Told)));
-        return new UpgradeTable(headline, [.. rows], runs.Told) { Writes = runs.WritesOf(Items[0].Name) };
+        return new UpgradeTable(headline, [.. rows], runs.Told)
+        {
+            Writes = runs.WritesOf(Items[0].Name),
+            NotChecked = Items[0].Read.Required.NotChecked,
+        };
     }
 
     private string HeadlineOf(List<UpgradeRun> runs)
