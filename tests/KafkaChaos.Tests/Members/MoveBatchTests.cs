@@ -58,6 +58,7 @@ internal sealed class MoveBatchTests
         var rehearsal = MoveBatch.Of(BuiltIn(Today), BuiltIn(Wanted), VoterMethod.Restart, hasRoom: _ => false);
 
         Assert.That(rehearsal.Items[0].Read.Required.NotChecked, Is.Empty);
+        Assert.That(SmallerCopies.Of(rehearsal.Items, hasRoom: _ => false), Is.EqualTo(rehearsal.Items));
     }
 
     [Test]

@@ -23,6 +23,9 @@ internal sealed record BatchItem(string Name, ReadResult Read)
     /// <summary>Why it cannot start here; null where that is not known before.</summary>
     public EnvironmentException? Obstacle { get; init; }
 
+    /// <summary>Whether its steps were made for exactly its topology, so that no smaller copy can take its place.</summary>
+    public bool KeepsLayout { get; init; }
+
     /// <summary>What may fail for a while.</summary>
     public IReadOnlyList<KnownFailure> Known { get; init; } = [];
 }

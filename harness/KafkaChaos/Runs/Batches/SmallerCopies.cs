@@ -16,7 +16,11 @@ internal static class SmallerCopies
     /// <param name="hasRoom">Whether the machine can run a topology.</param>
     /// <param name="keepsPartitions">Whether a copy's brokers get as many replicas as the layout's.</param>
     public static IReadOnlyList<BatchItem> Of(IReadOnlyList<BatchItem> items, Func<Topology, bool> hasRoom, bool keepsPartitions = false) =>
-        [.. items.Select(item => item.Skipped is null && IsTooLarge(item.Read.Required, hasRoom) ? OnCopy(item, keepsPartitions) : item)];
+    [
+        .. from item in items
+           let needsCopy = item is { Skipped: null, KeepsLayout: false } && IsTooLarge(item.Read.Required, hasRoom)
+           select needsCopy ? OnCopy(item, keepsPartitions) : item,
+    ];
 
     /// <summary>The same for a layout for which scenarios are yet to be made.</summary>
     /// <param name="layout">Of a cluster whose producers want every acknowledgement.</param>
