@@ -36,6 +36,10 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
     // The only voter of a rebuilt quorum first has to get over the election in which it was stopped.
     private const string LostItsVoters = "Cannot transition to Candidate";
 
+    // A power loss can take a node's metadata log back to before the leader was a voter. Kafka 4.3 then exits once.
+    private static readonly string[] ForgotNewVoters =
+        ["is not a member of the latest voter set", "Expected to be Follower, but the current state is UnattachedState"];
+
     // Those that have served since their last start, and what they need for another is on their disks.
     private readonly ConcurrentDictionary<INode, bool> _onDisk = new();
 
@@ -209,7 +213,12 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
 
     private bool IsExcusable(INode node, IReadOnlyList<string> log) =>
         (node.Node.IsController && log.Any(line => line.Contains(LostItsVoters, StringComparison.Ordinal)))
+        || HasForgottenNewVoters(log)
         || IsExcusableForItsRole(node, log);
+
+    /// <summary>Whether a node's log shows that it exited because its metadata log lacked the leader's vote.</summary>
+    internal static bool HasForgottenNewVoters(IReadOnlyList<string> log) =>
+        ForgotNewVoters.All(sign => log.Any(line => line.Contains(sign, StringComparison.Ordinal)));
 
     private bool IsExcusableForItsRole(INode node, IEnumerable<string> log) => node.Node.IsBroker
         ? IsExcusable(log, cluster.Metadata, mayMigrate: cluster.Migration is not null)

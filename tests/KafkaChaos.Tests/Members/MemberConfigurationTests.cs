@@ -85,6 +85,17 @@ internal sealed class MemberConfigurationTests
         Assert.That(() => KRaftVoters.DirectoryOf(3, Description), Throws.InstanceOf<FaultException>());
     }
 
+    [Test]
+    public void Start_ThatEndsUnattached_IsTriedAgainOnlyIfTheLeaderWasUnknown()
+    {
+        const string Unknown = "The leader in election state Election(epoch=4) is not a member of the latest voter set";
+        const string Fatal = "IllegalStateException: Expected to be Follower, but the current state is UnattachedState(";
+
+        Assert.That(SupervisedStart.HasForgottenNewVoters([Unknown, Fatal]), Is.True);
+        Assert.That(SupervisedStart.HasForgottenNewVoters([Fatal]), Is.False);
+        Assert.That(SupervisedStart.HasForgottenNewVoters([Unknown]), Is.False);
+    }
+
     private static string[] Lines(string name, QuorumList? quorum)
     {
         var topology = name.StartsWith("controller", StringComparison.Ordinal) ? KRaft : ZooKeeper;
