@@ -36,7 +36,7 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
     // The only voter of a rebuilt quorum first has to get over the election in which it was stopped.
     private const string LostItsVoters = "Cannot transition to Candidate";
 
-    // A power loss can take a node's metadata log back to before the leader was a voter. Kafka 4.3 then exits once.
+    // A power loss can take a node's metadata log back to before the leader was a voter. Kafka 4.3 may then exit.
     private static readonly string[] ForgotNewVoters =
         ["is not a member of the latest voter set", "Expected to be Follower, but the current state is UnattachedState"];
 
