@@ -27,7 +27,8 @@ internal static class SpreadPage
 
     private static string Move(IReadOnlyList<SpreadColumn> columns) => SpreadMove.Command(columns) is not { } command
         ? ""
-        : "<section class=\"lesson\"><h2>How to get there</h2><p>This rehearses the move of a running cluster, stage by stage. "
+        : "<section class=\"lesson\" aria-labelledby=\"move\"><h2 id=\"move\">How to get there</h2>"
+            + "<p>This rehearses the move of a running cluster, stage by stage. "
             + $"<code>plan --move-to</code> prints its runbook.</p><p><code>{Html.Text(command)}</code></p></section>";
 
     private static string Column(SpreadColumn column, int width, string folder, long throughput)
