@@ -9,22 +9,19 @@ internal sealed class MetadataModes
     private readonly List<(TimeSpan Since, Topology Topology)> _layouts;
 
     public MetadataModes(Topology topology, History history)
-        : this(topology, history.Of<MetadataMoved>())
+        : this(topology, [.. history.Of<MetadataMoved>(), .. history.Of<MembersChanged>(), .. history.Of<TopicLaidOut>()])
     {
-        HistoryEvent[] changes =
-            [.. history.Of<MetadataMoved>(), .. history.Of<MembersChanged>(), .. history.Of<TopicLaidOut>()];
-        _layouts = LayoutHistory.Of(topology, changes);
     }
 
-    public MetadataModes(Topology topology, IEnumerable<MetadataMoved> moves)
+    public MetadataModes(Topology topology, IReadOnlyList<HistoryEvent> changes)
     {
-        var moved = moves.Where(_ => topology.Kafka is not null).ToList();
+        var moves = changes.OfType<MetadataMoved>().Where(_ => topology.Kafka is not null);
         _all =
         [
             (TimeSpan.MinValue, topology),
-            .. moved.Select(move => (move.At, LayoutHistory.After(topology, move, topology))),
+            .. moves.Select(move => (move.At, LayoutHistory.After(topology, move, topology))),
         ];
-        _layouts = LayoutHistory.Of(topology, moved);
+        _layouts = LayoutHistory.Of(topology, changes);
     }
 
     /// <summary>Every mode that there was, in order, with the time from which on it held. Spare nodes are in each.</summary>

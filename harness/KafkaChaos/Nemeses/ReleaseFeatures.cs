@@ -11,8 +11,7 @@ internal static partial class ReleaseFeatures
 {
     private const string MetadataVersion = "metadata.version";
 
-    // If the node's memory runs short, the kernel is to end the tool and not the node.
-    private const string FirstToDie = "echo 1000 2>/dev/null >/proc/self/oom_score_adj; exec \"$@\"";
+    private const string Script = $"{ApacheTools.FirstToDie}; exec \"$@\"";
 
     /// <summary>From Kafka 4.0 on, the nodes' own jars are asked, so a later release needs no table.</summary>
     /// <exception cref="FaultException">No node runs, or its Kafka doesn't tell.</exception>
@@ -52,12 +51,12 @@ internal static partial class ReleaseFeatures
 
     private static async Task<string> AskAsync(INode node, string version, string line, CancellationToken cancellationToken)
     {
-        string[] java = ["java", "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", .. node.ClassPath, .. node.ArchiveFlags];
+        var java = ApacheTools.Java(node, heap: "64m");
         string[] tool = [.. StorageTool.Command(java, version), "version-mapping", "--release-version", line];
         using var output = new MemoryStream();
         try
         {
-            await node.ExecuteAsync(["sh", "-c", FirstToDie, "sh", .. tool], output, cancellationToken);
+            await node.ExecuteAsync(["sh", "-c", Script, "sh", .. tool], output, cancellationToken);
         }
         catch (EnvironmentException failure)
         {

@@ -43,7 +43,8 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
 
     internal override IReadOnlyList<Field> Fields { get; } =
     [
-        Quorum, Leaders, Producer, Consumer, Clients, Recovered, ByItself, Restarts, Replicas, FalseHealth, StaleLeader, Elections, SplitBrain, MayStop, Alerts,
+        Quorum, Leaders, Producer, Consumer, Clients, Recovered, ByItself, Restarts, Replicas, FalseHealth, StaleLeader,
+        Elections, SplitBrain, MayStop, Alerts,
     ];
 
     protected override Expectations Build(Section section)
@@ -70,7 +71,8 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
         }
 
         var isRunning = section.Reading is { Running: not null } or { StartsNothing: true, OnlyPlanned: false };
-        foreach (var field in new Field[] { Replicas, FalseHealth, StaleLeader, Elections, SplitBrain }.Where(field => isRunning && section.Has(field)))
+        Field[] needLaunch = [Replicas, FalseHealth, StaleLeader, Elections, SplitBrain];
+        foreach (var field in needLaunch.Where(field => isRunning && section.Has(field)))
         {
             section.Error(field, "only with a cluster that KafkaChaos launches; leave it out");
         }

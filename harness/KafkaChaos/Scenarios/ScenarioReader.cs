@@ -145,6 +145,7 @@ public static class ScenarioReader
         var reading = new Reading(fileName) { OnlyPlanned = true, StartsNothing = true };
         var root = YamlDocument.Parse(text, fileName, reading.Problems);
         var topology = root is null ? null : new TopologyReader().Read(root, "", reading);
-        return new TopologyRead(reading.Problems.HasErrors || topology is null ? null : topology.Value.AtLaunch with { Exists = true }, null, reading.Problems.InOrder());
+        var existing = reading.Problems.HasErrors || topology is null ? null : topology.Value.AtLaunch with { Exists = true };
+        return new TopologyRead(existing, null, reading.Problems.InOrder());
     }
 }

@@ -21,7 +21,8 @@ public sealed class MetadataProbe(ICluster cluster, KRaftMetadata metadata, Time
     // Thirty years in milliseconds: nothing would be deleted by it.
     private const long Base = 1_000_000_000_000;
 
-    private readonly MetadataWriter _writer = new([.. cluster.AllControllers.Select(node => node.ControllerEndpoint)], KRaftMetadata.Patience(cluster));
+    private readonly MetadataWriter _writer =
+        new([.. cluster.AllControllers.Select(node => node.ControllerEndpoint)], KRaftMetadata.Patience(cluster));
 
     public Task PrepareAsync(CancellationToken token) => new TopicSetup(cluster).CreateAsync(
         [new TopicSpecification { Name = Topic, NumPartitions = 1, ReplicationFactor = (short)Math.Min(3, cluster.Brokers.Count()) }]);

@@ -30,7 +30,8 @@ public sealed partial class ChecksPageTests
         Assert.That(silent, Is.Empty, "each checker has something to say of a run that lost a record");
 
         var sections = Section().Matches(Document).Select(section => section.Groups[1].Value).ToList();
-        Assert.That(sections, Is.EquivalentTo(stories.SelectMany(told => told.Judge().Findings).Select(finding => finding.Property).Distinct()));
+        var findings = stories.SelectMany(told => told.Judge().Findings);
+        Assert.That(sections, Is.EquivalentTo(findings.Select(finding => finding.Property).Distinct()));
     }
 
     [Test]

@@ -42,7 +42,9 @@ internal sealed class OutageCauses(Trial trial, Timeline timeline)
     public Reason? OfPartition(PartitionName partition, Acks acks, TimeSpan at)
     {
         var topic = timeline.Modes.TopologyAt(at).Topics.FirstOrDefault(topic => topic.Name == partition.Topic);
-        if (topic is null || timeline.StateAt(partition, at) is not { } state || timeline.ReplicasAt(partition, at) is not { Count: > 0 } replicas)
+        if (topic is null
+            || timeline.StateAt(partition, at) is not { } state
+            || timeline.ReplicasAt(partition, at) is not { Count: > 0 } replicas)
         {
             return null;
         }
@@ -177,7 +179,8 @@ internal sealed class OutageCauses(Trial trial, Timeline timeline)
         && !trial.History.Of<NodeProcess>().Any(process =>
             process.Node == node && process.Change == ProcessChange.Started && process.At > refused && process.At <= at));
 
-    private List<string> Down(TimeSpan at) => [.. timeline.Modes.TopologyAt(at).Nodes.Where(node => !timeline.IsUp(node.Name, at)).Select(node => node.Name)];
+    private List<string> Down(TimeSpan at) =>
+        [.. timeline.Modes.TopologyAt(at).Nodes.Where(node => !timeline.IsUp(node.Name, at)).Select(node => node.Name)];
 
     /// <summary>What took a node down; null if it was up.</summary>
     private string? Since(string node, TimeSpan at)

@@ -47,7 +47,10 @@ internal sealed class SurvivalCells(Trial trial, Timeline timeline, NodeLoss kil
         var load = trial.Scenario.Load;
         var ledger = Ledger.Of(trial.History);
         var elects = !hindered && !fell && !kill.IsOpen && Planning.Quorum.Survives(_topology, kill.Down);
-        var hit = timeline.Partitions.Where(one => ReplicasOf(one)?.Any(dead.Contains) == true).Select(one => (Partition: one, Writers: WritersOf(one))).ToList();
+        var hit = timeline.Partitions
+            .Where(one => ReplicasOf(one)?.Any(dead.Contains) == true)
+            .Select(one => (Partition: one, Writers: WritersOf(one)))
+            .ToList();
         var silences = hit.SelectMany(one => one.Writers)
             .Select(writer => new Silence(writer, writer.Acknowledged(_from, _to).LastOrDefault(kill.Last), _to))
             .ToList();

@@ -61,10 +61,11 @@ internal sealed class SplitBrain : IChecker
     }
 
     /// <returns>Null if there was only one ensemble.</returns>
-    public static string? Headline(Trial trial) => All(trial) is [var split, ..]
-        ? $"Split brain: {split.Newcomer.Node} led a second ensemble beside that of {split.Incumbent.Node} "
-            + $"for {Seconds(split.Lasted)}, from {Seconds(split.From)}."
-        : null;
+    public static string? Headline(Trial trial) => All(trial) is [var split, ..] ? Describe(split) : null;
+
+    private static string Describe(SecondEnsemble split) =>
+        $"Split brain: {split.Newcomer.Node} led a second ensemble beside that of {split.Incumbent.Node} "
+        + $"for {Seconds(split.Lasted)}, from {Seconds(split.From)}.";
 
     private static Finding Split(Trial trial, SecondEnsemble split, Verdict verdict)
     {
@@ -74,7 +75,7 @@ internal sealed class SplitBrain : IChecker
         var reason = new Reason(
             "The newcomers were a majority of the voters in their own configuration, so they needed none of the old ones.",
             "Add one voter at a time, and wait until it follows.");
-        var finding = Found(verdict, Property, Headline(trial)!, [FindingText.Figure("two ensembles", split.Lasted)], evidence);
+        var finding = Found(verdict, Property, Describe(split), [FindingText.Figure("two ensembles", split.Lasted)], evidence);
         return finding.WhereFailed(() => reason) with { Nodes = [split.Incumbent.Node, split.Newcomer.Node] };
     }
 }

@@ -155,7 +155,9 @@ public sealed class Cluster : ICluster, IMigration
             await Task.WhenAll(members);
             if (topology is { Security: { IsScram: true, Mechanism: { } mechanism }, IsKRaft: false })
             {
-                await ZooKeeperUsers.WriteAsync(string.Join(',', topology.AtLaunch.Ensemble.Select(member => $"{hosts[member.Name]}:{NodeConfiguration.ZooKeeperPort}")), mechanism, logins!.Passwords, token);
+                var servers = topology.AtLaunch.Ensemble
+                    .Select(member => $"{hosts[member.Name]}:{NodeConfiguration.ZooKeeperPort}");
+                await ZooKeeperUsers.WriteAsync(string.Join(',', servers), mechanism, logins!.Passwords, token);
             }
         }
 
@@ -214,7 +216,12 @@ public sealed class Cluster : ICluster, IMigration
 
     /// <summary>The fewest control groups that hold these nodes and no others: a zone's where all of it is among them, else the nodes' own.</summary>
     public IReadOnlyList<string> GroupsOver(IReadOnlyCollection<ClusterNode> nodes) =>
-        [.. nodes.GroupBy(node => node.ZoneGroup).SelectMany(zone => Started.Where(node => node.ZoneGroup == zone.Key).All(nodes.Contains) ? [zone.Key] : zone.Select(node => node.Group))];
+    [
+        .. nodes.GroupBy(node => node.ZoneGroup).SelectMany(zone =>
+            Started.Where(node => node.ZoneGroup == zone.Key).All(nodes.Contains)
+                ? [zone.Key]
+                : zone.Select(node => node.Group)),
+    ];
 
     /// <summary>Whether the run's network stands, as seen from here; without it every node is cut off.</summary>
     public bool HasNetwork => RunNetwork.Stands(_run);

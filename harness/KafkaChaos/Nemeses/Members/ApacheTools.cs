@@ -25,8 +25,12 @@ internal sealed class ApacheTools(ICluster cluster)
 {
     private const string NoSuchClass = "Could not find or load main class";
 
-    // If the node's memory runs short, the kernel is to end the tool and not the node.
-    private const string FirstToDie = "echo 1000 2>/dev/null >/proc/self/oom_score_adj";
+    /// <summary>A line of a shell. If the node's memory runs short, the kernel then ends the tool and not the node.</summary>
+    public const string FirstToDie = "echo 1000 2>/dev/null >/proc/self/oom_score_adj";
+
+    /// <summary>Starts a small Java with a node's jars.</summary>
+    public static string[] Java(INode node, string heap) =>
+        ["java", $"-Xmx{heap}", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", .. node.ClassPath, .. node.ArchiveFlags];
 
     /// <returns>What the tool printed.</returns>
     /// <exception cref="FaultException">It failed.</exception>
@@ -64,8 +68,7 @@ internal sealed class ApacheTools(ICluster cluster)
     private static async Task<ToolResult> JavaAsync(
         INode node, string input, IEnumerable<string> arguments, CancellationToken cancellationToken)
     {
-        string[] java =
-            ["java", "-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", .. node.ClassPath, .. node.ArchiveFlags];
+        var java = Java(node, heap: "96m");
         var script = $"{FirstToDie}; printf %s {NodeConfiguration.Quoted(input)} | \"$@\" 2>&1";
         using var output = new MemoryStream();
         try

@@ -13,7 +13,7 @@ internal sealed class Reassignments(MemberWork work)
     // How long the copying takes depends on the scenario's load and throttle, and not on the cluster's timeouts.
     private static readonly TimeSpan CopyTimeout = TimeSpan.FromMinutes(10);
 
-    private static readonly string[] InternalTopics = ["__consumer_offsets", "__transaction_state"];
+    private static readonly string[] InternalTopics = [TopicClass.OffsetsName, TopicClass.TransactionsName];
 
     private readonly Dictionary<string, int> _minInSync =
         work.Cluster.Topology.Topics.ToDictionary(topic => topic.Name, topic => topic.MinInsyncReplicas);
@@ -26,8 +26,13 @@ internal sealed class Reassignments(MemberWork work)
     /// <param name="how">The step's options.</param>
     public async Task ApplyAsync(MemberStep step, IReadOnlyList<INode> brokers, FaultOptions.Reassignment how)
     {
-        var isNew = _underWay is null;
         var plan = _underWay ?? Plan(await ReadLayoutAsync(step), brokers, how.Topics);
+        await FollowAsync(step, plan, how);
+    }
+
+    private async Task FollowAsync(MemberStep step, MovedReplicas plan, FaultOptions.Reassignment how)
+    {
+        var isNew = _underWay is null;
         if (isNew)
         {
             await SetMinInSyncAsync(step, plan.MinInSyncChanges.Where(change => change.To < change.From));
@@ -49,7 +54,8 @@ internal sealed class Reassignments(MemberWork work)
         var holders = layout.Topics.Concat(layout.OwnTopics).SelectMany(topic => topic.Placement!).SelectMany(row => row);
         if (holders.Intersect(leaving.Select(broker => broker.Name)).Any())
         {
-            await ApplyAsync(step, staying, new([], FaultOptions.Reassignment.UsualThrottle, Waits: true));
+            var how = new FaultOptions.Reassignment([], FaultOptions.Reassignment.UsualThrottle, Waits: true);
+            await FollowAsync(step, Plan(layout, staying, how.Topics), how);
         }
     }
 

@@ -13,7 +13,7 @@ internal sealed class BrokerStages(MoveRequest request, MovedNodes nodes)
     /// <summary>How new brokers or controllers are configured and started.</summary>
     public List<Instruction> Launch(List<Node> joining)
     {
-        var changesVoters = nodes.Joining.Concat(nodes.Leaving).Any(MovedNodes.Votes);
+        var changesVoters = nodes.Joining.Concat(nodes.Leaving).Any(node => node.CanVote);
         List<Instruction> steps = [.. joining.Select(node => Configure(node, changesVoters))];
         if (_isKRaft)
         {

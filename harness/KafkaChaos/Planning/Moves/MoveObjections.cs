@@ -99,7 +99,7 @@ internal static class MoveObjections
             yield return "ZooKeeper's observers differ; they don't vote, so add and remove them by themselves";
         }
 
-        if (!changed.Exists(MovedNodes.Votes))
+        if (!changed.Exists(node => node.CanVote))
         {
             yield break;
         }

@@ -23,10 +23,10 @@ internal sealed class MovePlanner
     {
         (_request, _nodes) = (request, new MovedNodes(request.Today, request.Wanted));
         (_replicas, _risk) = (new MovedReplicas(request, _nodes), new MoveRisk(_nodes, request.Today.HidesVoters));
-        (_ofReplicas, _voters) = (_risk.OfReplicas(_replicas.Before), [.. _nodes.Today.Where(MovedNodes.Votes)]);
+        (_ofReplicas, _voters) = (_risk.OfReplicas(_replicas.Before), [.. _nodes.Today.Where(node => node.CanVote)]);
         _running = [.. _nodes.Today];
         _today = Now;
-        _end = MoveRisk.Both(_risk.OfReplicas(_replicas.After), _risk.OfVoters([.. _nodes.Wanted.Where(MovedNodes.Votes)]));
+        _end = MoveRisk.Both(_risk.OfReplicas(_replicas.After), _risk.OfVoters([.. _nodes.Wanted.Where(node => node.CanVote)]));
     }
 
     private Dictionary<string, Harm> Now => MoveRisk.Both(_ofReplicas, _risk.OfVoters(_voters));
@@ -218,7 +218,7 @@ internal sealed class MovePlanner
                 + "move more than is needed, and miss any topic that it leaves out. Import it with --bootstrap HOST:PORT first.";
         }
 
-        if (!IsKRaft && _nodes.Leaving.Any(MovedNodes.Votes))
+        if (!IsKRaft && _nodes.Leaving.Any(node => node.CanVote))
         {
             yield return "Before voters are removed, ZooKeeper's other clients must know the new ones, too.";
         }

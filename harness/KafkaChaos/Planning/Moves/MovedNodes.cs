@@ -60,7 +60,4 @@ internal sealed class MovedNodes
 
     /// <summary>The node that stands for one of the wanted layout.</summary>
     public Node OfWanted(string name) => _byWantedName[name];
-
-    /// <summary>Whether a node has a vote in the quorum that keeps the metadata.</summary>
-    public static bool Votes(Node node) => node.CanVote;
 }

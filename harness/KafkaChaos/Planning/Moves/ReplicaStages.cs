@@ -45,7 +45,9 @@ internal sealed class ReplicaStages
         Instruction[] steps =
         [
             new($"Take these files one at a time, each as FILE: {string.Join(", ", files)}.{mayBeMissing}"),
-            new("Start the copying. The throttle, in bytes per second, must be above what producers write:", Command("--execute", "--throttle", $"{FaultOptions.Reassignment.UsualThrottle}")),
+            new(
+                "Start the copying. The throttle, in bytes per second, must be above what producers write:",
+                Command("--execute", "--throttle", $"{FaultOptions.Reassignment.UsualThrottle}")),
             new("Repeat this until every partition is complete. Only then does it remove the throttle:", Command("--verify")),
             new(
                 "After the last file, let the preferred replicas lead:",

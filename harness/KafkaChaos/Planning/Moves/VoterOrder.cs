@@ -25,7 +25,7 @@ internal static class VoterOrder
         queue.Enqueue([], default);
         while (queue.TryDequeue(out var way, out var cost))
         {
-            var voters = way is [.., var last] ? last.After : [.. nodes.Today.Where(MovedNodes.Votes)];
+            var voters = way is [.., var last] ? last.After : [.. nodes.Today.Where(node => node.CanVote)];
             var changes = Next(nodes, voters, canSwap).ToList();
             if (changes.Count == 0)
             {
@@ -49,7 +49,7 @@ internal static class VoterOrder
     // Additions come first, so that of two equal ways the one with more voters wins. The voters of a zone are alike.
     private static IEnumerable<VoterChange> Next(MovedNodes nodes, IReadOnlyList<Node> voters, bool canSwap)
     {
-        var joining = nodes.Joining.Where(node => MovedNodes.Votes(node) && !voters.Contains(node))
+        var joining = nodes.Joining.Where(node => node.CanVote && !voters.Contains(node))
             .DistinctBy(node => node.Zone).ToList();
         var leaving = nodes.Leaving.Where(voters.Contains).DistinctBy(node => node.Zone).ToList();
         var swaps = joining.SelectMany(joins => leaving.Select(leaves => new VoterChange(joins, leaves, voters)));

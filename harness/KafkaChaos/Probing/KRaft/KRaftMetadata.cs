@@ -147,5 +147,6 @@ public sealed class KRaftMetadata(ICluster cluster) : IMetadata
         }
     }
 
-    private static List<(int Id, string Endpoint)> Endpoints(ICluster cluster) => [.. cluster.AllControllers.Select(node => (node.Node.Id, node.ControllerEndpoint))];
+    private static List<(int Id, string Endpoint)> Endpoints(ICluster cluster) =>
+        [.. cluster.AllControllers.Select(node => (node.Node.Id, node.ControllerEndpoint))];
 }

@@ -2,7 +2,8 @@ using KafkaChaos.Checking;
 
 namespace KafkaChaos.Reports;
 
-/// <summary>A rehearsal as one page (<c>upgrade.html</c>, <c>move.html</c>), a row for each stage. It needs no server, no network and no script.</summary>
+/// <summary>A rehearsal as one page (<c>upgrade.html</c>, <c>move.html</c>), a row for each stage.</summary>
+/// <remarks>It needs no server, no network and no script.</remarks>
 internal static class UpgradePage
 {
     /// <param name="table">What is shown.</param>

@@ -61,7 +61,6 @@ internal sealed record BuiltInFit(params LayoutNeed[] Needs)
         {
             OfEnsemble = "Is a znode lost when a second zone dies while the first is still catching up?",
         },
-        ["lose-a-site-for-good"] = new(OwnLayout),
         ["lose-a-zone-during-a-reassignment"] = new(SpareNodes),
         ["lose-a-zone-in-each-stage-of-a-migration"] = new(ZooKeeper, WaitingControllers),
         ["lose-each-site-in-turn"] = new() { OfEnsemble = "Does the ensemble survive the loss of each of its sites?" },
@@ -94,7 +93,6 @@ internal sealed record BuiltInFit(params LayoutNeed[] Needs)
         },
         ["lose-two-of-three-brokers"] = new(OwnLayout),
         ["migrate-to-kraft"] = new(ZooKeeper, WaitingControllers),
-        ["remove-a-live-voter-beside-a-dead-one-kraft"] = new(OwnLayout),
         ["replace-a-dead-voter"] = new(SpareNodes),
         ["replace-the-disks-of-a-zone"] = new(SeveralZones)
         {

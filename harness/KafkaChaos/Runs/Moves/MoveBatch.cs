@@ -31,7 +31,8 @@ internal sealed class MoveBatch
     }
 
     /// <summary>Today's layout with the nodes that join it.</summary>
-    private Topology Both => _request.Today with { Nodes = [.. new MovedNodes(_request.Today, _request.Wanted).All] };
+    private Topology Both =>
+        field ??= _request.Today with { Nodes = [.. new MovedNodes(_request.Today, _request.Wanted).All] };
 
     /// <param name="today">The cluster as it runs.</param>
     /// <param name="wanted">The same in another layout.</param>

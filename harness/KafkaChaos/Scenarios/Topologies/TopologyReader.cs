@@ -61,7 +61,11 @@ internal sealed class TopologyReader : SectionReader<Topology>
     private static readonly Field<ClusterSecurity> Security = new(
         "security", new ClusterSecurityReader(), "Encryption, login and rights for clients and brokers. A run makes certificates and passwords for itself. Left out, brokers take anybody.");
 
-    internal override IReadOnlyList<Field> Fields { get; } = [DomainsField, Distance, Unknown, Unconfirmed, Down, Zones, HostsField, MachinesField, Spare, ZooKeeper, Kafka, Topics, Security];
+    internal override IReadOnlyList<Field> Fields { get; } =
+    [
+        DomainsField, Distance, Unknown, Unconfirmed, Down, Zones, HostsField, MachinesField, Spare, ZooKeeper, Kafka,
+        Topics, Security,
+    ];
 
     /// <summary>Whether a file's root is a topology; a scenario has its zones one level below.</summary>
     internal static bool IsTopology(YamlMap root) => root.Entries.Any(entry => entry.Key.Value == Zones.Name);
