@@ -103,6 +103,12 @@ public enum LogSign
 
     /// <summary>Kafka: during a migration, ZooKeeper refused the controller's write for a stale version.</summary>
     DualWriteRefused,
+
+    /// <summary>Either: a grave error, such as a full heap or a failed log directory. The node may live on.</summary>
+    NodeError,
+
+    /// <summary>Either: at its start, it cut or dropped a corrupt part of a data, metadata or transaction log.</summary>
+    LogCut,
 }
 
 /// <summary>A line of a node's log that shows an event. <see cref="HistoryEvent.At"/> is when the engine read it.</summary>
