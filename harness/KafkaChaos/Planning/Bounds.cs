@@ -121,6 +121,13 @@ public sealed record Bounds(Bound QuorumElected, Bound LeadersElected, Bound Una
     /// <param name="silent">See <see cref="Outage.Silent"/>.</param>
     public static TimeSpan Election(Topology topology, ClusterSettings settings, bool silent) => IMetadataTimes.Of(topology, settings).Write(silent).Total;
 
+    /// <summary>What the cluster's timeouts allow for one loss: a silent one, of the quorum's leader and a broker.</summary>
+    internal static TimeSpan Failover(Topology topology, ClusterSettings settings)
+    {
+        var times = IMetadataTimes.Of(topology, settings);
+        return times.Election(silent: true).Total + times.Expiry.Total + Controller + new PartitionCounts(topology).ElectionTime;
+    }
+
     /// <summary>How long it may take from a broker's silence until others see that its session ended.</summary>
     /// <param name="elected">Whether the members may have to elect a leader first, with which sessions start anew.</param>
     public static TimeSpan Expiry(Topology topology, ClusterSettings settings, bool elected)

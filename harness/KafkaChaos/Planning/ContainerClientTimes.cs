@@ -15,7 +15,7 @@ internal sealed record ContainerClientTimes(
     private static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(3);
 
     // A Java process takes a second or two, and more beside a broker that starts.
-    private static readonly TimeSpan Start = TimeSpan.FromSeconds(15);
+    public static readonly TimeSpan Start = TimeSpan.FromSeconds(15);
 
     public static ContainerClientTimes Of(ProducerLoad producer, Topology topology)
     {

@@ -10,10 +10,11 @@ public static class ResultConsole
 {
     // What weighs most is told in full; more than so many others would hide it, and so would more than fits on a screen.
     private const int MostOthers = 4;
-    private const int MostLines = 20;
+    private const int MostLines = 28;
+    private const int MostFaults = 6;
 
     // Its head, what passed, where the report is, and the blank lines between them.
-    private const int Frame = 5;
+    private const int Frame = 6;
     private const int LabelWidth = 15;
 
     // What people ask of a cluster that survived: how long it took.
@@ -34,7 +35,14 @@ public static class ResultConsole
         var summary = RunSummary.Of(judgement);
         console.WriteLine();
         Head(console, judgement);
-        console.Write(new Text($"{Printable.Lines(summary.Sentence)}\n\n"));
+        if (judgement.Impact is { } impact)
+        {
+            StandardOutput.Line(console, impact.ToString());
+        }
+
+        // Of a green run, the three numbers say it all.
+        var isPlain = judgement is { Verdict: Verdict.Passed, ExpectedDamage: null, Workaround: null, Impact: not null };
+        console.Write(new Text(isPlain ? "\n" : $"{Printable.Lines(summary.Sentence)}\n\n"));
 
         // One cause is one line, whatever it leaves in doubt.
         var rest = judgement.Findings.Where(finding => finding.Verdict != Verdict.Passed && finding != summary.Finding && (finding.Cause is null || finding.Cause != summary.Finding?.Cause))
@@ -46,7 +54,9 @@ public static class ResultConsole
         [
             .. summary.Why is { } why ? [("why", why)] : summary.Example is { } example ? [("example", example)] : Array.Empty<(string, string)>(),
             .. summary.Remedy is { } remedy ? [("do", remedy)] : Array.Empty<(string, string)>(),
-            .. judgement.Verdict == Verdict.Passed ? Longest(judgement).Select(finding => (finding.Property, finding.Statement)) : [],
+            .. Faults(judgement),
+            .. Stalls(judgement, summary),
+            .. judgement.Verdict == Verdict.Passed ? Longest(judgement) : [],
             .. judgement.Findings.Where(finding => finding.Alerts is not null && finding != summary.Finding).OrderBy(finding => finding.Alerts!.Any(alert => alert.Fault is null)).Take(1).Select(finding => (finding.Property, finding.Statement)),
             .. judgement is { Verdict: Verdict.Passed, RestsOn: { } tuning } ? [("rests on", tuning)] : Array.Empty<(string, string)>(),
             .. judgement.NotChecked.Select(sentence => ("not checked", sentence)),
@@ -65,13 +75,28 @@ public static class ResultConsole
     }
 
     // Of several faults the one that came nearest to its limit.
-    private static IEnumerable<Finding> Longest(Judgement judgement) =>
+    private static IEnumerable<(string, string)> Longest(Judgement judgement) =>
         from finding in judgement.Findings
         where Times.Contains(finding.Property) || (finding.Property == "lost" && judgement.Outage is not null)
         group finding by finding.Property into all
         let longest = all.MaxBy(finding => finding.Measured is { Limit: > 0 } measured ? measured.Seen / measured.Limit : -1)
         where judgement.ExpectedDamage?.Contains(longest.Statement, StringComparison.Ordinal) != true
-        select longest;
+        select (all.Key, (all.Count() > 1 ? $"The worst of {all.Count()}: " : "") + longest.Statement);
+
+    private static IEnumerable<(string, string)> Faults(Judgement judgement)
+    {
+        var all = judgement.Impact?.Faults ?? [];
+        var rows = all.OrderByDescending(fault => fault.CausedDamage).Take(MostFaults).OrderBy(fault => fault.Step)
+            .Select(fault => ($"step {fault.Step}", $"{Planning.Names.Sentence(fault.Fault)} {fault.Outcome}"));
+        return all.Count <= MostFaults ? rows : rows.Append(("", $"The report has all {all.Count} faults."));
+    }
+
+    // The causes of the two stalls in the second line, unless `why` has told them.
+    private static IEnumerable<(string, string)> Stalls(Judgement judgement, RunSummary summary) =>
+        from stall in (judgement.Impact?.Stalls ?? []).DistinctBy(stall => stall.Kind)
+        where stall.Kind is StallKind.Write or StallKind.Read
+        where summary.Why?.Contains(stall.Why, StringComparison.Ordinal) != true
+        select (stall.Kind == StallKind.Write ? "write stall" : "read stall", stall.Why);
 
     private static int Height(IAnsiConsole console, string text, int indent) =>
         text.Split('\n').Sum(line => 1 + ((Math.Max(1, line.Length) - 1) / Math.Max(1, console.Profile.Width - indent)));

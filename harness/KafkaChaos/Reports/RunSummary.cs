@@ -1,4 +1,5 @@
 using KafkaChaos.Checking;
+using KafkaChaos.Planning;
 
 namespace KafkaChaos.Reports;
 
@@ -11,8 +12,13 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
     /// <summary>Of a failure whose cause is not known: what was seen of it first.</summary>
     public string? Example => Finding is { Verdict: Verdict.Failed, Cause: null, Evidence: [var first, ..] } ? $"{(first.At is { } at ? $"{Printable.Moment(at)}  " : "")}{first.Text.Split('\n')[0]}" : null;
 
+    /// <summary>Whether the result isn't green, and KafkaChaos knows no cause or nothing better to do than reading logs.</summary>
+    public bool LacksAnswer { get; private init; }
+
     /// <summary>What it is the summary of; null where everything passed.</summary>
     public Finding? Finding { get; init; }
+
+    private const string ReadLogs = "Read the nodes' logs in the run folder, beginning with their summary.";
 
     // Of what failed: what cannot be brought back comes first, then what took too long. What is in doubt is so for the first reason that the judge gives.
     private static readonly string[] Gravity =
@@ -37,20 +43,62 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
         var worst = judgement.Findings.Where(finding => finding.Verdict == judgement.Verdict && finding.Verdict != Verdict.Passed).OrderBy(finding => finding.Verdict == Verdict.Failed ? WeightOf(finding) : 0).FirstOrDefault();
         if (worst is not null)
         {
-            // The statement of a run that was aborted ends with the reason.
-            var why = worst.Cause is { } cause && !worst.Statement.Contains(cause, StringComparison.OrdinalIgnoreCase) ? cause : null;
-            return new RunSummary(WithOutage(worst.Statement, judgement.Outage), why, worst.Remedy) { Finding = worst };
+            return OfObjection(judgement, worst);
         }
 
         if (judgement.ExpectedDamage is { } damage)
         {
-            return new RunSummary(damage, judgement.OutageCause, null);
+            return OfExpectedDamage(judgement, damage);
         }
 
         return judgement.Findings.FirstOrDefault(finding => finding.Property == "lost") is { } lost
             ? new RunSummary(lost.Statement, null, null)
             : new RunSummary(judgement.Findings.Count == 0 ? "Nothing was judged." : "Every check passed.", null, null);
     }
+
+    private static RunSummary OfObjection(Judgement judgement, Finding worst)
+    {
+        // The statement of a run that was aborted ends with the reason.
+        var why = worst.Cause is { } cause && !worst.Statement.Contains(cause, StringComparison.OrdinalIgnoreCase) ? cause : null;
+        var remedy = worst.Remedy;
+
+        // Running it again would not help against what the clients suffered before the doubt arose.
+        if (worst is { Verdict: Verdict.Inconclusive, ReasonCode: null })
+        {
+            why = Joined(judgement.OutageCause, why);
+            remedy = Joined(judgement.Impact?.Remedy, remedy);
+        }
+
+        remedy ??= judgement.Impact?.Remedy ?? KeepFaultsAway(judgement);
+        return new RunSummary(WithOutage(worst.Statement, judgement.Outage), why, remedy ?? ReadLogs)
+        {
+            Finding = worst,
+            LacksAnswer = worst.Cause is null || remedy is null,
+        };
+    }
+
+    private static RunSummary OfExpectedDamage(Judgement judgement, string damage)
+    {
+        var why = Joined(judgement.Impact?.LossCause, judgement.OutageCause);
+        var remedy = judgement.Impact?.Remedy ?? KeepFaultsAway(judgement);
+        var advice = remedy is null ? ReadLogs : $"The scenario asked for this damage. To avoid it: {remedy}";
+        return new RunSummary(damage, why, advice) { LacksAnswer = why is null || remedy is null };
+    }
+
+    // No change of the cluster is known to help, so only the faults themselves are left to change.
+    private static string? KeepFaultsAway(Judgement judgement)
+    {
+        var faults = (judgement.Impact?.Faults ?? []).Where(fault => fault.CausedDamage).Select(fault => $"the {fault.Fault}");
+        return faults.ToList() switch
+        {
+            [] => null,
+            [var only] => $"Prevent {only}. KafkaChaos knows no change of the cluster that gets over it.",
+            var several => $"Prevent {Names.Or(Names.Few(several))}. KafkaChaos knows no change of the cluster that gets over them all.",
+        };
+    }
+
+    private static string? Joined(params string?[] sentences) =>
+        string.Join(' ', sentences.OfType<string>().Distinct()) is { Length: > 0 } all ? all : null;
 
     private static string WithOutage(string statement, string? outage) =>
         outage is null ? statement

@@ -27,6 +27,11 @@ public static class VerdictConsole
     {
         console.WriteLine();
         console.Write(new Text(Printable.Line(judgement.Question) + "\n\n", new Style(decoration: Decoration.Bold)));
+        if (judgement.Impact is { } impact)
+        {
+            console.Write(new Text($"{impact}\n\n"));
+        }
+
         if (judgement.Findings.Count > 0)
         {
             console.Write(console.Profile.Width < NarrowestTable ? Stacked(judgement.Findings) : Table(judgement.Findings));

@@ -41,7 +41,9 @@ public static class VerdictFile
         try
         {
             var stored = await JsonSerializer.DeserializeAsync<Judgement>(file, Options, token);
-            return OlderFormats.WithFigureIds(stored ?? throw new JsonException("it holds null"));
+            return stored is null
+                ? throw new JsonException("it holds null")
+                : stored with { Findings = [.. stored.Findings.Select(OlderFormats.WithFigureIds)] };
         }
         catch (JsonException problem)
         {

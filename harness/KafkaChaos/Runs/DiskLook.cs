@@ -45,7 +45,7 @@ internal static class DiskLook
 
     /// <summary>Every replica is looked into, not only those of partitions with losses: a record that is wrongly taken for found would be in none of these.</summary>
     internal static bool IsDue(Scenario scenario, History history) =>
-        scenario.Load is not null && (ComparesReplicas(scenario, history) || Ledger.Of(history).Logs.Any(log => Lost.Missing(log).Any()));
+        scenario.Load is not null && (ComparesReplicas(scenario, history) || Ledger.Of(history).Logs.Any(log => LostRecords.Missing(log).Any()));
 
     /// <summary>Reading every replica takes seconds, so it needs a fault on a broker's disk, or a scenario that asks for it.</summary>
     internal static bool ComparesReplicas(Scenario scenario, History history)

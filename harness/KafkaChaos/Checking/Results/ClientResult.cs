@@ -78,8 +78,8 @@ public sealed class ClientResult
         return groups.ToDictionary(group => group.Key, group =>
         {
             var longest = scope.Step is null
-                ? group.Max(delays => delays.All.Most)
-                : scope.Longest(group.SelectMany(delays => delays.LongestBetweenSteps.Concat(delays.Pauses)));
+                ? group.Max(delays => delays.Longest)
+                : scope.Longest(group.SelectMany(delays => delays.LongestBetweenSteps.Concat(delays.Waits.All)));
             return new ClientResult(longest, HasStopped(scope, standstills, group.Key));
         });
     }

@@ -1,5 +1,3 @@
-using KafkaChaos.Model;
-
 namespace KafkaChaos.Checking;
 
 /// <summary>What the final read found of the records that KafkaChaos's producers wrote.</summary>
@@ -8,13 +6,12 @@ public sealed class RecordsResult
     private const string Subject = "the records";
 
     private readonly ResultScope _scope;
-    private readonly Load _load;
     private readonly Ledger _ledger;
 
     internal RecordsResult(ResultScope scope)
     {
         _scope = scope;
-        _load = scope.Trial.Scenario.Load ?? throw scope.NotMeasured(Subject, "The scenario has no load.");
+        _ = scope.Trial.Scenario.Load ?? throw scope.NotMeasured(Subject, "The scenario has no load.");
         scope.RequireConclusive(Subject, "lost", "unseen", "lost-on-disk", "duplicated");
         _ledger = Ledger.Of(scope.Trial.History);
     }
@@ -30,13 +27,10 @@ public sealed class RecordsResult
     {
         get
         {
-            var causes = new LossCauses(_scope.Trial, _scope.Timeline);
-            return _ledger.Logs.Sum(log => Checking.Lost.Missing(log).LongCount(lost =>
-                _scope.Step is null || StepThatTook(log, lost.Session, lost.Record) == _scope.Step));
-
-            int StepThatTook(PartitionLog log, ProducerSession session, SentRecord record) =>
-                causes.Of(log, record.At, _load.AcksOf(session.Producer) == Acks.All)?.Fault.Step
-                ?? throw _scope.NotMeasured("the lost records", "The history doesn't show which fault took them.");
+            var losses = LossReasons.OfLost(_scope.Trial);
+            return _scope.Step is not { } step ? losses.Records
+                : losses.AreAllByFaults ? losses.TakenBy(step)
+                : throw _scope.NotMeasured("the lost records", "The history doesn't show which fault took them.");
         }
     }
 

@@ -87,6 +87,9 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
     /// <summary>Java's default of <c>networkaddress.cache.ttl</c>.</summary>
     public static TimeSpan AddressCacheTime => TimeSpan.FromSeconds(30);
 
+    /// <summary>What keeps a running node from its work, such as <c>waited for its disk</c>; null if nothing in it does.</summary>
+    public string? Symptom { get; init; }
+
     /// <summary>What a step did to its nodes, such as <c>killed</c>.</summary>
     public required string Did { get; init; }
 
@@ -133,7 +136,7 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
         new(Fault.FillDisk, "fill-disk", "The data disk is full.", NodeState.Full, NodeState.Well, Ability.Disks)
         { Noun = "full disk", Did = "filled the disk of", Done = "has a full disk", Already = "has a full disk",
           Undo = Fault.Empty, Running = true, NotWhile = OfProcess,
-          MayExit = true, ExitLogs = "No space left on device" },
+          MayExit = true, ExitLogs = "No space left on device", Symptom = "could not write" },
         // A process that ended by the full disk, or by a kill since, is started by it.
         new(Fault.Empty, "empty", "The undo of fill-disk.", NodeState.Well, NodeState.Full | NodeState.Dead, Ability.Disks)
         { Noun = "disk cleanup", Did = "emptied", Done = "has room on its disk again", Turn = 50, NotWhile = Frozen },
@@ -143,6 +146,7 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
             Noun = "disk stall", Did = "stalled the disk of", Done = "has a stalled disk", Already = "has a stalled disk",
             Undo = Fault.ReleaseDisk, Running = true, NotWhile = NodeState.Paused | NodeState.Full | NodeState.DiskSlow,
             Degrades = true, Blocks = true, IsSilent = true,
+            Symptom = "waited for its disk",
         },
         new(Fault.SlowDisk, "slow-disk", "The data disk takes only a few writes a second.",
             NodeState.DiskSlow, NodeState.Well, Ability.Disks)
@@ -150,6 +154,7 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
             Noun = "disk slowdown", Did = "slowed the disk of", Done = "has a slow disk", Already = "has a slow disk",
             Undo = Fault.ReleaseDisk, Running = true, NotWhile = NodeState.Paused | NodeState.Full | NodeState.DiskStalled,
             Degrades = true, IsSilent = true,
+            Symptom = "waited for its disk",
         },
         new(Fault.ReleaseDisk, "release-disk", "The undo of stall-disk and slow-disk.", NodeState.Well, DiskHeld, Ability.Disks)
         { Noun = "disk release", Did = "released the disk of", Done = "has a working disk again", Turn = 10, MayComeLate = true },

@@ -11,6 +11,8 @@ internal static class Remedies
 
     public const string DisableUncleanElections = "Set unclean.leader.election.enable to false.";
 
+    public const string RaiseHeap = "Give the nodes a larger heap, or send less.";
+
     public const string KeepForceSync = "Leave forceSync out.";
 
     public const string EnableIdempotence = "Set idempotence to true.";
@@ -56,6 +58,8 @@ internal static class Remedies
     public static string FreeVoterDisk(string voter) => $"Free that disk, or stop {voter}.";
 
     public static string KillHeldNode(string node) => $"Kill {node} when its disk hangs, so that others take over.";
+
+    public static string KillCutNode(string node) => $"Kill {node} when its network fails, so that others take over.";
 
     public static string AddVoters(int voters) => $"Run {voters} voters, so that a majority is left.";
 

@@ -76,6 +76,8 @@ public sealed record TopicClass(
         settings.KafkaNumber("transaction.state.log.replication.factor"),
         settings.KafkaNumber("transaction.state.log.min.isr"));
 
+    internal static bool IsInternal(string topic) => topic is OffsetsName or TransactionsName;
+
     private static TopicClass? Existing(Topology topology, string name) => Of(topology.OwnTopics.Where(topic => topic.Name == name)) is [var found, ..] ? found : null;
 
     private static TopicClass Internal(ClusterSettings settings, string name, int partitions, int replication, int minimum) => new(

@@ -47,7 +47,7 @@ internal static class BatchConsole
     private static IEnumerable<IRenderable> Lines(BatchEntry entry)
     {
         yield return new Text($"{Printable.Line(entry.Name)}{(entry.Decisive is { } run ? Took(run.Took) : "")}{(entry.Tries is { } tries ? $"  ({tries})" : "")}");
-        foreach (var reason in entry.Reasons)
+        foreach (var reason in entry.Lines)
         {
             yield return new Text(Printable.Lines(reason), Faint);
         }

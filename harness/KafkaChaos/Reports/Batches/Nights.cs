@@ -9,7 +9,11 @@ namespace KafkaChaos.Reports;
 /// <param name="Took">How long its run took.</param>
 /// <param name="Reason">Why it did not pass; null where it did.</param>
 /// <param name="Report">Its page, relative to the folder of runs; null where it has none.</param>
-internal sealed record NightRun(string Name, BatchOutcome Outcome, TimeSpan Took, string? Reason, string? Report);
+internal sealed record NightRun(string Name, BatchOutcome Outcome, TimeSpan Took, string? Reason, string? Report)
+{
+    /// <summary>Its lost records and longest stalls, in one line; null without a verdict, and in older files.</summary>
+    public string? Impact { get; init; }
+}
 
 /// <summary>What one batch came to.</summary>
 /// <param name="Suite">The batch's name: nights of one name are compared.</param>
@@ -22,15 +26,19 @@ internal sealed record Night(string Suite, DateTimeOffset Started, IReadOnlyList
 
     /// <param name="batch">As it ended, or stands.</param>
     /// <param name="folder">That of the runs.</param>
-    public static Night Of(BatchResult batch, string folder) => new(batch.Name, batch.Started, [.. batch.Entries.Select(entry => new NightRun(
-        entry.Name,
-        entry.Outcome,
-        entry.Decisive?.Took ?? TimeSpan.Zero,
-        entry.Outcome == BatchOutcome.Passed || entry.Reasons.Count == 0 ? null : string.Join(' ', entry.Reasons.Take(entry.Outcome is BatchOutcome.Known or BatchOutcome.NotStarted ? 2 : 1)),
-        entry.Report is { } report ? Path.GetRelativePath(folder, report).Replace(Path.DirectorySeparatorChar, '/') : null))])
+    public static Night Of(BatchResult batch, string folder) =>
+        new(batch.Name, batch.Started, [.. batch.Entries.Select(entry => RunOf(entry, folder))]) { NotChecked = batch.NotChecked };
+
+    private static NightRun RunOf(BatchEntry entry, string folder)
     {
-        NotChecked = batch.NotChecked,
-    };
+        var told = entry.Reasons.Take(entry.Outcome is BatchOutcome.Known or BatchOutcome.NotStarted ? 2 : 1);
+        var reason = entry.Outcome == BatchOutcome.Passed || entry.Reasons.Count == 0 ? null : string.Join(' ', told);
+        var page = entry.Report is { } report ? Path.GetRelativePath(folder, report).Replace(Path.DirectorySeparatorChar, '/') : null;
+        return new(entry.Name, entry.Outcome, entry.Decisive?.Took ?? TimeSpan.Zero, reason, page)
+        {
+            Impact = entry.Decisive?.Judgement?.Impact?.ToString(),
+        };
+    }
 }
 
 /// <summary>The last nights, as a small file that a CI system carries from one to the next (<c>suite.json</c>).</summary>

@@ -19,7 +19,7 @@ internal static class BatchMarkdown
             var word = entry.Outcome >= BatchOutcome.Inconclusive ? $"**{BatchOutcomes.Word(entry.Outcome)}**" : BatchOutcomes.Word(entry.Outcome);
             var tries = entry.Tries is { } all ? $" ({all})" : "";
             var time = entry.Decisive is { Took.Ticks: > 0 } run ? string.Create(CultureInfo.InvariantCulture, $"{run.Took.TotalSeconds:0} s") : "";
-            text.Append($"| {Markdown.Text(entry.Name)} | {word}{tries} | {time} | {Markdown.Text(string.Join(' ', entry.Reasons))} |\n");
+            text.Append($"| {Markdown.Text(entry.Name)} | {word}{tries} | {time} | {Markdown.Text(string.Join(' ', entry.Lines))} |\n");
         }
 
         if (batch.SkippedLine is { } skipped)

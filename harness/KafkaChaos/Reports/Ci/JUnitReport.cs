@@ -15,13 +15,13 @@ internal static class JUnitReport
 
     /// <param name="runs">What each came to, and how long it took.</param>
     public static string Of(IReadOnlyList<(Judgement Judgement, TimeSpan Took)> runs) =>
-        Write([.. runs.Select(run => new Suite(run.Judgement.Scenario, run.Took, Cases(run.Judgement)))]);
+        Write([.. runs.Select(run => new Suite(run.Judgement.Scenario, run.Took, Cases(run.Judgement), run.Judgement.Impact))]);
 
     /// <summary>A batch, without the tries that were repeated.</summary>
     public static string Of(BatchResult batch) => Write([.. from entry in batch.Entries
                                                             from round in entry.Runs.GroupBy(run => run.Round)
                                                             let name = round.Key == 1 ? entry.Name : $"{entry.Name} {round.Key}"
-                                                            select new Suite(name, round.Last().Took, Cases(round.Last()))]);
+                                                            select new Suite(name, round.Last().Took, Cases(round.Last()), round.Last().Judgement?.Impact)]);
 
     private static IReadOnlyList<Case> Cases(BatchRun run)
     {
@@ -44,9 +44,17 @@ internal static class JUnitReport
     ];
 
     // A skipped case is the only one that CI systems show with its message, and without failing the job.
-    private static Case[] Damage(Judgement judgement) => (judgement.ExpectedDamage ?? judgement.Outage) is { } damage
-        ? [new("damage", Skipped, "damage", damage, Lines(damage, judgement.OutageCause, null))]
-        : [];
+    private static Case[] Damage(Judgement judgement)
+    {
+        if ((judgement.ExpectedDamage ?? judgement.Outage) is not { } damage)
+        {
+            return [];
+        }
+
+        var summary = RunSummary.Of(judgement);
+        var why = judgement.Verdict == Verdict.Passed ? summary.Why : judgement.OutageCause;
+        return [new("damage", Skipped, "damage", damage, Lines(damage, why, summary.Remedy))];
+    }
 
     private static Case Of(string name, Finding finding) => new(
         name,
@@ -73,6 +81,7 @@ internal static class JUnitReport
 
                 // Jenkins refuses it at the root.
                 Count(xml, "skipped", suite.Cases, Skipped);
+                Properties(xml, suite.Impact);
                 foreach (var one in suite.Cases)
                 {
                     Write(xml, suite.Name, one);
@@ -104,6 +113,31 @@ internal static class JUnitReport
         xml.WriteEndElement();
     }
 
+    private static void Properties(XmlWriter xml, RunImpact? impact)
+    {
+        (string Name, double? Value)[] all =
+        [
+            ("lost-records", impact?.LostRecords),
+            ("longest-write-stall-seconds", impact?.LongestWriteStall?.TotalSeconds),
+            ("longest-read-stall-seconds", impact?.LongestReadStall?.TotalSeconds),
+        ];
+        if (all.Where(property => property.Value is not null).ToList() is not [_, ..] measured)
+        {
+            return;
+        }
+
+        xml.WriteStartElement("properties");
+        foreach (var (name, value) in measured)
+        {
+            xml.WriteStartElement("property");
+            Attribute(xml, "name", name);
+            Attribute(xml, "value", value!.Value.ToString("0.###", CultureInfo.InvariantCulture));
+            xml.WriteEndElement();
+        }
+
+        xml.WriteEndElement();
+    }
+
     private static void Counts(XmlWriter xml, IReadOnlyList<Case> cases, TimeSpan took)
     {
         Attribute(xml, "tests", cases.Count.ToString(CultureInfo.InvariantCulture));
@@ -120,7 +154,7 @@ internal static class JUnitReport
     // XML has no way to write some characters, and a log line may hold them.
     private static string Clean(string text) => string.Concat(Printable.Lines(text).EnumerateRunes().Select(rune => rune.Value is 0xFFFE or 0xFFFF ? "\uFFFD" : rune.ToString()));
 
-    private sealed record Suite(string Name, TimeSpan Took, IReadOnlyList<Case> Cases);
+    private sealed record Suite(string Name, TimeSpan Took, IReadOnlyList<Case> Cases, RunImpact? Impact);
 
     /// <param name="Element">What stands in a case that did not pass; null for one that did.</param>
     private sealed record Case(string Name, string? Element, string Type, string Message, string Text);

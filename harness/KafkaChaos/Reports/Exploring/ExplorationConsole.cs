@@ -16,6 +16,7 @@ internal static class ExplorationConsole
             StandardOutput.Line(console, $"  {Printable.Line(find.Often)}: {Printable.Line(find.File)}\n");
         }
 
+        WriteGaps(console, summary);
         var grid = new Grid();
         foreach (var _ in summary.Moments.Prepend(""))
         {
@@ -31,6 +32,24 @@ internal static class ExplorationConsole
         console.Write(grid);
         console.WriteLine();
         StandardOutput.Line(console, $"Report: {Printable.Line(page)}");
+    }
+
+    private static void WriteGaps(IAnsiConsole console, ExplorationSummary summary)
+    {
+        if (summary.Explained is { } explained)
+        {
+            StandardOutput.Line(console, $"{explained}\n");
+        }
+
+        if (summary.Gaps.Count > 0)
+        {
+            StandardOutput.Line(console, $"{ExplorationSummary.GapsTitle}:");
+        }
+
+        foreach (var (told, folder) in summary.Gaps)
+        {
+            StandardOutput.Line(console, $"  {Printable.Line(told)}\n  {Printable.Line(folder ?? "")}\n");
+        }
     }
 
     /// <summary>Such as <c>2 of 7 targets</c>.</summary>

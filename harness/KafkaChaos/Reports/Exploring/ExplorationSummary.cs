@@ -5,7 +5,16 @@ namespace KafkaChaos.Reports;
 /// <param name="Finds">The smallest scenario first.</param>
 /// <param name="Moments">What a cluster can be doing when a fault comes.</param>
 /// <param name="Rows">A fault each.</param>
-internal sealed record ExplorationSummary(string Headline, IReadOnlyList<ExploredFind> Finds, IReadOnlyList<string> Moments, IReadOnlyList<ExploredFault> Rows);
+internal sealed record ExplorationSummary(string Headline, IReadOnlyList<ExploredFind> Finds, IReadOnlyList<string> Moments, IReadOnlyList<ExploredFault> Rows)
+{
+    public const string GapsTitle = "Gaps of KafkaChaos, which say nothing against the cluster";
+
+    /// <summary>How much of the stalled time had a cause, in a sentence; null if nothing stalled.</summary>
+    public string? Explained { get; init; }
+
+    /// <summary>The runs whose result left something open.</summary>
+    public IReadOnlyList<(string Told, string? Folder)> Gaps { get; init; } = [];
+}
 
 /// <summary>Something that nobody expected.</summary>
 /// <param name="Told">In a sentence.</param>

@@ -78,7 +78,7 @@ internal sealed class LoadBuckets
         var reads = FinalReads.Of(trial);
         foreach (var log in Ledger.Of(trial.History).Logs)
         {
-            foreach (var (_, record) in Lost.Missing(log).Where(one => reads.Proves(log, one.Record.Acknowledged, one.Record.At)))
+            foreach (var (_, record) in LostRecords.Missing(log).Where(one => reads.Proves(log, one.Record.Acknowledged, one.Record.At)))
             {
                 if (_buckets.Of(FaultBands.Milliseconds(record.At)) is { } place)
                 {

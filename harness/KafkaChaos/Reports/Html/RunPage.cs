@@ -18,7 +18,7 @@ internal static class RunPage
     /// <param name="judgement">What came of it.</param>
     public static string Of(RecordedRun run, Judgement judgement)
     {
-        var (trial, _) = Trials.Prepare(run.Scenario, run.History);
+        var trial = judgement.Trial ?? Trials.Prepare(run.Scenario, run.History).Trial;
         var data = RunData.Of(trial);
         var summary = RunSummary.Of(judgement);
         var started = trial.History.Of<RunStarted>().FirstOrDefault();
@@ -40,6 +40,8 @@ internal static class RunPage
             ["open-findings"] = FindingHtml.Open(open, summary.Finding?.Cause),
             ["passed-summary"] = $"{passed.Count} {(passed.Count == 1 ? "check" : "checks")} passed",
             ["passed-findings"] = string.Concat(passed.Select(FindingHtml.Held)),
+            ["numbers"] = judgement.Impact is { } impact ? $"<p>{Html.Text(impact.ToString())}</p>" : "",
+            ["impact"] = ImpactSection.Of(judgement.Impact),
             ["health"] = HealthSection.Of(judgement),
             ["topics"] = TopicTable.Of(run.History),
             ["alerts"] = AlertTable.Of(judgement),

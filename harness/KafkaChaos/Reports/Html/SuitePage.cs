@@ -44,7 +44,7 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
     }
 
     private string News(Row row) => $"""
-        <article class="{Class(row.Outcome)}"><h2>{Mark(row.Outcome)}{Link(row.Last!, Html.Text(row.Name))}</h2><p>{Html.Text(row.Last!.Reason ?? BatchOutcomes.Word(row.Outcome))}</p><span class="small soft">{row.Streak}</span></article>
+        <article class="{Class(row.Outcome)}"><h2>{Mark(row.Outcome)}{Link(row.Last!, Html.Text(row.Name))}</h2><p>{Html.Text(row.Told)}</p><span class="small soft">{row.Streak}</span></article>
 
         """;
 
@@ -54,7 +54,8 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
         {
             var (run, night) = cell;
             var outcome = run?.Outcome ?? BatchOutcome.NotRun;
-            var title = $"{Text(night.Started, "ddd d MMM")}: {BatchOutcomes.Word(outcome)}";
+            var title = $"{Text(night.Started, "ddd d MMM")}: {BatchOutcomes.Word(outcome)}"
+                + (run?.Impact is { } impact ? $". {Html.Text(impact)}" : "");
             return $"""<td class="night{(place == nights.Count - 1 ? " last" : "")}">{(run is null ? $"""<span title="{title}">{Mark(outcome)}</span>""" : Link(run, Mark(outcome), title))}</td>""";
         });
         return $"""<tr class="{Class(row.Outcome)}"><th scope="row">{Html.Text(row.Name)}</th>{string.Concat(cells)}{Time(row)}</tr>""" + "\n";
@@ -104,6 +105,8 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
         public NightRun? Last => Runs[^1];
 
         public BatchOutcome Outcome => Last?.Outcome ?? BatchOutcome.NotRun;
+
+        public string Told => $"{Last?.Reason ?? BatchOutcomes.Word(Outcome)} {Last?.Impact}".TrimEnd();
 
         public int Troubles => Runs.Count(run => run is { Outcome: >= BatchOutcome.Inconclusive });
 

@@ -25,30 +25,26 @@ internal sealed record SpreadRun(IReadOnlyList<string> Down, long Acknowledged, 
     /// <returns>Null where no site was lost and came back, as in a run that ended before.</returns>
     public static SpreadRun? Of(RecordedRun run)
     {
-        var (trial, _) = Trials.Prepare(run.Scenario, run.History);
-        var data = RunData.Of(trial, int.MaxValue);
-        if (data.Faults is not [var loss, ..] || run.History.Of<FaultRequested>().FirstOrDefault(one => one.Fault.IsUndo()) is not { } undo)
+        var (trial, requests) = (run.Judge().Trial!, run.History.Of<FaultRequested>().ToList());
+        if (requests is not [var loss, ..] || requests.Find(request => request.Fault.IsUndo()) is not { } undo)
         {
             return null;
         }
 
-        var back = FaultBands.Milliseconds(undo.At);
-        var pauses = data.Partitions.SelectMany(partition => partition.Stalled).Where(pause => pause.To > loss.From).ToList();
-        var before = Writes(trial.History, trial.History.Of<FaultRequested>().First().At);
-        var lost = run.Judge().Findings.Where(finding => finding.Property == "lost").SelectMany(finding => finding.Figures).ToLookup(figure => figure.Name, figure => (long)figure.Value);
+        var pauses = ProducerPauses.Of(trial, out _).SelectMany(writer => writer.All).Where(pause => pause.To > loss.At);
+        var atUndo = ClientImpact.Of(trial).Stalls.Where(stall => stall.Span.Contains(undo.At)).Select(stall => stall.Kind).ToList();
+        var before = Writes(trial.History, loss.At);
         return new SpreadRun(
             loss.Nodes,
-            lost["acknowledged"].Sum(),
-            lost["lost"].Sum(),
-            TimeSpan.FromMilliseconds(pauses.Select(pause => pause.To - pause.From).DefaultIfEmpty().Max()),
-            pauses.Exists(Spans),
-            !data.WithoutQuorum.Any(Spans))
+            Ledger.Of(run.History).Acknowledged,
+            LossReasons.OfLost(trial).Records,
+            pauses.Select(pause => pause.Length).DefaultIfEmpty().Max(),
+            Waits: atUndo.Contains(StallKind.Write),
+            KeepsQuorum: !atUndo.Contains(StallKind.Quorum))
         {
             Write = before.PerMille(500),
             SlowWrite = before.PerMille(990),
         };
-
-        bool Spans(Stretch stretch) => stretch.From < back && stretch.To >= back;
     }
 
     private static Histogram Writes(History history, TimeSpan accident)

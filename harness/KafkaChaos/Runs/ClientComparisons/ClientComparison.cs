@@ -103,6 +103,6 @@ internal sealed record ClientComparison(BatchItem Item, IReadOnlyList<Contender>
         var progress = consumption.Progress.Where(read => read.Reader.Name == group).ToList();
         var isComplete = progress.Count == Timeline.Of(trial).Partitions.Count
             && progress.TrueForAll(read => read.Log.FoundBetween(0, long.MaxValue).All(read.Has));
-        return isComplete ? consumption.Delays.Where(delays => delays.Reader.Name == group).Max(delays => (TimeSpan?)delays.All.Most) : null;
+        return isComplete ? consumption.Delays.Where(delays => delays.Reader.Name == group).Max(delays => (TimeSpan?)delays.Longest) : null;
     }
 }

@@ -14,6 +14,9 @@ internal sealed record Attempt(int Code, TimeSpan Took, string Said, string? Fol
     /// <summary>What it left on the machine, in a sentence; null where the next run begins as this one did.</summary>
     public string? Left { get; init; }
 
+    /// <summary>How well KafkaChaos answered; null if the run has no verdict.</summary>
+    public ResultAudit? Audit { get; init; }
+
     /// <param name="code">The exit code of the program that ran it.</param>
     /// <param name="took">From its start to its end.</param>
     /// <param name="printed">The last that the program printed.</param>
@@ -29,6 +32,10 @@ internal sealed record Attempt(int Code, TimeSpan Took, string Said, string? Fol
             _ => new(Find.Error, $"KafkaChaos ended with exit code {code}: {printed}"),
         };
         var doubt = code == ExitCode.Inconclusive && run is not null ? RunSummary.Of(run.Judge()) : null;
-        return new(code, took, doubt is null ? printed : $"{doubt.Sentence} {doubt.Why}".TrimEnd(), folder, find ?? left) { Left = left?.Told };
+        return new(code, took, doubt is null ? printed : $"{doubt.Sentence} {doubt.Why}".TrimEnd(), folder, find ?? left)
+        {
+            Left = left?.Told,
+            Audit = run is null || code == ExitCode.Cancelled ? null : ResultAudit.Of(run.Judge(), folder),
+        };
     }
 }

@@ -36,6 +36,12 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
             var idea = first ?? maker.Next(log.Next, log.Tried);
             say($"seed {idea.Seed}: {idea.Told}");
             var tried = await RunAsync(idea, string.Create(CultureInfo.InvariantCulture, $"seed-{idea.Seed}"), token);
+            if (tried.Attempt.Audit?.Gap is { } gap)
+            {
+                say($"  gap of KafkaChaos: {gap}");
+                tried = tried with { IsKept = true };
+            }
+
             if (tried.Attempt.Find is null)
             {
                 Forget(tried);
@@ -46,7 +52,10 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
             }
 
             IReadOnlyList<FoundScenario> finds = tried.Attempt.Find is null ? [] : await ShrinkAllAsync(tried, MayRun, token);
-            log.Add(new(idea.Seed, [.. idea.Cells.Distinct()], tried.Attempt.Code, finds is [var own, ..] ? own : null));
+            log.Add(new(idea.Seed, [.. idea.Cells.Distinct()], tried.Attempt.Code, finds is [var own, ..] ? own : null)
+            {
+                Audit = tried.Attempt.Audit,
+            });
             foreach (var other in finds.Skip(1))
             {
                 log.Add(new(idea.Seed, [], tried.Attempt.Code, other));
@@ -134,6 +143,11 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
     // A night has hundreds of runs, and their scenarios can be made again from their seeds.
     private void Forget(Tried tried)
     {
+        if (tried.IsKept)
+        {
+            return;
+        }
+
         // People interrupt a run that seems stuck, and then want to know why it was.
         if (tried.Attempt is { Code: ExitCode.Cancelled, Folder: { } interrupted })
         {
@@ -163,6 +177,9 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
     /// <summary>A scenario, the name of its file, and what became of its run.</summary>
     private sealed record Tried(Idea Idea, string Name, Attempt Attempt)
     {
+        /// <summary>Whether its files stay even if a smaller scenario takes its place.</summary>
+        public bool IsKept { get; init; }
+
         public string? Kind => Attempt.Find?.Kind;
 
         public FoundScenario Found(int shown, int runs) => new(Attempt.Find!.Kind, Attempt.Find.Told, $"{Name}.yaml", Idea.Steps, shown, runs, Attempt.Folder);

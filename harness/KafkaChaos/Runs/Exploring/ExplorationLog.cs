@@ -7,7 +7,11 @@ namespace KafkaChaos.Runs;
 /// <param name="Cells">What it tried; nothing where the line is of a further find of the same seed.</param>
 /// <param name="Code">The exit code of its run.</param>
 /// <param name="Find">What was found; null where nothing was.</param>
-internal sealed record ExploredSeed(int Seed, IReadOnlyList<Cell> Cells, int Code, FoundScenario? Find);
+internal sealed record ExploredSeed(int Seed, IReadOnlyList<Cell> Cells, int Code, FoundScenario? Find)
+{
+    /// <summary>Of the seed's own run; null if that has no verdict, and in older logs.</summary>
+    public ResultAudit? Audit { get; init; }
+}
 
 /// <summary>The smallest scenario that still shows a find.</summary>
 /// <param name="Kind">See <see cref="Runs.Find"/>.</param>

@@ -24,7 +24,12 @@ internal static class ExplorationTable
         var targets = Aim.All(topology).Select(aim => aim.Kind).Distinct().Count();
         var rows = seeds.SelectMany(one => one.Cells).GroupBy(cell => cell.Fault).OrderBy(fault => fault.Key, StringComparer.Ordinal)
             .Select(fault => new ExploredFault(fault.Key, [.. Idea.Moments.Select(moment => fault.Where(cell => cell.While == moment).Select(cell => cell.Aim).Distinct().Count())], targets + (FaultKind.Of(fault.Key).IsRolling ? 1 : 0)));
-        return new(headline, finds, Idea.Moments, [.. rows]);
+        var audits = seeds.Select(seed => seed.Audit).OfType<ResultAudit>().ToList();
+        return new(headline, finds, Idea.Moments, [.. rows])
+        {
+            Explained = ResultAudit.Sum(audits),
+            Gaps = [.. audits.Where(audit => audit.Gap is not null).Select(audit => (audit.Gap!, audit.Folder))],
+        };
     }
 
     private static string Also(int runs, string did) => runs > 0 ? string.Create(CultureInfo.InvariantCulture, $" {runs} {did}.") : "";

@@ -17,7 +17,7 @@ internal sealed record Find(string Kind, string Told)
     {
         run = WithExpectedHoldups(run);
         var findings = run.Judge().Findings.Where(finding => finding.Verdict == Verdict.Failed).ToList();
-        var surprising = findings.Count == 0 || run.Scenario.Expect.RecoversByItself ? findings : Judge.Unpredicted(Trials.Prepare(run.Scenario, run.History).Trial, findings);
+        var surprising = findings.Count == 0 || run.Scenario.Expect.RecoversByItself ? findings : Judge.Unpredicted(run.Judge().Trial!, findings);
         // Whoever lost records wants to know that first.
         return surprising.OrderByDescending(finding => finding.Property == "lost").FirstOrDefault() is { } first ? new(first.Property, $"{first.Statement} {first.Cause}".TrimEnd())
             : GaveUp(run.History) ? By(run, "completed")

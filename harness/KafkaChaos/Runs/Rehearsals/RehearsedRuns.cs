@@ -8,8 +8,6 @@ namespace KafkaChaos.Runs;
 /// <param name="runs">Those that have a history, by name.</param>
 internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> runs)
 {
-    private readonly Dictionary<string, PageData> _data = [];
-
     /// <summary>Each run in a line, in their order.</summary>
     public List<UpgradeRun> Told { get; private init; } = [];
 
@@ -41,20 +39,15 @@ internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> run
             return null;
         }
 
-        if (!_data.TryGetValue(name, out var data))
-        {
-            _data[name] = data = RunData.Of(Trials.Prepare(run.Scenario, run.History).Trial, int.MaxValue);
-        }
-
         // A pause belongs to the stage in which it began. It is counted from the last acknowledgment, a little earlier.
         var lead = (2 * run.Scenario.Load?.IntervalOn(run.Scenario.Topology)) ?? TimeSpan.Zero;
         var next = run.History.Of<FaultRequested>().FirstOrDefault(request => request.Step > lastStep)?.At;
-        var pauses = from partition in data.Partitions
-                     from pause in partition.Stalled
-                     let since = TimeSpan.FromMilliseconds(pause.From) + lead
+        var pauses = from writer in ProducerPauses.Of(run.Judge().Trial!, out _)
+                     from pause in writer.All
+                     let since = pause.From + lead
                      where since >= began && !(since >= next)
-                     select pause.To - pause.From;
-        return new StageTimes(to - began, TimeSpan.FromMilliseconds(pauses.DefaultIfEmpty().Max()));
+                     select pause.Length;
+        return new StageTimes(to - began, pauses.DefaultIfEmpty().Max());
     }
 
     /// <summary>How long half of a run's writes took before its first step and after its last; null if it broke off.</summary>
@@ -64,7 +57,7 @@ internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> run
     private static long? LostIn(BatchEntry entry) => (entry.Runs is [.., { Judgement: { } judgement }] ? judgement.Findings : [])
         .Where(finding => finding.Property == "lost")
         .SelectMany(finding => finding.Figures)
-        .Where(figure => figure.Name == "lost")
+        .Where(figure => figure.Id == FigureIds.LostRecords)
         .Select(figure => (long?)figure.Value)
         .FirstOrDefault();
 

@@ -1,0 +1,20 @@
+namespace KafkaChaos.Checking;
+
+/// <summary>A stretch of time.</summary>
+internal readonly record struct Span(TimeSpan From, TimeSpan To)
+{
+    public TimeSpan Length => To - From;
+
+    public TimeSpan Middle => From + (Length / 2);
+
+    public static TimeSpan Later(TimeSpan one, TimeSpan other) => one > other ? one : other;
+
+    public static TimeSpan Earlier(TimeSpan one, TimeSpan other) => one < other ? one : other;
+
+    public static TimeSpan Total(IEnumerable<TimeSpan> times) => TimeSpan.FromTicks(times.Sum(time => time.Ticks));
+
+    public bool Contains(TimeSpan moment) => From <= moment && moment < To;
+
+    /// <summary>The time that belongs to both.</summary>
+    public TimeSpan Overlap(Span other) => Later(Earlier(To, other.To) - Later(From, other.From), TimeSpan.Zero);
+}

@@ -1,0 +1,110 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Explains a time in which the cluster could serve, by a setting of the client that allows for it.</summary>
+/// <remarks>A wait that is longer than every such setting is not the client's in part. It stays unexplained.</remarks>
+internal sealed class ClientWaits(Trial trial, Stall stall)
+{
+    public const string TuneClient = "Read what `run clients` recommends for this library.";
+
+    // Brokers hear of a change a moment after the poller, and then have a backlog to answer.
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(2);
+
+    private readonly Timeline _timeline = Timeline.Of(trial);
+
+    /// <param name="wait">A part of the stall in which nothing on its path was broken.</param>
+    /// <param name="before">What had last been in the way, and until when; null if nothing had.</param>
+    /// <param name="unresponsive">The last node that had left requests without an answer; null if none had.</param>
+    public Blocker? Of(Span wait, StallPiece? before, Trouble? unresponsive)
+    {
+        var waited = wait.To - before?.Span.To;
+        if (stall.Timeouts is not { } client)
+        {
+            var search = Bounds.Election(_timeline.Modes.TopologyAt(wait.From), trial.Settings, unresponsive is not null);
+            return waited <= search ? new(BlockerKind.Client, "The probe had to find a voter that served again.") : null;
+        }
+
+        var library = client.Library;
+        var retry = (2 * library.Retry.In(client.Settings)) + Settling + client.Interval;
+        return GaveUp(wait)
+            ?? Starting(client, wait)
+            ?? Rebalancing(client, wait, before)
+            ?? (waited <= retry ? Waits(client, library.Retry, "had to find out that the cluster served again") : null)
+            ?? Unanswered(client, waited - retry, unresponsive)
+            ?? (waited - retry <= library.Reconnect.In(client.Settings) ? Waits(client, library.Reconnect, "had to reconnect") : null)
+            ?? (wait.Length <= retry ? LeaderMoved(client, wait) : null);
+    }
+
+    private Blocker? GaveUp(Span wait)
+    {
+        var load = trial.Scenario.Load!;
+        var failures = stall.Producer is { } producer
+            ? trial.History.Of<ProducerFailed>()
+                .Where(failed => load.IsOf(producer, failed.Producer) && stall.Span.Contains(failed.At))
+                .Select(failed => (Client: failed.Producer, failed.At))
+            : trial.History.Of<ConsumerFailed>()
+                .Where(failed => load.IsOf(stall.Consumer!, failed.Consumer) && stall.IsOpen)
+                .Select(failed => (Client: failed.Consumer, failed.At));
+        return failures.Where(failed => failed.At < wait.From + Settling)
+            .Select(failed => new Blocker(BlockerKind.Client, $"The client {failed.Client} gave up at {FindingText.Seconds(failed.At)}."))
+            .FirstOrDefault();
+    }
+
+    private Blocker? Starting(ClientTimeouts client, Span wait)
+    {
+        var isBack = ClientPresence.Absences(trial.Scenario, client.Program, trial.History)
+            .Exists(absence => absence.To == stall.Span.From && wait.To - absence.To <= ContainerClientTimes.Start);
+        return isBack ? new(BlockerKind.Client, $"The client {stall.Client} was starting.") : null;
+    }
+
+    private Blocker? Rebalancing(ClientTimeouts client, Span wait, StallPiece? before)
+    {
+        if (stall.Consumer is not { Group: not null } consumer)
+        {
+            return null;
+        }
+
+        var partition = new PartitionReference(stall.Partition!.Topic, stall.Partition.Partition);
+        var assigned = trial.History.Of<AssignmentChanged>().LastOrDefault(change =>
+            change.Change == AssignmentChange.Assigned && stall.Span.Contains(change.At) && change.At > wait.From
+            && trial.Scenario.Load!.IsOf(consumer, change.Consumer) && change.Partitions.Contains(partition));
+
+        // The coordinator waits a session for members that it still counts on.
+        var allowed = client.Library.Session.In(client.Settings) + client.Request.In(client.Settings) + Settling;
+        return wait.To - assigned?.At <= Settling && wait.Length <= allowed
+            ? Waits(client, client.Library.Session, "had to rebalance", before?.Blocker.Troubles ?? [])
+            : null;
+    }
+
+    private Blocker? Unanswered(ClientTimeouts client, TimeSpan? waited, Trouble? unresponsive)
+    {
+        var (library, settings) = (client.Library, client.Settings);
+        var first = stall.Producer is null ? client.Request : library.EndsWait(settings);
+        var allowed = Span.Later(first.In(settings), client.Request.In(settings)) + library.Connect.In(settings);
+        if (unresponsive is null || !(waited <= allowed))
+        {
+            return null;
+        }
+
+        var setting = waited <= first.In(settings) ? first : client.Request;
+        var words = $"had not given up its requests from when {unresponsive.Node} {unresponsive.Words}";
+        return Waits(client, setting, words, unresponsive) with { Remedy = () => TuneClient };
+    }
+
+    private Blocker? LeaderMoved(ClientTimeouts client, Span wait)
+    {
+        var (before, after) = (_timeline.StateAt(stall.Partition!, wait.From - Settling), _timeline.StateAt(stall.Partition!, wait.To));
+        return after is { Leader: >= 0 } && before?.LeaderEpoch < after.LeaderEpoch
+            ? Waits(client, client.Library.Retry, $"had to follow the election of {_timeline.NameOf(after.Leader)}")
+            : null;
+    }
+
+    private Blocker Waits(ClientTimeouts client, ClientTimeout setting, string words, params IReadOnlyList<Trouble> troubles)
+    {
+        var subject = stall.Consumer?.Group is null ? "The client" : "The group";
+        return new(BlockerKind.Client, $"{subject} {words}, with {client.Describe(setting)}.", troubles);
+    }
+}

@@ -1,0 +1,152 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>How an acknowledged record was lost.</summary>
+/// <param name="Fault">The fault that took it.</param>
+/// <param name="Partition">Where it stood.</param>
+/// <param name="At">When it was gone: the last broker that had it lost its data, or another came to lead.</param>
+/// <param name="Holders">All brokers that ever had it.</param>
+/// <param name="Successor">Who led without it; null if no broker had it any more.</param>
+/// <param name="DataLosses">The power losses and wipes that took it from a holder, in order.</param>
+internal sealed record LossCause(
+    FaultSpan Fault,
+    PartitionName Partition,
+    TimeSpan At,
+    IReadOnlyCollection<int> Holders,
+    int? Successor,
+    IReadOnlyList<FaultApplied> DataLosses)
+{
+    /// <summary>Whether only the leader had it, and the in-sync followers would have kept it.</summary>
+    public bool IsUnreplicated { get; init; }
+}
+
+/// <summary>Finds the fault after which no broker had an acknowledged record, or one led that didn't have it.</summary>
+internal sealed class LossCauses
+{
+    private readonly Timeline _timeline;
+    private readonly NodeFaults _faults;
+    private readonly Dictionary<int, FaultSpan> _spans;
+    private readonly Dictionary<string, int> _ids;
+    private readonly List<FaultApplied> _dataLosses;
+    private readonly HashSet<string> _flushedTopics;
+    private readonly Dictionary<(string Partition, bool ByAll, int States, int Losses), LossCause?> _known = [];
+
+    public LossCauses(Trial trial, Timeline timeline)
+    {
+        (_timeline, _faults) = (timeline, NodeFaults.Of(trial));
+        _spans = FaultSpan.All(trial.History).ToDictionary(span => span.Step);
+        _ids = trial.Scenario.Topology.Brokers.ToDictionary(broker => broker.Name, broker => broker.Id);
+        var settings = trial.Settings;
+        _flushedTopics = [.. trial.Scenario.Topology.Topics.Where(topic => settings.FlushesEachRecordWith(topic.FlushesEachRecord)).Select(topic => topic.Name)];
+        _dataLosses =
+        [
+            .. from fault in trial.History.Of<FaultApplied>()
+               where fault.Fault.DamagesData() && _ids.ContainsKey(fault.Node)
+               where fault.Fault.Harm() != DataHarm.Unsynced || WasRunning(fault)
+               orderby fault.Effect
+               select fault,
+        ];
+    }
+
+    /// <param name="log">Where it stood.</param>
+    /// <param name="at">When it was acknowledged.</param>
+    /// <param name="byAll">By every in-sync replica, and not by the leader alone.</param>
+    /// <returns>Null if no fault explains it.</returns>
+    public LossCause? Of(PartitionLog log, TimeSpan at, bool byAll)
+    {
+        var partition = _timeline.Partitions.FirstOrDefault(name => name.Topic == log.Topic && name.Partition == log.Partition);
+        if (partition is null || _timeline.StateAt(partition, at) is not { } state)
+        {
+            return null;
+        }
+
+        // An answer may be under way when its broker falls.
+        var isOnDisk = _flushedTopics.Contains(log.Topic);
+        var losses = _dataLosses.FindAll(loss => loss.Effect > at - Timeline.ClockTolerance && (loss.Fault.Harm() != DataHarm.Unsynced || !isOnDisk));
+        var later = _timeline.StatesAfter(partition, at).ToList();
+        var replicated = Follow(inSync: true);
+        if (byAll || Follow(inSync: false) is not { } alone)
+        {
+            return replicated;
+        }
+
+        // acks=1 is to blame only if the followers would have kept the record, or were kept from copying it.
+        var isLostAnyway = replicated is not null && (replicated.Fault == alone.Fault || CouldCopy(state, at));
+        return isLostAnyway ? replicated : alone;
+
+        LossCause? Follow(bool inSync)
+        {
+            var key = (log.Name, inSync, later.Count, losses.Count);
+            if (!_known.TryGetValue(key, out var cause))
+            {
+                cause = Find(partition, state.Leader, inSync ? state.InSync : [state.Leader], later, losses);
+                _known[key] = cause = cause is null ? null : cause with { IsUnreplicated = !inSync };
+            }
+
+            return cause;
+        }
+    }
+
+    // A broker that had ended before the power went has written its data.
+    private bool WasRunning(FaultApplied powerOff)
+    {
+        var before = powerOff.Sent - Timeline.ClockTolerance;
+        return _timeline.IsUp(powerOff.Node, before) || _timeline.IsHidden(powerOff.Node, before);
+    }
+
+    // Followers copy a record within milliseconds, unless a fault is in their way.
+    private bool CouldCopy(PartitionState state, TimeSpan at) => state.InSync.All(broker =>
+        _timeline.IsUp(broker, at) && !_faults.On(_timeline.NameOf(broker), at).Any(fault => fault.MayHinderBrokers));
+
+    private LossCause? Find(
+        PartitionName partition, int leader, IReadOnlyList<int> first, List<PartitionState> later, List<FaultApplied> losses)
+    {
+        var (holders, everHad) = (first.ToHashSet(), first.ToHashSet());
+        var taken = new List<FaultApplied>();
+        var changes = losses.Select(loss => (At: loss.Effect, Change: (HistoryEvent)loss))
+            .Concat(later.Select(state => (state.At, Change: (HistoryEvent)state)));
+        foreach (var (at, change) in changes.OrderBy(change => change.At))
+        {
+            if (change is FaultApplied loss && holders.Remove(_ids[loss.Node]))
+            {
+                taken.Add(loss);
+                if (holders.Count == 0)
+                {
+                    return Cause(loss.Step, at, null);
+                }
+            }
+            else if (change is PartitionState { Leader: >= 0 } state)
+            {
+                if (!holders.Contains(state.Leader))
+                {
+                    return StepThatDeposed(leader, at) is { } step ? Cause(step, at, state.Leader) : null;
+                }
+
+                holders.UnionWith(state.InSync);
+                everHad.UnionWith(state.InSync);
+                leader = state.Leader;
+            }
+        }
+
+        return null;
+
+        LossCause? Cause(int step, TimeSpan at, int? successor) =>
+            _spans.TryGetValue(step, out var fault) ? new(fault, partition, at, everHad, successor, taken) : null;
+    }
+
+    /// <summary>The last step that hit the leader. Failing that, the only fault so far.</summary>
+    private int? StepThatDeposed(int leader, TimeSpan at)
+    {
+        var name = _timeline.NameOf(leader);
+        var struck = _timeline.Strikes.LastOrDefault(strike => strike.First <= at && strike.Hit(name));
+        var hindered = _faults.On(name, at).LastOrDefault()?.Step;
+        if (struck is not null && (hindered is null || !(struck.Undone < at)))
+        {
+            return struck.Requested.Step;
+        }
+
+        return hindered ?? (_spans.Values.Where(span => span.From <= at).ToList() is [var only] ? only.Step : null);
+    }
+}

@@ -1,0 +1,266 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+using static KafkaChaos.Checking.FindingText;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Why acknowledged records are gone, for each way in which they went, and what would have kept them.</summary>
+internal sealed class LossReasons(Trial trial, Timeline timeline)
+{
+    private readonly Dictionary<(int Step, Way Way), Group> _groups = [];
+    private readonly HashSet<LossCause> _seen = new(ReferenceEqualityComparer.Instance);
+    private long _removed;
+
+    private enum Way
+    {
+        /// <summary>Only the leader had them, because of acks=1.</summary>
+        Unreplicated,
+
+        /// <summary>Every replica lost its data.</summary>
+        AllCopiesLost,
+
+        /// <summary>The in-sync replicas lost their data, and the others never had them.</summary>
+        InSyncCopiesLost,
+
+        /// <summary>A replica led after it had lost its data.</summary>
+        LeaderForgot,
+
+        /// <summary>A replica led that was out of sync.</summary>
+        LeaderOutOfSync,
+    }
+
+    public long Records { get; private set; }
+
+    public long Unexplained => Records - _removed - _groups.Values.Sum(group => group.Records);
+
+    public bool AreAllByFaults => Unexplained + _removed == 0;
+
+    /// <summary>Every way in which records went, with its count; null if none did.</summary>
+    public Reason? Reason => field ??= Records == 0 ? null : Describe();
+
+    private Topology Topology => trial.Scenario.Topology;
+
+    /// <summary>Of records that were at an offset and are there no more.</summary>
+    /// <param name="trial">As it was judged.</param>
+    /// <param name="gone">Where, since when, and whether every in-sync replica had it.</param>
+    public static Reason? Of(Trial trial, IEnumerable<(PartitionLog Log, TimeSpan At, bool ByAll)> gone) =>
+        Collect(trial, gone).Reason;
+
+    /// <summary>Of the acknowledged records that are proven to be lost.</summary>
+    public static LossReasons OfLost(Trial trial) => RunAnalysis.PartOf(trial, run => Collect(
+        run,
+        from lost in LostRecords.Proven(run)
+        select (lost.Log, lost.Record.At, run.Scenario.Load?.AcksOf(lost.Session.Producer) == Acks.All)));
+
+    /// <summary>How many records the fault of a step took.</summary>
+    public long TakenBy(int step) => _groups.Where(group => group.Key.Step == step).Sum(group => group.Value.Records);
+
+    private static LossReasons Collect(Trial trial, IEnumerable<(PartitionLog Log, TimeSpan At, bool ByAll)> gone)
+    {
+        var (timeline, removed) = (Timeline.Of(trial), RemovedPartitions.Of(trial.History));
+        var (causes, reasons) = (new LossCauses(trial, timeline), new LossReasons(trial, timeline));
+        foreach (var (log, at, byAll) in gone)
+        {
+            var isRemoved = removed.Removed(log.Topic, log.Partition) is not null;
+            reasons._removed += isRemoved ? 1 : 0;
+            reasons.Add(isRemoved ? null : causes.Of(log, at, byAll), byAll);
+        }
+
+        return reasons;
+    }
+
+    /// <summary>What would make a scenario lose the records that it asks to see lost; null if the plan knows nothing.</summary>
+    public static string? ToLoseRecords(Trial trial)
+    {
+        var rows = Timeline.Of(trial).Strikes.Select(strike =>
+            new LossTable(strike.Topology, Acks.All).Row(LossKind.Single, Unit.Node, "", [.. strike.Lost], 1));
+        var wouldLose = rows.SelectMany(row => row.Topics).Any(topic => topic.LostByPowerLoss.Answer == Answer.Yes);
+        return wouldLose ? Remedies.UsePowerOff : null;
+    }
+
+    /// <param name="cause">How a record went; null if nothing explains it.</param>
+    /// <param name="byAll">Whether every in-sync replica had acknowledged it.</param>
+    private void Add(LossCause? cause, bool byAll)
+    {
+        Records++;
+        if (cause is null)
+        {
+            return;
+        }
+
+        var key = (cause.Fault.Step, WayOf(cause));
+        if (!_groups.TryGetValue(key, out var group))
+        {
+            _groups[key] = group = new Group(key.Item2);
+        }
+
+        group.Records++;
+        group.NeedsAcksAll |= !byAll;
+        if (_seen.Add(cause))
+        {
+            group.Causes.Add(cause);
+        }
+    }
+
+    private Reason Describe()
+    {
+        var parts = _groups.Values.OrderByDescending(group => group.Records)
+            .Select(group => (Reason: Explain(group), group.Records, group.NeedsAcksAll))
+            .ToList();
+        if (_removed > 0)
+        {
+            parts.Insert(0, (RemovedPartitions.Of(trial.History).Why(trial.Scenario)!, _removed, false));
+        }
+
+        var causes = parts.ConvertAll(part => part.Records == Records
+            ? part.Reason.Cause
+            : $"{part.Reason.Cause} This explains {Count(part.Records)} of the {Count(Records)}.");
+        if (Unexplained > 0)
+        {
+            causes.Add($"Unexplained: {Count(Unexplained)} of {Count(Records, "record")}. No fault was seen to take every copy.");
+        }
+
+        // No change of the cluster protects a record that only its leader has to have.
+        var acks = parts.Exists(part => part.NeedsAcksAll && part.Reason.Remedy is not null) ? Remedies.UseAcksAll : null;
+        return new(string.Join(' ', causes), Remedies.Together(parts.Select(part => part.Reason.Remedy).Prepend(acks)));
+    }
+
+    private static Way WayOf(LossCause cause) => cause switch
+    {
+        { IsUnreplicated: true } => Way.Unreplicated,
+        { Successor: { } leader } => cause.Holders.Contains(leader) ? Way.LeaderForgot : Way.LeaderOutOfSync,
+        _ => cause.Holders.Count >= ReplicasOf(cause) ? Way.AllCopiesLost : Way.InSyncCopiesLost,
+    };
+
+    private static int ReplicasOf(LossCause cause) => cause.Partition.Replicas?.Count ?? cause.Partition.Replication;
+
+    private Reason Explain(Group group) => group.Way switch
+    {
+        Way.Unreplicated => OfUnreplicated(group),
+        Way.AllCopiesLost => OfAllCopies(group.Causes),
+        Way.InSyncCopiesLost => OfFewInSync(group.Causes),
+        Way.LeaderForgot => OfForgetfulLeader(group.Causes),
+        _ => OfOutOfSyncLeader(group.Causes),
+    };
+
+    private Reason OfUnreplicated(Group group)
+    {
+        var them = group.Records == 1 ? "it" : "them";
+        var losses = group.Causes.Where(cause => cause.Successor is null).SelectMany(cause => cause.DataLosses).ToList();
+        var ends = BySuccessor(group.Causes, (who, where, when) => $"{who} took over {where} at {when} without {them}")
+            .Concat(losses.Count == 0 ? [] : [$"{NodesOf(losses)} {LostWhat(losses)} before a follower had {them}"]);
+        return new($"With acks=1, only the leader has to have a record. {Names.And(ends)}.", Remedies.UseAcksAll);
+    }
+
+    private Reason OfAllCopies(List<LossCause> causes)
+    {
+        var counts = causes.Select(cause => cause.Holders.Count).Distinct().ToList();
+        var (copies, were) = counts switch
+        {
+            [1] => ("The only copy", "was"),
+            [2] => ("Both copies", "were"),
+            [var same] => ($"All {same} copies", "were"),
+            _ => ("All copies", "were"),
+        };
+        var holders = causes.SelectMany(cause => cause.Holders).ToHashSet();
+        var isEvery = timeline.Partitions.All(partition => partition.Replicas?.All(holders.Contains) == true);
+        var subject = $"{copies} of {(isEvery ? "every partition" : PartitionsOf(causes))}";
+
+        var losses = causes.SelectMany(cause => cause.DataLosses).Distinct().OrderBy(loss => loss.Effect).ToList();
+        var steps = losses.Select(loss => loss.Step).ToHashSet();
+        var gone = trial.History.Of<FaultApplied>()
+            .Where(fault => steps.Contains(fault.Step) && fault.Fault.DamagesData())
+            .Select(fault => fault.Node)
+            .ToHashSet();
+        var cure = new RemedyFinder(trial, losses[^1].Effect).Cures(Topology, Acks.All, gone)
+            .OfRecords(wiped: losses.TrueForAll(loss => loss.Fault.Harm() != DataHarm.Unsynced));
+        var inTurn = losses.Select(loss => $"{loss.Node} at {Seconds(loss.Effect)} ({Fault(loss.Fault)})");
+        return steps.Count > 1
+            ? new($"{subject} went one after the other: {List(inTurn)}.", cure)
+            : new($"{subject} {were} {Place(losses, gone)}, which {LostWhat(losses)}.", cure);
+    }
+
+    private Reason OfFewInSync(List<LossCause> causes)
+    {
+        var losses = causes.SelectMany(cause => cause.DataLosses).Distinct().ToList();
+        var they = losses.DistinctBy(loss => loss.Node).Count() == 1 ? "it" : "they";
+        var needed = causes.Max(cause => cause.Holders.Count) + 1;
+        var isPossible = causes.TrueForAll(cause => needed <= ReplicasOf(cause));
+        var minimum = causes.Min(cause => Topology.Topics.First(topic => topic.Name == cause.Partition.Topic).MinimumThatCounts);
+
+        // If the minimum is high enough already, only a producer that doesn't wait for it can have written.
+        var remedy = minimum < needed ? (isPossible ? Remedies.SetReplicas(null, needed) : null)
+            : trial.Scenario.Load!.Acks == Acks.All ? null
+            : Remedies.UseAcksAll;
+        return new($"Only {NodesOf(losses)} had them when {they} {LostWhat(losses)}. The other replicas were out of sync.", remedy);
+    }
+
+    private Reason OfForgetfulLeader(List<LossCause> causes)
+    {
+        var leaders = causes
+            .GroupBy(cause => cause.DataLosses.Last(loss => loss.Node == timeline.NameOf(cause.Successor!.Value)))
+            .ToList();
+        var sentences = leaders.Select(led =>
+            $"{led.Key.Node} lost them at {Seconds(led.Key.Effect)} ({Fault(led.Key.Fault)}), "
+            + $"and led {PartitionsOf(led)} again from {Seconds(led.Min(cause => cause.At))} on.");
+        var lostPower = leaders.Exists(led => led.Key.Fault.Harm() == DataHarm.Unsynced);
+        return new(string.Join(' ', sentences), lostPower ? Remedies.Flush : null);
+    }
+
+    private Reason OfOutOfSyncLeader(List<LossCause> causes)
+    {
+        var elected = Names.And(BySuccessor(causes, (who, where, when) => $"{who} became the leader of {where} at {when}"));
+        var settings = trial.Settings;
+        var topics = Topology.Topics.Where(topic => causes.Exists(cause => cause.Partition.Topic == topic.Name));
+        return topics.Any(topic => settings.HasUncleanElectionsWith(topic.UncleanElections))
+            ? new(
+                $"{elected} without them. unclean.leader.election.enable lets a replica lead that is out of sync.",
+                Remedies.DisableUncleanElections)
+            : new($"{elected}, but was not in the ISR that had acknowledged them.");
+    }
+
+    private IEnumerable<string> BySuccessor(List<LossCause> causes, Func<string, string, string, string> describe) =>
+        from cause in causes
+        where cause.Successor is not null
+        group cause by cause.Successor!.Value into led
+        let when = $"{Seconds(led.Min(cause => cause.At))} (after the {led.First().Fault.What})"
+        select describe(timeline.NameOf(led.Key), PartitionsOf(led), when);
+
+    /// <summary>As a zone or a site if all of it was lost, or else by the brokers' names.</summary>
+    private string Place(List<FaultApplied> losses, HashSet<string> gone)
+    {
+        var brokers = losses.ConvertAll(loss => Topology.NodeNamed(loss.Node));
+        return WholePlace(node => node.Zone) is { } zone ? $"in zone {zone}"
+            : WholePlace(Topology.DomainOf) is { } site ? $"in site {site}"
+            : $"on {NodesOf(losses)}";
+
+        string? WholePlace(Func<Node, string> placeOf) =>
+            brokers.Select(placeOf).Distinct().ToList() is [var only]
+            && Topology.Nodes.Where(node => placeOf(node) == only).All(node => gone.Contains(node.Name)) ? only : null;
+    }
+
+    /// <summary>Such as <c>lost power at 30 s</c>.</summary>
+    private static string LostWhat(List<FaultApplied> losses) => Names.And(
+        from loss in losses.OrderBy(loss => loss.Effect)
+        group loss by loss.Step into step
+        select $"lost {FaultKind.Of(step.First().Fault).Lost} at {Seconds(step.Last().Effect)} (step {step.Key + 1})");
+
+    private static string NodesOf(IEnumerable<FaultApplied> losses) =>
+        Names.And(losses.Select(loss => loss.Node).Distinct().Order(StringComparer.Ordinal));
+
+    private static string PartitionsOf(IEnumerable<LossCause> causes) =>
+        Names.Some([.. causes.Select(cause => cause.Partition.ToString()).Distinct()]);
+
+    /// <summary>Records that one step took in the same way.</summary>
+    private sealed class Group(Way way)
+    {
+        public Way Way => way;
+
+        public List<LossCause> Causes { get; } = [];
+
+        public long Records { get; set; }
+
+        public bool NeedsAcksAll { get; set; }
+    }
+}

@@ -1,0 +1,240 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Follows what a request to a partition needs, and finds the first node or link that was broken or slow.</summary>
+internal sealed class PartitionPath
+{
+    private readonly Trial _trial;
+    private readonly Timeline _timeline;
+    private readonly NodeHealth _nodes;
+    private readonly LinkHealth _links;
+    private readonly QuorumPath _quorum;
+    private readonly RemedyFinder _advice;
+    private readonly PartitionName _partition;
+    private readonly PartitionState _state;
+    private readonly IReadOnlyList<int> _replicas;
+    private readonly string _leader;
+    private readonly TimeSpan _at;
+
+    private PartitionPath(Trial trial, PartitionName partition, PartitionState state, TimeSpan at, TimeSpan? wait)
+    {
+        (_trial, _partition, _state, _at) = (trial, partition, state, at);
+        (_timeline, _nodes) = (Timeline.Of(trial), NodeHealth.Of(trial));
+        _links = new LinkHealth(trial, wait ?? TimeSpan.MaxValue);
+        _quorum = new QuorumPath(trial, at, wait);
+        _advice = new RemedyFinder(trial, at);
+        _replicas = _timeline.ReplicasAt(partition, at) is [_, ..] replicas ? replicas : state.InSync;
+        _leader = _timeline.NameOf(state.Leader);
+    }
+
+    /// <param name="trial">The run.</param>
+    /// <param name="partition">Of the topology, or of one of Kafka's internal topics.</param>
+    /// <param name="at">The moment that is asked about.</param>
+    /// <param name="wait">How long the request waited; null if it was for long.</param>
+    /// <returns>Null if no poll had seen the partition.</returns>
+    public static PartitionPath? At(Trial trial, PartitionName partition, TimeSpan at, TimeSpan? wait = null) =>
+        Timeline.Of(trial).StateAt(partition, at) is { } state ? new(trial, partition, state, at, wait) : null;
+
+    /// <param name="acks">With acks=all, a request also needs the followers.</param>
+    /// <param name="clientZone">Null for a client outside of all zones.</param>
+    /// <returns>Null if nothing was seen to be in the way.</returns>
+    public Blocker? OfRequest(Acks acks, string? clientZone = null) => _advice.For(Blocker.First(Links(acks, clientZone)));
+
+    /// <summary>What kept the replicas outside the ISR from joining it; null if nothing was seen to.</summary>
+    public Blocker? OfMissingReplicas()
+    {
+        var missing = _replicas.Except(_state.InSync).ToList();
+        var troubles = missing.ConvertAll(OfFollower);
+        var own = Blocker.Of($"The ISR of {_partition} had to grow", troubles.SelectMany(found => found));
+        var couldJoin = troubles.Exists(found => found.TrueForAll(trouble => trouble.Kind == TroubleKind.Possible));
+        var change = couldJoin || own?.Kind == BlockerKind.Failover ? _quorum.OfMetadataChange(_leader) : null;
+        return _advice.For(own is { Kind: not BlockerKind.Unexplained }
+            ? own.Because(change)
+            : Blocker.First([change?.After($"{_leader} had to let the ISR grow."), own]));
+    }
+
+    // What stops a request comes before what only slows it.
+    private IEnumerable<Blocker?> Links(Acks acks, string? clientZone)
+    {
+        yield return TooFewAlive(acks);
+        if (_state.Leader < 0)
+        {
+            yield return NoLeader();
+            yield break;
+        }
+
+        var own = _nodes.OfBroker(_state.Leader, _at);
+        var ofLeader = _links.ToClient(_leader, clientZone, _at).Prepend(own).OfType<Trouble>().ToList();
+        var followers = acks == Acks.All ? _state.InSync.Where(id => id != _state.Leader).Order() : Enumerable.Empty<int>();
+        var ofFollowers = followers.SelectMany(OfFollower).ToList();
+
+        yield return own?.Kind == TroubleKind.Down ? NotReplaced(own) : null;
+        yield return Leads(ofLeader.Where(Stops));
+        yield return TooFewInSync(acks);
+        yield return StillInSync(ofFollowers.Where(Stops));
+        yield return NotTold();
+        yield return Leads(ofLeader)?.Because(own?.Kind == TroubleKind.Passing ? _quorum.MajorityDown() : null);
+        yield return Blocker.Of(WaitsForFollowers, ofFollowers);
+    }
+
+    private static bool Stops(Trouble trouble) => trouble.Kind is TroubleKind.Down or TroubleKind.Blocked;
+
+    private string WaitsForFollowers => $"{_partition} waited for all in-sync replicas";
+
+    private Blocker? Leads(IEnumerable<Trouble> troubles) => Blocker.Of($"{_leader} led {_partition}", troubles, _leader);
+
+    private Blocker? TooFewAlive(Acks acks)
+    {
+        var down = _replicas.Where(id => !_timeline.IsUp(id, _at)).Select(_timeline.NameOf).ToList();
+        var live = _replicas.Count - down.Count;
+        if (live >= Needed(acks) || down.Count == 0)
+        {
+            return null;
+        }
+
+        var all = down.Count switch
+        {
+            1 => $"The only replica of {_partition} was",
+            2 => $"Both replicas of {_partition} were",
+            _ => $"All {down.Count} replicas of {_partition} were",
+        };
+        var text = live == 0
+            ? $"{all} down: {_nodes.Describe(down, _at)}."
+            : $"{_partition} had {live} of {_replicas.Count} replicas, and {Rule(acks)}. Down: {_nodes.Describe(down, _at)}.";
+        var replicas = new Blocker(BlockerKind.Broken, text, down.ConvertAll(node => _nodes.Outage(node, _at)));
+        return (_quorum.MajorityDown()?.Because(replicas) ?? replicas) with { Remedy = () => Cure(acks) };
+    }
+
+    private string? Cure(Acks acks) =>
+        _partition.Topic == TopicClass.OffsetsName ? _advice.Cures(acks).OfGroups() : _advice.Cures(acks).OfWrites();
+
+    private Blocker? NoLeader()
+    {
+        // With eligible leader replicas, the ISR becomes empty, and its last members may lead.
+        var eligible = _timeline.StatesAfter(_partition, TimeSpan.MinValue)
+            .LastOrDefault(state => state.At <= _at && state.InSync.Count > 0)?.InSync ?? [];
+        var troubles = eligible.Select(id => _nodes.OfBroker(id, _at)).ToList();
+        if (troubles.Count == 0 || troubles.Contains(null))
+        {
+            var back = eligible.Select(id => _nodes.After(_timeline.NameOf(id), _at, "was not elected yet"));
+            return Blocker.Of($"{_partition} needed a leader", back)?.Because(_quorum.OfMetadataChange(null));
+        }
+
+        var blocker = Blocker.Of($"Only an in-sync replica may lead {_partition}", troubles)!;
+        var areAllDown = blocker.Troubles.All(trouble => trouble.Kind == TroubleKind.Down);
+        return areAllDown ? new(BlockerKind.Broken, blocker.Text, blocker.Troubles) : blocker;
+    }
+
+    private Blocker? NotReplaced(Trouble outage) => _state.InSync.Any(id => _timeline.IsUp(id, _at))
+        ? Replacement(Leads([outage])!, "It had to be replaced")
+        : NoLeader();
+
+    private Blocker? StillInSync(IEnumerable<Trouble> troubles)
+    {
+        if (Blocker.Of(WaitsForFollowers, troubles) is not { } blocker)
+        {
+            return null;
+        }
+
+        // The controller drops a follower whose session ends. Any other, the leader has to drop.
+        if (blocker.Kind == BlockerKind.Failover)
+        {
+            return Replacement(blocker, "The ISR had to shrink");
+        }
+
+        if (_quorum.OfMetadataChange(_leader) is { Kind: BlockerKind.Broken } change)
+        {
+            return blocker.Because(change.After($"{_leader} had to shrink the ISR."));
+        }
+
+        var working = _replicas.Count(id => !OfFollower(id).Exists(Stops));
+        if (working < Needed(Acks.All))
+        {
+            return blocker with { Text = $"{blocker.Text} That left {working} of {_replicas.Count}, and {Rule(Acks.All)}." };
+        }
+
+        var lag = _trial.Settings.ReplicaLagMost;
+        var waited = _at - blocker.Troubles.SelectMany(trouble => trouble.Faults).Max(fault => fault.Span.From);
+        var why = waited <= 1.5 * lag
+            ? $"The ISR shrinks only after up to 1.5 times replica.lag.time.max.ms ({FindingText.Seconds(lag)})."
+            : "The ISR should have shrunk by then.";
+        return blocker with { Text = $"{blocker.Text} {why}", IsLasting = waited > (1.5 * lag) + LinkHealth.RequestTimeout };
+    }
+
+    private Blocker Replacement(Blocker loss, string need)
+    {
+        // A controller that went with the broker is replaced by the same timeout.
+        if (_quorum.OfMetadataChange(null) is { } change
+            && !(change.Kind == BlockerKind.Failover && change.Troubles.All(IsAmongLost)))
+        {
+            return loss.Because(change.After($"{need}."));
+        }
+
+        var isKRaft = _timeline.Modes.At(_at) == MetadataMode.KRaft;
+        var session = FindingText.Seconds((_trial.Settings with { IsKRaft = isKRaft }).Session);
+        return loss with { Text = $"{loss.Text} The cluster notices that when the broker's session of {session} ends." };
+
+        bool IsAmongLost(Trouble trouble) => loss.Troubles.Any(lost => lost.Node == trouble.Node);
+    }
+
+    private Blocker? TooFewInSync(Acks acks)
+    {
+        if (_state.InSync.Count >= Needed(acks))
+        {
+            return null;
+        }
+
+        var inSync = Names.And(_state.InSync.Select(_timeline.NameOf));
+        var were = _state.InSync.Count == 1 ? "was the only in-sync replica" : "were the only in-sync replicas";
+        var missing = _replicas.Except(_state.InSync).Select(id => _nodes.After(_timeline.NameOf(id), _at, "had not rejoined it"));
+        var shortage = new Blocker(BlockerKind.Broken, $"{inSync} {were} of {_partition}, and {Rule(acks)}.", [.. missing]);
+        return shortage.Because(OfMissingReplicas() ?? Blocker.Of("The ISR had to grow", shortage.Troubles));
+    }
+
+    // A replica that doesn't hear the controller goes on by the roles that it knew.
+    private Blocker? NotTold()
+    {
+        if (_timeline.ControllerAt(_at)?.Broker is not { } id)
+        {
+            return null;
+        }
+
+        var controller = _timeline.NameOf(id);
+        var isPushed = _timeline.Modes.At(_at) == MetadataMode.ZooKeeper;
+        var troubles =
+            from replica in _replicas
+            let name = _timeline.NameOf(replica)
+            from trouble in isPushed ? _links.Between(controller, name, _at) : _links.Between(name, controller, _at)
+            let before = _timeline.StateAt(_partition, trouble.Faults[0].Request.At)
+            where trouble.Kind != TroubleKind.Slow && before is not null && before.LeaderEpoch != _state.LeaderEpoch
+            where _state.InSync.Contains(replica) || (before.Leader == replica && StillServesClients(name))
+            select trouble;
+        return Blocker.Of($"The controller {controller} had to tell the replicas of {_partition} of a change", troubles);
+
+        bool StillServesClients(string broker) => NodeFaults.Of(_trial).On(broker, _at)
+            .All(fault => !fault.Kind.LosesNodes && fault.Request.From?.Contains(Peers.Clients) != true);
+    }
+
+    private List<Trouble> OfFollower(int id) => _nodes.OfBroker(id, _at) switch
+    {
+        { Kind: TroubleKind.Down } outage => [outage],
+        var own => [.. _links.Between(_timeline.NameOf(id), _leader, _at).Prepend(own).OfType<Trouble>()],
+    };
+
+    private string Rule(Acks acks) => $"acks=all needs {Needed(acks)} (min.insync.replicas)";
+
+    private int Needed(Acks acks)
+    {
+        var topics = _timeline.Modes.TopologyAt(_at).Topics;
+        var minimum = _partition.Topic switch
+        {
+            TopicClass.OffsetsName => TopicClass.Offsets(_trial.Settings).MinInsyncReplicas,
+            TopicClass.TransactionsName => TopicClass.TransactionState(_trial.Settings).MinInsyncReplicas,
+            var name => topics.FirstOrDefault(topic => topic.Name == name)?.MinInsyncReplicas ?? 1,
+        };
+        return acks == Acks.All ? Math.Min(minimum, _replicas.Count) : 1;
+    }
+}

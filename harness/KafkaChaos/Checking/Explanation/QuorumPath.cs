@@ -1,0 +1,198 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Follows what a write to the quorum needs: a leader, and a majority that it reaches and that can write.</summary>
+/// <param name="trial">The run.</param>
+/// <param name="at">The moment that is asked about.</param>
+/// <param name="wait">How long the request waited; null if it was for long.</param>
+internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null)
+{
+    // One election can settle who leads despite a cut link.
+    private const int RepeatedElections = 2;
+
+    private readonly Timeline _timeline = Timeline.Of(trial);
+    private readonly NodeHealth _nodes = NodeHealth.Of(trial);
+    private readonly LinkHealth _links = new(trial, wait ?? TimeSpan.MaxValue);
+
+    private Topology Topology => field ??= _timeline.Modes.TopologyAt(at);
+
+    private List<string> Voters => field ??= [.. QuorumRules.VotersOf(Topology).Select(voter => voter.Name)];
+
+    private string? Leader => _timeline.LeaderAt(at)?.Node;
+
+    private RemedyFinder Advice => new(trial, at);
+
+    /// <returns>Null if nothing was seen to be in the way of the quorum itself.</returns>
+    public Blocker? OfWrite() => Voters.Count == 0 ? null
+        : MajorityDown() ?? DataGone() ?? MajorityHindered() ?? FullVoter() ?? Elections() ?? LeaderHindered() ?? NoLeader();
+
+    /// <summary>The same for the probe, which also has to reach a voter that serves it.</summary>
+    public Blocker? OfProbe() =>
+        Blocker.First([OfWrite(), Access("The probe needs the quorum", voter => _links.ToClient(voter, null, at))]);
+
+    /// <summary>Follows what a new leader or another ISR needs: the quorum, the controller, and the way to it.</summary>
+    /// <param name="broker">The one that asks for the change; null if the controller acts by itself.</param>
+    public Blocker? OfMetadataChange(string? broker)
+    {
+        if ((MajorityDown() ?? (QuorumStood ? OfWrite() : null)) is { } quorum)
+        {
+            return quorum;
+        }
+
+        if (_timeline.ControllerAt(at)?.Broker is not { } id)
+        {
+            return null;
+        }
+
+        var controller = _timeline.NameOf(id);
+        var need = $"That takes the controller {controller}";
+        return Blocker.First([
+            _timeline.IsUp(controller, at) ? null : Blocker.Of(need, [_nodes.Outage(controller, at)]),
+            Blocker.Of(StalledDualWrite.Of(trial.History, at)),
+            broker is null ? null : Blocker.Of(need, _links.Between(broker, controller, at)),
+            Topology.IsKRaft ? null : Access(need, voter => _links.Between(controller, voter, at)),
+        ]);
+    }
+
+    /// <returns>Null if enough voters were up.</returns>
+    public Blocker? MajorityDown()
+    {
+        var down = Voters.FindAll(voter => !_timeline.IsUp(voter, at));
+        if (down.Count == 0 || Planning.Quorum.Survives(Topology, down))
+        {
+            return null;
+        }
+
+        var subject = $"{down.Count} of {Voters.Count} {(Topology.IsKRaft ? "controllers" : "ZooKeeper voters")}";
+        var state = down.Exists(voter => _timeline.IsHidden(voter, at)) ? "down or unresponsive" : "down";
+        var text = $"{subject} {(down.Count == 1 ? "was" : "were")} {state}, so there was no quorum: {_nodes.Describe(down, at)}.";
+
+        // The layout is not to blame for a voter that should have been running.
+        var refusing = down.Find(voter => _nodes.RefusalOf(voter, at) is not null);
+        return new(BlockerKind.Broken, text, down.ConvertAll(voter => _nodes.Outage(voter, at)))
+        {
+            Remedy = () => refusing is null ? Advice.Cures(Acks.All).OfQuorum() : Remedies.RestoreFiles(refusing),
+        };
+    }
+
+    // Whatever was wrong with its voters, a quorum that accepted the probe's writes held nobody up.
+    private bool QuorumStood => ClientImpact.Of(trial).QuorumStalls.Any(stall => stall.Span.Contains(at));
+
+    private Blocker? DataGone() => EmptyEnsemble.Of(trial) is { } empty && empty.At <= at ? Blocker.Of(empty.Reason) : null;
+
+    private Blocker? MajorityHindered()
+    {
+        var candidates = Voters.ConvertAll(leader => (Leader: leader, Missing: MissingFor(leader)));
+        if (candidates.Exists(candidate => CanLead(candidate.Leader, candidate.Missing)))
+        {
+            return null;
+        }
+
+        var missing = candidates.MinBy(candidate => candidate.Missing.Count).Missing;
+        var troubles = missing.Values.SelectMany(own => own).ToList();
+        var working = Voters.Count - missing.Count;
+        var need = $"The quorum needs a majority of its {FindingText.Count(Voters.Count, "voter")}";
+        var blocker = Blocker.Of(need, troubles)!;
+        var stillLed = Leader is { } claimant && _timeline.IsUp(claimant, at) ? $" {claimant} still answered as the leader." : "";
+        var areSeparate = troubles.SelectMany(trouble => trouble.Faults).DistinctBy(fault => fault.Step).Count() > 1;
+        return blocker with
+        {
+            Text = blocker.Text + stillLed,
+            Remedy = () => working > 0 && areSeparate ? Remedies.AddVoters((2 * missing.Count) + 1) : null,
+        };
+    }
+
+    private Blocker? LeaderHindered()
+    {
+        if (Leader is not { } leader || MissingFor(leader) is var missing && CanLead(leader, missing))
+        {
+            return null;
+        }
+
+        var troubles = missing.GetValueOrDefault(leader) ?? [.. missing.Values.SelectMany(own => own)];
+        return Advice.For(Blocker.Of($"{leader} led the quorum", troubles, leader));
+    }
+
+    // ZooKeeper's election writes nothing, so a voter that can't write still takes part in it.
+    private Blocker? FullVoter()
+    {
+        var full = Voters.Select(voter => _nodes.OfVoter(voter, at))
+            .FirstOrDefault(trouble => trouble is { Kind: TroubleKind.Blocked, Faults: [{ Kind.MayExit: true }] });
+        if (Topology.IsKRaft || full is null)
+        {
+            return null;
+        }
+
+        var text = $"{full.Node} {full.Words}, but still voted. Who is elected by its vote waits for it in vain.";
+        return new(BlockerKind.Broken, text, full) { Remedy = () => Remedies.FreeVoterDisk(full.Node) };
+    }
+
+    private Blocker? Elections()
+    {
+        if (LinksBetweenVoters().FirstOrDefault(trouble => trouble.Kind == TroubleKind.Blocked) is not { } cut)
+        {
+            return null;
+        }
+
+        var epochBefore = _timeline.LeaderAt(cut.Faults[0].Request.At)?.Epoch;
+        var elections = _timeline.Roles
+            .Where(role => role.Mode == MemberMode.Leader && role.At <= at && role.Epoch > epochBefore)
+            .DistinctBy(role => role.Epoch);
+        var lacksPreVote = Topology.IsKRaft && !VersionRule.PreVote.Holds(Topology.Kafka!.QualifiedVersion);
+        var text = $"{cut.Node} {cut.Words}, and the quorum kept electing leaders."
+            + (lacksPreVote ? " From Kafka 4.0 on, pre-vote prevents that." : "");
+        return elections.Count() >= RepeatedElections ? new(BlockerKind.Broken, text, cut) : null;
+    }
+
+    private Blocker? NoLeader()
+    {
+        var outside = Voters.FindAll(voter => _timeline.RoleAt(voter, at)?.Mode is MemberMode.Silent or MemberMode.NotServing);
+        if (Leader is not null && Planning.Quorum.Survives(Topology, outside))
+        {
+            return null;
+        }
+
+        List<Trouble> troubles = [.. Voters.Select(voter => _nodes.OfVoter(voter, at)).OfType<Trouble>(), .. LinksBetweenVoters()];
+        if (troubles.Count == 0)
+        {
+            troubles = [.. outside.Select(voter => _nodes.After(voter, at, "was back")).Where(back => back.Faults.Count > 0)];
+        }
+
+        return troubles.Count == 0
+            ? new(BlockerKind.Unexplained, "The quorum had no leader, although no fault was on a voter.")
+            : new(BlockerKind.Failover, $"The quorum had no leader yet: {Names.And(Trouble.Clauses(troubles))}.", troubles);
+    }
+
+    private IEnumerable<Trouble> LinksBetweenVoters()
+    {
+        var live = Voters.FindAll(voter => _timeline.IsUp(voter, at));
+        return live.SelectMany(caller => live.SelectMany(callee => _links.Between(caller, callee, at)))
+            .DistinctBy(trouble => trouble.Faults[0]);
+    }
+
+    // Any ZooKeeper server that serves will do, but of KRaft's controllers only the leader.
+    private Blocker? Access(string need, Func<string, IEnumerable<Trouble>> wayTo)
+    {
+        var servers = Voters.Where(voter => _timeline.IsUp(voter, at) && (!Topology.IsKRaft || voter == Leader));
+        var ways = servers.Select(server => wayTo(server).ToList()).ToList();
+        return ways.Exists(way => way.Count == 0) ? null : Blocker.Of(need, ways.SelectMany(way => way));
+    }
+
+    private bool CanLead(string leader, Dictionary<string, List<Trouble>> missing) =>
+        !missing.ContainsKey(leader) && Planning.Quorum.Survives(Topology, missing.Keys);
+
+    /// <summary>The voters that could not have acknowledged that leader's writes in time.</summary>
+    private Dictionary<string, List<Trouble>> MissingFor(string leader)
+    {
+        return Voters.Select(voter => (Voter: voter, Troubles: TroublesOf(voter)))
+            .Where(found => found.Troubles.Count > 0)
+            .ToDictionary();
+
+        List<Trouble> TroublesOf(string voter) => _nodes.OfVoter(voter, at) is { } own
+            ? [own]
+            : [.. _links.Between(voter, leader, at).Where(trouble => trouble.Kind != TroubleKind.Possible)];
+    }
+}

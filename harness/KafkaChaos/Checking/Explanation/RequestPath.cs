@@ -1,0 +1,108 @@
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Knows all that a stalled client needed: its partition, its coordinator, and the rest of its transaction.</summary>
+internal sealed class RequestPath
+{
+    private readonly Trial _trial;
+    private readonly Stall _stall;
+    private readonly List<Need> _needs;
+
+    public RequestPath(Trial trial, Stall stall)
+    {
+        (_trial, _stall) = (trial, stall);
+        _needs = stall switch
+        {
+            { Producer: { } producer } => [new(stall.Partition!, producer.Acks), .. OfTransactions(producer)],
+            { Consumer: { } consumer } => [.. OfReader(consumer, stall.Partition!)],
+            _ => [],
+        };
+    }
+
+    public IEnumerable<PartitionName> Partitions => _needs.Select(need => need.Partition).Distinct();
+
+    /// <returns>Null if nothing was seen to be in the way.</returns>
+    public Blocker? At(TimeSpan at) => _stall.Kind == StallKind.Quorum
+        ? new QuorumPath(_trial, at, _stall.Span.Length).OfProbe()
+        : Blocker.First(_needs.Select(need => Follow(need, at))) ?? UnobservedCoordinator(at);
+
+    private Blocker? Follow(Need need, TimeSpan at)
+    {
+        var blocker = PartitionPath.At(_trial, need.Partition, at, _stall.Span.Length)
+            ?.OfRequest(need.Acks, _stall.Timeouts!.Program?.Zone);
+        return need.Why is null ? blocker : blocker?.After(need.Why);
+    }
+
+    private IEnumerable<Need> OfReader(ConsumerLoad consumer, PartitionName partition)
+    {
+        yield return new(partition, Acks.Leader);
+
+        var producers = _trial.Scenario.Load!.Producers.Where(producer => producer.Writes(partition.Topic)).ToList();
+        if (producers.Exists(producer => producer.Acks != Acks.All || producer.TransactionRecords > 0))
+        {
+            yield return new(partition, Acks.All, "Consumers get only what is replicated.");
+        }
+
+        if (consumer.Group is not null && Coordinators.OfGroup(_trial, _stall.Client) is { } offsets)
+        {
+            yield return new(offsets, Acks.All, $"Group {_stall.Client} needs its coordinator, the leader of {offsets}.");
+        }
+
+        // An open transaction keeps all later records from those who read committed ones.
+        foreach (var need in producers.Where(_ => consumer.Committed).SelectMany(OfTransactions))
+        {
+            yield return need;
+        }
+    }
+
+    private IEnumerable<Need> OfTransactions(ProducerLoad producer)
+    {
+        if (producer.TransactionRecords == 0)
+        {
+            yield break;
+        }
+
+        if (Coordinators.OfTransactions(_trial, producer.Name) is { } state)
+        {
+            yield return new(state, Acks.All, $"The transactions of {producer.Name} need their coordinator, the leader of {state}.");
+        }
+
+        foreach (var other in Timeline.Of(_trial).Partitions.Where(partition => producer.Writes(partition.Topic)))
+        {
+            yield return new(other, Acks.All, $"The transactions of {producer.Name} also write to {other}.");
+        }
+    }
+
+    // Histories before format 9, and those of running clusters, don't show who coordinated a group.
+    private Blocker? UnobservedCoordinator(TimeSpan at)
+    {
+        if (_stall.Consumer?.Group is null || Coordinators.OfGroup(_trial, _stall.Client) is not null)
+        {
+            return null;
+        }
+
+        var (layout, nodes) = (Timeline.Of(_trial).Modes.TopologyAt(at), NodeHealth.Of(_trial));
+        var down = layout.Brokers.Select(broker => broker.Name).Intersect(nodes.Down(at)).ToList();
+        var offsets = TopicClass.Offsets(layout, _trial.Settings);
+        var cures = new RemedyFinder(_trial, at).Cures(Acks.All);
+        if (down.Count == 0 || offsets.Replication - down.Count >= offsets.MinInsyncReplicas || cures.GroupsSurvive)
+        {
+            return null;
+        }
+
+        var text = "The history doesn't show the group's coordinator, but offsets.topic.replication.factor is "
+            + $"{offsets.Replication}, so it may have gone with {nodes.Describe(down, at)}.";
+        return new(BlockerKind.Unexplained, text, down.ConvertAll(node => nodes.Outage(node, at)))
+        {
+            Remedy = cures.OfGroups,
+            IsLasting = true,
+        };
+    }
+
+    /// <param name="Partition">What has to take a request.</param>
+    /// <param name="Acks">Whether that needs its followers.</param>
+    /// <param name="Why">Why the client needs it; null for its own partition.</param>
+    private sealed record Need(PartitionName Partition, Acks Acks, string? Why = null);
+}

@@ -1,0 +1,126 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Cuts a stall wherever the cluster's state changes, and finds what was in the way in each piece.</summary>
+internal sealed class StallExplainer
+{
+    // A poll sees a change late, and a client's last success comes a little before the fault.
+    private static readonly TimeSpan Blur = TimeSpan.FromMilliseconds(500);
+
+    private readonly Trial _trial;
+    private readonly Timeline _timeline;
+    private readonly SortedTimes _changes = new();
+    private readonly List<Span> _failovers;
+
+    private StallExplainer(Trial trial)
+    {
+        (_trial, _timeline) = (trial, Timeline.Of(trial));
+        var history = trial.History;
+
+        // The cluster has the time of one failover after each fault, undo or exit, and a node has its start.
+        var upsets = history.Of<FaultApplied>().Select(applied => new Span(applied.Sent, applied.Seen))
+            .Concat(history.Of<FaultRequested>().Select(request => new Span(request.At, request.At)))
+            .Concat(_timeline.Exits.Select(exit => new Span(exit.At, exit.At)));
+        _failovers = [.. upsets.Select(upset => upset with { To = upset.To + FailoverAt(upset.To) })];
+
+        List<TimeSpan> changes =
+        [
+            .. history.Of<FaultApplied>().Select(applied => applied.Effect),
+            .. history.Others.Select(other => other.One).Where(ChangesState).Select(change => change.At),
+            .. history.Of<NameResolved>().Select(name => name.At + LinkHealth.OldAddressLasts),
+            .. ClientImpact.Of(trial).QuorumStalls.SelectMany(stall => new[] { stall.Span.From, stall.Span.To }),
+            .. NodeHealth.Of(trial).ErrorChanges,
+            .. _failovers.Select(failover => failover.To),
+        ];
+        changes.Sort();
+        changes.ForEach(_changes.Add);
+    }
+
+    /// <summary>Every notable stall of the run, the longest first.</summary>
+    public IReadOnlyList<ExplainedStall> All =>
+        field ??= [.. ClientImpact.Of(_trial).Stalls.OrderByDescending(stall => stall.Span.Length).Select(Explain)];
+
+    public static StallExplainer Of(Trial trial) => RunAnalysis.PartOf(trial, run => new StallExplainer(run));
+
+    public ExplainedStall Explain(Stall stall)
+    {
+        var (span, path) = (stall.Span, new RequestPath(_trial, stall));
+        var ordinary = stall.Timeouts?.OrdinaryFailover(_trial, span.From)
+            ?? Bounds.Election(_timeline.Modes.TopologyAt(span.From), _trial.Settings, silent: true);
+
+        var pieces = Sharpen(Cut(path, span), Blur + (stall.Timeouts?.Interval ?? TimeSpan.Zero));
+
+        // A client may still wait for what was in its way before this stall began.
+        var earlier = pieces is [{ IsExplained: false }, ..] ? Cut(path, new Span(span.From - ordinary, span.From)) : [];
+        var causes = earlier.FindAll(piece => piece.IsExplained && piece.Span.To > _timeline.Began);
+        var waits = new ClientWaits(_trial, stall);
+        var explained = new List<StallPiece>();
+        foreach (var piece in pieces)
+        {
+            if (piece.IsExplained)
+            {
+                causes.Add(piece);
+            }
+
+            var wait = piece.IsExplained ? null : waits.Of(piece.Span, causes.LastOrDefault(), LastUnresponsive(causes));
+            explained.Add(piece with { Blocker = wait ?? piece.Blocker });
+        }
+
+        return new ExplainedStall(stall, explained, ordinary);
+    }
+
+    private static bool ChangesState(HistoryEvent happened) => happened
+        is FaultRequested or NodeProcess or MemberRole or BrokerRegistration or ControllerSeen or NameResolved
+        or StartRefused or MembersChanged or MetadataMoved or TopicLaidOut;
+
+    private static Trouble? LastUnresponsive(List<StallPiece> causes) => causes
+        .Select(piece => piece.Blocker.Troubles.FirstOrDefault(trouble => trouble.Faults.Any(fault => fault.Kind.IsSilent)))
+        .LastOrDefault(trouble => trouble is not null);
+
+    private TimeSpan FailoverAt(TimeSpan at) => Bounds.Failover(_timeline.Modes.TopologyAt(at), _trial.Settings);
+
+    private List<StallPiece> Cut(RequestPath path, Span span)
+    {
+        var ofPartitions = path.Partitions.SelectMany(partition => _timeline.StatesAfter(partition, span.From));
+        var cuts = _changes.Between(span.From, span.To)
+            .Concat(ofPartitions.Select(state => state.At).Where(span.Contains))
+            .Union([span.From, span.To])
+            .Order()
+            .ToList();
+
+        var pieces = new List<StallPiece>();
+        foreach (var part in cuts.Zip(cuts.Skip(1), (from, to) => new Span(from, to)))
+        {
+            var piece = new StallPiece(part, BlockerAt(path, part.Middle));
+            if (pieces is [.., { IsExplained: false } last] && !piece.IsExplained)
+            {
+                pieces[^1] = new(last.Span with { To = part.To }, last.Blocker.Text.Length > 0 ? last.Blocker : piece.Blocker);
+            }
+            else
+            {
+                pieces.Add(piece);
+            }
+        }
+
+        return pieces;
+    }
+
+    private Blocker BlockerAt(RequestPath path, TimeSpan at)
+    {
+        var blocker = path.At(at) ?? Blocker.Unexplained;
+        var isOverdue = blocker.Kind == BlockerKind.Failover && !_failovers.Exists(failover => failover.Contains(at));
+        return isOverdue ? blocker.After("A failover should have been over.") with { Kind = BlockerKind.Unexplained } : blocker;
+    }
+
+    /// <summary>Gives each gap that is too short to measure to the cause that follows it.</summary>
+    private static List<StallPiece> Sharpen(List<StallPiece> pieces, TimeSpan beforeFirst) =>
+    [
+        .. pieces.Select((piece, index) =>
+        {
+            var isBlur = !piece.IsExplained && index + 1 < pieces.Count && piece.Span.Length <= (index == 0 ? beforeFirst : Blur);
+            return isBlur ? piece with { Blocker = pieces[index + 1].Blocker } : piece;
+        }),
+    ];
+}

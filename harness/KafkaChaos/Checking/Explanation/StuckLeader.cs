@@ -1,0 +1,104 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>A broker that leads partitions and no longer changes their ISR.</summary>
+/// <param name="Id">The broker.</param>
+/// <param name="Lacking">Its partitions that lack replicas at the end.</param>
+/// <param name="Away">The brokers that they lack. Each runs, and another leader has it in sync.</param>
+internal sealed record StuckLeader(int Id, IReadOnlyList<PartitionName> Lacking, IReadOnlyList<int> Away)
+{
+    /// <returns>Null where the end shows none: several leaders lack replicas, or nobody else has these in sync.</returns>
+    public static Reason? Of(Trial trial, Timeline timeline)
+    {
+        if (StalledDualWrite.Of(trial.History) is { } stalled)
+        {
+            return stalled;
+        }
+
+        if (Find(timeline) is not { } stuck)
+        {
+            return null;
+        }
+
+        // A restart doesn't help against a network fault that was never healed.
+        if (stuck.OtherCause(trial, timeline) is { } network)
+        {
+            return network;
+        }
+
+        var name = timeline.NameOf(stuck.Id);
+        var cause = $"{name} leads all of these partitions. "
+            + $"It doesn't take {Names.And(stuck.Away.Select(timeline.NameOf))} back, though other leaders did.";
+        return stuck.IsSinceTakeover(trial.History, timeline)
+            ? new($"{cause} Kafka can hang like this when KRaft takes over from ZooKeeper.", Remedies.RestartBroker(name), ReasonCodes.KnownDefect)
+            : new(cause, Remedies.RestartBroker(name));
+    }
+
+    /// <returns>The broker that has Kafka's known hang at the end of the history; null if none has.</returns>
+    public static string? WithKnownHang(Trial trial)
+    {
+        var timeline = Timeline.Of(trial);
+        return Find(timeline) is { } stuck
+            && stuck.OtherCause(trial, timeline) is null
+            && stuck.IsSinceTakeover(trial.History, timeline)
+            ? timeline.NameOf(stuck.Id)
+            : null;
+    }
+
+    /// <returns>A sentence on the brokers that were restarted for the known hang; null if none was.</returns>
+    public static string? Restarted(History history)
+    {
+        var brokers = history.Of<BrokerHung>().Select(hung => hung.Node).Distinct().ToList();
+        return brokers.Count == 0
+            ? null
+            : $"{Names.And(brokers)} hung when KRaft took over from ZooKeeper, a known defect of Kafka, and had to be restarted.";
+    }
+
+    private static StuckLeader? Find(Timeline timeline)
+    {
+        var states = (
+            from partition in timeline.AllPartitions
+            let state = timeline.StateAt(partition, timeline.End)
+            where partition.Replicas is not null && state is not null
+            select (Partition: partition, State: state)).ToList();
+        var lacking = states.FindAll(last => !timeline.IsWhole(last.Partition, last.State));
+        if (lacking.Select(last => last.State.Leader).Distinct().ToList() is not [>= 0 and var leader])
+        {
+            return null;
+        }
+
+        var away = lacking.SelectMany(last => last.Partition.Replicas!.Except(last.State.InSync)).Distinct().ToList();
+        return away.TrueForAll(FollowsOthers) ? new(leader, lacking.ConvertAll(last => last.Partition), away) : null;
+
+        bool FollowsOthers(int broker) => timeline.IsUp(broker, timeline.End)
+            && states.Exists(last => last.State.Leader != leader && last.State.InSync.Contains(broker));
+    }
+
+    private Reason? OtherCause(Trial trial, Timeline timeline) =>
+        PartitionPath.At(trial, Lacking[0], timeline.End)?.OfMissingReplicas() is { Troubles.Count: > 0 } blocker ? blocker.Lasting : null;
+
+    // The known hang begins with the takeover, blocks every ISR change of that process, and ends with the process.
+    private bool IsSinceTakeover(History history, Timeline timeline)
+    {
+        if (history.Of<MetadataMoved>().LastOrDefault() is not { Mode: MetadataMode.KRaft, At: var takeover })
+        {
+            return false;
+        }
+
+        var name = timeline.NameOf(Id);
+        var isSameProcess = !history.Of<NodeProcess>()
+            .Any(process => process.Node == name && process.Change == ProcessChange.Started && process.At > takeover);
+        var hasLackedSince = Lacking.Any(partition =>
+            StatesOf(partition).TrueForAll(state => state.Leader == Id && !timeline.IsWhole(partition, state)));
+        return isSameProcess && hasLackedSince && !timeline.Partitions.Any(partition => HasExpanded(StatesOf(partition)));
+
+        List<PartitionState> StatesOf(PartitionName partition) =>
+            [.. timeline.StatesAfter(partition, takeover).Prepend(timeline.StateAt(partition, takeover)).OfType<PartitionState>()];
+    }
+
+    private bool HasExpanded(List<PartitionState> states) => states.Zip(states.Skip(1))
+        .Any(change => change.Second.Leader == Id && change.Second.InSync.Except(change.First.InSync).Any());
+}

@@ -1,0 +1,75 @@
+using KafkaChaos.Histories;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Every time in which a client waited notably, by the clients' own events.</summary>
+internal sealed class ClientImpact
+{
+    private readonly Trial _trial;
+
+    private ClientImpact(Trial trial)
+    {
+        _trial = trial;
+        var writers = ProducerPauses.Of(trial, out _);
+        var hasLoad = trial.Scenario.Load is not null && Timeline.Of(trial).Began is not null;
+        var readers = hasLoad ? Consumption.Of(trial).Delays : [];
+
+        LongestWriteStall = writers.Max(pauses => (TimeSpan?)pauses.Longest.Length);
+        LongestReadStall = readers.Max(delays => (TimeSpan?)delays.Longest);
+        QuorumStalls = [.. OfQuorum()];
+        Stalls = [.. writers.SelectMany(OfWriter), .. readers.SelectMany(OfReader), .. QuorumStalls];
+    }
+
+    /// <summary>Null if no producer asked for an acknowledgement.</summary>
+    public TimeSpan? LongestWriteStall { get; }
+
+    /// <summary>Null if no consumer had an acknowledged record to read.</summary>
+    public TimeSpan? LongestReadStall { get; }
+
+    public IReadOnlyList<Stall> Stalls { get; }
+
+    public IReadOnlyList<Stall> QuorumStalls { get; }
+
+    public static ClientImpact Of(Trial trial) => RunAnalysis.PartOf(trial, run => new ClientImpact(run));
+
+    private List<Stall> OfWriter(ProducerPauses pauses)
+    {
+        var writer = pauses.Writer;
+        var usual = ClientTimeouts.Of(writer.Load, _trial.Scenario.Topology).Interval;
+        var stalls = pauses.All.Where(pause => pause.Length > usual + LongWaits.Notable)
+            .Select(pause => Stall.Of(_trial, writer, pause))
+            .ToList();
+
+        // A producer that writes as fast as it can always has a full queue.
+        var slow =
+            from session in double.IsFinite(writer.Load.Rate) ? writer.Sessions : []
+            from wait in session.SlowSends.All
+            let stalled = stalls.Select(stall => stall.Span.Overlap(wait)).DefaultIfEmpty().Max()
+            where wait.From >= pauses.From && wait.Length - stalled > usual + LongWaits.Notable
+            where !writer.WasAbsent(_trial, wait.From, wait.To)
+            select Stall.Of(_trial, writer.Load, writer.Partition, wait) with { Kind = StallKind.SlowWrite };
+        return [.. stalls, .. slow];
+    }
+
+    private IEnumerable<Stall> OfReader(Delays delays) => delays.Waits.All
+        .Select(wait => Stall.Of(_trial, delays, wait))
+        .Where(stall => stall.Span.Length > stall.Timeouts!.Interval + LongWaits.Notable);
+
+    // A write through any session proves a quorum.
+    private IEnumerable<Stall> OfQuorum()
+    {
+        var began = Timeline.Of(_trial).Began;
+        var writes = _trial.History.Of<QuorumWrite>().Where(write => write.At > began).OrderBy(write => write.At).ToList();
+        if (writes.FindLast(write => write.Session is null) is not { } last)
+        {
+            return [];
+        }
+
+        var usual = TimeSpan.FromSeconds(1 / _trial.Scenario.Load?.ProbeRate ?? 0);
+        var accepted = writes.Where(write => write.Outcome == Outcome.Ok).Select(write => write.At).ToList();
+        return
+            from gap in accepted.Prepend(began!.Value).Zip(accepted.Append(last.At), (start, end) => new Span(start, end))
+            where gap.Length > usual + LongWaits.Notable
+            select Stall.OfQuorum(gap) with { IsOpen = gap.To == last.At && last.Outcome != Outcome.Ok };
+    }
+}

@@ -1,0 +1,162 @@
+using System.Runtime.InteropServices;
+using KafkaChaos.Histories;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>What consumers were handed, gone through once for all checkers: what is kept of it is what somebody may take offence at, and how far each reader came.</summary>
+internal sealed class Consumption
+{
+    private readonly Ledger _ledger;
+    private readonly Dictionary<string, ClientStarted> _clients;
+    private readonly Dictionary<string, Reader> _readers = [];
+    private readonly Dictionary<string, long> _handed = [];
+    private readonly Dictionary<(string Reader, string Topic, int Partition), Progress> _progress = [];
+    private readonly Dictionary<(string Reader, string Topic, int Partition), Delays> _delays = [];
+    private readonly List<Delivery> _odd = [];
+    private readonly Trial _trial;
+    private readonly TimeSpan[] _steps;
+
+    private Consumption(Trial trial)
+    {
+        (_trial, _ledger) = (trial, Ledger.Of(trial.History));
+        _steps = [.. trial.History.Of<FaultRequested>().DistinctBy(request => request.Step).Select(request => request.At)];
+        _clients = trial.History.Of<ClientStarted>().Where(client => client.Kind == ClientKind.Consumer).GroupBy(client => client.Client).ToDictionary(group => group.Key, group => group.Last());
+        foreach (var changed in trial.History.Of<AssignmentChanged>())
+        {
+            Assign(changed);
+        }
+
+        var reads = FinalReads.Of(trial);
+        var turns = new Dictionary<(string Consumer, string Topic, int Partition), (PartitionOwnership Turn, Progress? Progress, Delays Delays)>();
+        var count = 0;
+        foreach (var one in trial.History.HandedAndOthers)
+        {
+            if (one is AssignmentChanged changed)
+            {
+                foreach (var partition in changed.Partitions)
+                {
+                    turns.Remove((changed.Consumer, partition.Topic, partition.Partition));
+                }
+            }
+            else if (one is ConsumedRecord handed)
+            {
+                ref var turn = ref CollectionsMarshal.GetValueRefOrAddDefault(turns, (handed.Consumer, handed.Topic, handed.Partition), out var known);
+                if (!known)
+                {
+                    turn = Begin(handed, count++);
+                }
+
+                CollectionsMarshal.GetValueRefOrAddDefault(_handed, handed.Consumer, out _)++;
+                var delivery = turn.Turn.Next(handed);
+                turn.Delays.Add(delivery);
+                turn.Progress?.Add(handed);
+                if (delivery.IsOdd(reads))
+                {
+                    _odd.Add(delivery);
+                }
+            }
+        }
+
+        CloseDelays(reads);
+    }
+
+    /// <summary>Those at which somebody may take offence, in the order of the history.</summary>
+    public IReadOnlyList<Delivery> Odd => _odd;
+
+    /// <summary>By consumer, of all that had a partition or were handed a record.</summary>
+    public IReadOnlyDictionary<string, Reader> Readers => _readers;
+
+    /// <summary>How many records each consumer was handed; of those who were handed any.</summary>
+    public IReadOnlyDictionary<string, long> Handed => _handed;
+
+    /// <summary>Of each reader in each partition that it ever had and of which anything is known.</summary>
+    public IReadOnlyCollection<Progress> Progress => _progress.Values;
+
+    /// <summary>Of each reader in each partition that it was to read.</summary>
+    public IReadOnlyCollection<Delays> Delays => _delays.Values;
+
+    public static Consumption Of(Trial trial) => RunAnalysis.PartOf(trial, one => new Consumption(one));
+
+    private void CloseDelays(FinalReads reads)
+    {
+        // Another tool's output doesn't say when its consumers were stopped.
+        if (_trial.History.Lacks is not null || _trial.Scenario.Load is not { } load)
+        {
+            return;
+        }
+
+        // A reader also waits for a partition of which it never got a record.
+        var expected =
+            from client in _clients.Values
+            let reader = Reader.Of(client.Client, client)
+            from consumer in load.Consumers.Where(candidate => reader.FromStart && load.IsOf(candidate, client.Client))
+            from log in _ledger.Logs.Where(log => consumer.Reads(log.Topic))
+            where client.Group is not null || _progress.ContainsKey((reader.Name, log.Topic, log.Partition))
+            select DelaysOf(reader, log, client.Client);
+        foreach (var delays in expected.ToList().Union(_delays.Values))
+        {
+            delays.Close(Timeline.Of(_trial).Ended, reads);
+        }
+    }
+
+    private void Assign(AssignmentChanged changed)
+    {
+        var reader = ReaderOf(changed.Consumer);
+        if (changed.Change == AssignmentChange.Assigned)
+        {
+            foreach (var partition in changed.Partitions)
+            {
+                ProgressOf(reader, partition.Topic, partition.Partition)?.Assign(changed.At);
+            }
+        }
+    }
+
+    private (PartitionOwnership, Progress?, Delays) Begin(ConsumedRecord handed, int number)
+    {
+        var reader = ReaderOf(handed.Consumer);
+
+        // Nothing was ever sent to, or read from, a partition without a log: what is handed from it is nobody's.
+        var log = _ledger.Log(handed.Topic, handed.Partition) ?? new PartitionLog(handed.Topic, handed.Partition);
+        return (new PartitionOwnership(reader, log, number), ProgressOf(reader, handed.Topic, handed.Partition), DelaysOf(reader, log, handed.Consumer));
+    }
+
+    private Delays DelaysOf(Reader reader, PartitionLog log, string client)
+    {
+        ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(_delays, (reader.Name, log.Topic, log.Partition), out _);
+        if (known is null)
+        {
+            var load = _trial.Scenario.Load;
+            var consumer = load?.Consumers.FirstOrDefault(candidate => load.IsOf(candidate, client));
+            var limit = WaitLimits.OfConsumers(_trial, consumer?.Name, log.Topic);
+            known = new Delays(reader, log, limit, Timeline.Of(_trial).Began ?? TimeSpan.Zero, _steps)
+            {
+                Load = consumer,
+                Absences = ClientPresence.Absences(_trial.Scenario, consumer?.Program, _trial.History),
+            };
+        }
+
+        return known;
+    }
+
+    private Reader ReaderOf(string consumer)
+    {
+        if (!_readers.TryGetValue(consumer, out var reader))
+        {
+            _readers[consumer] = reader = Reader.Of(consumer, _clients.GetValueOrDefault(consumer));
+        }
+
+        return reader;
+    }
+
+    // Of a partition of which nothing is known nothing can be missed.
+    private Progress? ProgressOf(Reader reader, string topic, int partition)
+    {
+        if (_ledger.Log(topic, partition) is not { } log)
+        {
+            return null;
+        }
+
+        ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(_progress, (reader.Name, topic, partition), out _);
+        return known ??= new Progress(reader, log);
+    }
+}

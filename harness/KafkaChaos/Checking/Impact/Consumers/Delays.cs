@@ -1,0 +1,152 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>How late a reader was handed the acknowledged records of a partition, each as it came first.</summary>
+/// <param name="reader">Who reads.</param>
+/// <param name="log">The partition.</param>
+/// <param name="limit">How late they may be; null where nobody says.</param>
+/// <param name="from">What was acknowledged before counts from then on.</param>
+/// <param name="steps">When each step was requested, ascending.</param>
+internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit, TimeSpan from, TimeSpan[] steps)
+{
+    private readonly List<Delay> _late = [];
+    private readonly Span[] _longest = new Span[steps.Length + 1];
+    private readonly Received[] _received = [.. log.Sessions.Select(_ => new Received())];
+    private int _stepsTaken;
+
+    public Reader Reader { get; } = reader;
+
+    public PartitionLog Log { get; } = log;
+
+    /// <summary>Null if the scenario doesn't name the reader.</summary>
+    public ConsumerLoad? Load { get; init; }
+
+    /// <summary>When the reader had not started, or was lost with its zone. A record waits for it only from its return.</summary>
+    public List<(TimeSpan From, TimeSpan To)> Absences { get; init; } = [];
+
+    /// <summary>How many records arrived.</summary>
+    public long Arrived { get; private set; }
+
+    public LongWaits Waits { get; } = new();
+
+    /// <summary>The wait of the oldest record that was still to come at the end; null if none was.</summary>
+    public Span? Open { get; private set; }
+
+    /// <summary>The longest wait, the open one included.</summary>
+    public TimeSpan Longest => _longest.Max(wait => wait.Length);
+
+    /// <summary>Of the records that arrived between one step and the next, the wait of the latest.</summary>
+    public IReadOnlyList<Span> LongestBetweenSteps => _longest;
+
+    /// <summary>How many came later than they may.</summary>
+    public long Late { get; private set; }
+
+    /// <summary>The first of them, and the latest of all.</summary>
+    public IEnumerable<Delay> Shown => Latest is { } latest ? _late.Append(latest).Distinct() : _late;
+
+    /// <summary>That by which a limit was broken most; null where none was.</summary>
+    public Delay? Latest { get; private set; }
+
+    public void Add(Delivery delivery)
+    {
+        if (delivery is { Session: { } session, Sent: { } sent }
+            && _received[session.Index].Add(sent.Sequence) && sent.Outcome == Outcome.Ok)
+        {
+            Arrived++;
+            Add(session, sent, WaitOf(session, sent, delivery.Handed.At));
+        }
+    }
+
+    /// <summary>Counts the wait of what was still to come. A record that is gone or was skipped waits for nobody.</summary>
+    public void Close(TimeSpan end, FinalReads reads)
+    {
+        var waiting =
+            from session in Log.Sessions
+            let highest = _received[session.Index].Highest
+            where highest < session.Highest
+            from sent in session.Records.Where(record => record.Sequence > highest && IsToCome(record)).Take(1)
+            let wait = WaitOf(session, sent, end)
+            orderby wait.From
+            select (session, sent, wait);
+        foreach (var (session, sent, wait) in waiting.Take(1))
+        {
+            Open = wait;
+            Add(session, sent, wait);
+        }
+
+        bool IsToCome(SentRecord record) =>
+            record.Outcome == Outcome.Ok && (record.Found is not null || !reads.Proves(Log, record.Acknowledged, record.At));
+    }
+
+    private Span WaitOf(ProducerSession session, SentRecord sent, TimeSpan until)
+    {
+        // Who reads committed records is shown those of a transaction from its commit on.
+        var known = sent.InTransaction ? session.Commits.First(sent.At) ?? sent.At : sent.At;
+        var since = Span.Later(known, from);
+        foreach (var (left, returned) in Absences)
+        {
+            since = left < until ? Span.Later(since, returned) : since;
+        }
+
+        return new Span(Span.Earlier(since, until), until);
+    }
+
+    private void Add(ProducerSession session, SentRecord sent, Span wait)
+    {
+        Waits.Add(wait);
+        while (_stepsTaken < steps.Length && steps[_stepsTaken] <= wait.To)
+        {
+            _stepsTaken++;
+        }
+
+        if (wait.Length > _longest[_stepsTaken].Length)
+        {
+            _longest[_stepsTaken] = wait;
+        }
+
+        if (wait.Length > limit?.Usual && limit.Of(wait.From, wait.To) is var allowed && wait.Length > allowed)
+        {
+            Late++;
+            var delay = new Delay(this, session, sent, wait, allowed);
+            Latest = Latest is { } latest && latest.Beyond >= delay.Beyond ? latest : delay;
+            if (_late.Count < Finding.MostEvidence)
+            {
+                _late.Add(delay);
+            }
+        }
+    }
+
+    /// <summary>The records of one producer session that the reader has had.</summary>
+    private sealed class Received
+    {
+        private readonly Sparse<bool> _sequences = new();
+
+        public long Highest { get; private set; } = -1;
+
+        /// <returns>False if it had that record before.</returns>
+        public bool Add(long sequence)
+        {
+            ref var isKnown = ref _sequences.At(sequence);
+            var isNew = !isKnown;
+            isKnown = true;
+            Highest = Math.Max(Highest, sequence);
+            return isNew;
+        }
+    }
+}
+
+/// <summary>One record that came late, or was overdue at the end.</summary>
+/// <param name="Of">Its reader and partition.</param>
+/// <param name="Session">Who sent it.</param>
+/// <param name="Record">Which.</param>
+/// <param name="Wait">From when it was acknowledged, or the load began.</param>
+/// <param name="Allowed">The longest that it may take from then on.</param>
+internal sealed record Delay(Delays Of, ProducerSession Session, SentRecord Record, Span Wait, TimeSpan Allowed)
+{
+    public TimeSpan Beyond => Wait.Length - Allowed;
+
+    public bool IsOpen => Wait == Of.Open;
+}

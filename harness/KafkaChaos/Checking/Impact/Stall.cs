@@ -1,0 +1,61 @@
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>What a client waited for.</summary>
+public enum StallKind
+{
+    /// <summary>A producer got no acknowledgement from a partition.</summary>
+    Write = 0,
+
+    /// <summary>An acknowledged record had not reached a consumer or a group.</summary>
+    Read = 1,
+
+    /// <summary>Acknowledgements came, but one took this long.</summary>
+    SlowWrite = 2,
+
+    /// <summary>The quorum accepted no write.</summary>
+    Quorum = 3,
+}
+
+/// <summary>A time in which a client waited. It says nothing of faults or limits.</summary>
+/// <param name="Kind">For what.</param>
+/// <param name="Client">A producer, a group, a consumer without one, or the quorum probe.</param>
+/// <param name="Partition">Null for the quorum.</param>
+/// <param name="Span">From when to when.</param>
+/// <param name="Timeouts">The client's; null for the quorum probe.</param>
+internal sealed record Stall(StallKind Kind, string Client, PartitionName? Partition, Span Span, ClientTimeouts? Timeouts)
+{
+    /// <summary>Whether it lasted to the end of the load, so that its length is only a lower bound.</summary>
+    public bool IsOpen { get; init; }
+
+    /// <summary>Null unless a producer waited.</summary>
+    public ProducerLoad? Producer { get; init; }
+
+    /// <summary>Null unless a reader waited.</summary>
+    public ConsumerLoad? Consumer { get; init; }
+
+    public static Stall Of(Trial trial, ProducerLoad producer, PartitionName partition, Span span) =>
+        new(StallKind.Write, producer.Name, partition, span, ClientTimeouts.Of(producer, trial.Scenario.Topology))
+        {
+            Producer = producer,
+        };
+
+    public static Stall Of(Trial trial, PartitionWriter writer, ProducerPause pause) =>
+        Of(trial, writer.Load, writer.Partition, new Span(pause.From, pause.To)) with { IsOpen = pause.IsOpen };
+
+    public static Stall Of(Trial trial, Delays delays, Span span)
+    {
+        // Another tool's history may have consumers that its scenario doesn't name.
+        var consumer = delays.Load ?? new ConsumerLoad(delays.Reader.Name, [], null, 1, delays.Reader.Committed);
+        var timeouts = ClientTimeouts.Of(consumer, trial.Scenario.Load!, delays.Log.Topic);
+        var partition = Timeline.Of(trial).PartitionOf(delays.Log.Topic, delays.Log.Partition);
+        return new(StallKind.Read, delays.Reader.Name, partition, span, timeouts)
+        {
+            Consumer = consumer,
+            IsOpen = span == delays.Open,
+        };
+    }
+
+    public static Stall OfQuorum(Span span) => new(StallKind.Quorum, "quorum probe", null, span, null);
+}

@@ -1,0 +1,103 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>A broken promise of ZooKeeper to the lock load.</summary>
+/// <param name="Text">What happened, as a clause.</param>
+/// <param name="Proof">The operations that show it. The last one completes the proof.</param>
+internal sealed record LockViolation(string Text, params IReadOnlyList<LockOperation> Proof)
+{
+    /// <summary>Why a time limit may have been missed through no fault of ZooKeeper's; null if nothing excuses it.</summary>
+    public Excuse? Excuse { get; init; }
+}
+
+/// <summary>Finds the violations in the history of the lock load.</summary>
+internal sealed class LockViolations(Trial trial, LockHistory locks)
+{
+    // A quorum that answers no write for longer may not have been able to end a session either.
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(2);
+
+    public IReadOnlyList<LockViolation> All() =>
+        [.. DoubleWrites(), .. DoubleHolders(), .. LostZnodes(), .. EarlyExpiries(), .. EarlyRemovals(), .. SurvivingZnodes()];
+
+    private IEnumerable<LockViolation> DoubleWrites() =>
+        from write in locks.Done(LockAction.Write)
+        where write.Version is not null
+        group write by write.Version into writes
+        where writes.Count() > 1
+        select new LockViolation($"{writes.Count()} conditional writes succeeded on version {writes.Key}", [.. writes]);
+
+    // Nobody releases the lock, so it can pass on only when its holder has expired.
+    private IEnumerable<LockViolation> DoubleHolders() =>
+        from first in locks.Done(LockAction.Acquire)
+        from second in locks.Done(LockAction.Acquire)
+        where second.Session != first.Session && second.Invoked > first.At
+        let alive = locks.AliveAfter(first.Session, second.At)
+        where alive is not null
+        select new LockViolation(
+            $"session {second.Session} got the lock while session {first.Session} held it", first, second, alive);
+
+    // A server may answer a read of a session that has just expired, so only a later write proves that it was alive.
+    private IEnumerable<LockViolation> LostZnodes() =>
+        from register in locks.Done(LockAction.Register)
+        from missing in FirstMiss(register)
+        let alive = locks.AliveAfter(register.Session, missing.At)
+        where alive is not null
+        select new LockViolation(
+            $"session {register.Session} was alive, but its ephemeral znode was gone", register, missing, alive);
+
+    private IEnumerable<LockViolation> EarlyExpiries() =>
+        from expiry in locks.Done(LockAction.Expire)
+        let timeout = locks.TimeoutOf(expiry.Session)
+        where timeout is not null
+        let silence = LockHistory.LongestSilence(
+            locks.AnsweredWritesOf(expiry.Session), new(expiry.At - (2 * timeout.Value), expiry.At))
+        where silence < timeout / 2
+        select new LockViolation(
+            $"session {expiry.Session} expired, although it was out of touch for only {FindingText.Seconds(silence)} "
+            + $"of its timeout of {FindingText.Seconds(timeout.Value)}",
+            expiry);
+
+    // A client that is only slow relies on its znode until the timeout has passed.
+    private IEnumerable<LockViolation> EarlyRemovals() =>
+        from abandon in locks.Done(LockAction.Abandon)
+        from missing in FirstMiss(abandon)
+        let kept = missing.At - abandon.Invoked
+        where kept < abandon.Timeout - Timeline.ClockTolerance
+        select new LockViolation(
+            $"the ephemeral znode of session {abandon.Session} was gone after {FindingText.Seconds(kept)}, before its timeout",
+            abandon,
+            missing);
+
+    private IEnumerable<LockViolation> SurvivingZnodes() =>
+        locks.Done(LockAction.Abandon).Concat(locks.Done(LockAction.Expire)).Select(SurvivingZnode).OfType<LockViolation>();
+
+    private LockViolation? SurvivingZnode(LockOperation death)
+    {
+        var timeline = Timeline.Of(trial);
+        var tick = trial.Settings.Tick;
+        var limit = (locks.TimeoutOf(death.Session) ?? TimeSpan.Zero) + LockLoad.ExpiryMargin(tick);
+        var late = locks.ChecksOf(death.Session).LastOrDefault(check => check.Found == true && WasOverdue(check.Invoked));
+        if (late is null)
+        {
+            return null;
+        }
+
+        var since = ClockStart(late.Invoked);
+        var time = FindingText.Limited(late.Invoked - since, limit);
+        var text = $"session {death.Session} was dead, but still had its ephemeral znode after {time}";
+        return new(text, death, late) { Excuse = timeline.Starvation.ExcuseOf(since, late.Invoked, limit) };
+
+        // A new leader gives every session its whole timeout again.
+        TimeSpan ClockStart(TimeSpan moment) =>
+            timeline.LeaderAt(moment) is { } leader && leader.At > death.At ? leader.At : death.At;
+
+        bool WasOverdue(TimeSpan moment) =>
+            moment - ClockStart(moment) > limit
+            && LockHistory.LongestSilence(locks.AnsweredWrites, new(moment - limit, moment)) < MaxSilence;
+    }
+
+    private IEnumerable<LockOperation> FirstMiss(LockOperation creation) =>
+        locks.ChecksOf(creation.Session).Where(check => check.Found == false && check.Invoked >= creation.At).Take(1);
+}

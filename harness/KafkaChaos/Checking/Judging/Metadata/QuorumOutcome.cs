@@ -1,0 +1,194 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>A voter that led the quorum.</summary>
+/// <param name="Seen">The first poll that saw it lead.</param>
+/// <param name="Epoch">The epoch of its term; null if no poll showed it.</param>
+internal sealed record QuorumLeader(MemberRole Seen, long? Epoch)
+{
+    public string Node => Seen.Node;
+}
+
+/// <summary>Measures what the quorum did after one loss of nodes, whatever was expected of it.</summary>
+internal sealed class QuorumOutcome
+{
+    private readonly Trial _trial;
+    private readonly Timeline _timeline;
+
+    private QuorumOutcome(Trial trial, NodeLoss loss)
+    {
+        (_trial, _timeline, Loss) = (trial, Timeline.Of(trial), loss);
+        var settings = trial.Settings;
+        ElectionTime = Bounds.Election(loss.Topology, settings, loss.Requested.Fault.IsSilent());
+        LeaderBefore = LeaderAtRequestOf(loss) is { } role ? new(role, role.Epoch) : null;
+        var effect = LeaderBefore is null ? loss.Last : loss.EffectOn(LeaderBefore.Node);
+        SinceFault = new ProbeWrites(trial.History, effect, loss.Undone, loss.Until);
+        SinceMajorityLost = new ProbeWrites(trial.History, loss.QuorumLost(), loss.QuorumUndone, loss.Until);
+        Successor = FindSuccessor();
+        LastBeforeRelapse = new Aftermath(trial, loss).LastBeforeRelapse(SinceFault.Tried, ElectionTime);
+        (Survived, WhyUnknown) = MeasureSurvival();
+    }
+
+    public NodeLoss Loss { get; }
+
+    /// <summary>Whether the quorum accepted writes while the nodes were down; null if the run doesn't show it.</summary>
+    public bool? Survived { get; }
+
+    /// <summary>Why <see cref="Survived"/> is null, in a sentence.</summary>
+    public string? WhyUnknown { get; }
+
+    /// <summary>Null if no poll saw a leader before the fault.</summary>
+    public QuorumLeader? LeaderBefore { get; }
+
+    /// <summary>Who led when the quorum accepted writes again; null if it accepted none, or no poll saw who.</summary>
+    public QuorumLeader? LeaderAfter
+    {
+        get
+        {
+            if (Writes.FirstAccepted is null)
+            {
+                return null;
+            }
+
+            if (HitLeader && (Successor is not null || Survived != false))
+            {
+                return Successor;
+            }
+
+            return _timeline.LeaderAt(Loss.Until) is { } role ? new(role, role.Epoch) : null;
+        }
+    }
+
+    /// <summary>From the fault to the first accepted write; null if none came before the next fault or the end.</summary>
+    public TimeSpan? TimeToWrite => Writes.Took;
+
+    /// <summary>Whether writes were accepted again for good, but only after the undo.</summary>
+    public bool NeededUndo =>
+        Survived == false && Writes.Tried.Any(write => write.Outcome == Outcome.Ok && write.At >= Writes.Undone);
+
+    /// <summary>The writes since the fault reached the leader, or else its last node.</summary>
+    public ProbeWrites SinceFault { get; }
+
+    /// <summary>The writes since the last voter that a majority needed was gone. A stop takes its time on each.</summary>
+    public ProbeWrites SinceMajorityLost { get; }
+
+    /// <summary>The first other leader after the fault; null if the fault missed the leader, or none was seen.</summary>
+    public QuorumLeader? Successor { get; }
+
+    /// <summary>The last accepted write, if the quorum then stopped again although nothing else had happened.</summary>
+    public QuorumWrite? LastBeforeRelapse { get; }
+
+    /// <summary>How long an election may take with this cluster's settings.</summary>
+    public TimeSpan ElectionTime { get; }
+
+    public bool HitLeader => LeaderBefore is not null && Loss.Hit(LeaderBefore.Node);
+
+    public bool LeftMajority => Planning.Quorum.Survives(Loss.Topology, Loss.Down);
+
+    /// <summary>Whether the step starts its nodes again by itself, as a restart does.</summary>
+    public bool IsRestart =>
+        _trial.Scenario.Steps.ElementAtOrDefault(Loss.Requested.Step)?.Fault is { } fault
+        && (fault.Returns() || fault.ChangesMembers());
+
+    /// <summary>Until the next fault on a voter. Faults on brokers don't change who leads.</summary>
+    public TimeSpan SuccessionEnds => _timeline.After(Loss).FirstOrDefault(HitsVoter)?.Requested.At ?? _timeline.Ended;
+
+    /// <summary>The writes that show whether it survived.</summary>
+    public ProbeWrites Writes => LeftMajority ? SinceFault : SinceMajorityLost;
+
+    /// <summary>One for each loss of nodes; none if the topology names no voters.</summary>
+    public static IReadOnlyList<QuorumOutcome> All(Trial trial) => trial.Scenario.Topology.Members.Any()
+        ? [.. Timeline.Of(trial).Strikes.Select(loss => new QuorumOutcome(trial, loss))]
+        : [];
+
+    /// <summary>Whether a write was accepted that owes nothing to an undo that somebody had to ask for.</summary>
+    public bool AcceptedUnaided(ProbeWrites writes) =>
+        writes.AcceptedBeforeUndo || (writes.FirstAccepted is not null && (IsRestart || !HitsVoter(Loss)));
+
+    /// <returns>The next loss, if it came before the first accepted write and before an election had to end.</returns>
+    public NodeLoss? InterruptedBy(ProbeWrites writes)
+    {
+        var next = _timeline.Strikes.FirstOrDefault(other => other.Requested.At > Loss.Requested.At);
+        return writes.FirstAccepted is null && next?.Requested.At - writes.From < ElectionTime ? next : null;
+    }
+
+    private (bool? Survived, string? WhyUnknown) MeasureSurvival()
+    {
+        if (Loss.Applied.Count == 0)
+        {
+            return (null, $"The {Loss.Name} was not seen to take effect.");
+        }
+
+        if (Writes.Tried.Count == 0)
+        {
+            return (null, $"No quorum write was tried after the {Loss.Name}.");
+        }
+
+        if (!LeftMajority)
+        {
+            return (Writes.AcceptedBeforeUndo, null);
+        }
+
+        if (AcceptedUnaided(Writes))
+        {
+            return (LastBeforeRelapse is null, null);
+        }
+
+        // For as long as an election may take, a lost quorum looks like one that still elects.
+        if (InterruptedBy(Writes) is { } next)
+        {
+            return (null, $"The {next.Name} came before an election after the {Loss.Name} had to end.");
+        }
+
+        return Writes.FaultLasted < ElectionTime && !Writes.NoneAcceptedFor(ElectionTime)
+            ? (null, $"The {Loss.Name} ended before an election had to end.")
+            : (false, null);
+    }
+
+    // Nobody leads during the election that an earlier fault began. Then the leader before that fault counts.
+    private MemberRole? LeaderAtRequestOf(NodeLoss loss)
+    {
+        if (_timeline.LeaderAt(loss.Requested.At) is { } leader)
+        {
+            return leader;
+        }
+
+        if (_timeline.Strikes.LastOrDefault(other => other.Requested.At < loss.Requested.At) is not { } earlier)
+        {
+            return null;
+        }
+
+        var wasElected = _trial.History.Of<QuorumWrite>()
+            .Any(write => write.Outcome == Outcome.Ok && write.Invoked >= earlier.Last && write.At <= loss.Requested.At);
+        return wasElected ? null : LeaderAtRequestOf(earlier);
+    }
+
+    private QuorumLeader? FindSuccessor()
+    {
+        if (!HitLeader)
+        {
+            return null;
+        }
+
+        // A restarted voter that is back before the others have elected may win, and then leads in a later epoch.
+        var until = SuccessionEnds;
+        var seen = _timeline.Roles
+            .Where(role => role.Mode == MemberMode.Leader && role.At > Loss.Requested.At && role.At <= until)
+            .FirstOrDefault(role => !Loss.Hit(role.Node) || (IsRestart && role.Epoch > LeaderBefore!.Epoch));
+        if (seen is null)
+        {
+            return null;
+        }
+
+        // A poll during the election may still show the previous epoch, so the highest of the term counts.
+        var term = _timeline.Roles.SkipWhile(role => role != seen)
+            .Where(role => role.Node == seen.Node)
+            .TakeWhile(role => role.Mode == MemberMode.Leader);
+        return new(seen, term.Max(role => role.Epoch));
+    }
+
+    private static bool HitsVoter(NodeLoss loss) => loss.Topology.Members.Any(member => loss.Hit(member.Name));
+}

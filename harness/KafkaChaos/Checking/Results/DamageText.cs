@@ -1,0 +1,97 @@
+using static KafkaChaos.Checking.FindingText;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Puts into words what clients suffered, why, and what would have avoided it.</summary>
+internal sealed class DamageText(Trial trial)
+{
+    private readonly DamagingStalls _damage = DamagingStalls.Of(trial);
+
+    /// <summary>The sentences that a result begins with; null if there was no outage.</summary>
+    public string? Outage
+    {
+        get
+        {
+            string?[] sentences =
+            [
+                SplitBrain.Headline(trial),
+                QuorumLostAt is { } at ? $"The quorum was lost at {Seconds(at)}." : OfLong(StallKind.Quorum),
+                StandstillText.OfProducers(trial),
+                OfLong(StallKind.Write) ?? OfLong(StallKind.SlowWrite),
+                StandstillText.OfConsumers(trial),
+                OfLong(StallKind.Read),
+                TopicText.Outages(TopicOutage.All(trial.History)),
+            ];
+            return string.Join(' ', sentences.OfType<string>()) is { Length: > 0 } all ? all : null;
+        }
+    }
+
+    /// <summary>Why a client waited longest, or else the quorum; null if neither did.</summary>
+    public Reason? OutageReason => field ??=
+        _damage.All.MinBy(explained => explained.Stall.Kind is StallKind.Quorum or StallKind.SlowWrite)?.Reason
+        ?? (QuorumLostAt is { } at ? new QuorumPath(trial, at + Timeline.ClockTolerance).OfWrite()?.Reason : null);
+
+    public RunImpact Impact
+    {
+        get
+        {
+            var (clients, stalls, losses) = (ClientImpact.Of(trial), StallExplainer.Of(trial).All, LossReasons.OfLost(trial));
+            var (ledger, reads) = (Ledger.Of(trial.History), FinalReads.Of(trial));
+            var isUnknown = losses.Records == 0 && ledger.Logs.Any(log => LostRecords.Unseen(reads, log).Any());
+
+            // However many there are, the longest of each kind is among those that are kept.
+            var kept = stalls.DistinctBy(explained => explained.Stall.Kind).Union(stalls).Take(RunImpact.MostStalls);
+            return new RunImpact
+            {
+                AcknowledgedRecords = ledger.Acknowledged,
+                LostRecords = isUnknown ? null : losses.Records,
+                LongestWriteStall = clients.LongestWriteStall,
+                LongestReadStall = clients.LongestReadStall,
+                StalledTime = Span.Total(stalls.Select(explained => explained.Length)),
+                UnexplainedTime = Span.Total(stalls.Select(explained => explained.Unexplained)),
+                UnexplainedRecords = losses.Unexplained,
+                LossCause = losses.Reason?.Cause,
+                Remedy = losses.Records > 0 ? losses.Reason?.Remedy : OutageReason?.Remedy,
+                Stalls = [.. kept.OrderByDescending(explained => explained.Length).Select(ResultOf)],
+                Faults = new FaultText(trial).All(),
+            };
+        }
+    }
+
+    private TimeSpan? QuorumLostAt =>
+        Standstills.Of(trial).QuorumLosses is [var first, ..] ? first.QuorumLost() : HeldQuorum.Of(trial).LostAt;
+
+    private StallResult ResultOf(ExplainedStall explained)
+    {
+        var stall = explained.Stall;
+        return new(stall.Kind, stall.Client, stall.Partition?.ToString(), stall.Span.From, explained.Length, explained.Why)
+        {
+            IsOpen = stall.IsOpen,
+            OrdinaryFailover = explained.Ordinary,
+            IsDamage = _damage.IsDamage(explained),
+            Unexplained = explained.Unexplained,
+        };
+    }
+
+    // What needed an undo has a sentence of its own.
+    private string? OfLong(StallKind kind)
+    {
+        var all = _damage.All.Where(explained => explained.Stall.Kind == kind && !_damage.NeededUndo(explained.Stall)).ToList();
+        if (all is not [var longest, ..])
+        {
+            return null;
+        }
+
+        var together = all.Select(explained => explained.Stall).Where(stall => stall.Span.Contains(longest.Stall.Span.Middle));
+        var stalled = together.Select(stall => (stall.Client, stall.Partition!)).ToList();
+        var what = kind switch
+        {
+            StallKind.Write => $"{StandstillText.Writing(trial, stalled)} stopped for",
+            StallKind.Read => $"{StandstillText.Reading(stalled)} stopped for",
+            StallKind.SlowWrite => $"{StandstillText.Writing(trial, stalled)} was late by up to",
+            _ => "The quorum accepted no write for",
+        };
+        var end = longest.Stall.IsOpen ? ", up to the end of the run" : "";
+        return $"{what} {Seconds(longest.Length)}{end} (an ordinary failover takes up to {Seconds(longest.Ordinary)}).";
+    }
+}

@@ -1,0 +1,87 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+using static KafkaChaos.Checking.FindingText;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Says of each fault, by the name that its step gives it, what it cost and how it ended.</summary>
+internal sealed class FaultText(Trial trial)
+{
+    private readonly ILookup<int, ExplainedStall> _stalls = StallExplainer.Of(trial).All
+        .SelectMany(explained => explained.Faults.Select(fault => fault.Step).Distinct(), (explained, step) => (explained, step))
+        .ToLookup(part => part.step, part => part.explained);
+
+    private readonly ILookup<int, LeaderElections> _elections =
+        LeaderElections.All(trial).ToLookup(elections => elections.Loss.Requested.Step);
+
+    public List<FaultResult> All() => [.. FaultSpan.All(trial.History).Select(Of)];
+
+    private FaultResult Of(FaultSpan fault)
+    {
+        var lost = LossReasons.OfLost(trial).TakenBy(fault.Step);
+        var leaders = _elections[fault.Step].SelectMany(elections => elections.Failovers).DistinctBy(failover => failover.Partition).Count();
+        string?[] costs =
+        [
+            lost > 0 ? Count(lost, "record") : null,
+            leaders > 0 ? $"the leader of {Count(leaders, "partition")}" : null,
+        ];
+        var stalls = _stalls[fault.Step].DistinctBy(explained => explained.Stall.Kind).OrderBy(explained => explained.Stall.Kind);
+        string?[] sentences =
+        [
+            Sentence("It took", costs.OfType<string>()),
+            Sentence("It had a part in", stalls.Select(Describe)) ?? "No stall was traced to it.",
+            Failure(fault) ?? DamagedStart(fault) ?? Returns(fault),
+        ];
+
+        var name = trial.Scenario.Steps.ElementAtOrDefault(fault.Step)?.Name is { } given ? $" ({given})" : "";
+        var causedDamage = lost > 0 || _stalls[fault.Step].Any(DamagingStalls.Of(trial).IsDamage);
+        return new(fault.Step + 1, fault.What + name, string.Join(' ', sentences.OfType<string>()), causedDamage);
+    }
+
+    private static string? Sentence(string beginning, IEnumerable<string> parts) =>
+        Names.And(parts) is { Length: > 0 } all ? $"{beginning} {all}." : null;
+
+    private static string Describe(ExplainedStall explained) => explained.Stall.Kind switch
+    {
+        StallKind.Write => $"{Seconds(explained.Length)} without writing",
+        StallKind.Read => $"{Seconds(explained.Length)} without reading",
+        StallKind.SlowWrite => $"a write that took {Seconds(explained.Length)}",
+        _ => $"{Seconds(explained.Length)} without a quorum",
+    };
+
+    private string? Failure(FaultSpan fault)
+    {
+        var failed = trial.History.Of<FaultFailed>().Where(failure => failure.Step == fault.Step);
+        var request = trial.History.Of<FaultRequested>().First(requested => requested.Step == fault.Step);
+        var isUnfinished = fault.Until is null && FaultKind.Of(request.Fault).Undo is null;
+        return Sentence("It failed on", failed.Select(failure => failure.Node).Distinct())
+            ?? (isUnfinished ? "It had not finished when the run ended." : null);
+    }
+
+    private string? DamagedStart(FaultSpan fault)
+    {
+        var clauses =
+            from node in DamagedNode.All(trial.History)
+            where node.Damages.Any(damage => damage.Step == fault.Step) && (node.Refusal is not null || node.Start is not null)
+            let hasCut = trial.History.Of<LogLine>().Any(line =>
+                line.Sign == LogSign.LogCut && line.Node == node.Node && line.At > node.Damages[0].At && line.At <= node.Start?.At)
+            select node.Refusal is not null
+                ? $"{node.Node} refused to start, because {node.Words}."
+                : $"{node.Node} started although {node.Words}{(hasCut ? ", cut its log there," : ",")} and rejoined.";
+        return string.Join(' ', clauses) is { Length: > 0 } all ? all : null;
+    }
+
+    // Of a step that brings its nodes back itself, each of them is told.
+    private string? Returns(FaultSpan fault)
+    {
+        var history = trial.History;
+        var away =
+            from back in history.Of<FaultApplied>()
+            where back.Step == fault.Step && back.Fault.Returns()
+            let left = NodeFaults.Of(trial).Ever(back.Node).LastOrDefault(part => part.Step == fault.Step && part.Span.From < back.At)
+            where left is not null
+            select $"{back.Node} after {Seconds(back.Seen - left.Request.At)}";
+        return Sentence("Ready again:", Names.Few([.. away]));
+    }
+}

@@ -1,0 +1,155 @@
+using System.Text;
+using System.Text.Json.Serialization;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>What a run comes to.</summary>
+/// <param name="Verdict">The most severe of the findings'; inconclusive where there is none.</param>
+/// <param name="Run">The run's id.</param>
+/// <param name="Scenario">The scenario's name.</param>
+/// <param name="Question">What the run was to answer.</param>
+/// <param name="Findings">In the order of the checkers.</param>
+public sealed record Judgement(
+    Verdict Verdict,
+    string Run,
+    string Scenario,
+    string Question,
+    IReadOnlyList<Finding> Findings)
+{
+    /// <summary>How the planner came to what was expected, a sentence each; empty where the scenario states it all.</summary>
+    public IReadOnlyList<string> Derivations { get; init; } = [];
+
+    /// <summary>What the verdict says nothing about, a sentence each; empty where the run's own clients used every topic.</summary>
+    public IReadOnlyList<string> NotChecked { get; init; } = [];
+
+    /// <summary>What makes the run's times shorter than with stock settings, such as a tuned client; null if nothing does.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? RestsOn { get; init; }
+
+    /// <summary>Lost records and stalls with their causes, also of a run that is inconclusive.</summary>
+    /// <remarks>Null in a verdict file from before format 9.</remarks>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RunImpact? Impact { get; init; }
+
+    /// <summary>
+    /// Says that the quorum was lost, or that clients stood still until an undo or for longer than an ordinary failover;
+    /// null if none of that happened.
+    /// </summary>
+    /// <remarks>A run with an outage passes if the scenario or the planner expected it.</remarks>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Outage { get; init; }
+
+    /// <summary>Why there was an <see cref="Outage"/>; null if there was none, or the history doesn't show why.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? OutageCause { get; init; }
+
+    /// <summary>Says that the run had to restart a broker that met a known defect of Kafka; null if it didn't.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Workaround { get; init; }
+
+    /// <inheritdoc cref="Measurements.Quorum"/>
+    /// <exception cref="InvalidOperationException">
+    /// The run is inconclusive, or this wasn't measured. The same holds for all of the following results.
+    /// </exception>
+    [JsonIgnore]
+    public QuorumResult Quorum => Measured.Quorum;
+
+    /// <inheritdoc cref="Measurements.Controller"/>
+    [JsonIgnore]
+    public ControllerResult Controller => Measured.Controller;
+
+    /// <inheritdoc cref="Measurements.Partitions"/>
+    [JsonIgnore]
+    public PartitionsResult Partitions => Measured.Partitions;
+
+    /// <inheritdoc cref="Measurements.Producer"/>
+    [JsonIgnore]
+    public ClientResult Producer => Measured.Producer;
+
+    /// <inheritdoc cref="Measurements.Producers"/>
+    [JsonIgnore]
+    public IReadOnlyDictionary<string, ClientResult> Producers => Measured.Producers;
+
+    /// <inheritdoc cref="Measurements.Groups"/>
+    [JsonIgnore]
+    public IReadOnlyDictionary<string, ClientResult> Groups => Measured.Groups;
+
+    /// <inheritdoc cref="Measurements.Records"/>
+    [JsonIgnore]
+    public RecordsResult Records => Measured.Records;
+
+    /// <inheritdoc cref="Measurements.Health"/>
+    [JsonIgnore]
+    public HealthResult Health => Measured.Health;
+
+    /// <summary>What the results are measured from; null if only the verdict was kept.</summary>
+    internal Trial? Trial { get; init; }
+
+    private Measurements Measured => new(Scope);
+
+    private ResultScope Scope => Trial is not null ? new(Trial, this) : throw new InvalidOperationException(
+        "A verdict file has no results. Read the run's folder with RecordedRun.ReadAsync, and call Judge.");
+
+    /// <summary>The lost records and the outage of a run that passed because it expected them; otherwise null.</summary>
+    internal string? ExpectedDamage
+    {
+        get
+        {
+            var losses = Findings.Where(finding =>
+                finding.Property == "lost" && finding.Figures.Any(figure => figure is { Id: FigureIds.LostRecords, Value: > 0 }));
+            var sentences = losses.Select(finding => finding.Statement).Append(Outage).OfType<string>().ToList();
+            return Verdict == Verdict.Passed && sentences.Count > 0 ? string.Join(' ', sentences) : null;
+        }
+    }
+
+    /// <summary>The finding that a node of a running cluster was left broken; null if none was.</summary>
+    internal Finding? NodeDown => Findings.FirstOrDefault(finding => finding.ReasonCode == ReasonCodes.NodeDown);
+
+    /// <summary>The run's folder, with its history and logs; null where the judgement was read from a file.</summary>
+    [JsonIgnore]
+    public string? Folder { get; init; }
+
+    /// <summary>The results of one fault, until the first fault that began after it was undone.</summary>
+    /// <param name="number">
+    /// From 1, as reports count steps: undos count, too. With a <see cref="TestCluster"/>, each injection is a step.
+    /// </param>
+    /// <exception cref="ArgumentException">That step injected no fault.</exception>
+    public Measurements Step(int number) => new(Scope.OfStep(number));
+
+    /// <inheritdoc cref="Step(int)"/>
+    /// <param name="name">What the step's <c>as</c> says. Within a <c>repeat</c>, the round follows: <c>outage.2</c>.</param>
+    /// <exception cref="ArgumentException">No step has that name.</exception>
+    public Measurements Step(string name) => Step(Scope.NumberOf(name));
+
+    /// <summary>The verdict with every finding that did not pass, what was not checked, and the run's folder: the message of a test that fails.</summary>
+    public override string ToString()
+    {
+        var text = new StringBuilder($"{Verdict}: {Question}");
+        if (Impact is not null)
+        {
+            text.Append($"\n  {Impact}");
+        }
+
+        if ((ExpectedDamage ?? Outage) is { } damage)
+        {
+            text.Append($"\n  {damage}");
+        }
+
+        if (Workaround is not null)
+        {
+            text.Append($"\n  {Workaround}");
+        }
+
+        foreach (var finding in Findings.Where(finding => finding.Verdict != Verdict.Passed).OrderByDescending(finding => finding.Verdict))
+        {
+            text.Append($"\n  {finding.Property} {finding.Verdict}: {finding.Statement}");
+        }
+
+        foreach (var sentence in NotChecked)
+        {
+            text.Append($"\n  not checked: {sentence}");
+        }
+
+        return Folder is null ? text.ToString() : text.Append($"\n  run folder: {Folder}").ToString();
+    }
+}

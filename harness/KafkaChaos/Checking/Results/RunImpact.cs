@@ -1,0 +1,93 @@
+namespace KafkaChaos.Checking;
+
+/// <summary>What clients suffered in a run, whatever its verdict. Every report shows these values.</summary>
+public sealed record RunImpact
+{
+    /// <summary>The most entries that <see cref="Stalls"/> has.</summary>
+    public const int MostStalls = 200;
+
+    /// <summary>How many records Kafka acknowledged.</summary>
+    public long AcknowledgedRecords { get; init; }
+
+    /// <summary>How many of them are proven to be gone; null if none is, but some could not be looked for.</summary>
+    public long? LostRecords { get; init; }
+
+    /// <summary>The longest time in which a producer got no acknowledgement from a partition; null without one.</summary>
+    public TimeSpan? LongestWriteStall { get; init; }
+
+    /// <summary>The longest time for which an acknowledged record waited for a consumer; null without one.</summary>
+    public TimeSpan? LongestReadStall { get; init; }
+
+    /// <summary>The sum of all stalls, of every client and partition.</summary>
+    public TimeSpan StalledTime { get; init; }
+
+    /// <summary>The part of that for which the history shows no cause.</summary>
+    public TimeSpan UnexplainedTime { get; init; }
+
+    /// <summary>The lost records for which the history shows no cause.</summary>
+    public long UnexplainedRecords { get; init; }
+
+    /// <summary>Why records were lost; null if none was.</summary>
+    public string? LossCause { get; init; }
+
+    /// <summary>A change that would have avoided lost records or an outage; null if none is known.</summary>
+    public string? Remedy { get; init; }
+
+    /// <summary>The stalls of more than a second, the longest first.</summary>
+    public IReadOnlyList<StallResult> Stalls { get; init; } = [];
+
+    /// <summary>What became of each fault, in order.</summary>
+    public IReadOnlyList<FaultResult> Faults { get; init; } = [];
+
+    /// <summary>The three numbers in one line.</summary>
+    public override string ToString()
+    {
+        var lost = LostRecords is { } count ? $"{FindingText.Count(count)} of {FindingText.Count(AcknowledgedRecords)}" : "unknown";
+        return $"Records lost: {lost}. Longest stall: writing {Describe(LongestWriteStall, StallKind.Write)}, "
+            + $"reading {Describe(LongestReadStall, StallKind.Read)}.";
+    }
+
+    private string Describe(TimeSpan? longest, StallKind kind)
+    {
+        var isOpen = Stalls.Any(stall => stall.Kind == kind && stall.Length == longest && stall.IsOpen);
+        return longest is { } length ? (isOpen ? "at least " : "") + FindingText.Seconds(length) : "not measured";
+    }
+}
+
+/// <summary>A time in which a client waited, and why.</summary>
+/// <param name="Kind">For what it waited.</param>
+/// <param name="Client">A producer, a group, a consumer without one, or the quorum probe.</param>
+/// <param name="Partition">Such as <c>orders/0</c>; null for the quorum.</param>
+/// <param name="From">Since the run began.</param>
+/// <param name="Length">How long it waited.</param>
+/// <param name="Why">The main causes with their times, in sentences.</param>
+public sealed record StallResult(StallKind Kind, string Client, string? Partition, TimeSpan From, TimeSpan Length, string Why)
+{
+    /// <summary>Whether it lasted to the end of the load.</summary>
+    public bool IsOpen { get; init; }
+
+    /// <summary>How long an ordinary failover may stall this client. A longer stall is damage.</summary>
+    public TimeSpan OrdinaryFailover { get; init; }
+
+    /// <summary>Whether it was longer than that, or lasted until an undo.</summary>
+    public bool IsDamage { get; init; }
+
+    /// <summary>The part of it for which the history shows no cause.</summary>
+    public TimeSpan Unexplained { get; init; }
+
+    /// <summary>Such as <c>writing to orders/0 by billing</c>.</summary>
+    internal string Subject => Kind switch
+    {
+        StallKind.Write => $"writing to {Partition} by {Client}",
+        StallKind.Read => $"reading of {Partition} by {Client}",
+        StallKind.SlowWrite => $"a slow write to {Partition} by {Client}",
+        _ => "writing to the quorum",
+    };
+}
+
+/// <summary>What became of one step's fault.</summary>
+/// <param name="Step">From 1, as reports count steps.</param>
+/// <param name="Fault">Such as <c>disk wipe of kafka-a-1</c>.</param>
+/// <param name="Outcome">What it cost, and how it ended, in sentences.</param>
+/// <param name="CausedDamage">Whether it took records, or had a part in an outage.</param>
+public sealed record FaultResult(int Step, string Fault, string Outcome, bool CausedDamage);

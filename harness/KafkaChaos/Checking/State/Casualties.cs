@@ -1,0 +1,82 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>
+/// The nodes that were down because the host ended their process. An outage at such a time is not held against the
+/// cluster. A node that exits with an error of its own is not among them.
+/// </summary>
+internal sealed class Casualties
+{
+    private readonly Topology _topology;
+    private readonly List<Downtime> _byHost;
+
+    private Casualties(Trial trial)
+    {
+        _topology = trial.Scenario.Topology;
+
+        // From outside, nobody sees why a process exited.
+        _byHost = trial.History.IsWatched ? [] : [.. Measure(trial).Where(IsCausedByHost)];
+    }
+
+    public static Casualties Of(Trial trial) => RunAnalysis.PartOf(trial, judged => new Casualties(judged));
+
+    /// <summary>Names the first such node that was down between two moments; null if none was.</summary>
+    public string? Between(TimeSpan from, TimeSpan to) => Find(from, to) is { } downtime ? Describe(downtime) : null;
+
+    /// <summary>The same as a finding's reason, with a remedy.</summary>
+    public Reason? Of(TimeSpan from, TimeSpan to) =>
+        Find(from, to) is { } downtime ? new Reason($"{Describe(downtime)}.", Remedy(downtime)) : null;
+
+    private static IEnumerable<Downtime> Measure(Trial trial)
+    {
+        var starts = trial.History.Of<NodeProcess>()
+            .Where(process => process.Change == ProcessChange.Started)
+            .ToLookup(process => process.Node, process => process.At);
+        foreach (var exit in UnplannedExits.All(trial, Timeline.Of(trial)))
+        {
+            var restarted = starts[exit.Node].Where(start => start > exit.At).DefaultIfEmpty(TimeSpan.MaxValue).Min();
+            yield return new Downtime(exit, ExitCauses.Of(trial.History, exit), restarted);
+        }
+    }
+
+    private static bool IsCausedByHost(Downtime downtime) => downtime.Cause is not (ExitCause.OwnError or ExitCause.Fault);
+
+    private Downtime? Find(TimeSpan from, TimeSpan to) =>
+        _byHost.Find(downtime => downtime.Exit.At < to && downtime.Restarted > from);
+
+    private static string Describe(Downtime downtime)
+    {
+        var exit = downtime.Exit;
+        var logged = downtime.Cause switch
+        {
+            ExitCause.OutOfMemory when exit.OomKilled != true => ", out of memory",
+            ExitCause.DiskFull => ", disk full",
+            ExitCause.HostError => ", after an error of the host",
+            _ => "",
+        };
+        return $"{exit.Node} ended at {FindingText.Seconds(exit.At)} ({exit.Detail}{logged}), which no step caused";
+    }
+
+    private string Remedy(Downtime downtime)
+    {
+        var node = downtime.Exit.Node;
+        var isLimited = _topology.Nodes.Any(known => known.Name == node && _topology.HardwareOf(known).MemoryBytes is not null);
+        return downtime.Cause switch
+        {
+            ExitCause.OutOfMemory when downtime.Exit.OomKilled != true =>
+                $"Give {node} a larger heap in the topology, or free memory on this machine.",
+            ExitCause.OutOfMemory when isLimited => $"Give {node} more memory in the topology, or a smaller heap.",
+            ExitCause.OutOfMemory => "Free memory on this machine, or use a smaller cluster.",
+            ExitCause.DiskFull => $"Free disk space on this machine, or give {node} a larger disk in the topology.",
+            _ => $"Read logs/{node}.log, and run the scenario again.",
+        };
+    }
+
+    /// <summary>The time from an exit that no step asked for to the node's next start.</summary>
+    /// <param name="Exit">As Docker reported it.</param>
+    /// <param name="Cause">Why the process exited.</param>
+    /// <param name="Restarted"><see cref="TimeSpan.MaxValue"/> if the node never started again.</param>
+    private sealed record Downtime(NodeProcess Exit, ExitCause Cause, TimeSpan Restarted);
+}

@@ -1,0 +1,45 @@
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>The settings by which one client waits, and the stall that an ordinary failover may cost it.</summary>
+/// <param name="Library">Gives the settings their names and stock values.</param>
+/// <param name="Settings">What the client was given.</param>
+/// <param name="Request">After that, it gives up a request without an answer.</param>
+/// <param name="Interval">How long it waits on a healthy cluster, for its next record or its commit.</param>
+/// <param name="Program">Null for one of KafkaChaos's own clients.</param>
+internal sealed record ClientTimeouts(
+    ClientLibrary Library,
+    IReadOnlyDictionary<string, string> Settings,
+    ClientTimeout Request,
+    TimeSpan Interval,
+    ClientProgram? Program)
+{
+    public static ClientTimeouts Of(ProducerLoad producer, Topology topology)
+    {
+        var library = producer.Program?.Behavior ?? ClientLibrary.Librdkafka;
+        var settings = producer.Program switch
+        {
+            null => ClientDefaults.Effective(producer),
+            { IsTuned: true } => JavaSettings.Of(producer),
+            _ => producer.Settings,
+        };
+        return new(library, settings, library.Request, new Load(producer).IntervalOn(topology), producer.Program);
+    }
+
+    public static ClientTimeouts Of(ConsumerLoad consumer, Load load, string topic)
+    {
+        var library = consumer.Program?.Behavior ?? ClientLibrary.Librdkafka;
+        var settings = consumer.Program is null ? ClientDefaults.Effective(consumer) : consumer.Settings;
+        var interval = ClientTimes.OpenTransaction(load, consumer, topic);
+        return new(library, settings, library.ConsumerRequest ?? library.Request, interval, consumer.Program);
+    }
+
+    /// <summary>What the cluster's timeouts allow for one loss, plus this client's request timeout.</summary>
+    public TimeSpan OrdinaryFailover(Trial trial, TimeSpan at) =>
+        Bounds.Failover(Timeline.Of(trial).Modes.TopologyAt(at), trial.Settings) + Request.In(Settings) + Interval;
+
+    /// <summary>Such as <c>request.timeout.ms=30000</c>.</summary>
+    public string Describe(ClientTimeout timeout) => $"{timeout.Name}={(long)timeout.In(Settings).TotalMilliseconds}";
+}

@@ -1,0 +1,33 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Finds the partition of an internal topic whose leader coordinates a group or a transactional id.</summary>
+internal static class Coordinators
+{
+    /// <returns>Null if the history has no observations of that topic.</returns>
+    public static PartitionName? OfGroup(Trial trial, string group) => Find(trial, TopicClass.OffsetsName, group);
+
+    /// <returns>Null as above, or if the producer writes no transactions.</returns>
+    public static PartitionName? OfTransactions(Trial trial, string producer)
+    {
+        var client = trial.History.Of<ClientStarted>().FirstOrDefault(started => started.Client == producer);
+        return client?.Settings.GetValueOrDefault("transactional.id") is { } id
+            ? Find(trial, TopicClass.TransactionsName, id)
+            : null;
+    }
+
+    /// <summary>Kafka takes the absolute value of Java's hash code of the name.</summary>
+    public static int PartitionOf(string name, int partitions)
+    {
+        var hash = name.Aggregate(0, (sum, letter) => unchecked((31 * sum) + letter));
+        return hash == int.MinValue ? 0 : Math.Abs(hash) % partitions;
+    }
+
+    private static PartitionName? Find(Trial trial, string topic, string name)
+    {
+        var all = Timeline.Of(trial).InternalPartitions.Where(partition => partition.Topic == topic).ToList();
+        return all.Find(partition => partition.Partition == PartitionOf(name, all.Count));
+    }
+}

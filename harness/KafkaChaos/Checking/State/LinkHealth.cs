@@ -1,0 +1,143 @@
+using System.Globalization;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using static KafkaChaos.Checking.FindingText;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Whom a node reached at a moment, and how fast.</summary>
+/// <remarks>A short delay, a small loss or a rate limit that the load stays under explains no long wait.</remarks>
+/// <param name="trial">The run.</param>
+/// <param name="wait">How long the request waited that is to be explained.</param>
+internal sealed class LinkHealth(Trial trial, TimeSpan wait)
+{
+    // From here on, TCP's retransmissions back off to many seconds.
+    private const double HeavyLoss = 0.1;
+
+    // Headers take the rest of a link.
+    private const double UsableShare = 0.9;
+
+    // A client needs several round trips to connect and write, and its requests queue behind each other.
+    private const int RoundTrips = 15;
+
+    private static readonly TimeSpan LongDelay = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan FewRetransmissions = TimeSpan.FromSeconds(3);
+
+    private readonly Timeline _timeline = Timeline.Of(trial);
+    private readonly NodeFaults _faults = NodeFaults.Of(trial);
+
+    /// <summary>How long an old address can hold a node up: Java caches it, and a connection to it has to time out.</summary>
+    public static TimeSpan OldAddressLasts => FaultKind.AddressCacheTime + RequestTimeout;
+
+    /// <summary>How long a broker waits for a controller before it asks anew.</summary>
+    public static TimeSpan RequestTimeout => TimeSpan.FromSeconds(30);
+
+    public static long Kilobits(double bytes) => (long)Math.Round(bytes / 125);
+
+    /// <param name="caller">The node that opens the connection.</param>
+    /// <param name="callee">The other one.</param>
+    /// <param name="at">When.</param>
+    public IEnumerable<Trouble> Between(string caller, string callee, TimeSpan at)
+    {
+        if (caller == callee)
+        {
+            return [];
+        }
+
+        if ((CutOn(caller, callee, at) ?? CutOn(callee, caller, at)) is { } cut)
+        {
+            return [new(TroubleKind.Blocked, caller, $"could not reach {callee} ({cut.Label})", cut)];
+        }
+
+        var slow = _faults.On(caller, at).Where(fault => fault.Toward?.Contains(callee) != false)
+            .Concat(_faults.On(callee, at).Where(fault => fault.Toward?.Contains(caller) != false));
+        return slow.SelectMany(fault => Slowdowns(fault, at)).Concat(OfName(caller, callee, at));
+    }
+
+    /// <param name="node">A broker or a voter.</param>
+    /// <param name="zone">The client's; null if it is outside of all zones.</param>
+    /// <param name="at">When.</param>
+    public IEnumerable<Trouble> ToClient(string node, string? zone, TimeSpan at)
+    {
+        var neighbors = trial.Scenario.Topology.Nodes.Where(other => other.Zone == zone).Select(other => other.Name).ToList();
+        var cuts = neighbors.ConvertAll(other => CutOn(node, other, at) ?? CutOn(other, node, at));
+        var cut = _faults.On(node, at).FirstOrDefault(fault => fault.Request.From?.Contains(Peers.Clients) == true)
+            ?? (cuts.TrueForAll(fault => fault?.Request.Others is not null) ? cuts.FirstOrDefault() : null);
+        return cut is not null
+            ? [new(TroubleKind.Blocked, node, $"was cut off from clients ({cut.Label})", cut)]
+            : _faults.On(node, at).Where(fault => fault.Toward is null).SelectMany(fault => Slowdowns(fault, at));
+    }
+
+    public IEnumerable<Trouble> Slowdowns(NodeFault fault, TimeSpan at)
+    {
+        if (fault.Slowness?.Delay is { } delay && (delay >= LongDelay || RoundTrips * delay >= wait))
+        {
+            yield return Trouble.By(fault, TroubleKind.Slow, $"got packets {Seconds(delay)} late");
+        }
+
+        if (fault.Slowness?.Loss is { } loss && (loss >= HeavyLoss || wait <= FewRetransmissions))
+        {
+            var share = (100 * loss).ToString("0.#", CultureInfo.InvariantCulture);
+            yield return Trouble.By(fault, TroubleKind.Slow, $"lost {share}% of incoming packets");
+        }
+
+        if (fault.Slowness?.BytesPerSecond is { } limit && RateThrough(fault, at) is var rate && rate > UsableShare * limit)
+        {
+            var words = $"had {Kilobits(rate)} kbit/s of uncompressed records to send "
+                + $"over a link limited to {Kilobits(limit)} kbit/s";
+            yield return Trouble.By(fault, TroubleKind.Slow, words) with { NeededRate = rate };
+        }
+    }
+
+    private NodeFault? CutOn(string node, string other, TimeSpan at)
+    {
+        var nodes = trial.Scenario.Topology.Nodes;
+        return _faults.On(node, at).FirstOrDefault(fault => fault.Request.CutsLinks
+            && nodes.FirstOrDefault(known => known.Name == other) is { } peer
+            && Isolations.Drops(fault.Request, trial.Scenario.Topology.NodeNamed(node), peer));
+    }
+
+    private IEnumerable<Trouble> OfName(string caller, string callee, TimeSpan at)
+    {
+        foreach (var fault in _faults.Ever(callee).Where(fault => fault.Span.From <= at))
+        {
+            if (fault.Kind.Enters == NodeState.Unresolved && at - fault.Kind.NamesCachedFor < fault.Span.To)
+            {
+                yield return Trouble.By(fault, TroubleKind.Possible, "had no name in DNS for new connections");
+            }
+
+            // A process that started after the change never knew the old address.
+            if (FaultEvidence.Of<NameResolved>(fault.Applied, trial.History) is { Before: not null } move
+                && new Span(move.At, move.At + OldAddressLasts).Contains(at)
+                && !(NodeHealth.Of(trial).StartOf(caller, at) > move.At))
+            {
+                var words = $"may have waited for a connection to the old address of {callee} ({fault.Label})";
+                yield return new(TroubleKind.Possible, caller, words, fault);
+            }
+        }
+    }
+
+    /// <summary>The bytes per second that a leader must send through a fault, to its followers and to consumers.</summary>
+    private double RateThrough(NodeFault fault, TimeSpan at)
+    {
+        if (trial.Scenario.Load is not { } load)
+        {
+            return 0;
+        }
+
+        var rates =
+            from partition in _timeline.Partitions
+            let state = _timeline.StateAt(partition, at)
+            where state is not null && _timeline.NameOf(state.Leader) == fault.Node
+            let followers = (_timeline.Replicas.During(state) ?? state.InSync).Count(id =>
+                id != state.Leader && _timeline.IsUp(id, at) && fault.Toward?.Contains(_timeline.NameOf(id)) != false)
+            let readers = load.Consumers.Where(consumer => fault.Toward is null && consumer.Reads(partition.Topic))
+                .Sum(consumer => consumer.Group is null ? consumer.Members : 1)
+            from producer in load.Producers
+            where producer.Writes(partition.Topic)
+            let partitions = trial.Scenario.Topology.Topics.Where(topic => producer.Writes(topic.Name))
+                .Sum(topic => topic.Partitions)
+            select producer.Rate * producer.RecordBytes / partitions * (followers + readers);
+        return rates.Sum();
+    }
+}

@@ -1,0 +1,74 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>A fault on one node, from its effect until something ended it.</summary>
+/// <param name="Applied">What took effect.</param>
+/// <param name="Request">What was asked for.</param>
+/// <param name="Span">It ends at <see cref="TimeSpan.MaxValue"/> if nothing ended the fault.</param>
+/// <param name="OfStep">The fault of its step: a wipe, say, of which this is the shutdown.</param>
+internal sealed record NodeFault(FaultApplied Applied, FaultRequested Request, Span Span, FaultKind OfStep)
+{
+    public string Node => Applied.Node;
+
+    public int Step => Applied.Step;
+
+    public FaultKind Kind => FaultKind.Of(Applied.Fault);
+
+    /// <summary>Null unless it slows the node's network.</summary>
+    public FaultOptions.Slowness? Slowness { get; init; }
+
+    /// <summary>The other end of the slow links; null for everybody.</summary>
+    public IReadOnlyCollection<string>? Toward { get; init; }
+
+    /// <summary>Such as <c>disk stall at 5 s</c>.</summary>
+    public required string Label { get; init; }
+
+    public bool MayHinderBrokers =>
+        Slowness is not null || (Request.CutsLinks && Request.From?.Contains(Peers.Nodes) != false);
+}
+
+/// <summary>Which faults were on which node at a moment.</summary>
+internal sealed class NodeFaults
+{
+    private readonly Trial _trial;
+    private readonly ILookup<string, NodeFault> _byNode;
+
+    private NodeFaults(Trial trial)
+    {
+        _trial = trial;
+        var lasting = trial.History.Of<FaultApplied>().Where(applied => FaultKind.Of(applied.Fault).Enters != NodeState.Well);
+        _byNode = lasting.Select(Measure).ToLookup(fault => fault.Node);
+    }
+
+    public static NodeFaults Of(Trial trial) => RunAnalysis.PartOf(trial, run => new NodeFaults(run));
+
+    /// <summary>In the order of their steps.</summary>
+    public IEnumerable<NodeFault> Ever(string node) => _byNode[node];
+
+    /// <inheritdoc cref="Ever"/>
+    public IEnumerable<NodeFault> On(string node, TimeSpan at) => _byNode[node].Where(fault => fault.Span.Contains(at));
+
+    private NodeFault Measure(FaultApplied applied)
+    {
+        var (history, kind) = (_trial.History, FaultKind.Of(applied.Fault));
+        var requests = history.Of<FaultRequested>().Where(request => request.Step == applied.Step).ToList();
+        var request = requests.FindLast(part => part.Fault == applied.Fault && part.At <= applied.At)
+            ?? new FaultRequested(applied.Step, applied.Fault, [applied.Node], "", "") { At = applied.Sent };
+        var end = history.Of<FaultApplied>().FirstOrDefault(later =>
+            later.Node == applied.Node && later.Effect > applied.Effect && (FaultKind.Of(later.Fault).Leaves & kind.Enters) != 0);
+
+        var ofStep = FaultSpan.KindOfStep(requests, request);
+        var slowness = _trial.Scenario.Steps.ElementAtOrDefault(applied.Step)?.Options as FaultOptions.Slowness;
+        return new(applied, request, new Span(applied.Effect, end?.Effect ?? TimeSpan.MaxValue), ofStep)
+        {
+            Slowness = slowness,
+            Toward = slowness?.Toward is { } target ? [.. NodesOf(target, request)] : null,
+            Label = $"{ofStep.Noun} at {FindingText.Seconds(request.At)}",
+        };
+    }
+
+    private IEnumerable<string> NodesOf(Target target, FaultRequested request) =>
+        new Targets(_trial, request.Step, request.At).Of(target) ?? Enumerable.Empty<string>();
+}

@@ -1,0 +1,149 @@
+using System.Text.RegularExpressions;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+using static KafkaChaos.Checking.FindingText;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Whether a node ran at a moment, was ready and could write, and which grave errors it had logged.</summary>
+internal sealed partial class NodeHealth
+{
+    // A thread that runs out of memory stands still for a while before it can log that.
+    private static readonly TimeSpan LogDelay = TimeSpan.FromSeconds(1);
+
+    // A node can get over an error, so one that it has stopped logging explains nothing.
+    private static readonly TimeSpan ErrorLasts = TimeSpan.FromSeconds(30);
+
+    private readonly Trial _trial;
+    private readonly Timeline _timeline;
+    private readonly NodeFaults _faults;
+    private readonly List<DamagedNode> _damaged;
+    private readonly IReadOnlyList<NodeProcess> _ownExits;
+    private readonly ILookup<string, TimeSpan> _starts;
+    private readonly ILookup<string, LogLine> _errors;
+
+    private NodeHealth(Trial trial)
+    {
+        (_trial, _timeline, _faults) = (trial, Timeline.Of(trial), NodeFaults.Of(trial));
+        _damaged = DamagedNode.All(trial.History);
+        _ownExits = UnplannedExits.All(trial, _timeline);
+        _errors = trial.History.Of<LogLine>().Where(line => line.Sign == LogSign.NodeError).ToLookup(line => line.Node);
+        _starts = trial.History.Of<NodeProcess>()
+            .Where(process => process.Change == ProcessChange.Started)
+            .ToLookup(process => process.Node, process => process.At);
+    }
+
+    /// <summary>The moments at which a logged error begins or ceases to count.</summary>
+    public IEnumerable<TimeSpan> ErrorChanges =>
+        _errors.SelectMany(lines => lines).SelectMany(line => new[] { line.At - LogDelay, line.At + ErrorLasts });
+
+    public static NodeHealth Of(Trial trial) => RunAnalysis.PartOf(trial, run => new NodeHealth(run));
+
+    /// <summary>When the node's process had last started; null if that was not recorded.</summary>
+    public TimeSpan? StartOf(string node, TimeSpan at) => _starts[node].Where(start => start <= at).Cast<TimeSpan?>().Max();
+
+    public List<string> Down(TimeSpan at) =>
+        [.. _timeline.Modes.TopologyAt(at).Nodes.Select(node => node.Name).Where(node => !_timeline.IsUp(node, at))];
+
+    /// <returns>Null if nothing was wrong with the broker itself.</returns>
+    public Trouble? OfBroker(int id, TimeSpan at)
+    {
+        var (node, registration) = (_timeline.NameOf(id), _timeline.RegistrationAt(id, at));
+        var isStarting = !_timeline.IsWatched && StartOf(node, at) is { } start
+            && !_timeline.RegistrationsAfter(id, start).Any(seen => seen.Registered && seen.At <= at)
+            && registration?.At < at;
+        var hasNoSession = registration is { Registered: false };
+        return Own(node, at, isStarting) ?? (hasNoSession ? After(node, at, "had lost its session") : null);
+    }
+
+    /// <returns>Null if nothing was wrong with the voter itself.</returns>
+    public Trouble? OfVoter(string node, TimeSpan at) =>
+        Own(node, at, _timeline.RoleAt(node, at) is { Mode: MemberMode.Silent } role && role.Since <= StartOf(node, at));
+
+    /// <summary>Says what a node went through because of its last fault, which may be over.</summary>
+    public Trouble After(string node, TimeSpan at, string words) =>
+        _faults.Ever(node).LastOrDefault(fault => fault.Request.At <= at) is { } last
+            ? Trouble.By(last, TroubleKind.Passing, words)
+            : new(TroubleKind.Passing, node, words);
+
+    /// <summary>Says that a node was down, and what took it.</summary>
+    public Trouble Outage(string node, TimeSpan at)
+    {
+        var words = _timeline.IsHidden(node, at) ? "was unresponsive" : "was down";
+        var since = Since(node, at) is { } known ? $" ({known})" : "";
+        return new(TroubleKind.Down, node, words + since, FaultsBehindOutage(node, at));
+    }
+
+    /// <summary>Such as <c>kafka-a-1 and kafka-b-1 (kill at 20 s)</c>.</summary>
+    public string Describe(IEnumerable<string> down, TimeSpan at) => Names.And(
+        down.GroupBy(node => Since(node, at)).Select(alike => Names.And(alike) + (alike.Key is null ? "" : $" ({alike.Key})")));
+
+    /// <returns>Null unless the node is down since it refused to start on damaged files.</returns>
+    public DamagedNode? RefusalOf(string node, TimeSpan at) => _damaged.FindLast(damaged =>
+        damaged.Node == node && damaged.Refusal?.At <= at && !(StartOf(node, at) > damaged.Refusal.At));
+
+    private Trouble? Own(string node, TimeSpan at, bool isStarting)
+    {
+        if (!_timeline.IsUp(node, at))
+        {
+            return Outage(node, at);
+        }
+
+        if (_faults.On(node, at).FirstOrDefault(fault => fault.Kind.Symptom is not null) is { } active)
+        {
+            var kind = active.Kind is { Degrades: true, Blocks: false } ? TroubleKind.Slow : TroubleKind.Blocked;
+            return Trouble.By(active, kind, active.Kind.Symptom!);
+        }
+
+        var stop = _faults.Ever(node)
+            .FirstOrDefault(fault => fault.Kind.ShutsDown && new Span(fault.Request.At, fault.Span.From).Contains(at));
+        if (stop is not null)
+        {
+            return Trouble.By(stop, TroubleKind.Passing, "was shutting down");
+        }
+
+        return isStarting ? After(node, at, "was still starting") : LoggedError(node, at);
+    }
+
+    private Trouble? LoggedError(string node, TimeSpan at)
+    {
+        var since = Span.Later(StartOf(node, at) ?? TimeSpan.Zero, at - ErrorLasts);
+        var lines = _errors[node].Where(line => line.At >= since && line.At <= at + LogDelay).ToList();
+        if (lines.Count == 0)
+        {
+            return null;
+        }
+
+        var outOfMemory = lines.Find(line => ExitClassifier.HostErrorIn(line.Text) == ExitCause.OutOfMemory);
+        var name = ErrorName().Match((outOfMemory ?? lines[0]).Text) is { Success: true } match ? match.Value : "a fatal error";
+        return new(TroubleKind.Error, node, $"logged {name}") { IsOutOfMemory = outOfMemory is not null };
+    }
+
+    private string? Since(string node, TimeSpan at)
+    {
+        if (RefusalOf(node, at) is { } damaged)
+        {
+            return $"did not start, because {damaged.Words}";
+        }
+
+        if (_ownExits.LastOrDefault(exit => exit.Node == node && exit.At <= at) is { } last && !(StartOf(node, at) > last.At))
+        {
+            var error = LoggedError(node, last.At) is { } logged ? $", after it {logged.Words}" : "";
+            return $"exited at {Seconds(last.At)}, {last.Detail}{error}";
+        }
+
+        return FaultsBehindOutage(node, at) is [_, ..] faults ? List(faults.Select(fault => fault.Label).Distinct()) : null;
+    }
+
+    // A node is also lost if the others are isolated from it, and then the fault is on them.
+    private List<NodeFault> FaultsBehindOutage(string node, TimeSpan at)
+    {
+        var loss = _timeline.Strikes.LastOrDefault(strike => strike.Requested.At <= at && strike.Hit(node));
+        var taking = loss?.Requested.Nodes.SelectMany(_faults.Ever).Where(fault => loss.On(node) == fault.Applied) ?? [];
+        return [.. _faults.On(node, at).Where(fault => !fault.Kind.Degrades).Union(taking)];
+    }
+
+    [GeneratedRegex(@"\b[A-Z]\w*(Error|Exception)\b")]
+    private static partial Regex ErrorName();
+}

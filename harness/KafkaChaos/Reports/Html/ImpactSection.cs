@@ -1,0 +1,42 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Reports;
+
+/// <summary>What became of each fault, and every stall with its causes.</summary>
+internal static class ImpactSection
+{
+    public static string Of(RunImpact? impact)
+    {
+        if (impact is null || impact.Faults.Count + impact.Stalls.Count == 0)
+        {
+            return "";
+        }
+
+        var faults = impact.Faults.Select(fault => Item($"Step {fault.Step}: {fault.Fault}.", fault.Outcome));
+        var loss = impact.LossCause is { } cause ? Item("Lost records.", cause) : "";
+        return $"""
+            <section class="predicted" aria-labelledby="impact">
+              <h2 id="impact">Faults and stalls</h2>
+              <ul class="reasons">{string.Concat(faults)}{loss}</ul>
+              {Stalls(impact)}
+            </section>
+
+            """;
+    }
+
+    private static string Stalls(RunImpact impact)
+    {
+        var items =
+            from stall in impact.Stalls
+            let when = $"{FindingText.Seconds(stall.Length)} from {FindingText.Seconds(stall.From)} on"
+            select Item(Names.Sentence($"{stall.Subject}: {when}"), stall.Why);
+        var count = Printable.Count(impact.Stalls.Count, "stall");
+        var title = impact.Stalls.Count < RunImpact.MostStalls ? count : $"The longest {count}";
+        return impact.Stalls.Count == 0
+            ? ""
+            : $"""<details><summary>{title}, and why</summary><ul class="reasons">{string.Concat(items)}</ul></details>""";
+    }
+
+    private static string Item(string head, string text) => $"<li><b>{Html.Text(head)}</b> {Html.Text(text)}</li>";
+}
