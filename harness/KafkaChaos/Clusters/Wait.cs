@@ -66,7 +66,9 @@ public static class Wait
             .Build();
         try
         {
-            await pipeline.ExecuteAsync(async cancelled => await look(cancelled), token);
+            var polling = pipeline.ExecuteAsync(async cancelled => await look(cancelled), token).AsTask();
+            await (WaitReporter.Current?.FollowAsync(polling, condition, deadline, () => seen) ?? Task.CompletedTask);
+            await polling;
         }
         catch (TimeoutRejectedException)
         {

@@ -9,6 +9,7 @@ namespace KafkaChaos.Histories;
 [JsonDerivedType(typeof(RunStarted), "run-started")]
 [JsonDerivedType(typeof(RunEnded), "run-ended")]
 [JsonDerivedType(typeof(WaitTimedOut), "wait-timed-out")]
+[JsonDerivedType(typeof(StillWaiting), "waiting")]
 [JsonDerivedType(typeof(PhaseBegan), "phase")]
 [JsonDerivedType(typeof(ClusterDescribed), "cluster")]
 [JsonDerivedType(typeof(ClientStarted), "client")]

@@ -39,7 +39,7 @@ public sealed record RunEnded(RunEnd How, string? Reason) : HistoryEvent
     /// <summary>What was observed, if the machine or a node ended the run; else null.</summary>
     public string? Seen { get; init; }
 
-    /// <summary>What to do about that; null as above.</summary>
+    /// <summary>What to do about an aborted or disturbed run; else null. Before format 9, only with <see cref="Seen"/>.</summary>
     public string? Remedy { get; init; }
 }
 
@@ -50,6 +50,13 @@ public sealed record RunEnded(RunEnd How, string? Reason) : HistoryEvent
 /// <param name="Aborted">Whether this aborted the run. If not, the run went on, and the checks judge the cluster.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record WaitTimedOut(TimeSpan From, TimeSpan To, string Reason, bool Aborted) : HistoryEvent;
+
+/// <summary>The run still waits for a condition. Recorded every few seconds of a wait.</summary>
+/// <param name="From">When the wait began.</param>
+/// <param name="Timeout">How long it may take.</param>
+/// <param name="Condition">As it stands after "waiting for".</param>
+/// <param name="Seen">What the last poll showed.</param>
+internal sealed record StillWaiting(TimeSpan From, TimeSpan Timeout, string Condition, string Seen) : HistoryEvent;
 
 /// <summary>What a run is doing from now on.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -21,10 +21,13 @@ public sealed partial class Faults
     public Faults(ICluster cluster, SupervisedStart starter, NodeStates states, Recorder recorder)
     {
         _injectors = new(cluster, starter, states, recorder);
+        Starter = starter;
         (_cluster, _failures, _states, _recorder) = (cluster, new(recorder), states, recorder);
     }
 
     internal ICluster Cluster => _cluster;
+
+    internal SupervisedStart Starter { get; }
 
     /// <summary>What faults have left the nodes in.</summary>
     public NodeStates States => _states;

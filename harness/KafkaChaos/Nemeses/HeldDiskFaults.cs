@@ -10,6 +10,12 @@ namespace KafkaChaos.Nemeses;
 /// <param name="recorder">Gets what was seen.</param>
 internal sealed class HeldDiskFaults(ICluster cluster, Recorder recorder)
 {
+    private const string ProbeFile = $"{NodeConfiguration.Data}/kafkachaos-stall";
+    private const string ProbeWrite = $"dd if=/dev/zero of={ProbeFile} bs=4096 count=1 conv=fsync; rm -f {ProbeFile}";
+
+    // A node under load has written by then.
+    private static readonly TimeSpan IdleAfter = TimeSpan.FromMilliseconds(500);
+
     private static readonly TimeSpan StalledWait = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan SlowWait = TimeSpan.FromMilliseconds(20);
 
@@ -62,7 +68,7 @@ internal sealed class HeldDiskFaults(ICluster cluster, Recorder recorder)
         var sent = recorder.Now;
         _held[node] = true;
         var (done, device) = await Disks.HoldAsync(step, node, freezes, writesPerSecond, token);
-        var (thread, waited, function) = await WaitingAsync(node, writesPerSecond is null ? StalledWait : SlowWait, token);
+        var (thread, waited, function) = await WaitingAsync(node, isStalled: writesPerSecond is null, token);
         recorder.Record(new DiskHeld(step, node.Name, device, thread, waited) { At = recorder.Now, Function = function });
 
         var how = freezes ? "is frozen" : writesPerSecond is { } writes ? $"takes {writes} writes a second" : "completes no sync";
@@ -70,22 +76,38 @@ internal sealed class HeldDiskFaults(ICluster cluster, Recorder recorder)
         recorder.Record(new FaultApplied(step, fault, node.Name, sent, recorder.Now, done, proof) { At = recorder.Now });
     }
 
-    private async Task<(string Thread, TimeSpan Waited, string? Function)> WaitingAsync(INode node, TimeSpan least, CancellationToken token)
+    private async Task<(string Thread, TimeSpan Waited, string? Function)> WaitingAsync(INode node, bool isStalled, CancellationToken token)
     {
         (string, TimeSpan, string?)? found = null;
+        var began = recorder.Now;
+        Task? probe = null;
         try
         {
             await Wait.UntilAsync($"a thread of {node.Name} to wait for its disk", Timeout, async cancelled =>
             {
-                found = await Disks.FindWaitingAsync(node, least, cancelled);
+                found = await Disks.FindWaitingAsync(node, isStalled ? StalledWait : SlowWait, cancelled);
+                if (found is null && isStalled && recorder.Now - began > IdleAfter)
+                {
+                    probe ??= ProbeAsync(node, token);
+                }
+
                 return new Look(found is not null, "none did, so the node may write too little");
             }, token);
         }
         catch (WaitException late)
         {
-            throw new FaultException($"the disk of {node.Name} was not seen to hold it up: {late.Message}", late);
+            throw new FaultException($"the disk of {node.Name} was not seen to hold it up: {late.Message}", late)
+            {
+                Remedy = $"aim the step at a node that the load writes to, and check the machine with {ToolName.Here} doctor",
+            };
         }
 
         return found!.Value;
     }
+
+    // A node may have nothing to write, as when its peers are stalled, too. A write from its container then shows the
+    // stall. That write ends with the release or with the container, and only its waiting counts.
+    private static async Task ProbeAsync(INode node, CancellationToken token) =>
+        await node.ExecuteAsync(["sh", "-c", ProbeWrite], Stream.Null, token)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 }

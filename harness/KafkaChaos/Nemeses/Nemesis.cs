@@ -39,6 +39,8 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
     /// <summary>Whether the observers have recorded that a node is up.</summary>
     internal Func<Node, bool> IsSeenUp { get; init; } = _ => true;
 
+    private static TimeSpan AbortTimeout { get; } = TimeSpan.FromSeconds(30);
+
     // Several looks of an observer.
     private static TimeSpan ObserverLag { get; } = TimeSpan.FromSeconds(1);
 
@@ -72,7 +74,10 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
         }
         catch (OperationCanceledException) when (late.IsCancellationRequested && !token.IsCancellationRequested)
         {
-            throw new FaultException(string.Create(CultureInfo.InvariantCulture, $"the steps were not done within the scenario's deadline of {scenario.Deadline!.Value.TotalSeconds:0.###} s"));
+            throw new FaultException(string.Create(CultureInfo.InvariantCulture, $"the steps were not done within the scenario's deadline of {scenario.Deadline!.Value.TotalSeconds:0.###} s"))
+            {
+                Remedy = "raise the deadline, or shorten the steps",
+            };
         }
     }
 
@@ -222,6 +227,53 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
     /// <exception cref="EnvironmentException">One does not serve again.</exception>
     public async Task UndoAsync(CancellationToken token)
     {
+        foreach (var (undo, names) in OpenUndos())
+        {
+            await ApplyAsync(Undo, null, undo.Fault, null, targets.Still(names, undo.Fault), null, token);
+        }
+    }
+
+    /// <summary>Undoes what it can after a failure, and waits for no node to serve.</summary>
+    internal async Task AbortAsync(CancellationToken token)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(token);
+        limit.CancelAfter(AbortTimeout);
+        faults.Starter.IsRunAborted = true;
+
+        // A start that nobody waits for would read as if these nodes had come back.
+        var failed = recorder.Snapshot().Of<FaultFailed>().Where(failure => failure.Fault.IsUndo()).ToList();
+        var damaged = faults.States.In(FaultKind.WithDamagedFiles);
+        foreach (var (undo, names) in OpenUndos().TakeWhile(_ => !limit.IsCancellationRequested))
+        {
+            var givenUp = failed.Where(failure => failure.Fault == undo.Fault).Select(failure => failure.Node)
+                .Concat(undo.Fault.StartsProcesses() ? damaged : []);
+
+            // The history has an undo that fails, and the run reports the failure that ended it.
+            await UndoWhereDueAsync(undo, [.. names.Except(givenUp)], limit.Token)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task UndoWhereDueAsync(FaultKind undo, List<string> names, CancellationToken token)
+    {
+        // A step that failed halfway may have left a process running that counts as dead.
+        foreach (var name in undo.Running == false ? names.ToList() : [])
+        {
+            if ((await faults.Cluster.Named(name).StateAsync(token)).Running)
+            {
+                names.Remove(name);
+            }
+        }
+
+        if (names.Count > 0)
+        {
+            await ApplyAsync(Undo, null, undo.Fault, null, targets.Still(names, undo.Fault), null, token);
+        }
+    }
+
+    // This is lazy, because each undo changes what the next has to do.
+    private IEnumerable<(FaultKind Undo, List<string> Nodes)> OpenUndos()
+    {
         var isMigrated = recorder.Snapshot().Of<MigrationEnded>().Any();
         var retired = faults.Cluster.Ensemble.Where(_ => isMigrated).Select(node => node.Name).ToList();
         var removed = faults.Cluster.AllNodes.Except(faults.Cluster.Nodes).Select(node => node.Name).ToList();
@@ -232,7 +284,7 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
             var staysDown = states.HasFlag(NodeState.Dead) ? removed.Concat(retired) : removed;
             if (faults.States.In(states).Except(staysDown).ToList() is { Count: > 0 } names)
             {
-                await ApplyAsync(Undo, null, undo.Fault, null, targets.Still(names, undo.Fault), null, token);
+                yield return (undo, names);
             }
         }
     }

@@ -52,6 +52,9 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
     /// <remarks>ZooKeeper does not sync the first snapshot of a member, and does not start without it; the kernel may keep it in memory for minutes.</remarks>
     internal bool BringsToDisk { get; init; }
 
+    /// <summary>Whether the run is about to end, so that no undo waits for its nodes to serve.</summary>
+    internal bool IsRunAborted { get; set; }
+
     /// <summary>Waits until nodes that were just launched serve.</summary>
     /// <exception cref="NotServingException">One exits for good, or never serves: with its last log lines.</exception>
     public async Task LaunchedAsync(CancellationToken token)
@@ -115,6 +118,7 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
 
     private async Task<string> SeenAsync(INode node, int most, CancellationToken token) => states[node.Name] switch
     {
+        _ when IsRunAborted => "the run is aborted, so nobody waits for it to serve",
         var state when state.HasFlag(NodeState.Full) => "started; its disk is full, so whether it serves shows when there is room again",
         var state when state.HasFlag(NodeState.DiskStalled) && most == 1 => "its disk is stalled, so whether it serves shows when that is released",
         _ when states.In(NodeState.Unresolved).Count > 0 => AwaitNames(node),

@@ -28,6 +28,8 @@ internal static partial class LogSigns
         NodeKind.Kafka when DualWriteRefused().IsMatch(line) => LogSign.DualWriteRefused,
         NodeKind.ZooKeeper when ZooKeeperRelease().IsMatch(line) => LogSign.Release,
         NodeKind.Kafka when KafkaRelease().IsMatch(line) => LogSign.Release,
+        NodeKind.ZooKeeper when TransactionLogCut().IsMatch(line) => LogSign.LogCut,
+        NodeKind.Kafka when SegmentCut().IsMatch(line) => LogSign.LogCut,
         _ => null,
     };
 
@@ -63,6 +65,13 @@ internal static partial class LogSigns
 
     [GeneratedRegex("Conditional update on KRaft Migration ZNode failed")]
     private static partial Regex DualWriteRefused();
+
+    [GeneratedRegex("Last transaction was partial|Delete empty tail log file")]
+    private static partial Regex TransactionLogCut();
+
+    // A follower that truncates to its leader's log does so in any failover, and in other words.
+    [GeneratedRegex(@"Corruption found in segment \d+|Deleting the corrupt segment")]
+    private static partial Regex SegmentCut();
 
     // The server's own line: a broker's ZooKeeper client logs the same of itself as Client environment.
     [GeneratedRegex(@"Server environment:zookeeper\.version=\d")]

@@ -39,12 +39,14 @@ public sealed partial class NodeLogs
         foreach (var node in _topology.Nodes.Where(node => File.Exists(PathOf(folder, node.Name))))
         {
             var hostErrors = new LastHostErrors(node.Name, faults, _recorder.OnClock);
+            var errors = new NodeErrors(node.Name, _recorder.OnClock);
             LogSign? previous = null;
             await foreach (var line in File.ReadLinesAsync(PathOf(folder, node.Name), token))
             {
                 summary.Add(node.Name, line);
                 forecast.Add(node.Name, line);
                 hostErrors.Add(line);
+                errors.Add(line);
                 if (LogSigns.Read(node.Kind, line) is not var (at, sign, text))
                 {
                     continue;
@@ -59,7 +61,7 @@ public sealed partial class NodeLogs
                 previous = sign;
             }
 
-            foreach (var error in hostErrors.Lines)
+            foreach (var error in hostErrors.Lines.Concat(errors.Complete()))
             {
                 _recorder.Record(error);
             }

@@ -33,9 +33,18 @@ internal static class FailureEvents
         {
             At = recorder.Now,
             Seen = environment?.Seen,
-            Remedy = environment?.Remedy,
+            Remedy = RemedyOf(problem),
         });
     }
+
+    private static string RemedyOf(Exception problem) => problem switch
+    {
+        EnvironmentException { Remedy.Length: > 0 } environment => environment.Remedy,
+        FaultException { Remedy: { } remedy } => remedy,
+        FaultException => "give the step another target, or undo the earlier faults before it",
+        WaitException => "undo the fault that prevents this sooner; if there is none, read the nodes' logs in the run folder",
+        _ => "read the nodes' logs in the run folder, and run the scenario again",
+    };
 
     private static WaitException? TimeoutBehind(Exception? problem) => problem switch
     {

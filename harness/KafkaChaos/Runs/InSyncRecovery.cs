@@ -32,7 +32,8 @@ internal sealed class InSyncRecovery(ClusterState state, Topology topology)
     public Look Look()
     {
         _restarted.UnionWith(state.Brokers.Where(one => _registrations.TryGetValue(one.Key, out var epoch) && epoch != one.Value.Epoch).Select(one => one.Key));
-        var expected = topology.Topics.Sum(topic => topic.Partitions);
+        var expected = topology.Topics.Sum(topic => topic.Partitions)
+            + state.Assignments.Keys.Count(partition => InternalTopics.Contains(partition.Topic));
         var behind = state.Partitions.Where(one => !IsWhole(one.Key, one.Value)).Select(one => one.Value).ToList();
         var isWhole = behind.Count == 0 && state.Partitions.Count == expected && state.Assignments.Count == expected;
         _wholeSince = isWhole ? _wholeSince ?? Now() : null;

@@ -57,7 +57,10 @@ internal sealed class OrderedSteps : IReadOnlyList<Step>
     public void End() => _orders.Writer.TryComplete();
 
     /// <summary>Nobody will order a further step, nor wants a judgement: the run breaks off.</summary>
-    public void Abandon() => _orders.Writer.TryComplete(new FaultException("the test ended without a judgement"));
+    public void Abandon() => _orders.Writer.TryComplete(new FaultException("the test ended without a judgement")
+    {
+        Remedy = "have the test ask for the verdict before it disposes of the cluster",
+    });
 
     public IEnumerator<Step> GetEnumerator() => ((IEnumerable<Step>)_steps).GetEnumerator();
 

@@ -57,7 +57,8 @@ public static class Run
         catch (OperationCanceledException) when (going.IsCancellationRequested)
         {
             var (how, reason) = recorder.Failure is { } lost ? (RunEnd.Aborted, $"its history could not be written: {lost.Message}") : (RunEnd.Cancelled, "cancelled before its end");
-            recorder.Record(new RunEnded(how, reason) { At = recorder.Now });
+            var remedy = how == RunEnd.Aborted ? "free space on the disk of the run folder" : null;
+            recorder.Record(new RunEnded(how, reason) { At = recorder.Now, Remedy = remedy });
         }
         catch (Exception problem)
         {

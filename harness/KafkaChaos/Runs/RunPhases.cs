@@ -16,6 +16,9 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
     // Longer than brokers take to tell each other who is in sync.
     private static readonly TimeSpan Steady = TimeSpan.FromSeconds(1);
 
+    // In an aborted run, this lets the answers arrive that are on their way. All other sends are unknown.
+    private static readonly TimeSpan AbortGrace = TimeSpan.FromSeconds(2);
+
     private readonly Scenario scenario = plan.Scenario;
 
     private readonly ClusterState _state = new();
@@ -160,6 +163,7 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
     private async Task LoadAsync(Readiness readiness, Faults faults, IMetadata metadata, IQuorumProbe probe, EnsembleLoad? ensemble, RestartWatch? restarts, TopicWatch? topics, CancellationToken token)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(token);
+        using var abort = CancellationTokenSource.CreateLinkedTokenSource(token);
         var access = AccessOfLoad();
         var stage = cluster.Clients is { } containers ? new ClientStage(containers, access, scenario, recorder, folder.Logs) : null;
         using var clients = scenario.Load is { } load ? new Clients(access, scenario.Topology, load, recorder, stage) : null;
@@ -167,12 +171,13 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
         recorder.Record(new PhaseBegan(Phase.WarmingUp) { At = recorder.Now });
         var warming = Task.WhenAll(WarmAsync(clients, token), new DiskSampler(cluster, recorder).MeasureAsync(withSync: false, token));
         var probing = probe.RunAsync(stop.Token);
-        var writingZnodes = ensemble?.RunAsync(stop.Token, token) ?? Task.CompletedTask;
+        var writingZnodes = ensemble?.RunAsync(stop.Token, abort.Token) ?? Task.CompletedTask;
         var producing = clients?.ProduceAsync(stop.Token) ?? Task.CompletedTask;
         try
         {
             await warming;
             hasLoadBegun = true;
+            WaitReporter.Current = new(recorder);
             var began = recorder.Now;
             clients?.Begin(began);
             recorder.Record(new PhaseBegan(Phase.Load) { At = began });
@@ -189,10 +194,9 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
             };
             recorder.Recorded += conditions.Add;
             recorder.Acknowledged += conditions.Add;
-            await plan.TakeStepsAsync(new(cluster.Access, nemesis, folder, cancelled => TriedAsync(clients, cancelled)), token);
+            await plan.TakeAndUndoAsync(new(cluster.Access, nemesis, folder, cancelled => TriedAsync(clients, cancelled)), token);
             recorder.Recorded -= conditions.Add;
             recorder.Acknowledged -= conditions.Add;
-            await nemesis.UndoAsync(token);
             recorder.Record(new PhaseBegan(Phase.Recovering) { At = recorder.Now });
             await recorder.RecordIfTimedOutAsync(RecoverAsync(readiness, recovery, restarts, topics, token));
             if (clients is not null)
@@ -200,19 +204,43 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
                 await recorder.RecordIfTimedOutAsync(ClientCatchUp.WaitForProducersAsync(scenario, clients, recorder, token));
             }
         }
+        catch
+        {
+            stage?.WasCutShort = token.IsCancellationRequested || hasLoadBegun || clients?.Failure is not null;
+            abort.CancelAfter(AbortGrace);
+
+            // What broke the run is thrown, not what broke because of it.
+            await EndLoadAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            throw;
+        }
+
+        await EndLoadAsync();
+
+        async Task EndLoadAsync()
+        {
+            await stop.CancelAsync();
+            await Task.WhenAll(probing, EndClientsAsync(clients, producing, abort.Token), writingZnodes);
+        }
+    }
+
+    private async Task EndClientsAsync(Clients? clients, Task producing, CancellationToken token)
+    {
+        if (clients is null)
+        {
+            return;
+        }
+
+        try
+        {
+            await producing;
+        }
         finally
         {
-            stage?.WasCutShort = token.IsCancellationRequested || (!hasLoadBegun && clients?.Failure is not null);
-            await stop.CancelAsync();
-            await Task.WhenAll(probing, producing);
-            if (clients is not null)
-            {
-                await clients.FlushAsync(token);
-                await recorder.RecordIfTimedOutAsync(clients.DrainAsync(ClientCatchUp.DrainTimeout(scenario, recorder), token));
-            }
-
-            await writingZnodes;
+            // Only the flush gives open sends their outcome.
+            await clients.FlushAsync(token);
         }
+
+        await recorder.RecordIfTimedOutAsync(clients.DrainAsync(ClientCatchUp.DrainTimeout(scenario, recorder), token));
     }
 
     // A client may start anew when all the first brokers have left, so it knows the spare ones, too.
@@ -257,7 +285,8 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
 
     /// <summary>Partitions from which acknowledgements are due and that have no more than before.</summary>
     private List<string> SilentSince(Dictionary<(string Topic, int Partition), long> before) =>
-        [.. _state.Partitions.Keys.Where(one => (scenario.Load?.Acknowledges(one.Topic) ?? false) && _state.AcknowledgedIn(one.Topic, one.Partition) <= before.GetValueOrDefault(one)).Select(one => $"{one.Topic}/{one.Partition}")];
+        [.. _state.Partitions.Keys.Where(one => !InternalTopics.Contains(one.Topic))
+            .Where(one => (scenario.Load?.Acknowledges(one.Topic) ?? false) && _state.AcknowledgedIn(one.Topic, one.Partition) <= before.GetValueOrDefault(one)).Select(one => $"{one.Topic}/{one.Partition}")];
 
     private async Task RecoverAsync(Readiness readiness, InSyncRecovery recovery, RestartWatch? restarts, TopicWatch? topics, CancellationToken token)
     {

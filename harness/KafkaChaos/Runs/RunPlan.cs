@@ -20,6 +20,22 @@ internal sealed record RunPlan(ReadResult Read, Scenario Scenario, Func<RunStage
     /// <summary>Whether the steps ended because the cluster never came to be as one of them waited for.</summary>
     public Func<bool> HasGivenUp { get; init; } = () => false;
 
+    /// <summary>Takes the steps, and undoes their faults, also if one of them fails.</summary>
+    public async Task TakeAndUndoAsync(RunStage stage, CancellationToken token)
+    {
+        try
+        {
+            await TakeStepsAsync(stage, token);
+            await stage.Nemesis.UndoAsync(token);
+        }
+        // A cluster that somebody else runs is healed from its journal, which waits until each node is back.
+        catch when (!token.IsCancellationRequested && !IsWatched)
+        {
+            await stage.Nemesis.AbortAsync(token);
+            throw;
+        }
+    }
+
     /// <summary>Takes the scenario's own steps. If the cluster never comes to be as one of them waits for, the rest are left out, and what became of it is judged; but not where harm is expected, which those may have to do.</summary>
     public static RunPlan Of(ReadResult read, Scenario scenario)
     {

@@ -33,6 +33,8 @@ internal sealed class MemberWork(
 
     public Recorder Recorder => recorder;
 
+    public TimeSpan RecoveryTimeout => patience();
+
     public ApacheTools Tools { get; } = new(faults.Cluster);
 
     /// <summary>Whether the quorum changes its voters while it runs.</summary>

@@ -10,11 +10,6 @@ internal sealed class Reassignments(MemberWork work)
 {
     private const string File = $"{NodeConfiguration.Folder}/reassignment.json";
 
-    // How long the copying takes depends on the scenario's load and throttle, and not on the cluster's timeouts.
-    private static readonly TimeSpan CopyTimeout = TimeSpan.FromMinutes(10);
-
-    private static readonly string[] InternalTopics = [TopicClass.OffsetsName, TopicClass.TransactionsName];
-
     private readonly Dictionary<string, int> _minInSync =
         work.Cluster.Topology.Topics.ToDictionary(topic => topic.Name, topic => topic.MinInsyncReplicas);
 
@@ -90,7 +85,7 @@ internal sealed class Reassignments(MemberWork work)
         // A run's brokers have their own ids, whichever they have in the cluster that it stands for.
         var layout = work.Cluster.Layout;
         layout = layout with { Nodes = [.. layout.Brokers.Select(broker => broker with { ExistingId = broker.Id })] };
-        var others = InternalTopics.Concat(work.OwnTopics).Select(name => new TopicLayout(name, 0, 0, 1));
+        var others = InternalTopics.Names.Concat(work.OwnTopics).Select(name => new TopicLayout(name, 0, 0, 1));
         await work.UntilAsync(step, "the metadata to tell where the replicas are", async token =>
         {
             var topics = await Task.WhenAll(layout.Topics.Select(topic => ReadAsync(topic, token)));
@@ -128,8 +123,8 @@ internal sealed class Reassignments(MemberWork work)
         // The tool sets the throttle on every broker that has a part, and would wait in vain for one that is down.
         string[] throttling = work.Cluster.Brokers.All(work.IsUp) ? ["--throttle", $"{throttle}"] : [];
         await RunAsync(step, moves, ["--execute", .. isNew ? [] : (string[])["--additional"], .. throttling]);
-        await work.UntilAsync(step, "the controller to begin the reassignment", token =>
-            PollAsync(moves, (replicas, wanted) => !wanted.Except(replicas).Any(), token));
+        var wait = NewWait();
+        await work.UntilAsync(step, "the controller to begin the reassignment", token => wait.HasBegunAsync(moves, token));
     }
 
     private async Task FinishAsync(MemberStep step, MovedReplicas plan)
@@ -139,11 +134,7 @@ internal sealed class Reassignments(MemberWork work)
             return;
         }
 
-        await Wait.UntilAsync(
-            "the reassignment to complete",
-            CopyTimeout,
-            token => PollAsync(plan.Moves, Enumerable.SequenceEqual, token),
-            step.Token);
+        await NewWait().UntilCompleteAsync(plan.Moves, step.Token);
         foreach (var topic in plan.After.Topics)
         {
             work.Recorder.Record(
@@ -159,24 +150,8 @@ internal sealed class Reassignments(MemberWork work)
         await ElectAsync(step, "preferred");
     }
 
-    private async Task<Look> PollAsync(
-        IReadOnlyList<PartitionMove> moves,
-        Func<IEnumerable<int>, IEnumerable<int>, bool> isThere,
-        CancellationToken cancellationToken)
-    {
-        foreach (var topic in moves.GroupBy(move => move.Topic))
-        {
-            var assignment = await work.Metadata.AssignmentAsync(topic.Key, cancellationToken);
-            var late = topic.FirstOrDefault(move => !isThere(assignment[move.Partition], move.To.Select(node => node.Id)));
-            if (late is not null)
-            {
-                var replicas = string.Join(", ", assignment[late.Partition]);
-                return new(false, $"{late.Topic}/{late.Partition} has the replicas {replicas}");
-            }
-        }
-
-        return new(true, "");
-    }
+    private ReassignmentWait NewWait() =>
+        new(work.Metadata, broker => work.IsStopped(work.Cluster.Named(broker)), work.RecoveryTimeout);
 
     private async Task<string> RunAsync(MemberStep step, IReadOnlyList<PartitionMove> moves, IReadOnlyList<string> action)
     {

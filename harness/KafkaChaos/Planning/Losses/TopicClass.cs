@@ -12,8 +12,8 @@ namespace KafkaChaos.Planning;
 public sealed record TopicClass(
     IReadOnlyList<string> Topics, int Partitions, int Replication, int MinInsyncReplicas, IReadOnlyList<IReadOnlyList<string>>? Placed)
 {
-    public const string OffsetsName = "__consumer_offsets";
-    public const string TransactionsName = "__transaction_state";
+    public const string OffsetsName = InternalTopics.Offsets;
+    public const string TransactionsName = InternalTopics.Transactions;
 
     /// <summary>Partitions of the topic that has fewest of them: what is certain of it is so of all.</summary>
     internal int Smallest { get; private init; } = Partitions;

@@ -1,5 +1,6 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Probing;
 
@@ -135,7 +136,8 @@ public sealed class KRaftMetadata(ICluster cluster) : IMetadata
             changes.See($"broker {broker}", epoch, from, since => new BrokerRegistration(broker, since, epoch is not null, epoch) { At = changes.Now });
         }
 
-        foreach (var topic in cluster.Topology.Topics.Select(topic => topic.Name))
+        var topics = cluster.Topology.Topics.Select(topic => topic.Name);
+        foreach (var topic in topics.Concat(InternalTopics.ObservedIn(cluster.Topology)))
         {
             foreach (var (partition, state) in image.Topics.GetValueOrDefault(topic)?.Partitions ?? [])
             {

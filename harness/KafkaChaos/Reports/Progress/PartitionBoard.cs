@@ -1,4 +1,5 @@
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Reports;
 
@@ -11,7 +12,8 @@ internal sealed class PartitionBoard(NodeBoard nodes)
     // It is kept along, because its size is read after each of what may be thousands of changes.
     private readonly HashSet<(string Topic, int Partition)> _whole = [];
 
-    public int Expected { get; } = nodes.Topology.Topics.Sum(topic => topic.Partitions);
+    /// <summary>The topology's partitions, and those of Kafka's internal topics that exist by now.</summary>
+    public int Expected { get; private set; } = nodes.Topology.Topics.Sum(topic => topic.Partitions);
 
     public int Led => _states.Values.Count(state => state.Leader >= 0 && nodes.Runs(nodes.NameOf(state.Leader)));
 
@@ -19,6 +21,11 @@ internal sealed class PartitionBoard(NodeBoard nodes)
 
     public void Add(PartitionState state)
     {
+        if (InternalTopics.Contains(state.Topic) && !_states.ContainsKey((state.Topic, state.Partition)))
+        {
+            Expected++;
+        }
+
         _states[(state.Topic, state.Partition)] = state;
         Count((state.Topic, state.Partition));
     }

@@ -6,6 +6,10 @@ namespace KafkaChaos.Reports;
 /// <summary>The notable changes of a run in words, one sentence each.</summary>
 internal sealed class Sentences(NotableChange story)
 {
+    private const int MaxSeenLength = 160;
+
+    // What each wait had seen when it was last told.
+    private readonly Dictionary<(TimeSpan From, string Condition), string> _waits = [];
     private readonly Dictionary<string, MemberMode> _modes = [];
     private readonly Dictionary<int, bool> _registered = [];
     private int? _lastController;
@@ -43,6 +47,7 @@ internal sealed class Sentences(NotableChange story)
         BrokerHung hung => [new(one.At, $"{hung.Node} has changed no ISR since KRaft took over, a known defect of Kafka")],
         BrokerDrained drained => [new(one.At, $"{drained.Node} has left, and has no replica")],
         PartitionState or ReplicaAssignment => OfPartitions(one.At),
+        StillWaiting wait => OfWait(wait),
         WaitTimedOut { Aborted: false } wait => [new(one.At, $"timeout: {Printable.Line(wait.Reason)}")],
         RunEnded ended => [new(one.At, OfEnd(ended))],
         LeftoverAudit audit => [new(one.At, OfAudit(audit))],
@@ -128,6 +133,17 @@ internal sealed class Sentences(NotableChange story)
         {
             _whole = !_whole;
             yield return new(at, _whole ? $"all replicas of {Printable.Count(expected, "partition")} are in sync" : $"replicas fell out of sync: {whole} of {expected} partitions are fully in sync");
+        }
+    }
+
+    private IEnumerable<Told> OfWait(StillWaiting wait)
+    {
+        var seen = wait.Seen.Length > MaxSeenLength ? $"{wait.Seen[..MaxSeenLength]}..." : wait.Seen;
+        if (_waits.GetValueOrDefault((wait.From, wait.Condition)) != seen)
+        {
+            _waits[(wait.From, wait.Condition)] = seen;
+            var text = $"waiting up to {wait.Timeout.TotalSeconds:0} s for {wait.Condition}; last seen: {seen}";
+            yield return new(wait.At, Printable.Line(text));
         }
     }
 
