@@ -46,12 +46,12 @@ internal static partial class ExploreVerb
             }
 
             var maker = new IdeaMaker(layout, parsed.GetValue(within) is not null, parsed.GetValue(to));
-            var first = parsed.GetValue(seed) is { } number ? maker.Of(number) : null;
-            if ((maker.Objection ?? first?.Objection(layout)) is { } objection)
+            if (maker.Objection is { } objection)
             {
-                throw new ScenarioException([new Problem(path, 0, 0, maker.Objection is null ? seed.Name : to.Name, objection, null, [])]);
+                throw new ScenarioException([new Problem(path, 0, 0, parsed.GetValue(to) is null ? file.Name : to.Name, objection, null, [])]);
             }
 
+            var first = parsed.GetValue(seed) is { } number ? maker.Of(number) : null;
             InputCheck.StopHere(needsDocker: true);
             var all = Path.GetFullPath(parsed.GetValue(runs)!);
             await Platforms.RequireAsync(Home.Options(all, keep: false, agent: true), token);

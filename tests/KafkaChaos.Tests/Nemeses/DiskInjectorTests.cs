@@ -14,6 +14,17 @@ public sealed class DiskInjectorTests : AgentFixture
 
     private static readonly FaultOptions.FileDamage EmptyLog = new(DataFile.Log, FileChoice.Newest, DamageKind.Empty);
 
+    [Test]
+    public async Task Stall_NodeHasNothingToWrite_IsProvedByAWriteFromItsContainer()
+    {
+        Paper.Engine.Refuse($"POST /containers/{Voter}/exec", 500, "nothing runs on paper");
+        Paper.Agent.WaitingThread = () => Paper.Engine.Calls.Contains($"POST /containers/{Voter}/exec") ? "dd" : null;
+
+        await DoAsync(Fault.StallDisk, Voter);
+
+        Assert.That(Paper.Recorded<DiskHeld>().Single().Thread, Is.EqualTo("dd"));
+    }
+
     [TestCase(Voter, null, "false")]
     [TestCase("kafka-a-1", null, "true")]
     [TestCase(Voter, true, "true")]

@@ -36,6 +36,9 @@ internal sealed class PaperAgent(PaperEngine engine) : IAgentLines
     /// <summary>Whether it does what it is asked for and says nothing.</summary>
     public bool Silent { get; set; }
 
+    /// <summary>The thread that waits for a disk; null if none does.</summary>
+    public Func<string?> WaitingThread { get; set; } = () => "SyncThread:1";
+
     public bool Ended { get; private set; }
 
     /// <summary>Has it refuse every request of a kind, such as <c>set-rules</c>, from now on.</summary>
@@ -99,7 +102,7 @@ internal sealed class PaperAgent(PaperEngine engine) : IAgentLines
             case AgentRequest.HoldDisk hold:
                 return answer with { Devices = new Dictionary<string, string> { [hold.Disk] = "/dev/loop1" } };
             case AgentRequest.FindWaiting look:
-                return answer with { Waiting = new("SyncThread:1", look.Least, "folio_wait_bit") };
+                return answer with { Waiting = WaitingThread() is { } thread ? new(thread, look.Least, "folio_wait_bit") : null };
             case AgentRequest.CountPackets count:
                 return answer with { Met = count.Sandboxes.ToDictionary(one => one, one => Met(count.Name, one)) };
             case AgentRequest.CountLimited count:

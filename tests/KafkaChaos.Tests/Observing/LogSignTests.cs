@@ -21,6 +21,7 @@ public sealed class LogSignTests
     [TestCase(NodeKind.Kafka, LogSign.OutOfSequence, "org.apache.kafka.common.errors.OutOfOrderSequenceException: Out of order sequence number for producer 0 at offset 55 in partition orders-0: 58 (incoming seq. number), 54 (current end sequence number)")]
     [TestCase(NodeKind.ZooKeeper, LogSign.Release, "[2026-01-02 03:04:05,678] INFO [main] Server environment:zookeeper.version=3.9.4-7246445ec281f3dbf53dc54e970c914f39713903, built on 2025-08-19 19:53 UTC (org.apache.zookeeper.server.ZooKeeperServer)")]
     [TestCase(NodeKind.Kafka, LogSign.Release, "[2026-01-02 03:04:05,678] INFO [main] Kafka version: 3.9.2 (org.apache.kafka.common.utils.AppInfoParser)")]
+    [TestCase(NodeKind.Kafka, LogSign.LogCut, "[2026-01-02 03:04:05,678] WARN [main] [LogLoader partition=__cluster_metadata-0, dir=/kafkachaos/disk/data] Corruption found in segment 0, truncating to offset 36 (kafka.log.LogLoader)")]
     public void ALineThatProvesAnEventIsRecognised(NodeKind kind, LogSign sign, string line)
     {
         var read = LogSigns.Read(kind, Stamp + line);

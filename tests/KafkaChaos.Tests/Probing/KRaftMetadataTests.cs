@@ -44,6 +44,21 @@ public sealed class KRaftMetadataTests : IAsyncDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
+    [TestCase(InternalTopics.Offsets, 1)]
+    [TestCase(InternalTopics.Transactions, 1)]
+    [TestCase("another", 0)]
+    public async Task Look_TopicIsCreatedLater_RecordsItIfItIsInternal(string topic, int events)
+    {
+        var id = Guid.NewGuid();
+        await LookAsync();
+        _log.Add(1, PaperLog.Topic(topic, id), PaperLog.Partition(id, 0, 1, 0, 1));
+
+        await LookAsync();
+
+        Assert.That(_recorder.Snapshot().Of<PartitionState>().Count(state => state.Topic == topic), Is.EqualTo(events));
+        Assert.That(_recorder.Snapshot().Of<ReplicaAssignment>().Count(seen => seen.Topic == topic), Is.EqualTo(events));
+    }
+
     [Test]
     public async Task EveryStateSinceTheLookBeforeIsRecordedWithThatLook()
     {

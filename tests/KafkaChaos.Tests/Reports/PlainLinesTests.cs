@@ -11,6 +11,34 @@ namespace KafkaChaos.Tests.Reports;
 public sealed class PlainLinesTests
 {
     [Test]
+    public void Status_InternalPartitionHasNoLeader_CountsIt()
+    {
+        var story = new NotableChange(Scenario());
+        var state = new PartitionState(InternalTopics.Offsets, 1, At(1), 1, 0, [1], 1) { At = At(1) };
+
+        story.Add(new PhaseBegan(Phase.Load) { At = At(1) });
+        story.Add(state);
+        story.Add(state with { Leader = -1 });
+
+        Assert.That(StatusLine.Of(story, 0), Does.Contain("0 of 2 partitions have a leader"));
+    }
+
+    [Test]
+    public void Wait_GoesOn_IsToldWheneverItSeesSomethingElse()
+    {
+        var lines = new PlainLines(Scenario());
+        var wait = new StillWaiting(At(1), At(60), "a leader", "none") { At = At(6) };
+
+        var told = new[] { wait, wait with { At = At(11) }, wait with { At = At(16), Seen = "an election" } }.SelectMany(lines.Add);
+
+        Assert.That(told.ToList(), Is.EqualTo((string[])
+        [
+            "    +6.000 s  waiting up to 60 s for a leader; last seen: none",
+            "   +16.000 s  waiting up to 60 s for a leader; last seen: an election",
+        ]));
+    }
+
+    [Test]
     public void AKillAndAStartAreToldInLines()
     {
         string[] expected =

@@ -23,6 +23,20 @@ public sealed class InSyncRecoveryTests
     }
 
     [Test]
+    public void Recovery_InternalPartitionIsBehind_WaitsForIt()
+    {
+        var recovery = new InSyncRecovery(_state, OnePartition);
+        var behind = new PartitionState(InternalTopics.Offsets, 0, TimeSpan.Zero, 1, 0, [1], 1) { At = TimeSpan.Zero };
+
+        _state.Add(new ReplicaAssignment(InternalTopics.Offsets, 0, [1, 2]) { At = TimeSpan.Zero });
+        Assert.That(recovery.Look().Holds, Is.False, "its state is not known yet");
+        _state.Add(behind);
+        Assert.That(recovery.Look().Holds, Is.False);
+        _state.Add(behind with { InSync = [1, 2] });
+        Assert.That(recovery.Look().Holds, Is.True);
+    }
+
+    [Test]
     public void APartitionThatNoFaultTouchedIsWhole() => Assert.That(new InSyncRecovery(_state, OnePartition).Look().Holds, Is.True);
 
     [Test]

@@ -17,6 +17,30 @@ public sealed class TimeoutTests
     private const string Message = "waited 20 s for a leader; last seen: none";
 
     [Test]
+    public async Task Wait_TakesLong_RecordsWhatItSawLast()
+    {
+        await using var run = new PaperCluster();
+        WaitReporter.Current = new(run.Recorder) { Interval = S(0.05) };
+
+        await Wait.UntilAsync(
+            "a leader", S(20), _ => Task.FromResult(new Look(run.Recorded<StillWaiting>().Count > 0, "none")), CancellationToken.None);
+
+        var wait = run.Recorded<StillWaiting>()[0];
+        Assert.That((wait.Condition, wait.Timeout, wait.Seen), Is.EqualTo(("a leader", S(20), "none")));
+    }
+
+    [TestCase("start it first", "start it first")]
+    [TestCase(null, "give the step another target")]
+    public async Task Run_AbortedByAStep_RecordsARemedy(string? given, string recorded)
+    {
+        await using var run = new PaperCluster();
+
+        run.Recorder.RecordEnd(new FaultException("the step failed") { Remedy = given });
+
+        Assert.That(run.Recorded<RunEnded>().Single().Remedy, Does.StartWith(recorded));
+    }
+
+    [Test]
     public async Task Wait_TimesOutAndTheRunGoesOn_IsRecordedWithItsMessage()
     {
         await using var run = new PaperCluster();

@@ -22,6 +22,9 @@ internal sealed record Idea(int Seed, IReadOnlyList<Move> Moves, IReadOnlyList<T
     /// <summary>Those of the layout that the cluster has.</summary>
     public required IReadOnlyList<string> Topics { get; init; }
 
+    /// <summary>How long a step waits for all replicas to be in sync, in seconds.</summary>
+    public required int SyncTimeout { get; init; }
+
     /// <summary>Whether the cluster has to survive all of it, and to recover before an undo.</summary>
     public bool MustSurvive { get; init; }
 
@@ -59,7 +62,7 @@ internal sealed record Idea(int Seed, IReadOnlyList<Move> Moves, IReadOnlyList<T
     }
 
     /// <summary>How many steps the scenario has.</summary>
-    public int Steps => Turns.Count + Moves.Count(move => move.BeginsWithKill);
+    public int Steps => Turns.Sum(turn => StepsOf(turn).Count());
 
     /// <summary>Such as <c>kill of zone: a, then pause of role: controller</c>.</summary>
     public string Told => string.Join(", then ", Turns.Where(turn => !turn.IsUndo).Select(turn => Moves[turn.Move]));
@@ -93,7 +96,7 @@ internal sealed record Idea(int Seed, IReadOnlyList<Move> Moves, IReadOnlyList<T
 
     /// <summary>Why it cannot run; null where it can.</summary>
     public string? Objection(Layout layout) => Read(layout, "idea") is var read && read.Scenario is { } scenario
-        ? NotYet.Of(scenario).Select(problem => problem.Message).FirstOrDefault()
+        ? NotYet.Of(scenario).Select(problem => problem.Message).FirstOrDefault() ?? DryRun.Objection(this, scenario.Topology.AtLaunch)
         : read.Problems.First(problem => problem.Severity == Severity.Error).Message;
 
     private IEnumerable<string> Expected()
@@ -117,22 +120,35 @@ internal sealed record Idea(int Seed, IReadOnlyList<Move> Moves, IReadOnlyList<T
     // Nodes that go on using an old address may well hold writes up.
     private bool RestartsAWholeCluster =>
         Moves.Any(move => FaultKind.Of(move.Fault).IsRolling && move.Aim.HasBroker)
-        && Moves.All(move => FaultKind.Of(move.Fault).NamesCachedFor == TimeSpan.Zero)
+        && Moves.All(move => !move.IsLasting && FaultKind.Of(move.Fault).NamesCachedFor == TimeSpan.Zero)
         && Cells.Where(cell => FaultKind.Of(cell.Fault).IsRolling).All(cell => cell.While == Alone);
 
-    private string[] StepsOf(Turn turn)
+    private IEnumerable<string> StepsOf(Turn turn)
     {
         var (move, name) = (Moves[turn.Move], string.Create(CultureInfo.InvariantCulture, $"fault-{turn.Move + 1}"));
-        var when = turn.After is { } seconds ? string.Create(CultureInfo.InvariantCulture, $"after: {seconds}s") : "when: full-in-sync, within: 5m";
-        var kind = FaultKind.Of(move.Fault);
-        var how = move.How.Length > 0 ? $", {move.How}" : "";
+        var (when, undo) = (When(turn.After), FaultKind.Of(move.Fault).Undo);
         if (turn.IsUndo)
         {
-            return [$"{{ {when}, {FaultKind.Of(kind.Undo!.Value).Key}: {{ same-as: {name} }} }}"];
+            yield return $"{{ {when}, {FaultKind.Of(undo!.Value).Key}: {{ same-as: {name} }} }}";
         }
+        else if (move.BeginsWithKill)
+        {
+            yield return $"{{ {when}, as: {name}, kill: {{ {move.Aim.Text} }} }}";
+            yield return $"{{ after: 0s, {move.Written($"same-as: {name}")} }}";
+        }
+        else
+        {
+            foreach (var preparation in move.Preparations)
+            {
+                yield return $"{{ {when}, {preparation.Written()} }}";
+                when = When(preparation.Fault.TakesDown() ? Timetable.MinOutage : null);
+            }
 
-        return move.BeginsWithKill
-            ? [$"{{ {when}, as: {name}, kill: {{ {move.Aim.Text} }} }}", $"{{ after: 0s, {kind.Key}: {{ same-as: {name}{how} }} }}"]
-            : [$"{{ {when}, {(kind.Undo is null ? "" : $"as: {name}, ")}{kind.Key}: {{ {move.Aim.Text}{how} }} }}"];
+            yield return $"{{ {when}, {(undo is null ? "" : $"as: {name}, ")}{move.Written()} }}";
+        }
     }
+
+    private string When(int? after) => after is null
+        ? string.Create(CultureInfo.InvariantCulture, $"when: full-in-sync, within: {SyncTimeout}s")
+        : string.Create(CultureInfo.InvariantCulture, $"after: {after}s");
 }

@@ -21,6 +21,13 @@ internal sealed class IdeaMaker(Layout layout, bool withinSite, string? release)
     // Its replicas need a while to catch up over a slow network.
     private const string LargeRecords = "rate: 60/s, record: 10000B";
 
+    // A fault that few targets suit would be rare if each draft had new faults.
+    private const int DraftsOfSameFaults = 10;
+    private const int MostDrafts = 1000;
+
+    // These take minutes, so only one scenario in so many has one.
+    private const int LastingOneIn = 8;
+
     private readonly Fault[] _faults =
     [
         .. from kind in FaultKind.All
@@ -31,44 +38,83 @@ internal sealed class IdeaMaker(Layout layout, bool withinSite, string? release)
 
     private readonly Topology _topology = layout.Read();
 
-    /// <summary>Why no scenario can upgrade the layout to the release; null where one can, or none is to.</summary>
-    public string? Objection => release is null ? null
-        : new Idea(0, [new(Fault.Upgrade, Aim.InTurn(_topology), How(Fault.Upgrade, new Random(0), false))], [new(0, false, 1)], Load(new Random(0)), ImmutableDictionary<string, string>.Empty) { Topics = Topics }.Objection(layout);
+    /// <summary>Why the layout can't run, or can't be upgraded to the release; null if it can.</summary>
+    public string? Objection => Simplest.Objection(layout) ?? (release is null
+        ? null
+        : Alone(new(Fault.Upgrade, Aim.InTurn(_topology), How(Fault.Upgrade, new Random(0), false))).Objection(layout));
 
-    private IReadOnlyList<string> Topics => [.. _topology.Topics.Select(topic => topic.Name)];
+    private Idea Simplest => Alone(new(Fault.Kill, Aim.Of([_topology.Nodes[0]]), ""));
+
+    private string Rate => string.Create(
+        CultureInfo.InvariantCulture, $"rate: {Math.Clamp(10 * _topology.Topics.Sum(topic => topic.Partitions), 30, MostRecords)}/s");
+
+    private Timetable Timetable => field ??= new(_topology);
+
+    private List<Aim> Aims => field ??= [.. Aim.All(_topology).Where(aim => !withinSite || aim.Site is not null)];
+
+    // Those that the layout permits, by their fault. Only a scenario's topology has the spare nodes.
+    private Move[][] Lasting => field ??=
+    [
+        .. from move in new LastingChanges(Simplest.Read(layout, "idea").Scenario?.Topology ?? _topology, release).All
+           where !(withinSite && move.Fault == Fault.RebuildQuorum) && Alone(move).Objection(layout) is null
+           group move by move.Fault into alike
+           select alike.ToArray(),
+    ];
 
     /// <summary>The scenario of the next seeds that tries most that is new.</summary>
     /// <param name="first">The next seed that nobody had.</param>
     /// <param name="tried">How often each cell was tried.</param>
-    public Idea Next(int first, IReadOnlyDictionary<Cell, int> tried)
-    {
-        var all = Enumerable.Range(first, int.MaxValue - first).Select(Of).Where(idea => idea.Objection(layout) is null).Take(Candidates);
-        return all.MaxBy(idea => idea.Cells.Distinct().Sum(cell => 1.0 / (1 + tried.GetValueOrDefault(cell))))!;
-    }
+    public Idea Next(int first, IReadOnlyDictionary<Cell, int> tried) => Enumerable.Range(0, Candidates)
+        .Select(offset => Of(unchecked(first + offset)))
+        .MaxBy(idea => idea.Cells.Distinct().Sum(cell => 1.0 / (1 + tried.GetValueOrDefault(cell))))!;
 
-    /// <summary>The scenario of a seed, which may be one that cannot be.</summary>
-    public Idea Of(int seed)
+    /// <summary>The first of a seed's drafts that can run. There is one unless <see cref="Objection"/> says why not.</summary>
+    public Idea Of(int seed) =>
+        Drafts(seed).Take(MostDrafts).FirstOrDefault(idea => DryRun.Objection(idea, _topology) is null && idea.Objection(layout) is null)
+        ?? Simplest with { Seed = seed };
+
+    private IEnumerable<Idea> Drafts(int seed)
     {
         var random = new Random(seed);
-        var aims = Aim.All(_topology).Where(aim => !withinSite || aim.Site is not null).ToList();
-        var moves = new List<Move>();
-        for (var left = random.One(1, 1, 2, 2, 3); left > 0; left--)
+        while (true)
         {
-            moves.Add(MoveAfter(moves, aims, random));
-        }
+            var isLasting = random.Next(LastingOneIn) == 0 && Lasting.Length > 0;
+            var faults = random.GetItems(_faults, isLasting ? 1 : random.One(1, 2, 2, 2, 3));
+            for (var draft = 0; draft < DraftsOfSameFaults; draft++)
+            {
+                var moves = new List<Move>();
+                foreach (var fault in faults)
+                {
+                    moves.Add(MoveAfter(moves, fault, Aims, random));
+                }
 
-        var idea = new Idea(seed, moves, withinSite ? Timetable.SiteBySite(moves, _topology, random) : Timetable.Mixed(moves, random), Load(random), Settings(random))
+                // It comes last, because the other faults aim at the cluster as it was launched.
+                yield return Draft(seed, isLasting ? [.. moves, random.One<Move>(random.One<Move[]>(Lasting))] : moves, random);
+            }
+        }
+    }
+
+    private Idea Alone(Move move) => Draft(0, [move], new Random(0)) with
+    {
+        Load = _topology.Topics.Count == 0 ? "" : $"{{ {Rate} }}",
+        Settings = ImmutableDictionary<string, string>.Empty,
+    };
+
+    private Idea Draft(int seed, List<Move> moves, Random random)
+    {
+        var turns = withinSite ? Timetable.SiteBySite(moves, random) : Timetable.Mixed(moves, random);
+        var idea = new Idea(seed, moves, turns, Load(random), Settings(random))
         {
-            Topics = Topics,
+            Topics = [.. _topology.Topics.Select(topic => topic.Name)],
+            SyncTimeout = Timetable.SyncTimeout,
             MustSurvive = withinSite,
             BearsRestarts = _topology.Topics.All(topic => Planner.Needed(topic, Acks.All) < topic.Replication),
         };
         return idea with { Moves = [.. moves.Zip(idea.Cells, (move, cell) => cell.While == Idea.Broken ? move.WithoutWaiting() : move)] };
     }
 
-    private Move MoveAfter(List<Move> before, List<Aim> aims, Random random)
+    private Move MoveAfter(List<Move> before, Fault fault, List<Aim> aims, Random random)
     {
-        var fault = random.One(_faults);
         if (FaultKind.Of(fault).IsRolling && _topology.Brokers.Any() && random.One(true, false))
         {
             // A cluster need not survive who doesn't wait.
@@ -86,12 +132,27 @@ internal sealed class IdeaMaker(Layout layout, bool withinSite, string? release)
         var again = withinSite && before is [.., { Aim.Site: { } site }] && random.One(true, false) ? aims.FindAll(aim => aim.Site == site) : aims;
         again = again.Count > 0 ? again : aims;
         var aim = again[random.Next(again.Count)];
+        return fault == Fault.Isolate ? Isolation(aim, random) : new(fault, aim, How(fault, random, true));
+    }
 
+    private Move Isolation(Aim aim, Random random)
+    {
         // A cut link hits two sites at once.
-        var farEnds = aims.FindAll(other => !withinSite && other.Kind == "zone" && !other.MayMeet(aim));
-        return fault == Fault.Isolate && farEnds.Count > 0 && random.One(true, false)
-            ? new(fault, aim, $"from: {{ {random.One([.. farEnds]).Text} }}, direction: {random.One("both", "both", "in", "out")}")
-            : new(fault, aim, How(fault, random, true));
+        var farEnds = Aims.FindAll(other => !withinSite && other.Kind == "zone" && !other.MayMeet(aim));
+        if (farEnds.Count > 0 && random.One(true, false))
+        {
+            var direction = random.One("both", "both", "in", "out");
+            return new(Fault.Isolate, aim, $"from: {{ {random.One([.. farEnds]).Text} }}, direction: {direction}");
+        }
+
+        var (from, how) = random.One(
+            (Peers.All, ""),
+            (Peers.All, ""),
+            (Peers.Nodes, "from: peers"),
+            (Peers.Nodes, "from: peers, direction: in"),
+            (Peers.Clients, "from: clients"),
+            _topology.IsKRaft ? (Peers.Nodes, "from: peers") : (Peers.ZooKeeper, "from: zookeeper"));
+        return new(Fault.Isolate, aim, how) { From = from };
     }
 
     private string How(Fault fault, Random random, bool mayHurry)
@@ -99,10 +160,10 @@ internal sealed class IdeaMaker(Layout layout, bool withinSite, string? release)
         var wait = mayHurry && FaultKind.Of(fault).IsRolling ? random.One("", Move.Hurry) : "";
         return fault switch
         {
-            Fault.Isolate => random.One("", "", "from: peers", "from: clients", _topology.IsKRaft ? "from: peers" : "from: zookeeper", "from: peers, direction: in"),
             Fault.Slow => random.One("delay: 50ms", "delay: 200ms, jitter: 50ms", "loss: 5%", "rate: 2Mbit/s"),
             Fault.SlowDisk => random.One("iops: 5", "iops: 10"),
-            Fault.Damage => random.One("how: torn", "how: torn", "how: empty", "how: changed", "how: missing"),
+            Fault.Damage => random.One("how: torn", "how: torn", "how: empty", "how: changed", "how: missing")
+                + random.One("", "", ", file: metadata-log"),
             Fault.Upgrade => $"only: kafka, to: {YamlText.Word(release!)}{(wait.Length > 0 ? $", {wait}" : "")}",
             _ => wait,
         };
@@ -115,19 +176,25 @@ internal sealed class IdeaMaker(Layout layout, bool withinSite, string? release)
             return "";
         }
 
-        var (topic, rate) = (YamlText.Word(_topology.Topics[0].Name), string.Create(CultureInfo.InvariantCulture, $"rate: {Math.Clamp(10 * _topology.Topics.Sum(one => one.Partitions), 30, MostRecords)}/s"));
-        return random.One(
-            $"{{ {rate}, acks: all }}",
-            $"{{ {rate}, acks: all, consumers: 1 }}",
-            $"{{ {LargeRecords}, acks: all }}",
-            $"{{ producers: {{ writer: {{ {rate} }} }}, consumers: {{ readers: {{ topic: {topic}, group: readers, members: 2 }} }} }}",
-            $"{{ producers: {{ writer: {{ topic: {topic}, {rate}, transactions: 10 }} }} }}");
+        var topic = YamlText.Word(_topology.Topics[0].Name);
+        var writer = random.One(Rate, Rate, Rate, LargeRecords, $"topic: {topic}, {Rate}, transactions: 10");
+        var group = $"readers: {{ topic: {topic}, group: readers, members: {random.One("1", "2")} }}";
+        var twoGroups = $"{group}, auditors: {{ topic: {topic}, group: auditors }}";
+        var consumers = random.One(group, group, group, twoGroups, twoGroups, $"reader: {{ topic: {topic} }}");
+        return $"{{ producers: {{ writer: {{ {writer} }} }}, consumers: {{ {consumers} }} }}";
     }
 
     private ImmutableDictionary<string, string> Settings(Random random)
     {
+        var none = ImmutableDictionary<string, string>.Empty;
+        if (_topology.Kafka is null)
+        {
+            return none;
+        }
+
+        // A longer session than the layout's would outlast the outages of the timetable.
         var session = _topology.IsKRaft ? "broker.session.timeout.ms" : "zookeeper.session.timeout.ms";
-        return _topology.Kafka is null ? ImmutableDictionary<string, string>.Empty : random.One<(string, string)?>(null, null, (session, "9000"), ("replica.lag.time.max.ms", "10000")) is var (name, value)
-            ? ImmutableDictionary<string, string>.Empty.Add(name, value) : ImmutableDictionary<string, string>.Empty;
+        var isShorter = ClusterSettings.Of(_topology with { Exists = false }).Session > TimeSpan.FromSeconds(9);
+        return random.One(none, none, isShorter ? none.Add(session, "9000") : none, none.Add("replica.lag.time.max.ms", "10000"));
     }
 }

@@ -11,6 +11,18 @@ internal sealed record Move(Fault Fault, Aim Aim, string How)
     /// <summary>The option of a rolling fault that goes on whatever the cluster is like.</summary>
     public const string Hurry = "wait: nothing";
 
+    // Without a quorum, a KRaft broker would wait for five minutes.
+    private const string Grace = "grace: 20s";
+
+    /// <summary>The steps that it needs before it, as a downgrade needs an upgrade. None of them is undone.</summary>
+    public IReadOnlyList<Move> Preparations { get; init; } = [];
+
+    /// <summary>Whether it is one of the <see cref="LastingChanges"/>.</summary>
+    public bool IsLasting { get; init; }
+
+    /// <summary>Of an isolation: from whom; null if it is from another target.</summary>
+    public Peers? From { get; init; }
+
     public string Key => FaultKind.Of(Fault).Key;
 
     /// <summary>Whether its nodes must be down, so that a kill comes first.</summary>
@@ -20,7 +32,16 @@ internal sealed record Move(Fault Fault, Aim Aim, string How)
     public Move WithoutWaiting() => !FaultKind.Of(Fault).IsRolling || How.EndsWith(Hurry, StringComparison.Ordinal) ? this
         : this with { How = How.Length > 0 ? $"{How}, {Hurry}" : Hurry };
 
-    public override string ToString() => $"{Key} of {Aim.Text}{(How.Length > 0 ? $" ({How})" : "")}";
+    /// <summary>As a step writes it.</summary>
+    /// <param name="target">In place of its own.</param>
+    public string Written(string? target = null)
+    {
+        string[] parts = [target ?? Aim.Text, How, FaultKind.Of(Fault).ShutsDown && Fault != Fault.Migrate ? Grace : ""];
+        return $"{Key}: {{ {string.Join(", ", parts.Where(part => part.Length > 0))} }}";
+    }
+
+    public override string ToString() =>
+        $"{Key} of {(Aim.Text.Length > 0 ? Aim.Text : "the cluster")}{(How.Length > 0 ? $" ({How})" : "")}";
 }
 
 /// <summary>When a fault is done or undone.</summary>

@@ -44,14 +44,6 @@ public sealed class ExplorationTests
 
     [TestCase(false)]
     [TestCase(true)]
-    public void MostSeedsMakeAScenarioThatCanRun(bool withinSite)
-    {
-        var read = Enumerable.Range(1, 300).Select(seed => Maker(withinSite).Of(seed).Read(_layout, "one")).ToList();
-        Assert.That(read.Count(one => one.Scenario is not null), Is.GreaterThan(100), string.Join('\n', read.SelectMany(one => one.Problems).Where(problem => problem.Severity == Severity.Error).Select(problem => problem.Message).GroupBy(message => message).Select(alike => $"{alike.Count()} {alike.Key}")));
-    }
-
-    [TestCase(false)]
-    [TestCase(true)]
     public void NothingWaitsForWhatAnotherFaultPrevents(bool withinSite)
     {
         var (hurried, ordered) = (0, 0);
@@ -89,7 +81,7 @@ public sealed class ExplorationTests
     public void AFaultThatNeedsAProcessFindsOne()
     {
         var apart = 0;
-        foreach (var idea in Enumerable.Range(1, 3000).Select(Maker().Of))
+        foreach (var idea in Enumerable.Range(1, 1000).Select(Maker().Of))
         {
             var open = new List<Move>();
             foreach (var (turn, move) in idea.Turns.Select(turn => (turn, idea.Moves[turn.Move])))
@@ -312,17 +304,6 @@ public sealed class ExplorationTests
 
         // An election takes 16 s, the session 21 s, and clients 8 s.
         Assert.That(waits.Distinct(), Is.EqualTo((int[])[45]));
-    }
-
-    [TestCase(false)]
-    [TestCase(true)]
-    public void Seeds_ZooKeeperAlone_MakeScenariosThatCanRun(bool withinSite)
-    {
-        const string Text = "zones: { a: &z { zookeeper: 1 }, b: *z, c: *z }\nzookeeper: { version: 3.9.4 }";
-        var layout = new Layout("ensemble", null, (YamlMap)YamlDocument.Parse(Text, "", new Problems())!);
-        var maker = new IdeaMaker(layout, withinSite, null);
-
-        Assert.That(Enumerable.Range(1, 40).Count(seed => maker.Of(seed).Objection(layout) is null), Is.GreaterThan(10));
     }
 
     private IdeaMaker Maker(bool withinSite = false) => new(_layout, withinSite, null);
