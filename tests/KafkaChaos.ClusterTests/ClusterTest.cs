@@ -4,6 +4,7 @@ using KafkaChaos.Histories;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tests.Outages;
 using NUnit.Framework;
 using NUnit.Framework.Interfaces;
 
@@ -35,12 +36,28 @@ public abstract class ClusterTest
             }
             else
             {
+                AssertSecondOpinionAgrees();
                 Directory.Delete(Runs, recursive: true);
             }
         }
         finally
         {
             Lanes.Leave();
+        }
+    }
+
+    private void AssertSecondOpinionAgrees()
+    {
+        var everywhere = new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.ReparsePoint };
+        foreach (var verdict in Directory.EnumerateFiles(Runs, "verdict.json", everywhere))
+        {
+            var (history, text) = (Path.Combine(Path.GetDirectoryName(verdict)!, "history.jsonl"), File.ReadAllText(verdict));
+
+            // A clone of the repository has stored runs of older formats, whose verdicts lack the numbers.
+            if (File.Exists(history) && JsonNode.Parse(text) is JsonObject stated && stated.ContainsKey("impact"))
+            {
+                new SecondOpinion(history).AssertAgrees(text);
+            }
         }
     }
 

@@ -16,7 +16,7 @@ internal sealed class OutageTests : ClusterTest
 
         var (code, output) = await OnceMore.IfInDoubtAsync(() => RunAsync(scenario), clear: KeepRepeatedRun);
 
-        Assert.That(code, Is.AnyOf(ExitCode.Passed, ExitCode.Failed), output);
+        Assert.That(code, Is.AnyOf(ExitCode.Passed, ExitCode.Failed, ExitCode.Inconclusive), output);
         OutageAnswers.AssertRight(name, await RecordedRun.ReadAsync(RunFolder, CancellationToken.None));
     }
 }

@@ -49,7 +49,8 @@ public static class ResultConsole
             .OrderByDescending(finding => finding.Verdict).DistinctBy(finding => finding.Cause ?? (object)finding).ToList();
 
         // The outage at the top has told it already.
-        rest.RemoveAll(finding => finding is { Property: TopicAvailability.Property, Verdict: Verdict.Failed });
+        rest.RemoveAll(finding => finding is { Property: TopicAvailability.Property, Verdict: Verdict.Failed }
+            || summary.Sentence.Contains(finding.Statement, StringComparison.Ordinal));
         List<(string Label, string Text)> reasons =
         [
             .. summary.Why is { } why ? [("why", why)] : summary.Example is { } example ? [("example", example)] : Array.Empty<(string, string)>(),

@@ -70,7 +70,11 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
         }
 
         remedy ??= judgement.Impact?.Remedy ?? KeepFaultsAway(judgement);
-        return new RunSummary(WithOutage(worst.Statement, judgement.Outage), why, remedy ?? ReadLogs)
+
+        // The times of a run that broke off are not those that its scenario asks about.
+        var brokeOff = judgement.Findings.FirstOrDefault(finding => finding is { Property: "completed", Verdict: not Verdict.Passed });
+        var sentence = Joined(brokeOff == worst ? null : brokeOff?.Statement, WithOutage(worst.Statement, judgement.Outage))!;
+        return new RunSummary(sentence, why, remedy ?? ReadLogs)
         {
             Finding = worst,
             LacksAnswer = worst.Cause is null || remedy is null,
@@ -89,12 +93,9 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
     private static string? KeepFaultsAway(Judgement judgement)
     {
         var faults = (judgement.Impact?.Faults ?? []).Where(fault => fault.CausedDamage).Select(fault => $"the {fault.Fault}");
-        return faults.ToList() switch
-        {
-            [] => null,
-            [var only] => $"Prevent {only}. KafkaChaos knows no change of the cluster that gets over it.",
-            var several => $"Prevent {Names.Or(Names.Few(several))}. KafkaChaos knows no change of the cluster that gets over them all.",
-        };
+        return faults.ToList() is [_, ..] all
+            ? $"Prevent {Names.Some(all)}. KafkaChaos knows no change of the cluster that gets over that."
+            : null;
     }
 
     private static string? Joined(params string?[] sentences) =>

@@ -72,6 +72,36 @@ public sealed partial class RoomTests
         Assert.That(wrong.Distinct(), Is.Empty);
     }
 
+    [Test]
+    public void Checking_EachLayer_UsesOnlyThoseBeforeIt()
+    {
+        string[] layers = ["Common", "State", "Impact", "Explanation", "Judging", "Results"];
+        var checking = Path.Combine(Library, "Checking");
+        Assert.That(Directory.GetFileSystemEntries(checking).Select(Path.GetFileName), Is.EquivalentTo(layers));
+
+        var files = layers.SelectMany((layer, rank) => Repository.SourcesBelow(Path.Combine(checking, layer))
+            .Select(file => (Name: Path.GetRelativePath(checking, file), Rank: rank, Code: Code(file)))).ToList();
+        var ranks = files.SelectMany(file => Declared().Matches(file.Code), (file, type) => (type.Groups[1].Value, file.Rank))
+            .ToDictionary();
+        var wrong = from file in files
+                    let members = Member().Matches(file.Code).Select(member => member.Groups[1].Value).ToHashSet()
+                    from Match word in Word().Matches(file.Code)
+                    where ranks.GetValueOrDefault(word.Value) > file.Rank && !members.Contains(word.Value)
+                    select $"{file.Name} uses {word.Value}";
+
+        Assert.That(wrong.Distinct(), Is.Empty);
+    }
+
+    [TestCase(@"\bRunData\.", "RunPage.cs")]
+    [TestCase(@"ConditionalWeakTable<(Trial|History|RecordedRun|object)\b", "RunAnalysis.cs")]
+    public void Measurements_OfARun_HaveOneOwner(string use, string owner) => Assert.That(
+        Repository.SourcesBelow(Library).Where(file => Regex.IsMatch(Code(file), use)).Select(Path.GetFileName),
+        Is.EqualTo((string[])[owner]));
+
+    // A property, parameter, method or enum member may have the name of a type.
+    [GeneratedRegex(@"(?:(?:\b(?:[A-Z]\w*|string|bool|int|long)|\w>|[)>]>)\?? |^    )([A-Z]\w+)(?=[,()]| [{=])", RegexOptions.Multiline)]
+    private static partial Regex Member();
+
     // Neither comments nor texts.
     private static string Code(string file) => Silent().Replace(File.ReadAllText(file), "");
 

@@ -21,6 +21,8 @@ internal static class FaultStory
         story.Remove<NodeProcess>();
         story.Remove<PartitionState>(state => state.At > S(20));
         story.Remove<MemberRole>(role => role.At > S(20));
+        story.Remove<BrokerRegistration>(registration => registration.At > S(20));
+        story.Remove<ControllerSeen>(controller => controller.At > S(20));
         return story;
     }
 

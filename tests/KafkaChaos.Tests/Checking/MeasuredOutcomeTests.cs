@@ -90,7 +90,7 @@ internal sealed class MeasuredOutcomeTests
         var pauses = ProducerPauses.Of(story.Trial, out _)[0];
 
         Assert.That(pauses.Longest, Is.EqualTo(new ProducerPause(S(19.505), S(needsUndo ? 46.1 : 27.005), IsOpen: false)));
-        Assert.That(pauses.LastedUntilUndo(pauses.Longest), Is.EqualTo(needsUndo));
+        Assert.That(Standstills.Of(story.Trial).Includes(pauses.Writer, pauses.Longest), Is.EqualTo(needsUndo));
     }
 
     [Test]

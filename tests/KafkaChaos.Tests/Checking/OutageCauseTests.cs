@@ -11,9 +11,9 @@ namespace KafkaChaos.Tests.Checking;
 /// <summary>A stall is blamed on every fault that can bring it about, and on no other.</summary>
 internal sealed class OutageCauseTests
 {
-    [TestCase(A, 2, null, "kafka-a-1 led orders/0 and got packets 2 s late (step 1, slow).")]
-    [TestCase(B, 2, null, "kafka-b-1 followed orders/0 and got packets 2 s late (step 1, slow).")]
-    [TestCase(B, null, 0.4, "kafka-b-1 followed orders/0 and lost 40% of incoming packets (step 1, slow).")]
+    [TestCase(A, 2, null, "kafka-a-1 led orders/0 and got packets 2 s late (network slowdown at 19 s).")]
+    [TestCase(B, 2, null, "orders/0 waited for all in-sync replicas, but kafka-b-1 got packets 2 s late (network slowdown at 19 s).")]
+    [TestCase(B, null, 0.4, "orders/0 waited for all in-sync replicas, but kafka-b-1 lost 40% of incoming packets (network slowdown at 19 s).")]
     [TestCase(A, 0.02, 0.01, null)]
     public void Slow_DelayOrLoss_IsACauseIfItIsHeavy(string node, double? delay, double? loss, string? cause) =>
         Assert.That(Why(Quiet().Slow(node, delay, loss))?.Cause, Is.EqualTo(cause));
@@ -32,7 +32,7 @@ internal sealed class OutageCauseTests
     public void Slow_OnlyAnotherNodeWasHealed_IsStillTheCause() =>
         Assert.That(
             Why(Quiet().Slow(A, delay: 2).Slow(B, delay: 2).Do(21, Fault.Heal, A))?.Cause,
-            Is.EqualTo("kafka-b-1 followed orders/0 and got packets 2 s late (step 2, slow)."));
+            Is.EqualTo("orders/0 waited for all in-sync replicas, but kafka-b-1 got packets 2 s late (network slowdown at 19 s)."));
 
     [Test]
     public void Availability_RateLimitBelowTheLoad_IsTheCauseUntilTheAdviceIsFollowed()
@@ -40,8 +40,7 @@ internal sealed class OutageCauseTests
         var finding = new Availability().Check(Limited(600).Trial).Single();
 
         Assert.That(finding.Cause, Does.StartWith(
-            "kafka-a-1 led orders/0 and had 1067 kbit/s of uncompressed records to send over a link limited to 600 kbit/s (step 1, slow)."));
-        Assert.That(finding.Cause, Does.Contain("kafka-c-1 followed orders/0"));
+            "kafka-a-1 led orders/0 and had 1067 kbit/s of uncompressed records to send over a link limited to 600 kbit/s (network slowdown at 19 s)."));
         Assert.That(finding.Remedy, Is.EqualTo("Give kafka-a-1, kafka-b-1 and kafka-c-1 at least 2133 kbit/s, or send less."));
         Assert.That(Why(Limited(2133)), Is.Null);
 
@@ -59,9 +58,9 @@ internal sealed class OutageCauseTests
         var story = Quiet().Do(19, Fault.Kill, B).Isolate(19.5, Peers.Nodes, C).Lead(22, 1, [1]);
 
         Assert.That(Why(story)?.Cause, Is.EqualTo(
-            "orders/0 had 1 of 3 replicas in sync, and acks=all needs 2 (min.insync.replicas). "
-            + "Missing: kafka-b-1 (kill at 19 s) and kafka-c-1. "
-            + "kafka-c-1 followed orders/0 and was cut off from other brokers (step 2, isolate)."));
+            "kafka-a-1 was the only in-sync replica of orders/0, and acks=all needs 2 (min.insync.replicas). "
+            + "The ISR of orders/0 had to grow, but kafka-b-1 was down (kill at 19 s) "
+            + "and kafka-c-1 could not reach kafka-a-1 (network partition at 19.5 s)."));
     }
 
     [Test]
@@ -77,17 +76,17 @@ internal sealed class OutageCauseTests
         Assert.That(reason.Remedy, Is.EqualTo("Move one ZooKeeper node from zone b to a new site, and move one broker from zone b to a new site."));
     }
 
-    [TestCase("1", "1", "a live replica", 2)]
-    [TestCase("2", "2", "2 live replicas", 3)]
-    [TestCase("2", "1", null, null)]
-    public void GroupOffsets_BrokerDown_AreACauseIfTooFewReplicasMayBeLeft(string factor, string minimum, string? needs, int? advised)
+    [TestCase("1", "1", 2)]
+    [TestCase("2", "2", 3)]
+    [TestCase("2", "1", null)]
+    public void GroupOffsets_NotObserved_AreAHintIfTooFewReplicasMayBeLeft(string factor, string minimum, int? advised)
     {
         var story = Quiet().Do(19, Fault.Kill, B)
             .SetOnBrokers("offsets.topic.replication.factor", factor).SetOnBrokers("min.insync.replicas", minimum);
 
-        var reason = CausesOf(story).OfGroupOffsets(S(25));
+        var reason = WhyGroupWaits(story);
 
-        Assert.That(reason?.Cause, needs is null ? Is.Null : Does.Contain($"is {factor}, and a group needs {needs}").And.Contain(B));
+        Assert.That(reason?.Cause, advised is null ? Is.Null : Does.Contain($"is {factor}, so it may have gone with {B}"));
         Assert.That(reason?.Remedy, Is.EqualTo(advised is { } replicas ? Remedies.ReplicateOffsets(replicas) : null));
     }
 
@@ -100,7 +99,7 @@ internal sealed class OutageCauseTests
         var nodes = topology.Nodes.Select(node => node.Name == C ? node with { Zone = "b" } : node);
         story.Scenario = story.Scenario with { Topology = topology with { Nodes = [.. nodes] } };
 
-        Assert.That(CausesOf(story).OfGroupOffsets(S(25)), Is.Null);
+        Assert.That(WhyGroupWaits(story), Is.Null);
     }
 
     [Test]
@@ -110,7 +109,9 @@ internal sealed class OutageCauseTests
 
         Assert.That(
             StuckLeader.Of(trial, Timeline.Of(trial)),
-            Is.EqualTo(new Reason("kafka-b-1 followed orders/0 and lost 100% of incoming packets (step 1, slow).")));
+            Is.EqualTo(new Reason(
+                "The ISR of orders/0 had to grow, but kafka-b-1 lost 100% of incoming packets (network slowdown at 19 s).",
+                Remedies.KillCutNode(B))));
     }
 
     [Test]
@@ -136,21 +137,27 @@ internal sealed class OutageCauseTests
     }
 
     [Test]
-    public void Availability_OnlyAShorterPauseHasACause_StillTellsIt()
+    public void Availability_OnlyAShorterPauseHasACause_DoesNotLendItToTheLongest()
     {
         var story = Quiet(Acks.Leader).Slow(B, delay: 2);
         story.Change<SendOperation>(send => send.Partition == 0 && send.At > S(27) && send.At < S(28), send => send with { At = S(28) });
 
-        Assert.That(new Availability().Check(story.Trial).Single().Cause, Does.StartWith("kafka-b-1 led orders/1"));
+        Assert.That(new Availability().Check(story.Trial).Single().Cause, Does.StartWith("Unexplained: all 8.5 s."));
+        Assert.That(StallExplainer.Of(story.Trial).All.Select(stall => stall.Why), Has.One.StartsWith("kafka-b-1 led orders/1"));
     }
 
-    private static OutageCauses CausesOf(Story story)
+    private static Reason? WhyGroupWaits(Story story)
     {
-        var trial = story.Trial;
-        return new OutageCauses(trial, Timeline.Of(trial));
+        var (trial, group) = (story.Trial, new ConsumerLoad("readers", [], "readers", 1, Committed: false));
+        var timeouts = ClientTimeouts.Of(group, trial.Scenario.Load!, Story.Topic);
+        var stall = new Stall(StallKind.Read, "readers", Timeline.Of(trial).Partitions[0], new(S(20), S(30)), timeouts);
+        return new RequestPath(trial, stall with { Consumer = group }).At(S(25))?.Reason;
     }
 
     /// <summary>Why orders/0 stalls at 25 s.</summary>
-    private static Reason? Why(Story story, Acks acks = Acks.All) =>
-        CausesOf(story).OfClient(Timeline.Of(story.Trial).Partitions[0], acks, S(25));
+    private static Reason? Why(Story story, Acks acks = Acks.All)
+    {
+        var trial = story.Trial;
+        return PartitionPath.At(trial, Timeline.Of(trial).Partitions[0], S(25))!.OfRequest(acks)?.Reason;
+    }
 }

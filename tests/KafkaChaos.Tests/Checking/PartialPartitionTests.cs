@@ -40,23 +40,22 @@ internal sealed class PartialPartitionTests
     [Test]
     public void Cause_OfALeaderThatMissesTheController_NamesTheFollowerThatItCannotDrop()
     {
-        var (causes, partitions) = CausesWithCut("a-b");
-
         Assert.That(
-            causes.OfClient(partitions[0], Acks.All, S(15))?.Cause,
-            Is.EqualTo("kafka-a-1 led orders/0 and could not reach the controller kafka-b-1 (step 1, isolate), "
-                + "so it could not drop kafka-b-1 from the ISR."));
-        Assert.That(causes.OfClient(partitions[2], Acks.All, S(15)), Is.Null, "Its leader reaches everybody.");
-        Assert.That(causes.OfClient(partitions[0], Acks.All, S(11)), Is.Null, "The link was not cut yet.");
+            WithCut("a-b", partition: 0, at: 15)?.Lasting?.Cause,
+            Is.EqualTo("orders/0 waited for all in-sync replicas, but kafka-b-1 could not reach kafka-a-1 (network partition at 12 s). "
+                + "kafka-a-1 had to shrink the ISR. That takes the controller kafka-b-1, "
+                + "but kafka-a-1 could not reach kafka-b-1 (network partition at 12 s)."));
+        Assert.That(WithCut("a-b", partition: 2, at: 15), Is.Null, "Its leader reaches everybody.");
+        Assert.That(WithCut("a-b", partition: 0, at: 11), Is.Null, "The link was not cut yet.");
     }
 
     [Test]
     public void Cause_OfALeaderThatReachesTheController_IsOnlyADelay()
     {
-        var (causes, partitions) = CausesWithCut("a-c");
+        var blocker = WithCut("a-c", partition: 0, at: 15)!;
 
-        Assert.That(causes.OfClient(partitions[0], Acks.All, S(15)), Is.Null);
-        Assert.That(causes.OfDelay(partitions[0], Acks.All, S(15))?.Cause, Does.Contain("replica.lag.time.max.ms"));
+        Assert.That(blocker.IsLasting, Is.False);
+        Assert.That(blocker.Text, Does.Contain("replica.lag.time.max.ms"));
     }
 
     [TestCase(0, false)]
@@ -114,10 +113,10 @@ internal sealed class PartialPartitionTests
         """,
         "cut.yaml");
 
-    private static (OutageCauses Causes, IReadOnlyList<PartitionName> Partitions) CausesWithCut(string link)
+    private static Blocker? WithCut(string link, int partition, double at)
     {
         var trial = StoryWithCut(link, 7).Trial;
-        return (new(trial, Timeline.Of(trial)), Timeline.Of(trial).Partitions);
+        return PartitionPath.At(trial, Timeline.Of(trial).Partitions[partition], S(at))!.OfRequest(Acks.All);
     }
 
     // Only the broker's rules meet packets.

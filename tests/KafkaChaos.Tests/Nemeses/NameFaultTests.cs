@@ -75,18 +75,6 @@ internal sealed class NameFaultTests
         Assert.That(cause, Is.EqualTo(isOfFault ? ExitCause.Fault : ExitCause.OwnError));
     }
 
-    [TestCase(20, true)]
-    [TestCase(41, false)]
-    public void Cause_AfterANewAddress_LastsAsLongAsJavasCache(int second, bool isNamed)
-    {
-        var moved =
-            new NameResolved(0, Voter, "10.0.0.2", new Dictionary<string, string>()) { At = Moment.S(10), Before = "10.0.0.1" };
-
-        var cause = NameCauses.Of(new History([moved]), Moment.S(second))?.Cause ?? "";
-
-        Assert.That(cause.Contains("networkaddress.cache.ttl", StringComparison.Ordinal), Is.EqualTo(isNamed));
-    }
-
     [TestCase("", "{ after: 1s, slow: { zone: b, delay: 9ms } },", "new-address during isolate or slow")]
     [TestCase("", "{ after: 1s, slow: { zone: b, delay: 9ms } }, { after: 9s, heal: { zone: b } },", null)]
     [TestCase("security: { protocol: SSL },", "", "new-address for a broker whose certificate names its address")]

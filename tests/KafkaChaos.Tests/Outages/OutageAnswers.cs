@@ -1,5 +1,6 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
+using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 using NUnit.Framework;
 
@@ -28,6 +29,16 @@ internal static class OutageAnswers
         ["planned-stop-meets-damaged-voter"] = FailsForTheVoterThatDidNotStart,
         ["leader-answers-but-commits-nothing"] = FailsForTheLeadersDisk,
         ["broker-with-a-stalled-disk"] = FailsForTheBrokersDisk,
+        ["pods-replaced-without-waiting"] = NamesTheOnlyInSyncReplica,
+        ["host-returns-under-another-id"] = NamesTheOffsetsWithoutALeader,
+        ["shared-storage-stalls"] = NamesAllStalledVoters,
+        ["brokers-destroyed-in-three-zones"] = NamesTheWipeOfAllCopies,
+        ["metadata-log-is-damaged"] = SaysThatTheNodeCutItsLog,
+        ["heap-too-small-for-the-load"] = NamesTheBrokerWithoutHeap,
+        ["slow-voter-beside-a-stopped-one"] = NamesBothVoters,
+        ["slow-follower-breaks-the-latency-goal"] = NamesTheSlowFollower,
+        ["two-faults-lose-records"] = AccountsForEveryLostRecord,
+        ["clients-miss-the-coordinator"] = NamesTheCoordinator,
     };
 
     public static IEnumerable<string> Names => Answers.Keys;
@@ -97,7 +108,7 @@ internal static class OutageAnswers
         foreach (var summary in new[] { SummaryOf(run.Judge(), Verdict.Passed), SummaryOf(WithoutUndo(run), Verdict.Failed) })
         {
             Assert.That(summary.Sentence, Does.StartWith("Writing to orders/").And.Contain("stopped until the undo"));
-            Assert.That(summary.Why, Does.Contain("could not reach the controller").And.Contain("from the ISR"));
+            Assert.That(summary.Why, Does.Match(@"shrink the ISR\. That takes the controller (\S+), but \S+ could not reach \1"));
         }
 
         Assert.That(RunPage.Of(run, run.Judge()), Does.Contain("is isolated from zone b").IgnoreCase);
@@ -135,7 +146,8 @@ internal static class OutageAnswers
         foreach (var summary in new[] { SummaryOf(run.Judge(), Verdict.Passed), SummaryOf(WithoutUndo(run), Verdict.Failed) })
         {
             Assert.That(summary.Sentence, Does.StartWith("Reading by billing stopped until the undo"));
-            Assert.That(summary.Why, Does.StartWith("offsets.topic.replication.factor is 1"));
+            Assert.That(summary.Why, Does.Contain("coordinator"));
+            Assert.That(summary.Remedy, Does.EndWith(Remedies.ReplicateOffsets(2)));
         }
     }
 
@@ -168,9 +180,96 @@ internal static class OutageAnswers
         var expected = run.Scenario with { Expect = run.Scenario.Expect with { UnavailableAtLeast = TimeSpan.FromSeconds(20) } };
 
         Assert.That(summary.Sentence, Does.Contain("stopped until the undo"));
-        Assert.That(summary.Why, Does.StartWith(stalled).And.Contain("waited for its disk"));
+        Assert.That(summary.Why, Does.Contain(stalled).And.Contain("waited for its disk"));
         Assert.That(summary.Remedy, Does.StartWith($"Kill {stalled}"));
         SummaryOf((run with { Scenario = expected }).Judge(), Verdict.Passed);
+    }
+
+    private static void NamesTheOnlyInSyncReplica(RecordedRun run)
+    {
+        var summary = SummaryOf(run.Judge(), Verdict.Passed);
+
+        Assert.That(run.Judge().ExpectedDamage, Does.Match(@"riting .*stopped for [23]\d(\.\d)? s"));
+        Assert.That(summary.Why, Does.Contain("was the only in-sync replica").And.Contain("old address"));
+        Assert.That(summary.Remedy, Does.EndWith(Remedies.RollingRestart));
+        Assert.That(FindingOf(run, "availability").Statement, Does.Not.Contain("limit"));
+        Assert.That(run.Judge().Impact!.Faults.Single().Outcome, Does.Match(@"(kafka-\w-1 after .*){3}"));
+    }
+
+    private static void NamesTheOffsetsWithoutALeader(RecordedRun run)
+    {
+        var summary = SummaryOf(run.Judge(), Verdict.Inconclusive);
+
+        Assert.That(summary.Sentence, Does.Contain("the reassignment can't complete").And.Contain("Reading by g"));
+        Assert.That(summary.Why, Does.Match(@"The only replica of __consumer_offsets/\d was down: kafka-c-1 \(kill"));
+        Assert.That(summary.Remedy, Does.StartWith(Remedies.ReplicateOffsets(2)));
+    }
+
+    private static void NamesAllStalledVoters(RecordedRun run)
+    {
+        var summary = SummaryOf(run.Judge(), Verdict.Failed);
+
+        Assert.That(FindingOf(run, "completed").Verdict, Is.EqualTo(Verdict.Passed));
+        Assert.That(summary.Sentence, Does.Match(@"no write succeeded for 2\d(\.\d)? s"));
+        Assert.That(summary.Why, Does.Contain("each of zookeeper-a-1, zookeeper-b-1 and zookeeper-c-1 waited for its disk"));
+    }
+
+    private static void NamesTheWipeOfAllCopies(RecordedRun run)
+    {
+        var summary = SummaryOf(run.Judge(), Verdict.Passed);
+
+        Assert.That(summary.Sentence, Does.Contain("were lost").And.Not.Contain("limit"));
+        Assert.That(summary.Why, Does.StartWith("All 3 copies of events/0").And.Contain("lost all data"));
+        Assert.That(summary.Remedy, Does.StartWith("The scenario asked for this damage."));
+        Assert.That(FindingOf(run, "leaders").Statement, Does.Contain("disk wipe").And.Not.Contain("shutdown"));
+    }
+
+    private static void SaysThatTheNodeCutItsLog(RecordedRun run)
+    {
+        SummaryOf(run.Judge(), Verdict.Passed);
+
+        Assert.That(run.Judge().Impact!.Faults[1].Outcome, Does.EndWith("is changed, cut its log there, and rejoined."));
+    }
+
+    private static void NamesTheBrokerWithoutHeap(RecordedRun run)
+    {
+        var summary = SummaryOf(run.Judge(), Verdict.Failed);
+
+        Assert.That(summary.Sentence, Does.Contain("has only kafka-"));
+        Assert.That(summary.Why, Does.Contain("kafka-c-1 logged OutOfMemoryError"));
+        Assert.That(summary.Remedy, Is.EqualTo(Remedies.RaiseHeap));
+    }
+
+    private static void NamesBothVoters(RecordedRun run)
+    {
+        var why = SummaryOf(run.Judge(), Verdict.Failed).Why;
+
+        Assert.That(why, Does.Contain("zookeeper-north-1 was down (shutdown").And.Contain("zookeeper-south-1 got packets 3 s late"));
+    }
+
+    private static void NamesTheSlowFollower(RecordedRun run)
+    {
+        var summary = SummaryOf(run.Judge(), Verdict.Failed);
+
+        Assert.That(summary.Finding!.Property, Is.EqualTo("latency"));
+        Assert.That(summary.Why, Does.Contain("kafka-south-1 got packets 0.2 s late"));
+    }
+
+    private static void AccountsForEveryLostRecord(RecordedRun run)
+    {
+        var why = SummaryOf(run.Judge(), Verdict.Failed).Why;
+        var (byPower, byWipe) = (run.Judge().Step(1).Records.Lost, run.Judge().Step(3).Records.Lost);
+
+        Assert.That(byPower + byWipe, Is.EqualTo(run.Judge().Impact!.LostRecords));
+        Assert.That(why, Does.Contain($"(step 1). This explains {byPower} ").And.Contain($"(step 3). This explains {byWipe} "));
+    }
+
+    private static void NamesTheCoordinator(RecordedRun run)
+    {
+        var summary = SummaryOf(run.Judge(), Verdict.Passed);
+
+        Assert.That(summary.Sentence, Does.Match(@"^Reading by g\d stopped until the undo"));
+        Assert.That(summary.Why, Does.Match(@"kafka-south-1 led __consumer_offsets/\d and was cut off from clients"));
     }
 
     private static RunSummary SummaryOf(Judgement judgement, Verdict expected)

@@ -22,9 +22,9 @@ internal sealed class StoredOutageTests
         var page = RunPage.Of(run, judgement);
 
         Assert.That(ExitCode.Of(judgement.Verdict), Is.Zero);
-        Assert.That(FirstTwoLines(terminal.ToString()), Does.StartWith("PASSED with expected damage").And.Contain(outage));
-        Assert.That(FirstTwoLines(judgement.ToString()), Does.Contain(outage));
-        Assert.That(FirstTwoLines(GitHubReport.Summary(judgement)), Does.Contain(outage));
+        Assert.That(FirstLines(terminal.ToString()), Does.StartWith("PASSED with expected damage").And.Contain(outage));
+        Assert.That(FirstLines(judgement.ToString()), Does.Contain(outage));
+        Assert.That(FirstLines(GitHubReport.Summary(judgement)), Does.Contain(outage));
         Assert.That(JUnitReport.Of([(judgement, TimeSpan.Zero)]), Does.Match($"<skipped [^>]*{outage}"));
         Assert.That(page, Does.Contain("Passed with expected damage").And.Contain(outage));
         Assert.That(VerdictWords.Tone(judgement), Is.Not.EqualTo(Verdict.Passed));
@@ -51,6 +51,7 @@ internal sealed class StoredOutageTests
         }
     }
 
-    private static string FirstTwoLines(string text) =>
-        string.Join('\n', text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Take(2));
+    // The verdict, the three numbers, and the first sentence.
+    private static string FirstLines(string text) =>
+        string.Join('\n', text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Take(3));
 }

@@ -8,11 +8,11 @@ internal static class StoredOutages
 {
     private static readonly ConcurrentDictionary<string, Lazy<Task<RecordedRun>>> Runs = new();
 
-    public static Task<RecordedRun> ReadAsync(string name)
-    {
-        var history = Path.Combine(OutageAnswers.FolderOf(Repository.Root, name), "history.jsonl.gz");
-        return Runs.GetOrAdd(name, _ => new(() => RecordedRun.ReadAsync(history, CancellationToken.None))).Value;
-    }
+    public static Task<RecordedRun> ReadAsync(string name) =>
+        ReadFileAsync(Path.Combine(OutageAnswers.FolderOf(Repository.Root, name), "history.jsonl.gz"));
+
+    public static Task<RecordedRun> ReadFileAsync(string history) =>
+        Runs.GetOrAdd(history, _ => new(() => RecordedRun.ReadAsync(history, CancellationToken.None))).Value;
 
     public static async Task<Judgement> JudgeAsync(string name) => (await ReadAsync(name)).Judge();
 }

@@ -239,6 +239,36 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
             expect: { producer: { unavailable-at-most: 15s } }
             """),
         new(
+            "LeaderIsCutOffFromClients",
+            "availability",
+            "Kill kafka-a-1 when its network fails, so that others take over.",
+            Kafka(TwoBrokers, replicas: 2, minInSync: 1) + """
+            load: { rate: 20/s }
+            steps:
+              - { after: 1s, as: cut, isolate: { node: kafka-a-1, from: clients } }
+              - { after: 28s, heal: { same-as: cut } }
+            expect: { producer: { unavailable-at-most: 22s } }
+            """),
+        new(
+            "FollowerRunsOutOfHeap",
+            "recovery",
+            "Give the nodes a larger heap, or send less.",
+            ZooKeeper(ThreeBrokers) + """
+              kafka:
+                version: 3.9.2
+                metadata: zookeeper
+                heap: 64MiB
+                settings:
+                  zookeeper.session.timeout.ms: 6000
+                  replica.fetch.max.bytes: 52428800
+                  replica.fetch.response.max.bytes: 104857600
+              topics: { orders: { partitions: 3, replication: 3, min.insync.replicas: 2 } }
+            load: { rate: 30/s, record: 150KB }
+            steps:
+              - { after: 3s, as: down, stop: { node: kafka-c-1 } }
+              - { after: 14s, start: { same-as: down } }
+            """),
+        new(
             "OneVoterIsDeadAndAnotherStalls",
             "quorum",
             "Run 5 voters, so that a majority is left.",

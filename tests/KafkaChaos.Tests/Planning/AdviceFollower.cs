@@ -71,6 +71,11 @@ internal static class AdviceFollower
             nameof(Remedies.KillHeldNode),
             @"kill (?<node>[\w-]+) when its disk hangs, so that others take over",
             (file, words) => file.InsertStep(file.Steps().FindIndex(step => step.Children.ContainsKey("stall-disk")) + 1, "kill", words)),
+        new(
+            nameof(Remedies.KillCutNode),
+            @"kill (?<node>[\w-]+) when its network fails, so that others take over",
+            (file, words) => file.InsertStep(file.Steps().FindIndex(step => step.Children.ContainsKey("isolate")) + 1, "kill", words)),
+        new(nameof(Remedies.RaiseHeap), "give the nodes a larger heap, or send less", (file, _) => file.Set("topology/kafka/heap", "512MiB")),
         new(nameof(Remedies.AddVoters), @"run (?<voters>\d+) voters, so that a majority is left", AddVoters),
         new(
             nameof(Remedies.RestoreFiles),

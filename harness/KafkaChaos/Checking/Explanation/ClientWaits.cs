@@ -29,13 +29,26 @@ internal sealed class ClientWaits(Trial trial, Stall stall)
 
         var library = client.Library;
         var retry = (2 * library.Retry.In(client.Settings)) + Settling + client.Interval;
+        var reconnect = retry + library.Reconnect.In(client.Settings);
         return GaveUp(wait)
             ?? Starting(client, wait)
             ?? Rebalancing(client, wait, before)
-            ?? (waited <= retry ? Waits(client, library.Retry, "had to find out that the cluster served again") : null)
-            ?? Unanswered(client, waited - retry, unresponsive)
-            ?? (waited - retry <= library.Reconnect.In(client.Settings) ? Waits(client, library.Reconnect, "had to reconnect") : null)
+            ?? (waited > Settling ? Unanswered(client, waited.Value, retry, unresponsive) : null)
+            ?? (waited <= retry ? Follows(before!, Waits(client, library.Retry, "had to retry")) : null)
+            ?? (waited <= reconnect ? Follows(before!, Waits(client, library.Reconnect, "had to reconnect")) : null)
             ?? (wait.Length <= retry ? LeaderMoved(client, wait) : null);
+    }
+
+    // A wait has the faults of what led to it. If that was over before the stall began, or brief, nothing else tells it.
+    private Blocker Follows(StallPiece? before, Blocker wait)
+    {
+        if (before?.Blocker.Troubles is not [var first, ..] troubles)
+        {
+            return wait;
+        }
+
+        var isTold = before.Span.To - stall.Span.From > stall.Span.Length / 2;
+        return wait with { Text = isTold ? wait.Text : $"{wait.Text} Before that, {first.Node} {first.Words}.", Troubles = troubles };
     }
 
     private Blocker? GaveUp(Span wait)
@@ -57,7 +70,16 @@ internal sealed class ClientWaits(Trial trial, Stall stall)
     {
         var isBack = ClientPresence.Absences(trial.Scenario, client.Program, trial.History)
             .Exists(absence => absence.To == stall.Span.From && wait.To - absence.To <= ContainerClientTimes.Start);
-        return isBack ? new(BlockerKind.Client, $"The client {stall.Client} was starting.") : null;
+        if (!isBack)
+        {
+            return null;
+        }
+
+        var silent = trial.Scenario.Topology.Brokers.Select(broker => NodeHealth.Of(trial).OfBroker(broker.Id, wait.Middle))
+            .FirstOrDefault(trouble => trouble?.IsSilent == true);
+        return silent is null
+            ? new(BlockerKind.Client, $"The client {stall.Client} was starting.")
+            : Waits(client, client.Library.Connect, $"was starting while its bootstrap server {silent.Node} {silent.Words}", silent);
     }
 
     private Blocker? Rebalancing(ClientTimeouts client, Span wait, StallPiece? before)
@@ -74,22 +96,22 @@ internal sealed class ClientWaits(Trial trial, Stall stall)
 
         // The coordinator waits a session for members that it still counts on.
         var allowed = client.Library.Session.In(client.Settings) + client.Request.In(client.Settings) + Settling;
-        return wait.To - assigned?.At <= Settling && wait.Length <= allowed
-            ? Waits(client, client.Library.Session, "had to rebalance", before?.Blocker.Troubles ?? [])
+        return (wait.To - assigned?.At)?.Duration() <= Settling && wait.Length <= allowed
+            ? Follows(before, Waits(client, client.Library.Session, "had to rebalance"))
             : null;
     }
 
-    private Blocker? Unanswered(ClientTimeouts client, TimeSpan? waited, Trouble? unresponsive)
+    private Blocker? Unanswered(ClientTimeouts client, TimeSpan waited, TimeSpan retry, Trouble? unresponsive)
     {
         var (library, settings) = (client.Library, client.Settings);
         var first = stall.Producer is null ? client.Request : library.EndsWait(settings);
         var allowed = Span.Later(first.In(settings), client.Request.In(settings)) + library.Connect.In(settings);
-        if (unresponsive is null || !(waited <= allowed))
+        if (unresponsive is null || waited > allowed + retry)
         {
             return null;
         }
 
-        var setting = waited <= first.In(settings) ? first : client.Request;
+        var setting = waited <= first.In(settings) + Settling ? first : client.Request;
         var words = $"had not given up its requests from when {unresponsive.Node} {unresponsive.Words}";
         return Waits(client, setting, words, unresponsive) with { Remedy = () => TuneClient };
     }

@@ -17,6 +17,9 @@ internal sealed record ExplainedStall(Stall Stall, IReadOnlyList<StallPiece> Pie
     private const int MostTold = 3;
     private const double LeastShareTold = 0.15;
 
+    // Sentences round to this.
+    private static readonly TimeSpan Precision = TimeSpan.FromMilliseconds(100);
+
     public TimeSpan Length => Stall.Span.Length;
 
     public bool IsLong => Length > Ordinary;
@@ -45,15 +48,15 @@ internal sealed record ExplainedStall(Stall Stall, IReadOnlyList<StallPiece> Pie
             var causes = Main.Where(part => part.Blocker.Kind != BlockerKind.Unexplained).ToList();
             var sentences = causes.Select((part, index) => index > 0
                 ? $"For {Seconds(part.Length)}: {part.Blocker.Text}"
-                : part.Blocker.Text + (part.Length == Length ? "" : $" This explains {Share(part.Length)}.")).ToList();
+                : part.Blocker.Text + (Length - part.Length < Precision ? "" : $" This explains {Share(part.Length)}.")).ToList();
 
             var rest = Length - Unexplained - Span.Total(causes.Select(part => part.Length));
-            if (rest > TimeSpan.Zero)
+            if (rest >= Precision)
             {
                 sentences.Add($"Shorter waits explain {Seconds(rest)}.");
             }
 
-            if (Unexplained > TimeSpan.Zero)
+            if (Unexplained >= Precision || (sentences.Count == 0 && Parts.Count > 0))
             {
                 var hint = Parts.First(part => part.Blocker.Kind == BlockerKind.Unexplained).Blocker.Text;
                 var seen = hint.Length > 0 ? hint : "The history shows no broken node or link in that time.";
@@ -75,5 +78,5 @@ internal sealed record ExplainedStall(Stall Stall, IReadOnlyList<StallPiece> Pie
     public TimeSpan TimeOf(BlockerKind kind) =>
         Span.Total(Pieces.Where(piece => piece.Blocker.Kind == kind).Select(piece => piece.Span.Length));
 
-    private string Share(TimeSpan part) => part == Length ? $"all {Seconds(Length)}" : $"{Seconds(part)} of the {Seconds(Length)}";
+    private string Share(TimeSpan part) => Length - part < Precision ? $"all {Seconds(Length)}" : $"{Seconds(part)} of the {Seconds(Length)}";
 }

@@ -64,11 +64,25 @@ internal sealed class StallExplainer
                 causes.Add(piece);
             }
 
-            var wait = piece.IsExplained ? null : waits.Of(piece.Span, causes.LastOrDefault(), LastUnresponsive(causes));
-            explained.Add(piece with { Blocker = wait ?? piece.Blocker });
+            var wait = piece.IsExplained || piece.Blocker.IsLasting
+                ? null
+                : waits.Of(piece.Span, causes.LastOrDefault(), LastUnresponsive(causes));
+            explained.Add(piece with { Blocker = wait ?? WithHint(piece) });
         }
 
-        return new ExplainedStall(stall, explained, ordinary);
+        // The request timeout is the client's share. It doesn't give the cluster more time to stay broken.
+        var result = new ExplainedStall(stall, explained, ordinary);
+        var ofCluster = ordinary - (stall.Timeouts is { } client ? client.Request.In(client.Settings) : TimeSpan.Zero);
+        return result.TimeOf(BlockerKind.Broken) > ofCluster ? result with { Ordinary = ofCluster } : result;
+    }
+
+    // A busy machine delays anything a little, so it is only a hint.
+    private Blocker WithHint(StallPiece piece)
+    {
+        var starved = _timeline.Starvation.Of(piece.Span.From, piece.Span.To);
+        return piece.Blocker.Text.Length == 0 && starved > piece.Span.Length / 2
+            ? piece.Blocker with { Text = "The history shows no broken node or link, but the machine was short of CPU or disk." }
+            : piece.Blocker;
     }
 
     private static bool ChangesState(HistoryEvent happened) => happened
@@ -76,7 +90,7 @@ internal sealed class StallExplainer
         or StartRefused or MembersChanged or MetadataMoved or TopicLaidOut;
 
     private static Trouble? LastUnresponsive(List<StallPiece> causes) => causes
-        .Select(piece => piece.Blocker.Troubles.FirstOrDefault(trouble => trouble.Faults.Any(fault => fault.Kind.IsSilent)))
+        .Select(piece => piece.Blocker.Troubles.FirstOrDefault(trouble => trouble.IsSilent))
         .LastOrDefault(trouble => trouble is not null);
 
     private TimeSpan FailoverAt(TimeSpan at) => Bounds.Failover(_timeline.Modes.TopologyAt(at), _trial.Settings);

@@ -27,9 +27,10 @@ internal sealed class DamageText(Trial trial)
     }
 
     /// <summary>Why a client waited longest, or else the quorum; null if neither did.</summary>
-    public Reason? OutageReason => field ??=
-        _damage.All.MinBy(explained => explained.Stall.Kind is StallKind.Quorum or StallKind.SlowWrite)?.Reason
-        ?? (QuorumLostAt is { } at ? new QuorumPath(trial, at + Timeline.ClockTolerance).OfWrite()?.Reason : null);
+    public Reason? OutageReason => field ??= SplitBrain.ReasonOf(trial)
+        ?? _damage.All.MinBy(explained => explained.Stall.Kind is StallKind.Quorum or StallKind.SlowWrite)?.Reason
+        ?? (QuorumLostAt is { } at ? new QuorumPath(trial, at + Timeline.ClockTolerance).OfWrite()?.Reason : null)
+        ?? (TopicOutage.All(trial.History) is [_, ..] topics ? TopicAvailability.Explain(trial, topics) : null);
 
     public RunImpact Impact
     {
@@ -64,12 +65,14 @@ internal sealed class DamageText(Trial trial)
     private StallResult ResultOf(ExplainedStall explained)
     {
         var stall = explained.Stall;
+        var causes = explained.Parts.Where(part => part.Blocker.Kind != BlockerKind.Unexplained);
         return new(stall.Kind, stall.Client, stall.Partition?.ToString(), stall.Span.From, explained.Length, explained.Why)
         {
             IsOpen = stall.IsOpen,
             OrdinaryFailover = explained.Ordinary,
             IsDamage = _damage.IsDamage(explained),
             Unexplained = explained.Unexplained,
+            Causes = [.. causes.Select(part => new StallCause(part.Length, part.Blocker.Text))],
         };
     }
 

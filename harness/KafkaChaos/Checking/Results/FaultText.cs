@@ -26,7 +26,11 @@ internal sealed class FaultText(Trial trial)
             lost > 0 ? Count(lost, "record") : null,
             leaders > 0 ? $"the leader of {Count(leaders, "partition")}" : null,
         ];
-        var stalls = _stalls[fault.Step].DistinctBy(explained => explained.Stall.Kind).OrderBy(explained => explained.Stall.Kind);
+
+        // The longest of each kind is told, and of writes only the worse one.
+        var stalls = _stalls[fault.Step]
+            .DistinctBy(explained => explained.Stall.Kind == StallKind.SlowWrite ? StallKind.Write : explained.Stall.Kind)
+            .OrderBy(explained => explained.Stall.Kind);
         string?[] sentences =
         [
             Sentence("It took", costs.OfType<string>()),

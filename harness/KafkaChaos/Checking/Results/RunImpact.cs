@@ -75,6 +75,9 @@ public sealed record StallResult(StallKind Kind, string Client, string? Partitio
     /// <summary>The part of it for which the history shows no cause.</summary>
     public TimeSpan Unexplained { get; init; }
 
+    /// <summary>Every cause, the longest first. With <see cref="Unexplained"/>, they add up to <see cref="Length"/>.</summary>
+    public IReadOnlyList<StallCause> Causes { get; init; } = [];
+
     /// <summary>Such as <c>writing to orders/0 by billing</c>.</summary>
     internal string Subject => Kind switch
     {
@@ -84,6 +87,11 @@ public sealed record StallResult(StallKind Kind, string Client, string? Partitio
         _ => "writing to the quorum",
     };
 }
+
+/// <summary>One cause of a stall.</summary>
+/// <param name="Length">How much of the stall it explains.</param>
+/// <param name="Text">The node or link that was in the way, and the faults that were on it.</param>
+public sealed record StallCause(TimeSpan Length, string Text);
 
 /// <summary>What became of one step's fault.</summary>
 /// <param name="Step">From 1, as reports count steps.</param>

@@ -61,7 +61,9 @@ internal sealed record FaultSpan(int Step, string What, TimeSpan From, TimeSpan?
         var own = applied.Where(one => one.Step == request.Step).ToList();
         var from = own.Count > 0 ? own.Min(one => one.Effect) : request.At;
         var back = request.Nodes.Select(node => applied.FirstOrDefault(one => one.Node == node && one.Seen > from && Ends(one, request))?.Seen).ToList();
-        return new FaultSpan(request.Step, $"{FindingText.Fault(request.Fault)} of {FindingText.List(request.Nodes)}", from, back.Contains(null) ? null : back.Max());
+        var (noun, nodes) = (FindingText.Fault(request.Fault), FindingText.List(request.Nodes));
+        var what = request.Fault.ChangesMembers() ? $"{noun}: {nodes}" : $"{noun} of {nodes}";
+        return new FaultSpan(request.Step, what, from, back.Contains(null) ? null : back.Max());
     }
 
     /// <summary>Whether what took effect, on a node of the request, ends what was requested.</summary>

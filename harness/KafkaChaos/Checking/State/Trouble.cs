@@ -34,6 +34,9 @@ internal sealed record Trouble(TroubleKind Kind, string Node, string Words, para
 
     public bool IsOutOfMemory { get; init; }
 
+    /// <summary>Whether requests were left without an answer, so that only a timeout ends them.</summary>
+    public bool IsSilent => Faults.Any(fault => fault.Kind.IsSilent);
+
     public static Trouble By(NodeFault fault, TroubleKind kind, string words) =>
         new(kind, fault.Node, $"{words} ({fault.Label})", fault);
 

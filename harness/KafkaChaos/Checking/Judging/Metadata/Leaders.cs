@@ -114,7 +114,9 @@ internal sealed class Leaders : IChecker
 
         private bool HadNoCandidate(PartitionFailover failover) =>
             failover.Before.InSync.All(id => _loss.Down.Contains(timeline.NameOf(id)))
-            || timeline.StatesAfter(failover.Partition, failover.Effect).Any(state => state.Leader < 0 && !(state.At > failover.SeenAt));
+            || timeline.StatesAfter(failover.Partition, failover.Effect)
+                .Where(state => state.Leader < 0 && !(state.At > failover.SeenAt))
+                .Any(state => state.InSync.All(id => NodeHealth.Of(trial).OfBroker(id, state.At) is not null));
 
         private string OfStranded()
         {

@@ -63,6 +63,11 @@ internal sealed class SplitBrain : IChecker
     /// <returns>Null if there was only one ensemble.</returns>
     public static string? Headline(Trial trial) => All(trial) is [var split, ..] ? Describe(split) : null;
 
+    /// <inheritdoc cref="Headline"/>
+    public static Reason? ReasonOf(Trial trial) => All(trial).Count == 0 ? null : new(
+        "The newcomers were a majority of the voters in their own configuration, so they needed none of the old ones.",
+        "Add one voter at a time, and wait until it follows.");
+
     private static string Describe(SecondEnsemble split) =>
         $"Split brain: {split.Newcomer.Node} led a second ensemble beside that of {split.Incumbent.Node} "
         + $"for {Seconds(split.Lasted)}, from {Seconds(split.From)}.";
@@ -72,10 +77,7 @@ internal sealed class SplitBrain : IChecker
         var evidence = from term in new[] { split.Incumbent, split.Newcomer }
                        let source = Timeline.Of(trial).SourcesAt(term.At).RoleOf(term.Node)
                        select new Evidence(term.At, source, $"leader, {Epoch(term.Epoch)}") { On = [.. term.Looks] };
-        var reason = new Reason(
-            "The newcomers were a majority of the voters in their own configuration, so they needed none of the old ones.",
-            "Add one voter at a time, and wait until it follows.");
         var finding = Found(verdict, Property, Describe(split), [FindingText.Figure("two ensembles", split.Lasted)], evidence);
-        return finding.WhereFailed(() => reason) with { Nodes = [split.Incumbent.Node, split.Newcomer.Node] };
+        return finding.WhereFailed(() => ReasonOf(trial)) with { Nodes = [split.Incumbent.Node, split.Newcomer.Node] };
     }
 }

@@ -85,9 +85,9 @@ internal sealed class Availability : IChecker
         var (producer, longest) = (worst.Writer.Load.Name, worst.Longest);
 
         // An allowance for the faults may cover a long stall, but doesn't make it an ordinary one.
-        var ordinary = ClientTimeouts.Of(worst.Writer.Load, trial.Scenario.Topology).OrdinaryFailover(trial, longest.From);
+        var isLong = StallExplainer.Of(trial).Explain(Stall.Of(trial, worst.Writer, longest)).IsLong;
         var stated = trial.Scenario.Expect.Clients.GetValueOrDefault(producer)?.UnavailableAtMost ?? trial.Scenario.Expect.UnavailableAtMost;
-        var length = longest.Length > ordinary && stated is null
+        var length = isLong && stated is null
             ? $"{Seconds(longest.Length)}, longer than an ordinary failover"
             : Limited(longest.Length, limit);
         var whose = trial.Scenario.Load!.Producers.Count > 1 ? $" Producer {producer} waited longest." : "";

@@ -99,7 +99,7 @@ internal sealed class TopicAvailability : IChecker
         };
     }
 
-    private static Reason Explain(Trial trial, List<TopicOutage> harmful)
+    public static Reason Explain(Trial trial, IReadOnlyList<TopicOutage> harmful)
     {
         var worst = harmful.MaxBy(outage => (!outage.IsOver, outage.Length))!;
         var (replicas, minimum, missing) = (worst.Began.Replicas, worst.Began.MinInSync, worst.Began.Missing);
@@ -116,6 +116,6 @@ internal sealed class TopicAvailability : IChecker
         var remedy = replicas <= minimum ? Remedies.AddSpareReplica
             : lackedSeveral && trial.IsChangedByOthers ? Remedies.RollingRestart
             : null;
-        return new($"{cause} Only topics under expect.may-stop may stop.", remedy);
+        return new(IsExpected(trial, worst) ? cause : $"{cause} Only topics under expect.may-stop may stop.", remedy);
     }
 }
