@@ -32,7 +32,8 @@ public sealed class ExploreTests : ClusterTest
     [Test]
     public async Task TheLossOfASiteIsFoundAndShrunk()
     {
-        var (smallest, output) = await ExploreAsync("lost", TwoReplicas, "--within", "site", "--seed", "179");
+        var seed = SeedOf(TwoReplicas, withinSite: true, null, idea => idea.Moves is [{ Fault: Fault.PowerOff, Aim.Kind: "site" }, _]);
+        var (smallest, output) = await ExploreAsync("lost", TwoReplicas, "--within", "site", "--seed", seed);
         Assert.That(output, Does.Contain("acknowledged records were lost"));
         Assert.That(smallest.Steps.Select(step => step.Fault), Is.EqualTo(new[] { Fault.PowerOff, Fault.PowerOn }), output);
     }
@@ -40,7 +41,11 @@ public sealed class ExploreTests : ClusterTest
     [Test]
     public async Task AnUncleanElectionIsFoundAndShrunk()
     {
-        var (smallest, output) = await ExploreAsync("lost", TwoReplicas.Replace("settings: { ", "settings: { unclean.leader.election.enable: true, ", StringComparison.Ordinal), "--seed", "23578");
+        // The node that fell behind is the first to come back.
+        var seed = SeedOf(TwoReplicas, withinSite: false, null, idea =>
+            idea.Moves.All(move => move is { Fault: Fault.Kill or Fault.Stop, Aim.Kind: "node" or "zone" })
+            && idea.Turns is [_, { Move: 1, After: 12 }, { Move: 0 }, { After: 12 }]);
+        var (smallest, output) = await ExploreAsync("lost", TwoReplicas.Replace("settings: { ", "settings: { unclean.leader.election.enable: true, ", StringComparison.Ordinal), "--seed", seed);
         Assert.That(output, Does.Contain("acknowledged records were lost").And.Contain("became the leader of"));
         Assert.That(smallest.Steps, Has.Count.AtMost(3), output);
     }
@@ -48,9 +53,19 @@ public sealed class ExploreTests : ClusterTest
     [Test]
     public async Task TheUpgradeThatDoesNotWaitIsFoundAndShrunk()
     {
-        var (smallest, output) = await ExploreAsync("restarts", ThreeReplicas, "--to", "4.3.1", "--seed", "1340");
+        var seed = SeedOf(ThreeReplicas, withinSite: false, "4.3.1", idea =>
+            idea.Moves is [{ Fault: Fault.Upgrade, Aim.Site: null, Aim.IsChosen: false } upgrade, { Fault: Fault.Kill or Fault.PowerOff }]
+            && upgrade.How.EndsWith(Move.Hurry, StringComparison.Ordinal)
+            && idea.Load.Contains("record:", StringComparison.Ordinal));
+        var (smallest, output) = await ExploreAsync("restarts", ThreeReplicas, "--to", "4.3.1", "--seed", seed);
         Assert.That(output, Does.Contain("because too few brokers were there"));
         Assert.That(smallest.Steps.Select(step => (step.Fault, ((FaultOptions.Replacement)step.Options!).WaitForInSync)), Is.EqualTo(new[] { (Fault.Upgrade, false) }), output);
+    }
+
+    private static string SeedOf(string text, bool withinSite, string? release, Func<Idea, bool> isWanted)
+    {
+        var layout = new Layout("planted", null, (YamlMap)YamlDocument.Parse(text, "", new Problems())!);
+        return $"{Enumerable.Range(1, 200_000).Select(new IdeaMaker(layout, withinSite, release).Of).First(isWanted).Seed}";
     }
 
     // The same faults may show something else first, such as a duplicate of the client.

@@ -66,7 +66,8 @@ public sealed class NetworkFaultTests : ClusterTest
     private static void IsSilentToClients(History history, int cut, int broker)
     {
         var (since, until) = (history.Of<FaultApplied>().Single(one => one.Step == cut).Seen, history.Of<FaultRequested>().Single(one => one.Step == cut + 1).At);
-        var led = history.Of<PartitionState>().GroupBy(one => one.Partition).Where(states => states.Last(one => one.At < since).Leader == broker).Select(states => states.Key).ToHashSet();
+        var led = history.Of<PartitionState>().Where(state => !InternalTopics.Contains(state.Topic))
+            .GroupBy(one => one.Partition).Where(states => states.Last(one => one.At < since).Leader == broker).Select(states => states.Key).ToHashSet();
         var sends = history.Of<SendOperation>().Where(one => led.Contains(one.Partition)).ToList();
         var acknowledged = history.Of<SendOperation>().Where(one => one.Outcome == Outcome.Ok && one.At > since && one.At < until).ToLookup(one => led.Contains(one.Partition));
         Assert.That(sends.Count(one => one.Scheduled > since && one.Scheduled < until), Is.Positive, $"records were due on partitions of broker {broker}");

@@ -103,7 +103,8 @@ public sealed class ScenarioTests : ClusterTest
     {
         var history = await HistoryAsync();
         var logs = history.Of<ReplicaLog>().ToList();
-        Assert.That(logs, Has.Count.EqualTo(history.Of<ReplicaAssignment>().Sum(one => one.Replicas.Count)), "every replica was looked into");
+        var assignments = history.Of<ReplicaAssignment>().Where(assignment => !InternalTopics.Contains(assignment.Topic));
+        Assert.That(logs, Has.Count.EqualTo(assignments.Sum(one => one.Replicas.Count)), "every replica was looked into");
         var missing = history.Of<SendOperation>().Where(send => send.Outcome == Outcome.Ok).Select(send => (send.Topic, send.Partition, send.Producer, send.Sequence)).ToHashSet();
         foreach (var log in logs)
         {

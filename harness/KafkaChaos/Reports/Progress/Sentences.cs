@@ -15,10 +15,12 @@ internal sealed class Sentences(NotableChange story)
     private int? _lastController;
     private readonly HashSet<string> _controllers = [.. story.Scenario.Topology.Controllers.Select(node => node.Name)];
     private bool _whole;
+    private bool _hasStepFailed;
 
     /// <summary>What is told of an event only where the boards do not show it yet.</summary>
     public IEnumerable<Told> Before(HistoryEvent one)
     {
+        _hasStepFailed |= one is FaultFailed;
         if (one is NodeProcess process && IsNews(process) && !story.Steps.IsBeingKilled(process.Node))
         {
             yield return new(one.At, process.Change == ProcessChange.Exited
@@ -36,6 +38,9 @@ internal sealed class Sentences(NotableChange story)
         FaultRequested requested => [new(one.At, OfRequest(requested))],
         StartRefused refused => [new(one.At, $"{refused.Node} refuses to start ({Printable.Line(refused.Error ?? $"exit code {refused.ExitCode}")})")],
         FaultApplied applied when applied.Fault.StartsProcesses() && story.Nodes.HasRefused(applied.Node) => [],
+        // After a failure, a node that was started need not serve.
+        FaultApplied { Step: < 0 } undo when _hasStepFailed =>
+            [new(one.At, $"{undo.Node} {FaultKind.Of(undo.Fault).Done} ({Printable.Line(undo.Proof)})")],
         // A start is over when the node serves, a kill when the process is gone.
         FaultApplied applied => [new(applied.Fault.IsUndo() ? applied.At : applied.Effect, $"{applied.Node} {StepWords.Done(applied.Fault)} ({Printable.Line(applied.Proof)})")],
         FaultFailed failed => [new(one.At, $"{FaultKind.Of(failed.Fault).Noun} of {failed.Node} FAILED: {Printable.Line(failed.Reason)}")],

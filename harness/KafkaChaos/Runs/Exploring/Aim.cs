@@ -60,7 +60,7 @@ internal sealed record Aim(string Kind, string Text, string? Site, IReadOnlyList
     }
 
     /// <summary>For a step that has no target.</summary>
-    public static Aim Cluster(Topology topology) => new("cluster", "", null, []) { Candidates = [topology.Nodes] };
+    public static Aim Everything(Topology topology) => new("cluster", "", null, []) { Candidates = [topology.Nodes] };
 
     /// <summary>All zones with brokers, for what goes node by node.</summary>
     public static Aim InTurn(Topology topology)

@@ -10,7 +10,7 @@ namespace KafkaChaos.Runs;
 internal sealed class LastingChanges(Topology topology, string? release)
 {
     private readonly Topology _launched = topology.AtLaunch;
-    private readonly Aim _cluster = Aim.Cluster(topology.AtLaunch);
+    private readonly Aim _cluster = Aim.Everything(topology.AtLaunch);
 
     public IEnumerable<Move> All => OfVoters().Concat(OfBrokers()).Concat(OfReleases()).Select(move => move with { IsLasting = true });
 

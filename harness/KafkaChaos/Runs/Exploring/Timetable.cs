@@ -68,8 +68,9 @@ internal sealed class Timetable(Topology layout)
         // An undo before a failover is due would leave open whether there was going to be one.
         void UndoAll()
         {
+            var between = mayHurry ? random.One(Waits) : 1;
             var shuffled = open.OrderBy(_ => random.Next());
-            turns.AddRange(shuffled.Select((move, place) => new Turn(move, true, place == 0 ? outage : 1)));
+            turns.AddRange(shuffled.Select((move, place) => new Turn(move, true, place == 0 ? outage : between)));
             open.Clear();
         }
     }
