@@ -26,10 +26,11 @@ public sealed class ApiTests
     }
 
     // Compiled programs contain the numbers of enum members, so those are part of each line.
-    [Test]
-    public void Api_OfC0600d3_IsStillThereWithItsEnumValues()
+    [TestCase("c0600d3", 4)]
+    [TestCase("1cc10792", 8)]
+    public void Api_OfAnEarlierCommit_IsStillThereWithItsEnumValues(string commit, int itsFormat)
     {
-        var promised = File.ReadAllLines(Path.Combine(FirstVersion.Folder, "..", "c0600d3", "api.txt"));
+        var promised = File.ReadAllLines(Path.Combine(FirstVersion.Folder, "..", commit, "api.txt"));
         var now = PublicApi.Of(typeof(Run).Assembly).Concat(PublicApi.Of(typeof(AgentRequest).Assembly));
 
         Assert.That(promised, Has.Member("KafkaChaos.Model.Fault: Upgrade = 15,"));
@@ -37,7 +38,9 @@ public sealed class ApiTests
         // Only the number of the current format may change.
         string[] formats = ["RecordedRun: public const int Format = ", "HistoryFormat: public const int Version = "];
         var current = promised.Select(line => formats.Aggregate(
-            line, (text, format) => text.Replace($"{format}4;", $"{format}{HistoryFormat.Version};", StringComparison.Ordinal)));
+            line,
+            (text, format) => text.Replace(
+                $"{format}{itsFormat};", $"{format}{HistoryFormat.Version};", StringComparison.Ordinal)));
         Assert.That(current.Except(now), Is.Empty);
     }
 
