@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using org.apache.zookeeper;
 using Polly;
 using Polly.Retry;
 using Polly.Timeout;
@@ -59,7 +60,9 @@ public static class Wait
                 BackoffType = DelayBackoffType.Constant,
                 OnRetry = attempt =>
                 {
-                    seen = attempt.Outcome.Exception?.Message ?? attempt.Outcome.Result?.Seen ?? seen;
+                    seen = attempt.Outcome.Exception is KeeperException error
+                        ? ZooKeeperClients.Describe(error)
+                        : attempt.Outcome.Exception?.Message ?? attempt.Outcome.Result?.Seen ?? seen;
                     return ValueTask.CompletedTask;
                 },
             })

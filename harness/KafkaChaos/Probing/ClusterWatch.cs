@@ -11,7 +11,7 @@ namespace KafkaChaos.Probing;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClusterWatch(ICluster cluster, IMetadata metadata, Recorder recorder)
 {
-    private static TimeSpan Interval { get; } = TimeSpan.FromMilliseconds(100);
+    internal static TimeSpan Interval { get; } = TimeSpan.FromMilliseconds(100);
 
     private readonly Changes _changes = new(recorder);
 

@@ -57,10 +57,20 @@ internal sealed class MigratingMetadata(ICluster cluster, ZooKeeperSession sessi
     /// <summary>Takes from ZooKeeper what tells of a migration: the controllers' claim to the cluster, and how far the copy was.</summary>
     /// <param name="keepsCopy">Whether the latter is forgotten, so that the next controllers take it for theirs.</param>
     /// <exception cref="KeeperException">ZooKeeper did not answer.</exception>
-    public Task ForgetMigrationAsync(bool keepsCopy) => session.AskAsync(client => MigrationZnodes.ForgetAsync(client, keepsCopy));
+    public async Task ForgetMigrationAsync(bool keepsCopy)
+    {
+        // If the polls use watches, this session may have expired unnoticed. The deletion itself must not be repeated.
+        await Wait.UntilAsync("ZooKeeper to answer", 2 * session.Timeout, async cancelled =>
+        {
+            await DualWriteOffsetAsync().WaitAsync(cancelled);
+            return new Look(true, "answered");
+        }, CancellationToken.None);
+        await session.AskAsync(client => MigrationZnodes.ForgetAsync(client, keepsCopy));
+    }
 
-    /// <inheritdoc cref="KafkaZnodes.ReadDualWriteOffsetAsync"/>
-    public Task<int?> DualWriteOffsetAsync() => session.AskAsync(KafkaZnodes.ReadDualWriteOffsetAsync);
+    /// <inheritdoc cref="KafkaZnodes.ParseDualWriteOffset"/>
+    public async Task<int?> DualWriteOffsetAsync() =>
+        KafkaZnodes.ParseDualWriteOffset(await session.AskAsync(client => Znode.ReadAsync(client, MigrationZnodes.Copy)));
 
     public async ValueTask DisposeAsync()
     {

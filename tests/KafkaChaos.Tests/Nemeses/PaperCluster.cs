@@ -29,7 +29,10 @@ internal sealed class PaperCluster : PaperRun, ICluster
         Begin(this, connect, starter => new Faults(this, starter, States, Recorder));
     }
 
-    Topology ICluster.Topology => Topology;
+    Topology ICluster.Topology => Topics is null ? Topology : Topology with { Topics = Topics };
+
+    /// <summary>In place of the one topic with one partition.</summary>
+    public IReadOnlyList<TopicLayout>? Topics { get; init; }
 
     public IReadOnlyList<INode> Nodes { get; }
 

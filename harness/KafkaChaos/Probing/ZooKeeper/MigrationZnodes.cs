@@ -33,8 +33,8 @@ internal static class MigrationZnodes
     // The controllers wrote their own epoch into the states of partitions, and a broker with a lower one elects no leader there (KAFKA-20488).
     private static async Task RaiseEpochAsync(ZooKeeper client)
     {
-        var (_, epoch) = await KafkaZnodes.ReadControllerAsync(client);
-        if (await KafkaZnodes.ReadKRaftEpochAsync(client) is { } left && left > epoch)
+        var epoch = KafkaZnodes.ParseEpoch(await Znode.ReadAsync(client, KafkaZnodes.ControllerEpoch));
+        if (KafkaZnodes.ParseKRaftEpoch(await Znode.ReadAsync(client, KafkaZnodes.Controller)) is { } left && left > epoch)
         {
             await client.setDataAsync(KafkaZnodes.ControllerEpoch, Encoding.UTF8.GetBytes(left.ToString(CultureInfo.InvariantCulture)));
         }

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Globalization;
 using System.Security.Cryptography;
 using KafkaChaos.Clusters;
@@ -10,14 +9,14 @@ namespace KafkaChaos.Workloads;
 /// <summary>Reads the znodes of one server through a session that knows no other.</summary>
 /// <param name="node">The server's name.</param>
 /// <param name="session">Bound to it.</param>
-/// <param name="timeout">For each read, with its retries.</param>
+/// <param name="timeout">For each batch of znodes, with its retries.</param>
 internal sealed class ServerZnodes(string node, ZooKeeperSession session, TimeSpan timeout) : IServerZnodes
 {
     // Each server keeps its configuration and quota counters here, and writes them without a transaction.
     private const string ServersOwn = "/zookeeper";
 
-    // A server stops reading from its clients when 1,000 requests wait.
-    private const int MaxInFlight = 200;
+    // The timeout must not limit the size of the tree, and a lost connection must not undo what was read.
+    private const int BatchSize = 500;
 
     private static readonly ZnodeCopy Protected = new(0, "protected by an ACL");
 
@@ -25,37 +24,32 @@ internal sealed class ServerZnodes(string node, ZooKeeperSession session, TimeSp
 
     public async Task<IReadOnlyDictionary<string, ZnodeCopy>> ReadAsync(IReadOnlyList<string>? paths, CancellationToken token)
     {
-        IReadOnlyDictionary<string, ZnodeCopy>? copies = null;
-        await Wait.UntilAsync($"{node} to tell its znodes", timeout, async cancelled =>
+        var copies = new Dictionary<string, ZnodeCopy>();
+        var due = new Queue<string>(paths ?? await AskAsync((client, _) => ChildrenAsync(client, "/"), token));
+        while (due.Count > 0)
         {
-            copies = await session.AskAsync(client => ReadAsync(client, paths, cancelled)).WaitAsync(cancelled);
-            return new Look(true, "read");
-        }, token);
-        return copies!;
-    }
-
-    private static async Task<ConcurrentDictionary<string, ZnodeCopy>> ReadAsync(
-        ZooKeeper client, IReadOnlyList<string>? paths, CancellationToken token)
-    {
-        await client.sync("/");
-        var copies = new ConcurrentDictionary<string, ZnodeCopy>();
-        var level = paths ?? await ChildrenAsync(client, "/");
-        while (level.Count > 0)
-        {
-            var below = new List<string>();
-            foreach (var batch in level.Chunk(MaxInFlight))
-            {
-                token.ThrowIfCancellationRequested();
-                var children = await Task.WhenAll(batch.Select(VisitAsync));
-                below.AddRange(children.SelectMany(list => list));
-            }
-
-            level = below;
+            await AskAsync(ReadBatchAsync, token);
         }
 
         return copies;
 
-        async Task<IReadOnlyList<string>> VisitAsync(string path)
+        async Task<bool> ReadBatchAsync(ZooKeeper client, CancellationToken cancelled)
+        {
+            for (var read = 0; read < BatchSize && due.TryPeek(out var path); read++)
+            {
+                cancelled.ThrowIfCancellationRequested();
+                foreach (var child in await VisitAsync(client, path))
+                {
+                    due.Enqueue(child);
+                }
+
+                due.Dequeue();
+            }
+
+            return true;
+        }
+
+        async Task<IReadOnlyList<string>> VisitAsync(ZooKeeper client, string path)
         {
             try
             {
@@ -73,6 +67,22 @@ internal sealed class ServerZnodes(string node, ZooKeeperSession session, TimeSp
                 return [];
             }
         }
+    }
+
+    // Each attempt begins with a sync, because it may be the first of a new session.
+    private async Task<T> AskAsync<T>(Func<ZooKeeper, CancellationToken, Task<T>> read, CancellationToken token)
+    {
+        T answer = default!;
+        await Wait.UntilAsync($"{node} to tell its znodes", timeout, async cancelled =>
+        {
+            answer = await session.AskAsync(async client =>
+            {
+                await client.sync("/");
+                return await read(client, cancelled);
+            }).WaitAsync(cancelled);
+            return new Look(true, "read");
+        }, token);
+        return answer;
     }
 
     private static async Task<IReadOnlyList<string>> ChildrenAsync(ZooKeeper client, string parent)

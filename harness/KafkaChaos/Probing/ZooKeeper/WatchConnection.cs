@@ -1,0 +1,121 @@
+using System.Net.Sockets;
+
+namespace KafkaChaos.Probing;
+
+/// <summary>One connection to a ZooKeeper server, which keeps each znode that it read until a watch says that it changed.</summary>
+/// <remarks>
+/// ZooKeeper sends a notification before any later answer. So with each answer, all that is kept is up to date.
+/// Nothing reads or pings between two calls: the polls keep the session alive.
+/// </remarks>
+/// <param name="stream">Has a session, and is closed with this.</param>
+/// <param name="answerTimeout">How long the server may be unresponsive.</param>
+internal sealed class WatchConnection(NetworkStream stream, TimeSpan answerTimeout) : IDisposable
+{
+    private const byte WithWatch = 1;
+
+    private readonly BufferedStream _input = new(stream, 16 * 1024);
+
+    // Null stands for a znode whose creation is watched.
+    private readonly Dictionary<string, Znode?> _watched = [];
+    private int _sent;
+    private int _answered;
+
+    public long LastZxid { get; private set; }
+
+    /// <summary>Asks for all of them at once. The server reads them in this order.</summary>
+    public async Task<Znode?[]> ReadAsync(IReadOnlyList<string> paths, CancellationToken token)
+    {
+        await SendAsync(ZooKeeperWire.GetData, paths.Select(Watching), token);
+        var znodes = new Znode?[paths.Count];
+        foreach (var (index, path) in paths.Index())
+        {
+            if (await ReceiveAsync(path, token) is { } answer)
+            {
+                _watched[path] = znodes[index] = ZooKeeperWire.ReadZnode(answer);
+            }
+        }
+
+        return znodes;
+    }
+
+    /// <summary>Gives them as of the last answer or later, and asks only for those that have changed.</summary>
+    public async Task<Znode?[]> RefreshAsync(IReadOnlyList<string> paths, CancellationToken token)
+    {
+        var znodes = paths.Select(_watched.GetValueOrDefault).ToArray();
+        var changed = Enumerable.Range(0, paths.Count).Where(index => !_watched.ContainsKey(paths[index])).ToList();
+        foreach (var (index, znode) in changed.Zip(await ReadAsync(changed.ConvertAll(index => paths[index]), token)))
+        {
+            znodes[index] = znode;
+        }
+
+        await WatchCreationAsync([.. changed.Where(index => znodes[index] is null).Select(index => paths[index])], token);
+        return znodes;
+    }
+
+    /// <summary>Waits until the server has all that its leader has committed.</summary>
+    public async Task SyncAsync(CancellationToken token)
+    {
+        await SendAsync(ZooKeeperWire.Sync, [ZooKeeperWire.Text("/")], token);
+        await ReceiveAsync("/", token);
+    }
+
+    public async Task CloseSessionAsync(CancellationToken token)
+    {
+        await SendAsync(ZooKeeperWire.CloseSession, [[]], token);
+        await ReceiveAsync("the end of the session", token);
+    }
+
+    // The buffer holds no resource, and its disposal would wait for a read that has timed out.
+    public void Dispose() => stream.Dispose();
+
+    private static byte[] Watching(string path) => [.. ZooKeeperWire.Text(path), WithWatch];
+
+    // A read of a missing znode leaves no watch. One that has appeared since then is read by the next call.
+    private async Task WatchCreationAsync(IReadOnlyList<string> missing, CancellationToken token)
+    {
+        await SendAsync(ZooKeeperWire.Exists, missing.Select(Watching), token);
+        foreach (var path in missing)
+        {
+            if (await ReceiveAsync(path, token) is null)
+            {
+                _watched[path] = null;
+            }
+        }
+    }
+
+    private async Task SendAsync(int operation, IEnumerable<byte[]> contents, CancellationToken token)
+    {
+        byte[] requests = [.. contents.SelectMany(content => ZooKeeperWire.Request(++_sent, operation, content))];
+        if (requests.Length > 0)
+        {
+            await stream.WriteAsync(requests, token).AsTask().WaitAsync(answerTimeout, token);
+        }
+    }
+
+    /// <returns>The next answer; null if it says that there is no such znode.</returns>
+    private async Task<KafkaReader?> ReceiveAsync(string subject, CancellationToken token)
+    {
+        while (true)
+        {
+            var (number, zxid, error, content) = await ZooKeeperWire.ReceiveAsync(_input, token).WaitAsync(answerTimeout, token);
+            if (number == ZooKeeperWire.Notification)
+            {
+                _watched.Remove(ZooKeeperWire.ReadNotifiedPath(content));
+                continue;
+            }
+
+            if (number != ++_answered)
+            {
+                throw new IOException($"it answered request {number} in place of {_answered}");
+            }
+
+            LastZxid = Math.Max(LastZxid, zxid);
+            return error switch
+            {
+                0 => content,
+                ZooKeeperWire.NoNode => null,
+                _ => throw new IOException($"it refused {subject} with error {error}"),
+            };
+        }
+    }
+}
