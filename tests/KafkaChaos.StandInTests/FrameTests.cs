@@ -24,6 +24,12 @@ public sealed class FrameTests
         () => Frame.ReadAsync(new MemoryStream(System.Text.Encoding.ASCII.GetBytes(text)), CancellationToken.None),
         Throws.TypeOf<IOException>().With.Message.Contains($"{length} bytes was announced"));
 
+    [TestCase(0xfe, false)]
+    [TestCase(0xff, true)]
+    public void Frame_OfNearlyOneMebibyte_HasTheLimitOfTheRealPackage(byte lowestByte, bool isRefused) => Assert.That(
+        () => Frame.ReadAsync(new MemoryStream([0, 0x0f, 0xff, lowestByte, .. new byte[1 << 20]]), CancellationToken.None),
+        isRefused ? Throws.TypeOf<IOException>() : Throws.Nothing);
+
     /// <summary>A stream that gives one byte at a time.</summary>
     private sealed class Trickle(byte[] bytes) : MemoryStream(bytes)
     {

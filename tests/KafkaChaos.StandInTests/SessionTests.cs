@@ -44,18 +44,18 @@ public sealed class SessionTests
     public async Task Answers_go_to_their_requests_and_errors_are_exceptions()
     {
         var read = client.getDataAsync("/a");
-        var deleted = client.deleteAsync("/b", 3);
         using var connection = await server.AcceptAsync();
         await connection.GrantAsync(42, 4000, Password);
         var first = await connection.RequestAsync();
-        var second = await connection.RequestAsync();
         await connection.ReplyAsync(first.Xid, 5, 0, to =>
         {
             to.WriteBuffer([7]);
             FakeConnection.WriteStat(to, 9);
         });
-        await connection.ReplyAsync(second.Xid, 6, -103);
         var data = await read;
+        var deleted = client.deleteAsync("/b", 3);
+        var second = await connection.RequestAsync();
+        await connection.ReplyAsync(second.Xid, 6, -103);
         Assert.Multiple(() =>
         {
             Assert.That((first.Operation, first.Content.ReadString()), Is.EqualTo((4, "/a")));
@@ -95,6 +95,35 @@ public sealed class SessionTests
         Assert.That(await nodeWatcher.NextAsync(), Is.EqualTo("Disconnected None"));
         Assert.That(await nodeWatcher.NextAsync(), Is.EqualTo("SyncConnected None"));
         Assert.That(await nodeWatcher.NextAsync(), Is.EqualTo("SyncConnected NodeCreated /a"));
+    }
+
+    [Test]
+    public async Task Answer_WithASecondRequestInFlight_DropsTheConnection()
+    {
+        var both = Task.WhenAll(client.deleteAsync("/a"), client.deleteAsync("/b"));
+        using var connection = await server.AcceptAsync();
+        await connection.GrantAsync(42, 4000, Password);
+        var first = await connection.RequestAsync();
+        await connection.RequestAsync();
+
+        await connection.ReplyAsync(first.Xid);
+
+        Assert.That(() => both, Throws.TypeOf<KeeperException.ConnectionLossException>().With.Message.Contains("in flight"));
+    }
+
+    [Test]
+    public async Task Notifications_InABurst_DropTheConnection()
+    {
+        var asked = client.sync("/");
+        using var connection = await server.AcceptAsync();
+        await connection.GrantAsync(42, 4000, Password);
+        await connection.RequestAsync();
+
+        // The last ones may find the connection closed.
+        await Task.WhenAll(Enumerable.Range(0, 10).Select(async _ => await connection.NotifyAsync(3, "/a")))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        Assert.That(() => asked, Throws.TypeOf<KeeperException.ConnectionLossException>().With.Message.Contains("burst"));
     }
 
     [Test]

@@ -5,8 +5,8 @@ namespace org.apache.jute;
 /// <summary>A length of four bytes and as many bytes of content: what goes over the connection in both directions.</summary>
 internal static class Frame
 {
-    /// <summary>Longest frame that is taken from a server, as in the Java client (jute.maxbuffer of 3.4).</summary>
-    public const int MaxLength = 4096 * 1024;
+    /// <summary>Longest frame that is taken from a server, as in the real package.</summary>
+    public const int MaxLength = (1024 * 1024) - 2;
 
     /// <summary>The content of the next frame. Throws <see cref="IOException"/> where the stream ends or the length is absurd.</summary>
     public static async Task<JuteReader> ReadAsync(Stream stream, CancellationToken cancellationToken)

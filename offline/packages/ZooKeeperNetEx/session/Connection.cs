@@ -6,8 +6,14 @@ using org.apache.zookeeper.proto;
 namespace org.apache.zookeeper.session;
 
 /// <summary>One TCP connection to one server, after its handshake: sends requests, hands their answers back in order, pings.</summary>
+/// <remarks>
+/// On Linux, the real package often drops its connection when messages arrive close together. This one always does, so
+/// that tests notice code which would suffer from it.
+/// </remarks>
 internal sealed class Connection : IDisposable
 {
+    private const int BurstMs = 100;
+
     private static readonly TimeSpan LongestPingInterval = TimeSpan.FromSeconds(10);
 
     private readonly Socket socket;
@@ -16,6 +22,7 @@ internal sealed class Connection : IDisposable
     private readonly Queue<Request> unanswered = new();
     private readonly Lock gate = new();
     private long lastSent = Environment.TickCount64;
+    private long? lastNotified;
 
     private Connection(Server server, Socket socket, NetworkStream stream, ConnectResponse session)
     {
@@ -36,7 +43,7 @@ internal sealed class Connection : IDisposable
     private TimeSpan PingInterval => TimeSpan.FromMilliseconds(Math.Min(Session.TimeoutMs / 3.0, LongestPingInterval.TotalMilliseconds));
 
     /// <summary>Connects and shakes hands. Throws <see cref="SocketException"/>, <see cref="IOException"/> or <see cref="TimeoutException"/>.</summary>
-    public static async Task<Connection> OpenAsync(Server server, ConnectRequest request, TimeSpan timeout, CancellationToken cancellationToken)
+    public static async Task<Connection> OpenAsync(Server server, ConnectRequest request, TimeSpan timeout, Action reached, CancellationToken cancellationToken)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         deadline.CancelAfter(timeout);
@@ -44,6 +51,7 @@ internal sealed class Connection : IDisposable
         try
         {
             await socket.ConnectAsync(server.Host, server.Port, deadline.Token);
+            reached();
             var stream = new NetworkStream(socket, ownsSocket: true);
             await stream.WriteAsync(request.ToFrame(), deadline.Token);
             var response = ConnectResponse.Read(await Frame.ReadAsync(stream, deadline.Token));
@@ -132,6 +140,7 @@ internal sealed class Connection : IDisposable
                 return;
             case Xid.Notification:
                 notified(Notification.Read(content));
+                DropInABurst();
                 return;
             case Xid.SetWatches when header.Error != 0:
                 throw new IOException($"the server refused to set the watches again (error {header.Error})");
@@ -147,6 +156,12 @@ internal sealed class Connection : IDisposable
                 throw new IOException($"the server answered request {header.Xid}, expected was {request?.Xid.ToString() ?? "none"}");
             }
 
+            // It does no harm to lose the connection of a session that is being closed.
+            if (unanswered.Count(sent => sent.Operation != OpCode.CloseSession) > 1)
+            {
+                throw new IOException("dropped as ZooKeeperNetEx would, because several requests were in flight");
+            }
+
             unanswered.Dequeue();
         }
 
@@ -156,6 +171,16 @@ internal sealed class Connection : IDisposable
         }
 
         request.Complete(header.Error, content);
+    }
+
+    private void DropInABurst()
+    {
+        if (Environment.TickCount64 - lastNotified < BurstMs)
+        {
+            throw new IOException("dropped as ZooKeeperNetEx would, because notifications came in a burst");
+        }
+
+        lastNotified = Environment.TickCount64;
     }
 
     private async Task WriteAsync(CancellationToken cancellationToken)

@@ -23,11 +23,14 @@ internal sealed class Request
         writer.WriteInt((int)operation);
         content(writer);
         frame = writer.ToFrame();
+        Operation = operation;
         this.path = path;
         this.replied = replied;
     }
 
     public Task<JuteReader> Reply => reply.Task;
+
+    public OpCode Operation { get; }
 
     public int Xid { get; private set; }
 

@@ -28,7 +28,6 @@ internal sealed class Session
     private Connection? connection;
     private long lastZxid;
     private int xid;
-    private bool everConnected;
     private Task? closed;
     private string lastFailure = "no connection yet";
 
@@ -137,7 +136,7 @@ internal sealed class Session
 
     private async Task ConnectAndServeAsync()
     {
-        if (everConnected)
+        if (ring.HasReachedOne)
         {
             // So that the clients of a lost server do not all arrive at the next one at once.
             await Task.Delay(Random.Shared.Next(1000), closing.Token);
@@ -147,7 +146,7 @@ internal sealed class Session
         try
         {
             var request = new ConnectRequest(lastZxid, requestedTimeoutMs, granted.SessionId, granted.Password);
-            using var opened = await Connection.OpenAsync(server, request, Timeout / ring.Count, stopping.Token);
+            using var opened = await Connection.OpenAsync(server, request, Timeout / ring.Count, ring.Reached, stopping.Token);
             if (opened.Session.Expired)
             {
                 Expire(server);
@@ -169,7 +168,6 @@ internal sealed class Session
         ring.Connected();
         lock (gate)
         {
-            everConnected = true;
             granted = opened.Session;
             state = ZooKeeper.States.CONNECTED;
             events.SessionChanged(KeeperState.SyncConnected, watches.Everybody());
