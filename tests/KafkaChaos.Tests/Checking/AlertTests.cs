@@ -43,6 +43,25 @@ public sealed class AlertTests
     }
 
     [Test]
+    public void QuorumAlert_OneSessionLosesItsConnection_IsMissedOnlyIfNoOtherWrites([Values] bool anotherWrites)
+    {
+        var story = new Story();
+        story.Add(new AlertsEvaluated([new("NoQuorum", "absent(quorum_size)", S(0))], S(5), S(51), S(2)) { At = S(52) });
+        story.Change<QuorumWrite>(
+            write => write.Invoked > S(21) && write.Invoked < S(39),
+            write => write with { Outcome = Outcome.Unknown, Version = null, Error = "CONNECTIONLOSS" });
+        for (var number = 0; anotherWrites && number < 20; number++)
+        {
+            var at = S(21 + number);
+            story.Add(new QuorumWrite(number, at, Outcome.Ok, number + 1, null) { At = at, Session = "zookeeper-a-1" });
+        }
+
+        var alerts = story.Judge().Findings.SelectMany(finding => finding.Alerts ?? []);
+
+        Assert.That(alerts.Count(alert => alert.Fate == AlertFate.Silent), Is.EqualTo(anotherWrites ? 0 : 1));
+    }
+
+    [Test]
     public void WhatFiresBeforeTheFirstFaultHasNoReason()
     {
         var alerts = Watched(Raised("NodeDown", 12, 12, null)).Judge().Findings.SelectMany(finding => finding.Alerts ?? []);

@@ -58,7 +58,12 @@ internal static partial class AlertTruths
 
     private static TimeSpan OfQuorum(Trial trial, TimeSpan from, TimeSpan to)
     {
-        var writes = trial.History.Of<QuorumWrite>().Where(write => write is { Outcome: Outcome.Ok, Session: null } && write.At >= from && write.At <= to).Select(write => write.At).ToList();
+        // A write through any session proves a quorum. A session that loses its connection alone shows no outage.
+        var writes = trial.History.Of<QuorumWrite>()
+            .Where(write => write.Outcome == Outcome.Ok && write.At >= from && write.At <= to)
+            .Select(write => write.At)
+            .Order()
+            .ToList();
         return writes.Prepend(from).Zip(writes.Append(to), (one, next) => next - one).Max();
     }
 
