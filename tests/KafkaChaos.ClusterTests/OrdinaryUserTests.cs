@@ -34,7 +34,20 @@ public sealed class OrdinaryUserTests : ClusterTest
     public async Task HisRunPassesAndLeavesNothing()
     {
         var scenario = Scenario(EveryRight);
-        await PassesAsync(() => ToolProcess.RunWithinAsync(As, "run", scenario, "--runs", Runs));
+
+        // Docker lists the newest image first. Like a client's, this one has no shell.
+        var withoutShell = $"kafkachaos/client:{Guid.NewGuid():N}";
+        var emptyArchive = new string('\0', 1024);
+        await Command.DockerAsync(emptyArchive, "import", "-", withoutShell);
+        try
+        {
+            await PassesAsync(() => ToolProcess.RunWithinAsync(As, "run", scenario, "--runs", Runs));
+        }
+        finally
+        {
+            await Command.DockerAsync("", "image", "rm", withoutShell);
+        }
+
         await NothingIsLeftAsync(ScenarioTests.RunOf(RunFolder));
     }
 

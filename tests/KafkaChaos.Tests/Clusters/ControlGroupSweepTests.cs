@@ -14,9 +14,18 @@ public sealed class ControlGroupSweepTests
     [TestCase("127.0.0.1:5000/zookeeper:3.9.4", true)]
     [TestCase("registry:5000/exhibitor-zookeeper:3.9.4", false)]
     [TestCase("zookeeper:5000/busybox:1", false)]
+    [TestCase("kafkachaos/kafkajs:2.2.4", false)]
+    [TestCase("kafkachaos/kafka-python:2.0.2", false)]
+    [TestCase("kafkachaos/prometheus:bookworm", false)]
     [TestCase("alpine:3", false)]
     [TestCase("<none>:<none>", false)]
-    public void AnImageThatRunsUseIsKnownInWhateverRegistryItIs(string reference, bool known) => Assert.That(ControlGroupSweep.IsOfRuns(reference), Is.EqualTo(known));
+    public void AnImageThatRunsUseIsKnownInWhateverRegistryItIs(string reference, bool known) =>
+        Assert.That(EngineShell.Candidates([reference], null).Any(), Is.EqualTo(known));
+
+    [Test]
+    public void Candidates_AmongNewerImages_BeginWithOurOwnAndTheRuns() => Assert.That(
+        EngineShell.Candidates(["vendor/zookeeper:3", "kafkachaos/agent:old", AgentImage.Name], "sha256:team"),
+        Is.EqualTo([AgentImage.Name, "kafkachaos/agent:old", "sha256:team", "vendor/zookeeper:3"]));
 
     [Test]
     public void ASliceIsStoppedBySystemdAndNotTakenFromIt()

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using Docker.DotNet;
 using Docker.DotNet.Models;
@@ -43,6 +44,12 @@ public sealed class DockerEngine : IDisposable
 
     /// <summary>Whether its machine is there.</summary>
     internal HostPresence Presence { get; } = new();
+
+    /// <summary>Its own ids of the images that were copied to it, by what the engine of their origin calls them.</summary>
+    internal ConcurrentDictionary<string, string> CopiedImages { get; } = new();
+
+    /// <summary>For each run that is being removed, an image that its nodes ran here.</summary>
+    internal ConcurrentDictionary<string, string> NodeImageOfRun { get; } = new();
 
     private static (string Name, string Kernel) Machine { get; } = (Read("hostname"), Read("osrelease"));
 

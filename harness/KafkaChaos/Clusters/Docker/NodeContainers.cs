@@ -44,7 +44,7 @@ internal static class NodeContainers
             .WithCommand()
             .WithEnvironment(image.Environment)
             // Testcontainers puts the mirror's name before every name without a host, and so before that of an image built here.
-            .WithCreateParameterModifier(parameters => parameters.Image = image.RunsAs)
+            .WithCreateParameterModifier(parameters => parameters.Image = engine.CopiedImages.GetValueOrDefault(image.RunsAs, image.RunsAs))
             // A team's health check would probe its own ports and files, also in a frozen container.
             .WithCreateParameterModifier(parameters => parameters.Healthcheck = new() { Test = ["NONE"] })
             .WithCleanUp(false)

@@ -47,6 +47,7 @@ public sealed class Cleaner(DockerEngine engine)
         var others = OtherHosts.RemoveAsync(mark?.Others ?? [], run, ownerDied, token);
         var (empty, enough) = (0, !ownerDied ? 1 : engine.IsElsewhere ? EmptyLooksElsewhere : EmptyLooksAfterADeath);
         var traces = 0;
+        string? obstacle = null;
         try
         {
             await Wait.UntilAsync($"everything of run {run} to be gone", Deadline, async cancelled =>
@@ -57,7 +58,7 @@ public sealed class Cleaner(DockerEngine engine)
                 await RemoveAllAsync(things.Where(thing => thing.Kind == Kind.Process), cancelled);
                 await RemoveAllAsync(things.Where(thing => thing.Kind == Kind.Container), cancelled);
                 await RemoveAllAsync(things.Where(thing => thing.Kind == Kind.Other), cancelled);
-                await ControlGroupSweep.RemoveAsync(engine, run, cancelled);
+                obstacle = await ControlGroupSweep.RemoveAsync(engine, run, cancelled);
                 var there = await LeftoversAsync(run, shared: false, cancelled);
                 empty = there.Count == 0 ? empty + 1 : 0;
                 traces = there.Count > 0 && there.Count == DiskTraces.Of(run).Count ? traces + 1 : 0;
@@ -76,7 +77,13 @@ public sealed class Cleaner(DockerEngine engine)
             await mark.RemoveAsync(engine, token);
         }
 
-        return [.. left, .. await LeftoversAsync(run, token)];
+        List<string> own = [.. await LeftoversAsync(run, token)];
+        if (obstacle is not null && own.Count > 0)
+        {
+            own[0] += $" (the cleanup's container didn't run, because {obstacle})";
+        }
+
+        return [.. left, .. own];
     }
 
     // A manager of the swarm can do it once no engine has a container there, and a worker forgets it then.
@@ -131,6 +138,11 @@ public sealed class Cleaner(DockerEngine engine)
             ["label"] = new Dictionary<string, bool> { [run is null ? RunIdentity.RunLabel : $"{RunIdentity.RunLabel}={run}"] = true },
         };
         var containers = await engine.Client.Containers.ListContainersAsync(new ContainersListParameters { All = true, Filters = filter }, token);
+        if (run is not null && containers.FirstOrDefault(container => container.Labels.ContainsKey(RunIdentity.NodeLabel)) is { } node)
+        {
+            engine.NodeImageOfRun[run] = node.ImageID;
+        }
+
         var networks = await engine.Client.Networks.ListNetworksAsync(new NetworksListParameters { Filters = filter }, token);
         var volumes = await engine.Client.Volumes.ListAsync(new VolumesListParameters { Filters = filter }, token);
         return

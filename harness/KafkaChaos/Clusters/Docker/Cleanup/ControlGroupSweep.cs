@@ -1,17 +1,13 @@
 using System.Diagnostics;
-using System.Text.RegularExpressions;
 using Docker.DotNet.Models;
 
 namespace KafkaChaos.Clusters;
 
 /// <summary>Thaws a run's control groups, and removes them when they are empty. They belong to root: others do it in a container, where whoever may use the engine is root.</summary>
-internal static partial class ControlGroupSweep
+internal static class ControlGroupSweep
 {
     // In the place of the first process, which is systemd: there its command and its socket are.
     private static readonly string[] BesideSystemd = ["nsenter", "-t", "1", "-m"];
-
-    /// <summary>Whether an image is one that runs use, from whatever registry: it has the few programs that are needed.</summary>
-    internal static bool IsOfRuns(string reference) => OfRuns().IsMatch(reference);
 
     // Control groups of another machine are found there, innermost first, by a shell: some images have nothing else.
     private static string EachGroup(string run, string act) => $$"""
@@ -21,12 +17,20 @@ internal static partial class ControlGroupSweep
         """;
 
     /// <summary>What another machine's kernel still holds of a run: kind and name of each.</summary>
-    public static async Task<IReadOnlyList<string>> TracesAsync(DockerEngine engine, string run, CancellationToken token) =>
-        [.. (await InContainerAsync(engine, run, EachGroup(run, "echo \"control group $group\"") + $$"""
+    public static async Task<IReadOnlyList<string>> TracesAsync(DockerEngine engine, string run, CancellationToken token)
+    {
+        var script = EachGroup(run, "echo \"control group $group\"") + $$"""
             for file in /sys/block/loop*/loop/backing_file; do
               [ -e "$file" ] && read -r name <"$file" && case $name in */kafkachaos-{{run}}-*) echo "loop device $name";; esac
             done
-            """, token)).Split('\n', StringSplitOptions.RemoveEmptyEntries)];
+            """;
+        var (output, failure) = await EngineShell.RunAsync(engine, run, script, token);
+
+        // A host on which no node ran may have no image yet.
+        return failure is not null && engine.NodeImageOfRun.ContainsKey(run)
+            ? ["control groups that could not be listed"]
+            : output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    }
 
     /// <summary>Thaws processes and releases disks. To be done before the engine is asked for any container: it hangs on these.</summary>
     public static async Task ThawAsync(DockerEngine engine, string run, CancellationToken token)
@@ -35,7 +39,7 @@ internal static partial class ControlGroupSweep
             echo "$group"; [ -e "$group/freezer.state" ] && echo THAWED >"$group/freezer.state"; [ -e "$group/cgroup.freeze" ] && echo 0 >"$group/cgroup.freeze"
             """;
         var groups = engine.IsElsewhere
-            ? (await InContainerAsync(engine, run, EachGroup(run, Thaw), token)).Split('\n')
+            ? (await EngineShell.RunAsync(engine, run, EachGroup(run, Thaw), token)).Output.Split('\n')
             : ControlGroups.Of(run);
         if (!engine.IsElsewhere && ControlGroups.Frozen(run) is { Count: > 0 } frozen)
         {
@@ -49,16 +53,18 @@ internal static partial class ControlGroupSweep
     }
 
     /// <summary>What is still in use stays, which the next look finds.</summary>
-    public static async Task RemoveAsync(DockerEngine engine, string run, CancellationToken token)
+    /// <returns>Why it could not be tried; null if it was, or if nothing is there.</returns>
+    public static async Task<string?> RemoveAsync(DockerEngine engine, string run, CancellationToken token)
     {
         if (engine.IsElsewhere)
         {
-            await InContainerAsync(engine, run, Stop(run, engine.SystemdDriver) + EachGroup(run, "rmdir \"$group\""), token);
+            var script = Stop(run, engine.SystemdDriver) + EachGroup(run, "rmdir \"$group\"");
+            return (await EngineShell.RunAsync(engine, run, script, token)).Failure;
         }
-        else if (Removable(run) is { Count: > 0 } groups)
-        {
-            await RunAsync(engine, run, Removal(run, groups, engine.SystemdDriver), token);
-        }
+
+        return Removable(run) is { Count: > 0 } groups
+            ? await RunAsync(engine, run, Removal(run, groups, engine.SystemdDriver), token)
+            : null;
     }
 
     /// <summary>systemd keeps a slice whose control group somebody else removes, and makes the group again later: it has to remove it itself. In version 1 it knows only some of the hierarchies.</summary>
@@ -71,48 +77,17 @@ internal static partial class ControlGroupSweep
 
     private static string Stop(string run, bool systemd) => systemd ? $"systemctl stop {ControlGroups.SliceOf(run)}; " : "";
 
-    private static async Task RunAsync(DockerEngine engine, string run, string script, CancellationToken token)
+    private static async Task<string?> RunAsync(DockerEngine engine, string run, string script, CancellationToken token)
     {
         if (!Environment.IsPrivilegedProcess || ToolImage.IsThis)
         {
-            await InContainerAsync(engine, run, script, token);
-            return;
+            return (await EngineShell.RunAsync(engine, run, script, token)).Failure;
         }
 
         using var shell = Process.Start(new ProcessStartInfo("sh", ["-c", script]) { RedirectStandardError = true })!;
         await shell.StandardError.ReadToEndAsync(token);
         await shell.WaitForExitAsync(token);
-    }
-
-    /// <summary>Runs a script where the engine is, in a container of an image that is there.</summary>
-    /// <returns>What it printed; empty where there is no such image.</returns>
-    internal static Task<string> InContainerAsync(DockerEngine engine, string run, string script, CancellationToken token) =>
-        InContainerAsync(engine, IsOfRuns, image => Parameters(image, run, script, engine.SystemdDriver), token);
-
-    /// <summary>Runs a container to its end, of the first image that fits.</summary>
-    /// <returns>What it printed; empty where there is no such image.</returns>
-    internal static async Task<string> InContainerAsync(
-        DockerEngine engine, Func<string, bool> fits, Func<string, CreateContainerParameters> parameters, CancellationToken token)
-    {
-        var images = await engine.Client.Images.ListImagesAsync(new ImagesListParameters(), token);
-        if (images.SelectMany(one => one.RepoTags ?? []).FirstOrDefault(fits) is not { } image)
-        {
-            return "";
-        }
-
-        // Not to be cancelled half way: the engine would make it all the same, and nobody would remove it.
-        var made = await engine.Client.Containers.CreateContainerAsync(parameters(image), CancellationToken.None);
-        try
-        {
-            await engine.Client.Containers.StartContainerAsync(made.ID, new ContainerStartParameters(), CancellationToken.None);
-            await engine.Client.Containers.WaitContainerAsync(made.ID, token);
-            using var log = await engine.Client.Containers.GetContainerLogsAsync(made.ID, new ContainerLogsParameters { ShowStdout = true }, token);
-            return (await log.ReadOutputToEndAsync(token)).stdout;
-        }
-        finally
-        {
-            await engine.RemoveAsync(made.ID);
-        }
+        return null;
     }
 
     internal static CreateContainerParameters Parameters(string image, string run, string script, bool systemd) => new()
@@ -133,7 +108,4 @@ internal static partial class ControlGroupSweep
             SecurityOpt = ["no-new-privileges", "label=disable", .. systemd ? new[] { "apparmor=unconfined" } : []],
         },
     };
-
-    [GeneratedRegex("(^|/)(kafkachaos/[^/]+|zookeeper|apache/kafka):[^/]+$")]
-    private static partial Regex OfRuns();
 }

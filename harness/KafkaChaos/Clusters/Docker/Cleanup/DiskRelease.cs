@@ -13,7 +13,10 @@ internal static class DiskRelease
     {
         // The run may be of another version of KafkaChaos, and this version's image may never have been built.
         var image = (await engine.InspectAsync($"kafkachaos-{run}-agent", token))?.Config?.Image ?? AgentImage.Name;
-        await ControlGroupSweep.InContainerAsync(engine, reference => reference == image, Parameters, token);
+        if (await ImageSource.IsHereAsync(engine, image, token))
+        {
+            await EngineShell.RunContainerAsync(engine, Parameters(image), token);
+        }
 
         Docker.DotNet.Models.CreateContainerParameters Parameters(string found)
         {

@@ -30,7 +30,7 @@ internal static class HostFacts
     /// <summary>Memory and disk of a host against the need of its nodes.</summary>
     public static async Task<IReadOnlyList<MachineFact>> SpaceAsync(RunHost host, Topology topology, CancellationToken token)
     {
-        var (need, said) = (ResourceNeed.Of(host.Part(topology)), await ControlGroupSweep.InContainerAsync(host.Engine, RunIdentity.New().Id, Look, token));
+        var (need, said) = (ResourceNeed.Of(host.Part(topology)), (await EngineShell.RunAsync(host.Engine, RunIdentity.New().Id, Look, token)).Output);
         return [Of(host, SpaceFacts.Memory(MemoryInfo.Available(said), need.Memory)), .. SpaceFacts.Disks([new("containers", host.Engine.Info.DockerRootDir, "", FreeOf(said), need.EngineDisk)]).Select(fact => Of(host, fact))];
     }
 

@@ -17,7 +17,7 @@ public sealed record NodeImage(string Reference, string Software, IReadOnlyList<
     /// <summary>The version that it contains, such as <c>3.9.4</c>; null for an image that a caller describes.</summary>
     internal string? Version { get; private init; }
 
-    /// <summary>The engine's id of a team's image. Unlike a digest, it stays valid when the image is copied to a host.</summary>
+    /// <summary>The id of a team's image in this machine's engine. Another host may know its copy by another id.</summary>
     internal string? Id { get; init; }
 
     /// <summary>What the engine is told to run.</summary>
