@@ -27,6 +27,32 @@ public sealed class HostsTests : ClusterTest
     }
 
     [Test]
+    public async Task TeamImage_OnHostsWithDifferentImageStores_IsCopiedOnceAndRuns([Values] bool isNewerHere)
+    {
+        const string Image = "team/zookeeper:7";
+        const string Steps = """
+            steps:
+              - { after: 1s, as: slow, slow-disk: { zone: [a, b] } }
+              - { after: 3s, release-disk: { same-as: slow } }
+            """;
+        await using var east = await (isNewerHere ? OwnEngine.StartNewerAsync() : OwnEngine.StartAsync());
+        await using var west = await (isNewerHere ? OwnEngine.StartAsync("west") : OwnEngine.StartNewerAsync("west"));
+        var scenario = await ConnectAsync(east, west, Topologies.ZooKeeperOnly + Steps);
+        var names = await Command.DockerAsync("", "--host", east.Address, "images", "--format", "{{.Repository}}:{{.Tag}}");
+        var stock = names.Split('\n').Single(name => name.Contains("zookeeper", StringComparison.Ordinal));
+        await Command.DockerAsync("", "--host", east.Address, "tag", stock, Image);
+        var text = await File.ReadAllTextAsync(scenario);
+        await File.WriteAllTextAsync(scenario, text.Replace("3.9.4,", $"3.9.4, image: '{Image}',", StringComparison.Ordinal));
+
+        await PassesAsync(() => RunAsync(east, "run", scenario, "--runs", Runs));
+        Directory.Delete(RunFolder, recursive: true);
+        var again = await PassesAsync(() => RunAsync(east, "run", scenario, "--runs", Runs));
+
+        Assert.That(again, Does.Contain(Image).And.Not.Contain("copying"));
+        await NothingIsLeftAsync(east, west);
+    }
+
+    [Test]
     public async Task AHostThatLosesItsPowerTakesItsEngineWithIt()
     {
         await using var east = await OwnEngine.StartAsync();

@@ -22,11 +22,11 @@ internal sealed class OwnEngine : IAsyncDisposable
 
     private readonly string? _machine;
 
-    private readonly string[] _options;
+    private readonly string[] _dockerd;
 
-    private OwnEngine(DirectoryInfo folder, string? machine, string[] options)
+    private OwnEngine(DirectoryInfo folder, string? machine, string[] dockerd)
     {
-        (_folder, _machine, _options) = (folder, machine, options);
+        (_folder, _machine, _dockerd) = (folder, machine, dockerd);
         _holder = Process.Start("unshare", machine is null ? ["--net", "sleep", "infinity"] : ["--net", "--uts", "sh", "-c", "hostname \"$0\"; exec sleep infinity", machine])!;
         _process = Launch();
     }
@@ -42,9 +42,16 @@ internal sealed class OwnEngine : IAsyncDisposable
     /// <param name="machine">A name for the machine that it seems to run on; null where that is this one.</param>
     /// <param name="options">More options of dockerd.</param>
     /// <exception cref="WaitException">It does not answer.</exception>
-    public static async Task<OwnEngine> StartAsync(string? machine = null, params string[] options)
+    public static Task<OwnEngine> StartAsync(string? machine = null, params string[] options) =>
+        LaunchAsync(machine, ["dockerd", .. options]);
+
+    /// <summary>The same with <see cref="NewerDocker"/>.</summary>
+    public static async Task<OwnEngine> StartNewerAsync(string? machine = null, params string[] options) =>
+        await LaunchAsync(machine, [.. await NewerDocker.CommandAsync(), .. options]);
+
+    private static async Task<OwnEngine> LaunchAsync(string? machine, string[] dockerd)
     {
-        var engine = new OwnEngine(Directory.CreateTempSubdirectory("kafkachaos-engine-"), machine, options);
+        var engine = new OwnEngine(Directory.CreateTempSubdirectory("kafkachaos-engine-"), machine, dockerd);
         await engine.AnswersAsync();
         return engine;
     }
@@ -139,8 +146,7 @@ internal sealed class OwnEngine : IAsyncDisposable
         return Process.Start(new ProcessStartInfo("sh",
         [
             "-c", $"exec \"$@\" >>{folder}/log 2>&1", "sh",
-            "sh", .. Namespaces.Once(Holder, "net"), .. Inside, "dockerd", "--host", Address, "--data-root", $"{folder}/data", "--exec-root", $"{folder}/exec", "--pidfile", $"{folder}/pid", "--bridge", "none",
-            .. _options,
+            "sh", .. Namespaces.Once(Holder, "net"), .. Inside, .. _dockerd, "--host", Address, "--data-root", $"{folder}/data", "--exec-root", $"{folder}/exec", "--pidfile", $"{folder}/pid", "--bridge", "none",
         ]))!;
     }
 

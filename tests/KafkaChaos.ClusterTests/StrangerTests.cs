@@ -15,13 +15,31 @@ internal sealed class StrangerTests : ClusterTest
 
     // The launcher builds the whole solution for any filter. These tests use the package or the images.
     private static readonly string[] Tests =
-        ["Packages", "MigrationZnodes", "QuorumProbe", "LaunchTests", "Producer_ZoneLosesPower"];
+        ["Packages", "MigrationZnodes", "QuorumProbe", "ZnodePoll", "ZooKeeperSession", "LaunchTests", "Producer_ZoneLosesPower"];
+
+    private static readonly string[] Mirror = ["--registry-mirror", $"http://{Hub}"];
+
+    [SetUp]
+    public void RequireRoot() =>
+        Assume.That(Environment.IsPrivilegedProcess, "only root can start an engine and become somebody else");
 
     [Test]
     public async Task RunAndTest_InAFreshCloneOfAnOrdinaryUser_Pass()
     {
-        Assume.That(Environment.IsPrivilegedProcess, "only root can start an engine and become somebody else");
-        await using var engine = await OwnEngine.StartAsync(null, "--registry-mirror", $"http://{Hub}");
+        await using var engine = await OwnEngine.StartAsync(null, Mirror);
+        await TypeTheReadmeAsync(engine, wholeTier: OnlyWithAllAttribute.IsAll);
+    }
+
+    [Test, OnlyWithAll]
+    public async Task RunAndTest_OnANewerDockerWithTheContainerdStore_Pass()
+    {
+        await using var engine = await OwnEngine.StartNewerAsync(null, Mirror);
+        Assert.That(await Command.DockerAsync("", "--host", engine.Address, "info"), Does.Contain("io.containerd.snapshotter"));
+        await TypeTheReadmeAsync(engine, wholeTier: false);
+    }
+
+    private async Task TypeTheReadmeAsync(OwnEngine engine, bool wholeTier)
+    {
         await using var registry = await LoopbackRegistry.StartAsync();
         var socket = new Uri(engine.Address);
         using var user = await OrdinaryUser.OfAsync(socket, Runs);
@@ -37,7 +55,7 @@ internal sealed class StrangerTests : ClusterTest
         Assert.That(await SucceedsAsync(stranger, "./kafkachaos run"), Does.Contain("PASSED").And.Not.Contain("no agent"));
         await SucceedsAsync(stranger, "./kafkachaos run lose-power-of-one-of-two-sites");
         var filter = string.Join('|', Tests.Select(name => $"FullyQualifiedName~{name}"));
-        var options = OnlyWithAllAttribute.IsAll ? "" : $"--filter '{filter}'";
+        var options = wholeTier ? "" : $"--filter '{filter}'";
         await SucceedsAsync(stranger, $"./kafkachaos test {options}");
 
         var client = Path.Combine(stranger.Clone, "tests/KafkaChaos.Tests/bin/Release/net10.0/ZooKeeperNetEx.dll");
