@@ -17,6 +17,8 @@ internal sealed class Addresses(FreezerHierarchy hierarchy)
 
         string[] incoming =
         [
+            // A node reaches its own new address from its first one, as a controller does with its own broker.
+            "-i lo -j RETURN",
             .. move.Spared.Select(address => $"-s {address} -j RETURN"),
             $"-d {move.From} -j DROP",
         ];

@@ -10,7 +10,7 @@ public static class ResultConsole
 {
     // What weighs most is told in full; more than so many others would hide it, and so would more than fits on a screen.
     private const int MostOthers = 4;
-    private const int MostLines = 28;
+    private const int MostLines = 24;
     private const int MostFaults = 6;
 
     // Its head, what passed, where the report is, and the blank lines between them.

@@ -16,7 +16,7 @@ public sealed class CauseTests
     {
         var lost = Losing(SiteWithoutPower()).Find("lost");
         Assert.That(lost.Statement, Is.EqualTo("1 of 222 acknowledged records were lost. None may be."));
-        Assert.That(lost.Cause, Is.EqualTo("Both copies of every partition were in site east, which lost power at 30 s."));
+        Assert.That(lost.Cause, Is.EqualTo("Both copies of every partition were in site east, which lost power at 30 s (step 1)."));
         Assert.That(lost.Remedy, Is.EqualTo("Move one broker from zone b to zone c."));
         Assert.That(lost.Measured, Is.EqualTo(new Measure(1, Comparison.AtMost, 0, "records")));
         Assert.That(lost.Partitions, Is.EqualTo((string[])["orders/1"]));
@@ -44,7 +44,8 @@ public sealed class CauseTests
         var story = new Story();
         story.Scenario = story.Scenario with { Load = new Load(new ProducerLoad(6, Acks.Leader, false, 100)) };
         var lost = Losing(story, sequence: 19).Find("lost");
-        Assert.That(lost.Cause, Is.EqualTo("With acks=1, only the leader has to have a record. kafka-c-1 took over orders/1 at 26.9 s without it."));
+        Assert.That(lost.Cause, Is.EqualTo("With acks=1, only the leader has to have a record. "
+            + "kafka-c-1 took over orders/1 at 26.9 s (after the kill of zookeeper-b-1, kafka-b-1) without it."));
         Assert.That(lost.Remedy, Is.EqualTo("Use acks=all."));
     }
 
@@ -64,7 +65,8 @@ public sealed class CauseTests
     public void ALossThatNothingExplainsHasNoCauseAndNoAdvice()
     {
         var lost = Losing(new Story()).Find("lost");
-        Assert.That((lost.Verdict, lost.Cause, lost.Remedy), Is.EqualTo((Verdict.Failed, (string?)null, (string?)null)));
+        Assert.That((lost.Verdict, lost.Remedy), Is.EqualTo((Verdict.Failed, (string?)null)));
+        Assert.That(lost.Cause, Is.EqualTo("Unexplained: 1 of 1 record. No fault was seen to take every copy."));
     }
 
     [Test]
@@ -74,7 +76,8 @@ public sealed class CauseTests
         story.Scenario = story.Scenario with { Expect = story.Scenario.Expect with { UnavailableAtMost = S(5) } };
         var pause = story.Find("availability");
         Assert.That(pause.Verdict, Is.EqualTo(Verdict.Failed));
-        Assert.That(pause.Cause, Does.StartWith("With this cluster's settings, it may take ").And.Contain("session 10 s").And.EndsWith("The scenario allows 5 s."));
+        Assert.That(pause.Cause, Does.Contain("kafka-b-1 was down (kill at 20 s)"));
+        Assert.That(pause.Cause, Does.Contain("With this cluster's settings, it may take ").And.Contain("session 10 s").And.EndsWith("The scenario allows 5 s."));
         Assert.That(pause.Remedy, Does.Contain("expect.producer.unavailable-at-most"));
     }
 
@@ -86,7 +89,8 @@ public sealed class CauseTests
         Assert.That(story.Find("quorum-windows").Cause, Does.Not.Contain("full disk"), "its process ended");
         story.Remove<NodeProcess>();
         Assert.That((story.Find("quorum-windows").Cause, story.Find("quorum-windows").Remedy), Is.EqualTo(
-            ("zookeeper-b-1 has a full disk, but still votes. Who is elected by its vote waits for it in vain.", "Free that disk, or stop zookeeper-b-1.")));
+            ("zookeeper-b-1 could not write (full disk at 20 s), but still voted. Who is elected by its vote waits for it in vain.",
+                "Free that disk, or stop zookeeper-b-1.")));
     }
 
     [Test]

@@ -54,7 +54,9 @@ public sealed class ClientLimitTests
         var finding = Limited(Waiting(Java, until: 33), new(S(seconds), null, null)).Find("availability");
 
         Assert.That((finding.Verdict, finding.Measured!.Limit), Is.EqualTo((verdict, (double)seconds)));
-        Assert.That($"{finding.Statement} {finding.Cause}", Does.Contain("failover took 7.4 s of that, and the client waited 6.1 s more"));
+        Assert.That($"{finding.Statement} {finding.Cause}", Does.Contain(verdict == Verdict.Passed
+            ? "failover took 7.4 s of that, and the client waited 6.1 s more"
+            : "This explains 7.4 s of the 13.5 s. Unexplained: 6.1 s"));
     }
 
     [Test]

@@ -89,7 +89,7 @@ public sealed class ConsumedTests
         Assert.That(story.OnlyObjects("undelivered", Verdict.Inconclusive).Figures, Has.One.EqualTo(new Figure("not reached", 1, "records")));
 
         story.Remove<ConsumedRecord>(one => one.Partition == 2);
-        Assert.That(story.OnlyObjects("undelivered", Verdict.Inconclusive).Figures, Has.One.EqualTo(new Figure("not reached", 75, "records")));
+        Assert.That(story.IsInconclusiveBy("undelivered").Figures, Has.One.EqualTo(new Figure("not reached", 75, "records")));
     }
 
     [TestCase(9.9, 74)]
@@ -148,7 +148,7 @@ public sealed class ConsumedTests
         story.Scenario = story.Scenario with { Load = story.Scenario.Load! with { Consumers = [story.Scenario.Load.Consumers[0] with { Group = group }] } };
         story.Change<AssignmentChanged>(_ => true, one => one with { Partitions = [.. one.Partitions.Where(partition => partition.Partition != 2)] });
         story.Remove<ConsumedRecord>(one => one.Partition == 2);
-        var finding = story.OnlyObjects("undelivered", Verdict.Inconclusive);
+        var finding = story.IsInconclusiveBy("undelivered");
         Assert.That(finding.Figures, Has.One.EqualTo(new Figure("not reached", 74, "records")));
         Assert.That(finding.Evidence[0].Text, Does.StartWith("orders/2 offset 0, producer-1 #0, was never handed to"));
 

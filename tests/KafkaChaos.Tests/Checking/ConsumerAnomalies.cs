@@ -27,7 +27,7 @@ internal static class ConsumerAnomalies
             var from = Anomaly.Some(story.Consume().Of<ConsumedRecord>(), random);
             story.Remove<ConsumedRecord>(one => one.Partition == from.Partition && one.Offset >= from.Offset);
             return Named(from);
-        }),
+        }) { Follows = ["consumer-delay"] },
         new("poll-skip", Verdict.Failed, (story, random) => Named(Missed(story.Consume(), random))),
         new("backward-read", Verdict.Failed, (story, random) =>
         {

@@ -163,7 +163,7 @@ public sealed class FaultTests
     {
         var story = new Story();
         story.Remove<PartitionState>(one => one.Partition == 0 && one.At > S(40));
-        Assert.That(story.Find("recovery").Statement, Does.Contain("orders/0 has only replicas [1, 3] in sync"));
+        Assert.That(story.Find("recovery").Statement, Does.Contain("orders/0 has only kafka-a-1 and kafka-c-1 in sync"));
         Assert.That(story.Judge().Verdict, Is.EqualTo(Verdict.Failed));
     }
 

@@ -20,7 +20,7 @@ internal sealed class OverlappingLossTests
     [TestCase(Acks.All, Remedies.Flush)]
     public void Lost_AllBrokersLosePower_BlamesThePowerWhateverTheAcks(Acks acks, string remedy) =>
         Assert.That(WhyLost(Quiet(acks).Do(18, Fault.PowerOff, A, B, C).Lose(10)), Is.EqualTo((
-            "All 3 copies of every partition were on kafka-a-1, kafka-b-1 and kafka-c-1, which lost power at 18 s.", remedy)));
+            "All 3 copies of every partition were on kafka-a-1, kafka-b-1 and kafka-c-1, which lost power at 18 s (step 1).", remedy)));
 
     [Test]
     public void Lost_AcksOneAndTwoPowerLosses_NamesBoth()
@@ -42,7 +42,8 @@ internal sealed class OverlappingLossTests
 
         var (cause, remedy) = WhyLost(story);
 
-        Assert.That(cause, Does.Contain("kafka-b-1 took over orders/0 at 17 s without it. This explains 1 of the 2."));
+        Assert.That(cause, Does.Contain(
+            "kafka-b-1 took over orders/0 at 17 s (after the kill of kafka-a-1) without it. This explains 1 of the 2."));
         Assert.That(cause, Does.Contain("which lost power at 32 s. This explains 1 of the 2."));
         Assert.That(remedy, Is.EqualTo(AcksAndFlush));
     }
@@ -71,7 +72,8 @@ internal sealed class OverlappingLossTests
         var story = Quiet().SetOnBrokers("unclean.leader.election.enable", "true")
             .Do(11, Fault.PowerOff, B).Lead(12, 1, [1, 3]).Do(13, Fault.PowerOn, B).Do(16, Fault.Kill, A, C).Lead(17, 2, [2]).Lose(10);
 
-        Assert.That(WhyLost(story).Cause, Does.StartWith("kafka-b-1 became the leader of orders/0 at 17 s without them."));
+        Assert.That(WhyLost(story).Cause, Does.StartWith(
+            "kafka-b-1 became the leader of orders/0 at 17 s (after the kill of kafka-a-1, kafka-c-1) without them."));
     }
 
     [Test]
@@ -90,7 +92,7 @@ internal sealed class OverlappingLossTests
     {
         var story = Quiet().SetOnBrokers("log.flush.interval.messages", "1").Do(18, Fault.PowerOff, A, B, C).Lose(10);
 
-        Assert.That(WhyLost(story).Cause, Is.Null);
+        Assert.That(WhyLost(story).Cause, Does.StartWith("Unexplained: 1 of 1 record."));
     }
 
     [Test]

@@ -57,7 +57,7 @@ internal sealed class StallTests
         var impact = Judge.Of(Quiet().Trial).Impact!;
 
         Assert.That(impact.UnexplainedTime, Is.EqualTo(impact.StalledTime).And.GreaterThan(S(22)));
-        Assert.That(impact.Stalls[0].Why, Does.StartWith("Unexplained: all 7.6 s."));
+        Assert.That(impact.Stalls[0].Why, Does.StartWith("Unexplained: all 7.5 s."));
     }
 
     [TestCase(30, false)]
@@ -94,14 +94,14 @@ internal sealed class StallTests
 
         var pause = new RehearsedRuns(new Dictionary<string, RecordedRun> { ["stage"] = run }).TimesOf("stage", 0, 1)!.Pause;
 
-        Assert.That(pause.TotalSeconds, Is.EqualTo(8.1).Within(0.01));
+        Assert.That(pause.TotalSeconds, Is.EqualTo(8).Within(0.01));
         Assert.That(SpreadRun.Of(run)!.Pause, Is.EqualTo(pause));
     }
 
     [Test]
     public void ThreeNumbers_InEveryReport_AreTheSame()
     {
-        const string Numbers = "Records lost: 0 of 222. Longest stall: writing 7.6 s, reading not measured.";
+        const string Numbers = "Records lost: 0 of 222. Longest stall: writing 7.5 s, reading not measured.";
         var story = new Story();
         var run = new RecordedRun(story.Scenario, story.History, new Dictionary<string, string>());
         var judgement = run.Judge();
@@ -120,7 +120,7 @@ internal sealed class StallTests
             SuitePage.Of([Night.Of(batch, ".")], _ => false),
         ];
         Assert.That(reports, Has.All.Contains(Numbers));
-        Assert.That(JUnitReport.Of(batch), Does.Contain("""name="longest-write-stall-seconds" value="7.595" """));
+        Assert.That(JUnitReport.Of(batch), Does.Contain("""name="longest-write-stall-seconds" value="7.5" """));
         Assert.That(judgement.Producer.LongestPause, Is.EqualTo(judgement.Impact!.LongestWriteStall));
     }
 

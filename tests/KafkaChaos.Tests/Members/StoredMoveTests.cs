@@ -135,7 +135,7 @@ internal sealed class StoredMoveTests
     }
 
     // The step at index 8 removes the last old voter. Right after it, a site loses power, and later another.
-    [TestCase(8, 8, 0)]
+    [TestCase(8, 8, 0.1)]
     [TestCase(9, 10, 8.3)]
     [TestCase(11, 12, 16.7)]
     public async Task Pause_ThatBeginsWithTheNextStage_CountsOnlyThere(int first, int last, double seconds)

@@ -51,7 +51,7 @@ public sealed class ResultConsoleTests
         var (console, text) = Plain(100);
         Finding Took(string statement, double? seen) => new("quorum", Verdict.Passed, statement, [], []) { Measured = seen is { } value ? new(value, KafkaChaos.Model.Comparison.AtMost, 6, "s") : null };
         ResultConsole.Write(console, Judgement(Took("Both are judged together.", null), Took("It took 1 s.", 1), Took("It took 3 s.", 3), Took("It took 2 s.", 2)), "runs/x");
-        Assert.That(Seen(text), Does.Contain("\n  quorum  It took 3 s.\n\n"));
+        Assert.That(Seen(text), Does.Contain("\n  quorum  The worst of 4: It took 3 s.\n\n"));
     }
 
     [Test]
@@ -73,7 +73,7 @@ public sealed class ResultConsoleTests
     };
 
     /// <summary>What is seen first must do without the rest.</summary>
-    [TestCase("passed", "PASSED  lose-a-zone\n0 of 222 acknowledged records were lost (limit 0).")]
+    [TestCase("passed", "PASSED  lose-a-zone\n\n  step 1")]
     [TestCase("lost", "FAILED  lose-a-zone\n1 of 222 acknowledged records were lost. None may be.")]
     [TestCase("refuted", "FAILED  lose-a-zone\n")]
     [TestCase("in doubt", "INCONCLUSIVE  lose-a-zone\n1 process exit was not caused by a step: kafka-c-1 at 49 s")]
@@ -85,8 +85,10 @@ public sealed class ResultConsoleTests
         Runs[run](story);
         ResultConsole.Write(console, story.Judge(), "runs/x/report.html");
         TestContext.Out.WriteLine(Seen(text));
-        Assert.That(Seen(text), Does.StartWith($"\n{begin}"));
-        Assert.That(Seen(text).Trim().Split('\n'), Has.Length.LessThanOrEqualTo(20));
+        var lines = Seen(text).Trim().Split('\n');
+        Assert.That(lines[1], Does.StartWith("Records lost: "));
+        Assert.That(string.Join('\n', [lines[0], .. lines[2..]]), Does.StartWith(begin));
+        Assert.That(lines, Has.Length.LessThanOrEqualTo(24));
     }
 
     [Test]

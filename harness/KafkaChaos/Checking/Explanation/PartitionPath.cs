@@ -145,7 +145,8 @@ internal sealed class PartitionPath
             return Replacement(blocker, "The ISR had to shrink");
         }
 
-        if (_quorum.OfMetadataChange(_leader) is { Kind: BlockerKind.Broken } change)
+        var change = _quorum.OfMetadataChange(_leader);
+        if (change is { Kind: BlockerKind.Broken })
         {
             return blocker.Because(change.After($"{_leader} had to shrink the ISR."));
         }
@@ -160,7 +161,7 @@ internal sealed class PartitionPath
         var waited = _at - blocker.Troubles.SelectMany(trouble => trouble.Faults).Max(fault => fault.Span.From);
         var why = waited <= 1.5 * lag
             ? $"The ISR shrinks only after up to 1.5 times replica.lag.time.max.ms ({FindingText.Seconds(lag)})."
-            : "The ISR should have shrunk by then.";
+            : $"{_leader} should have shrunk the ISR by then. {change?.Text}".TrimEnd();
         return blocker with { Text = $"{blocker.Text} {why}", IsLasting = waited > (1.5 * lag) + LinkHealth.RequestTimeout };
     }
 

@@ -52,6 +52,7 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
         return Blocker.First([
             _timeline.IsUp(controller, at) ? null : Blocker.Of(need, [_nodes.Outage(controller, at)]),
             Blocker.Of(StalledDualWrite.Of(trial.History, at)),
+            broker is null ? null : FormerController(broker, id),
             broker is null ? null : Blocker.Of(need, _links.Between(broker, controller, at)),
             Topology.IsKRaft ? null : Access(need, voter => _links.Between(controller, voter, at)),
         ]);
@@ -80,6 +81,21 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
 
     // Whatever was wrong with its voters, a quorum that accepted the probe's writes held nobody up.
     private bool QuorumStood => ClientImpact.Of(trial).QuorumStalls.Any(stall => stall.Span.Contains(at));
+
+    // A broker asks the controller that it knows, and looks for another only after a timeout.
+    private Blocker? FormerController(string broker, int current)
+    {
+        var seen = _timeline.ControllersAfter(TimeSpan.MinValue).Where(poll => poll.Broker is not null && poll.At <= at).ToList();
+        var last = seen.FindLastIndex(poll => poll.Broker != current);
+        if (last < 0 || at - seen[last + 1].At > LinkHealth.OldAddressLasts || _nodes.StartOf(broker, at) > seen[last + 1].At)
+        {
+            return null;
+        }
+
+        var former = _timeline.NameOf(seen[last].Broker!.Value);
+        var troubles = _links.Between(broker, former, at).Select(trouble => trouble with { Kind = TroubleKind.Possible });
+        return Blocker.Of($"Its former controller was {former}", troubles);
+    }
 
     private Blocker? DataGone() => EmptyEnsemble.Of(trial) is { } empty && empty.At <= at ? Blocker.Of(empty.Reason) : null;
 

@@ -13,12 +13,9 @@ internal sealed class RequestPath
     public RequestPath(Trial trial, Stall stall)
     {
         (_trial, _stall) = (trial, stall);
-        _needs = stall switch
-        {
-            { Producer: { } producer } => [new(stall.Partition!, producer.Acks), .. OfTransactions(producer)],
-            { Consumer: { } consumer } => [.. OfReader(consumer, stall.Partition!)],
-            _ => [],
-        };
+        _needs = stall.Producer is { } producer ? [new(stall.Partition!, producer.Acks), .. OfTransactions(producer)]
+            : stall.Consumer is { } consumer ? [.. OfReader(consumer, stall.Partition!)]
+            : [];
     }
 
     public IEnumerable<PartitionName> Partitions => _needs.Select(need => need.Partition).Distinct();

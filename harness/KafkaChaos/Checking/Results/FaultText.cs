@@ -27,8 +27,9 @@ internal sealed class FaultText(Trial trial)
             leaders > 0 ? $"the leader of {Count(leaders, "partition")}" : null,
         ];
 
-        // The longest of each kind is told, and of writes only the worse one.
+        // The longest of each kind is told. A slow write takes the place of a stall only if it was much longer.
         var stalls = _stalls[fault.Step]
+            .OrderByDescending(explained => explained.Length / (explained.Stall.Kind == StallKind.SlowWrite ? 2 : 1))
             .DistinctBy(explained => explained.Stall.Kind == StallKind.SlowWrite ? StallKind.Write : explained.Stall.Kind)
             .OrderBy(explained => explained.Stall.Kind);
         string?[] sentences =
