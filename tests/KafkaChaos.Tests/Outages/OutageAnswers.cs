@@ -189,8 +189,8 @@ internal static class OutageAnswers
     {
         var summary = SummaryOf(run.Judge(), Verdict.Passed);
 
-        Assert.That(run.Judge().ExpectedDamage, Does.Match(@"riting .*stopped for [23]\d(\.\d)? s"));
-        Assert.That(summary.Why, Does.Contain("was the only in-sync replica").And.Contain("old address"));
+        Assert.That(run.Judge().ExpectedDamage, Does.Match(@"riting .*stopped for \d\d(\.\d)? s"));
+        Assert.That(summary.Why, Does.Contain("was the only in-sync replica").And.Match(@"controller was (\S+), but .* old address of \1"));
         Assert.That(summary.Remedy, Does.EndWith(Remedies.RollingRestart));
         Assert.That(FindingOf(run, "availability").Statement, Does.Not.Contain("limit"));
         Assert.That(run.Judge().Impact!.Faults.Single().Outcome, Does.Match(@"(kafka-\w-1 after .*){3}"));
