@@ -27,6 +27,22 @@ internal sealed class ZnodePollTests
         _server.Dispose();
     }
 
+    [TestCase(Few, InternalTopics.Offsets)]
+    [TestCase(Many, InternalTopics.Transactions)]
+    public async Task Poll_InternalTopicIsCreatedLater_RecordsItsPartitions(int partitions, string topic)
+    {
+        await StartAsync(partitions);
+        await _server.WriteAsync($"/kafka{KafkaZnodes.TopicPath(topic)}", """{"partitions":{"0":[2]}}""");
+        await PollAsync();
+        await _server.WriteAsync(
+            $"/kafka{KafkaZnodes.StatePath(topic, 0)}", """{"leader":2,"leader_epoch":0,"isr":[2],"controller_epoch":7}""");
+
+        await PollAsync();
+
+        Assert.That(LedBy(2).Single().Topic, Is.EqualTo(topic));
+        Assert.That(_cluster.Recorded<ReplicaAssignment>().Single().Replicas, Is.EqualTo([2]));
+    }
+
     [TestCase(Few)]
     [TestCase(Many)]
     public async Task Poll_AllPartitionsChangeAtOnce_SeesThemInTheNextPoll(int partitions)

@@ -4,13 +4,16 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Probing;
 
 /// <summary>Polls the controller, the brokers, the replicas and the partitions, and records what has changed.</summary>
-internal sealed class ZnodePoll(ZnodeReader reader)
+internal sealed class ZnodePoll(ZnodeReader reader, IReadOnlyList<string> internalTopics)
 {
     // A server stops reading from all its clients when 1,000 requests wait.
     private const int MaxInFlight = 500;
 
     private readonly Dictionary<string, Znode?> _assignments = [];
     private readonly Dictionary<(string Topic, int Partition), PolledPartition> _partitions = [];
+
+    // Only their assignments tell which partitions Kafka's internal topics have.
+    private readonly Dictionary<(string Topic, int Partition), PolledPartition> _internal = [];
 
     /// <exception cref="NoQuorumException">ZooKeeper did not answer.</exception>
     public async Task RunAsync(IReadOnlyList<int> brokers, IReadOnlyList<TopicLayout> topics, Changes changes)
@@ -21,15 +24,16 @@ internal sealed class ZnodePoll(ZnodeReader reader)
         // In this order, no controller is seen with the epoch of the one before.
         var first = await reader.BeginPollAsync(
             [KafkaZnodes.Controller, KafkaZnodes.ControllerEpoch, .. brokers.Select(KafkaZnodes.RegistrationPath)],
-            others: topics.Count + partitions.Count);
+            others: topics.Count + partitions.Count + internalTopics.Count + _internal.Count);
         SeeController(changes, KafkaZnodes.ParseController(first[0]), KafkaZnodes.ParseEpoch(first[1]), began);
         foreach (var (broker, registration) in brokers.Zip(first.Skip(2)))
         {
             SeeBroker(changes, broker, registration?.CreatedBy, began);
         }
 
-        var names = topics.Select(topic => topic.Name);
+        var names = topics.Select(topic => topic.Name).Concat(internalTopics);
         await ReadAsync(names, KafkaZnodes.TopicPath, (topic, znode) => SeeReplicas(changes, topic, znode));
+        partitions.AddRange(_internal.Values);
         await ReadAsync(partitions, partition => partition.Path, (partition, znode) => partition.See(changes, znode, began));
     }
 
@@ -53,6 +57,10 @@ internal sealed class ZnodePoll(ZnodeReader reader)
         foreach (var (partition, replicas) in KafkaZnodes.ParseAssignment(znode).OrderBy(row => row.Key))
         {
             changes.SeeReplicas(topic, partition, replicas);
+            if (internalTopics.Contains(topic))
+            {
+                _internal.TryAdd((topic, partition), new(topic, partition));
+            }
         }
     }
 

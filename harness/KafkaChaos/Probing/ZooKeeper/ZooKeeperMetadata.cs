@@ -1,5 +1,6 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Probing;
 
@@ -39,7 +40,7 @@ public sealed class ZooKeeperMetadata(ICluster cluster, ZooKeeperSession session
     {
         try
         {
-            _poll ??= new(_reader);
+            _poll ??= new(_reader, InternalTopics.ObservedIn(cluster.Topology));
             await _poll.RunAsync([.. cluster.AllBrokers.Select(broker => broker.Node.Id)], cluster.Topology.Topics, changes);
             return true;
         }

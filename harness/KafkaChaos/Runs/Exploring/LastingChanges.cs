@@ -64,7 +64,6 @@ internal sealed class LastingChanges(Topology topology, string? release)
 
     private IEnumerable<Move> OfReleases()
     {
-        yield return new(Fault.Migrate, _cluster, "to: bridge");
         if (release is null || topology.Kafka is not { } kafka)
         {
             yield break;

@@ -36,7 +36,7 @@ internal sealed record Move(Fault Fault, Aim Aim, string How)
     /// <param name="target">In place of its own.</param>
     public string Written(string? target = null)
     {
-        string[] parts = [target ?? Aim.Text, How, FaultKind.Of(Fault).ShutsDown && Fault != Fault.Migrate ? Grace : ""];
+        string[] parts = [target ?? Aim.Text, How, FaultKind.Of(Fault).ShutsDown ? Grace : ""];
         return $"{Key}: {{ {string.Join(", ", parts.Where(part => part.Length > 0))} }}";
     }
 

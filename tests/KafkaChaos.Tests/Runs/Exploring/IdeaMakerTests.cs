@@ -19,7 +19,6 @@ public sealed class IdeaMakerTests
         """ + Topics;
 
     private const string WithSpares = "zones: { a: &z { zookeeper: 1, kafka: 1 }, b: *z, c: *z, d: *z }\nspare: [d]" + OnZooKeeper;
-    private const string Migrating = "zones: { a: &z { zookeeper: 1, controllers: 1, kafka: 1 }, b: *z, c: *z }" + OnZooKeeper;
     private const string OneZone = "zones: { a: { controllers: 1, kafka: 3 } }\nkafka: { version: 3.9.2, metadata: kraft }" + Topics;
     private const string Ensemble = "zones: { a: &z { zookeeper: 1 }, b: *z, c: *z }" + ZooKeeper;
 
@@ -27,7 +26,7 @@ public sealed class IdeaMakerTests
     public void Seeds_OnAnyLayout_GiveValidScenariosWithBoundedShutdowns(int? seed)
     {
         var seeds = Enumerable.Range(seed ?? Random.Shared.Next(1_000_000), RandomCases.Of(320));
-        var cases = from layout in new[] { Stock, WithSpares, Migrating, OneZone, Ensemble }.Select(LayoutOf)
+        var cases = from layout in new[] { Stock, WithSpares, OneZone, Ensemble }.Select(LayoutOf)
                     from withinSite in (bool[])[false, true]
                     from idea in seeds.Select(new IdeaMaker(layout, withinSite, null).Of)
                     select idea.Read(layout, "one");
@@ -35,7 +34,7 @@ public sealed class IdeaMakerTests
         {
             Assert.That(read.Scenario, Is.Not.Null, read.Text);
             Assert.That(NotYet.Of(read.Required), Is.Empty, read.Text);
-            var shutdowns = read.Required.Steps.Where(step => FaultKind.Of(step.Fault).ShutsDown && step.Fault != Fault.Migrate);
+            var shutdowns = read.Required.Steps.Where(step => FaultKind.Of(step.Fault).ShutsDown);
             Assert.That(shutdowns.Where(step => step.Options?.GraceOfStop is null), Is.Empty, read.Text);
         }
     }
@@ -43,11 +42,12 @@ public sealed class IdeaMakerTests
     [Test]
     public void Seeds_OnLayoutsThatPermitThem_HaveEveryFault()
     {
-        var scenarios = Scenarios(WithSpares, 400).Concat(Scenarios(Migrating, 50)).Concat(Scenarios(OneZone, 100, "4.3.1"));
+        var scenarios = Scenarios(WithSpares, 400).Concat(Scenarios(OneZone, 100, "4.3.1"));
 
         var faults = scenarios.SelectMany(scenario => scenario.Steps).Select(step => step.Fault).ToHashSet();
 
-        Assert.That(faults, Is.EquivalentTo(Enum.GetValues<Fault>()));
+        // A migration needs controllers beside ZooKeeper, which no topology file may have.
+        Assert.That(faults, Is.EquivalentTo(Enum.GetValues<Fault>().Except([Fault.Migrate])));
     }
 
     [Test]
