@@ -17,6 +17,8 @@ internal sealed class Addresses(FreezerHierarchy hierarchy)
 
         string[] incoming =
         [
+            // Linux still sends from the first address when a node connects to itself, as a controller does.
+            "-i lo -j RETURN",
             .. move.Spared.Select(address => $"-s {address} -j RETURN"),
             $"-d {move.From} -j DROP",
         ];

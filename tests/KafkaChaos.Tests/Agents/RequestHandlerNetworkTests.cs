@@ -13,6 +13,18 @@ public sealed class RequestHandlerNetworkTests(int version, bool systemd) : Requ
     private string One => Groups.Sandbox("one");
 
     [Test]
+    public void NewAddress_OldOneIsDropped_NodeStillReachesItself()
+    {
+        Do(new AgentRequest.MoveAddress(One, "10.0.0.11", "10.0.0.254", []));
+        Did(
+            $"{Enter} ip -batch - <<<'address add 10.0.0.254/24 dev eth0\nroute replace 10.0.0.0/24 dev eth0 src 10.0.0.254'",
+            Look,
+            $"{Enter} iptables-nft-restore -w --noflush <<<'*mangle\n:kc-moved254-in - [0:0]\n:kc-moved254-out - [0:0]\n"
+            + "-A kc-moved254-in -i lo -j RETURN\n-A kc-moved254-in -d 10.0.0.11 -j DROP\n"
+            + "-I INPUT -j kc-moved254-in\n-I OUTPUT -j kc-moved254-out\nCOMMIT'");
+    }
+
+    [Test]
     public void AnIsolationGoesBeforeAllOtherRules()
     {
         Do(new AgentRequest.SetRules("cut1", [new SandboxRules(One, ["-s 10.0.0.2 -j DROP", "-s 10.0.0.3 -j DROP"], ["-d 10.0.0.2 -j DROP"])], Last: false));
