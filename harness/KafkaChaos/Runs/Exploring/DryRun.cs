@@ -44,8 +44,8 @@ internal sealed class DryRun
                 return $"{move}: nobody may hold that role by then";
             }
 
-            // The timetable leaves time for a failover, so this choice doesn't occur.
-            if (!turn.IsUndo && move.Aim.IsRole && IsDown(nodes[0].Name))
+            // The timetable leaves time for a failover, so this choice doesn't occur. But a node may lead with a full disk.
+            if (!turn.IsUndo && move.Aim.IsRole && (_states[nodes[0].Name] & NodeState.Down & ~NodeState.Full) != 0)
             {
                 return null;
             }
