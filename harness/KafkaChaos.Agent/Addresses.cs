@@ -17,7 +17,7 @@ internal sealed class Addresses(FreezerHierarchy hierarchy)
 
         string[] incoming =
         [
-            // A node reaches its own new address from its first one, as a controller does with its own broker.
+            // Linux still sends from the first address when a node connects to itself, as a controller does.
             "-i lo -j RETURN",
             .. move.Spared.Select(address => $"-s {address} -j RETURN"),
             $"-d {move.From} -j DROP",
