@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using KafkaChaos.Probing;
 using KafkaChaos.Tests.Nemeses;
+using KafkaChaos.Tests.Probing;
 using NUnit.Framework;
 using org.apache.zookeeper;
 
@@ -40,6 +41,28 @@ internal sealed class ZooKeeperPackageTests
         }
 
         await serving;
+    }
+
+    // With an older stand-in from NuGet's cache, no other test would notice requests that are sent side by side.
+    [Test]
+    public async Task Client_WithManyRequestsInFlight_DropsItsConnectionUnlessItIsTheRealOne()
+    {
+        using var server = new FakeZooKeeper();
+        await using var session = new ZooKeeperSession(server.Address, TimeSpan.FromSeconds(20));
+        var sent = new TaskCompletionSource();
+        server.BeforeRead = (_, _) => sent.Task;
+
+        Task both = session.AskAsync(client =>
+        {
+            var answers = Task.WhenAll(client.existsAsync("/a"), client.existsAsync("/b"));
+            sent.SetResult();
+            return answers;
+        });
+        await both.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        // The real one has a strong name, and drops it only by chance.
+        var isReal = typeof(ZooKeeper).Assembly.GetName().GetPublicKeyToken() is { Length: > 0 };
+        Assert.That(isReal || both.Exception?.InnerException is KeeperException.ConnectionLossException);
     }
 
     [Test]

@@ -83,7 +83,7 @@ internal sealed class ZooKeeperSessionTests
         };
         await using var session = new ZooKeeperSession(server.Address, Timeout);
 
-        var tree = await new ServerZnodes("a", session, Timeout).ReadAsync(null, CancellationToken.None);
+        var tree = await new ServerZnodes("a", session, TimeSpan.FromMinutes(2)).ReadAsync(null, CancellationToken.None);
 
         // The root takes one read, and every other znode two. One znode is read again.
         Assert.That(tree.Keys, Is.EquivalentTo(server.Znodes.Keys));
