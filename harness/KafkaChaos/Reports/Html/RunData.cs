@@ -27,7 +27,9 @@ internal static class RunData
         var load = new Stretch(FaultBands.Milliseconds(began), FaultBands.Milliseconds(history.Began(Phase.FinalRead) ?? end));
         var parts = new Buckets(load.From, load.To);
         var buckets = new LoadBuckets(trial, parts);
-        var tries = history.Of<QuorumWrite>().Where(write => write.Session is null && write.At >= began).ToList();
+
+        // A write through any session proves a quorum, so one that lost its connection shows no outage.
+        var tries = history.Of<QuorumWrite>().Where(write => write.At >= began).ToList();
         var writes = tries.Where(write => write.Outcome == Outcome.Ok).Select(write => FaultBands.Milliseconds(write.At)).Order().ToList();
         return new PageData(
             FaultBands.Milliseconds(end),
@@ -36,7 +38,7 @@ internal static class RunData
             NodeCourse.All(topology, history, end),
             FaultBands.Of(topology, history, end),
             [.. Changes(history.Of<MemberRole>().Where(role => role.Mode is MemberMode.Leader or MemberMode.Standalone).Select(role => new LeaderChange(FaultBands.Milliseconds(role.At), role.Node, role.Epoch)))],
-            writes.Count == 0 ? [] : Stretches.Of(writes, load.From, FaultBands.Milliseconds(tries.Max(write => write.At)), LeastWithoutQuorum),
+            writes.Count == 0 ? [] : Stretches.Of(writes, load.From, FaultBands.Milliseconds((tries.FindLast(write => write.Session is null) ?? tries[^1]).At), LeastWithoutQuorum),
             topology.IsKRaft ? [] : [.. Changes(history.Of<ControllerSeen>().Select(one => new LeaderChange(FaultBands.Milliseconds(one.At), topology.Brokers.FirstOrDefault(broker => broker.Id == one.Broker)?.Name, one.Epoch)))],
             buckets.Silent,
             Partitions(trial, buckets, most),
