@@ -19,6 +19,9 @@ internal sealed class AnswerOptions
     private readonly Option<string?> _zooKeeperVersion = new("--zookeeper-version") { Description = "The release of ZooKeeper, where nobody says.", HelpName = "version" };
     private readonly Option<string[]> _topics = Several("--topics", "Topics in place of those in the files, such as orders:12:3:2 for partitions, replicas and min.insync.replicas.", "topics");
 
+    /// <summary>The command's own option for acks, if it has one.</summary>
+    public Option? Acks { get; init; }
+
     public IEnumerable<Option> All => [_sameSite, _zones, _cluster, _brokers, _zooKeepers, _controllers, _version, _zooKeeperVersion, _topics];
 
     /// <summary>Adds those options whose names the command doesn't have yet.</summary>
@@ -41,6 +44,7 @@ internal sealed class AnswerOptions
         Version = parsed.GetValue(_version),
         ZooKeeperVersion = parsed.GetValue(_zooKeeperVersion),
         Topics = Split(parsed.GetValue(_topics)),
+        HasAcks = Acks is not null && parsed.GetResult(Acks) is not null,
         Ask = Console.IsInputRedirected ? null : Ask,
     };
 
@@ -71,6 +75,7 @@ internal sealed class AnswerOptions
     /// <exception cref="ScenarioException">One can't be read, or there are answers and nothing to import.</exception>
     public IReadOnlyList<Layout> Layouts(ParseResult parsed, IReadOnlyList<string> paths, string? version = null)
     {
+        using var heartbeat = new Heartbeat("reading the layout");
         var given = Of(parsed);
         var answers = given with { Version = given.Version ?? version };
         var sources = paths.Select(path => Import.OpenOrRead([path], answers, Environment.GetEnvironmentVariable)).ToList();
@@ -128,7 +133,10 @@ internal sealed class AnswerOptions
     private static string? Ask(string question, string assumed)
     {
         Console.Error.Write(SafeText.Line($"{question} [{assumed}]") + " ");
-        return Console.ReadLine()?.Trim() is { Length: > 0 } answer ? answer : null;
+        Heartbeat.IsPaused = true;
+        var answer = Console.ReadLine()?.Trim();
+        Heartbeat.IsPaused = false;
+        return answer is { Length: > 0 } ? answer : null;
     }
 
     private static Option<string[]> Several(string name, string description, string help) => new(name) { Description = description, HelpName = help, Arity = ArgumentArity.OneOrMore };

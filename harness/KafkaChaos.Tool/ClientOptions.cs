@@ -11,7 +11,7 @@ internal sealed class ClientOptions
 
     private readonly Option<string?> _config = new("--client-config")
     {
-        Description = "With run clients: your producer's .properties file, by Java's or librdkafka's names.",
+        Description = "With run clients: your producer's .properties file, application.yml or appsettings.json.",
         HelpName = "file",
     };
 

@@ -9,7 +9,7 @@ internal static class ImportVerb
 {
     public static Command Create()
     {
-        var files = new Argument<string[]>("files") { Description = "docker compose files, Kubernetes resources or rendered charts, Ansible inventories, Helm values, server.properties, zoo.cfg, Terraform or CloudFormation for Amazon MSK; or folders of them. - is the standard input.", Arity = ArgumentArity.ZeroOrMore };
+        var files = new Argument<string[]>("files") { Description = "docker compose files, Kubernetes resources or rendered charts, Ansible inventories, Helm values, server.properties, zoo.cfg, Terraform or CloudFormation for Amazon MSK, what kafka-topics --describe prints; or folders of them. - is the standard input.", Arity = ArgumentArity.ZeroOrMore };
         var bootstrap = new Option<string?>("--bootstrap") { Description = "Ask a running cluster in place of files. Nothing is changed.", HelpName = "host:port" };
         var client = new Option<string?>("--client") { Description = "The client.properties with which Kafka's own tools reach this cluster, for encryption and login.", HelpName = "file" };
         var verb = new Command("import", "Make a topology from the files that describe your cluster, or from the cluster itself, without Docker.") { files, bootstrap, client };
@@ -29,9 +29,13 @@ internal static class ImportVerb
         verb.SetAction(async (parsed, token) =>
         {
             var answers = options.Of(parsed);
+            using var heartbeat = parsed.GetValue(bootstrap) is null
+                ? new Heartbeat("reading the files")
+                : new Heartbeat("asking the cluster") { Waits = true };
             var result = parsed.GetValue(bootstrap) is { } servers
                 ? await Import.AskAsync(servers, parsed.GetValue(client), answers, token)
                 : Import.Read(parsed.GetValue(files)!, answers, Environment.GetEnvironmentVariable);
+            heartbeat.Activity = null;
 
             // The same words stand in the result, where they stay.
             AnswerOptions.Show(result, _ => true);

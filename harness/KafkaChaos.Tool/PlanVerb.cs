@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Diagnostics;
 using System.Globalization;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
@@ -36,10 +35,12 @@ internal static class PlanVerb
         var verb = new Command("plan", "Show what survives which loss, from the topology alone, without Docker.") { file, pairs, transient, reasons, format, acks, survive, fix };
         var upgrade = new UpgradeOptions(verb, pairs, transient, acks, survive, fix);
         var move = new MoveOptions(verb, [.. verb.Options.Except([format, reasons])]);
-        var answers = new AnswerOptions();
+        var answers = new AnswerOptions { Acks = acks };
         answers.AddTo(verb);
         verb.SetAction(parsed =>
         {
+            using var heartbeat = new Heartbeat("reading the files");
+
             // A plan of losses begins with what is unconfirmed by itself.
             var isOfLosses = !upgrade.Asks(parsed) && !move.Asks(parsed) && parsed.GetValue(fix) is null;
             var paths = parsed.GetValue(file)!.Select(given => given == "-" ? given : BuiltIns.Find(given)).ToList();
@@ -53,6 +54,7 @@ internal static class PlanVerb
                 Console.Error.WriteLine(problem);
             }
 
+            heartbeat.Activity = "planning";
             var name = read.Scenario?.Name ?? AnswerOptions.NameOf(path);
             if (move.Asks(parsed))
             {
@@ -62,17 +64,18 @@ internal static class PlanVerb
             return upgrade.Asks(parsed) ? upgrade.Show(parsed, name, topology, parsed.GetValue(format), parsed.GetValue(reasons))
                 : parsed.GetValue(fix) is { } moves
                 ? Fix(name, path, topology, moves)
-                : Show(name, topology, AcksOf(parsed.GetValue(acks), read.Scenario), new PlanScope(parsed.GetValue(pairs), parsed.GetValue(transient)), parsed.GetValue(format), parsed.GetValue(reasons), parsed.GetValue(survive));
+                : Show(name, topology, AcksOf(parsed.GetValue(acks), read.Scenario), new PlanScope(parsed.GetValue(pairs), parsed.GetValue(transient)), parsed.GetValue(format), parsed.GetValue(reasons), parsed.GetValue(survive), heartbeat);
         });
         return verb;
     }
 
-    private static int Show(string name, Topology topology, Acks acks, PlanScope scope, ReportFormat format, bool reasons, string? survive)
+    private static int Show(string name, Topology topology, Acks acks, PlanScope scope, ReportFormat format, bool reasons, string? survive, Heartbeat heartbeat)
     {
         Plan plan;
         try
         {
-            plan = Plans.Of(name, topology, acks, scope, Patience());
+            plan = Plans.Of(name, topology, acks, scope, (done, all) => Count(heartbeat, done, all));
+            heartbeat.Activity = "writing the plan";
         }
         catch (FormatException problem)
         {
@@ -129,17 +132,12 @@ internal static class PlanVerb
     }
 
     // A large cluster has a million pairs, and whoever waits for them should see that they are looked at.
-    private static Action<long, long> Patience()
+    private static void Count(Heartbeat heartbeat, long done, long all)
     {
-        var (every, said) = (TimeSpan.FromSeconds(3), Stopwatch.StartNew());
-        return (done, all) =>
+        if (done % 64 == 0)
         {
-            if (done % 256 == 0 && said.Elapsed > every)
-            {
-                said.Restart();
-                Console.Error.WriteLine(string.Create(CultureInfo.InvariantCulture, $"looked at {done:N0} of {all:N0} losses of several at once"));
-            }
-        };
+            heartbeat.Activity = string.Create(CultureInfo.InvariantCulture, $"planning: looked at {done:N0} of {all:N0} losses");
+        }
     }
 
     private static Acks AcksOf(string? asked, Scenario? scenario) => asked switch

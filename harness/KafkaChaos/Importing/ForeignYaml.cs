@@ -14,7 +14,7 @@ internal static partial class ForeignYaml
         if (own.HasErrors && Template().Match(file.Text) is { Success: true } template)
         {
             var line = file.Text.AsSpan(0, template.Index).Count('\n') + 1;
-            problems.Error(new Position(file.Path, line, 1), "", "a template, and no YAML yet; render it first, for example with helm template, and give the result");
+            problems.Error(new Position(file.Path, line, 1), "", "a template, and no YAML yet; render it first");
             return [];
         }
 

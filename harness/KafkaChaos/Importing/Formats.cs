@@ -18,6 +18,7 @@ internal enum Format
     Terraform,
     TerraformPlan,
     CloudFormation,
+    TopicDescriptions,
 }
 
 /// <summary>A file with what was made out of it.</summary>
@@ -52,6 +53,9 @@ internal static partial class Formats
             sources = sources.ConvertAll(source => source.Format is Format.Unknown or Format.HelmValues && source.Root is YamlMap ? source with { Format = Format.InventoryVariables } : source);
         }
 
+        context.Given.AddRange(sources.Select(source => source.Format == Format.TopicDescriptions ? TopicDescriptions.WithoutRows(source) : source));
+        context.Described.AddRange(Of(Format.TopicDescriptions).SelectMany(source => TopicDescriptions.Read(source.File, context)));
+
         // Compose and Terraform come first, because they use up the files that they name.
         List<FoundCluster> clusters =
         [
@@ -59,12 +63,12 @@ internal static partial class Formats
             .. TerraformReader.Read(Of(Format.Terraform), context),
             .. KubernetesReader.Read(Of(Format.Kubernetes), context),
             .. PropertiesReader.Read(Of(Format.Properties)),
-            .. InventoryReader.Read(Of(Format.Inventory), Of(Format.InventoryVariables), problems),
+            .. InventoryReader.Read(Of(Format.Inventory), Of(Format.InventoryVariables), context),
             .. HelmReader.Read(Of(Format.HelmValues)),
-            .. Of(Format.TerraformPlan).SelectMany(TerraformPlanReader.Read),
+            .. Of(Format.TerraformPlan).SelectMany(source => TerraformPlanReader.Read(source, context)),
             .. Of(Format.CloudFormation).SelectMany(CloudFormationReader.Read),
         ];
-        Of(Format.Unknown).ForEach(source => ReportUnread(source, context));
+        Of(Format.Unknown).ForEach(source => problems.Warning(Position.Whole(source.Path), "", "not read: it describes no cluster that is known here"));
         return clusters;
 
         List<Source> Of(Format format) => sources.FindAll(source => source.Format == format && !context.IsUsed(source.Path));
@@ -73,6 +77,12 @@ internal static partial class Formats
     /// <summary>Whether a file is in a format that can be imported, and not one of our own, however wrong.</summary>
     public static bool IsForeign(SourceFile file)
     {
+        // A topology may be large, and this saves parsing it once more.
+        if (file.Text.Contains("\nzones:\n", StringComparison.Ordinal) && !file.Text.Contains("\n---", StringComparison.Ordinal))
+        {
+            return false;
+        }
+
         var source = Recognize(file, new Problems());
         var isOwn = OwnKeys.Any(key => source.Root.At(key) is not null)
             || source.Root.At("kafka", "metadata") is not null
@@ -80,18 +90,10 @@ internal static partial class Formats
         return !isOwn && source.Format is not (Format.Unknown or Format.ComposeVariables);
     }
 
-    private static void ReportUnread(Source source, ImportContext context)
-    {
-        if (Decisive().IsMatch(source.File.Text))
-        {
-            var name = Path.GetFileName(source.Path);
-            context.Remarks.Add(Remark.Unconfirmed(Part.Whole, $"{name} mentions replicas, racks or a quorum, but its format is not known, so it was not read."));
-        }
-        else
-        {
-            context.Problems.Warning(Position.Whole(source.Path), "", "not read: it describes no cluster that is known here");
-        }
-    }
+    /// <summary>Whether a file without a telling ending is an inventory or a list of topics.</summary>
+    public static bool IsInventoryOrTopics(SourceFile file) =>
+        Recognize(file, new Problems()).Format is Format.Inventory or Format.TopicDescriptions
+        && !file.Text.StartsWith("#!", StringComparison.Ordinal);
 
     private static Source Recognize(SourceFile file, Problems problems)
     {
@@ -99,6 +101,7 @@ internal static partial class Formats
         var format = name.StartsWith(".env", StringComparison.Ordinal) || name.EndsWith(".env", StringComparison.Ordinal) ? Format.ComposeVariables
             : name.EndsWith(".properties", StringComparison.Ordinal) ? Format.Properties
             : name.EndsWith(".tf", StringComparison.Ordinal) || name.EndsWith(".tfvars", StringComparison.Ordinal) ? Format.Terraform
+            : Path.GetExtension(name) is not (".yaml" or ".yml") && TopicDescriptions.IsMeant(file.Text) ? Format.TopicDescriptions
             : OfLines(file.Text);
         return format switch
         {
@@ -136,12 +139,9 @@ internal static partial class Formats
         : root.At("planned_values") is not null || root.At("values", "root_module") is not null ? Format.TerraformPlan
         : ComposeReader.ServicesOf(root) is not null ? Format.Compose
         : InventoryYaml.IsMeant(root) ? Format.Inventory
-        : PropertiesReader.IsMeant(root.Values()) ? Format.Properties
         : HelmReader.IsMeant(root) ? Format.HelmValues
+        : root.Entries().All(entry => entry.Value is YamlScalar) && PropertiesReader.IsMeant(root.Values()) ? Format.Properties
         : Format.Unknown;
-
-    [GeneratedRegex(@"^[^#\n]*(replication.?factor|min.?in.?sync|unclean.?leader.?election.?enable|replicaCount|broker.?rack|process.?roles|quorum.?voters)", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
-    private static partial Regex Decisive();
 
     [GeneratedRegex(@"^\[[^\[\],]+\]\s*([#;].*)?\z", RegexOptions.CultureInvariant)]
     private static partial Regex Group();

@@ -22,6 +22,12 @@ internal sealed record Remark(Part Part, string Text)
     /// <summary>Whether it could change what survives. Then no plan passes until somebody has checked it.</summary>
     public bool IsUnconfirmed { get; init; }
 
+    /// <summary>The settings, variables or roles that it is about.</summary>
+    public IReadOnlyList<string> Names { get; init; } = [];
+
+    /// <summary>Whose defaults these are; null if the remark is about something else.</summary>
+    public string? Supplier { get; init; }
+
     public static Remark Unconfirmed(Part part, string text) => new(part, text) { IsUnconfirmed = true };
 
     /// <summary>Lists names in a sentence, and only counts the rest of a long list.</summary>
@@ -50,6 +56,9 @@ internal sealed record FoundNode(string Name, NodeRole Role)
     /// <summary>Of a broker in a running cluster, whose placement names it so; null where files describe it.</summary>
     public int? Id { get; init; }
 
+    /// <summary>The id that its files give it; null if it gets one when it starts.</summary>
+    public int? ConfiguredId { get; init; }
+
     /// <summary>Whether it is a broker of a running cluster that holds replicas, but doesn't answer.</summary>
     public bool IsDown { get; init; }
 
@@ -73,6 +82,9 @@ internal sealed record FoundTopic(string Name, int? Partitions, int? Replication
 
     /// <summary>Its other settings, as the files have them.</summary>
     public IReadOnlyDictionary<string, string> Settings { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>Whether the cluster itself has described it, so that it may be one of Kafka's own.</summary>
+    public bool Exists { get; init; }
 
     /// <summary>Whether the files give its replicas or its minimum by an expression.</summary>
     public bool HasUnreadNumbers { get; init; }
@@ -111,6 +123,8 @@ internal sealed record FoundRelease(string Version, string? Remark = null)
 /// <param name="name">By which a user chooses it.</param>
 internal sealed class FoundCluster(string name)
 {
+    private readonly HashSet<(Part, string)> _said = [];
+
     public string Name { get; set; } = name;
 
     public List<FoundNode> Nodes { get; init; } = [];
@@ -158,6 +172,9 @@ internal sealed class FoundCluster(string name)
 
     public List<Remark> Remarks { get; init; } = [];
 
+    /// <inheritdoc cref="ImportContext.Ineffective"/>
+    public List<Predicate<Mention>> Ineffective { get; } = [];
+
     /// <summary>Whether it keeps its metadata in KRaft. The files may say so and still lack its controllers.</summary>
     public bool IsKRaft
     {
@@ -167,6 +184,12 @@ internal sealed class FoundCluster(string name)
 
     public IEnumerable<FoundNode> Brokers => Nodes.Where(node => node.Role is NodeRole.Broker or NodeRole.Combined);
 
+    /// <summary>Says whose default a setting or a number of nodes is; null if the files have it.</summary>
+    public string? SupplierOf(string subject) =>
+        Remarks.Find(remark => remark.Supplier is not null && remark.Names.Contains(subject)) is { } found
+            ? $"default of {found.Supplier}"
+            : null;
+
     public void Say(Part part, string text) => Add(new Remark(part, text));
 
     /// <summary>Notes an assumption, or something unread, that could change what survives.</summary>
@@ -174,7 +197,7 @@ internal sealed class FoundCluster(string name)
 
     public void Add(params IEnumerable<Remark> remarks)
     {
-        foreach (var remark in remarks.Where(remark => !Remarks.Contains(remark)))
+        foreach (var remark in remarks.Where(remark => _said.Add((remark.Part, remark.Text))))
         {
             Remarks.Add(remark);
         }

@@ -44,10 +44,23 @@ internal static class Import
         IReadOnlyList<SourceFile> files, IReadOnlyList<string> paths, ImportAnswers answers, Func<string, string?> variable, Problems problems)
     {
         var context = new ImportContext(problems);
-        var clusters = problems.HasErrors ? [] : Formats.Read(files, variable, context);
         if (problems.HasErrors)
         {
             throw new Runs.ScenarioException(problems.InOrder());
+        }
+
+        var clusters = Formats.Read(files, variable, context);
+        if (problems.HasErrors)
+        {
+            var all = problems.InOrder();
+            var last = all.Last(problem => problem.Severity == Severity.Error);
+            var advised = last with { Message = $"{last.Message}. {Refusal.WaysOut}" };
+            throw new Runs.ScenarioException([.. all.Select(problem => problem == last ? advised : problem)]);
+        }
+
+        if (clusters.Count == 0 && context.Described.Count > 0)
+        {
+            clusters = [DescribedTopics.ClusterOf(context.Described, answers)];
         }
 
         if (clusters.Count == 0)
@@ -55,12 +68,19 @@ internal static class Import
             const string Nothing = "no Kafka or ZooKeeper cluster is described here; give a docker compose file, Kubernetes resources, "
                 + "an Ansible inventory, Helm values, server.properties, zoo.cfg, or Terraform or CloudFormation for Amazon MSK";
             var seen = context.Remarks.Select(remark => remark.Text.TrimEnd('.')).Distinct();
-            throw Refusal.Of(string.Join(", ", paths), string.Join(". ", seen.Prepend(Nothing)));
+            throw Refusal.Of(string.Join(", ", paths), string.Join(". ", seen.Prepend(Nothing).Append(Refusal.WaysOut)));
         }
 
         var cluster = ClusterChoice.Of(clusters, answers);
         cluster.Add(context.Remarks);
-        return Of(cluster, [.. paths.Select(Sources.NameOf)], answers, problems.InOrder());
+        if (context.Described.Count > 0)
+        {
+            DescribedTopics.Add(cluster, context.Described, answers);
+        }
+
+        context.Include(Sources.OtherText(paths));
+        var audit = new TextAudit(context, cluster, clusters);
+        return Of(cluster, [.. paths.Select(Sources.NameOf)], answers, problems.InOrder(), audit);
     }
 
     /// <summary>Asks a running cluster in place of files, and changes nothing.</summary>
@@ -81,14 +101,15 @@ internal static class Import
     /// <param name="told">What the cluster says of itself.</param>
     /// <param name="source">For a comment: who was asked, and when.</param>
     /// <param name="answers">What the user says beside it.</param>
-    internal static ImportResult Of(ClusterAnswers told, string source, ImportAnswers answers) => Of(RunningCluster.Of(told, answers), [source], answers, []);
+    internal static ImportResult Of(ClusterAnswers told, string source, ImportAnswers answers) => Of(RunningCluster.Of(told, answers), [source], answers, [], audit: null);
 
-    private static ImportResult Of(FoundCluster cluster, IReadOnlyList<string> names, ImportAnswers answers, IReadOnlyList<Problem> problems)
+    private static ImportResult Of(
+        FoundCluster cluster, IReadOnlyList<string> names, ImportAnswers answers, IReadOnlyList<Problem> problems, TextAudit? audit)
     {
         cluster.PlacementConstraints = cluster.KafkaSettings.Remove(ObserverPlacement.Setting, out var constraints) ? constraints : null;
         SettingRules.Apply(cluster);
-        NodeCounts.Settle(cluster, answers);
         var draft = new Draft(cluster);
+        NodeCounts.Settle(draft, answers);
         SharedMachines.OfFleets(draft);
         ZoneAnswers.Settle(draft, answers);
         VersionAnswers.Settle(draft, answers);
@@ -96,14 +117,26 @@ internal static class Import
         SiteAnswers.Settle(draft, answers);
         if (draft.Nodes.Count == 0)
         {
-            throw new Runs.ScenarioException([new Problem(string.Join(", ", names), 0, 0, "", $"the cluster {SafeText.Line(cluster.Name)} has no node; import files that give it brokers", null, [])]);
+            throw new Runs.ScenarioException([new Problem(string.Join(", ", names), 0, 0, "", $"the cluster {SafeText.Line(cluster.Name)} has no node; import files that give it brokers. {Refusal.WaysOut}", null, [])]);
         }
 
-        DropRefused(cluster, Errors(TopologyText.Of(draft, names)));
-        var text = TopologyText.Of(draft, names);
+        if (audit is not null)
+        {
+            new UnusedValues(audit, draft, answers).Report();
+        }
+
+        var sources = new ValueSources(draft, audit, audit is null ? "the cluster" : Assignment.Places(names)!);
+        var text = TopologyText.Of(draft, names, sources);
+        var errors = Errors(text);
+        if (errors.Count > 0)
+        {
+            DropRefused(cluster, errors);
+            text = TopologyText.Of(draft, names, sources);
+            errors = Errors(text);
+        }
 
         // Such as groups of voters that leave one out: the files say so, and no ensemble would start.
-        return Errors(text) is { Count: > 0 } errors ? throw new Runs.ScenarioException([.. errors.Select(error => error with { File = string.Join(", ", names), Line = 0, Column = 0 })]) : new ImportResult(text, cluster.Remarks, problems);
+        return errors.Count > 0 ? throw new Runs.ScenarioException([.. errors.Select(error => error with { File = string.Join(", ", names), Line = 0, Column = 0 })]) : new ImportResult(text, cluster.Remarks, problems);
     }
 
     // What is written must be what this program reads.

@@ -31,6 +31,9 @@ internal sealed record ImportAnswers
     /// <summary>Such as <c>orders:12:3:2</c>: partitions, replicas, min.insync.replicas.</summary>
     public IReadOnlyList<string> Topics { get; init; } = [];
 
+    /// <summary>Whether the user says which acks the plan is for.</summary>
+    public bool HasAcks { get; init; }
+
     /// <summary>Null where nobody can answer.</summary>
     public Ask? Ask { get; init; }
 }

@@ -7,11 +7,21 @@ namespace KafkaChaos.Importing;
 internal sealed class ImportContext(Problems problems)
 {
     private readonly HashSet<string> _used = new(StringComparer.Ordinal);
+    private readonly List<string> _included = [];
 
     public Problems Problems => problems;
 
     /// <summary>Remarks on what belongs to no cluster. They hold for whichever one is chosen.</summary>
     public List<Remark> Remarks { get; } = [];
+
+    /// <summary>The files that the user gave.</summary>
+    public List<Source> Given { get; } = [];
+
+    /// <summary>The topics that <c>kafka-topics --describe</c> has printed. They belong to the chosen cluster.</summary>
+    public List<FoundTopic> Described { get; } = [];
+
+    /// <summary>Tells the values of which a reader knows that they have no effect, so that nobody must confirm them.</summary>
+    public List<Predicate<Mention>> Ineffective { get; } = [];
 
     /// <summary>The text of a file that another one names; null if it can't be read, as it may exist only on the nodes.</summary>
     public static string? TextOf(string path) =>
@@ -21,4 +31,26 @@ internal sealed class ImportContext(Problems problems)
     public void Use(string path) => _used.Add(Path.GetFullPath(path));
 
     public bool IsUsed(string path) => _used.Contains(Path.GetFullPath(path));
+
+    /// <summary>Notes files that the last pass must look through, although the user didn't name them.</summary>
+    public void Include(params IEnumerable<string> paths) => _included.AddRange(paths.Where(File.Exists).Select(Path.GetFullPath));
+
+    /// <summary>Notes values of variables that a stronger layer replaces.</summary>
+    public void Override(IEnumerable<(string Name, string Value)> replaced)
+    {
+        var all = replaced.ToHashSet();
+        Ineffective.Add(mention => all.Contains((mention.At.Name, mention.At.Value)));
+    }
+
+    /// <summary>The given files, and those that came with them.</summary>
+    public IReadOnlyList<Source> AllText()
+    {
+        var further =
+            from path in _included.Concat(_used).Except(Given.Select(source => Path.GetFullPath(source.Path)))
+            let text = TextOf(path)
+            where text is not null
+            let isYaml = Path.GetExtension(path) is ".yaml" or ".yml" or ".json" or ""
+            select new Source(new(path, text), Format.Unknown, isYaml ? YamlDocument.ParseForeign(text, path, new Problems()) : []);
+        return [.. Given, .. further];
+    }
 }

@@ -16,7 +16,8 @@ internal static class TopologyText
 
     /// <param name="draft">With nothing open.</param>
     /// <param name="files">From which it was made.</param>
-    public static string Of(Draft draft, IReadOnlyList<string> files)
+    /// <param name="sources">Where its values come from.</param>
+    public static string Of(Draft draft, IReadOnlyList<string> files, ValueSources sources)
     {
         var cluster = draft.Cluster;
         var text = new StringBuilder();
@@ -24,6 +25,11 @@ internal static class TopologyText
         Remarks(text, cluster, Part.Whole);
         Domains(text.Append('\n'), draft);
         Remarks(text, cluster, Part.Zones);
+        foreach (var (role, key) in Counts.Where(count => draft.Nodes.Exists(node => node.Role == count.Role)))
+        {
+            Comment(text, $"Source of the count \"{key}\": {sources.OfNodes(role)}.");
+        }
+
         text.Append("zones:\n");
         foreach (var zone in draft.Zones)
         {
@@ -40,29 +46,33 @@ internal static class TopologyText
         if (draft.ZooKeeperVersion is { } zooKeeper)
         {
             Remarks(text, cluster, Part.ZooKeeper);
-            text.Append(CultureInfo.InvariantCulture, $"zookeeper:\n  version: {zooKeeper}\n");
-            Settings(text, cluster.ZooKeeperSettings);
+            text.Append(CultureInfo.InvariantCulture, $"zookeeper:\n  version: {zooKeeper}{Note(sources.ZooKeeperRelease)}\n");
+            Settings(text, cluster.ZooKeeperSettings, sources);
             Votes(text, draft);
         }
 
         if (draft.KafkaVersion is { } kafka)
         {
             Remarks(text, cluster, Part.Kafka);
-            text.Append(CultureInfo.InvariantCulture, $"kafka:\n  version: {kafka}\n  metadata: {(cluster.IsKRaft ? "kraft" : "zookeeper")}\n");
-            text.Append(cluster.HasRacks ? "" : "  racks: false\n");
+            text.Append(CultureInfo.InvariantCulture, $"kafka:\n  version: {kafka}{Note(sources.Release)}\n  metadata: {(cluster.IsKRaft ? "kraft" : "zookeeper")}\n");
+            text.Append(cluster.HasRacks ? $"{Note($"racks: {sources.Racks}")}\n" : $"  racks: false{Note(sources.Racks)}\n");
             if (cluster.HasRacks && draft.Brokers.Any(broker => broker.Rack is not null && broker.Rack != broker.Zone))
             {
                 Groups(text, "racks", "  ", draft.Brokers.GroupBy(broker => broker.Rack ?? broker.Zone!).Select(rack => (rack.Key, (IReadOnlyList<string>)[.. rack.Select(draft.NameOf)])));
             }
 
-            Settings(text, cluster.KafkaSettings);
+            Settings(text, cluster.KafkaSettings, sources);
+            if (sources.Defaults.Any())
+            {
+                Wrap(text, $"Kafka's defaults: {string.Join(", ", sources.Defaults)}", "  #", "  #");
+            }
         }
 
         if (draft.Topics.Count > 0)
         {
             Remarks(text, cluster, Part.Topics);
             text.Append("topics:\n");
-            draft.Topics.ForEach(topic => Topic(text, topic));
+            draft.Topics.ForEach(topic => Topic(text, topic, Note(sources.OfTopic(topic.Name))));
         }
 
         return text.ToString();
@@ -106,12 +116,12 @@ internal static class TopologyText
         }
     }
 
-    private static void Settings(StringBuilder text, Dictionary<string, string> settings)
+    private static void Settings(StringBuilder text, Dictionary<string, string> settings, ValueSources sources)
     {
         text.Append(settings.Count > 0 ? "  settings:\n" : "");
         foreach (var (name, value) in settings)
         {
-            text.Append(CultureInfo.InvariantCulture, $"    {name}: {YamlText.Word(value)}\n");
+            text.Append(CultureInfo.InvariantCulture, $"    {name}: {YamlText.Word(value)}{Note(sources.OfSetting(name))}\n");
         }
     }
 
@@ -134,7 +144,7 @@ internal static class TopologyText
     private static string NumberOf(List<FoundNode> nodes) =>
         nodes.Select(node => node.Id).OfType<int>().Order().Select(Number).ToList() is { Count: > 0 } ids && ids.Count == nodes.Count ? YamlText.List(ids) : Number(nodes.Count);
 
-    private static void Topic(StringBuilder text, TopicLayout topic)
+    private static void Topic(StringBuilder text, TopicLayout topic, string note)
     {
         text.Append(CultureInfo.InvariantCulture, $"  {YamlText.Word(topic.Name)}: ");
         List<(string Key, string Value)> entries = [("min.insync.replicas", Number(topic.MinInsyncReplicas))];
@@ -145,23 +155,25 @@ internal static class TopologyText
 
         if (topic.Placement is not { } placement)
         {
-            text.Append(YamlText.Map([("partitions", Number(topic.Partitions)), ("replication", Number(topic.Replication)), .. entries])).Append('\n');
+            text.Append(YamlText.Map([("partitions", Number(topic.Partitions)), ("replication", Number(topic.Replication)), .. entries])).Append(note).Append('\n');
             return;
         }
 
         var rows = new[] { (Key: "placement", Lines: Lines(placement)), (Key: "observers", Lines: Lines(topic.Observers)) }.Where(list => list.Lines.Count > 0).ToList();
         if (rows.TrueForAll(list => list.Lines.Count == 1))
         {
-            text.Append(YamlText.Map([.. entries, .. rows.Select(list => (list.Key, $"[{list.Lines[0]}]"))])).Append('\n');
+            text.Append(YamlText.Map([.. entries, .. rows.Select(list => (list.Key, $"[{list.Lines[0]}]"))])).Append(note).Append('\n');
             return;
         }
 
         entries.AddRange(rows.Select(list => (list.Key, $"[\n      {string.Join(",\n      ", list.Lines)}]")));
-        text.Append('\n').AppendJoin("", entries.Select(entry => $"    {entry.Key}: {entry.Value}\n"));
+        text.Append(note).Append('\n').AppendJoin("", entries.Select(entry => $"    {entry.Key}: {entry.Value}\n"));
     }
 
     // Ten in a line, so that the number of a partition is easy to tell.
     private static List<string> Lines(IReadOnlyList<IReadOnlyList<string>> rows) => [.. rows.Select(row => string.Join(' ', row)).Chunk(PartitionsInLine).Select(some => string.Join(", ", some))];
+
+    private static string Note(string? source) => source is null ? "" : $"  # {SafeText.Line(source)}";
 
     private static string Number(int number) => number.ToString(CultureInfo.InvariantCulture);
 

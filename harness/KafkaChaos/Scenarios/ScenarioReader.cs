@@ -41,7 +41,7 @@ public static class ScenarioReader
     /// <summary>What a batch file has, and no other.</summary>
     internal const string BatchKey = "scenarios";
 
-    /// <summary>Reads a file of at most 1 MiB of UTF-8.</summary>
+    /// <summary>Reads a file of at most 64 MiB of UTF-8.</summary>
     public static ReadResult Read(string path)
     {
         var problems = new Problems();
@@ -125,12 +125,14 @@ public static class ScenarioReader
 
     internal static TopologyRead ReadTopologyText(string text, string fileName)
     {
-        if (IsTopology(text))
+        var reading = new Reading(fileName) { StartsNothing = true };
+        var root = YamlDocument.Parse(text, fileName, reading.Problems);
+        if (root is YamlMap map && TopologyReader.IsTopology(map))
         {
-            return ReadOwnTopology(text, fileName);
+            return ReadOwnTopology(root, reading);
         }
 
-        var read = Read(text, new Reading(fileName) { StartsNothing = true });
+        var read = Read(root, text, reading);
         if (read.Running is not null)
         {
             return new TopologyRead(null, null, [new Problem(fileName, 0, 0, RootReader.ClusterKey, $"only the cluster itself knows its topology; write it down with {ToolName.Here} import --bootstrap", null, [])]);
@@ -142,8 +144,13 @@ public static class ScenarioReader
     /// <summary>Reads text that must be a topology's own file.</summary>
     internal static TopologyRead ReadOwnTopology(string text, string fileName)
     {
-        var reading = new Reading(fileName) { OnlyPlanned = true, StartsNothing = true };
-        var root = YamlDocument.Parse(text, fileName, reading.Problems);
+        var reading = new Reading(fileName) { StartsNothing = true };
+        return ReadOwnTopology(YamlDocument.Parse(text, fileName, reading.Problems), reading);
+    }
+
+    private static TopologyRead ReadOwnTopology(YamlNode? root, Reading reading)
+    {
+        reading.OnlyPlanned = true;
         var topology = root is null ? null : new TopologyReader().Read(root, "", reading);
         var existing = reading.Problems.HasErrors || topology is null ? null : topology.Value.AtLaunch with { Exists = true };
         return new TopologyRead(existing, null, reading.Problems.InOrder());

@@ -12,15 +12,13 @@ public sealed record SourceFile(string Path, string Text)
     /// <summary>Told of every file that was read.</summary>
     internal static Action<SourceFile> Opened { get; set; } = _ => { };
 
-    private const int MostBytes = 1024 * 1024;
+    private const int MostMebibytes = 64;
+    private const int MostBytes = MostMebibytes * 1024 * 1024;
 
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <summary>The file's text, or null; then a problem at <paramref name="asked"/> says why.</summary>
-    internal static SourceFile? Open(string path, Position asked, string key, Problems problems) => Open(path, asked, key, problems, MostBytes);
-
-    /// <summary>The same of a file that may be larger or smaller than a scenario.</summary>
-    internal static SourceFile? Open(string path, Position asked, string key, Problems problems, int mostBytes)
+    internal static SourceFile? Open(string path, Position asked, string key, Problems problems)
     {
         try
         {
@@ -31,11 +29,10 @@ public sealed record SourceFile(string Path, string Text)
             }
 
             using var file = SavedText.Open(path);
-            var bytes = new byte[mostBytes + 1];
-            var length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
-            if (length > mostBytes)
+            var (bytes, length) = ReadToLimit(file);
+            if (length > MostBytes)
             {
-                problems.Error(asked, key, $"larger than {mostBytes / MostBytes} MiB; {(mostBytes == MostBytes ? "no scenario is" : "give less at once")}", path);
+                problems.Error(asked, key, $"larger than {MostMebibytes} MiB, the limit for one file; give less at once", path);
                 return null;
             }
 
@@ -63,5 +60,18 @@ public sealed record SourceFile(string Path, string Text)
         }
 
         return null;
+    }
+
+    // A pipe or a packed file doesn't tell its length, so the buffer grows.
+    private static (byte[] Bytes, int Length) ReadToLimit(Stream file)
+    {
+        var (bytes, length) = (Array.Empty<byte>(), 0);
+        while (length == bytes.Length && length <= MostBytes)
+        {
+            Array.Resize(ref bytes, Math.Clamp(4 * length, 16 * 1024, MostBytes + 1));
+            length += file.ReadAtLeast(bytes.AsSpan(length), bytes.Length - length, throwOnEndOfStream: false);
+        }
+
+        return (bytes, length);
     }
 }

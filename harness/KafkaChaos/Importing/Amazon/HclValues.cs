@@ -50,11 +50,17 @@ internal sealed partial class HclValues(IReadOnlyList<HclBlock> blocks)
     {
         for (var depth = 0; depth < Deepest && expression is not null && !IsHeredoc(expression); depth++)
         {
-            expression = Known(expression);
+            expression = HclCondition.Of(expression) is { } condition ? condition.Branch(Text) : Known(expression);
         }
 
         return expression;
     }
+
+    /// <summary>The variables to which several <c>.tfvars</c> files give different values.</summary>
+    public IEnumerable<string> Contested() => blocks.SelectMany(root => root.Attributes)
+        .GroupBy(variable => variable.Key, variable => variable.Value)
+        .Where(same => same.Distinct().Count() > 1)
+        .Select(same => same.Key);
 
     /// <summary>Fills in those <c>${…}</c> of a text that the files tell.</summary>
     public string FillKnown(string text) => Inserted().Replace(text, found => Text(found.Groups[1].Value) ?? found.Value);
@@ -81,6 +87,7 @@ internal sealed partial class HclValues(IReadOnlyList<HclBlock> blocks)
     {
         var text = expression?.Trim();
         return text is null || depth > Deepest ? null
+            : HclCondition.Of(text) is { } condition ? Text(condition.Branch(test => Text(test, depth + 1)), depth + 1)
             : text is ['"', .. var inside, '"'] ? Filled(inside, depth)
             : Plain().IsMatch(text) ? text
             : Product().Match(text) is { Success: true } product ? Multiply(product.Groups[1].Value, product.Groups[2].Value, depth + 1)
@@ -110,6 +117,11 @@ internal sealed partial class HclValues(IReadOnlyList<HclBlock> blocks)
         if (text is null || depth > Deepest)
         {
             return null;
+        }
+
+        if (HclCondition.Of(text) is { } condition)
+        {
+            return List(condition.Branch(test => Text(test, depth + 1)), depth + 1);
         }
 
         if (Loop().Match(text) is { Success: true } loop)
@@ -153,7 +165,7 @@ internal sealed partial class HclValues(IReadOnlyList<HclBlock> blocks)
     [GeneratedRegex(@"^([\w.()]+)\s*\*\s*([\w.()]+)\z")]
     private static partial Regex Product();
 
-    [GeneratedRegex(@"^merge\((.*)\)\z", RegexOptions.Singleline)]
+    [GeneratedRegex(@"^(?:merge|jsonencode)\((.*)\)\z", RegexOptions.Singleline)]
     private static partial Regex Merge();
 
     [GeneratedRegex(@"^length\((.*)\)\z", RegexOptions.Singleline)]

@@ -23,8 +23,9 @@ internal static class TerraformReader
             .. resources.Select(cluster => OfResource(cluster, values, configurations).Found()),
             .. modules.Select(module => OfModule(module, values, configurations).Found()),
         ];
-        var topics = values.Of(Resource, "kafka_topic").Select(topic => OfTopic(topic, values)).ToList();
+        var topics = values.Of(Resource, "kafka_topic").Concat(values.Of(Resource, "aws_msk_topic")).Select(topic => OfTopic(topic, values)).ToList();
         clusters.ForEach(cluster => cluster.Topics.AddRange(topics));
+        ReportChoices(values, resources, context);
         ReportUnread(values, hasCluster: clusters.Count > 0, context);
         return clusters;
     }
@@ -38,10 +39,7 @@ internal static class TerraformReader
 
     private static ManagedCluster OfResource(HclBlock cluster, HclValues values, HclSettings configurations)
     {
-        var info = cluster.Blocks.Find(block => block.Words.Contains("configuration_info"));
-        var arn = (info?.Blocks.FirstOrDefault() ?? info)?.Attributes.GetValueOrDefault("arn");
-        var configuration = values.Of(Resource, "aws_msk_configuration")
-            .FirstOrDefault(block => arn is not null && Regex.IsMatch(arn, $@"(?<!data\.)aws_msk_configuration\.{Regex.Escape(block.Words[^1])}(?![\w-])"));
+        var (info, configuration) = (InfoOf(cluster), ConfigurationOf(cluster, values));
         var subnets = cluster.Blocks.Find(block => block.Words[0] == "broker_node_group_info")?.Attributes.GetValueOrDefault("client_subnets");
         return new(
             values.Text(cluster.Attributes.GetValueOrDefault("cluster_name")) ?? cluster.Words[^1],
@@ -49,6 +47,36 @@ internal static class TerraformReader
             Numbers.Count(values.Text(cluster.Attributes.GetValueOrDefault("number_of_broker_nodes"))),
             Zones(subnets, values),
             info is null ? [] : configurations.Of(configuration?.Attributes.GetValueOrDefault("server_properties")));
+    }
+
+    private static HclBlock? InfoOf(HclBlock cluster) => cluster.Blocks.Find(block => block.Words.Contains("configuration_info"));
+
+    // It is null unless the files tell which one it is.
+    private static HclBlock? ConfigurationOf(HclBlock cluster, HclValues values)
+    {
+        var info = InfoOf(cluster);
+        var arn = values.Resolve((info?.Blocks.FirstOrDefault() ?? info)?.Attributes.GetValueOrDefault("arn")) ?? "";
+        var named = values.Of(Resource, "aws_msk_configuration")
+            .Where(block => Regex.IsMatch(arn, $@"(?<!data\.)aws_msk_configuration\.{Regex.Escape(block.Words[^1])}(?![\w-])"))
+            .ToList();
+        return named.Count == 1 && !arn.Contains('?', StringComparison.Ordinal) ? named[0] : null;
+    }
+
+    private static void ReportChoices(HclValues values, List<HclBlock> clusters, ImportContext context)
+    {
+        var chosen = clusters.ConvertAll(cluster => ConfigurationOf(cluster, values)?.Words[^1]);
+        if (chosen.Count > 0 && !chosen.Contains(null))
+        {
+            context.Ineffective.Add(mention => mention.At.Parents is [Resource, "aws_msk_configuration", var name, ..] && !chosen.Contains(name));
+        }
+
+        context.Ineffective.Add(mention =>
+            mention.At.Parents is ["variable"] && values.Text($"var.{mention.At.Name}") is { } value && value != mention.At.Value);
+        if (Remark.List(values.Contested()) is { Length: > 0 } names)
+        {
+            context.Remarks.Add(Remark.Unconfirmed(
+                Part.Whole, $"Several .tfvars files differ in {names}, and the last one is taken. Give only that of this cluster."));
+        }
     }
 
     private static ManagedCluster OfModule(HclBlock module, HclValues values, HclSettings configurations)
@@ -75,15 +103,16 @@ internal static class TerraformReader
 
     private static FoundTopic OfTopic(HclBlock topic, HclValues values)
     {
-        var settings = topic.Attributes.TryGetValue("config", out var config) ? values.Map(config) : [];
-        return FoundTopic.Of(Value("name") ?? "", Value("partitions"), Value("replication_factor"), settings ?? new() { ["min.insync.replicas"] = Expressions.Unknown });
+        var config = topic.Attributes.GetValueOrDefault("config") ?? topic.Attributes.GetValueOrDefault("configs");
+        var settings = config is null ? [] : values.Map(config);
+        return FoundTopic.Of(Value("name") ?? "", Value("partitions") ?? Value("partition_count"), Value("replication_factor"), settings ?? new() { ["min.insync.replicas"] = Expressions.Unknown });
 
         string? Value(string name) => topic.Attributes.TryGetValue(name, out var written) ? values.Text(written) ?? $"${{{written}}}" : null;
     }
 
     private static void ReportUnread(HclValues values, bool hasCluster, ImportContext context)
     {
-        string[] read = hasCluster ? ["aws_msk_cluster", "aws_msk_configuration", "kafka_topic"] : [];
+        string[] read = hasCluster ? ["aws_msk_cluster", "aws_msk_configuration", "kafka_topic", "aws_msk_topic"] : [];
         var types = values.Of(Resource).Select(block => block.Words.ElementAtOrDefault(1) ?? "")
             .Where(type => type.Contains("msk", StringComparison.Ordinal) || type.Contains("kafka", StringComparison.Ordinal)).Except(read)
             .ToLookup(type => type.EndsWith("_topic", StringComparison.Ordinal));

@@ -26,12 +26,21 @@ internal sealed partial class HostVariables
                 Replaced.AddRange(before.Entries().Select(entry => entry.Key.Value).Where(key => value.At(key) is null).Select(key => (name, key)));
             }
 
+            Overridden.AddRange(before.Text() is { } text
+                ? [(name, text)]
+                : before.Values().Where(entry => value.At(entry.Key) is not null).Select(entry => (entry.Key, entry.Value)));
             _all[name] = mergesMaps ? Merge(before, value) : value;
         }
     }
 
     /// <summary>Keys of maps that a map nearer to the host replaces: they have no effect on it.</summary>
     public List<(string Variable, string Key)> Replaced { get; } = [];
+
+    /// <summary>The values that a layer nearer to the host replaces.</summary>
+    public List<(string Name, string Value)> Overridden { get; } = [];
+
+    /// <summary>KRaft's list of voters, which may be an expression; null if no variable has one.</summary>
+    public string? Voters => KafkaSettings("kafka_broker").GetValueOrDefault("controller.quorum.voters") ?? First(OfVoters());
 
     /// <summary>Kafka's, from maps of properties and from single variables.</summary>
     public Dictionary<string, string> KafkaSettings(string group)
@@ -62,6 +71,7 @@ internal sealed partial class HostVariables
         .Select(names => new Remark(names.Key.Part, $"These variables are not read, because only the playbook knows what they do: {Remark.List(names)}.")
         {
             IsUnconfirmed = names.Key.Matters,
+            Names = [.. names],
         });
 
     /// <summary>What a playbook gives to the broker as its rack; null where no variable has one.</summary>
@@ -102,7 +112,8 @@ internal sealed partial class HostVariables
         var isSetting = SettingNames.Of(name) is not null || SettingNames.OfZooKeeper(OfZooKeeper().Replace(name, "")) is not null;
         var describesNode = OfRack().IsMatch(plain) || OfZone().IsMatch(plain) || Ensemble().IsMatch(plain)
             || plain.EndsWith("version", StringComparison.Ordinal) || name.EndsWith("_id", StringComparison.Ordinal);
-        return isSetting || describesNode || InternalReplicaNames.Contains(name) || IsFilledIn(name);
+        var listsVoters = OfVoters().IsMatch(plain) && Expressions.Literal(Text(name)) is not null;
+        return isSetting || listsVoters || describesNode || InternalReplicaNames.Contains(name) || IsFilledIn(name);
     }
 
     private bool IsFilledIn(string name) => _all.Values.SelectMany(value => value.WithAllBelow()).Select(node => node.Text())
@@ -126,6 +137,9 @@ internal sealed partial class HostVariables
         _all.Where(one => name.IsMatch(Synonyms.Plain(one.Key))).Select(one => one.Value.Text()).FirstOrDefault(text => text is { Length: > 0 }) is { } place ? Fill(place) : null;
 
     private string Fill(string text) => _jinja.Fill(text);
+
+    [GeneratedRegex("(quorum|controller|kraft|kafka)voters$", RegexOptions.CultureInvariant)]
+    private static partial Regex OfVoters();
 
     [GeneratedRegex(@"^(kafka|broker|kafkabroker|node)?rack(id)?$", RegexOptions.CultureInvariant)]
     private static partial Regex OfRack();

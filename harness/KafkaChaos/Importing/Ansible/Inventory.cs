@@ -18,10 +18,19 @@ internal sealed class Inventory
     private const string All = "all";
     private const int Deepest = 20;
 
+    private static readonly string[] ConfluentsNames =
+    [
+        "confluent_", "kafka_broker_custom_", "kafka_broker_default_inter", "kafka_controller", "schema_registry", "control_center",
+        "kafka_rest", "kafka_connect", "ksql", "sasl_protocol",
+    ];
+
     private readonly Dictionary<string, Dictionary<string, YamlNode>> _ofHosts = new(StringComparer.Ordinal);
 
     /// <summary>In the order of the files.</summary>
     public Dictionary<string, InventoryGroup> Groups { get; } = new(StringComparer.Ordinal) { [All] = new() };
+
+    /// <summary>The defaults of roles, which every other variable replaces.</summary>
+    public Dictionary<string, YamlNode> RoleDefaults { get; } = new(StringComparer.Ordinal);
 
     public InventoryGroup Group(string name) => Groups.TryGetValue(name, out var group) ? group : Groups[name] = new();
 
@@ -33,14 +42,19 @@ internal sealed class Inventory
     /// <summary>Every layer of variables that a host has, the weakest first: of all, of groups from the outermost in, its own.</summary>
     public IReadOnlyList<Dictionary<string, YamlNode>> LayersOf(string host) =>
     [
+        RoleDefaults,
         Groups[All].Variables,
         .. Groups.Where(group => group.Key != All && HostsOf(group.Key).Contains(host)).OrderByDescending(group => Below(group.Key, 0).Count()).Select(group => group.Value.Variables),
         Host(host),
     ];
 
     /// <summary>Whether it is for Confluent's playbooks, which only run with <c>hash_behaviour=merge</c>.</summary>
-    public bool IsOfConfluent => Groups.ContainsKey("kafka_broker")
-        || Groups.Values.Select(group => group.Variables).Concat(_ofHosts.Values).Any(variables => variables.ContainsKey("zookeeper_custom_properties"));
+    /// <remarks>Any playbook may have a group <c>kafka_broker</c>, so that alone doesn't tell.</remarks>
+    public bool IsOfConfluent => VariableNames.Contains("zookeeper_custom_properties") || (Groups.ContainsKey("kafka_broker")
+        && Groups.Keys.Concat(VariableNames).Any(name => ConfluentsNames.Any(start => name.StartsWith(start, StringComparison.Ordinal))));
+
+    private IEnumerable<string> VariableNames =>
+        Groups.Values.Select(group => group.Variables).Concat(_ofHosts.Values).SelectMany(variables => variables.Keys);
 
     public HostVariables VariablesOf(string host) => new(LayersOf(host), mergesMaps: IsOfConfluent);
 

@@ -1,27 +1,48 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;
 
 /// <summary>Reads Ansible inventories: those of Confluent's playbooks, and others by the names of their groups.</summary>
-internal static partial class InventoryReader
+internal static class InventoryReader
 {
     private const string Zookeeper = "zookeeper.connect";
     private const string Voters = "controller.quorum.voters";
 
     private static readonly string[] VariableFolders = ["group_vars", "host_vars"];
 
-    public static IReadOnlyList<FoundCluster> Read(IReadOnlyList<Source> inventories, IReadOnlyList<Source> variables, Problems problems)
+    public static IReadOnlyList<FoundCluster> Read(IReadOnlyList<Source> inventories, IReadOnlyList<Source> variables, ImportContext context)
     {
+        var problems = context.Problems;
         if (inventories.Count == 0)
         {
             return [];
         }
 
+        var inventory = Parse(inventories);
+        foreach (var file in Beside(inventories, variables, problems).Concat(variables))
+        {
+            if (file.File.Text.StartsWith("$ANSIBLE_VAULT", StringComparison.Ordinal))
+            {
+                problems.Warning(Position.Whole(file.Path), "", "not read: it is encrypted; ansible-inventory --list prints its variables");
+            }
+
+            context.Include(file.Path);
+            AddVariables(inventory, file);
+        }
+
+        var roles = new InventoryRoles(inventory);
+        context.Remarks.AddRange([.. roles.Guesses, .. MergedFiles(inventories)]);
+        context.Override(roles.Brokers.Concat(roles.Controllers).SelectMany(host => inventory.VariablesOf(host).Overridden));
+        return ServerClusters.Of(
+            [.. ZooKeepers(inventory, roles.ZooKeepers), .. Kafkas(inventory, roles.Brokers, roles.Controllers, roles.ZooKeepers)]);
+    }
+
+    private static Inventory Parse(params IEnumerable<Source> files)
+    {
         var inventory = new Inventory();
-        foreach (var file in inventories)
+        foreach (var file in files)
         {
             if (file.Root is { } root)
             {
@@ -33,17 +54,20 @@ internal static partial class InventoryReader
             }
         }
 
-        foreach (var file in Beside(inventories, variables, problems).Concat(variables))
-        {
-            if (file.File.Text.StartsWith("$ANSIBLE_VAULT", StringComparison.Ordinal))
-            {
-                problems.Warning(Position.Whole(file.Path), "", "not read: it is encrypted; ansible-inventory --list prints its variables");
-            }
+        return inventory;
+    }
 
-            AddVariables(inventory, file);
-        }
+    // A folder often has an inventory for each stage.
+    private static IEnumerable<Remark> MergedFiles(IReadOnlyList<Source> files)
+    {
+        var each = files.Select(file => new InventoryRoles(Parse(file))).ToList();
+        var names = Remark.List(files.Select(file => Path.GetFileName(file.Path)));
+        return Differ(roles => roles.Brokers) || Differ(roles => roles.ZooKeepers) || Differ(roles => roles.Controllers)
+            ? [Remark.Unconfirmed(Part.Zones, $"Several inventories ({names}) are read as one cluster. If they are not, give only one.")]
+            : [];
 
-        return ServerClusters.Of(Servers(inventory));
+        bool Differ(Func<InventoryRoles, IReadOnlyList<string>> hostsOf) =>
+            each.Select(hostsOf).Where(hosts => hosts.Count > 0).DistinctBy(Remark.List).Count() > 1;
     }
 
     // Ansible reads these by itself.
@@ -65,54 +89,47 @@ internal static partial class InventoryReader
     private static void AddVariables(Inventory inventory, Source file)
     {
         var parts = Path.GetFullPath(file.Path).Split(Path.DirectorySeparatorChar);
+        if (parts is [.., "defaults", "main.yml" or "main.yaml"])
+        {
+            InventoryYaml.AddVariables(inventory.RoleDefaults, file.Root);
+            return;
+        }
+
         var place = Array.FindLastIndex(parts, VariableFolders.Contains);
         var name = place < 0 || place + 1 >= parts.Length ? "all" : Path.GetFileNameWithoutExtension(parts[place + 1]);
         InventoryYaml.AddVariables(place >= 0 && parts[place] == "host_vars" ? inventory.Host(place + 2 == parts.Length ? name : parts[place + 1]) : inventory.Group(name).Variables, file.Root);
-    }
-
-    private static List<Server> Servers(Inventory inventory)
-    {
-        var groups = inventory.Groups.Keys.Where(group => !Others().IsMatch(group)).ToList();
-        var zooKeepers = Hosts(inventory, groups, OfZooKeeper());
-        var controllers = Hosts(inventory, groups, OfControllers());
-        var brokers = Hosts(inventory, [.. groups.Where(group => !OfZooKeeper().IsMatch(group) && !OfControllers().IsMatch(group))], OfBrokers());
-
-        // Another playbook's names: the group that is left, where its hosts have variables of Kafka.
-        brokers = brokers.Count > 0 || zooKeepers.Count + controllers.Count > 0 ? brokers
-            : groups.OrderBy(group => group is "all" or "ungrouped").Select(inventory.HostsOf).FirstOrDefault(hosts => hosts.Count > 0 && inventory.LayersOf(hosts[0]).Any(layer => layer.Keys.Any(OfBrokers().IsMatch))) ?? [];
-        return [.. ZooKeepers(inventory, zooKeepers), .. Kafkas(inventory, brokers, controllers, zooKeepers)];
-    }
-
-    private static IReadOnlyList<string> Hosts(Inventory inventory, List<string> groups, Regex name)
-    {
-        // A group that holds others of all sorts is none of them.
-        var found = groups.Where(group => name.IsMatch(group) && !inventory.Groups[group].Children.Exists(child => OfZooKeeper().IsMatch(child) != OfZooKeeper().IsMatch(group) || OfControllers().IsMatch(child) != OfControllers().IsMatch(group) || Others().IsMatch(child)));
-        return [.. found.SelectMany(inventory.HostsOf).Distinct()];
     }
 
     private static IEnumerable<Server> Kafkas(Inventory inventory, IReadOnlyList<string> brokers, IReadOnlyList<string> controllers, IReadOnlyList<string> zooKeepers)
     {
         var own = brokers.ToDictionary(host => host, host => inventory.VariablesOf(host));
         var isKRaft = controllers.Count > 0 || (zooKeepers.Count == 0 && own.Values.Any(variables => variables.KafkaSettings("kafka_broker").GetValueOrDefault("process.roles")?.Contains("controller", StringComparison.Ordinal) == true
-            || (variables.Kafka is { } release && VersionRule.NoZooKeeper.Holds(release.Version))));
-        var voters = string.Join(',', (controllers.Count > 0 ? controllers : brokers).Select((host, place) => string.Create(CultureInfo.InvariantCulture, $"{place + 1}@{host}:9093")));
+            || variables.Voters is not null || (variables.Kafka is { } release && VersionRule.NoZooKeeper.Holds(release.Version))));
+        var listed = controllers.Count > 0 ? null : own.Values.Select(variables => Expressions.Literal(variables.Voters)).FirstOrDefault();
+        var roles = own.ToDictionary(host => host.Key, host => isKRaft && controllers.Count == 0 ? RoleOf(host.Key, host.Value, listed) : NodeRole.Broker);
+        var voting = controllers.Concat(brokers.Where(host => roles[host] != NodeRole.Broker)).ToList();
+        var voters = listed ?? string.Join(',', voting.Select((host, place) => string.Create(CultureInfo.InvariantCulture, $"{place + 1}@{host}:9093")));
+        Remark[] guesses = isKRaft && voting.Count == 0
+            ? [Remark.Unconfirmed(Part.Zones, "No host of the inventory is among the voters, so they are assumed to have machines of their own.")]
+            : [];
         foreach (var (host, variables) in own)
         {
             var settings = variables.KafkaSettings("kafka_broker");
             var rack = settings.GetValueOrDefault("broker.rack") ?? variables.Rack;
             settings[isKRaft ? Voters : Zookeeper] = isKRaft ? voters : zooKeepers.Count > 0 ? string.Join(',', zooKeepers) : variables.Connect ?? settings.GetValueOrDefault(Zookeeper) ?? "";
-            settings["process.roles"] = isKRaft ? controllers.Count > 0 ? "broker" : "broker,controller" : "";
+            settings["process.roles"] = isKRaft ? roles[host] == NodeRole.Broker ? "broker" : "broker,controller" : "";
             settings["broker.rack"] = rack ?? "";
             settings = settings.Where(setting => setting.Value.Length > 0).ToDictionary();
             var defaults = AddDefaults(inventory, variables, settings, brokers.Count);
-            yield return new Server(host, isKRaft && controllers.Count == 0 ? NodeRole.Combined : NodeRole.Broker)
+            yield return new Server(host, roles[host])
             {
+                ConfiguredId = PropertiesReader.IdOf(settings),
                 Hosts = [.. new[] { host, variables.Text("ansible_host") }.OfType<string>().Distinct()],
                 Machine = host,
                 Zone = variables.Zone ?? rack,
                 Release = variables.Kafka,
                 Settings = settings,
-                Remarks = [.. Lost(variables, "kafka"), .. Security(variables), .. defaults, .. variables.Unread()],
+                Remarks = [.. Lost(variables, "kafka"), .. Security(variables), .. defaults, .. guesses, .. variables.Unread()],
             };
         }
 
@@ -129,6 +146,20 @@ internal static partial class InventoryReader
                 Settings = new Dictionary<string, string>(variables.KafkaSettings("kafka_controller")) { [Voters] = voters, ["process.roles"] = "controller" },
             };
         }
+    }
+
+    // Without a group of controllers, a host says itself whether it votes, or the list of voters does.
+    private static NodeRole RoleOf(string host, HostVariables variables, string? voters)
+    {
+        var settings = variables.KafkaSettings("kafka_broker");
+        if (Expressions.Literal(settings.GetValueOrDefault("process.roles")) is { } roles)
+        {
+            return PropertiesReader.RoleOf(roles);
+        }
+
+        var votes = voters is null || MemberLists.Voters(voters)
+            .Any(voter => voter.Host == host || voter.Host == variables.Text("ansible_host") || voter.Id == PropertiesReader.IdOf(settings));
+        return votes ? NodeRole.Combined : NodeRole.Broker;
     }
 
     private static IEnumerable<Remark> AddDefaults(Inventory inventory, HostVariables variables, Dictionary<string, string> settings, int brokers)
@@ -171,16 +202,4 @@ internal static partial class InventoryReader
 
     private static IEnumerable<Remark> Security(HostVariables variables) =>
         variables.Text("ssl_enabled")?.ToUpperInvariant() == "TRUE" || variables.Text("sasl_protocol") is not (null or "none") ? [SettingRules.PrivateLeftOut] : [];
-
-    [GeneratedRegex(@"(?i:remove|delete|decom|manager|connect|registry|rest|ksql|control[-_]?center|exporter|monitor|prometheus|grafana|client|mirror|producer|consumer|tool|cruise|replicator|bastion|jump)|(^|[-_])(add|ui)([-_]|$)|Add(?=[A-Z])", RegexOptions.CultureInvariant)]
-    private static partial Regex Others();
-
-    [GeneratedRegex(@"zoo|(^|[-_])zks?([-_\d]|$)", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex OfZooKeeper();
-
-    [GeneratedRegex(@"controller|quorum", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex OfControllers();
-
-    [GeneratedRegex(@"kafka|broker", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex OfBrokers();
 }

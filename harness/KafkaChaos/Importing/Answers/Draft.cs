@@ -28,6 +28,12 @@ internal sealed class Draft(FoundCluster cluster)
 
     public List<TopicLayout> Topics { get; set; } = [];
 
+    /// <summary>Where the values come from that are not the files': by the role of nodes, an option, or <c>topic NAME</c>.</summary>
+    public Dictionary<string, string> Origins { get; } = [];
+
+    /// <summary>The keys that each topic leaves to the brokers' settings.</summary>
+    public Dictionary<string, string> Inherited { get; } = [];
+
     public IEnumerable<FoundNode> Brokers => Nodes.Where(node => node.Role is NodeRole.Broker or NodeRole.Combined);
 
     public IReadOnlyList<string> Zones => [.. Nodes.Select(node => node.Zone!).Distinct()];

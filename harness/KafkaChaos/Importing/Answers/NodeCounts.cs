@@ -5,8 +5,9 @@ namespace KafkaChaos.Importing;
 /// <summary>Settles how many nodes there are where the files do not.</summary>
 internal static class NodeCounts
 {
-    public static void Settle(FoundCluster cluster, ImportAnswers answers)
+    public static void Settle(Draft draft, ImportAnswers answers)
     {
+        var cluster = draft.Cluster;
         if (cluster.Brokers.Any() && !cluster.Nodes.Exists(node => node.Votes))
         {
             cluster.ControllersInDoubt ??= "Nothing describes the controllers.";
@@ -14,7 +15,7 @@ internal static class NodeCounts
         }
 
         var brokers = cluster.Nodes.Exists(node => node.Role == NodeRole.Broker) || !cluster.IsKRaft ? NodeRole.Broker : NodeRole.Combined;
-        Settle(cluster, brokers, "broker", "--brokers", answers.Brokers, cluster.BrokersInDoubt, answers.Ask);
+        Settle(draft, brokers, "broker", "--brokers", answers.Brokers, cluster.BrokersInDoubt, answers.Ask);
         if (answers.ZooKeepers is > 0 && cluster.IsKRaft)
         {
             throw Refusal.Of("--zookeepers", "this cluster keeps its metadata in KRaft and has no ZooKeeper; leave it out");
@@ -27,21 +28,28 @@ internal static class NodeCounts
 
         if (cluster.IsKRaft)
         {
-            Settle(cluster, NodeRole.Controller, "controller", "--controllers", answers.Controllers, cluster.ControllersInDoubt, answers.Ask);
+            Settle(draft, NodeRole.Controller, "controller", "--controllers", answers.Controllers, cluster.ControllersInDoubt, answers.Ask);
         }
         else
         {
-            Settle(cluster, NodeRole.Voter, "ZooKeeper", "--zookeepers", answers.ZooKeepers, cluster.ZooKeepersInDoubt, answers.Ask);
+            Settle(draft, NodeRole.Voter, "ZooKeeper", "--zookeepers", answers.ZooKeepers, cluster.ZooKeepersInDoubt, answers.Ask);
         }
     }
 
-    private static void Settle(FoundCluster cluster, NodeRole role, string noun, string option, int? given, string? doubt, Ask? ask)
+    private static void Settle(Draft draft, NodeRole role, string noun, string option, int? given, string? doubt, Ask? ask)
     {
+        var cluster = draft.Cluster;
+        if (given is not null)
+        {
+            draft.Origins[$"{role}"] = option;
+        }
+
         var some = cluster.Nodes.Where(node => node.Role == role).ToList();
         if (doubt is not null && given is null)
         {
             var assumed = some.Count > 0 ? some.Count : role is NodeRole.Voter or NodeRole.Controller ? Numbers.UsualNodes : 1;
             given = Numbers.Count(ask?.Invoke($"{doubt} How many {noun}s are there?", $"{assumed}")) is > 0 and var answer ? answer : null;
+            draft.Origins[$"{role}"] = given is null ? "assumed" : "your answer";
             if (given is null)
             {
                 cluster.Doubt(role == NodeRole.Voter ? Part.ZooKeeper : Part.Zones, $"{doubt} {Numbers.Of(assumed, noun)} {(assumed == 1 ? "is" : "are")} assumed. Give the number with {option}.");

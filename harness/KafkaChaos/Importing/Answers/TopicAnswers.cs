@@ -18,9 +18,15 @@ internal static class TopicAnswers
         }
 
         var topics = answers.Topics.Count > 0 ? Given(cluster, answers.Topics) : Found(cluster);
+        foreach (var given in answers.Topics.Select(Parse))
+        {
+            draft.Origins[$"topic {given.Name}"] = Option;
+        }
+
         if (!topics.Exists(topic => !Words.IsOwnTopic(topic.Name)))
         {
             draft.HasStandInTopic = true;
+            draft.Origins[$"topic {StandIn}"] = "made up";
             topics.Add(MakeStandIn(cluster));
         }
 
@@ -37,6 +43,8 @@ internal static class TopicAnswers
             throw Refusal.Of(Option, "a topic is named twice", twice);
         }
 
+        // Consumer groups depend on Kafka's own topics, whichever the user asks about.
+        topics.AddRange(cluster.Topics.Where(topic => topic.Exists && Words.IsOwnTopic(topic.Name)).DistinctBy(topic => topic.Name));
         var replaced = cluster.Topics.Select(topic => topic.Name).Except(topics.Select(topic => topic.Name));
         cluster.Add(SettingRules.LeftOut(Part.Topics, $"{Option} doesn't name them", replaced));
         return topics.ConvertAll(topic => cluster.Topics.Find(found => found.Name == topic.Name) is { } found
@@ -46,7 +54,7 @@ internal static class TopicAnswers
 
     private static List<FoundTopic> Found(FoundCluster cluster)
     {
-        var isUsable = cluster.Topics.ToLookup(topic => Words.IsTopicName(topic.Name) || (topic.Placement is not null && Words.IsOwnTopic(topic.Name)));
+        var isUsable = cluster.Topics.ToLookup(topic => Words.IsTopicName(topic.Name) || (topic.Exists && Words.IsOwnTopic(topic.Name)));
         var unusable = isUsable[false].Select(topic => topic.Name).ToLookup(name => name.StartsWith("__", StringComparison.Ordinal));
         cluster.Add(SettingRules.LeftOut(Part.Topics, "names that begin with __ are for Kafka itself", unusable[true]));
         Doubt("These topics are left out, because their names are expressions or not valid", unusable[false]);
@@ -111,6 +119,16 @@ internal static class TopicAnswers
         {
             cluster.Say(Part.Topics, $"min.insync.replicas of {topic.Name} is {minimum}, more than its {Numbers.Of(replicas, "replica")}. It is {replicas} here; some releases of Kafka would refuse every write with acks=all.");
             minimum = replicas;
+        }
+
+        string[] inherited =
+        [
+            .. topic is { Placement: null, Replication: null } ? ["replication"] : Array.Empty<string>(),
+            .. topic.MinInsyncReplicas is null ? ["min.insync.replicas"] : Array.Empty<string>(),
+        ];
+        if (inherited.Length > 0)
+        {
+            draft.Inherited[topic.Name] = string.Join(" and ", inherited);
         }
 
         var settings = new Dictionary<string, string>(topic.Settings);

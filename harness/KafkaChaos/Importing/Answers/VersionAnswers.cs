@@ -19,22 +19,23 @@ internal static class VersionAnswers
         if (cluster.Nodes.Exists(node => RoleWords.KindOf(node.Role) == NodeKind.Kafka))
         {
             SettingRules.Remove(cluster, Part.Kafka, "nothing reads them on KRaft", name => cluster.IsKRaft && name.StartsWith("zookeeper.", StringComparison.Ordinal));
-            draft.KafkaVersion = Kafka(cluster, answers);
+            draft.KafkaVersion = Kafka(draft, answers);
             DropLaterLevels(cluster, draft.KafkaVersion);
             SettingRules.Remove(cluster, Part.Kafka, $"Kafka {draft.KafkaVersion} has no such setting", name => !KnownSettings.Kafka.IsIn(name, draft.KafkaVersion));
         }
 
         if (cluster.Nodes.Exists(node => RoleWords.KindOf(node.Role) == NodeKind.ZooKeeper))
         {
-            draft.ZooKeeperVersion = ZooKeeper(cluster, answers, draft.KafkaVersion);
+            draft.ZooKeeperVersion = ZooKeeper(draft, answers, draft.KafkaVersion);
             SettingRules.Remove(cluster, Part.ZooKeeper, $"ZooKeeper {draft.ZooKeeperVersion} has no such setting", name => !KnownSettings.ZooKeeper.IsIn(name, draft.ZooKeeperVersion));
         }
     }
 
-    private static string Kafka(FoundCluster cluster, ImportAnswers answers)
+    private static string Kafka(Draft draft, ImportAnswers answers)
     {
+        var cluster = draft.Cluster;
         var assumed = Usual.FirstOrDefault(version => cluster.KafkaSettings.Keys.All(name => KnownSettings.Kafka.IsIn(name, version))) ?? Usual[0];
-        var version = Given("--version", answers.Version, answers.Ask, cluster.Kafka?.In(cluster.IsKRaft), "Kafka", assumed, text => ReleaseNames.Kafka(text)?.In(cluster.IsKRaft), remark => cluster.Say(Part.Kafka, remark));
+        var version = Given(draft, "--version", answers.Version, answers.Ask, cluster.Kafka?.In(cluster.IsKRaft), "Kafka", assumed, text => ReleaseNames.Kafka(text)?.In(cluster.IsKRaft), remark => cluster.Say(Part.Kafka, remark));
         var mode = cluster.IsKRaft ? MetadataMode.KRaft : MetadataMode.ZooKeeper;
         if (MetadataVersions.Objection(mode, version) is not { } objection)
         {
@@ -43,19 +44,22 @@ internal static class VersionAnswers
 
         var near = mode == MetadataMode.KRaft ? "3.3.2" : Usual[0];
         cluster.Say(Part.Kafka, $"{objection}. {near} stands in its place.");
+        draft.Origins["--version"] = "assumed";
         return near;
     }
 
-    private static string ZooKeeper(FoundCluster cluster, ImportAnswers answers, string? kafka)
+    private static string ZooKeeper(Draft draft, ImportAnswers answers, string? kafka)
     {
+        var cluster = draft.Cluster;
         var assumed = kafka is null ? "3.9.4" : ProjectVersion.ZooKeeperWith(kafka);
-        return Given("--zookeeper-version", answers.ZooKeeperVersion, answers.Ask, cluster.ZooKeeper, "ZooKeeper", assumed, text => ReleaseNames.ZooKeeper(text), remark => cluster.Say(Part.ZooKeeper, remark));
+        return Given(draft, "--zookeeper-version", answers.ZooKeeperVersion, answers.Ask, cluster.ZooKeeper, "ZooKeeper", assumed, text => ReleaseNames.ZooKeeper(text), remark => cluster.Say(Part.ZooKeeper, remark));
     }
 
-    private static string Given(string option, string? given, Ask? ask, FoundRelease? found, string software, string assumed, Func<string, FoundRelease?> read, Action<string> say)
+    private static string Given(Draft draft, string option, string? given, Ask? ask, FoundRelease? found, string software, string assumed, Func<string, FoundRelease?> read, Action<string> say)
     {
         if (given is not null)
         {
+            draft.Origins[option] = option;
             return read(given)?.Version ?? throw Refusal.Of(option, "no version; give one such as 3.9.2", given);
         }
 
@@ -73,11 +77,13 @@ internal static class VersionAnswers
         {
             if (read(answer) is { } release)
             {
+                draft.Origins[option] = "your answer";
                 return release.Version;
             }
         }
 
         say($"Nothing names the release of {software}. {assumed} is assumed. Give the real one with {option}.");
+        draft.Origins[option] = "assumed";
         return assumed;
     }
 

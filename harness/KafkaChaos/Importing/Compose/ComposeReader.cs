@@ -27,6 +27,7 @@ internal static class ComposeReader
         var variables = files.Select(file => FolderOf(file.Path)).Distinct()
             .Where(folder => folder == first || (given.Count == 0 && File.Exists(Path.Combine(folder, ".env"))))
             .ToDictionary(folder => folder, folder => VariablesOf(folder, given, shell, context.Problems));
+        context.Include(variables.Keys.Where(_ => given.Count == 0).Select(folder => Path.Combine(folder, ".env")));
         var read = files.Select(file => (file.Path, Services: Services(file, variables.GetValueOrDefault(FolderOf(file.Path), variables[first]), context, 0))).ToList();
 
         // A file that another one includes or extends has had its say there.

@@ -44,11 +44,17 @@ internal sealed record ComposeService(string Name, IReadOnlyList<(YamlNode Node,
     private string? PublishedAs(YamlNode port) => port is YamlMap ? port.TextAt("published")
         : Variables.Fill(port.Text() ?? "").Split('/')[0].Split(':') is [.., var published, _] ? published : null;
 
+    /// <summary>The values of variables that a later layer replaces.</summary>
+    public IEnumerable<(string Name, string Value)> Overridden() => AllVariables().Where(variable => Environment[variable.Name] != variable.Value);
+
+    private IEnumerable<(string Name, string Value)> AllVariables() => EnvironmentFiles
+        .SelectMany(path => Variables.Parse(ImportContext.TextOf(path) ?? ""))
+        .Concat(Layers.SelectMany(layer => Assignments(layer.Node.At("environment"))));
+
     private Dictionary<string, string> ReadEnvironment()
     {
-        var ofFiles = EnvironmentFiles.SelectMany(path => Variables.Parse(ImportContext.TextOf(path) ?? ""));
         var found = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (name, value) in ofFiles.Concat(Layers.SelectMany(layer => Assignments(layer.Node.At("environment")))))
+        foreach (var (name, value) in AllVariables())
         {
             found[name] = value;
         }

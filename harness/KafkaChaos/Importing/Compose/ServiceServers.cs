@@ -12,7 +12,13 @@ internal static partial class ServiceServers
         var nodes = new List<(ComposeService Service, Server Server)>();
         foreach (var service in services)
         {
-            if (containers.Read(ServiceContainer.Of(service)) is { } server)
+            var container = ServiceContainer.Of(service);
+            var named = container.Files.Where(file => file.IsConfiguration
+                ? container.AllScripts.Contains(file.Path, StringComparison.Ordinal)
+                : file.IsNamedIn(container.AllScripts));
+            context.Include([.. service.EnvironmentFiles, .. named.Select(file => file.Source).OfType<string>()]);
+            context.Override(service.Overridden());
+            if (containers.Read(container) is { } server)
             {
                 nodes.Add((service, Deployed(service, server)));
             }

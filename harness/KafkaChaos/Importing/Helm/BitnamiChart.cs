@@ -10,29 +10,57 @@ internal sealed class BitnamiChart
 
     private static readonly string[] OnlyFrom24 = ["kraft", "extraConfig", "extraConfigYaml", "overrideConfiguration", "sasl"];
 
+    // Many charts have replicaCount and zookeeper. These keys tell that it is Bitnami's, and those that it is not.
+    private static readonly string[] OwnKeys =
+    [
+        "controller.replicaCount", "controller.controllerOnly", "broker.replicaCount", "zookeeper.replicaCount", "kraft.enabled",
+        "externalZookeeper", "externalAccess", "provisioning", "extraConfigYaml", "overrideConfiguration", "extraEnvVars",
+        "offsetsTopicReplicationFactor", "deleteTopicEnable", "auth.clientProtocol", "listeners.client.protocol", "volumePermissions",
+    ];
+
+    private static readonly string[] ForeignKeys =
+        ["replicas", "controller.replicas", "broker.replicas", "zookeeper.replicas", "configurationOverrides", "imageTag", "kafka"];
+
+    private readonly bool _isCertain;
+    private readonly int? _version;
     private readonly YamlNode _values;
     private readonly bool _isNew;
     private readonly FoundCluster _cluster;
     private readonly List<Server> _pools = [];
 
-    private BitnamiChart(YamlNode values)
+    private BitnamiChart(YamlNode values, bool isCertain, int? version)
     {
-        _values = values;
-        _isNew = values.At("controller") is not null || values.At("broker") is not null
-            || (values.At("replicaCount") is null && OnlyFrom24.Any(key => values.At(key) is not null));
+        (_values, _isCertain, _version) = (values, isCertain, version);
+        var looksNew = values.At("controller") is not null || values.At("broker") is not null
+            || ((values.At("replicaCount") ?? values.At("replicas")) is null && OnlyFrom24.Any(key => values.At(key) is not null));
+        _isNew = version is null ? looksNew : version >= 24;
         _cluster = new FoundCluster("kafka")
         {
-            Kafka = ReleaseNames.Kafka(values.TextAt("image", "tag")),
+            Kafka = ReleaseNames.Kafka(values.TextAt("image", "tag") ?? (isCertain ? null : values.TextAt("imageTag") ?? values.TextAt("version"))),
             ZooKeeper = ReleaseNames.ZooKeeper(values.TextAt("zookeeper", "image", "tag")),
             HasRacks = values.TextAt("brokerRackAwareness", "enabled") == "true" || values.TextAt("brokerRackAssignment") is { Length: > 0 },
         };
     }
 
-    public static FoundCluster Read(YamlNode values) => new BitnamiChart(values).Read();
-
-    private FoundCluster Read()
+    /// <summary>Reads values that don't say which chart they are for. Those of another chart are read as far as they fit.</summary>
+    /// <param name="values">Those of Kafka.</param>
+    /// <param name="root">The whole file, where another chart may have its ZooKeeper beside Kafka.</param>
+    public static FoundCluster Read(YamlNode values, YamlNode root)
     {
-        var zooKeeper = _values.At("zookeeper");
+        var image = values.TextAt("image", "repository") ?? values.TextAt("image");
+        var isCertain = !ForeignKeys.Any(Has) && (image is null ? OwnKeys.Any(Has) : new ImageName(image).IsBitnami && !Has("env"))
+            && values.At("image") is not YamlScalar;
+        return new BitnamiChart(values, isCertain, null).Read(values.At("zookeeper") ?? (isCertain ? null : root.At("zookeeper")));
+
+        bool Has(string key) => values.At(key.Split('.')) is not null;
+    }
+
+    /// <summary>Reads values that are known to be for this chart, whose major version may be known, too.</summary>
+    public static FoundCluster ReadNamed(YamlNode values, int? version) =>
+        new BitnamiChart(values, isCertain: true, version).Read(values.At("zookeeper"));
+
+    private FoundCluster Read(YamlNode? zooKeeper)
+    {
         var servers = _values.At("externalZookeeper", "servers").Items().SelectMany(server => MemberLists.Addresses(server.Text())).ToList();
         var kraft = _values.TextAt("kraft", "enabled");
         var hasZooKeeper = servers.Count > 0 || kraft == "false" || zooKeeper.TextAt("enabled") == "true"
@@ -50,8 +78,13 @@ internal sealed class BitnamiChart
             Defaults.Over(_cluster.ZooKeeperSettings, SettingNames.AmongOfZooKeeper(zooKeeper.Values()));
         }
 
+        if (_isCertain && (!hasZooKeeper || servers.Count > 0))
+        {
+            _cluster.Ineffective.Add(mention => mention.Kind == Decider.ZooKeepers && mention.At.Value == zooKeeper.TextAt("replicaCount"));
+        }
+
         AddTopics(_values.At("provisioning"));
-        ReportChart(isModeKnown: _isNew || kraft is not null || zooKeeper is not null || servers.Count > 0);
+        ReportChart(isModeKnown: _isNew || _version < 22 || kraft is not null || zooKeeper is not null || servers.Count > 0);
         return _cluster;
     }
 
@@ -86,13 +119,16 @@ internal sealed class BitnamiChart
 
     private void Add(string name, NodeRole role, YamlNode? part, int usual)
     {
-        var count = HelmReader.CountOf(_cluster, name, role, part.At("replicaCount") ?? part.At("replicas"), usual);
+        var written = part.At("replicaCount") ?? (_isCertain ? null : part.At("replicas"));
+        var count = _isCertain
+            ? HelmReader.CountOf(_cluster, name, role, written, usual)
+            : KubernetesReader.CountOf(_cluster, name, role, written);
         var common = role == NodeRole.Voter ? null : _values;
         var zones = Bound(part) is { Count: > 0 } own ? own : Bound(common);
         KubernetesReader.Add(_cluster, name, role, count, zones, PodZones.AreSpreadOverZones(part) || PodZones.AreSpreadOverZones(common));
         if (role != NodeRole.Voter && count > 0)
         {
-            var settings = _isNew ? BitnamiSettings.From24(_cluster, _values, part) : BitnamiSettings.UpTo23(_cluster, _values);
+            var settings = _isNew ? BitnamiSettings.From24(_cluster, _values, part) : BitnamiSettings.UpTo23(_cluster, _values, _isCertain);
             _pools.Add(new Server(name, role) { Settings = settings, Copies = count });
         }
     }
@@ -100,8 +136,10 @@ internal sealed class BitnamiChart
     private void AddTopics(YamlNode? provisioning)
     {
         var topics = provisioning.At("topics").Items();
+        _cluster.Ineffective.Add(mention => mention.At is { Parents: [.., "provisioning"], Name: "replicationFactor" });
         if (provisioning.TextAt("enabled") != "true")
         {
+            _cluster.Ineffective.Add(mention => mention.IsOfTopic && mention.At.Parents.Contains("provisioning"));
             _cluster.Add(SettingRules.LeftOut(Part.Topics, "provisioning is not enabled", topics.Select(topic => topic.TextAt("name") ?? "")));
             return;
         }
@@ -118,9 +156,9 @@ internal sealed class BitnamiChart
     {
         const string Render = "Give what helm template prints.";
         var repository = _values.TextAt("image", "repository") ?? "bitnami/kafka";
-        if (!repository.Contains("bitnami", StringComparison.Ordinal) || _values.At("replicas") is not null || _values.At("configurationOverrides") is not null)
+        if (!_isCertain)
         {
-            _cluster.Doubt(Part.Whole, $"The values are read as those of Bitnami's chart, but may be for another one. {Render}");
+            _cluster.Doubt(Part.Whole, $"The values are read as those of Bitnami's chart, but may be for another one, whose defaults are not known. {Render}");
         }
         else if (!isModeKnown)
         {

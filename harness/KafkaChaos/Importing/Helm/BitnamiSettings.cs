@@ -11,7 +11,7 @@ internal static class BitnamiSettings
     private static readonly string[] References = ["existingConfigmap", "existingSecretConfig", "extraEnvVarsCM", "extraEnvVarsSecret"];
 
     /// <summary>Old charts have a value for each common setting, and take others as variables.</summary>
-    public static Dictionary<string, string> UpTo23(FoundCluster cluster, YamlNode values)
+    public static Dictionary<string, string> UpTo23(FoundCluster cluster, YamlNode values, bool isCertain)
     {
         ReportReferences(cluster, values);
         var named = SettingNames.Among(values.Values());
@@ -22,7 +22,13 @@ internal static class BitnamiSettings
             return whole;
         }
 
+        if (!isCertain)
+        {
+            return Defaults.Over(named, ofVariables);
+        }
+
         var settings = Defaults.Over(named.Where(setting => setting.Key is not ("min.insync.replicas" or "unclean.leader.election.enable")).ToDictionary(), ofVariables);
+        cluster.Ineffective.Add(mention => ofVariables.ContainsKey(mention.Setting) && values.TextAt(mention.At.Name) == mention.At.Value);
         ReportIgnored(cluster, "Bitnami's chart up to version 23 has no such value", Defaults.Over(named, Added(values)), settings);
         cluster.Add(Vendor.OldBitnamiChart.Fill(settings));
         return settings;
@@ -35,6 +41,9 @@ internal static class BitnamiSettings
         ReportReferences(cluster, pool);
         var whole = Lines(pool.At("config")) is { Count: > 0 } own ? own : Lines(values.At("config"));
         var added = Defaults.Over(Added(values), Added(pool));
+        var (common, ofPool) = (Added(values), Added(pool));
+        cluster.Ineffective.Add(mention => ofPool.ContainsKey(mention.At.Name) && common.GetValueOrDefault(mention.At.Name) == mention.At.Value
+            && mention.At.Parents.Intersect(Additions).Any());
         var settings = whole.Count > 0 ? whole : added;
         Defaults.Over(settings, Defaults.Over(Lines(values.At("secretConfig")), Lines(pool.At("secretConfig"))));
         ReportIgnored(cluster, "config takes the place of all other values", added, settings);

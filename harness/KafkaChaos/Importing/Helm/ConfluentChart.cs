@@ -9,9 +9,13 @@ internal static class ConfluentChart
     // The chart's own, for both.
     private const int Usual = 3;
 
+    private static readonly string[] KeysOfKafka = ["brokers", "image", "imageTag", "configurationOverrides", "customEnv"];
+
     public static FoundCluster Read(YamlNode values)
     {
-        var (kafka, zooKeeper) = (values.At("cp-kafka"), values.At("cp-zookeeper"));
+        // Where cp-kafka is installed on its own, its values are at the top.
+        var isAlone = values.At("cp-kafka") is null && KeysOfKafka.Any(key => values.At(key) is not null);
+        var (kafka, zooKeeper) = (isAlone ? values : values.At("cp-kafka"), values.At("cp-zookeeper"));
         var image = new ImageName($"{kafka.TextAt("image") ?? "confluentinc/cp-server"}:{kafka.TextAt("imageTag") ?? Expressions.Unknown}");
         var container = new Container("cp-kafka", image) { Environment = kafka.At("customEnv").Values(), Command = "", Files = [], Missing = [] };
         var cluster = new FoundCluster("kafka")
@@ -30,6 +34,7 @@ internal static class ConfluentChart
         if (cluster.KafkaSettings.ContainsKey("broker.rack"))
         {
             cluster.Say(Part.Kafka, "The values have one broker.rack for all brokers, so it doesn't spread replicas.");
+            cluster.Ineffective.Add(mention => mention.Kind == Decider.Rack);
         }
 
         if (zooKeeper.TextAt("enabled") == "false")

@@ -23,7 +23,7 @@ internal static class HelmReader
         {
             foreach (var root in file.Documents.Where(IsMeant))
             {
-                var cluster = ConfluentOf(root) is { } confluent ? ConfluentChart.Read(confluent) : BitnamiChart.Read(BitnamiOf(root)!);
+                var cluster = ConfluentOf(root) is { } confluent ? ConfluentChart.Read(confluent) : BitnamiChart.Read(BitnamiOf(root)!, root);
                 cluster.Name = files.Count > 1 ? Path.GetFileNameWithoutExtension(file.Path) : cluster.Name;
                 yield return cluster;
             }
@@ -38,17 +38,19 @@ internal static class HelmReader
             return KubernetesReader.CountOf(cluster, name, role, written);
         }
 
-        cluster.Say(Part.Zones, $"The values don't say how many nodes {name} has. The chart's own number is {usual}.");
+        var text = $"The values don't say how many nodes {name} has. The chart's own number is {usual}.";
+        cluster.Add(new Remark(Part.Zones, text) { Names = [$"{role}"], Supplier = "the chart" });
         return usual;
     }
 
     private static YamlNode? ConfluentOf(YamlNode root) =>
-        root.At("cp-kafka") is not null || root.At("cp-zookeeper") is not null ? root
+        root.At("cp-kafka") is not null || root.At("cp-zookeeper") is not null
+        || (root.CountAt("brokers") is not null && new ImageName(root.TextAt("image") ?? "").IsConfluent) ? root
         : root.Entries().Select(entry => entry.Value).FirstOrDefault(part => part.At("cp-kafka") is not null);
 
     private static YamlNode? BitnamiOf(YamlNode root) =>
         root.Entries().FirstOrDefault(entry => entry.Key.Value == "kafka" && entry.Value is YamlMap map && (IsBitnami(map) || map.At("replicaCount") is not null || map.At("controller", "replicaCount") is not null))?.Value
-        ?? (IsBitnami(root) ? root : null);
+        ?? (!IsBitnami(root) ? null : root.At("kafka", "replicas") is null ? root : root.At("kafka"));
 
     private static bool IsBitnami(YamlNode root) =>
         Signs.Any(sign => root.At(sign) is not null)

@@ -16,6 +16,7 @@ internal static partial class KubernetesReader
         [
             .. StrimziReader.Read([.. all.Where(resource => resource.Group == "kafka.strimzi.io")], zones, used),
             .. ConfluentReader.Read([.. all.Where(resource => resource.Group == "platform.confluent.io")], zones, used),
+            .. InlineValues.Read(all, used),
             .. new WorkloadReader(all, zones, context).Read(used),
         ];
         ReportUnused([.. all.Where(resource => !used.Contains(resource))], context);

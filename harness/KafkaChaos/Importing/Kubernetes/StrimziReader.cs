@@ -49,6 +49,9 @@ internal static class StrimziReader
             Add(cluster, $"{resource.Name}-{pool.Name}", hasZooKeeper ? NodeRole.Broker : PropertiesReader.RoleOf(roles), pool.Spec, pool.Spec.At("template", "pod") ?? kafka.At("template", "pod"), zones);
         }
 
+        // With pools or KRaft, old operators still demand these numbers, and ignore them.
+        cluster.Ineffective.Add(mention => mention.At is { Name: "replicas", Parents: ["Kafka", var name, "spec", var part] }
+            && name == resource.Name && (part == "kafka" ? pools.Count > 0 : !hasZooKeeper));
         if (pools.Count == 0)
         {
             Add(cluster, $"{resource.Name}-kafka", hasZooKeeper ? NodeRole.Broker : NodeRole.Combined, kafka, kafka.At("template", "pod") ?? kafka, zones);

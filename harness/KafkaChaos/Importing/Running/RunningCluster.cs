@@ -7,9 +7,6 @@ namespace KafkaChaos.Importing;
 /// <summary>Makes of a running cluster's answers what files would describe, with the real placement of its partitions.</summary>
 internal static class RunningCluster
 {
-    // As a topology file can have them.
-    private const int MostPlaced = 30_000;
-
     // Of those, a broker has one, unless somebody else runs the cluster and hides it.
     private static readonly string[] Voters = ["zookeeper.connect", "controller.quorum.voters", "controller.quorum.bootstrap.servers"];
 
@@ -128,12 +125,6 @@ internal static class RunningCluster
 
     private static void Topics(FoundCluster cluster, ClusterAnswers told)
     {
-        var isPlaced = told.Topics.Sum(topic => topic.Replicas.Count) <= MostPlaced;
-        if (!isPlaced)
-        {
-            cluster.Doubt(Part.Topics, string.Create(CultureInfo.InvariantCulture, $"A topology file has room for the placement of {MostPlaced:N0} partitions. This cluster has more, so its placement is left out."));
-        }
-
         foreach (var topic in told.Topics.Where(topic => topic.Replicas.Count > 0))
         {
             var isEven = topic.Replicas.All(row => row.Count == topic.Replicas[0].Count);
@@ -141,8 +132,9 @@ internal static class RunningCluster
             var found = new FoundTopic(topic.Name, topic.Replicas.Count, topic.Replicas.Min(row => row.Count) - observers, Numbers.Count(topic.Settings.GetValueOrDefault("min.insync.replicas")))
             {
                 Settings = DecisiveSettings(cluster, topic),
+                Exists = true,
             };
-            cluster.Topics.Add(isPlaced && isEven ? found with { Placement = Rows(topic, row => row.SkipLast(observers)), Observers = observers > 0 ? Rows(topic, row => row.TakeLast(observers)) : [] } : found);
+            cluster.Topics.Add(isEven ? found with { Placement = Rows(topic, row => row.SkipLast(observers)), Observers = observers > 0 ? Rows(topic, row => row.TakeLast(observers)) : [] } : found);
             if (!isEven)
             {
                 cluster.Doubt(Part.Topics, $"Some partitions of {topic.Name} have more replicas than others, perhaps because some are being moved. Its placement is left out.");

@@ -28,6 +28,8 @@ internal static class ServerClusters
         {
             twins.ForEach(twin => cluster.Say(Part.Zones, twin));
             cluster.Add(SettingRules.LeftOut(Part.Zones, "no broker connects to these ZooKeepers", strangers));
+            cluster.Ineffective.Add(mention => mention.Kind is Decider.ZooKeepers or Decider.Ensemble
+                && mention.At.Labels.Any(label => strangers.Contains(label) || strangers.Contains($"{label}-0")));
         }
 
         return clusters;
@@ -39,6 +41,7 @@ internal static class ServerClusters
         {
             Zone = server.Zone,
             Rack = server.Setting("broker.rack"),
+            ConfiguredId = server.Copies == 1 ? Numbers.Count(server.ConfiguredId ?? server.Id) : null,
             Fleet = server.Fleet,
             Machine = server.Machine,
         });

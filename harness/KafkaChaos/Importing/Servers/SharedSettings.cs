@@ -25,7 +25,7 @@ internal static class SharedSettings
             {
                 var most = values[0] is null ? "" : ", which most of them have";
                 var text = $"{name} is not the same on all nodes. A topology has one value: {value}{most}.";
-                cluster.Add(new Remark(part, text) { IsUnconfirmed = SettingRules.Decides(name) });
+                cluster.Add(new Remark(part, text) { IsUnconfirmed = SettingRules.Decides(name), Names = [name] });
             }
         }
     }
@@ -50,6 +50,8 @@ internal static class SharedSettings
             if (!IsOfControllers(name))
             {
                 ignored.AddRange(SettingRules.IsKept(Part.Kafka, name, value) ? [name] : []);
+                cluster.Ineffective.Add(mention => mention.Setting == name && mention.At.Word == value && mention.At.Labels.Any(label =>
+                    label.Contains("controller", StringComparison.OrdinalIgnoreCase) || controllers.Exists(server => server.Name == label)));
                 continue;
             }
 

@@ -62,7 +62,13 @@ internal sealed record Vendor(string Name, string Source, Part Part, params (str
     /// <returns>A remark that names them and their source; none if nothing was added.</returns>
     public IEnumerable<Remark> Fill(Dictionary<string, string> settings)
     {
-        var added = Defaults.Where(setting => settings.TryAdd(setting.Name, setting.Value)).Select(setting => $"{setting.Name}={setting.Value}").ToList();
-        return added.Count == 0 ? [] : [new Remark(Part, $"{Name} sets what the files leave out: {string.Join(", ", added)} (source: {Source}).")];
+        var added = Defaults.Where(setting => settings.TryAdd(setting.Name, setting.Value)).ToList();
+        var list = string.Join(", ", added.Select(setting => $"{setting.Name}={setting.Value}"));
+        var remark = new Remark(Part, $"{Name} sets what the files leave out: {list} (source: {Source}).")
+        {
+            Names = added.ConvertAll(setting => setting.Name),
+            Supplier = Name,
+        };
+        return added.Count == 0 ? [] : [remark];
     }
 }

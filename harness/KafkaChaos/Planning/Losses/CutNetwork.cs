@@ -22,6 +22,9 @@ internal sealed class CutNetwork
 
     public Func<Node, Node, bool> AreApart { get; }
 
+    /// <summary>Whether a node may miss any other. In a large cluster, this saves comparing all pairs.</summary>
+    public Predicate<Node> MayBeApart { get; init; } = _ => true;
+
     /// <summary>The voters that reach a quorum.</summary>
     public IReadOnlyList<Node> PossibleLeaders { get; }
 

@@ -43,8 +43,9 @@ internal sealed class CutWrites(Topology topology, Acks acks, LossTable table)
 
         var brokers = network.BrokersUnder(leader);
         var lost = topology.Brokers.Except(brokers).Select(broker => broker.Name).Union(down).ToList();
-        var missed = brokers.Select(
-            broker => brokers.Where(other => network.AreApart(broker, other)).Select(other => other.Name).ToList())
+        var ends = brokers.FindAll(network.MayBeApart);
+        var missed = ends.Select(
+            broker => ends.Where(other => network.AreApart(broker, other)).Select(other => other.Name).ToList())
             .Where(others => others.Count > 0)
             .DistinctBy(others => string.Join(' ', others))
             .ToList();

@@ -84,7 +84,8 @@ internal sealed class PlanCures(Topology topology, Acks acks, IReadOnlyList<Plan
 
     private Cure OfReplicas()
     {
-        var weak = _weak.SelectMany(alike => alike.Topics).Select(name => topology.Topics.First(topic => topic.Name == name)).ToList();
+        var byName = topology.Topics.ToLookup(topic => topic.Name);
+        var weak = _weak.SelectMany(alike => alike.Topics).Select(name => byName[name].First()).ToList();
         var names = topology.HasUnknownTopics ? "your topics" : Names.Some([.. weak.Select(topic => topic.Name)]);
         if (!weak.TrueForAll(topic => topic is { Replication: 3, MinInsyncReplicas: 2 }))
         {

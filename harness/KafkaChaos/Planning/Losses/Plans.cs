@@ -56,7 +56,7 @@ public static class Plans
         {
             Answer = answer,
             Partitions = PartitionLoss.Of(topology, single),
-            Links = LinkLoss.All(topology, acks, table),
+            Links = LinkLoss.All(topology, acks, table, looked),
             Warnings = warnings,
         };
 

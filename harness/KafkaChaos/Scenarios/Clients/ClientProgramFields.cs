@@ -19,7 +19,7 @@ internal static partial class ClientProgramFields
         "starts-during", Words.Name, "The name of a step. The client starts when that has taken effect.");
 
     public static readonly Field<string> Properties = new(
-        "config", Words.Text("the name of a file"), "A .properties file with the client's settings, by Java's or librdkafka's names.");
+        "config", Words.Text("the name of a file"), "The file with the client's settings, or that of a Spring Boot or .NET application. FILE#prod chooses a profile.");
 
     private static readonly Field<string> Version = new(
         "version", Words.Version, "With client: java, the release of Kafka that it comes from; the cluster's where left out.");

@@ -3,7 +3,7 @@ using static KafkaChaos.Scenarios.YamlEdit;
 
 namespace KafkaChaos.Scenarios;
 
-/// <summary>A team's <c>.properties</c> file of a client, which becomes keys of a scenario.</summary>
+/// <summary>A team's file with the settings of a client, which becomes keys of a scenario.</summary>
 /// <remarks>
 /// Only settings that the library is known to have are taken, so no secret gets into a run folder, whatever its name.
 /// </remarks>
@@ -12,49 +12,81 @@ internal sealed class ClientPropertiesFile
     // librdkafka has these, too, but they tell of the team's machines, or belong to an application.
     private static readonly string[] Foreign = ["enable.ssl.", "enable.sasl.", "https.", "plugin.", "transaction.", "client.software."];
 
+    // These are not taken, but they tell the library.
+    private static readonly string[] OnlyOfLibrdkafka =
+    [
+        "sasl.mechanisms", "sasl.username", "sasl.password", "ssl.ca.location", "ssl.certificate.location", "ssl.key.location",
+        "metadata.broker.list", "request.required.acks",
+    ];
+
     private static readonly string[] AcksNames = ["acks", "request.required.acks"];
 
     private readonly string _path;
     private readonly Dictionary<string, string> _lines;
     private readonly bool _isProducer;
+    private readonly ClientLibrary? _library;
 
-    private ClientPropertiesFile(string path, Dictionary<string, string> lines, bool isProducer) =>
-        (_path, _lines, _isProducer) = (path, lines, isProducer);
+    private ClientPropertiesFile(string path, ApplicationClient client, bool isProducer) =>
+        (_path, _lines, _library, _isProducer) = (path, client.Settings, client.Library, isProducer);
 
     /// <summary>Those whose names it has the most of: Java, librdkafka, or both.</summary>
     public IReadOnlyList<ClientLibrary> Libraries
     {
         get
         {
+            if (_library is not null)
+            {
+                return [_library];
+            }
+
             var java = Count(ClientLibrary.Java)
                 + _lines.Keys.Count(name => name.EndsWith("serializer", StringComparison.Ordinal) || name == "sasl.jaas.config");
-            var native = Count(ClientLibrary.Librdkafka);
+            var native = Count(ClientLibrary.Librdkafka) + _lines.Keys.Count(OnlyOfLibrdkafka.Contains);
             return java > native ? [ClientLibrary.Java]
                 : java < native ? [ClientLibrary.Librdkafka]
                 : [ClientLibrary.Java, ClientLibrary.Librdkafka];
 
-            int Count(ClientLibrary library) => _lines.Keys.Count(name => IsTaken(library, name));
+            int Count(ClientLibrary library) => _lines.Keys.Count(name => IsTaken(library, _isProducer, name));
         }
     }
 
     /// <returns>Null if it can't be read, or is no such file; a problem then says why.</returns>
-    public static ClientPropertiesFile? Open(string path, bool isProducer, Position asked, string key, Problems problems)
+    public static ClientPropertiesFile? Open(
+        string path, bool isProducer, Position asked, string key, Problems problems, YamlMap? stated = null)
     {
-        if (SourceFile.Open(path, asked, key, problems) is not { } source)
+        var choice = new ClientChoice(path, isProducer);
+        if (choice.Read(asked, key, problems) is not { } client)
         {
             return null;
         }
 
-        var file = new ClientPropertiesFile(path, JavaProperties.Parse(source.Text.ReplaceLineEndings("\n")), isProducer);
-        if (!file._lines.Keys.Any(file.IsOfAClient))
+        var open = client.Settings.Where(setting => setting.Value.Contains("${", StringComparison.Ordinal))
+            .Select(setting => setting.Key)
+            .Where(name => Matters(name, isProducer) && !IsStated(name))
+            .ToList();
+        if (open.Count > 0)
         {
-            var expected = $"lines such as acks=all or request.timeout.ms=10000, of a {(isProducer ? "producer" : "consumer")}";
-            problems.Error(asked, key, $"has no setting by Java's or librdkafka's names; expected {expected}", path);
+            problems.Error(asked, key, $"leaves {string.Join(", ", open)} to a variable or to its framework; "
+                + "set the variable, or state the value in the file or in the scenario", choice.File);
             return null;
         }
 
-        return file;
+        if (client.Unbound.Count > 0)
+        {
+            problems.Warning(Position.Whole(choice.File), "", $"Spring Boot itself ignores {string.Join(", ", client.Unbound)}. "
+                + "Your code is assumed to pass such settings on; if it doesn't, move them below properties");
+        }
+
+        return new ClientPropertiesFile(choice.File, client, isProducer);
+
+        bool IsStated(string name) =>
+            (KeyOf(isProducer, name, "") is var (own, _) ? ValueOf(stated, own) : ValueOf(ValueOf(stated, "settings"), name)) is not null;
     }
+
+    /// <summary>Whether a run takes the setting, with either library.</summary>
+    public static bool Matters(string name, bool isProducer) => KeyOf(isProducer, name, "") is not null
+        || IsTaken(ClientLibrary.Java, isProducer, name)
+        || IsTaken(ClientLibrary.Librdkafka, isProducer, name);
 
     /// <summary>Puts the settings of each file that a scenario's clients name in the place of its name.</summary>
     /// <returns>The same object if no client names one.</returns>
@@ -85,11 +117,11 @@ internal sealed class ClientPropertiesFile
         var leftOut = new List<string>();
         foreach (var (name, value) in _lines)
         {
-            if (KeyOf(name, value.ToLowerInvariant()) is var (key, word))
+            if (KeyOf(_isProducer, name, value.ToLowerInvariant()) is var (key, word))
             {
                 client = Set(client, key, stated => stated ?? Scalar(word));
             }
-            else if (IsTaken(library, name))
+            else if (IsTaken(library, _isProducer, name))
             {
                 client = Set(client, "settings", settings => settings is not (null or YamlMap)
                     ? settings
@@ -113,7 +145,7 @@ internal sealed class ClientPropertiesFile
     private static YamlMap Inline(YamlMap client, YamlScalar name, bool isProducer, string key, Reading reading)
     {
         var path = Path.Combine(Path.GetDirectoryName(reading.File) ?? "", name.Value);
-        if (Open(path, isProducer, name.At, key, reading.Problems) is not { } file)
+        if (Open(path, isProducer, name.At, key, reading.Problems, client) is not { } file)
         {
             return client;
         }
@@ -137,23 +169,17 @@ internal sealed class ClientPropertiesFile
     private static string Named(List<string> names)
     {
         var shown = names.Where(name => name.Contains('.', StringComparison.Ordinal) && name.Length <= 80
-            && name.All(letter => char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '.' or '-' or '_')).ToList();
+            && name.All(letter => char.IsAsciiLetter(letter) || char.IsAsciiDigit(letter) || letter is '.' or '-' or '_')).ToList();
         var others = names.Count - shown.Count;
         return string.Join(", ", others == 0 ? shown : [.. shown, others == 1 ? "1 other line" : $"{others} other lines"]);
     }
 
-    private bool IsOfAClient(string name) =>
-        name is "bootstrap.servers" or "metadata.broker.list"
-        || KeyOf(name, "") is not null
-        || IsTaken(ClientLibrary.Java, name)
-        || IsTaken(ClientLibrary.Librdkafka, name);
-
-    private bool IsTaken(ClientLibrary library, string name) =>
-        LibrarySettings.Has(library, _isProducer, name) && !Foreign.Any(start => name.StartsWith(start, StringComparison.Ordinal));
+    private static bool IsTaken(ClientLibrary library, bool isProducer, string name) =>
+        LibrarySettings.Has(library, isProducer, name) && !Foreign.Any(start => name.StartsWith(start, StringComparison.Ordinal));
 
     /// <summary>The scenario's own key for a setting that the checks depend on; null for any other.</summary>
-    private (string Key, string Word)? KeyOf(string name, string value) =>
-        !_isProducer ? name == "isolation.level" ? ("isolation", value.Replace('_', '-')) : null
+    private static (string Key, string Word)? KeyOf(bool isProducer, string name, string value) =>
+        !isProducer ? name == "isolation.level" ? ("isolation", value.Replace('_', '-')) : null
         : AcksNames.Contains(name) ? ("acks", value == "-1" ? "all" : value)
         : name == "enable.idempotence" ? ("idempotence", value)
         : null;

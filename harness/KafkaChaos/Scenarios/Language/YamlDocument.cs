@@ -6,8 +6,10 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Parses YAML into parts with places, within limits that no honest file reaches.</summary>
 internal sealed class YamlDocument
 {
+    private const int MostParts = 2_000_000;
+
     private readonly int deepestNesting;
-    private readonly int mostParts;
+    private readonly int mostRepeated;
     private readonly Dictionary<string, YamlNode> anchored = [];
     private readonly Stack<Position> openBrackets = [];
     private readonly string file;
@@ -18,10 +20,13 @@ internal sealed class YamlDocument
     // Other programs' files have several documents, tags and deep resources, and repeat keys.
     private readonly bool isForeign;
 
+    private int written;
+    private int repeated;
+
     private YamlDocument(string text, string file, Problems problems, bool isForeign)
     {
         this.isForeign = isForeign;
-        (deepestNesting, mostParts) = isForeign ? (200, 2_000_000) : (32, 50_000);
+        (deepestNesting, mostRepeated) = isForeign ? (200, MostParts) : (32, 200_000);
         this.file = file;
         this.problems = problems;
         scanner = new Scanner(new StringReader(text));
@@ -147,6 +152,11 @@ internal sealed class YamlDocument
         }
 
         var at = Here();
+        if (++written > MostParts)
+        {
+            throw new UnreadableYamlException(at, $"more than {MostParts} keys and values, the limit for one file; give less at once");
+        }
+
         if (parser.TryConsume<AnchorAlias>(out var alias))
         {
             return Aliased(alias, at);
@@ -173,7 +183,11 @@ internal sealed class YamlDocument
     {
         if (anchored.TryGetValue(alias.Value.Value, out var node))
         {
-            return node;
+            // Aliases are shared, not copied; but every reader walks each repetition, so each counts.
+            repeated += node.Weight;
+            return repeated <= mostRepeated
+                ? node
+                : throw new UnreadableYamlException(at, $"aliases repeat more than {mostRepeated} keys and values; they must not multiply");
         }
 
         throw new UnreadableYamlException(at, $"no anchor &{alias.Value.Value} stands complete above this alias");
@@ -204,7 +218,7 @@ internal sealed class YamlDocument
         while (!parser.TryConsume<SequenceEnd>(out _))
         {
             var item = Node(depth + 1);
-            weight = Heavier(weight, item, at);
+            weight += item.Weight;
             items.Add(item);
         }
 
@@ -222,7 +236,7 @@ internal sealed class YamlDocument
         {
             var key = Node(depth + 1);
             var value = Node(depth + 1);
-            weight = Heavier(weight + 1, value, at);
+            weight += 1 + value.Weight;
             if (!flow || isForeign || !entries.IsRestOfNumber(key, value))
             {
                 entries.Add(key, value);
@@ -249,11 +263,6 @@ internal sealed class YamlDocument
             openBrackets.Pop();
         }
     }
-
-    // Aliases are shared, not copied; but every reader walks each repetition, so each counts.
-    private int Heavier(int weight, YamlNode part, Position at) => weight + part.Weight <= mostParts
-        ? weight + part.Weight
-        : throw new UnreadableYamlException(at, $"more than {mostParts} parts, aliases counted each time; they must not multiply");
 
     private sealed class UnreadableYamlException(Position at, string message) : Exception(message)
     {

@@ -1,0 +1,63 @@
+using System.Text.RegularExpressions;
+
+namespace KafkaChaos.Importing;
+
+/// <summary>All text of an import: the files that the user gave, and those that they name.</summary>
+internal sealed partial class GivenText
+{
+    private readonly List<(string Name, Source Source)> _files;
+    private readonly ILookup<string, Assignment> _byName;
+
+    public GivenText(IReadOnlyList<Source> sources)
+    {
+        var paths = sources.Select(source => Path.GetFullPath(source.Path)).ToList();
+        var folder = Path.GetDirectoryName(paths[0])!;
+        while (paths.Exists(IsOutside) && Path.GetDirectoryName(folder) is { } parent)
+        {
+            folder = parent;
+        }
+
+        _files = [.. paths.Select(path => Path.GetRelativePath(folder, path).Replace('\\', '/')).Zip(sources)];
+        Assignments = [.. _files.SelectMany(file => FileAssignments.Of(file.Name, file.Source))];
+        _byName = Assignments.ToLookup(found => found.Name);
+
+        bool IsOutside(string path) => !path.StartsWith(folder + Path.DirectorySeparatorChar, StringComparison.Ordinal);
+    }
+
+    public IReadOnlyList<Assignment> Assignments { get; }
+
+    /// <summary>The plain assignments that an expression may get its value from, or else its own default.</summary>
+    public IReadOnlyList<Assignment> Inputs(Assignment expression)
+    {
+        var named = Identifier().Matches(expression.Value)
+            .SelectMany(name => _byName[name.Value])
+            .Where(found => !found.IsExpression)
+            .ToList();
+        return named.Count == 0 && Fallback().Match(expression.Value) is { Success: true } fallback
+            ? [expression with { Value = fallback.Groups["value"].Value }]
+            : named;
+    }
+
+    /// <summary>Where a service, a host or a file has the name of a node; null if none has.</summary>
+    public string? PlaceOfNode(string node)
+    {
+        var declarations =
+            from file in _files
+            where file.Source.Format is Format.Compose or Format.Inventory
+            from line in file.Source.File.Text.Split('\n').Index()
+            let declared = Declaration().Match(line.Item)
+            where declared.Success && HostRange.Of(declared.Groups["name"].Value).Contains(node)
+            orderby declared.Groups["name"].Index
+            select $"{file.Name}:{line.Index + 1}";
+        return declarations.FirstOrDefault() ?? Assignments.FirstOrDefault(found => found.Labels.Contains(node))?.Place;
+    }
+
+    [GeneratedRegex(@"[A-Za-z_]\w*(?![\w.(])")]
+    private static partial Regex Identifier();
+
+    [GeneratedRegex(@"(\$\{[\w.]+(:-|:|-)|\bdefault[( ]+[""']?)(?<value>[\w.-]+)")]
+    private static partial Regex Fallback();
+
+    [GeneratedRegex(@"^\s*[""']?(?<name>\w([\w.-]|\[[\w:]+\])*)")]
+    private static partial Regex Declaration();
+}

@@ -1,0 +1,159 @@
+using System.Text.RegularExpressions;
+using KafkaChaos.Scenarios;
+
+namespace KafkaChaos.Importing;
+
+/// <summary>The kinds of values that decide a plan.</summary>
+internal enum Decider
+{
+    Setting,
+    Replication,
+    Acks,
+    Rack,
+    RackAwareness,
+    Voters,
+    Roles,
+    Ensemble,
+    Brokers,
+    Controllers,
+    ZooKeepers,
+    Release,
+    Image,
+}
+
+/// <summary>An assignment whose name says, in any usual spelling, that it decides a plan.</summary>
+/// <param name="At">The assignment.</param>
+/// <param name="Kind">What it decides.</param>
+/// <param name="Setting">Kafka's own name for it; empty if it has none.</param>
+internal sealed partial record Mention(Assignment At, Decider Kind, string Setting = "")
+{
+    public const string Minimum = "min.insync.replicas";
+    public const string Unclean = "unclean.leader.election.enable";
+    public const string DefaultReplication = "default.replication.factor";
+    public const string Offsets = "offsets.topic.replication.factor";
+
+    private const string Factor = "(repl(ication|ica|icas)?factor|replication|replicas|rf)$";
+    private const string InSync = "min(imum)?(insync|isr)(replicas?)?(count)?$";
+
+    // These are matched against the letters of a name, behind those of its parents. The first that fits counts.
+    private static readonly (string Setting, Regex Letters)[] Spellings =
+    [
+        (Unclean, new("unclean(leader)?(elections?)?(enabled?)?$")),
+        ("transaction.state.log.min.isr", new($"(transactions?|txn)(state)?(log)?(topic)?{InSync}")),
+        ("transaction.state.log.replication.factor", new($"(transactions?|txn)(state)?(log)?(topic)?{Factor}")),
+        (Offsets, new($"(offsets?|defaultintern?al)(topics?)?{Factor}")),
+        (DefaultReplication, new("default(replicationfactor|replication|rf)$")),
+        (Minimum, new(InSync)),
+    ];
+
+    /// <summary>The brokers' settings that decide a plan.</summary>
+    public static IEnumerable<string> Settings => Spellings.Select(spelling => spelling.Setting);
+
+    /// <summary>Whether it seems to be about single topics, and not about the brokers.</summary>
+    public bool IsOfTopic => (Kind == Decider.Replication || Setting is Minimum or Unclean) && Topics().IsMatch(At.Context);
+
+    /// <summary>Returns null if the assignment decides nothing.</summary>
+    public static Mention? Of(Assignment at)
+    {
+        if (!Candidate().IsMatch(at.Name))
+        {
+            return null;
+        }
+
+        var (name, context) = (NameWords.Of(at.Name), at.Context);
+        var letters = context.Replace(" ", "", StringComparison.Ordinal);
+        if (Array.Find(Spellings, spelling => spelling.Letters.IsMatch(letters)).Setting is { } setting)
+        {
+            // Only Kafka has these names, so they count wherever they stand.
+            return setting != Unclean && OtherProgram().IsMatch(name) ? null : new(at, Decider.Setting, setting);
+        }
+
+        return Acks().IsMatch(name) ? new(at, Decider.Acks)
+            : Voters().IsMatch(context) ? new(at, Decider.Voters, "controller.quorum.voters")
+            : letters.EndsWith("processroles", StringComparison.Ordinal) ? new(at, Decider.Roles, "process.roles")
+            : letters.EndsWith("brokerrack", StringComparison.Ordinal) ? new(at, Decider.Rack, "broker.rack")
+            : OtherProgram().IsMatch(context) ? null
+            : OfCommonName(at, context);
+    }
+
+    // Many programs have replicas and versions, so the words in front must say whose they are.
+    private static Mention? OfCommonName(Assignment at, string context)
+    {
+        var owned = Filler().Replace(context, "").Replace("zoo keeper", "zookeeper", StringComparison.Ordinal);
+        return Replication().IsMatch(context) ? new(at, Decider.Replication)
+            : RackAwareness().IsMatch(context) ? new(at, Decider.RackAwareness)
+            : Rack().IsMatch(context) ? new(at, Decider.Rack, "broker.rack")
+            : Ensemble().IsMatch(context) && MentionValues.Members(at.Value) > 0 ? new(at, Decider.Ensemble)
+            : Release().IsMatch(owned) && !OtherVersion().IsMatch(context) ? new(at, Decider.Release)
+            : Image().IsMatch(at.Value) ? new(at, Decider.Image)
+            : Count().Match(owned) is { Success: true } count ? new(at, KindOfNodes(count.Groups["owner"].Value))
+            : null;
+    }
+
+    private static Decider KindOfNodes(string owner) => owner switch
+    {
+        ['z', ..] or "ensemble" => Decider.ZooKeepers,
+        "controller" or "kraft" => Decider.Controllers,
+        _ => Decider.Brokers,
+    };
+
+    [GeneratedRegex(
+        "repl|rf$|factor|sync|isr|unclean|election|enable|acks|rack|topologykey|voters|roles|controller|broker|keeper"
+        + "|server|node|count|size|instances|scale|ver|release|tag|image|application",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Candidate();
+
+    // These keep topics or replicas of their own, which are no part of a topology.
+    [GeneratedRegex(
+        @"\b(connect(or)?|(schema)?registry|kafkastore|ksql(db)?|control ?center|cruise ?control|mirror ?(maker)?|rest"
+        + "|replicator|exporter|reporter|balancer|license|share coordinator|remote log|rlmm|constraints|client rack"
+        + "|confluent (metadata|metrics|security|tier|cluster|durability|telemetry|command|monitoring|topic|license)"
+        + "|(config|offset|status) storage|metrics kafka|ui|h?dfs|loki|mimir|tempo|cassandra|scylla|solr|clickhouse"
+        + @"|pulsar|druid|pinot|ingress)\b")]
+    private static partial Regex OtherProgram();
+
+    [GeneratedRegex(@"(?<!default )\btopics?\b(?! defaults?\b)")]
+    private static partial Regex Topics();
+
+    [GeneratedRegex(@"\b(required)?acks( config)?$")]
+    private static partial Regex Acks();
+
+    [GeneratedRegex("(voters|initial controllers)$")]
+    private static partial Regex Voters();
+
+    [GeneratedRegex(@"repl(ication|ica)? ?factor$|^(?!deployment|stateful set|services).*\btopics?\b(?! operator).* (replicas|replication|rf)$")]
+    private static partial Regex Replication();
+
+    [GeneratedRegex(@"\brack( aware(ness)?( enabled?)?| assignment| enabled?| topology key)$")]
+    private static partial Regex RackAwareness();
+
+    [GeneratedRegex(@"\brack( id| name)?$")]
+    private static partial Regex Rack();
+
+    [GeneratedRegex(@"\b(servers|server [0-9]+)$")]
+    private static partial Regex Ensemble();
+
+    [GeneratedRegex(
+        @"\b(spec|deploy|values|object|global|cluster|stateful ?set|config|settings|overrides?|properties|default|cfg"
+        + @"|variable|locals|parameters|vars|all|prod(uction)?|package|platform|docker|of|[0-9]+) ")]
+    private static partial Regex Filler();
+
+    [GeneratedRegex(@"\b(kafka|broker|confluent|cp) ?(image )?(version|ver|release|tag)$|^image tag$")]
+    private static partial Regex Release();
+
+    [GeneratedRegex(@"\b(dependencies|charts?|releases|(required )?providers?|old|previous)\b|^module \w+( cluster)? version$")]
+    private static partial Regex OtherVersion();
+
+    [GeneratedRegex(@"(^|/)((cp-(enterprise-)?)?kafka(-native)?|cp-server|confluent-local):([0-9]+\.|\$)")]
+    private static partial Regex Image();
+
+    [GeneratedRegex(
+        """
+        \b(?<owner>kafka|broker|zookeeper|zk|ensemble|kraft|(?<=^|(kafka|k\ ?raft)\b.*)controller)
+          (s|s?\ (num\ |number\ )?(replicas|servers|nodes|instances|scale|size|((replica|node|instance|server)s?\ )?count))$
+        |^(replicas|replica\ count)$
+        |\bnode\ pools?\b.*\ replicas$
+        """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
+    private static partial Regex Count();
+}

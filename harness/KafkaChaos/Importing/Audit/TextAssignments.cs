@@ -1,0 +1,106 @@
+using System.Text.RegularExpressions;
+
+namespace KafkaChaos.Importing;
+
+/// <summary>Finds assignments in text of any format: properties, scripts, templates, Terraform or inventories.</summary>
+/// <param name="file">What results call the file.</param>
+/// <param name="outer">The parents of the text, if it is a value in another format.</param>
+internal sealed partial class TextAssignments(string file, IReadOnlyList<string> outer)
+{
+    private const string Value = """
+        (\\?"(?<value>[^"\\]{1,4000})\\?"|'(?<value>[^']{1,4000})'
+        |(?<value>(\{\{[^}]{0,200}\}\}|,[ ](?=[0-9]+@)|[^\s"'\\]){1,4000}))
+        """;
+
+    // Nearly every format shows its nesting by indentation, so that stands in for a parser.
+    private readonly List<(int Indent, string[] Names)> _blocks = [];
+    private string[] _section = [];
+    private string[] _command = [];
+    private string? _lastName;
+
+    public IEnumerable<Assignment> Read(string text)
+    {
+        var lines = BlockComment().Replace(text, comment => new string('\n', comment.ValueSpan.Count('\n'))).Split('\n');
+        foreach (var (index, written) in lines.Index())
+        {
+            var line = Comment().Replace(written, "").TrimEnd();
+            if (line.Length == 0)
+            {
+                continue;
+            }
+
+            var parents = ParentsOf(line);
+            foreach (Match pair in Pair().Matches(line))
+            {
+                var (name, value) = (pair.Groups["name"].Value, pair.Groups["value"].Value);
+                _lastName = name is "name" or "key" or "path" ? value.TrimEnd(',') : _lastName;
+                yield return Assignment.Of(file, index + 1, parents, name == "value" ? _lastName ?? name : name, value);
+            }
+        }
+    }
+
+    private string[] ParentsOf(string line)
+    {
+        var content = line.TrimStart(' ', '\t', '-');
+        var indent = line.Length - content.Length;
+        _blocks.RemoveAll(block => block.Indent >= indent);
+        if (Section().Match(line) is { Success: true } section)
+        {
+            _section = [section.Groups[1].Value];
+        }
+        else if (Block().Match(content) is { Success: true } block)
+        {
+            _blocks.Add((indent, [.. block.Groups["name"].Captures.Select(name => name.Value)]));
+        }
+
+        // A command goes on in lines that begin with an option.
+        var topics = Topic().Matches(line);
+        _command = topics.Count == 1 ? ["topic", topics[0].Groups["name"].Value]
+            : topics.Count > 1 || TopicCommand().IsMatch(line) ? ["topic"]
+            : line.TrimStart().StartsWith("--", StringComparison.Ordinal) ? _command
+            : [];
+
+        // A job that creates topics may also change the brokers.
+        if (BrokerCommand().IsMatch(line))
+        {
+            return [];
+        }
+
+        string[] host = Host().Match(line) is { Success: true } found ? [found.Value] : [];
+        return [.. outer, .. _section, .. _blocks.SelectMany(block => block.Names), .. host, .. _command];
+    }
+
+    // The value is only looked at, because it may hold further assignments.
+    [GeneratedRegex(
+        $$"""
+        (?<![\w./$-]|\$\{)[-/]*(?<name>[A-Za-z_][\w./-]{0,200})\\?["']?\]?[ \t]*(=>|:=|[=:](?!=))[ \t]*(?={{Value}})
+        |(?<![\w-])--(?<name>[A-Za-z][\w.-]*)[ \t]+(?!--)(?={{Value}})
+        |^[ \t]*((ENV|ARG)[ ]+)?(?<name>[A-Za-z][\w.-]*)[ \t]+(?<value>[\w.@:,-]+)$
+        """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
+    private static partial Regex Pair();
+
+    [GeneratedRegex(@"^\s*([#;!]|//|description\s*[=:]).*|\s(#|//)([^""']*$|\s.*)")]
+    private static partial Regex Comment();
+
+    [GeneratedRegex(@"^[ \t]*/\*.*?\*/", RegexOptions.Multiline | RegexOptions.Singleline)]
+    private static partial Regex BlockComment();
+
+    [GeneratedRegex(@"^\[([\w.-]+)(:\w+)?\]$")]
+    private static partial Regex Section();
+
+    [GeneratedRegex(@"^(?>""?(?<name>[\w./-]+)""?[ \t]*){1,3}(:[ |>+-]*$|[=:]?[ \t]*(\{(?!\{)|\[$|<<))")]
+    private static partial Regex Block();
+
+    [GeneratedRegex(@"^(?!export\b)[\w.-]+(?=[ \t]+\w+=)")]
+    private static partial Regex Host();
+
+    [GeneratedRegex(@"(--topic[ =]+|^\s*Topic:\s*)[""']?(?<name>[^\s""']+)")]
+    private static partial Regex Topic();
+
+    [GeneratedRegex("kafka-topics|--entity-type[ =]+topics")]
+    private static partial Regex TopicCommand();
+
+    [GeneratedRegex("--entity-type[ =]+brokers|--broker-defaults")]
+    private static partial Regex BrokerCommand();
+}

@@ -1,0 +1,119 @@
+namespace KafkaChaos.Importing;
+
+/// <summary>The last pass of an import. It compares each deciding value in the text with what the readers found.</summary>
+/// <remarks>
+/// It knows no format, and takes no reader's word for what was used. A value that agrees with the cluster is a source.
+/// Any other is unused, unless it is another cluster's, or a reader has said why it has no effect.
+/// </remarks>
+internal sealed class TextAudit
+{
+    private readonly FoundCluster _cluster;
+    private readonly List<ClusterValues> _others;
+
+    /// <param name="context">Has all text.</param>
+    /// <param name="cluster">The chosen one, before any answer changes it.</param>
+    /// <param name="clusters">All that the files describe.</param>
+    public TextAudit(ImportContext context, FoundCluster cluster, IReadOnlyList<FoundCluster> clusters)
+    {
+        (_cluster, Text, Values) = (cluster, new GivenText(context.AllText()), new ClusterValues(cluster));
+        _others = [.. clusters.Where(other => other != cluster).Select(other => new ClusterValues(other))];
+        var ineffective = context.Ineffective.Concat(clusters.SelectMany(found => found.Ineffective)).ToList();
+        var mentions = WithWholeEnsembles(Text.Assignments.Select(Mention.Of).OfType<Mention>())
+            .Where(mention => mention.At.IsExpression || ValuesOf(mention).Any())
+            .ToList();
+
+        Agreeing = mentions.FindAll(mention => Agrees(mention, Values) && !IsInAnotherCluster(mention));
+        Agreeing = [.. Agreeing.Except(SurplusRacks())];
+        Agreeing.AddRange(mentions.FindAll(IsComputedSource));
+
+        // An alias repeats one place under several parents.
+        var used = Agreeing.Select(IdentityOf).ToHashSet();
+        Unused = mentions.FindAll(mention => !used.Contains(IdentityOf(mention))
+            && !ineffective.Exists(hasNoEffect => hasNoEffect(mention))
+            && !IsOfAnotherCluster(mention)
+            && !IsJudgedElsewhere(mention));
+    }
+
+    public GivenText Text { get; }
+
+    public ClusterValues Values { get; }
+
+    public List<Mention> Agreeing { get; }
+
+    public List<Mention> Unused { get; }
+
+    /// <summary>The value of a mention, or those that its expression may have.</summary>
+    public IEnumerable<string> ValuesOf(Mention mention) => (IsOpen(mention) ? Text.Inputs(mention.At) : [mention.At])
+        .Select(plain => MentionValues.Of(mention, plain))
+        .OfType<string>();
+
+    private static (string, string, string) IdentityOf(Mention mention) =>
+        (mention.At.Place, mention.At.Name, mention.At.Value);
+
+    // The members of a list can be counted although their addresses are variables.
+    private static bool IsOpen(Mention mention) => mention.At.IsExpression && mention.Kind != Decider.Ensemble
+        && !(mention.Kind == Decider.Voters && mention.At.Value is [>= '0' and <= '9', ..]);
+
+    // The lines server.1, server.2 and so on of one place make one list.
+    private static IEnumerable<Mention> WithWholeEnsembles(IEnumerable<Mention> mentions)
+    {
+        var isLine = mentions
+            .Where(mention => !mention.At.Value.StartsWith("server.", StringComparison.Ordinal))
+            .ToLookup(mention => mention.Kind == Decider.Ensemble && char.IsAsciiDigit(mention.At.Name[^1]));
+        var lists =
+            from line in isLine[true]
+            group line by (line.At.File, string.Join('/', line.At.Parents)) into lines
+            let members = lines.DistinctBy(line => line.At.Name).Select(line => line.At.Value.Split(',')[0])
+            select lines.First() with { At = lines.First().At with { Value = string.Join(' ', members) } };
+        return isLine[false].Concat(lists);
+    }
+
+    private bool Agrees(Mention mention, ClusterValues values) => ValuesOf(mention).Intersect(values.Of(mention)).Any();
+
+    private bool IsInAnotherCluster(Mention mention) =>
+        _others.Exists(other => other.IsNamedBy(mention.At)) && !Values.IsNamedBy(mention.At);
+
+    private bool IsOfAnotherCluster(Mention mention) => IsInAnotherCluster(mention)
+        || _others.Exists(other => Agrees(mention, other) && (other.IsNamedBy(mention.At) || !Values.IsNamedBy(mention.At)));
+
+    // The variable behind an expression has a telling name of its own, so it is a mention, too.
+    private bool IsJudgedElsewhere(Mention mention) => IsOpen(mention) && Text.Inputs(mention.At).Any(input =>
+        input.Place != mention.At.Place && Mention.Of(input) is { } other && (other.Kind, other.Setting) == (mention.Kind, mention.Setting));
+
+    // If a reader found a value that no plain text has, it has computed it from an expression.
+    private bool IsComputedSource(Mention mention)
+    {
+        if (!IsOpen(mention) || mention.IsOfTopic || IsInAnotherCluster(mention))
+        {
+            return false;
+        }
+
+        var isFound = mention.Kind switch
+        {
+            Decider.Setting => _cluster.KafkaSettings.TryGetValue(mention.Setting, out var value)
+                && !Expressions.Is(value) && _cluster.SupplierOf(mention.Setting) is null,
+            Decider.Rack or Decider.RackAwareness => _cluster.HasRacks,
+            Decider.Voters or Decider.Roles => _cluster.IsKRaft,
+            Decider.Acks or Decider.Replication => false,
+            _ => true,
+        };
+        return isFound && !Agreeing.Exists(other => (other.Kind, other.Setting) == (mention.Kind, mention.Setting) && !other.IsOfTopic);
+    }
+
+    // A rack that some node has may still be meant for all. So each must be needed by a node without a line of its own.
+    private List<Mention> SurplusRacks()
+    {
+        var racks = Agreeing.FindAll(mention => mention.Kind == Decider.Rack && !mention.At.IsExpression);
+        var own = racks.FindAll(rack => Values.NamedBy(rack.At).DistinctBy(ClusterValues.RackOf).Count() == 1);
+        var waiting = Values.Nodes.Except(own.SelectMany(rack => Values.NamedBy(rack.At)))
+            .Where(node => node.Role != Model.NodeRole.Voter)
+            .ToLookup(ClusterValues.RackOf);
+        return
+        [
+            .. racks.ExceptBy(own.Select(IdentityOf), IdentityOf)
+                .GroupBy(rack => ValuesOf(rack).Single())
+                .Where(same => same.Count() > waiting[same.Key].Count())
+                .SelectMany(same => same),
+        ];
+    }
+}

@@ -1,0 +1,82 @@
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Importing;
+
+/// <summary>Makes the values that no reader used unconfirmed, if they could change the answer.</summary>
+internal sealed class UnusedValues(TextAudit audit, Draft draft, ImportAnswers answers)
+{
+    public void Report()
+    {
+        var cluster = draft.Cluster;
+        var open = audit.Unused.Where(mention => !IsAnswered(mention) && !IsHarmless(mention));
+        foreach (var alike in open.GroupBy(mention => (mention.Kind, mention.Setting, mention.At.Name, mention.IsOfTopic)))
+        {
+            var (first, places) = (alike.First(), Assignment.Places(alike.Select(mention => mention.At.Place)));
+
+            // A reader may have reported the same with a better reason, but it doesn't know the line.
+            var index = cluster.Remarks.FindIndex(remark => remark.IsUnconfirmed
+                && remark.Names.Intersect([first.Setting, first.At.Name, .. first.At.Parents]).Any());
+            if (index >= 0)
+            {
+                cluster.Remarks[index] = cluster.Remarks[index] with { Text = $"{cluster.Remarks[index].Text} See {places}." };
+            }
+            else
+            {
+                cluster.Doubt(Part.Whole, $"{places}: {first.At.Name} was not used. {Instead(first)}");
+            }
+        }
+    }
+
+    private bool IsAnswered(Mention mention) => mention.Kind switch
+    {
+        Decider.Acks => answers.HasAcks,
+        Decider.Brokers => answers.Brokers is not null,
+        Decider.Controllers => answers.Controllers is not null,
+        Decider.ZooKeepers or Decider.Ensemble => answers.ZooKeepers is not null,
+        Decider.Release or Decider.Image => answers.Version is not null,
+
+        // A topic of --topics keeps its other settings, and its minimum unless that is given.
+        _ => answers.Topics.Count > 0 && mention.IsOfTopic && mention.Setting != Mention.Unclean
+            && (mention.Kind == Decider.Replication || answers.Topics.All(topic => topic.Split(':').Length == 4)),
+    };
+
+    private bool IsHarmless(Mention mention)
+    {
+        var values = audit.ValuesOf(mention).ToList();
+        return mention.Kind switch
+        {
+            // Tools often run from the image of another release than the brokers.
+            Decider.Image when draft.Cluster.Kafka is not null => true,
+            Decider.Release or Decider.Image =>
+                draft.KafkaVersion is not { } version || values.TrueForAll(MentionValues.LineOf(version).Equals),
+
+            // Such a name more often stands for a list of addresses than for a number.
+            Decider.Brokers or Decider.Controllers or Decider.ZooKeepers => values.Count == 0
+                && !mention.At.Name.Contains("replica", StringComparison.OrdinalIgnoreCase),
+            Decider.Replication => AreAmong(draft.Topics.Select(topic => $"{topic.Replication}"))
+                || (SettingNames.Of(mention.At.Name) is { } setting && !mention.IsOfTopic
+                    && AreAmong([draft.Cluster.KafkaSettings.GetValueOrDefault(setting, "")])),
+            Decider.Setting when mention is { IsOfTopic: true, Setting: Mention.Minimum } =>
+                draft.Topics.TrueForAll(topic => AreAmong([$"{topic.MinInsyncReplicas}"])),
+            _ => false,
+        };
+
+        bool AreAmong(IEnumerable<string> known) => values.Count > 0 && values.TrueForAll(known.Contains);
+    }
+
+    private string Instead(Mention mention) => mention.Kind switch
+    {
+        Decider.Setting when !mention.IsOfTopic => $"The topology has {mention.Setting}={audit.Values.Setting(mention.Setting)}.",
+        Decider.Setting or Decider.Replication => "Your topics may differ from the topology's. Give what kafka-topics --describe prints.",
+        Decider.Acks => "A plan is for acks=all, unless you give --acks.",
+        Decider.Rack or Decider.RackAwareness => draft.Cluster.HasRacks
+            ? "The brokers' racks may differ from the topology's."
+            : "The topology has no racks.",
+        Decider.Release or Decider.Image => $"The topology has Kafka {draft.KafkaVersion}. Give the release with --version.",
+        Decider.Brokers => $"The topology has {Count("broker", NodeRole.Broker, NodeRole.Combined)}. Give the number with --brokers.",
+        Decider.ZooKeepers or Decider.Ensemble => $"The topology has {Count("ZooKeeper", NodeRole.Voter, NodeRole.Observer)}.",
+        _ => $"The topology has {Count("KRaft voter", NodeRole.Controller, NodeRole.Combined)}.",
+    };
+
+    private string Count(string noun, params NodeRole[] roles) => Numbers.Of(draft.Nodes.Count(node => roles.Contains(node.Role)), noun);
+}

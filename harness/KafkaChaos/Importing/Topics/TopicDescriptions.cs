@@ -1,0 +1,89 @@
+using System.Text.RegularExpressions;
+using KafkaChaos.Scenarios;
+
+namespace KafkaChaos.Importing;
+
+/// <summary>Reads what <c>kafka-topics --describe</c> prints. A prompt or a log line in between does no harm.</summary>
+internal static partial class TopicDescriptions
+{
+    public static bool IsMeant(string text) => Header().IsMatch(text) || Row().IsMatch(text);
+
+    /// <summary>Empties the lines of partitions, whose <c>Replicas</c> are ids and would be taken for counts.</summary>
+    public static Source WithoutRows(Source source) =>
+        source with { File = source.File with { Text = Row().Replace(source.File.Text, "") } };
+
+    /// <returns>The topics, with the ids of their brokers if the file has every partition.</returns>
+    public static List<FoundTopic> Read(SourceFile file, ImportContext context)
+    {
+        var rows = file.Text.Split('\n').Select(line => Row().Match(line)).Where(row => row.Success)
+            .ToLookup(row => row.Groups["topic"].Value, PartitionOf);
+        var topics = Header().Matches(file.Text).Select(header => TopicOf(header, rows)).ToList();
+        var headless = rows.Select(topic => topic.Key).Except(topics.Select(topic => topic.Name)).ToList();
+        if (headless.Count > 0)
+        {
+            context.Problems.Error(Position.Whole(file.Path), "", $"lacks the line with PartitionCount and Configs of {Remark.List(headless)}; "
+                + "give all that kafka-topics --describe prints, without a filter");
+        }
+
+        if (Remark.List(topics.Where(topic => topic.Placement is null).Select(topic => topic.Name)) is { Length: > 0 } names)
+        {
+            var text = $"In {Path.GetFileName(file.Path)}, partitions of these topics are missing or being moved, "
+                + $"so their placement is left out: {names}.";
+            context.Remarks.Add(Remark.Unconfirmed(Part.Topics, text));
+        }
+
+        return topics;
+    }
+
+    private static Partition PartitionOf(Match row)
+    {
+        var observers = Ids(Observers().Match(row.Value));
+        var isMoving = Moving().IsMatch(row.Value);
+        return new(Numbers.Count(row.Groups["number"].Value), [.. Ids(row).Except(observers)], observers, isMoving);
+
+        static string[] Ids(Match list) => [.. list.Groups["id"].Captures.Select(id => id.Value)];
+    }
+
+    private static FoundTopic TopicOf(Match header, ILookup<string, Partition> rows)
+    {
+        var name = header.Groups["topic"].Value;
+        var settings = Setting().Matches(header.Value)
+            .Select(setting => (Name: setting.Groups[1].Value, setting.Groups[2].Value))
+            .Where(setting => SettingRules.Decides(setting.Name))
+            .DistinctBy(setting => setting.Name)
+            .ToDictionary();
+        var topic = FoundTopic.Of(name, header.Groups["partitions"].Value, header.Groups["replicas"].Value, settings) with { Exists = true };
+        var partitions = rows[name].DistinctBy(row => (row.Number, string.Join(',', row.Replicas))).OrderBy(row => row.Number).ToList();
+        var isComplete = partitions.Count == topic.Partitions
+            && partitions.Index().All(row => row.Item.Number == row.Index && row.Item is { IsMoving: false, Replicas.Length: > 0 })
+            && partitions.TrueForAll(row => row.Replicas.Length + row.Observers.Length == topic.Replication)
+            && partitions.TrueForAll(row => row.Observers.Length == partitions[0].Observers.Length);
+        return !isComplete ? topic : topic with
+        {
+            Placement = [.. partitions.Select(row => row.Replicas)],
+            Observers = [.. partitions.Select(row => row.Observers).Where(observers => observers.Length > 0)],
+        };
+    }
+
+    [GeneratedRegex(
+        @"^[^\S\n]*Topic:\s*(?<topic>\S+)\s+(TopicId:\s*\S+\s*)?PartitionCount:\s*(?<partitions>[0-9]+)\s+"
+        + @"ReplicationFactor:\s*(?<replicas>[0-9]+)\s*(Configs:.*)?",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
+    private static partial Regex Header();
+
+    [GeneratedRegex(
+        @"^[^\S\n]*Topic:\s*(?<topic>\S+)\s+Partition:\s*(?<number>[0-9]+)\s.*?Replicas:\s*((?<id>[0-9]+)(, ?|\b))+.*",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
+    private static partial Regex Row();
+
+    [GeneratedRegex(@"\bObservers: *((?<id>[0-9]+)(,|\b))+")]
+    private static partial Regex Observers();
+
+    [GeneratedRegex("(Adding|Removing) Replicas: *[0-9]")]
+    private static partial Regex Moving();
+
+    [GeneratedRegex(@"([a-z.]+)=([^,\s]*)")]
+    private static partial Regex Setting();
+
+    private sealed record Partition(int? Number, string[] Replicas, string[] Observers, bool IsMoving);
+}
