@@ -1,9 +1,11 @@
 using System.Diagnostics;
 using System.Globalization;
+using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
+using KafkaChaos.Scenarios;
 using Spectre.Console;
 
 namespace KafkaChaos.Benchmarks;
@@ -47,6 +49,7 @@ internal static class PlanBenchmark
         AnsiConsole.Write(table);
         Console.Out.WriteLine($"{Repetitions} repetitions each, in one process; goal for the largest: under 2000 ms and 500 MiB");
         MeasureRunbook();
+        MeasureLargestImport();
         return ExitCode.Passed;
     }
 
@@ -66,6 +69,34 @@ internal static class PlanBenchmark
         Console.Out.WriteLine(
             $"the runbook that takes 30 brokers with 10,000 partitions from 3 zones to 5: first {Text(times[0])} ms, "
             + $"median {Text(median)} ms; goal: under 2000 ms");
+    }
+
+    private static void MeasureLargestImport()
+    {
+        const int Brokers = 30;
+        var settings = new Dictionary<string, string> { ["controller.quorum.voters"] = "0@k0:9093,1@k1:9093,2@k2:9093" };
+        var brokers = Enumerable.Range(0, Brokers)
+            .Select(id => new BrokerAnswer(id, $"k{id}", 9092, $"z{id % 3}", settings));
+        var topics = Enumerable.Range(0, 20_000).Select(topic => new TopicAnswer(
+            $"topic-{topic}",
+            [.. Enumerable.Range(topic, 10)
+                .Select(first => new[] { first % Brokers, (first + 1) % Brokers, (first + 2) % Brokers })],
+            new Dictionary<string, string> { ["min.insync.replicas"] = "2" }));
+        var answers = new ClusterAnswers("bench", [.. brokers], [.. topics]);
+
+        var text = Measure("writing", () => Import.Of(answers, "bench", new ImportAnswers { SameSite = ["none"] }).Text);
+        var topology = Measure("opening", () => ScenarioReader.ReadTopologyText(text, "bench.yaml").Topology!);
+        Measure("planning", () => Plans.Of("bench", topology, Acks.All, new PlanScope(Pairs: false, Transient: false)));
+
+        static T Measure<T>(string what, Func<T> work)
+        {
+            var before = Environment.CpuUsage.TotalTime;
+            var result = work();
+            var seconds = (Environment.CpuUsage.TotalTime - before).TotalSeconds;
+            Console.Out.WriteLine(
+                $"{what} a topology of 20,000 topics and 200,000 partitions: {Text(seconds)} s of processor time");
+            return result;
+        }
     }
 
     private static Topology Topology(int domains, int zones, int brokers, int partitions, bool byHand)

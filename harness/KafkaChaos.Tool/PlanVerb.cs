@@ -69,7 +69,8 @@ internal static class PlanVerb
         return verb;
     }
 
-    private static int Show(string name, Topology topology, Acks acks, PlanScope scope, ReportFormat format, bool reasons, string? survive, Heartbeat heartbeat)
+    private static int Show(string name, Topology topology, Acks acks, PlanScope scope, ReportFormat format,
+        bool reasons, string? survive, Heartbeat heartbeat)
     {
         Plan plan;
         try
@@ -136,7 +137,8 @@ internal static class PlanVerb
     {
         if (done % 64 == 0)
         {
-            heartbeat.Activity = string.Create(CultureInfo.InvariantCulture, $"planning: looked at {done:N0} of {all:N0} losses");
+            heartbeat.Activity =
+                string.Create(CultureInfo.InvariantCulture, $"planning: looked at {done:N0} of {all:N0} losses");
         }
     }
 

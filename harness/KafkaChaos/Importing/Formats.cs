@@ -53,8 +53,10 @@ internal static partial class Formats
             sources = sources.ConvertAll(source => source.Format is Format.Unknown or Format.HelmValues && source.Root is YamlMap ? source with { Format = Format.InventoryVariables } : source);
         }
 
-        context.Given.AddRange(sources.Select(source => source.Format == Format.TopicDescriptions ? TopicDescriptions.WithoutRows(source) : source));
-        context.Described.AddRange(Of(Format.TopicDescriptions).SelectMany(source => TopicDescriptions.Read(source.File, context)));
+        context.Given.AddRange(sources.Select(source =>
+            source.Format == Format.TopicDescriptions ? TopicDescriptions.WithoutRows(source) : source));
+        context.Described.AddRange(
+            Of(Format.TopicDescriptions).SelectMany(source => TopicDescriptions.Read(source.File, context)));
 
         // Compose and Terraform come first, because they use up the files that they name.
         List<FoundCluster> clusters =
@@ -68,7 +70,8 @@ internal static partial class Formats
             .. Of(Format.TerraformPlan).SelectMany(source => TerraformPlanReader.Read(source, context)),
             .. Of(Format.CloudFormation).SelectMany(CloudFormationReader.Read),
         ];
-        Of(Format.Unknown).ForEach(source => problems.Warning(Position.Whole(source.Path), "", "not read: it describes no cluster that is known here"));
+        Of(Format.Unknown).ForEach(source =>
+            problems.Warning(Position.Whole(source.Path), "", "not read: it describes no cluster that is known here"));
         return clusters;
 
         List<Source> Of(Format format) => sources.FindAll(source => source.Format == format && !context.IsUsed(source.Path));
@@ -78,7 +81,8 @@ internal static partial class Formats
     public static bool IsForeign(SourceFile file)
     {
         // A topology may be large, and this saves parsing it once more.
-        if (file.Text.Contains("\nzones:\n", StringComparison.Ordinal) && !file.Text.Contains("\n---", StringComparison.Ordinal))
+        if (file.Text.Contains("\nzones:\n", StringComparison.Ordinal)
+            && !file.Text.Contains("\n---", StringComparison.Ordinal))
         {
             return false;
         }
@@ -87,7 +91,12 @@ internal static partial class Formats
         var isOwn = OwnKeys.Any(key => source.Root.At(key) is not null)
             || source.Root.At("kafka", "metadata") is not null
             || source.Root.At("zookeeper", "version") is not null;
-        return !isOwn && source.Format is not (Format.Unknown or Format.ComposeVariables);
+
+        // A template or the values of an unknown chart would only be refused as a scenario with many wrong keys.
+        var isUnknownChart = (source.Root is YamlMap || file.Text.Contains("{{", StringComparison.Ordinal))
+            && !OwnLine().IsMatch(file.Text)
+            && ChartLine().IsMatch(file.Text);
+        return !isOwn && (isUnknownChart || source.Format is not (Format.Unknown or Format.ComposeVariables));
     }
 
     /// <summary>Whether a file without a telling ending is an inventory or a list of topics.</summary>
@@ -101,7 +110,8 @@ internal static partial class Formats
         var format = name.StartsWith(".env", StringComparison.Ordinal) || name.EndsWith(".env", StringComparison.Ordinal) ? Format.ComposeVariables
             : name.EndsWith(".properties", StringComparison.Ordinal) ? Format.Properties
             : name.EndsWith(".tf", StringComparison.Ordinal) || name.EndsWith(".tfvars", StringComparison.Ordinal) ? Format.Terraform
-            : Path.GetExtension(name) is not (".yaml" or ".yml") && TopicDescriptions.IsMeant(file.Text) ? Format.TopicDescriptions
+            : Path.GetExtension(name) is not (".yaml" or ".yml") && TopicDescriptions.IsMeant(file.Text)
+                ? Format.TopicDescriptions
             : OfLines(file.Text);
         return format switch
         {
@@ -140,8 +150,15 @@ internal static partial class Formats
         : ComposeReader.ServicesOf(root) is not null ? Format.Compose
         : InventoryYaml.IsMeant(root) ? Format.Inventory
         : HelmReader.IsMeant(root) ? Format.HelmValues
-        : root.Entries().All(entry => entry.Value is YamlScalar) && PropertiesReader.IsMeant(root.Values()) ? Format.Properties
+        : root.Entries().All(entry => entry.Value is YamlScalar) && PropertiesReader.IsMeant(root.Values())
+            ? Format.Properties
         : Format.Unknown;
+
+    [GeneratedRegex("^(zones?|question|topology|scenarios|steps|load|expect|sites|domains):", RegexOptions.Multiline)]
+    private static partial Regex OwnLine();
+
+    [GeneratedRegex(@"^\s*(apiVersion|image\w*|replica(s|Count)|resources):", RegexOptions.Multiline)]
+    private static partial Regex ChartLine();
 
     [GeneratedRegex(@"^\[[^\[\],]+\]\s*([#;].*)?\z", RegexOptions.CultureInvariant)]
     private static partial Regex Group();

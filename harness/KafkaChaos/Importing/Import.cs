@@ -104,7 +104,8 @@ internal static class Import
     internal static ImportResult Of(ClusterAnswers told, string source, ImportAnswers answers) => Of(RunningCluster.Of(told, answers), [source], answers, [], audit: null);
 
     private static ImportResult Of(
-        FoundCluster cluster, IReadOnlyList<string> names, ImportAnswers answers, IReadOnlyList<Problem> problems, TextAudit? audit)
+        FoundCluster cluster, IReadOnlyList<string> names, ImportAnswers answers, IReadOnlyList<Problem> problems,
+        TextAudit? audit)
     {
         cluster.PlacementConstraints = cluster.KafkaSettings.Remove(ObserverPlacement.Setting, out var constraints) ? constraints : null;
         SettingRules.Apply(cluster);

@@ -20,7 +20,9 @@ internal sealed class ImportContext(Problems problems)
     /// <summary>The topics that <c>kafka-topics --describe</c> has printed. They belong to the chosen cluster.</summary>
     public List<FoundTopic> Described { get; } = [];
 
-    /// <summary>Tells the values of which a reader knows that they have no effect, so that nobody must confirm them.</summary>
+    /// <summary>
+    /// Tells the values of which a reader knows that they have no effect, so that nobody must confirm them.
+    /// </summary>
     public List<Predicate<Mention>> Ineffective { get; } = [];
 
     /// <summary>The text of a file that another one names; null if it can't be read, as it may exist only on the nodes.</summary>
@@ -33,7 +35,8 @@ internal sealed class ImportContext(Problems problems)
     public bool IsUsed(string path) => _used.Contains(Path.GetFullPath(path));
 
     /// <summary>Notes files that the last pass must look through, although the user didn't name them.</summary>
-    public void Include(params IEnumerable<string> paths) => _included.AddRange(paths.Where(File.Exists).Select(Path.GetFullPath));
+    public void Include(params IEnumerable<string> paths) =>
+        _included.AddRange(paths.Where(File.Exists).Select(Path.GetFullPath));
 
     /// <summary>Notes values of variables that a stronger layer replaces.</summary>
     public void Override(IEnumerable<(string Name, string Value)> replaced)
@@ -50,7 +53,8 @@ internal sealed class ImportContext(Problems problems)
             let text = TextOf(path)
             where text is not null
             let isYaml = Path.GetExtension(path) is ".yaml" or ".yml" or ".json" or ""
-            select new Source(new(path, text), Format.Unknown, isYaml ? YamlDocument.ParseForeign(text, path, new Problems()) : []);
+            select new Source(
+                new(path, text), Format.Unknown, isYaml ? YamlDocument.ParseForeign(text, path, new Problems()) : []);
         return [.. Given, .. further];
     }
 }

@@ -5,7 +5,8 @@ namespace KafkaChaos.Importing;
 /// <summary>Ends an import with what is wrong and what to do.</summary>
 internal static class Refusal
 {
-    public const string WaysOut = "Two ways always work: render the files (helm template, kubectl kustomize, docker compose config, "
+    public const string WaysOut =
+        "Two ways always work: render the files (helm template, kubectl kustomize, docker compose config, "
         + "terraform show -json) and give the result, or ask the running cluster with import --bootstrap HOST:PORT";
 
     /// <param name="source">A file or an option.</param>

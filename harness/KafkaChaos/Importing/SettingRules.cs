@@ -93,7 +93,8 @@ internal static partial class SettingRules
     /// <summary>The same of settings that may be in effect on the nodes. Those that decide anything are unconfirmed.</summary>
     public static IEnumerable<Remark> Unread(Part part, string why, IEnumerable<string> names) => names
         .GroupBy(Decides)
-        .SelectMany(group => LeftOut(part, why, group).Select(remark => remark with { IsUnconfirmed = group.Key, Names = [.. group] }));
+        .SelectMany(group =>
+            LeftOut(part, why, group).Select(remark => remark with { IsUnconfirmed = group.Key, Names = [.. group] }));
 
     private static string? Objection(Part part, string name, string value)
     {

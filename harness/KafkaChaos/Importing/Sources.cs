@@ -13,7 +13,8 @@ internal static class Sources
 
     // No reader knows these, but settings are often in them.
     private static readonly string[] OtherEndings =
-        ["", ".txt", ".j2", ".sh", ".env", ".conf", ".config", ".tpl", ".tmpl", ".tftpl", ".template", ".erb", ".hcl", ".toml"];
+        ["", ".txt", ".j2", ".sh", ".env", ".conf", ".config", ".tpl", ".tmpl", ".tftpl", ".template", ".erb",
+            ".hcl", ".toml"];
 
     public static IReadOnlyList<SourceFile> Read(IEnumerable<string> paths, Problems problems) =>
         [.. paths.SelectMany(path => Directory.Exists(path) ? Below(path, problems) : [path]).DistinctBy(Path.GetFullPath).Select(path => Open(path, problems)).OfType<SourceFile>()];
@@ -29,12 +30,14 @@ internal static class Sources
         path == Input ? "stdin" : Path.GetFileName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)));
 
     /// <summary>The scripts, templates and other text files in the folders among some paths.</summary>
-    public static IEnumerable<string> OtherText(IEnumerable<string> paths) => paths.Where(Directory.Exists).SelectMany(FilesIn)
+    public static IEnumerable<string> OtherText(IEnumerable<string> paths) =>
+        paths.Where(Directory.Exists).SelectMany(FilesIn)
         .Where(file => OtherEndings.Contains(Path.GetExtension(file)) && IsWorthOpening(file))
         .Order(StringComparer.Ordinal);
 
     private static IEnumerable<string> FilesIn(string folder) => Directory.EnumerateFiles(
-        folder, "*", new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.Hidden | FileAttributes.ReparsePoint });
+        folder, "*", new EnumerationOptions { RecurseSubdirectories = true,
+            AttributesToSkip = FileAttributes.Hidden | FileAttributes.ReparsePoint });
 
     // A named pipe has no length, and would never end.
     private static bool IsWorthOpening(string file) =>
@@ -54,7 +57,8 @@ internal static class Sources
             .ToList();
         if (files.Count == 0)
         {
-            problems.Error(Position.Whole(folder), "", $"holds no file that ends in {string.Join(", ", Endings)}; name the files. {Refusal.WaysOut}");
+            problems.Error(Position.Whole(folder), "",
+                $"holds no file that ends in {string.Join(", ", Endings)}; name the files. {Refusal.WaysOut}");
         }
 
         return files;

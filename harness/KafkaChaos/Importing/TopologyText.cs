@@ -46,7 +46,8 @@ internal static class TopologyText
         if (draft.ZooKeeperVersion is { } zooKeeper)
         {
             Remarks(text, cluster, Part.ZooKeeper);
-            text.Append(CultureInfo.InvariantCulture, $"zookeeper:\n  version: {zooKeeper}{Note(sources.ZooKeeperRelease)}\n");
+            text.Append(
+                CultureInfo.InvariantCulture, $"zookeeper:\n  version: {zooKeeper}{Note(sources.ZooKeeperRelease)}\n");
             Settings(text, cluster.ZooKeeperSettings, sources);
             Votes(text, draft);
         }
@@ -55,7 +56,8 @@ internal static class TopologyText
         {
             Remarks(text, cluster, Part.Kafka);
             text.Append(CultureInfo.InvariantCulture, $"kafka:\n  version: {kafka}{Note(sources.Release)}\n  metadata: {(cluster.IsKRaft ? "kraft" : "zookeeper")}\n");
-            text.Append(cluster.HasRacks ? $"{Note($"racks: {sources.Racks}")}\n" : $"  racks: false{Note(sources.Racks)}\n");
+            text.Append(
+                cluster.HasRacks ? $"{Note($"racks: {sources.Racks}")}\n" : $"  racks: false{Note(sources.Racks)}\n");
             if (cluster.HasRacks && draft.Brokers.Any(broker => broker.Rack is not null && broker.Rack != broker.Zone))
             {
                 Groups(text, "racks", "  ", draft.Brokers.GroupBy(broker => broker.Rack ?? broker.Zone!).Select(rack => (rack.Key, (IReadOnlyList<string>)[.. rack.Select(draft.NameOf)])));
@@ -121,7 +123,8 @@ internal static class TopologyText
         text.Append(settings.Count > 0 ? "  settings:\n" : "");
         foreach (var (name, value) in settings)
         {
-            text.Append(CultureInfo.InvariantCulture, $"    {name}: {YamlText.Word(value)}{Note(sources.OfSetting(name))}\n");
+            text.Append(
+                CultureInfo.InvariantCulture, $"    {name}: {YamlText.Word(value)}{Note(sources.OfSetting(name))}\n");
         }
     }
 
@@ -155,14 +158,16 @@ internal static class TopologyText
 
         if (topic.Placement is not { } placement)
         {
-            text.Append(YamlText.Map([("partitions", Number(topic.Partitions)), ("replication", Number(topic.Replication)), .. entries])).Append(note).Append('\n');
+            text.Append(YamlText.Map([("partitions", Number(topic.Partitions)),
+                ("replication", Number(topic.Replication)), .. entries])).Append(note).Append('\n');
             return;
         }
 
         var rows = new[] { (Key: "placement", Lines: Lines(placement)), (Key: "observers", Lines: Lines(topic.Observers)) }.Where(list => list.Lines.Count > 0).ToList();
         if (rows.TrueForAll(list => list.Lines.Count == 1))
         {
-            text.Append(YamlText.Map([.. entries, .. rows.Select(list => (list.Key, $"[{list.Lines[0]}]"))])).Append(note).Append('\n');
+            text.Append(YamlText.Map([.. entries, .. rows.Select(list => (list.Key, $"[{list.Lines[0]}]"))]))
+                .Append(note).Append('\n');
             return;
         }
 

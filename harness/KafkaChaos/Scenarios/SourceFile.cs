@@ -32,7 +32,8 @@ public sealed record SourceFile(string Path, string Text)
             var (bytes, length) = ReadToLimit(file);
             if (length > MostBytes)
             {
-                problems.Error(asked, key, $"larger than {MostMebibytes} MiB, the limit for one file; give less at once", path);
+                problems.Error(
+                    asked, key, $"larger than {MostMebibytes} MiB, the limit for one file; give less at once", path);
                 return null;
             }
 

@@ -129,7 +129,7 @@ public sealed class ContainerTests
 
         var found = Of(OnlySites, Compose(Apache, more: Helper), ("bin/topics.sh", Script));
 
-        Assert.That(found.Result.Text, Does.EndWith($"  carts: {{ partitions: 4, replication: 3, min.insync.replicas: 2, settings: {{ {Unclean}: true }} }}\n"));
+        Assert.That(found.Result.Text, Does.EndWith($"  carts: {{ partitions: 4, replication: 3, min.insync.replicas: 2, settings: {{ {Unclean}: true }} }}  # bin/topics.sh:2\n"));
         Assert.That(found.Remarks, Has.One.EndsWith("runs have their own: cleanup.policy."));
         Assert.That(found.Setting(Unclean), Is.Null);
     }

@@ -98,8 +98,9 @@ public sealed class ClientTests
     [Test]
     public void Config_OfSomethingElse_IsRefusedAndNotTakenForStock()
     {
-        File.WriteAllText(Path.Combine(_folder, "p.properties"), "spring.kafka.producer.acks=1\n");
-        Assert.That(Read("p: { rate: 9/s, config: p.properties }").Problems.Single().Message, Does.Contain("has no setting by Java's"));
+        File.WriteAllText(Path.Combine(_folder, "p.properties"), "server.port=8080\n");
+        Assert.That(Read("p: { rate: 9/s, config: p.properties }").Problems.Single().Message,
+            Does.Contain("has no setting of a producer"));
     }
 
     private ReadResult Read(string producers, string limits = "") => ScenarioReader.ReadText($$"""

@@ -29,10 +29,18 @@ public sealed class FileTests
     public void AnImpossibleNameIsAProblem() => HasProblem("a\0b", "");
 
     [Test]
-    public void AFileAboveAMebibyteIsAProblem()
+    [SecondTier]
+    public void Read_TooManyValuesWithoutAnAlias_NamesThatLimit()
     {
-        Write("big.yaml", Encoding.UTF8.GetBytes($"{Sample.Text}\n#{new string('x', 1024 * 1024)}"));
-        HasProblem("big.yaml", "larger than 1 MiB");
+        Write("many.yaml", Encoding.UTF8.GetBytes(string.Concat(Enumerable.Repeat("- 1\n", 2_000_000))));
+        HasProblem("many.yaml", "more than 2000000 keys and values, the limit for one file");
+    }
+
+    [Test]
+    public void AFileAboveTheLimitIsAProblem()
+    {
+        Write("big.yaml", Encoding.UTF8.GetBytes($"{Sample.Text}\n#{new string('x', 64 * 1024 * 1024)}"));
+        HasProblem("big.yaml", "larger than 64 MiB");
     }
 
     [Test]

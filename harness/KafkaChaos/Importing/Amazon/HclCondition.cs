@@ -18,14 +18,17 @@ internal sealed partial record HclCondition(string Test, string Then, string Els
             }
             else if (depth == 0 && token.Value == ":" && open > 0 && --open == 0)
             {
-                return new(expression[..question], expression[(question + 1)..token.Index], expression[(token.Index + 1)..]);
+                return new(
+                    expression[..question], expression[(question + 1)..token.Index], expression[(token.Index + 1)..]);
             }
         }
 
         return null;
     }
 
-    /// <summary>Returns the branch that holds; null unless the test is a known flag or compares two known values.</summary>
+    /// <summary>
+    /// Returns the branch that holds; null unless the test is a known flag or compares two known values.
+    /// </summary>
     public string? Branch(Func<string, string?> valueOf)
     {
         var test = Comparison().Match(Test.Trim());

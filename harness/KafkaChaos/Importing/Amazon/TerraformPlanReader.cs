@@ -9,7 +9,8 @@ internal static class TerraformPlanReader
     public static IEnumerable<FoundCluster> Read(Source file, ImportContext context)
     {
         // A plan also holds the state before it, and the expressions that it has computed.
-        context.Ineffective.Add(mention => mention.At.Parents is ["prior_state" or "resource_changes" or "resource_drift", ..]
+        context.Ineffective.Add(mention =>
+            mention.At.Parents is ["prior_state" or "resource_changes" or "resource_drift", ..]
             or ["configuration", "root_module", ..]);
         var root = (file.Root.At("planned_values") ?? file.Root.At("values")).At("root_module");
         var resources = Below(root).ToList();

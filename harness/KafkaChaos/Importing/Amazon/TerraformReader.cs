@@ -23,7 +23,8 @@ internal static class TerraformReader
             .. resources.Select(cluster => OfResource(cluster, values, configurations).Found()),
             .. modules.Select(module => OfModule(module, values, configurations).Found()),
         ];
-        var topics = values.Of(Resource, "kafka_topic").Concat(values.Of(Resource, "aws_msk_topic")).Select(topic => OfTopic(topic, values)).ToList();
+        var topics = values.Of(Resource, "kafka_topic").Concat(values.Of(Resource, "aws_msk_topic"))
+            .Select(topic => OfTopic(topic, values)).ToList();
         clusters.ForEach(cluster => cluster.Topics.AddRange(topics));
         ReportChoices(values, resources, context);
         ReportUnread(values, hasCluster: clusters.Count > 0, context);
@@ -49,7 +50,8 @@ internal static class TerraformReader
             info is null ? [] : configurations.Of(configuration?.Attributes.GetValueOrDefault("server_properties")));
     }
 
-    private static HclBlock? InfoOf(HclBlock cluster) => cluster.Blocks.Find(block => block.Words.Contains("configuration_info"));
+    private static HclBlock? InfoOf(HclBlock cluster) =>
+        cluster.Blocks.Find(block => block.Words.Contains("configuration_info"));
 
     // It is null unless the files tell which one it is.
     private static HclBlock? ConfigurationOf(HclBlock cluster, HclValues values)
@@ -57,7 +59,8 @@ internal static class TerraformReader
         var info = InfoOf(cluster);
         var arn = values.Resolve((info?.Blocks.FirstOrDefault() ?? info)?.Attributes.GetValueOrDefault("arn")) ?? "";
         var named = values.Of(Resource, "aws_msk_configuration")
-            .Where(block => Regex.IsMatch(arn, $@"(?<!data\.)aws_msk_configuration\.{Regex.Escape(block.Words[^1])}(?![\w-])"))
+            .Where(block =>
+                Regex.IsMatch(arn, $@"(?<!data\.)aws_msk_configuration\.{Regex.Escape(block.Words[^1])}(?![\w-])"))
             .ToList();
         return named.Count == 1 && !arn.Contains('?', StringComparison.Ordinal) ? named[0] : null;
     }
@@ -67,11 +70,13 @@ internal static class TerraformReader
         var chosen = clusters.ConvertAll(cluster => ConfigurationOf(cluster, values)?.Words[^1]);
         if (chosen.Count > 0 && !chosen.Contains(null))
         {
-            context.Ineffective.Add(mention => mention.At.Parents is [Resource, "aws_msk_configuration", var name, ..] && !chosen.Contains(name));
+            context.Ineffective.Add(mention =>
+                mention.At.Parents is [Resource, "aws_msk_configuration", var name, ..] && !chosen.Contains(name));
         }
 
         context.Ineffective.Add(mention =>
-            mention.At.Parents is ["variable"] && values.Text($"var.{mention.At.Name}") is { } value && value != mention.At.Value);
+            mention.At.Parents is ["variable"] && values.Text($"var.{mention.At.Name}") is { } value
+                && value != mention.At.Value);
         if (Remark.List(values.Contested()) is { Length: > 0 } names)
         {
             context.Remarks.Add(Remark.Unconfirmed(

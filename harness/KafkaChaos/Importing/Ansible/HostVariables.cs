@@ -28,7 +28,8 @@ internal sealed partial class HostVariables
 
             Overridden.AddRange(before.Text() is { } text
                 ? [(name, text)]
-                : before.Values().Where(entry => value.At(entry.Key) is not null).Select(entry => (entry.Key, entry.Value)));
+                : before.Values().Where(entry => value.At(entry.Key) is not null)
+                    .Select(entry => (entry.Key, entry.Value)));
             _all[name] = mergesMaps ? Merge(before, value) : value;
         }
     }
@@ -40,7 +41,8 @@ internal sealed partial class HostVariables
     public List<(string Name, string Value)> Overridden { get; } = [];
 
     /// <summary>KRaft's list of voters, which may be an expression; null if no variable has one.</summary>
-    public string? Voters => KafkaSettings("kafka_broker").GetValueOrDefault("controller.quorum.voters") ?? First(OfVoters());
+    public string? Voters =>
+        KafkaSettings("kafka_broker").GetValueOrDefault("controller.quorum.voters") ?? First(OfVoters());
 
     /// <summary>Kafka's, from maps of properties and from single variables.</summary>
     public Dictionary<string, string> KafkaSettings(string group)

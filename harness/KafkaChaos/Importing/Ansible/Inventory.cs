@@ -20,7 +20,8 @@ internal sealed class Inventory
 
     private static readonly string[] ConfluentsNames =
     [
-        "confluent_", "kafka_broker_custom_", "kafka_broker_default_inter", "kafka_controller", "schema_registry", "control_center",
+        "confluent_", "kafka_broker_custom_", "kafka_broker_default_inter", "kafka_controller", "schema_registry",
+        "control_center",
         "kafka_rest", "kafka_connect", "ksql", "sasl_protocol",
     ];
 
@@ -50,13 +51,30 @@ internal sealed class Inventory
 
     /// <summary>Whether it is for Confluent's playbooks, which only run with <c>hash_behaviour=merge</c>.</summary>
     /// <remarks>Any playbook may have a group <c>kafka_broker</c>, so that alone doesn't tell.</remarks>
-    public bool IsOfConfluent => VariableNames.Contains("zookeeper_custom_properties") || (Groups.ContainsKey("kafka_broker")
-        && Groups.Keys.Concat(VariableNames).Any(name => ConfluentsNames.Any(start => name.StartsWith(start, StringComparison.Ordinal))));
+    public bool IsOfConfluent =>
+        VariableNames.Contains("zookeeper_custom_properties") || (Groups.ContainsKey("kafka_broker")
+        && Groups.Keys.Concat(VariableNames)
+            .Any(name => ConfluentsNames.Any(start => name.StartsWith(start, StringComparison.Ordinal))));
 
     private IEnumerable<string> VariableNames =>
         Groups.Values.Select(group => group.Variables).Concat(_ofHosts.Values).SelectMany(variables => variables.Keys);
 
     public HostVariables VariablesOf(string host) => new(LayersOf(host), mergesMaps: IsOfConfluent);
+
+    /// <summary>Names the machine of a host. Several hosts with one address and port are one machine.</summary>
+    public string MachineOf(string host) =>
+        AddressOf(host) is { } address ? _ofHosts.Keys.First(other => AddressOf(other) == address) : host;
+
+    private string? AddressOf(string host)
+    {
+        return Expressions.Literal(Connection("host")) is { Length: > 0 } address
+            ? $"{address}:{Connection("port")}"
+            : null;
+
+        string? Connection(string part) =>
+            (Host(host).GetValueOrDefault($"ansible_{part}")
+                ?? Host(host).GetValueOrDefault($"ansible_ssh_{part}")).Text();
+    }
 
     private IEnumerable<string> Below(string group, int depth) =>
         depth > Deepest || !Groups.TryGetValue(group, out var own) ? [] : [group, .. own.Children.SelectMany(child => Below(child, depth + 1))];

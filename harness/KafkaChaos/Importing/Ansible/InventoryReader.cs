@@ -12,7 +12,8 @@ internal static class InventoryReader
 
     private static readonly string[] VariableFolders = ["group_vars", "host_vars"];
 
-    public static IReadOnlyList<FoundCluster> Read(IReadOnlyList<Source> inventories, IReadOnlyList<Source> variables, ImportContext context)
+    public static IReadOnlyList<FoundCluster> Read(
+        IReadOnlyList<Source> inventories, IReadOnlyList<Source> variables, ImportContext context)
     {
         var problems = context.Problems;
         if (inventories.Count == 0)
@@ -33,10 +34,12 @@ internal static class InventoryReader
         }
 
         var roles = new InventoryRoles(inventory);
-        context.Remarks.AddRange([.. roles.Guesses, .. MergedFiles(inventories)]);
-        context.Override(roles.Brokers.Concat(roles.Controllers).SelectMany(host => inventory.VariablesOf(host).Overridden));
+        context.Remarks.AddRange([.. roles.Guesses, .. MergedFiles(inventories), .. OtherEnsemble(inventory, roles)]);
+        context.Override(
+            roles.Brokers.Concat(roles.Controllers).SelectMany(host => inventory.VariablesOf(host).Overridden));
         return ServerClusters.Of(
-            [.. ZooKeepers(inventory, roles.ZooKeepers), .. Kafkas(inventory, roles.Brokers, roles.Controllers, roles.ZooKeepers)]);
+            [.. ZooKeepers(inventory, roles.ZooKeepers),
+                .. Kafkas(inventory, roles.Brokers, roles.Controllers, roles.ZooKeepers)]);
     }
 
     private static Inventory Parse(params IEnumerable<Source> files)
@@ -57,13 +60,30 @@ internal static class InventoryReader
         return inventory;
     }
 
+    private static IEnumerable<Remark> OtherEnsemble(Inventory inventory, InventoryRoles roles)
+    {
+        var names = roles.ZooKeepers.SelectMany(host =>
+            new[] { host, inventory.VariablesOf(host).Text("ansible_host") }).ToList();
+        var addresses = roles.Brokers.Take(1).Select(inventory.VariablesOf)
+            .SelectMany(variables => MemberLists.Addresses(
+                Expressions.Literal(variables.KafkaSettings("kafka_broker").GetValueOrDefault(Zookeeper))))
+            .ToList();
+        var isKnown = addresses.Exists(address =>
+            address.IsLocal || names.Contains(address.Host) || names.Contains(address.Host.Split('.')[0]));
+        return names.Count == 0 || addresses.Count == 0 || isKnown
+            ? []
+            : [Remark.Unconfirmed(Part.Zones,
+                $"{Zookeeper} names none of the inventory's ZooKeepers. They are taken for the brokers' all the same.")];
+    }
+
     // A folder often has an inventory for each stage.
     private static IEnumerable<Remark> MergedFiles(IReadOnlyList<Source> files)
     {
         var each = files.Select(file => new InventoryRoles(Parse(file))).ToList();
         var names = Remark.List(files.Select(file => Path.GetFileName(file.Path)));
         return Differ(roles => roles.Brokers) || Differ(roles => roles.ZooKeepers) || Differ(roles => roles.Controllers)
-            ? [Remark.Unconfirmed(Part.Zones, $"Several inventories ({names}) are read as one cluster. If they are not, give only one.")]
+            ? [Remark.Unconfirmed(
+                Part.Zones, $"Several inventories ({names}) are read as one cluster. If they are not, give only one.")]
             : [];
 
         bool Differ(Func<InventoryRoles, IReadOnlyList<string>> hostsOf) =>
@@ -104,13 +124,19 @@ internal static class InventoryReader
     {
         var own = brokers.ToDictionary(host => host, host => inventory.VariablesOf(host));
         var isKRaft = controllers.Count > 0 || (zooKeepers.Count == 0 && own.Values.Any(variables => variables.KafkaSettings("kafka_broker").GetValueOrDefault("process.roles")?.Contains("controller", StringComparison.Ordinal) == true
-            || variables.Voters is not null || (variables.Kafka is { } release && VersionRule.NoZooKeeper.Holds(release.Version))));
-        var listed = controllers.Count > 0 ? null : own.Values.Select(variables => Expressions.Literal(variables.Voters)).FirstOrDefault();
-        var roles = own.ToDictionary(host => host.Key, host => isKRaft && controllers.Count == 0 ? RoleOf(host.Key, host.Value, listed) : NodeRole.Broker);
+            || variables.Voters is not null
+                || (variables.Kafka is { } release && VersionRule.NoZooKeeper.Holds(release.Version))));
+        var listed = controllers.Count > 0
+            ? null
+            : own.Values.Select(variables => Expressions.Literal(variables.Voters)).FirstOrDefault();
+        var roles = own.ToDictionary(host => host.Key, host =>
+            isKRaft && controllers.Count == 0 ? RoleOf(host.Key, host.Value, listed) : NodeRole.Broker);
         var voting = controllers.Concat(brokers.Where(host => roles[host] != NodeRole.Broker)).ToList();
-        var voters = listed ?? string.Join(',', voting.Select((host, place) => string.Create(CultureInfo.InvariantCulture, $"{place + 1}@{host}:9093")));
+        var voters = listed ?? string.Join(
+            ',', voting.Select((host, place) => string.Create(CultureInfo.InvariantCulture, $"{place + 1}@{host}:9093")));
         Remark[] guesses = isKRaft && voting.Count == 0
-            ? [Remark.Unconfirmed(Part.Zones, "No host of the inventory is among the voters, so they are assumed to have machines of their own.")]
+            ? [Remark.Unconfirmed(Part.Zones,
+                "No host of the inventory is among the voters, so they are assumed to have machines of their own.")]
             : [];
         foreach (var (host, variables) in own)
         {
@@ -125,11 +151,12 @@ internal static class InventoryReader
             {
                 ConfiguredId = PropertiesReader.IdOf(settings),
                 Hosts = [.. new[] { host, variables.Text("ansible_host") }.OfType<string>().Distinct()],
-                Machine = host,
+                Machine = inventory.MachineOf(host),
                 Zone = variables.Zone ?? rack,
                 Release = variables.Kafka,
                 Settings = settings,
-                Remarks = [.. Lost(variables, "kafka"), .. Security(variables), .. defaults, .. guesses, .. variables.Unread()],
+                Remarks = [.. Lost(variables, "kafka"), .. Security(variables), .. defaults, .. guesses,
+                    .. variables.Unread()],
             };
         }
 
@@ -139,7 +166,7 @@ internal static class InventoryReader
             yield return new Server(host, NodeRole.Controller)
             {
                 Hosts = [host],
-                Machine = host,
+                Machine = inventory.MachineOf(host),
                 Id = (place + 1).ToString(CultureInfo.InvariantCulture),
                 Zone = variables.Zone ?? own.GetValueOrDefault(host)?.KafkaSettings("kafka_broker").GetValueOrDefault("broker.rack"),
                 Release = variables.Kafka,
@@ -158,7 +185,8 @@ internal static class InventoryReader
         }
 
         var votes = voters is null || MemberLists.Voters(voters)
-            .Any(voter => voter.Host == host || voter.Host == variables.Text("ansible_host") || voter.Id == PropertiesReader.IdOf(settings));
+            .Any(voter => voter.Host == host || voter.Host == variables.Text("ansible_host")
+                || voter.Id == PropertiesReader.IdOf(settings));
         return votes ? NodeRole.Combined : NodeRole.Broker;
     }
 
@@ -184,7 +212,7 @@ internal static class InventoryReader
             yield return new Server(host, NodeRole.Voter)
             {
                 Hosts = [host],
-                Machine = host,
+                Machine = inventory.MachineOf(host),
                 Id = member.Id,
                 Zone = variables.Zone,
                 Release = variables.ZooKeeper ?? (variables.Kafka is { Remark: not null } kafka ? new FoundRelease(ProjectVersion.ZooKeeperWith(kafka.Version), $"Confluent's playbooks install the ZooKeeper that comes with Kafka {kafka.Version}.") : null),

@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace KafkaChaos.Importing;
 
-/// <summary>Tells by the names of groups which hosts are brokers, controllers and ZooKeepers, and notes each guess.</summary>
+/// <summary>
+/// Tells by the names of groups which hosts are brokers, controllers and ZooKeepers, and notes each guess.
+/// </summary>
 internal sealed partial class InventoryRoles
 {
     private readonly Inventory _inventory;

@@ -28,7 +28,9 @@ internal sealed class Draft(FoundCluster cluster)
 
     public List<TopicLayout> Topics { get; set; } = [];
 
-    /// <summary>Where the values come from that are not the files': by the role of nodes, an option, or <c>topic NAME</c>.</summary>
+    /// <summary>
+    /// Where the values come from that are not the files': by the role of nodes, an option, or <c>topic NAME</c>.
+    /// </summary>
     public Dictionary<string, string> Origins { get; } = [];
 
     /// <summary>The keys that each topic leaves to the brokers' settings.</summary>

@@ -28,15 +28,18 @@ internal static class NodeCounts
 
         if (cluster.IsKRaft)
         {
-            Settle(draft, NodeRole.Controller, "controller", "--controllers", answers.Controllers, cluster.ControllersInDoubt, answers.Ask);
+            Settle(draft, NodeRole.Controller, "controller", "--controllers", answers.Controllers,
+                cluster.ControllersInDoubt, answers.Ask);
         }
         else
         {
-            Settle(draft, NodeRole.Voter, "ZooKeeper", "--zookeepers", answers.ZooKeepers, cluster.ZooKeepersInDoubt, answers.Ask);
+            Settle(draft, NodeRole.Voter, "ZooKeeper", "--zookeepers", answers.ZooKeepers, cluster.ZooKeepersInDoubt,
+                answers.Ask);
         }
     }
 
-    private static void Settle(Draft draft, NodeRole role, string noun, string option, int? given, string? doubt, Ask? ask)
+    private static void Settle(
+        Draft draft, NodeRole role, string noun, string option, int? given, string? doubt, Ask? ask)
     {
         var cluster = draft.Cluster;
         if (given is not null)

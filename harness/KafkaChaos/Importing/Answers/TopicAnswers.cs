@@ -44,7 +44,8 @@ internal static class TopicAnswers
         }
 
         // Consumer groups depend on Kafka's own topics, whichever the user asks about.
-        topics.AddRange(cluster.Topics.Where(topic => topic.Exists && Words.IsOwnTopic(topic.Name)).DistinctBy(topic => topic.Name));
+        topics.AddRange(
+            cluster.Topics.Where(topic => topic.Exists && Words.IsOwnTopic(topic.Name)).DistinctBy(topic => topic.Name));
         var replaced = cluster.Topics.Select(topic => topic.Name).Except(topics.Select(topic => topic.Name));
         cluster.Add(SettingRules.LeftOut(Part.Topics, $"{Option} doesn't name them", replaced));
         return topics.ConvertAll(topic => cluster.Topics.Find(found => found.Name == topic.Name) is { } found
@@ -54,7 +55,8 @@ internal static class TopicAnswers
 
     private static List<FoundTopic> Found(FoundCluster cluster)
     {
-        var isUsable = cluster.Topics.ToLookup(topic => Words.IsTopicName(topic.Name) || (topic.Exists && Words.IsOwnTopic(topic.Name)));
+        var isUsable = cluster.Topics.ToLookup(topic =>
+            Words.IsTopicName(topic.Name) || (topic.Exists && Words.IsOwnTopic(topic.Name)));
         var unusable = isUsable[false].Select(topic => topic.Name).ToLookup(name => name.StartsWith("__", StringComparison.Ordinal));
         cluster.Add(SettingRules.LeftOut(Part.Topics, "names that begin with __ are for Kafka itself", unusable[true]));
         Doubt("These topics are left out, because their names are expressions or not valid", unusable[false]);

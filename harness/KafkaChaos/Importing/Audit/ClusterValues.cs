@@ -19,7 +19,8 @@ internal sealed partial class ClusterValues
     public IReadOnlyList<FoundNode> Nodes { get; }
 
     /// <summary>What Kafka takes if nobody sets it.</summary>
-    public static string DefaultOf(string setting) => setting == Mention.DefaultReplication ? "1" : Defaults.Theirs(setting);
+    public static string DefaultOf(string setting) =>
+        setting == Mention.DefaultReplication ? "1" : Defaults.Theirs(setting);
 
     /// <summary>The values with which a mention says nothing new, in the form of <see cref="MentionValues"/>.</summary>
     public IEnumerable<string> Of(Mention mention) => mention.Kind switch
@@ -57,7 +58,8 @@ internal sealed partial class ClusterValues
     public string Setting(string name) =>
         _cluster.KafkaSettings.GetValueOrDefault(name)?.Trim().ToLowerInvariant() ?? DefaultOf(name);
 
-    private bool IsInSet(FoundNode node, string label) => SetOf(node) == label || SetOf(node) == $"{_cluster.Name}-{label}";
+    private bool IsInSet(FoundNode node, string label) =>
+        SetOf(node) == label || SetOf(node) == $"{_cluster.Name}-{label}";
 
     private string Count(params NodeRole[] roles) => $"{Nodes.Count(node => roles.Contains(node.Role))}";
 
@@ -76,7 +78,8 @@ internal sealed partial class ClusterValues
         if (mention.At.Name is "replicas" or "replicaCount" or "scale"
             && mention.At.Parents.LastOrDefault(parent => parent is not ("spec" or "deploy")) is { } set)
         {
-            var members = Nodes.Where(node => node.Name == set || $"-{SetOf(node)}".EndsWith($"-{set}", StringComparison.Ordinal));
+            var members =
+                Nodes.Where(node => node.Name == set || $"-{SetOf(node)}".EndsWith($"-{set}", StringComparison.Ordinal));
             foreach (var size in members.CountBy(SetOf).DefaultIfEmpty())
             {
                 yield return $"{size.Value}";
@@ -87,7 +90,7 @@ internal sealed partial class ClusterValues
     // An inventory describes a combined node as a broker and a controller on one machine.
     private IEnumerable<string> Roles(Assignment at)
     {
-        var nodes = NamedBy(at) is { Count: > 0 } named ? named : Nodes;
+        var nodes = Nodes.Where(node => at.Labels.Contains(node.Name)).ToList() is { Count: > 0 } named ? named : Nodes;
         var shared = nodes.CountBy(node => node.Name).Where(same => same.Value > 1).Select(_ => NodeRole.Combined);
         return _cluster.IsKRaft ? nodes.Select(node => node.Role).Union(shared).Select(role => $"{role}") : [];
     }
@@ -103,7 +106,8 @@ internal sealed partial class ClusterValues
         if (!_ofAllTopics.TryGetValue(mention.Setting, out var values))
         {
             // Kafka's own default of one replica is no topic of the team.
-            var inherits = mention.Kind == Decider.Setting || _cluster.KafkaSettings.ContainsKey(Mention.DefaultReplication);
+            var inherits = mention.Kind == Decider.Setting
+                || _cluster.KafkaSettings.ContainsKey(Mention.DefaultReplication);
             FoundTopic[] usual = inherits && _topics.Count == 0 ? [new("", null, null)] : [];
             _ofAllTopics[mention.Setting] = values = [.. _cluster.Topics.Concat(usual).Select(ValueOf).Distinct()];
         }
@@ -112,7 +116,8 @@ internal sealed partial class ClusterValues
 
         string ValueOf(FoundTopic topic) => mention.Setting switch
         {
-            Mention.Unclean => topic.Settings.GetValueOrDefault(Mention.Unclean)?.ToLowerInvariant() ?? Setting(Mention.Unclean),
+            Mention.Unclean =>
+                topic.Settings.GetValueOrDefault(Mention.Unclean)?.ToLowerInvariant() ?? Setting(Mention.Unclean),
             Mention.Minimum => topic.MinInsyncReplicas is { } minimum ? $"{minimum}" : Setting(Mention.Minimum),
             _ => topic.Replication is { } replicas ? $"{replicas}" : Setting(Mention.DefaultReplication),
         };

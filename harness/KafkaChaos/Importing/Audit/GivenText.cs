@@ -26,12 +26,19 @@ internal sealed partial class GivenText
 
     public IReadOnlyList<Assignment> Assignments { get; }
 
-    /// <summary>The plain assignments that an expression may get its value from, or else its own default.</summary>
+    /// <summary>
+    /// The assignments whose value an expression takes over, or else its own default. None if it computes.
+    /// </summary>
     public IReadOnlyList<Assignment> Inputs(Assignment expression)
     {
+        if (Operator().IsMatch(expression.Value))
+        {
+            return [];
+        }
+
         var named = Identifier().Matches(expression.Value)
             .SelectMany(name => _byName[name.Value])
-            .Where(found => !found.IsExpression)
+            .Where(found => found.Value != expression.Value)
             .ToList();
         return named.Count == 0 && Fallback().Match(expression.Value) is { Success: true } fallback
             ? [expression with { Value = fallback.Groups["value"].Value }]
@@ -51,6 +58,9 @@ internal sealed partial class GivenText
             select $"{file.Name}:{line.Index + 1}";
         return declarations.FirstOrDefault() ?? Assignments.FirstOrDefault(found => found.Labels.Contains(node))?.Place;
     }
+
+    [GeneratedRegex(@"\b(not|if|ternary|sub|add|min|max)[ (]| [-+*/?] |\$\(\(")]
+    private static partial Regex Operator();
 
     [GeneratedRegex(@"[A-Za-z_]\w*(?![\w.(])")]
     private static partial Regex Identifier();

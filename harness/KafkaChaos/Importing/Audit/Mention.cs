@@ -33,12 +33,12 @@ internal sealed partial record Mention(Assignment At, Decider Kind, string Setti
     public const string Offsets = "offsets.topic.replication.factor";
 
     private const string Factor = "(repl(ication|ica|icas)?factor|replication|replicas|rf)$";
-    private const string InSync = "min(imum)?(insync|isr)(replicas?)?(count)?$";
+    private const string InSync = "((?<!under)min(imum)?((in)?sync|isr)(replicas?)?|insyncreplicas)(count|size)?$";
 
     // These are matched against the letters of a name, behind those of its parents. The first that fits counts.
     private static readonly (string Setting, Regex Letters)[] Spellings =
     [
-        (Unclean, new("unclean(leader)?(elections?)?(enabled?)?$")),
+        (Unclean, new("unclean(leader)?(elections?)?(enabled?|disabled?|allow(ed)?)?$")),
         ("transaction.state.log.min.isr", new($"(transactions?|txn)(state)?(log)?(topic)?{InSync}")),
         ("transaction.state.log.replication.factor", new($"(transactions?|txn)(state)?(log)?(topic)?{Factor}")),
         (Offsets, new($"(offsets?|defaultintern?al)(topics?)?{Factor}")),
@@ -49,8 +49,11 @@ internal sealed partial record Mention(Assignment At, Decider Kind, string Setti
     /// <summary>The brokers' settings that decide a plan.</summary>
     public static IEnumerable<string> Settings => Spellings.Select(spelling => spelling.Setting);
 
+    public (Decider Kind, string Setting) Subject => (Kind, Setting);
+
     /// <summary>Whether it seems to be about single topics, and not about the brokers.</summary>
-    public bool IsOfTopic => (Kind == Decider.Replication || Setting is Minimum or Unclean) && Topics().IsMatch(At.Context);
+    public bool IsOfTopic =>
+        (Kind == Decider.Replication || Setting is Minimum or Unclean) && Topics().IsMatch(At.Context);
 
     /// <summary>Returns null if the assignment decides nothing.</summary>
     public static Mention? Of(Assignment at)
@@ -86,9 +89,14 @@ internal sealed partial record Mention(Assignment At, Decider Kind, string Setti
             : Ensemble().IsMatch(context) && MentionValues.Members(at.Value) > 0 ? new(at, Decider.Ensemble)
             : Release().IsMatch(owned) && !OtherVersion().IsMatch(context) ? new(at, Decider.Release)
             : Image().IsMatch(at.Value) ? new(at, Decider.Image)
-            : Count().Match(owned) is { Success: true } count ? new(at, KindOfNodes(count.Groups["owner"].Value))
+            : Count().Match(owned) is { Success: true } count && !IsOtherWorkload(at)
+                ? new(at, KindOfNodes(count.Groups["owner"].Value))
             : null;
     }
+
+    // Kubernetes is full of controllers and brokers that are not Kafka's, such as an mqtt-broker.
+    private static bool IsOtherWorkload(Assignment at) =>
+        at.Parents is ["Deployment" or "StatefulSet" or "services", var name, ..] && !OwnWorkload().IsMatch(name);
 
     private static Decider KindOfNodes(string owner) => owner switch
     {
@@ -98,7 +106,7 @@ internal sealed partial record Mention(Assignment At, Decider Kind, string Setti
     };
 
     [GeneratedRegex(
-        "repl|rf$|factor|sync|isr|unclean|election|enable|acks|rack|topologykey|voters|roles|controller|broker|keeper"
+        "repl|rf$|factor|sync|isr|unclean|election|able|allow|acks|rack|topologykey|voters|roles|controller|broker|keeper"
         + "|server|node|count|size|instances|scale|ver|release|tag|image|application",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Candidate();
@@ -112,6 +120,10 @@ internal sealed partial record Mention(Assignment At, Decider Kind, string Setti
         + @"|pulsar|druid|pinot|ingress)\b")]
     private static partial Regex OtherProgram();
 
+    [GeneratedRegex(
+        "kafka|kraft|zookeeper|zk|^broker|^controller", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex OwnWorkload();
+
     [GeneratedRegex(@"(?<!default )\btopics?\b(?! defaults?\b)")]
     private static partial Regex Topics();
 
@@ -121,7 +133,8 @@ internal sealed partial record Mention(Assignment At, Decider Kind, string Setti
     [GeneratedRegex("(voters|initial controllers)$")]
     private static partial Regex Voters();
 
-    [GeneratedRegex(@"repl(ication|ica)? ?factor$|^(?!deployment|stateful set|services).*\btopics?\b(?! operator).* (replicas|replication|rf)$")]
+    [GeneratedRegex(@"repl(ication|ica)? ?factor$|kafka replication$"
+        + @"|^(?!deployment|stateful set|services).*\btopics?\b(?! operator).* (replicas|replication|rf)$")]
     private static partial Regex Replication();
 
     [GeneratedRegex(@"\brack( aware(ness)?( enabled?)?| assignment| enabled?| topology key)$")]
@@ -141,7 +154,8 @@ internal sealed partial record Mention(Assignment At, Decider Kind, string Setti
     [GeneratedRegex(@"\b(kafka|broker|confluent|cp) ?(image )?(version|ver|release|tag)$|^image tag$")]
     private static partial Regex Release();
 
-    [GeneratedRegex(@"\b(dependencies|charts?|releases|(required )?providers?|old|previous)\b|^module \w+( cluster)? version$")]
+    [GeneratedRegex(
+        @"\b(dependencies|charts?|releases|(required )?providers?|old|previous)\b|^module \w+( cluster)? version$")]
     private static partial Regex OtherVersion();
 
     [GeneratedRegex(@"(^|/)((cp-(enterprise-)?)?kafka(-native)?|cp-server|confluent-local):([0-9]+\.|\$)")]
@@ -149,7 +163,7 @@ internal sealed partial record Mention(Assignment At, Decider Kind, string Setti
 
     [GeneratedRegex(
         """
-        \b(?<owner>kafka|broker|zookeeper|zk|ensemble|kraft|(?<=^|(kafka|k\ ?raft)\b.*)controller)
+        \b(?<owner>kafka|broker|zookeeper|zk|ensemble|kraft|controller)
           (s|s?\ (num\ |number\ )?(replicas|servers|nodes|instances|scale|size|((replica|node|instance|server)s?\ )?count))$
         |^(replicas|replica\ count)$
         |\bnode\ pools?\b.*\ replicas$

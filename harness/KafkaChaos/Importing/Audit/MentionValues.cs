@@ -8,18 +8,23 @@ internal static partial class MentionValues
     /// <summary>Returns null if the plain value is none that the name could have, as in prose or a type.</summary>
     public static string? Of(Mention mention, Assignment plain) => mention.Kind switch
     {
-        Decider.Setting when mention.Setting == Mention.Unclean => Flag(plain.Word),
+        Decider.Setting when mention.Setting == Mention.Unclean =>
+            Flag(plain.Word) is { } flag && mention.At.Name.Contains("disable", StringComparison.OrdinalIgnoreCase)
+                ? Text(flag != Text(true))
+                : Flag(plain.Word),
         Decider.Acks => plain.Word switch
         {
             "all" or "-1" => "all",
             "0" or "1" or "none" or "leader" or "one" => "fewer",
             _ => null,
         },
-        Decider.Rack => plain.Word is "" or "null" or "true" or "false" or "string" ? null : plain.Value.TrimEnd(',', ';'),
+        Decider.Rack =>
+            plain.Word is "" or "null" or "true" or "false" or "string" ? null : plain.Value.TrimEnd(',', ';'),
         Decider.RackAwareness when plain.Name == "topologyKey" => Text(PodZones.IsZone(plain.Value)),
         Decider.RackAwareness => plain.Word.Length == 0 ? null : Flag(plain.Word) ?? Text(true),
         Decider.Voters => plain.Value.AsSpan().Count('@') is > 0 and var voters ? $"{voters}" : Number(plain.Word),
-        Decider.Roles => Roles().Match(plain.Value) is { Success: true } roles ? $"{PropertiesReader.RoleOf(roles.Value)}" : null,
+        Decider.Roles =>
+            Roles().Match(plain.Value) is { Success: true } roles ? $"{PropertiesReader.RoleOf(roles.Value)}" : null,
         Decider.Ensemble => $"{Members(plain.Value)}",
         Decider.Release => Release(plain.Word, mention.At.Context),
         Decider.Image => Release(new ImageName(plain.Value).Tag ?? plain.Value, mention.At.Value),
@@ -46,7 +51,8 @@ internal static partial class MentionValues
     // A number above 9 is that of a chart.
     private static string? Release(string written, string whose) =>
         Numbers.Count(written.Split('.')[0]) is not > 9
-        && ReleaseNames.Kafka(written, Confluent().IsMatch(whose) && !whose.EndsWith("kafka version", StringComparison.Ordinal)) is { } release
+        && ReleaseNames.Kafka(written,
+            Confluent().IsMatch(whose) && !whose.EndsWith("kafka version", StringComparison.Ordinal)) is { } release
             ? LineOf(release.Version)
             : null;
 

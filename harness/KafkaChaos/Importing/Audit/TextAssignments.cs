@@ -7,6 +7,9 @@ namespace KafkaChaos.Importing;
 /// <param name="outer">The parents of the text, if it is a value in another format.</param>
 internal sealed partial class TextAssignments(string file, IReadOnlyList<string> outer)
 {
+    // The lines of a heredoc are inside its block, although they often begin at the margin.
+    private const int HeredocIndent = 1000;
+
     private const string Value = """
         (\\?"(?<value>[^"\\]{1,4000})\\?"|'(?<value>[^']{1,4000})'
         |(?<value>(\{\{[^}]{0,200}\}\}|,[ ](?=[0-9]+@)|[^\s"'\\]){1,4000}))
@@ -17,6 +20,7 @@ internal sealed partial class TextAssignments(string file, IReadOnlyList<string>
     private string[] _section = [];
     private string[] _command = [];
     private string? _lastName;
+    private string? _heredoc;
 
     public IEnumerable<Assignment> Read(string text)
     {
@@ -43,6 +47,16 @@ internal sealed partial class TextAssignments(string file, IReadOnlyList<string>
     {
         var content = line.TrimStart(' ', '\t', '-');
         var indent = line.Length - content.Length;
+        if (_heredoc is not null)
+        {
+            indent += HeredocIndent;
+            _heredoc = content == _heredoc ? null : _heredoc;
+        }
+        else if (Heredoc().Match(line) is { Success: true } heredoc)
+        {
+            _heredoc = heredoc.Groups[1].Value;
+        }
+
         _blocks.RemoveAll(block => block.Indent >= indent);
         if (Section().Match(line) is { Success: true } section)
         {
@@ -75,6 +89,7 @@ internal sealed partial class TextAssignments(string file, IReadOnlyList<string>
         $$"""
         (?<![\w./$-]|\$\{)[-/]*(?<name>[A-Za-z_][\w./-]{0,200})\\?["']?\]?[ \t]*(=>|:=|[=:](?!=))[ \t]*(?={{Value}})
         |(?<![\w-])--(?<name>[A-Za-z][\w.-]*)[ \t]+(?!--)(?={{Value}})
+        |(?<![\w.-])(?<name>[a-z]+(\.[a-z]+){2,6})["']?[,\ ]+["']?(?<value>[0-9]+|true|false)\b
         |^[ \t]*((ENV|ARG)[ ]+)?(?<name>[A-Za-z][\w.-]*)[ \t]+(?<value>[\w.@:,-]+)$
         """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
@@ -83,8 +98,11 @@ internal sealed partial class TextAssignments(string file, IReadOnlyList<string>
     [GeneratedRegex(@"^\s*([#;!]|//|description\s*[=:]).*|\s(#|//)([^""']*$|\s.*)")]
     private static partial Regex Comment();
 
-    [GeneratedRegex(@"^[ \t]*/\*.*?\*/", RegexOptions.Multiline | RegexOptions.Singleline)]
+    [GeneratedRegex(@"^[ \t]*(/\*.*?\*/|\{#.*?#\})", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex BlockComment();
+
+    [GeneratedRegex(@"<<-?(\w+)$")]
+    private static partial Regex Heredoc();
 
     [GeneratedRegex(@"^\[([\w.-]+)(:\w+)?\]$")]
     private static partial Regex Section();

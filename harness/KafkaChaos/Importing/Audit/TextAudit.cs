@@ -1,6 +1,8 @@
 namespace KafkaChaos.Importing;
 
-/// <summary>The last pass of an import. It compares each deciding value in the text with what the readers found.</summary>
+/// <summary>
+/// The last pass of an import. It compares each deciding value in the text with what the readers found.
+/// </summary>
 /// <remarks>
 /// It knows no format, and takes no reader's word for what was used. A value that agrees with the cluster is a source.
 /// Any other is unused, unless it is another cluster's, or a reader has said why it has no effect.
@@ -24,7 +26,11 @@ internal sealed class TextAudit
 
         Agreeing = mentions.FindAll(mention => Agrees(mention, Values) && !IsInAnotherCluster(mention));
         Agreeing = [.. Agreeing.Except(SurplusRacks())];
-        Agreeing.AddRange(mentions.FindAll(IsComputedSource));
+
+        // Of different expressions for one setting, nothing tells which one the reader has computed.
+        var computed = mentions.FindAll(IsComputedSource).GroupBy(mention => mention.Subject)
+            .Where(same => same.Key.Kind != Decider.Setting || same.DistinctBy(mention => mention.At.Value).Count() == 1);
+        Agreeing.AddRange(computed.SelectMany(same => same));
 
         // An alias repeats one place under several parents.
         var used = Agreeing.Select(IdentityOf).ToHashSet();
@@ -44,6 +50,7 @@ internal sealed class TextAudit
 
     /// <summary>The value of a mention, or those that its expression may have.</summary>
     public IEnumerable<string> ValuesOf(Mention mention) => (IsOpen(mention) ? Text.Inputs(mention.At) : [mention.At])
+        .Where(input => input == mention.At || !input.IsExpression)
         .Select(plain => MentionValues.Of(mention, plain))
         .OfType<string>();
 
@@ -68,22 +75,31 @@ internal sealed class TextAudit
         return isLine[false].Concat(lists);
     }
 
-    private bool Agrees(Mention mention, ClusterValues values) => ValuesOf(mention).Intersect(values.Of(mention)).Any();
+    private bool Agrees(Mention mention, ClusterValues values) =>
+        ValuesOf(mention).ToList() is { Count: > 0 } possible && !possible.Except(values.Of(mention)).Any();
 
     private bool IsInAnotherCluster(Mention mention) =>
         _others.Exists(other => other.IsNamedBy(mention.At)) && !Values.IsNamedBy(mention.At);
 
     private bool IsOfAnotherCluster(Mention mention) => IsInAnotherCluster(mention)
-        || _others.Exists(other => Agrees(mention, other) && (other.IsNamedBy(mention.At) || !Values.IsNamedBy(mention.At)));
+        || _others.Exists(other =>
+            Agrees(mention, other) && (other.IsNamedBy(mention.At) || !Values.IsNamedBy(mention.At)));
 
     // The variable behind an expression has a telling name of its own, so it is a mention, too.
     private bool IsJudgedElsewhere(Mention mention) => IsOpen(mention) && Text.Inputs(mention.At).Any(input =>
-        input.Place != mention.At.Place && Mention.Of(input) is { } other && (other.Kind, other.Setting) == (mention.Kind, mention.Setting));
+        input.Place != mention.At.Place && Mention.Of(input) is { } other && other.Subject == mention.Subject);
 
     // If a reader found a value that no plain text has, it has computed it from an expression.
     private bool IsComputedSource(Mention mention)
     {
-        if (!IsOpen(mention) || mention.IsOfTopic || IsInAnotherCluster(mention))
+        if (!IsOpen(mention) || mention.IsOfTopic || IsInAnotherCluster(mention) || IsJudgedElsewhere(mention))
+        {
+            return false;
+        }
+
+        // Only a setting is known to come from the files. Any other value may be a default, so the expression must fit it.
+        var possible = ValuesOf(mention).ToList();
+        if (mention.Kind != Decider.Setting && possible.Count > 0 && !possible.Intersect(Values.Of(mention)).Any())
         {
             return false;
         }
@@ -97,7 +113,7 @@ internal sealed class TextAudit
             Decider.Acks or Decider.Replication => false,
             _ => true,
         };
-        return isFound && !Agreeing.Exists(other => (other.Kind, other.Setting) == (mention.Kind, mention.Setting) && !other.IsOfTopic);
+        return isFound && !Agreeing.Exists(other => other.Subject == mention.Subject && !other.IsOfTopic);
     }
 
     // A rack that some node has may still be meant for all. So each must be needed by a node without a line of its own.

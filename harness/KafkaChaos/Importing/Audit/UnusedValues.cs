@@ -9,7 +9,8 @@ internal sealed class UnusedValues(TextAudit audit, Draft draft, ImportAnswers a
     {
         var cluster = draft.Cluster;
         var open = audit.Unused.Where(mention => !IsAnswered(mention) && !IsHarmless(mention));
-        foreach (var alike in open.GroupBy(mention => (mention.Kind, mention.Setting, mention.At.Name, mention.IsOfTopic)))
+        foreach (var alike in open.GroupBy(mention =>
+            (mention.Kind, mention.Setting, mention.At.Name, mention.IsOfTopic)))
         {
             var (first, places) = (alike.First(), Assignment.Places(alike.Select(mention => mention.At.Place)));
 
@@ -18,7 +19,8 @@ internal sealed class UnusedValues(TextAudit audit, Draft draft, ImportAnswers a
                 && remark.Names.Intersect([first.Setting, first.At.Name, .. first.At.Parents]).Any());
             if (index >= 0)
             {
-                cluster.Remarks[index] = cluster.Remarks[index] with { Text = $"{cluster.Remarks[index].Text} See {places}." };
+                cluster.Remarks[index] =
+                    cluster.Remarks[index] with { Text = $"{cluster.Remarks[index].Text} See {places}." };
             }
             else
             {
@@ -66,17 +68,23 @@ internal sealed class UnusedValues(TextAudit audit, Draft draft, ImportAnswers a
 
     private string Instead(Mention mention) => mention.Kind switch
     {
-        Decider.Setting when !mention.IsOfTopic => $"The topology has {mention.Setting}={audit.Values.Setting(mention.Setting)}.",
-        Decider.Setting or Decider.Replication => "Your topics may differ from the topology's. Give what kafka-topics --describe prints.",
+        Decider.Setting when !mention.IsOfTopic =>
+            $"The topology has {mention.Setting}={audit.Values.Setting(mention.Setting)}.",
+        Decider.Setting or Decider.Replication =>
+            "Your topics may differ from the topology's. Give what kafka-topics --describe prints.",
         Decider.Acks => "A plan is for acks=all, unless you give --acks.",
         Decider.Rack or Decider.RackAwareness => draft.Cluster.HasRacks
             ? "The brokers' racks may differ from the topology's."
             : "The topology has no racks.",
-        Decider.Release or Decider.Image => $"The topology has Kafka {draft.KafkaVersion}. Give the release with --version.",
-        Decider.Brokers => $"The topology has {Count("broker", NodeRole.Broker, NodeRole.Combined)}. Give the number with --brokers.",
-        Decider.ZooKeepers or Decider.Ensemble => $"The topology has {Count("ZooKeeper", NodeRole.Voter, NodeRole.Observer)}.",
+        Decider.Release or Decider.Image =>
+            $"The topology has Kafka {draft.KafkaVersion}. Give the release with --version.",
+        Decider.Brokers =>
+            $"The topology has {Count("broker", NodeRole.Broker, NodeRole.Combined)}. Give the number with --brokers.",
+        Decider.ZooKeepers or Decider.Ensemble =>
+            $"The topology has {Count("ZooKeeper", NodeRole.Voter, NodeRole.Observer)}.",
         _ => $"The topology has {Count("KRaft voter", NodeRole.Controller, NodeRole.Combined)}.",
     };
 
-    private string Count(string noun, params NodeRole[] roles) => Numbers.Of(draft.Nodes.Count(node => roles.Contains(node.Role)), noun);
+    private string Count(string noun, params NodeRole[] roles) =>
+        Numbers.Of(draft.Nodes.Count(node => roles.Contains(node.Role)), noun);
 }

@@ -44,7 +44,9 @@ internal sealed class ValueSources(Draft draft, TextAudit? audit, string whole)
     public string OfTopic(string name)
     {
         var origin = draft.Origins.GetValueOrDefault($"topic {name}") ?? _topics[name].FirstOrDefault() ?? whole;
-        return draft.Inherited.TryGetValue(name, out var inherited) ? $"{origin}; {inherited} as the brokers have it" : origin;
+        return draft.Inherited.TryGetValue(name, out var inherited)
+            ? $"{origin}; {inherited} as the brokers have it"
+            : origin;
     }
 
     public string OfNodes(NodeRole role)
@@ -66,7 +68,8 @@ internal sealed class ValueSources(Draft draft, TextAudit? audit, string whole)
             ?? whole;
 
         // The name of a set of pods may not tell its role.
-        bool Counts(Mention mention) => mention.Kind == Decider.Brokers && audit!.Values.NamedBy(mention.At) is { Count: > 0 } set
+        bool Counts(Mention mention) =>
+            mention.Kind == Decider.Brokers && audit!.Values.NamedBy(mention.At) is { Count: > 0 } set
             ? set.Exists(node => node.Role == role)
             : counts.Contains(mention.Kind);
     }

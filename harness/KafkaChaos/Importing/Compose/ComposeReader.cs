@@ -12,6 +12,7 @@ internal static class ComposeReader
     /// <summary>The services of a file; null where it is no compose file. The first version of the format had them at the top.</summary>
     public static YamlNode? ServicesOf(YamlNode root) =>
         root.At("services") is YamlMap services ? services
+        : root.Entries().Any(entry => entry.Value.At("imageTag") is not null) ? null
         : root.Entries() is { Count: > 0 } entries && entries.All(entry => entry.Value.TextAt("image") is not null || entry.Value.At("build") is not null) ? root
         : null;
 

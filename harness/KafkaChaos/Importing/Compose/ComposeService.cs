@@ -45,7 +45,8 @@ internal sealed record ComposeService(string Name, IReadOnlyList<(YamlNode Node,
         : Variables.Fill(port.Text() ?? "").Split('/')[0].Split(':') is [.., var published, _] ? published : null;
 
     /// <summary>The values of variables that a later layer replaces.</summary>
-    public IEnumerable<(string Name, string Value)> Overridden() => AllVariables().Where(variable => Environment[variable.Name] != variable.Value);
+    public IEnumerable<(string Name, string Value)> Overridden() =>
+        AllVariables().Where(variable => Environment[variable.Name] != variable.Value);
 
     private IEnumerable<(string Name, string Value)> AllVariables() => EnvironmentFiles
         .SelectMany(path => Variables.Parse(ImportContext.TextOf(path) ?? ""))

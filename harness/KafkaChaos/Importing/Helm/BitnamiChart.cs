@@ -13,13 +13,18 @@ internal sealed class BitnamiChart
     // Many charts have replicaCount and zookeeper. These keys tell that it is Bitnami's, and those that it is not.
     private static readonly string[] OwnKeys =
     [
-        "controller.replicaCount", "controller.controllerOnly", "broker.replicaCount", "zookeeper.replicaCount", "kraft.enabled",
+        "controller.replicaCount", "controller.controllerOnly", "broker.replicaCount", "zookeeper.replicaCount",
+        "kraft.enabled",
         "externalZookeeper", "externalAccess", "provisioning", "extraConfigYaml", "overrideConfiguration", "extraEnvVars",
-        "offsetsTopicReplicationFactor", "deleteTopicEnable", "auth.clientProtocol", "listeners.client.protocol", "volumePermissions",
+        "offsetsTopicReplicationFactor", "deleteTopicEnable", "auth.clientProtocol", "listeners.client.protocol",
+        "volumePermissions",
+        "image.registry", "heapOpts", "controller.heapOpts", "controller.extraConfig", "zookeeper.persistence",
+        "sasl.client",
     ];
 
     private static readonly string[] ForeignKeys =
-        ["replicas", "controller.replicas", "broker.replicas", "zookeeper.replicas", "configurationOverrides", "imageTag", "kafka"];
+        ["replicas", "controller.replicas", "broker.replicas", "zookeeper.replicas", "configurationOverrides",
+            "imageTag", "kafka"];
 
     private readonly bool _isCertain;
     private readonly int? _version;
@@ -32,25 +37,30 @@ internal sealed class BitnamiChart
     {
         (_values, _isCertain, _version) = (values, isCertain, version);
         var looksNew = values.At("controller") is not null || values.At("broker") is not null
-            || ((values.At("replicaCount") ?? values.At("replicas")) is null && OnlyFrom24.Any(key => values.At(key) is not null));
+            || ((values.At("replicaCount") ?? values.At("replicas")) is null
+                && OnlyFrom24.Any(key => values.At(key) is not null));
         _isNew = version is null ? looksNew : version >= 24;
         _cluster = new FoundCluster("kafka")
         {
-            Kafka = ReleaseNames.Kafka(values.TextAt("image", "tag") ?? (isCertain ? null : values.TextAt("imageTag") ?? values.TextAt("version"))),
+            Kafka = ReleaseNames.Kafka(values.TextAt("image", "tag")
+                ?? (isCertain ? null : values.TextAt("imageTag") ?? values.TextAt("version"))),
             ZooKeeper = ReleaseNames.ZooKeeper(values.TextAt("zookeeper", "image", "tag")),
             HasRacks = values.TextAt("brokerRackAwareness", "enabled") == "true" || values.TextAt("brokerRackAssignment") is { Length: > 0 },
         };
     }
 
-    /// <summary>Reads values that don't say which chart they are for. Those of another chart are read as far as they fit.</summary>
+    /// <summary>
+    /// Reads values that don't say which chart they are for. Those of another chart are read as far as they fit.
+    /// </summary>
     /// <param name="values">Those of Kafka.</param>
     /// <param name="root">The whole file, where another chart may have its ZooKeeper beside Kafka.</param>
     public static FoundCluster Read(YamlNode values, YamlNode root)
     {
         var image = values.TextAt("image", "repository") ?? values.TextAt("image");
-        var isCertain = !ForeignKeys.Any(Has) && (image is null ? OwnKeys.Any(Has) : new ImageName(image).IsBitnami && !Has("env"))
+        var isCertain = !ForeignKeys.Any(Has) && OwnKeys.Any(Has) && (image is null || new ImageName(image).IsBitnami)
             && values.At("image") is not YamlScalar;
-        return new BitnamiChart(values, isCertain, null).Read(values.At("zookeeper") ?? (isCertain ? null : root.At("zookeeper")));
+        return new BitnamiChart(values, isCertain, null)
+            .Read(values.At("zookeeper") ?? (isCertain ? null : root.At("zookeeper")));
 
         bool Has(string key) => values.At(key.Split('.')) is not null;
     }
@@ -80,11 +90,13 @@ internal sealed class BitnamiChart
 
         if (_isCertain && (!hasZooKeeper || servers.Count > 0))
         {
-            _cluster.Ineffective.Add(mention => mention.Kind == Decider.ZooKeepers && mention.At.Value == zooKeeper.TextAt("replicaCount"));
+            _cluster.Ineffective.Add(mention =>
+                mention.Kind == Decider.ZooKeepers && mention.At.Value == zooKeeper.TextAt("replicaCount"));
         }
 
         AddTopics(_values.At("provisioning"));
-        ReportChart(isModeKnown: _isNew || _version < 22 || kraft is not null || zooKeeper is not null || servers.Count > 0);
+        ReportChart(
+            isModeKnown: _isNew || _version < 22 || kraft is not null || zooKeeper is not null || servers.Count > 0);
         return _cluster;
     }
 
@@ -128,7 +140,8 @@ internal sealed class BitnamiChart
         KubernetesReader.Add(_cluster, name, role, count, zones, PodZones.AreSpreadOverZones(part) || PodZones.AreSpreadOverZones(common));
         if (role != NodeRole.Voter && count > 0)
         {
-            var settings = _isNew ? BitnamiSettings.From24(_cluster, _values, part) : BitnamiSettings.UpTo23(_cluster, _values, _isCertain);
+            var settings = _isNew ? BitnamiSettings.From24(_cluster, _values, part) : BitnamiSettings.UpTo23(
+                _cluster, _values, _isCertain);
             _pools.Add(new Server(name, role) { Settings = settings, Copies = count });
         }
     }

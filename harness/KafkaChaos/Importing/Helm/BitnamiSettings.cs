@@ -28,7 +28,8 @@ internal static class BitnamiSettings
         }
 
         var settings = Defaults.Over(named.Where(setting => setting.Key is not ("min.insync.replicas" or "unclean.leader.election.enable")).ToDictionary(), ofVariables);
-        cluster.Ineffective.Add(mention => ofVariables.ContainsKey(mention.Setting) && values.TextAt(mention.At.Name) == mention.At.Value);
+        cluster.Ineffective.Add(mention =>
+            ofVariables.ContainsKey(mention.Setting) && values.TextAt(mention.At.Name) == mention.At.Value);
         ReportIgnored(cluster, "Bitnami's chart up to version 23 has no such value", Defaults.Over(named, Added(values)), settings);
         cluster.Add(Vendor.OldBitnamiChart.Fill(settings));
         return settings;
@@ -42,7 +43,8 @@ internal static class BitnamiSettings
         var whole = Lines(pool.At("config")) is { Count: > 0 } own ? own : Lines(values.At("config"));
         var added = Defaults.Over(Added(values), Added(pool));
         var (common, ofPool) = (Added(values), Added(pool));
-        cluster.Ineffective.Add(mention => ofPool.ContainsKey(mention.At.Name) && common.GetValueOrDefault(mention.At.Name) == mention.At.Value
+        cluster.Ineffective.Add(mention =>
+            ofPool.ContainsKey(mention.At.Name) && common.GetValueOrDefault(mention.At.Name) == mention.At.Value
             && mention.At.Parents.Intersect(Additions).Any());
         var settings = whole.Count > 0 ? whole : added;
         Defaults.Over(settings, Defaults.Over(Lines(values.At("secretConfig")), Lines(pool.At("secretConfig"))));

@@ -9,7 +9,8 @@ internal static class ConfluentChart
     // The chart's own, for both.
     private const int Usual = 3;
 
-    private static readonly string[] KeysOfKafka = ["brokers", "image", "imageTag", "configurationOverrides", "customEnv"];
+    private static readonly string[] KeysOfKafka =
+        ["brokers", "image", "imageTag", "configurationOverrides", "customEnv"];
 
     public static FoundCluster Read(YamlNode values)
     {

@@ -23,7 +23,9 @@ internal static class HelmReader
         {
             foreach (var root in file.Documents.Where(IsMeant))
             {
-                var cluster = ConfluentOf(root) is { } confluent ? ConfluentChart.Read(confluent) : BitnamiChart.Read(BitnamiOf(root)!, root);
+                var cluster = ConfluentOf(root) is { } confluent
+                    ? ConfluentChart.Read(confluent)
+                    : BitnamiChart.Read(BitnamiOf(root)!, root);
                 cluster.Name = files.Count > 1 ? Path.GetFileNameWithoutExtension(file.Path) : cluster.Name;
                 yield return cluster;
             }

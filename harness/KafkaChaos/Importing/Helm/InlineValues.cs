@@ -24,7 +24,8 @@ internal static class InlineValues
             cluster.Name = resource.Name;
             foreach (var key in Elsewhere.Where(key => (holder.At(key) ?? chart.At(key)).Items().Count > 0))
             {
-                cluster.Doubt(Part.Whole, $"{resource.Name} also has {key}, which was not read. Give what helm template prints.");
+                cluster.Doubt(
+                    Part.Whole, $"{resource.Name} also has {key}, which was not read. Give what helm template prints.");
             }
 
             used.Add(resource);
@@ -33,10 +34,12 @@ internal static class InlineValues
     }
 
     private static bool IsBitnamisKafka(YamlNode source) => source.TextAt("chart") == "kafka"
-        && (source.TextAt("repoURL") ?? source.TextAt("sourceRef", "name"))?.Contains("bitnami", StringComparison.Ordinal) == true;
+        && (source.TextAt("repoURL") ?? source.TextAt("sourceRef", "name"))?.Contains(
+            "bitnami", StringComparison.Ordinal) == true;
 
     private static YamlMap? ValuesOf(YamlNode? written) =>
-        written is YamlScalar text && YamlDocument.ParseForeign(text.Value, text.At.File, new Problems()) is [YamlMap parsed]
+        written is YamlScalar text
+            && YamlDocument.ParseForeign(text.Value, text.At.File, new Problems()) is [YamlMap parsed]
             ? parsed
             : written as YamlMap;
 }

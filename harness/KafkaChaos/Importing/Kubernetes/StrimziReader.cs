@@ -50,7 +50,8 @@ internal static class StrimziReader
         }
 
         // With pools or KRaft, old operators still demand these numbers, and ignore them.
-        cluster.Ineffective.Add(mention => mention.At is { Name: "replicas", Parents: ["Kafka", var name, "spec", var part] }
+        cluster.Ineffective.Add(mention =>
+            mention.At is { Name: "replicas", Parents: ["Kafka", var name, "spec", var part] }
             && name == resource.Name && (part == "kafka" ? pools.Count > 0 : !hasZooKeeper));
         if (pools.Count == 0)
         {

@@ -13,7 +13,9 @@ internal sealed record Server(string Name, NodeRole Role)
     /// <summary>Its <c>node.id</c>, <c>broker.id</c> or <c>myid</c>; null where it makes its own or nobody says.</summary>
     public string? Id { get; init; }
 
-    /// <summary>An id that only names it in a placement. An inventory's may be a default that the playbook replaces.</summary>
+    /// <summary>
+    /// An id that only names it in a placement. An inventory's may be a default that the playbook replaces.
+    /// </summary>
     public string? ConfiguredId { get; init; }
 
     public string? Zone { get; init; }

@@ -50,8 +50,10 @@ internal static class SharedSettings
             if (!IsOfControllers(name))
             {
                 ignored.AddRange(SettingRules.IsKept(Part.Kafka, name, value) ? [name] : []);
-                cluster.Ineffective.Add(mention => mention.Setting == name && mention.At.Word == value && mention.At.Labels.Any(label =>
-                    label.Contains("controller", StringComparison.OrdinalIgnoreCase) || controllers.Exists(server => server.Name == label)));
+                cluster.Ineffective.Add(mention =>
+                    mention.Setting == name && mention.At.Word == value && mention.At.Labels.Any(label =>
+                    label.Contains("controller", StringComparison.OrdinalIgnoreCase)
+                        || controllers.Exists(server => server.Name == label)));
                 continue;
             }
 

@@ -26,17 +26,20 @@ internal static class DescribedTopics
         var fits = known.Count == brokers.Count && count == brokers.Count && known.IsSupersetOf(used);
         if (fits)
         {
-            brokers.ForEach(broker => cluster.Nodes[cluster.Nodes.IndexOf(broker)] = broker with { Id = broker.ConfiguredId });
+            brokers.ForEach(broker =>
+                cluster.Nodes[cluster.Nodes.IndexOf(broker)] = broker with { Id = broker.ConfiguredId });
         }
         else if (used.Count > count || topics.Any(topic => topic.Placement?[0].Count < count))
         {
             // If each broker has a replica of everything, it doesn't matter which is which.
-            cluster.Doubt(Part.Topics, $"The described topics are on the brokers {Remark.List(used.Select(id => $"{id}"))}, but the files "
+            cluster.Doubt(Part.Topics,
+                $"The described topics are on the brokers {Remark.List(used.Select(id => $"{id}"))}, but the files "
                 + "don't give their brokers these ids. So the real placement is left out; --bootstrap tells it.");
         }
 
         // What exists goes before what a file asks for, so it comes first.
-        cluster.Topics.InsertRange(0, topics.Select(topic => fits ? topic : topic with { Placement = null, Observers = [] }));
+        cluster.Topics.InsertRange(
+            0, topics.Select(topic => fits ? topic : topic with { Placement = null, Observers = [] }));
     }
 
     private static List<int> IdsOf(IEnumerable<FoundTopic> topics) =>

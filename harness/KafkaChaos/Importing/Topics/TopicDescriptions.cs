@@ -21,11 +21,13 @@ internal static partial class TopicDescriptions
         var headless = rows.Select(topic => topic.Key).Except(topics.Select(topic => topic.Name)).ToList();
         if (headless.Count > 0)
         {
-            context.Problems.Error(Position.Whole(file.Path), "", $"lacks the line with PartitionCount and Configs of {Remark.List(headless)}; "
+            context.Problems.Error(Position.Whole(file.Path), "",
+                $"lacks the line with PartitionCount and Configs of {Remark.List(headless)}; "
                 + "give all that kafka-topics --describe prints, without a filter");
         }
 
-        if (Remark.List(topics.Where(topic => topic.Placement is null).Select(topic => topic.Name)) is { Length: > 0 } names)
+        if (Remark.List(
+            topics.Where(topic => topic.Placement is null).Select(topic => topic.Name)) is { Length: > 0 } names)
         {
             var text = $"In {Path.GetFileName(file.Path)}, partitions of these topics are missing or being moved, "
                 + $"so their placement is left out: {names}.";
@@ -52,10 +54,13 @@ internal static partial class TopicDescriptions
             .Where(setting => SettingRules.Decides(setting.Name))
             .DistinctBy(setting => setting.Name)
             .ToDictionary();
-        var topic = FoundTopic.Of(name, header.Groups["partitions"].Value, header.Groups["replicas"].Value, settings) with { Exists = true };
-        var partitions = rows[name].DistinctBy(row => (row.Number, string.Join(',', row.Replicas))).OrderBy(row => row.Number).ToList();
+        var topic = FoundTopic.Of(
+            name, header.Groups["partitions"].Value, header.Groups["replicas"].Value, settings) with { Exists = true };
+        var partitions = rows[name].DistinctBy(row => (row.Number, string.Join(',', row.Replicas)))
+            .OrderBy(row => row.Number).ToList();
         var isComplete = partitions.Count == topic.Partitions
-            && partitions.Index().All(row => row.Item.Number == row.Index && row.Item is { IsMoving: false, Replicas.Length: > 0 })
+            && partitions.Index()
+                .All(row => row.Item.Number == row.Index && row.Item is { IsMoving: false, Replicas.Length: > 0 })
             && partitions.TrueForAll(row => row.Replicas.Length + row.Observers.Length == topic.Replication)
             && partitions.TrueForAll(row => row.Observers.Length == partitions[0].Observers.Length);
         return !isComplete ? topic : topic with

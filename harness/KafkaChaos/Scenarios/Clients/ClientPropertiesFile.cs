@@ -15,7 +15,8 @@ internal sealed class ClientPropertiesFile
     // These are not taken, but they tell the library.
     private static readonly string[] OnlyOfLibrdkafka =
     [
-        "sasl.mechanisms", "sasl.username", "sasl.password", "ssl.ca.location", "ssl.certificate.location", "ssl.key.location",
+        "sasl.mechanisms", "sasl.username", "sasl.password", "ssl.ca.location", "ssl.certificate.location",
+        "ssl.key.location",
         "metadata.broker.list", "request.required.acks",
     ];
 
@@ -71,16 +72,25 @@ internal sealed class ClientPropertiesFile
             return null;
         }
 
+        if (client.HasImports)
+        {
+            problems.Warning(
+                Position.Whole(choice.File), "spring.config.import", "not followed; state what it sets in the scenario");
+        }
+
         if (client.Unbound.Count > 0)
         {
-            problems.Warning(Position.Whole(choice.File), "", $"Spring Boot itself ignores {string.Join(", ", client.Unbound)}. "
+            problems.Warning(
+                Position.Whole(choice.File), "", $"Spring Boot itself ignores {string.Join(", ", client.Unbound)}. "
                 + "Your code is assumed to pass such settings on; if it doesn't, move them below properties");
         }
 
         return new ClientPropertiesFile(choice.File, client, isProducer);
 
         bool IsStated(string name) =>
-            (KeyOf(isProducer, name, "") is var (own, _) ? ValueOf(stated, own) : ValueOf(ValueOf(stated, "settings"), name)) is not null;
+            (KeyOf(isProducer, name, "") is var (own, _)
+                ? ValueOf(stated, own)
+                : ValueOf(ValueOf(stated, "settings"), name)) is not null;
     }
 
     /// <summary>Whether a run takes the setting, with either library.</summary>
@@ -169,13 +179,15 @@ internal sealed class ClientPropertiesFile
     private static string Named(List<string> names)
     {
         var shown = names.Where(name => name.Contains('.', StringComparison.Ordinal) && name.Length <= 80
-            && name.All(letter => char.IsAsciiLetter(letter) || char.IsAsciiDigit(letter) || letter is '.' or '-' or '_')).ToList();
+            && name.All(letter =>
+                char.IsAsciiLetter(letter) || char.IsAsciiDigit(letter) || letter is '.' or '-' or '_')).ToList();
         var others = names.Count - shown.Count;
         return string.Join(", ", others == 0 ? shown : [.. shown, others == 1 ? "1 other line" : $"{others} other lines"]);
     }
 
     private static bool IsTaken(ClientLibrary library, bool isProducer, string name) =>
-        LibrarySettings.Has(library, isProducer, name) && !Foreign.Any(start => name.StartsWith(start, StringComparison.Ordinal));
+        LibrarySettings.Has(library, isProducer, name)
+            && !Foreign.Any(start => name.StartsWith(start, StringComparison.Ordinal));
 
     /// <summary>The scenario's own key for a setting that the checks depend on; null for any other.</summary>
     private static (string Key, string Word)? KeyOf(bool isProducer, string name, string value) =>

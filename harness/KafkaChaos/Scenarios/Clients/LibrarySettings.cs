@@ -35,7 +35,8 @@ internal static class LibrarySettings
         "sessionTimeout rebalanceTimeout heartbeatInterval maxBytesPerPartition minBytes maxBytes maxWaitTimeInMs rackId";
 
     /// <summary>Those of Java's producer and consumer.</summary>
-    public static IEnumerable<string> OfJava => NamesOf(ClientLibrary.Java, isProducer: true).Union(NamesOf(ClientLibrary.Java, isProducer: false));
+    public static IEnumerable<string> OfJava =>
+        NamesOf(ClientLibrary.Java, isProducer: true).Union(NamesOf(ClientLibrary.Java, isProducer: false));
 
     /// <summary>Whether Java's or librdkafka's client has a setting that a scenario may give it.</summary>
     public static bool Has(ClientLibrary library, bool isProducer, string name) => library == ClientLibrary.Librdkafka

@@ -154,7 +154,8 @@ internal sealed class YamlDocument
         var at = Here();
         if (++written > MostParts)
         {
-            throw new UnreadableYamlException(at, $"more than {MostParts} keys and values, the limit for one file; give less at once");
+            throw new UnreadableYamlException(
+                at, $"more than {MostParts} keys and values, the limit for one file; give less at once");
         }
 
         if (parser.TryConsume<AnchorAlias>(out var alias))
@@ -187,7 +188,8 @@ internal sealed class YamlDocument
             repeated += node.Weight;
             return repeated <= mostRepeated
                 ? node
-                : throw new UnreadableYamlException(at, $"aliases repeat more than {mostRepeated} keys and values; they must not multiply");
+                : throw new UnreadableYamlException(
+                    at, $"aliases repeat more than {mostRepeated} keys and values; they must not multiply");
         }
 
         throw new UnreadableYamlException(at, $"no anchor &{alias.Value.Value} stands complete above this alias");

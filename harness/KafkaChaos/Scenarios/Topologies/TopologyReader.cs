@@ -121,7 +121,8 @@ internal sealed class TopologyReader : SectionReader<Topology>
         }
 
         var layouts = (topics?.Value ?? []).Where(topic => topic.Value is not null).Select(topic => topic.Value!.Value with { Name = topic.Name.Value }).ToList();
-        if (layouts.Where(layout => !Words.IsOwnTopic(layout.Name)).Sum(layout => (long)layout.Partitions) is > MostPartitions and var partitions)
+        if (layouts.Where(layout => !Words.IsOwnTopic(layout.Name))
+            .Sum(layout => (long)layout.Partitions) is > MostPartitions and var partitions)
         {
             section.Error(Topics, $"{partitions} partitions in all topics together; at most {MostPartitions}");
         }

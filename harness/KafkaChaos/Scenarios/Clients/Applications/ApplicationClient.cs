@@ -7,10 +7,14 @@ namespace KafkaChaos.Scenarios;
 /// <param name="Section">Such as <c>spring.kafka.producer</c>; empty in a client's own file.</param>
 /// <param name="Settings">By the library's names, with what it inherits. Lines that are no settings keep their names.</param>
 /// <param name="Library">Null unless the framework tells it.</param>
-internal sealed partial record ApplicationClient(string Section, Dictionary<string, string> Settings, ClientLibrary? Library)
+internal sealed partial record ApplicationClient(
+    string Section, Dictionary<string, string> Settings, ClientLibrary? Library)
 {
     /// <summary>Lines that Spring Boot doesn't pass on by itself, although they are named like a setting.</summary>
     public IReadOnlyList<string> Unbound { get; private init; } = [];
+
+    /// <summary>Whether the application takes further settings from elsewhere, such as a configuration server.</summary>
+    public bool HasImports { get; private init; }
 
     public static List<ApplicationClient> AllOf(Dictionary<string, string> lines, bool isProducer)
     {
@@ -19,7 +23,7 @@ internal sealed partial record ApplicationClient(string Section, Dictionary<stri
             .ToList();
         var sections = parsed.Select(line => line.Line).OfType<ClientLine>()
             .GroupBy(line => line.Section, StringComparer.OrdinalIgnoreCase)
-            .Where(section => IsOfKafka(section) && RoleOf(section.Key) is var role && (role is null || role == Role(isProducer)))
+            .Where(section => IsOfKafka(section) && MayBeOf(section, isProducer))
             .ToList();
 
         // What only has an address or shared settings is no client, if another section is one for certain.
@@ -34,11 +38,14 @@ internal sealed partial record ApplicationClient(string Section, Dictionary<stri
             var own = sections.Where(outer => IsInside(section, outer.Key)).SelectMany(outer => outer)
                 .OrderBy(line => line.Section.Length).ThenBy(line => line.IsPassedOn)
                 .ToList();
-            var unknown = parsed.Where(line => line.Line is null && IsInside(line.Written, section)).Select(line => (Name: line.Written, Value: ""));
+            var unknown = parsed.Where(line => line.Line is null && IsInside(line.Written, section))
+                .Select(line => (Name: line.Written, Value: ""));
             var all = section.Length == 0
-                ? parsed.Select(line => line.Line is { Section: "" } known ? (known.Name, known.Value) : (Name: line.Written, Value: ""))
+                ? parsed.Select(line =>
+                    line.Line is { Section: "" } known ? (known.Name, known.Value) : (Name: line.Written, Value: ""))
                 : own.Select(line => (line.Name, line.Value)).Concat(unknown);
-            var settings = all.GroupBy(line => line.Name, line => line.Value).ToDictionary(same => same.Key, same => same.Last());
+            var settings = all.GroupBy(line => line.Name, line => line.Value)
+                .ToDictionary(same => same.Key, same => same.Last());
 
             // These frameworks have acks of their own, so the library's default would be a guess.
             if (isProducer && lines.Keys.Any(OwnDefaults().IsMatch))
@@ -46,11 +53,16 @@ internal sealed partial record ApplicationClient(string Section, Dictionary<stri
                 settings.TryAdd("acks", "${acks}");
             }
 
-            var library = lines.Keys.Any(name => name.StartsWith("spring.", StringComparison.Ordinal)) ? ClientLibrary.Java
+            var library = lines.Keys.Any(name => name.StartsWith("spring.", StringComparison.Ordinal))
+                ? ClientLibrary.Java
                 : own.Exists(line => line.IsOfDotNet) ? ClientLibrary.Librdkafka
                 : null;
             var unbound = own.Where(line => ClientPropertiesFile.Matters(line.Name, isProducer) && IsUnbound(line));
-            return new(section, settings, library) { Unbound = [.. unbound.Select(line => line.Written)] };
+            return new(section, settings, library)
+            {
+                Unbound = [.. unbound.Select(line => line.Written)],
+                HasImports = lines.ContainsKey("spring.config.import"),
+            };
         }
     }
 
@@ -63,6 +75,11 @@ internal sealed partial record ApplicationClient(string Section, Dictionary<stri
         "subscriber" or "incoming" => Role(isProducer: false),
         var role => role,
     };
+
+    // Kafka Streams has a producer, too, so no line with acks is passed over unless it is a consumer's.
+    private static bool MayBeOf(IGrouping<string, ClientLine> section, bool isProducer) =>
+        RoleOf(section.Key) is not { } role || role == Role(isProducer)
+        || (isProducer && role != Role(isProducer: false) && section.Any(IsAcks));
 
     private static bool IsAcks(ClientLine line) => line.Name.EndsWith("acks", StringComparison.Ordinal);
 
@@ -84,13 +101,15 @@ internal sealed partial record ApplicationClient(string Section, Dictionary<stri
     private static bool IsUnbound(ClientLine line) =>
         IsBelow(line.Section, "spring.kafka") && !line.IsPassedOn && !Bound().IsMatch(Synonyms.Plain(line.Written));
 
-    [GeneratedRegex(@"\b(producer|publisher|outgoing|consumer|subscriber|incoming|admin|listener|streams|registry)s?\b", RegexOptions.RightToLeft)]
+    [GeneratedRegex(@"\b(producer|publisher|outgoing|consumer|subscriber|incoming|admin|listener|streams|registry)s?\b",
+        RegexOptions.RightToLeft)]
     private static partial Regex RoleWord();
 
     [GeneratedRegex(@"^(spring\.cloud\.stream|mp\.messaging\.outgoing)\.")]
     private static partial Regex OwnDefaults();
 
-    [GeneratedRegex("^springkafka(producer(acks|batchsize|buffermemory|compressiontype|retries)|consumer(autocommitinterval"
+    [GeneratedRegex(
+        "^springkafka(producer(acks|batchsize|buffermemory|compressiontype|retries)|consumer(autocommitinterval"
         + "|fetchmaxwait|fetchminsize|heartbeatinterval|isolationlevel|maxpollinterval|maxpollrecords))$")]
     private static partial Regex Bound();
 }

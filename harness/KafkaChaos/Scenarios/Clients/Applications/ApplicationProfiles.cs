@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace KafkaChaos.Scenarios;
 
-/// <summary>An application's settings with their profiles: Spring's documents, and the files of Spring and .NET beside it.</summary>
+/// <summary>
+/// An application's settings with their profiles: Spring's documents, and the files of Spring and .NET beside it.
+/// </summary>
 internal sealed partial class ApplicationProfiles
 {
     public const string Default = "default";
@@ -16,7 +18,9 @@ internal sealed partial class ApplicationProfiles
     {
         var name = FileName().Match(Path.GetFileName(given.Path));
         OfFile = name.Groups["profile"].Success ? name.Groups["profile"].Value : null;
-        foreach (var (path, profile) in name.Success ? Family(given.Path, name.Groups["stem"].Value) : [(given.Path, null)])
+        foreach (var (path, profile) in name.Success
+            ? Family(given.Path, name.Groups["stem"].Value)
+            : [(given.Path, null)])
         {
             var isGiven = Path.GetFullPath(path) == Path.GetFullPath(given.Path);
             var file = isGiven ? given : SourceFile.Open(path, Position.Whole(path), "", problems);
@@ -25,7 +29,9 @@ internal sealed partial class ApplicationProfiles
         }
     }
 
-    /// <summary>The profile in the name of the given file, as in <c>application-prod.yml</c>; null if it has none.</summary>
+    /// <summary>
+    /// The profile in the name of the given file, as in <c>application-prod.yml</c>; null if it has none.
+    /// </summary>
     public string? OfFile { get; }
 
     public IReadOnlyList<string> Names =>
@@ -42,7 +48,8 @@ internal sealed partial class ApplicationProfiles
         var active = Listed("spring.profiles.include")
             .Concat(profiles.SelectMany(profile => Listed($"spring.profiles.group.{profile}").Prepend(profile)));
         var lines = Merge([.. active]);
-        return lines.ToDictionary(line => line.Key, line => Fill(line.Value, name => variable(name) ?? lines.GetValueOrDefault(name)));
+        return lines.ToDictionary(line => line.Key, line =>
+            Fill(line.Value, name => variable(name) ?? lines.GetValueOrDefault(name)));
 
         string[] Listed(string key) => first.GetValueOrDefault(key)?.Split(',', StringSplitOptions.TrimEntries) ?? [];
     }
@@ -52,7 +59,8 @@ internal sealed partial class ApplicationProfiles
         for (var depth = 0; depth < DeepestReference && value.Length < LongestValue; depth++)
         {
             value = Placeholder().Replace(value, found =>
-                valueOf(found.Groups["name"].Value) ?? (found.Groups["default"] is { Success: true } usual ? usual.Value.Trim() : found.Value));
+                valueOf(found.Groups["name"].Value)
+                    ?? (found.Groups["default"] is { Success: true } usual ? usual.Value.Trim() : found.Value));
         }
 
         return value;
@@ -67,7 +75,8 @@ internal sealed partial class ApplicationProfiles
         select (path, name.Groups["profile"].Success ? name.Groups["profile"].Value : null);
 
     private static string? ConditionOf(Dictionary<string, string> lines) =>
-        lines.FirstOrDefault(line => Synonyms.Plain(line.Key) is "springconfigactivateonprofile" or "springprofiles").Value;
+        lines.FirstOrDefault(line =>
+            Synonyms.Plain(line.Key) is "springconfigactivateonprofile" or "springprofiles").Value;
 
     // Spring demands brackets wherever & and | are mixed, so the innermost are decided first.
     private static bool Holds(string condition, IReadOnlyList<string> active)

@@ -5,26 +5,33 @@ namespace KafkaChaos.Scenarios;
 /// <param name="isProducer">Which kind of client is meant.</param>
 internal sealed class ClientChoice(string written, bool isProducer)
 {
-    public string File { get; } = System.IO.File.Exists(written) || !Path.GetFileName(written).Contains('#', StringComparison.Ordinal)
+    public string File { get; } = System.IO.File.Exists(written)
+        || !Path.GetFileName(written).Contains('#', StringComparison.Ordinal)
         ? written
         : written[..written.LastIndexOf('#')];
 
     private string Role => isProducer ? "producer" : "consumer";
 
-    /// <returns>Null if the file can't be read, has no such client, or has several that differ; a problem then says so.</returns>
+    /// <returns>
+    /// Null if the file can't be read, has no such client, or has several that differ; a problem then says so.
+    /// </returns>
     public ApplicationClient? Read(Position asked, string key, Problems problems)
     {
         var errors = problems.Errors;
-        var profiles = SourceFile.Open(File, asked, key, problems) is { } source ? new ApplicationProfiles(source, problems) : null;
+        var profiles = SourceFile.Open(File, asked, key, problems) is { } source
+            ? new ApplicationProfiles(source, problems)
+            : null;
         if (profiles is null || problems.Errors > errors)
         {
             return null;
         }
 
-        var words = written[File.Length..].Split(['#', ','], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        var words = written[File.Length..].Split(
+            ['#', ','], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         var active = words.Intersect(profiles.Names).Prepend(profiles.OfFile).OfType<string>().Distinct().ToList();
         var all = Candidates(profiles, active.Count > 0 ? [active] : profiles.Names.Select(name => new[] { name }));
-        var chosen = all.FindAll(candidate => words.Except(active).All(word => word.Equals(candidate.Section, StringComparison.OrdinalIgnoreCase)));
+        var chosen = all.FindAll(candidate =>
+            words.Except(active).All(word => word.Equals(candidate.Section, StringComparison.OrdinalIgnoreCase)));
         if (all.Count == 0)
         {
             problems.Error(asked, key, $"has no setting of a {Role}; expected names such as request.timeout.ms, "
@@ -36,7 +43,8 @@ internal sealed class ClientChoice(string written, bool isProducer)
         }
         else if (Differences(chosen) is { Length: > 0 } names)
         {
-            var question = $"has profiles or {Role}s that differ in {names}. Which one is meant? Add it to the file's name";
+            var question =
+                $"has profiles or {Role}s that differ in {names}. Which one is meant? Add it to the file's name";
             problems.Error(asked, key, question, Path.GetFileName(written), Choices(chosen));
         }
         else
@@ -50,7 +58,8 @@ internal sealed class ClientChoice(string written, bool isProducer)
     private List<Candidate> Candidates(ApplicationProfiles profiles, IEnumerable<IReadOnlyList<string>> choices) =>
     [
         .. from active in choices
-           from client in ApplicationClient.AllOf(profiles.LinesOf(active, Environment.GetEnvironmentVariable), isProducer)
+           from client in ApplicationClient.AllOf(
+               profiles.LinesOf(active, Environment.GetEnvironmentVariable), isProducer)
            select new Candidate(profiles.Names.Count > 1 ? string.Join('#', active) : null, client),
     ];
 
@@ -58,7 +67,8 @@ internal sealed class ClientChoice(string written, bool isProducer)
     private string Differences(List<Candidate> candidates) => string.Join(", ", candidates
         .SelectMany(candidate => candidate.Client.Settings.Keys).Distinct()
         .Where(name => ClientPropertiesFile.Matters(name, isProducer))
-        .Where(name => candidates.DistinctBy(candidate => candidate.Client.Settings.GetValueOrDefault(name)).Count() > 1));
+        .Where(name =>
+            candidates.DistinctBy(candidate => candidate.Client.Settings.GetValueOrDefault(name)).Count() > 1));
 
     private IEnumerable<string> Choices(List<Candidate> candidates) =>
         from candidate in candidates

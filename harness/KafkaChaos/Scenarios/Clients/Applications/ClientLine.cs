@@ -16,22 +16,26 @@ internal sealed partial record ClientLine(string Written, string Section, string
     [
         ("fetch-min-size", "fetch.min.bytes"), ("fetch-max-wait", "fetch.max.wait.ms"),
         ("heartbeat-interval", "heartbeat.interval.ms"), ("auto-commit-interval", "auto.commit.interval.ms"),
-        ("max-poll-interval", "max.poll.interval.ms"), ("required-acks", "acks"), ("ack", "acks"),
+        ("max-poll-interval", "max.poll.interval.ms"), ("required-acks", "acks"), ("linger", "linger.ms"),
     ];
 
     private static readonly ILookup<string, string> Known = LibrarySettings.OfJava
         .Concat(KnownSettings.Producer.Names)
-        .Concat(["acks", "key.serializer", "value.serializer", "key.deserializer", "value.deserializer", "sasl.jaas.config"])
+        .Concat(["acks", "key.serializer", "value.serializer", "key.deserializer", "value.deserializer",
+            "sasl.jaas.config"])
         .Select(name => (Written: name, Name: name))
         .Concat(OfFrameworks)
         .ToLookup(setting => Synonyms.Plain(setting.Written), setting => setting.Name);
 
     private static readonly Dictionary<string, long> Units = new(StringComparer.OrdinalIgnoreCase)
     {
-        ["ms"] = 1, ["s"] = 1000, ["m"] = 60_000, ["h"] = 3_600_000, ["B"] = 1, ["KB"] = 1 << 10, ["MB"] = 1 << 20, ["GB"] = 1 << 30,
+        ["ms"] = 1, ["s"] = 1000, ["m"] = 60_000, ["h"] = 3_600_000, ["B"] = 1,
+        ["KB"] = 1 << 10, ["MB"] = 1 << 20, ["GB"] = 1 << 30,
     };
 
-    /// <summary>Whether it is in a map such as Spring's <c>properties</c>, which goes before the keys beside it.</summary>
+    /// <summary>
+    /// Whether it is in a map such as Spring's <c>properties</c>, which goes before the keys beside it.
+    /// </summary>
     public bool IsPassedOn { get; private init; }
 
     /// <summary>Whether it has the name of a property of Confluent's .NET client, such as <c>LingerMs</c>.</summary>
@@ -41,7 +45,8 @@ internal sealed partial record ClientLine(string Written, string Section, string
     public static ClientLine? Of(string written, string value)
     {
         // A variable such as KAFKA_LINGER_MS has no dots, and acks must be found behind any word.
-        var parts = OwnAcks().Replace(written, ".acks").Split(written.Any(char.IsLower) ? ['.'] : ['.', '_']);
+        var usual = AcksValue().IsMatch(value) ? OwnAcks().Replace(written, ".acks") : written;
+        var parts = usual.Split(written.Any(char.IsLower) ? ['.'] : ['.', '_']);
         for (var start = 0; start < parts.Length; start++)
         {
             if (Known[Synonyms.Plain(string.Concat(parts[start..]))].FirstOrDefault() is { } name)
@@ -60,7 +65,8 @@ internal sealed partial record ClientLine(string Written, string Section, string
 
     private static string ValueOf(string name, string value)
     {
-        if (Amount().Match(value) is { Success: true } amount && Units.TryGetValue(amount.Groups["unit"].Value, out var unit))
+        if (Amount().Match(value) is { Success: true } amount
+            && Units.TryGetValue(amount.Groups["unit"].Value, out var unit))
         {
             var number = long.Parse(amount.Groups["number"].Value, CultureInfo.InvariantCulture);
             return (number * unit).ToString(CultureInfo.InvariantCulture);
@@ -88,8 +94,11 @@ internal sealed partial record ClientLine(string Written, string Section, string
         return null;
     }
 
-    [GeneratedRegex(@"(?<![Rr]equired)((?<=[a-z])Acks|[-_]acks)$|\.acks[-_.]?[cC]onfig$")]
+    [GeneratedRegex(@"(?<![Rr]equired)((?<=[a-z])A|[-_.](?!Acks$)[aA])ck(s(?i:[-_.]?(config|setting|mode|level))?)?$")]
     private static partial Regex OwnAcks();
+
+    [GeneratedRegex(@"^(-?1|0|all|leader|none|\$\{.*)$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex AcksValue();
 
     [GeneratedRegex(@"[.-]?(properties|\.configuration)$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Map();

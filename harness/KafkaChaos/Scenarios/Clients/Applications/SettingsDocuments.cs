@@ -8,7 +8,8 @@ namespace KafkaChaos.Scenarios;
 internal static partial class SettingsDocuments
 {
     // .NET's own configuration allows both.
-    private static readonly JsonDocumentOptions Lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
+    private static readonly JsonDocumentOptions Lenient =
+        new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
 
     /// <returns>Empty if the file is malformed; a problem then says why.</returns>
     public static List<Dictionary<string, string>> Read(SourceFile file, Problems problems)
@@ -23,7 +24,8 @@ internal static partial class SettingsDocuments
 
         return ending == ".json" || text.TrimStart().StartsWith('{')
             ? OfJson(text, file.Path, problems)
-            : [.. Separator().Split(text).Select(part => LastOfEach(JavaProperties.Parse(part).Select(line => (line.Key, line.Value))))];
+            : [.. Separator().Split(text)
+                .Select(part => LastOfEach(JavaProperties.Parse(part).Select(line => (line.Key, line.Value))))];
     }
 
     private static List<Dictionary<string, string>> OfJson(string text, string path, Problems problems)
@@ -45,13 +47,15 @@ internal static partial class SettingsDocuments
     private static IEnumerable<(string Name, string Value)> Flatten(string name, YamlNode node) => node switch
     {
         YamlMap map => map.Entries.SelectMany(entry => Flatten($"{name}.{entry.Key.Value}", entry.Value)),
-        YamlList list when list.Items.All(item => item is YamlScalar) => [(name, string.Join(',', list.Items.Select(item => item.Said)))],
+        YamlList list when list.Items.All(item => item is YamlScalar) =>
+            [(name, string.Join(',', list.Items.Select(item => item.Said)))],
         YamlList list => list.Items.SelectMany((item, index) => Flatten($"{name}.{index}", item)),
         YamlScalar { IsNothing: false } scalar => [(name, scalar.Value.Trim())],
         _ => [],
     };
 
-    private static IEnumerable<(string Name, string Value)> Flatten(string name, JsonElement node) => node.ValueKind switch
+    private static IEnumerable<(string Name, string Value)> Flatten(string name, JsonElement node) =>
+        node.ValueKind switch
     {
         JsonValueKind.Object => node.EnumerateObject().SelectMany(entry => Flatten($"{name}.{entry.Name}", entry.Value)),
         JsonValueKind.Array => node.EnumerateArray().SelectMany((item, index) => Flatten($"{name}.{index}", item)),
