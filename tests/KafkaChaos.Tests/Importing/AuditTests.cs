@@ -13,6 +13,11 @@ public sealed class AuditTests
 
     private static IEnumerable<TestCaseData> WithoutEffect =>
     [
+        Case("topic that is named like a setting", Strimzi(more: "topics: [{ name: transactions, replicas: 2 }]")),
+        Case("status", Strimzi(more: """
+            { apiVersion: kafka.strimzi.io/v1, kind: KafkaNodePool, metadata: { labels: { strimzi.io/cluster: shop } },
+              spec: { replicas: 6, roles: [broker] }, status: { replicas: 5 } }
+            """)),
         Case("comment", ("values.yaml", $"{Chart}# {Unclean}: true\nextraConfig: |\n  #{Unclean}=true")),
         Case("parts that are off", ("values.yaml",
             Chart + "zookeeper: { enabled: false, replicaCount: 1 }\nprovisioning: { replicationFactor: 1 }")),

@@ -10,7 +10,7 @@ internal sealed class FileAssignments
 
     // These keys hold prose, schemas, or a copy of what was.
     private static readonly string[] Skipped =
-        ["description", "Description", "openAPIV3Schema", "kubectl.kubernetes.io/last-applied-configuration"];
+        ["description", "Description", "openAPIV3Schema", "status", "kubectl.kubernetes.io/last-applied-configuration"];
 
     private readonly List<Assignment> _found = [];
     private readonly string _file;

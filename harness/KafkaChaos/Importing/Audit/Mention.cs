@@ -64,7 +64,10 @@ internal sealed partial record Mention(Assignment At, Decider Kind, string Setti
         }
 
         var (name, context) = (NameWords.Of(at.Name), at.Context);
-        var letters = context.Replace(" ", "", StringComparison.Ordinal);
+
+        // A team's topic may be called transactions, which must not become a part of a setting's name.
+        var isInTopic = NamedTopic().IsMatch(NameWords.Of(string.Join(' ', at.Parents)));
+        var letters = (isInTopic ? name : context).Replace(" ", "", StringComparison.Ordinal);
         if (Array.Find(Spellings, spelling => spelling.Letters.IsMatch(letters)).Setting is { } setting)
         {
             // Only Kafka has these names, so they count wherever they stand.
@@ -123,6 +126,9 @@ internal sealed partial record Mention(Assignment At, Decider Kind, string Setti
     [GeneratedRegex(
         "kafka|kraft|zookeeper|zk|^broker|^controller", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex OwnWorkload();
+
+    [GeneratedRegex(@"\btopics? (?!consumer offsets$).*(offsets?|transactions?|txn)( log| topic)?$")]
+    private static partial Regex NamedTopic();
 
     [GeneratedRegex(@"(?<!default )\btopics?\b(?! defaults?\b)")]
     private static partial Regex Topics();

@@ -48,13 +48,12 @@ internal static partial class MentionValues
         _ => null,
     };
 
-    // A number above 9 is that of a chart.
-    private static string? Release(string written, string whose) =>
-        Numbers.Count(written.Split('.')[0]) is not > 9
-        && ReleaseNames.Kafka(written,
-            Confluent().IsMatch(whose) && !whose.EndsWith("kafka version", StringComparison.Ordinal)) is { } release
-            ? LineOf(release.Version)
-            : null;
+    private static string? Release(string written, string whose)
+    {
+        var isOfChart = Numbers.Count(written.Split('.')[0]) > 9;
+        var isConfluent = Confluent().IsMatch(whose) && !whose.EndsWith("kafka version", StringComparison.Ordinal);
+        return !isOfChart && ReleaseNames.Kafka(written, isConfluent) is { } release ? LineOf(release.Version) : null;
+    }
 
     [GeneratedRegex(@"confluent|\bcp\b")]
     private static partial Regex Confluent();

@@ -119,7 +119,8 @@ internal sealed class TextAudit
     // A rack that some node has may still be meant for all. So each must be needed by a node without a line of its own.
     private List<Mention> SurplusRacks()
     {
-        var racks = Agreeing.FindAll(mention => mention.Kind == Decider.Rack && !mention.At.IsExpression);
+        var racks = Agreeing.FindAll(mention => mention.Kind == Decider.Rack
+            && (!mention.At.IsExpression || (Text.Inputs(mention.At) is [var input] && input.Place == mention.At.Place)));
         var own = racks.FindAll(rack => Values.NamedBy(rack.At).DistinctBy(ClusterValues.RackOf).Count() == 1);
         var waiting = Values.Nodes.Except(own.SelectMany(rack => Values.NamedBy(rack.At)))
             .Where(node => node.Role != Model.NodeRole.Voter)

@@ -9,8 +9,7 @@ internal sealed class UnusedValues(TextAudit audit, Draft draft, ImportAnswers a
     {
         var cluster = draft.Cluster;
         var open = audit.Unused.Where(mention => !IsAnswered(mention) && !IsHarmless(mention));
-        foreach (var alike in open.GroupBy(mention =>
-            (mention.Kind, mention.Setting, mention.At.Name, mention.IsOfTopic)))
+        foreach (var alike in open.GroupBy(mention => (mention.Subject, mention.At.Name, mention.IsOfTopic)))
         {
             var (first, places) = (alike.First(), Assignment.Places(alike.Select(mention => mention.At.Place)));
 

@@ -26,8 +26,8 @@ internal static partial class TopicDescriptions
                 + "give all that kafka-topics --describe prints, without a filter");
         }
 
-        if (Remark.List(
-            topics.Where(topic => topic.Placement is null).Select(topic => topic.Name)) is { Length: > 0 } names)
+        var names = Remark.List(topics.Where(topic => topic.Placement is null).Select(topic => topic.Name));
+        if (names.Length > 0)
         {
             var text = $"In {Path.GetFileName(file.Path)}, partitions of these topics are missing or being moved, "
                 + $"so their placement is left out: {names}.";
