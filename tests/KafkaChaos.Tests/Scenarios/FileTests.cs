@@ -32,8 +32,8 @@ public sealed class FileTests
     [SecondTier]
     public void Read_TooManyValuesWithoutAnAlias_NamesThatLimit()
     {
-        Write("many.yaml", Encoding.UTF8.GetBytes(string.Concat(Enumerable.Repeat("- 1\n", 2_000_000))));
-        HasProblem("many.yaml", "more than 2000000 keys and values, the limit for one file");
+        var read = ScenarioReader.ReadText(string.Concat(Enumerable.Repeat("- 1\n", 2_000_000)), "many.yaml");
+        Assert.That(read.Problems.Single().Message, Does.StartWith("more than 2000000 keys and values, the limit"));
     }
 
     [Test]

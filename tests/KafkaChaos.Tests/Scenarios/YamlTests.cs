@@ -100,8 +100,8 @@ public sealed class YamlTests
             bomb.Append(null, $"a{i}: &a{i} [{aliases}]\n");
         }
 
-        RefusedQuickly(bomb.ToString(), "aliases counted each time");
-        RefusedQuickly(bomb.ToString().Replace(": &", ": &", StringComparison.Ordinal) + "<<: *a9\n", "aliases counted each time");
+        RefusedQuickly(bomb.ToString(), "aliases repeat more than");
+        RefusedQuickly(bomb.ToString().Replace(": &", ": &", StringComparison.Ordinal) + "<<: *a9\n", "aliases repeat more than");
     }
 
     [TestCase("[")]
