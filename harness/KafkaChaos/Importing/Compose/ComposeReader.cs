@@ -12,6 +12,7 @@ internal static class ComposeReader
     /// <summary>The services of a file; null where it is no compose file. The first version of the format had them at the top.</summary>
     public static YamlNode? ServicesOf(YamlNode root) =>
         root.At("services") is YamlMap services ? services
+        : root.Entries().Any(entry => entry.Value.At("imageTag") is not null) ? null
         : root.Entries() is { Count: > 0 } entries && entries.All(entry => entry.Value.TextAt("image") is not null || entry.Value.At("build") is not null) ? root
         : null;
 
@@ -27,6 +28,7 @@ internal static class ComposeReader
         var variables = files.Select(file => FolderOf(file.Path)).Distinct()
             .Where(folder => folder == first || (given.Count == 0 && File.Exists(Path.Combine(folder, ".env"))))
             .ToDictionary(folder => folder, folder => VariablesOf(folder, given, shell, context.Problems));
+        context.Include(variables.Keys.Where(_ => given.Count == 0).Select(folder => Path.Combine(folder, ".env")));
         var read = files.Select(file => (file.Path, Services: Services(file, variables.GetValueOrDefault(FolderOf(file.Path), variables[first]), context, 0))).ToList();
 
         // A file that another one includes or extends has had its say there.
