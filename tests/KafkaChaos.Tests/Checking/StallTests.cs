@@ -52,6 +52,29 @@ internal sealed class StallTests
     }
 
     [Test]
+    public void Write_LeaderLacksOnlyZooKeeper_BlamesTheFollowerThatStalls()
+    {
+        var trial = Quiet().Isolate(19, Peers.ZooKeeper, A).Do(19, Fault.StallDisk, B).Trial;
+
+        var blocker = PartitionPath.At(trial, Timeline.Of(trial).Partitions[0], S(25))!.OfRequest(Acks.All)!;
+
+        Assert.That(blocker.Text, Does.StartWith("orders/0 waited for all in-sync replicas, but kafka-b-1 waited for its disk"));
+    }
+
+    [TestCase(25, true)]
+    [TestCase(35, false)]
+    public void Read_FromASlowBroker_IsExplainedOnlyWhileProducersWaitToo(int second, bool isExplained)
+    {
+        var (trial, consumer) = (Quiet().Do(19, Fault.SlowDisk, A).Trial, new ConsumerLoad("reader", [], null, 1, Committed: false));
+        var timeouts = ClientTimeouts.Of(consumer, trial.Scenario.Load!, Story.Topic);
+        var stall = new Stall(StallKind.Read, "reader", Timeline.Of(trial).Partitions[0], new(S(20), S(40)), timeouts);
+
+        var blocker = new RequestPath(trial, stall with { Consumer = consumer }).At(S(second))!;
+
+        Assert.That(blocker.Kind, Is.EqualTo(isExplained ? BlockerKind.Broken : BlockerKind.Unexplained));
+    }
+
+    [Test]
     public void Stall_WithoutABrokenNodeOrLink_IsUnexplained()
     {
         var impact = Judge.Of(Quiet().Trial).Impact!;

@@ -29,7 +29,28 @@ internal sealed class RequestPath
     {
         var blocker = PartitionPath.At(_trial, need.Partition, at, _stall.Span.Length)
             ?.OfRequest(need.Acks, _stall.Timeouts!.Program?.Zone);
+        if (blocker is not null && IsRefutedByWriters(blocker, at))
+        {
+            blocker = new(BlockerKind.Unexplained, blocker.Text, blocker.Troubles);
+        }
+
         return need.Why is null ? blocker : blocker?.After(need.Why);
+    }
+
+    // A slow broker that answers the producers in time is not shown to hold up a reader.
+    private bool IsRefutedByWriters(Blocker blocker, TimeSpan at)
+    {
+        if (_stall.Kind != StallKind.Read || blocker.Troubles.Any(trouble => trouble.Kind != TroubleKind.Slow))
+        {
+            return false;
+        }
+
+        var timeline = Timeline.Of(_trial);
+        var stalled = ClientImpact.Of(_trial).Stalls.Where(stall => stall.Producer is not null && stall.Span.Contains(at))
+            .Select(stall => stall.Partition);
+        var prompt = ProducerPauses.Of(_trial, out _).Select(pauses => pauses.Writer.Partition).Except(stalled)
+            .Select(partition => timeline.NameOf(timeline.StateAt(partition!, at)?.Leader ?? -1));
+        return blocker.Troubles.Count > 0 && !blocker.Troubles.Select(trouble => trouble.Node).Except(prompt).Any();
     }
 
     private IEnumerable<Need> OfReader(ConsumerLoad consumer, PartitionName partition)

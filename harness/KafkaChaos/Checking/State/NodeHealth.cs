@@ -54,7 +54,12 @@ internal sealed partial class NodeHealth
             && !_timeline.RegistrationsAfter(id, start).Any(seen => seen.Registered && seen.At <= at)
             && registration?.At < at;
         var hasNoSession = registration is { Registered: false };
-        return Own(node, at, isStarting) ?? (hasNoSession ? After(node, at, "had lost its session") : null);
+        var own = Own(node, at, isStarting);
+
+        // Records don't pass ZooKeeper, so a broker without it serves on until it is replaced.
+        var lacksOnlyZooKeeper = own is { Kind: TroubleKind.Down, Faults: [{ Request.From: [Peers.ZooKeeper] }] };
+        return lacksOnlyZooKeeper && !hasNoSession ? own! with { Kind = TroubleKind.Passing }
+            : own ?? (hasNoSession ? After(node, at, "had lost its session") : null);
     }
 
     /// <returns>Null if nothing was wrong with the voter itself.</returns>
@@ -70,9 +75,12 @@ internal sealed partial class NodeHealth
     /// <summary>Says that a node was down, and what took it.</summary>
     public Trouble Outage(string node, TimeSpan at)
     {
-        var words = _timeline.IsHidden(node, at) ? "was unresponsive" : "was down";
+        var faults = FaultsBehindOutage(node, at);
         var since = Since(node, at) is { } known ? $" ({known})" : "";
-        return new(TroubleKind.Down, node, words + since, FaultsBehindOutage(node, at));
+        var isHidden = _timeline.IsHidden(node, at);
+        var stillAnswers = isHidden && faults.TrueForAll(fault => fault.Request.CutsLinks && !CutsClientsOff(fault, node));
+        var words = stillAnswers ? "was cut off from the quorum" : isHidden ? "was unresponsive" : "was down";
+        return new(TroubleKind.Down, node, words + since, faults);
     }
 
     /// <summary>Such as <c>kafka-a-1 and kafka-b-1 (kill at 20 s)</c>.</summary>
@@ -82,6 +90,9 @@ internal sealed partial class NodeHealth
     /// <returns>Null unless the node is down since it refused to start on damaged files.</returns>
     public DamagedNode? RefusalOf(string node, TimeSpan at) => _damaged.FindLast(damaged =>
         damaged.Node == node && damaged.Refusal?.At <= at && !(StartOf(node, at) > damaged.Refusal.At));
+
+    private static bool CutsClientsOff(NodeFault fault, string node) =>
+        fault.Node == node && fault.Request.From?.Contains(Peers.Clients) == true;
 
     private Trouble? Own(string node, TimeSpan at, bool isStarting)
     {
