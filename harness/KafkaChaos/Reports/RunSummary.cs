@@ -72,7 +72,8 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
         remedy ??= judgement.Impact?.Remedy ?? KeepFaultsAway(judgement);
 
         // The times of a run that broke off are not those that its scenario asks about.
-        var brokeOff = judgement.Findings.FirstOrDefault(finding => finding is { Property: "completed", Verdict: not Verdict.Passed });
+        var brokeOff =
+            judgement.Findings.FirstOrDefault(finding => finding is { Property: "completed", Verdict: not Verdict.Passed });
         var sentence = Joined(brokeOff == worst ? null : brokeOff?.Statement, WithOutage(worst.Statement, judgement.Outage))!;
         return new RunSummary(sentence, why, remedy ?? ReadLogs)
         {
@@ -92,7 +93,9 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
     // No change of the cluster is known to help, so only the faults themselves are left to change.
     private static string? KeepFaultsAway(Judgement judgement)
     {
-        var faults = (judgement.Impact?.Faults ?? []).Where(fault => fault.CausedDamage).Select(fault => $"the {fault.Fault}");
+        var faults = (judgement.Impact?.Faults ?? [])
+            .Where(fault => fault.CausedDamage)
+            .Select(fault => $"the {fault.Fault}");
         return faults.ToList() is [_, ..] all
             ? $"Prevent {Names.Some(all)}. KafkaChaos knows no change of the cluster that gets over that."
             : null;

@@ -16,7 +16,9 @@ public sealed class CauseTests
     {
         var lost = Losing(SiteWithoutPower()).Find("lost");
         Assert.That(lost.Statement, Is.EqualTo("1 of 222 acknowledged records were lost. None may be."));
-        Assert.That(lost.Cause, Is.EqualTo("Both copies of every partition were in site east, which lost power at 30 s (step 1)."));
+        Assert.That(
+            lost.Cause,
+            Is.EqualTo("Both copies of every partition were in site east, which lost power at 30 s (step 1)."));
         Assert.That(lost.Remedy, Is.EqualTo("Move one broker from zone b to zone c."));
         Assert.That(lost.Measured, Is.EqualTo(new Measure(1, Comparison.AtMost, 0, "records")));
         Assert.That(lost.Partitions, Is.EqualTo((string[])["orders/1"]));

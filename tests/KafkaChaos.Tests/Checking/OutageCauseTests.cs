@@ -143,7 +143,9 @@ internal sealed class OutageCauseTests
         story.Change<SendOperation>(send => send.Partition == 0 && send.At > S(27) && send.At < S(28), send => send with { At = S(28) });
 
         Assert.That(new Availability().Check(story.Trial).Single().Cause, Does.StartWith("Unexplained: all 8.5 s."));
-        Assert.That(StallExplainer.Of(story.Trial).All.Select(stall => stall.Why), Has.One.StartsWith("kafka-b-1 led orders/1"));
+        Assert.That(
+            StallExplainer.Of(story.Trial).All.Select(stall => stall.Why),
+            Has.One.StartsWith("kafka-b-1 led orders/1"));
     }
 
     private static Reason? WhyGroupWaits(Story story)

@@ -124,7 +124,9 @@ public sealed class RecoveryTests
     {
         var story = new Story();
         story.Add(new PartitionState(Story.Topic, 0, S(50.9), 1, 1, [1, 3], 2) { At = S(51) });
-        Assert.That(story.OnlyObjects("recovery").Statement, Does.Contain("orders/0 has only kafka-a-1 and kafka-c-1 in sync"));
+        Assert.That(
+            story.OnlyObjects("recovery").Statement,
+            Does.Contain("orders/0 has only kafka-a-1 and kafka-c-1 in sync"));
         story.Add(new PartitionState(Story.Topic, 0, S(51.4), 1, 1, [1, 2, 3], 2) { At = S(51.5) });
         story.Passes();
     }

@@ -58,14 +58,17 @@ internal sealed class StallTests
 
         var blocker = PartitionPath.At(trial, Timeline.Of(trial).Partitions[0], S(25))!.OfRequest(Acks.All)!;
 
-        Assert.That(blocker.Text, Does.StartWith("orders/0 waited for all in-sync replicas, but kafka-b-1 waited for its disk"));
+        Assert.That(
+            blocker.Text,
+            Does.StartWith("orders/0 waited for all in-sync replicas, but kafka-b-1 waited for its disk"));
     }
 
     [TestCase(25, true)]
     [TestCase(35, false)]
     public void Read_FromASlowBroker_IsExplainedOnlyWhileProducersWaitToo(int second, bool isExplained)
     {
-        var (trial, consumer) = (Quiet().Do(19, Fault.SlowDisk, A).Trial, new ConsumerLoad("reader", [], null, 1, Committed: false));
+        var (trial, consumer) =
+            (Quiet().Do(19, Fault.SlowDisk, A).Trial, new ConsumerLoad("reader", [], null, 1, Committed: false));
         var timeouts = ClientTimeouts.Of(consumer, trial.Scenario.Load!, Story.Topic);
         var stall = new Stall(StallKind.Read, "reader", Timeline.Of(trial).Partitions[0], new(S(20), S(40)), timeouts);
 
@@ -89,13 +92,16 @@ internal sealed class StallTests
     {
         var story = new Story();
         var impatient = story.Scenario.Load!.Producers[0] with { Settings = new Dictionary<string, string> { ["socket.timeout.ms"] = "1000" } };
-        story.Scenario = story.Scenario with { Load = new Load(impatient), Expect = new Expectations(UnavailableAtMost: S(60)) };
+        story.Scenario =
+            story.Scenario with { Load = new Load(impatient), Expect = new Expectations(UnavailableAtMost: S(60)) };
         story.Change<SendOperation>(send => send.At > S(20) && send.At < S(until), send => send with { At = S(until) });
 
         var judgement = story.Judge();
 
         Assert.That(BatchOutcomes.Of(judgement), Is.EqualTo(isDamage ? BatchOutcome.Damaged : BatchOutcome.Passed));
-        Assert.That(ResultAudit.Of(judgement, "run")!.Gap, isDamage ? Does.StartWith("12.6 s of a stall of 20 s are unexplained") : Is.Null);
+        Assert.That(
+            ResultAudit.Of(judgement, "run")!.Gap,
+            isDamage ? Does.StartWith("12.6 s of a stall of 20 s are unexplained") : Is.Null);
     }
 
     [Test]

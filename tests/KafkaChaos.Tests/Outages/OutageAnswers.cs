@@ -108,7 +108,9 @@ internal static class OutageAnswers
         foreach (var summary in new[] { SummaryOf(run.Judge(), Verdict.Passed), SummaryOf(WithoutUndo(run), Verdict.Failed) })
         {
             Assert.That(summary.Sentence, Does.StartWith("Writing to orders/").And.Contain("stopped until the undo"));
-            Assert.That(summary.Why, Does.Match(@"shrink the ISR\. That takes the controller (\S+), but \S+ could not reach \1"));
+            Assert.That(
+                summary.Why,
+                Does.Match(@"shrink the ISR\. That takes the controller (\S+), but \S+ could not reach \1"));
         }
 
         Assert.That(RunPage.Of(run, run.Judge()), Does.Contain("is isolated from zone b").IgnoreCase);
@@ -190,7 +192,9 @@ internal static class OutageAnswers
         var summary = SummaryOf(run.Judge(), Verdict.Passed);
 
         Assert.That(run.Judge().ExpectedDamage, Does.Match(@"riting .*stopped for \d\d(\.\d)? s"));
-        Assert.That(summary.Why, Does.Contain("was the only in-sync replica").And.Match(@"controller was (\S+), but .* old address of \1"));
+        Assert.That(
+            summary.Why,
+            Does.Contain("was the only in-sync replica").And.Match(@"controller was (\S+), but .* old address of \1"));
         Assert.That(summary.Remedy, Does.EndWith(Remedies.RollingRestart));
         Assert.That(FindingOf(run, "availability").Statement, Does.Not.Contain("limit"));
         Assert.That(run.Judge().Impact!.Faults.Single().Outcome, Does.Match(@"(kafka-\w-1 after .*){3}"));
@@ -244,7 +248,9 @@ internal static class OutageAnswers
     {
         var why = SummaryOf(run.Judge(), Verdict.Failed).Why;
 
-        Assert.That(why, Does.Contain("zookeeper-north-1 was down (shutdown").And.Contain("zookeeper-south-1 got packets 3 s late"));
+        Assert.That(
+            why,
+            Does.Contain("zookeeper-north-1 was down (shutdown").And.Contain("zookeeper-south-1 got packets 3 s late"));
     }
 
     private static void NamesTheSlowFollower(RecordedRun run)
@@ -261,7 +267,9 @@ internal static class OutageAnswers
         var (byPower, byWipe) = (run.Judge().Step(1).Records.Lost, run.Judge().Step(3).Records.Lost);
 
         Assert.That(byPower + byWipe, Is.EqualTo(run.Judge().Impact!.LostRecords));
-        Assert.That(why, Does.Contain($"(step 1). This explains {byPower} ").And.Contain($"(step 3). This explains {byWipe} "));
+        Assert.That(
+            why,
+            Does.Contain($"(step 1). This explains {byPower} ").And.Contain($"(step 3). This explains {byWipe} "));
     }
 
     private static void NamesTheCoordinator(RecordedRun run)

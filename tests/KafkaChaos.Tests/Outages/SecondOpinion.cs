@@ -43,7 +43,8 @@ internal sealed class SecondOpinion
         .Max(received => (long?)LongestWait([.. received]));
 
     // The product leaves out the times in which such a client wasn't there, so it may only report less.
-    private bool HasAbsentClients => _lines["client"].Any(client => client.Software is not null && (client.Zone is not null || client.At > _began));
+    private bool HasAbsentClients =>
+        _lines["client"].Any(client => client.Software is not null && (client.Zone is not null || client.At > _began));
 
     /// <param name="verdict">The text of the run's verdict.json.</param>
     public void AssertAgrees(string verdict)
@@ -54,7 +55,10 @@ internal sealed class SecondOpinion
             .All(finding => (string?)finding!["property"] != "unseen" || (string?)finding["verdict"] == "passed");
 
         var lost = (long?)impact["lostRecords"];
-        Assert.That(lost, isReadInFull || Missing == 0 ? Is.EqualTo(Missing) : Is.Null.Or.InRange(1, Missing), "lost records");
+        Assert.That(
+            lost,
+            isReadInFull || Missing == 0 ? Is.EqualTo(Missing) : Is.Null.Or.InRange(1, Missing),
+            "lost records");
         Agree("longestWriteStall", WriteStall);
         Agree("longestReadStall", ReadStall);
 
@@ -68,12 +72,15 @@ internal sealed class SecondOpinion
     private static IEnumerable<Line> Read(string path)
     {
         using var file = File.OpenRead(path);
-        using var text = new StreamReader(path.EndsWith(".gz", StringComparison.Ordinal) ? new GZipStream(file, CompressionMode.Decompress) : file);
+        using var text = new StreamReader(
+            path.EndsWith(".gz", StringComparison.Ordinal) ? new GZipStream(file, CompressionMode.Decompress) : file);
         while (text.ReadLine() is { } json)
         {
             var line = JsonNode.Parse(json)!;
             var type = (string)line["type"]!;
-            yield return Needed.Contains(type) ? line.Deserialize<Line>(JsonSerializerOptions.Web)! : new(type, (long)line["at"]!);
+            yield return Needed.Contains(type)
+                ? line.Deserialize<Line>(JsonSerializerOptions.Web)!
+                : new(type, (long)line["at"]!);
         }
     }
 
@@ -93,7 +100,8 @@ internal sealed class SecondOpinion
     private long LongestGap(List<Line> sends)
     {
         var transactions = sends.Select(send => (send.Producer, send.Transaction)).ToHashSet();
-        var outcomes = sends.Concat(_lines["transaction-ended"].Where(end => transactions.Contains((end.Producer, end.Transaction))));
+        var outcomes =
+            sends.Concat(_lines["transaction-ended"].Where(end => transactions.Contains((end.Producer, end.Transaction))));
 
         // A run that was cut off wrote for as long as its probe did.
         var probes = _lines["quorum-write"].Where(_ => PhaseAt("final-read") is null).Select(write => write.Invoked ?? 0);
@@ -105,7 +113,8 @@ internal sealed class SecondOpinion
 
     private long LongestWait(List<Line> received)
     {
-        var arrivals = received.GroupBy(line => line.Id).ToDictionary(copies => copies.Key, copies => copies.Min(line => line.At));
+        var arrivals =
+            received.GroupBy(line => line.Id).ToDictionary(copies => copies.Key, copies => copies.Min(line => line.At));
         var newest = received.GroupBy(line => line.Id with { Sequence = null })
             .ToDictionary(stream => stream.Key, stream => stream.Max(line => line.Sequence));
         var partitions = received.Select(line => (line.Topic, line.Partition)).ToHashSet();

@@ -12,13 +12,15 @@ internal sealed class UnobservedCauseTests
     [TestCase("shared-storage-stalls", "unknown", "at least 150.4 s", "0.2 s")]
     [TestCase("brokers-destroyed-in-three-zones", "65 of 504", "10.2 s", "0.1 s")]
     [TestCase("metadata-log-is-damaged", "0 of 912", "0.4 s", "not measured")]
-    public async Task ThreeNumbers_OfAnOlderRun_AreRight(string name, string lost, string writing, string reading) => Assert.That(
+    public async Task ThreeNumbers_OfAnOlderRun_AreRight(string name, string lost, string writing, string reading) =>
+        Assert.That(
         (await ReadAsync(name)).Judge().Impact!.ToString(),
         Is.EqualTo($"Records lost: {lost}. Longest stall: writing {writing}, reading {reading}."));
 
     [TestCase("pods-replaced-without-waiting")]
     [TestCase("brokers-destroyed-in-three-zones")]
-    public async Task Cause_ThatTheOlderHistoryShows_IsTheSame(string name) => OutageAnswers.AssertRight(name, await ReadAsync(name));
+    public async Task Cause_ThatTheOlderHistoryShows_IsTheSame(string name) =>
+        OutageAnswers.AssertRight(name, await ReadAsync(name));
 
     [Test]
     public async Task Group_WhoseCoordinatorWasNotObserved_IsUnexplainedAndBreaksAStatedLimit()

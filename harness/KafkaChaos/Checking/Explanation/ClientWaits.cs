@@ -62,7 +62,8 @@ internal sealed class ClientWaits(Trial trial, Stall stall)
                 .Where(failed => load.IsOf(stall.Consumer!, failed.Consumer) && stall.IsOpen)
                 .Select(failed => (Client: failed.Consumer, failed.At));
         return failures.Where(failed => failed.At < wait.From + Settling)
-            .Select(failed => new Blocker(BlockerKind.Client, $"The client {failed.Client} gave up at {FindingText.Seconds(failed.At)}."))
+            .Select(failed =>
+                new Blocker(BlockerKind.Client, $"The client {failed.Client} gave up at {FindingText.Seconds(failed.At)}."))
             .FirstOrDefault();
     }
 
@@ -118,7 +119,8 @@ internal sealed class ClientWaits(Trial trial, Stall stall)
 
     private Blocker? LeaderMoved(ClientTimeouts client, Span wait)
     {
-        var (before, after) = (_timeline.StateAt(stall.Partition!, wait.From - Settling), _timeline.StateAt(stall.Partition!, wait.To));
+        var (before, after) =
+            (_timeline.StateAt(stall.Partition!, wait.From - Settling), _timeline.StateAt(stall.Partition!, wait.To));
         return after is { Leader: >= 0 } && before?.LeaderEpoch < after.LeaderEpoch
             ? Waits(client, client.Library.Retry, $"had to follow the election of {_timeline.NameOf(after.Leader)}")
             : null;

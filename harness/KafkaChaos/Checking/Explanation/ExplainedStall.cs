@@ -60,7 +60,8 @@ internal sealed record ExplainedStall(Stall Stall, IReadOnlyList<StallPiece> Pie
             {
                 var hint = Parts.First(part => part.Blocker.Kind == BlockerKind.Unexplained).Blocker.Text;
                 var seen = hint.Length > 0 ? hint : "The history shows no broken node or link in that time.";
-                sentences.Insert(Unexplained > Length / 2 ? 0 : sentences.Count, $"Unexplained: {Share(Unexplained)}. {seen}");
+                sentences.Insert(
+                    Unexplained > Length / 2 ? 0 : sentences.Count, $"Unexplained: {Share(Unexplained)}. {seen}");
             }
 
             return string.Join(' ', sentences);
@@ -78,5 +79,6 @@ internal sealed record ExplainedStall(Stall Stall, IReadOnlyList<StallPiece> Pie
     public TimeSpan TimeOf(BlockerKind kind) =>
         Span.Total(Pieces.Where(piece => piece.Blocker.Kind == kind).Select(piece => piece.Span.Length));
 
-    private string Share(TimeSpan part) => Length - part < Precision ? $"all {Seconds(Length)}" : $"{Seconds(part)} of the {Seconds(Length)}";
+    private string Share(TimeSpan part) =>
+        Length - part < Precision ? $"all {Seconds(Length)}" : $"{Seconds(part)} of the {Seconds(Length)}";
 }

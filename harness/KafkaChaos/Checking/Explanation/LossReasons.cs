@@ -118,7 +118,8 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
             : $"{part.Reason.Cause} This explains {Count(part.Records)} of the {Count(Records)}.");
         if (Unexplained > 0)
         {
-            causes.Add($"Unexplained: {Count(Unexplained)} of {Count(Records, "record")}. No fault was seen to take every copy.");
+            causes.Add(
+                $"Unexplained: {Count(Unexplained)} of {Count(Records, "record")}. No fault was seen to take every copy.");
         }
 
         // No change of the cluster protects a record that only its leader has to have.

@@ -190,7 +190,8 @@ internal sealed class PartitionPath
 
         var inSync = Names.And(_state.InSync.Select(_timeline.NameOf));
         var were = _state.InSync.Count == 1 ? "was the only in-sync replica" : "were the only in-sync replicas";
-        var missing = _replicas.Except(_state.InSync).Select(id => _nodes.After(_timeline.NameOf(id), _at, "had not rejoined it"));
+        var missing =
+            _replicas.Except(_state.InSync).Select(id => _nodes.After(_timeline.NameOf(id), _at, "had not rejoined it"));
         var shortage = new Blocker(BlockerKind.Broken, $"{inSync} {were} of {_partition}, and {Rule(acks)}.", [.. missing]);
         return shortage.Because(OfMissingReplicas() ?? Blocker.Of("The ISR had to grow", shortage.Troubles));
     }

@@ -85,7 +85,9 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
     // A broker asks the controller that it knows, and looks for another only after a timeout.
     private Blocker? FormerController(string broker, int current)
     {
-        var seen = _timeline.ControllersAfter(TimeSpan.MinValue).Where(poll => poll.Broker is not null && poll.At <= at).ToList();
+        var seen = _timeline.ControllersAfter(TimeSpan.MinValue)
+            .Where(poll => poll.Broker is not null && poll.At <= at)
+            .ToList();
         var last = seen.FindLastIndex(poll => poll.Broker != current);
         if (last < 0 || at - seen[last + 1].At > LinkHealth.OldAddressLasts || _nodes.StartOf(broker, at) > seen[last + 1].At)
         {
@@ -112,7 +114,9 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
         var working = Voters.Count - missing.Count;
         var need = $"The quorum needs a majority of its {FindingText.Count(Voters.Count, "voter")}";
         var blocker = Blocker.Of(need, troubles)!;
-        var stillLed = Leader is { } claimant && _timeline.IsUp(claimant, at) ? $" {claimant} still answered as the leader." : "";
+        var stillLed = Leader is { } claimant && _timeline.IsUp(claimant, at)
+            ? $" {claimant} still answered as the leader."
+            : "";
         var areSeparate = troubles.SelectMany(trouble => trouble.Faults).DistinctBy(fault => fault.Step).Count() > 1;
         return blocker with
         {
@@ -165,13 +169,15 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
 
     private Blocker? NoLeader()
     {
-        var outside = Voters.FindAll(voter => _timeline.RoleAt(voter, at)?.Mode is MemberMode.Silent or MemberMode.NotServing);
+        var outside =
+            Voters.FindAll(voter => _timeline.RoleAt(voter, at)?.Mode is MemberMode.Silent or MemberMode.NotServing);
         if (Leader is not null && Planning.Quorum.Survives(Topology, outside))
         {
             return null;
         }
 
-        List<Trouble> troubles = [.. Voters.Select(voter => _nodes.OfVoter(voter, at)).OfType<Trouble>(), .. LinksBetweenVoters()];
+        List<Trouble> troubles =
+            [.. Voters.Select(voter => _nodes.OfVoter(voter, at)).OfType<Trouble>(), .. LinksBetweenVoters()];
         if (troubles.Count == 0)
         {
             troubles = [.. outside.Select(voter => _nodes.After(voter, at, "was back")).Where(back => back.Faults.Count > 0)];

@@ -36,7 +36,8 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
         {
             var loss = _timeline.Strikes.LastOrDefault(strike => strike.First <= at && strike.Hit(name));
             var zones = topology.Nodes.Where(node => loss?.Hit(node.Name) == true).Select(node => node.Zone).ToHashSet();
-            return loss is not null && topology.Nodes.All(node => !zones.Contains(node.Zone) || loss.Down.Contains(node.Name));
+            return loss is not null
+                && topology.Nodes.All(node => !zones.Contains(node.Zone) || loss.Down.Contains(node.Name));
         }
     }
 
@@ -79,7 +80,8 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
 
     private bool GoesOnWithout(IReadOnlyList<string> nodes)
     {
-        var row = new LossTable(Layout, trial.Scenario.Load?.StrictestAcks ?? Acks.All).Row(LossKind.Single, Unit.Node, "", nodes, 1);
+        var row = new LossTable(Layout, trial.Scenario.Load?.StrictestAcks ?? Acks.All).Row(
+            LossKind.Single, Unit.Node, "", nodes, 1);
         return row.Quorum?.Answer is null or Answer.Yes && row.Topics.All(topic => topic.Writable.Answer == Answer.Yes);
     }
 

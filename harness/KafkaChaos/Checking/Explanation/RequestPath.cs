@@ -84,7 +84,8 @@ internal sealed class RequestPath
 
         if (Coordinators.OfTransactions(_trial, producer.Name) is { } state)
         {
-            yield return new(state, Acks.All, $"The transactions of {producer.Name} need their coordinator, the leader of {state}.");
+            yield return new(
+                state, Acks.All, $"The transactions of {producer.Name} need their coordinator, the leader of {state}.");
         }
 
         foreach (var other in Timeline.Of(_trial).Partitions.Where(partition => producer.Writes(partition.Topic)))

@@ -110,7 +110,8 @@ internal sealed class StallExplainer
             var piece = new StallPiece(part, BlockerAt(path, part.Middle));
             if (pieces is [.., { IsExplained: false } last] && !piece.IsExplained)
             {
-                pieces[^1] = new(last.Span with { To = part.To }, last.Blocker.Text.Length > 0 ? last.Blocker : piece.Blocker);
+                pieces[^1] =
+                    new(last.Span with { To = part.To }, last.Blocker.Text.Length > 0 ? last.Blocker : piece.Blocker);
             }
             else
             {
@@ -125,7 +126,9 @@ internal sealed class StallExplainer
     {
         var blocker = path.At(at) ?? Blocker.Unexplained;
         var isOverdue = blocker.Kind == BlockerKind.Failover && !_failovers.Exists(failover => failover.Contains(at));
-        return isOverdue ? blocker.After("A failover should have been over.") with { Kind = BlockerKind.Unexplained } : blocker;
+        return isOverdue
+            ? blocker.After("A failover should have been over.") with { Kind = BlockerKind.Unexplained }
+            : blocker;
     }
 
     /// <summary>Gives each gap that is too short to measure to the cause that follows it.</summary>
@@ -133,7 +136,8 @@ internal sealed class StallExplainer
     [
         .. pieces.Select((piece, index) =>
         {
-            var isBlur = !piece.IsExplained && index + 1 < pieces.Count && piece.Span.Length <= (index == 0 ? beforeFirst : Blur);
+            var isBlur = !piece.IsExplained && index + 1 < pieces.Count
+                && piece.Span.Length <= (index == 0 ? beforeFirst : Blur);
             return isBlur ? piece with { Blocker = pieces[index + 1].Blocker } : piece;
         }),
     ];

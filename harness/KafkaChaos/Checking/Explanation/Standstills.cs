@@ -59,7 +59,8 @@ internal sealed class Standstills
 
     /// <summary>Whether a producer's pause lasted until an undo could have helped.</summary>
     public bool Includes(PartitionWriter writer, ProducerPause pause) => Producers.Any(standstill =>
-        standstill.Client == writer.Load.Name && standstill.Partition == writer.Partition && standstill.Pause.From == pause.From);
+        standstill.Client == writer.Load.Name && standstill.Partition == writer.Partition
+            && standstill.Pause.From == pause.From);
 
     private Undoing? UndoWithin(Span pause, TimeSpan minWait) =>
         _undos.Find(undo => undo.Requested - pause.From >= minWait && pause.To > undo.Requested && pause.To > undo.Helps);
@@ -86,7 +87,8 @@ internal sealed class Standstills
                 .DefaultIfEmpty(load.IntervalOn(_trial.Scenario.Topology))
                 .Max();
             var minWait = MinWait + usual;
-            foreach (var stall in sinceFirst.Where(pause => pause.Length > minWait).Select(pause => Stall.Of(_trial, pauses.Writer, pause)))
+            foreach (var stall in sinceFirst.Where(pause => pause.Length > minWait)
+                .Select(pause => Stall.Of(_trial, pauses.Writer, pause)))
             {
                 if (UndoWithin(stall.Span, minWait) is { } undo)
                 {

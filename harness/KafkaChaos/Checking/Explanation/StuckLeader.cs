@@ -78,7 +78,9 @@ internal sealed record StuckLeader(int Id, IReadOnlyList<PartitionName> Lacking,
     }
 
     private Reason? OtherCause(Trial trial, Timeline timeline) =>
-        PartitionPath.At(trial, Lacking[0], timeline.End)?.OfMissingReplicas() is { Troubles.Count: > 0 } blocker ? blocker.Lasting : null;
+        PartitionPath.At(trial, Lacking[0], timeline.End)?.OfMissingReplicas() is { Troubles.Count: > 0 } blocker
+            ? blocker.Lasting
+            : null;
 
     // The known hang begins with the takeover, blocks every ISR change of that process, and ends with the process.
     private bool IsSinceTakeover(History history, Timeline timeline)

@@ -18,7 +18,9 @@ internal static class LostRecords
 
     /// <summary>Those that the final read may only not have reached.</summary>
     public static IEnumerable<(ProducerSession Session, SentRecord Record)> Unseen(FinalReads reads, PartitionLog log) =>
-        reads.Proves(log) ? [] : Missing(log).Where(missing => !reads.Proves(log, missing.Record.Acknowledged, missing.Record.At));
+        reads.Proves(log)
+            ? []
+            : Missing(log).Where(missing => !reads.Proves(log, missing.Record.Acknowledged, missing.Record.At));
 
     /// <summary>All that were read at no offset.</summary>
     public static IEnumerable<(ProducerSession Session, SentRecord Record)> Missing(PartitionLog log) =>

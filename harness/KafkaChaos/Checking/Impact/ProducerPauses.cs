@@ -83,9 +83,12 @@ internal sealed class ProducerPauses
 
         // A run that was cut off may lack the outcomes of its last records. The probe shows how long its load went on.
         var isCutOff = history.Began(Phase.FinalRead) is null;
-        var wroteUntil = isCutOff ? history.Of<QuorumWrite>().Select(write => write.Invoked).DefaultIfEmpty().Max() : TimeSpan.Zero;
+        var wroteUntil = isCutOff
+            ? history.Of<QuorumWrite>().Select(write => write.Invoked).DefaultIfEmpty().Max()
+            : TimeSpan.Zero;
         var absences = load.Producers
-            .ToDictionary(producer => producer.Name, producer => ClientPresence.Absences(trial.Scenario, producer.Program, history));
+            .ToDictionary(producer =>
+                producer.Name, producer => ClientPresence.Absences(trial.Scenario, producer.Program, history));
         return
         [
             .. from partition in timeline.Partitions

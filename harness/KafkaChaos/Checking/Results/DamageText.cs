@@ -79,13 +79,17 @@ internal sealed class DamageText(Trial trial)
     // What needed an undo has a sentence of its own.
     private string? OfLong(StallKind kind)
     {
-        var all = _damage.All.Where(explained => explained.Stall.Kind == kind && !_damage.NeededUndo(explained.Stall)).ToList();
+        var all = _damage.All
+            .Where(explained => explained.Stall.Kind == kind && !_damage.NeededUndo(explained.Stall))
+            .ToList();
         if (all is not [var longest, ..])
         {
             return null;
         }
 
-        var together = all.Select(explained => explained.Stall).Where(stall => stall.Span.Contains(longest.Stall.Span.Middle));
+        var together = all
+            .Select(explained => explained.Stall)
+            .Where(stall => stall.Span.Contains(longest.Stall.Span.Middle));
         var stalled = together.Select(stall => (stall.Client, stall.Partition!)).ToList();
         var what = kind switch
         {

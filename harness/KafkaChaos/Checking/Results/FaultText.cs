@@ -9,7 +9,8 @@ namespace KafkaChaos.Checking;
 internal sealed class FaultText(Trial trial)
 {
     private readonly ILookup<int, ExplainedStall> _stalls = StallExplainer.Of(trial).All
-        .SelectMany(explained => explained.Faults.Select(fault => fault.Step).Distinct(), (explained, step) => (explained, step))
+        .SelectMany(explained =>
+            explained.Faults.Select(fault => fault.Step).Distinct(), (explained, step) => (explained, step))
         .ToLookup(part => part.step, part => part.explained);
 
     private readonly ILookup<int, LeaderElections> _elections =
@@ -20,7 +21,10 @@ internal sealed class FaultText(Trial trial)
     private FaultResult Of(FaultSpan fault)
     {
         var lost = LossReasons.OfLost(trial).TakenBy(fault.Step);
-        var leaders = _elections[fault.Step].SelectMany(elections => elections.Failovers).DistinctBy(failover => failover.Partition).Count();
+        var leaders = _elections[fault.Step]
+            .SelectMany(elections => elections.Failovers)
+            .DistinctBy(failover => failover.Partition)
+            .Count();
         string?[] costs =
         [
             lost > 0 ? Count(lost, "record") : null,
@@ -68,9 +72,11 @@ internal sealed class FaultText(Trial trial)
     {
         var clauses =
             from node in DamagedNode.All(trial.History)
-            where node.Damages.Any(damage => damage.Step == fault.Step) && (node.Refusal is not null || node.Start is not null)
+            where node.Damages.Any(damage => damage.Step == fault.Step)
+                && (node.Refusal is not null || node.Start is not null)
             let hasCut = trial.History.Of<LogLine>().Any(line =>
-                line.Sign == LogSign.LogCut && line.Node == node.Node && line.At > node.Damages[0].At && line.At <= node.Start?.At)
+                line.Sign == LogSign.LogCut && line.Node == node.Node && line.At > node.Damages[0].At
+                    && line.At <= node.Start?.At)
             select node.Refusal is not null
                 ? $"{node.Node} refused to start, because {node.Words}."
                 : $"{node.Node} started although {node.Words}{(hasCut ? ", cut its log there," : ",")} and rejoined.";
@@ -84,7 +90,8 @@ internal sealed class FaultText(Trial trial)
         var away =
             from back in history.Of<FaultApplied>()
             where back.Step == fault.Step && back.Fault.Returns()
-            let left = NodeFaults.Of(trial).Ever(back.Node).LastOrDefault(part => part.Step == fault.Step && part.Span.From < back.At)
+            let left = NodeFaults.Of(trial).Ever(back.Node).LastOrDefault(part =>
+                part.Step == fault.Step && part.Span.From < back.At)
             where left is not null
             select $"{back.Node} after {Seconds(back.Seen - left.Request.At)}";
         return Sentence("Ready again:", Names.Few([.. away]));

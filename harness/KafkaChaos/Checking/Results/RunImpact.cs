@@ -42,7 +42,9 @@ public sealed record RunImpact
     /// <summary>The three numbers in one line.</summary>
     public override string ToString()
     {
-        var lost = LostRecords is { } count ? $"{FindingText.Count(count)} of {FindingText.Count(AcknowledgedRecords)}" : "unknown";
+        var lost = LostRecords is { } count
+            ? $"{FindingText.Count(count)} of {FindingText.Count(AcknowledgedRecords)}"
+            : "unknown";
         return $"Records lost: {lost}. Longest stall: writing {Describe(LongestWriteStall, StallKind.Write)}, "
             + $"reading {Describe(LongestReadStall, StallKind.Read)}.";
     }

@@ -57,7 +57,8 @@ internal sealed class NodeFaults
         var request = requests.FindLast(part => part.Fault == applied.Fault && part.At <= applied.At)
             ?? new FaultRequested(applied.Step, applied.Fault, [applied.Node], "", "") { At = applied.Sent };
         var end = history.Of<FaultApplied>().FirstOrDefault(later =>
-            later.Node == applied.Node && later.Effect > applied.Effect && (FaultKind.Of(later.Fault).Leaves & kind.Enters) != 0);
+            later.Node == applied.Node && later.Effect > applied.Effect
+                && (FaultKind.Of(later.Fault).Leaves & kind.Enters) != 0);
 
         var ofStep = FaultSpan.KindOfStep(requests, request);
         var slowness = _trial.Scenario.Steps.ElementAtOrDefault(applied.Step)?.Options as FaultOptions.Slowness;

@@ -85,7 +85,8 @@ internal sealed partial class NodeHealth
 
     /// <summary>Such as <c>kafka-a-1 and kafka-b-1 (kill at 20 s)</c>.</summary>
     public string Describe(IEnumerable<string> down, TimeSpan at) => Names.And(
-        down.GroupBy(node => Since(node, at)).Select(alike => Names.And(alike) + (alike.Key is null ? "" : $" ({alike.Key})")));
+        down.GroupBy(node =>
+            Since(node, at)).Select(alike => Names.And(alike) + (alike.Key is null ? "" : $" ({alike.Key})")));
 
     /// <returns>Null unless the node is down since it refused to start on damaged files.</returns>
     public DamagedNode? RefusalOf(string node, TimeSpan at) => _damaged.FindLast(damaged =>
@@ -127,7 +128,9 @@ internal sealed partial class NodeHealth
         }
 
         var outOfMemory = lines.Find(line => ExitClassifier.HostErrorIn(line.Text) == ExitCause.OutOfMemory);
-        var name = ErrorName().Match((outOfMemory ?? lines[0]).Text) is { Success: true } match ? match.Value : "a fatal error";
+        var name = ErrorName().Match((outOfMemory ?? lines[0]).Text) is { Success: true } match
+            ? match.Value
+            : "a fatal error";
         return new(TroubleKind.Error, node, $"logged {name}") { IsOutOfMemory = outOfMemory is not null };
     }
 

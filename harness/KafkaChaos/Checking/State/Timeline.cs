@@ -111,7 +111,8 @@ internal sealed class Timeline
 
     /// <summary>Another tool's history may have a partition that its scenario lacks.</summary>
     public PartitionName PartitionOf(string topic, int partition) =>
-        Partitions.FirstOrDefault(known => known.Partition == partition && known.Topic == topic) ?? new(topic, partition, 0, null);
+        Partitions.FirstOrDefault(known => known.Partition == partition && known.Topic == topic)
+            ?? new(topic, partition, 0, null);
 
     public ReplicaHistory Replicas { get; }
 

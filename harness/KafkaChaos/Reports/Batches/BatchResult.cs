@@ -29,7 +29,8 @@ internal sealed record BatchEntry(string Name, IReadOnlyList<BatchRun> Runs)
         : [.. new[] { summary.Sentence, summary.Why, summary.Remedy }.OfType<string>()];
 
     /// <summary>The three numbers, where it has a verdict, and then the reasons.</summary>
-    public IEnumerable<string> Lines => Decisive?.Judgement?.Impact is { } impact ? Reasons.Prepend(impact.ToString()) : Reasons;
+    public IEnumerable<string> Lines =>
+        Decisive?.Judgement?.Impact is { } impact ? Reasons.Prepend(impact.ToString()) : Reasons;
 
     /// <summary>Every run in a word, such as <c>inconclusive, passed</c>; null where there is only one.</summary>
     public string? Tries => Runs.Count > 1 ? string.Join(", ", Runs.Select(run => BatchOutcomes.Word(run.Outcome))) : null;

@@ -33,7 +33,9 @@ internal sealed record Night(string Suite, DateTimeOffset Started, IReadOnlyList
     {
         var told = entry.Reasons.Take(entry.Outcome is BatchOutcome.Known or BatchOutcome.NotStarted ? 2 : 1);
         var reason = entry.Outcome == BatchOutcome.Passed || entry.Reasons.Count == 0 ? null : string.Join(' ', told);
-        var page = entry.Report is { } report ? Path.GetRelativePath(folder, report).Replace(Path.DirectorySeparatorChar, '/') : null;
+        var page = entry.Report is { } report
+            ? Path.GetRelativePath(folder, report).Replace(Path.DirectorySeparatorChar, '/')
+            : null;
         return new(entry.Name, entry.Outcome, entry.Decisive?.Took ?? TimeSpan.Zero, reason, page)
         {
             Impact = entry.Decisive?.Judgement?.Impact?.ToString(),

@@ -48,7 +48,8 @@ internal static class GitHubReport
     {
         var summary = RunSummary.Of(judgement);
         var answer = $"{judgement.Impact} {summary.Sentence}".TrimStart();
-        var text = new StringBuilder($"### {Html.Word(judgement)}: {Markdown.Text(judgement.Scenario)}\n\n{Markdown.Text(answer)}\n");
+        var text = new StringBuilder(
+            $"### {Html.Word(judgement)}: {Markdown.Text(judgement.Scenario)}\n\n{Markdown.Text(answer)}\n");
         foreach (var (label, said) in new[] { ("Why", summary.Why), ("What to do", summary.Remedy) })
         {
             text.Append(said is null ? "" : $"\n**{label}:** {Markdown.Text(said)}\n");

@@ -5,7 +5,8 @@ namespace KafkaChaos.Reports;
 /// <param name="Finds">The smallest scenario first.</param>
 /// <param name="Moments">What a cluster can be doing when a fault comes.</param>
 /// <param name="Rows">A fault each.</param>
-internal sealed record ExplorationSummary(string Headline, IReadOnlyList<ExploredFind> Finds, IReadOnlyList<string> Moments, IReadOnlyList<ExploredFault> Rows)
+internal sealed record ExplorationSummary(
+    string Headline, IReadOnlyList<ExploredFind> Finds, IReadOnlyList<string> Moments, IReadOnlyList<ExploredFault> Rows)
 {
     public const string GapsTitle = "Gaps of KafkaChaos, which say nothing against the cluster";
 

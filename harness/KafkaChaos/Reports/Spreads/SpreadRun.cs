@@ -32,7 +32,10 @@ internal sealed record SpreadRun(IReadOnlyList<string> Down, long Acknowledged, 
         }
 
         var pauses = ProducerPauses.Of(trial, out _).SelectMany(writer => writer.All).Where(pause => pause.To > loss.At);
-        var atUndo = ClientImpact.Of(trial).Stalls.Where(stall => stall.Span.Contains(undo.At)).Select(stall => stall.Kind).ToList();
+        var atUndo = ClientImpact.Of(trial).Stalls
+            .Where(stall => stall.Span.Contains(undo.At))
+            .Select(stall => stall.Kind)
+            .ToList();
         var before = Writes(trial.History, loss.At);
         return new SpreadRun(
             loss.Nodes,

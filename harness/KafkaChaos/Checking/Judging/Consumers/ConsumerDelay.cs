@@ -17,7 +17,8 @@ internal sealed class ConsumerDelay : IChecker
         var all = Consumption.Of(trial).Delays.OrderBy(delays => delays.Reader.Name, StringComparer.Ordinal).ToList();
         if (all.TrueForAll(delays => delays.Arrived == 0))
         {
-            var reason = RunCauses.Of(trial.History) ?? new("Without one, there is no delay to judge.", "Let the load run longer.");
+            var reason = RunCauses.Of(trial.History)
+                ?? new("Without one, there is no delay to judge.", "Let the load run longer.");
             return [Inconclusive(Property, "No consumer received an acknowledged record.").For(reason)];
         }
 
@@ -32,10 +33,13 @@ internal sealed class ConsumerDelay : IChecker
 
     private static Finding WithinLimit(Trial trial, List<Delays> all)
     {
-        var stalls = StallExplainer.Of(trial).All.Where(explained => explained is { Stall.Kind: StallKind.Read, IsLong: true }).ToList();
+        var stalls = StallExplainer.Of(trial).All
+            .Where(explained => explained is { Stall.Kind: StallKind.Read, IsLong: true })
+            .ToList();
         if (stalls.Find(explained => explained.Stall.IsOpen) is { } open)
         {
-            var statement = $"{open.Stall.Client} had waited for {open.Stall.Partition} for {Seconds(open.Length)} when the run ended.";
+            var statement =
+                $"{open.Stall.Client} had waited for {open.Stall.Partition} for {Seconds(open.Length)} when the run ended.";
             return Inconclusive(Property, statement).For(open.Reason);
         }
 
@@ -43,7 +47,8 @@ internal sealed class ConsumerDelay : IChecker
             .Select(reader => $"{reader.Key} after at most {Seconds(reader.Max(delays => delays.Longest))}"));
         var limit = trial.Expect.DeliveredWithin is { } within ? $" (limit {Seconds(within)})" : "";
         var sentence = stalls.Count > 0 ? $"Records came later than after an ordinary failover: {longest}."
-            : all.Exists(delays => delays.Open is not null) ? $"Some records were still to come, but none was overdue: {longest}{limit}."
+            : all.Exists(delays => delays.Open is not null)
+                ? $"Some records were still to come, but none was overdue: {longest}{limit}."
             : $"Every record reached its consumers in time: {longest}{limit}.";
         return Passed(Property, StandstillText.OfConsumers(trial) ?? sentence);
     }
@@ -61,8 +66,11 @@ internal sealed class ConsumerDelay : IChecker
         var subject = worst.IsOpen
             ? $"{worst.Of.Reader.Name} stopped reading"
             : $"{Count(all.Sum(delays => delays.Late), "record")} reached {List(readers)} too late";
-        var statement = $"{subject}: {Place(worst)} {Describe(trial, worst)}.{(excuse is null ? "" : $" But {excuse.Value.Words}.")}";
-        var shown = all.SelectMany(delays => delays.Shown).OrderByDescending(delay => delay.Beyond).Take(Finding.MostEvidence);
+        var statement =
+            $"{subject}: {Place(worst)} {Describe(trial, worst)}.{(excuse is null ? "" : $" But {excuse.Value.Words}.")}";
+        var shown = all
+            .SelectMany(delays => delays.Shown)
+            .OrderByDescending(delay => delay.Beyond).Take(Finding.MostEvidence);
         var evidence = Examples.Of(trial.History, "consumer", [.. shown.Select(delay => Shown(trial, delay))]);
         var finding = Found(excuse is null ? Verdict.Failed : Verdict.Inconclusive, Property, statement, evidence: evidence)
             .Against(worst.Wait.Length, worst.Allowed)
@@ -70,7 +78,8 @@ internal sealed class ConsumerDelay : IChecker
         return finding with { Partitions = [.. late.Select(delay => delay.Of.Log.Name).Distinct()], Clients = readers };
     }
 
-    private static string Place(Delay delay) => $"{delay.Of.Log.Name} offset {delay.Record.Found ?? delay.Record.Acknowledged}";
+    private static string Place(Delay delay) =>
+        $"{delay.Of.Log.Name} offset {delay.Record.Found ?? delay.Record.Acknowledged}";
 
     private static string Describe(Trial trial, Delay delay)
     {

@@ -81,7 +81,8 @@ internal sealed class SurvivalCells(Trial trial, Timeline timeline, NodeLoss kil
 
     private IReadOnlyList<int>? ReplicasOf(PartitionName partition) => timeline.ReplicasAt(partition, kill.Requested.At);
 
-    private Reason? WhyNot(PartitionName partition, Acks acks) => PartitionPath.At(trial, partition, _to)?.OfRequest(acks)?.Reason;
+    private Reason? WhyNot(PartitionName partition, Acks acks) =>
+        PartitionPath.At(trial, partition, _to)?.OfRequest(acks)?.Reason;
 
     private SurvivalCell OfQuorum()
     {

@@ -235,7 +235,8 @@ internal sealed class Leaders : IChecker
         private Reason? WhyFailed(List<Late> late)
         {
             var outage = late.Select(partition => partition.Failover)
-                .Select(failover => PartitionPath.At(trial, failover.Partition, failover.Effect + _limit)?.OfRequest(Acks.Leader)?.Lasting)
+                .Select(failover =>
+                    PartitionPath.At(trial, failover.Partition, failover.Effect + _limit)?.OfRequest(Acks.Leader)?.Lasting)
                 .FirstOrDefault(reason => reason is not null);
             return outage
                 ?? LimitCauses.Of(trial, "expect.leaders.elected-within", expect => expect.LeadersElectedWithin, Slowest);

@@ -37,7 +37,8 @@ internal sealed class QuorumReasons(Trial trial)
         var stall = ClientImpact.Of(trial).QuorumStalls.Where(gap => gap.Span.To > kill.Last && gap.Span.From < kill.Until)
             .MaxBy(gap => gap.Span.Length);
         return stall is not null ? LimitCauses.Of(trial, stall)
-            : First(kill) is { } late ? LimitCauses.Of(trial, "expect.quorum.elected-within", expect => expect.QuorumElectedWithin, late)
+            : First(kill) is { } late
+                ? LimitCauses.Of(trial, "expect.quorum.elected-within", expect => expect.QuorumElectedWithin, late)
             : null;
     }
 

@@ -32,7 +32,8 @@ internal sealed class Lost : IChecker
         gone = lost > 0 ? gone : [];
 
         // A limit above nothing is there for those to whom less was promised.
-        var promised = gone.LongCount(record => allowed.Comparison == Comparison.AtMost && load.IsPromisedMore(record.Session.Producer));
+        var promised =
+            gone.LongCount(record => allowed.Comparison == Comparison.AtMost && load.IsPromisedMore(record.Session.Producer));
         var verdict = promised > 0 ? Verdict.Failed : FindingText.Verdict(allowed, lost, inDoubt: reads.Doubts.Count > 0);
         var statement = $"{FindingText.Count(lost)} of {FindingText.Count(ledger.Acknowledged)} acknowledged records were lost"
             + DescribeLimit(trial, lost)
@@ -52,7 +53,9 @@ internal sealed class Lost : IChecker
         ];
         var finding = FindingText.Found(verdict, Property, statement, figures, lost > 0 ? Shown(trial, load) : []) with
         {
-            Clients = lost > 0 ? [.. gone.Select(record => record.Session.Producer).Distinct().Order(StringComparer.Ordinal)] : null,
+            Clients = lost > 0
+                ? [.. gone.Select(record => record.Session.Producer).Distinct().Order(StringComparer.Ordinal)]
+                : null,
             Partitions = lost > 0 ? byPartition.ConvertAll(partition => partition.Key) : null,
         };
         return finding.Against(lost, allowed)

@@ -86,7 +86,8 @@ internal sealed class Availability : IChecker
 
         // An allowance for the faults may cover a long stall, but doesn't make it an ordinary one.
         var isLong = StallExplainer.Of(trial).Explain(Stall.Of(trial, worst.Writer, longest)).IsLong;
-        var stated = trial.Scenario.Expect.Clients.GetValueOrDefault(producer)?.UnavailableAtMost ?? trial.Scenario.Expect.UnavailableAtMost;
+        var stated = trial.Scenario.Expect.Clients.GetValueOrDefault(producer)?.UnavailableAtMost
+            ?? trial.Scenario.Expect.UnavailableAtMost;
         var length = isLong && stated is null
             ? $"{Seconds(longest.Length)}, longer than an ordinary failover"
             : Limited(longest.Length, limit);

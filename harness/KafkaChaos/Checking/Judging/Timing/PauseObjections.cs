@@ -40,5 +40,6 @@ internal sealed class PauseObjections
     public void Add(Verdict verdict, string subject, string text, Stall stall) =>
         _all.Add(new(verdict, subject, text, stall.Span.Length, null, stall));
 
-    private sealed record Objection(Verdict Verdict, string Subject, string Text, TimeSpan Length, Reason? Reason, Stall? Stall);
+    private sealed record Objection(
+        Verdict Verdict, string Subject, string Text, TimeSpan Length, Reason? Reason, Stall? Stall);
 }

@@ -18,7 +18,8 @@ internal static class StandstillText
     /// <summary>Such as <c>All writing</c> or <c>Writing to orders/0</c>.</summary>
     public static string Writing(Trial trial, List<(string Client, PartitionName Partition)> stopped)
     {
-        var partitions = Names.Some([.. stopped.Select(writer => writer.Partition.ToString()).Distinct().Order(StringComparer.Ordinal)]);
+        var partitions =
+            Names.Some([.. stopped.Select(writer => writer.Partition.ToString()).Distinct().Order(StringComparer.Ordinal)]);
         var by = trial.Scenario.Load!.Producers.Count > 1 ? $" by {Clients(stopped)}" : "";
         return stopped.Count == ProducerPauses.Of(trial, out _).Count ? "All writing" : $"Writing to {partitions}{by}";
     }
