@@ -1,4 +1,5 @@
 using System.CommandLine;
+using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Reports;
@@ -10,7 +11,7 @@ namespace KafkaChaos.Tool;
 /// <summary><c>plan FILE --to VERSION</c>: what stands in the way of an upgrade, in place of what survives which loss.</summary>
 internal sealed class UpgradeOptions
 {
-    private readonly Option<string?> _to = new("--to") { Description = "A release of Kafka: show the way there and what stands in it, in place of losses.", HelpName = "version" };
+    private readonly Option<string?> _to = new("--to") { Description = "A release of Kafka, or a line such as 3.9: show the way there and what stands in it, in place of losses.", HelpName = "version" };
     private readonly Option<string?> _platform = new("--platform") { Description = "kafka, strimzi or msk: who carries out that upgrade. [default: kafka]" };
 
     /// <param name="verb">Gets the options.</param>
@@ -27,7 +28,7 @@ internal sealed class UpgradeOptions
             {
                 given.AddError("plan: --platform needs --to and a version, such as --to 4.3.1");
             }
-            else if (to is not null && !Words.IsVersion(to))
+            else if (to is not null && ReleaseOf(to, UpgradePlatform.Kafka) is null)
             {
                 given.AddError($"plan: --to {SafeText.Line(to)} is no version; give one such as 4.3.1");
             }
@@ -43,7 +44,14 @@ internal sealed class UpgradeOptions
 
     public int Show(ParseResult parsed, string name, Topology topology, ReportFormat format, bool reasons)
     {
-        var written = parsed.GetValue(_to)!;
+        var platform = UpgradePlatform.Named(parsed.GetValue(_platform) ?? UpgradePlatform.Kafka.Key);
+        var asked = parsed.GetValue(_to)!;
+        var written = ReleaseOf(asked, platform)!;
+        if (written != asked)
+        {
+            Console.Error.WriteLine($"--to {asked} is taken for {written}, the newest release of that line known here.");
+        }
+
         var to = topology.Kafka is { } kafka ? ProjectVersion.AsTarget(written, kafka) : written;
         if (UpgradePlan.Objection(topology, to) is { } objection)
         {
@@ -51,8 +59,20 @@ internal sealed class UpgradeOptions
             return ExitCode.BadInput;
         }
 
-        var platform = UpgradePlatform.Named(parsed.GetValue(_platform) ?? UpgradePlatform.Kafka.Key);
         UpgradeReport.Write(UpgradePlan.Of(name, topology, to, platform, setting => KnownSettings.Kafka.IsIn(setting, to)), format, reasons);
         return ExitCode.Passed;
+    }
+
+    /// <returns>Null if the text is neither a version nor a release line.</returns>
+    private static string? ReleaseOf(string text, UpgradePlatform platform)
+    {
+        if (!Words.IsVersion($"{text}.0"))
+        {
+            return Words.IsVersion(text) ? text : null;
+        }
+
+        // Of Confluent's lines, only the first release is known.
+        var newest = (platform == UpgradePlatform.Strimzi ? StrimziReleases.NewestOf(text) : null) ?? ReleaseNames.Kafka(text)?.Version;
+        return newest is null || newest.StartsWith($"{text}.", StringComparison.Ordinal) ? newest : $"{text}.0";
     }
 }

@@ -22,29 +22,28 @@ internal static class StrimziReleases
         ("1.2.0", ["4.3.0", "4.3.1"]),
     ];
 
-    /// <summary>Operators and releases of Kafka in the order in which to upgrade them; null where the table has none for either end.</summary>
-    public static IReadOnlyList<string>? Between(string from, string to)
-    {
-        var at = Array.FindLastIndex(All, one => one.Kafka.Contains(from));
-        var end = Array.FindIndex(All, one => one.Kafka.Contains(to));
-        if (at < 0 || end < 0)
-        {
-            return null;
-        }
+    /// <returns>Null if no operator knows a release of that line.</returns>
+    public static string? NewestOf(string line) => All.SelectMany(release => release.Kafka)
+        .Where(kafka => kafka.StartsWith($"{line}.", StringComparison.Ordinal))
+        .MaxBy(Version.Parse);
 
-        List<string> steps = [];
-        var now = from;
-        for (; at < end; at++)
+    /// <summary>Each operator on the way, with the Kafka that it upgrades to; null if the table lacks either end.</summary>
+    public static IReadOnlyList<(string Operator, string Kafka)>? Between(string from, string to, bool needsZooKeeper = false)
+    {
+        var usable = needsZooKeeper ? All[..(Array.FindIndex(All, release => release.Operator == LastWithZooKeeper) + 1)] : All;
+        var end = Array.FindLastIndex(usable, release => release.Kafka.Contains(to));
+        List<(string Operator, string Kafka)> legs = [];
+        while (Array.FindLastIndex(usable[..(end + 1)], release => release.Kafka.Contains(from)) is >= 0 and var index)
         {
-            var (name, known) = All[at];
-            var next = All[at + 1].Kafka;
-            if (!next.Contains(now))
+            var (name, known) = usable[index];
+            from = known.Contains(to) ? to : known.Last(usable[index + 1].Kafka.Contains);
+            legs.Add((name, from));
+            if (from == to)
             {
-                now = known.Last(next.Contains);
-                steps.AddRange([$"Strimzi {name}", $"Kafka {now}"]);
+                return legs;
             }
         }
 
-        return [.. steps, $"Strimzi {All[Math.Max(at, end)].Operator}", $"Kafka {to}"];
+        return null;
     }
 }

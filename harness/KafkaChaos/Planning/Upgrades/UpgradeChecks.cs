@@ -13,8 +13,8 @@ internal static class UpgradeChecks
         return
         [
             .. Topics(topology),
-            .. MissingSnapshot(topology),
-            .. Defects(topology, to),
+            .. platform == UpgradePlatform.Kafka ? MissingSnapshot(topology) : [],
+            .. Defects(topology, to, platform),
             .. UpgradeRoute.LeavesZooKeeper(kafka, to) ? isManaged ? ManagedMigration() : Migration(topology) : [],
             .. Comes(new(4, 0, 0)) ? Four(isManaged, kafka) : [],
             .. Comes(new(3, 8, 0)) && platform == UpgradePlatform.Kafka
@@ -55,7 +55,7 @@ internal static class UpgradeChecks
         }
     }
 
-    private static IEnumerable<UpgradeObstacle> Defects(Topology topology, string to)
+    private static IEnumerable<UpgradeObstacle> Defects(Topology topology, string to, UpgradePlatform platform)
     {
         var kafka = topology.Kafka!.QualifiedVersion;
         foreach (var version in new[] { kafka, to })
@@ -68,7 +68,10 @@ internal static class UpgradeChecks
 
         if (topology is { ZooKeeper.Version: var zookeeper, HidesVoters: false } && VersionRule.LossesInSynchronization.Where(one => one.Holds(zookeeper)).ToList() is { Count: > 0 } losses)
         {
-            yield return new(UpgradeUrgency.Changes, $"{ProjectVersion.Name(NodeKind.ZooKeeper, zookeeper)} can lose acknowledged znodes while members synchronize after an election.", $"Upgrade ZooKeeper to {VersionRule.LossesInSynchronization.SelectMany(one => one.Until).Max()} first, the leader last.", Names.And(losses.Select(one => one.What)));
+            var remedy = platform == UpgradePlatform.Kafka
+                ? $"Upgrade ZooKeeper to {VersionRule.LossesInSynchronization.SelectMany(rule => rule.Until).Max()} first, the leader last."
+                : $"{platform.Name} chooses ZooKeeper's release itself. A move to KRaft ends that risk.";
+            yield return new(UpgradeUrgency.Changes, $"{ProjectVersion.Name(NodeKind.ZooKeeper, zookeeper)} can lose acknowledged znodes while members synchronize after an election.", remedy, Names.And(losses.Select(one => one.What)));
         }
     }
 
@@ -107,10 +110,12 @@ internal static class UpgradeChecks
     private static IEnumerable<UpgradeObstacle> Operators(KafkaSoftware kafka, string to)
     {
         var steps = StrimziReleases.Between(kafka.QualifiedVersion, to);
-        yield return steps is not null
-            ? new(UpgradeUrgency.MustChange, "Each release of Strimzi knows few releases of Kafka.", $"Upgrade both in turn: {string.Join(", ", steps)}.", "strimzi.io/downloads")
-            : new(UpgradeUrgency.Check, "Each release of Strimzi knows few releases of Kafka.", "Look at strimzi.io/downloads for those that know yours.", "strimzi.io/downloads");
-        if (steps?.Contains($"Strimzi {StrimziReleases.FirstOfV1}") == true)
+        if (steps is null)
+        {
+            yield return new(UpgradeUrgency.Check, "Each release of Strimzi knows few releases of Kafka.", "Look at strimzi.io/downloads for those that know yours.", "strimzi.io/downloads");
+        }
+
+        if (steps?.Any(leg => leg.Operator == StrimziReleases.FirstOfV1) == true)
         {
             yield return new(UpgradeUrgency.MustChange, "Strimzi 1.0 and later read only resources of API version v1.", "Convert yours while you have Strimzi 0.49, 0.50 or 0.51.", "release notes of Strimzi 1.0");
         }

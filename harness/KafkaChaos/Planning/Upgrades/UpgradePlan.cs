@@ -28,7 +28,7 @@ internal sealed record UpgradePlan(
     /// <param name="isKnown">Whether that release has a setting.</param>
     public static UpgradePlan Of(string name, Topology topology, string to, UpgradePlatform platform, Func<string, bool> isKnown)
     {
-        var stages = UpgradeRoute.Of(topology.Kafka!, to, platform).ToList();
+        var stages = UpgradeRoute.Of(topology.Kafka!, to, platform, withOperators: platform == UpgradePlatform.Strimzi).ToList();
         var obstacles = UpgradeSettings.Of(topology, to, platform, isKnown).Concat(UpgradeChecks.Of(topology, to, platform)).OrderBy(one => one.Urgency).ToList();
         var inTheWay = obstacles.Count(obstacle => obstacle.Urgency == UpgradeUrgency.MustChange);
         var answer = AnswerOf(topology.Kafka!, to, platform, stages, inTheWay);
@@ -40,7 +40,8 @@ internal sealed record UpgradePlan(
 
     private static IEnumerable<string> AnswerOf(KafkaSoftware kafka, string to, UpgradePlatform platform, List<UpgradeStage> stages, int first)
     {
-        var through = UpgradeRoute.LeavesZooKeeper(kafka, to) ? $", through {(stages[0].Work == UpgradeWork.Software ? $"{ProjectVersion.Name(NodeKind.Kafka, stages[0].To)} and " : "")}KRaft" : "";
+        var migrated = stages.Find(stage => stage.Work == UpgradeWork.End)?.To ?? kafka.QualifiedVersion;
+        var through = UpgradeRoute.LeavesZooKeeper(kafka, to) ? $", through {(migrated != kafka.QualifiedVersion ? $"{ProjectVersion.Name(NodeKind.Kafka, migrated)} and " : "")}KRaft" : "";
         yield return $"{ProjectVersion.Name(NodeKind.Kafka, kafka.QualifiedVersion)} can go to {to} in {stages.Count} stage{(stages.Count == 1 ? "" : "s")}{through}.{(first == 0 ? "" : $" {first} thing{(first == 1 ? " stands" : "s stand")} in the way.")}";
         var final = stages.Index().Where(one => one.Item.Back is null).Select(one => $"{one.Index + 1}").ToList();
         var unproven = stages.Index().Where(one => one.Item.IsBackUnproven).Select(one => $"{one.Index + 1}").ToList();
@@ -58,6 +59,11 @@ internal sealed record UpgradePlan(
         else if (final.Count == 0)
         {
             yield return $"You can go back{(stages.Count == 1 ? "" : " from every stage")}.";
+        }
+
+        if (platform == UpgradePlatform.Strimzi && StrimziReleases.Between(kafka.QualifiedVersion, to) is null)
+        {
+            yield return "KafkaChaos doesn't know Strimzi's operators for the whole way, so it may need more stages.";
         }
 
         yield return platform.Waits;

@@ -24,6 +24,9 @@ internal enum UpgradeWork
 
     /// <summary>A later <c>metadata.version</c>, in KRaft mode.</summary>
     Finalize,
+
+    /// <summary>A later release of Strimzi.</summary>
+    Operator,
 }
 
 /// <summary>What must be true before the next node restarts.</summary>

@@ -12,10 +12,16 @@ internal static class UpgradeRoute
     /// <summary>Whether the cluster has to leave ZooKeeper on the way.</summary>
     public static bool LeavesZooKeeper(KafkaSoftware kafka, string to) => kafka.Metadata == MetadataMode.ZooKeeper && VersionRule.NoZooKeeper.Holds(to);
 
-    public static IEnumerable<UpgradeStage> Of(KafkaSoftware kafka, string to, UpgradePlatform platform)
+    /// <param name="kafka">Today's.</param>
+    /// <param name="to">A later release.</param>
+    /// <param name="platform">Who carries it out.</param>
+    /// <param name="withOperators">Whether it has Strimzi's own upgrades, and the releases that lead from one to the next.</param>
+    public static IEnumerable<UpgradeStage> Of(KafkaSoftware kafka, string to, UpgradePlatform platform, bool withOperators = false)
     {
         var from = kafka.QualifiedVersion;
         var isKRaft = kafka.Metadata == MetadataMode.KRaft;
+        var protocol = kafka.Settings.GetValueOrDefault(ProtocolVersion);
+        string? installed = null;
         List<UpgradeStage?> stages = [];
         if (LeavesZooKeeper(kafka, to))
         {
@@ -28,9 +34,28 @@ internal static class UpgradeRoute
         Upgrade(to);
         return stages.OfType<UpgradeStage>();
 
-        void Upgrade(string next)
+        void Upgrade(string target)
         {
-            var level = isKRaft ? from : kafka.Settings.GetValueOrDefault(ProtocolVersion, from);
+            if (!withOperators || StrimziReleases.Between(from, target, needsZooKeeper: !isKRaft) is not { } legs)
+            {
+                Replace(target);
+                return;
+            }
+
+            foreach (var (release, next) in legs)
+            {
+                var text = $"Upgrade the operator to Strimzi {release}{(installed is null ? ", unless you have it" : "")}. "
+                    + $"Keep spec.kafka.version at {from}.";
+                var stage = new UpgradeStage(UpgradeWork.Operator, from, from, text, "Install the old operator again.");
+                stages.Add(release == installed ? null : stage with { IsBackUnproven = true });
+                installed = release;
+                Replace(next);
+            }
+        }
+
+        void Replace(string next)
+        {
+            var level = isKRaft ? from : protocol ?? from;
             if (from != next)
             {
                 stages.Add(Stage(UpgradeWork.Software, next));
@@ -39,6 +64,7 @@ internal static class UpgradeRoute
             if (LineOf(level) < LineOf(next))
             {
                 stages.Add(Stage(isKRaft ? UpgradeWork.Finalize : UpgradeWork.Protocol, next));
+                protocol = null;
             }
 
             from = next;
@@ -62,7 +88,7 @@ internal static class UpgradeRoute
                 .Replace("{to}", ProjectVersion.Name(NodeKind.Kafka, next), StringComparison.Ordinal)
                 .Replace("{line}", line.ToString(), StringComparison.Ordinal)
                 .Replace("{release}", Release(line), StringComparison.Ordinal)
-                .Replace("{level}", isKRaft ? "the metadata version" : $"{ProtocolVersion}={kafka.Settings.GetValueOrDefault(ProtocolVersion, old.ToString())}", StringComparison.Ordinal);
+                .Replace("{level}", isKRaft ? "the metadata version" : $"{ProtocolVersion}={protocol ?? old.ToString()}", StringComparison.Ordinal);
         }
     }
 

@@ -22,7 +22,9 @@ public sealed class UpgradePlanTests
     [TestCase("kraft", "4.0.0", "4.2.1", "kafka", "Software 4.2.1, Finalize 4.2.1!")]
     [TestCase("kraft", "4.3.1", "4.4.0", "kafka", "Software 4.4.0, Finalize 4.4.0!")]
     [TestCase("kraft", "4.2.0", "4.2.1", "kafka", "Software 4.2.1")]
-    [TestCase("zookeeper", "3.6.0", "4.3.1", "strimzi", "Software 3.9.1, Protocol 3.9.1!, Bridge 3.9.1, End 3.9.1!, Software 4.3.1, Finalize 4.3.1!")]
+    [TestCase("zookeeper", "3.9.0", "4.0.0", "strimzi", "Operator 3.9.0, Bridge 3.9.0, End 3.9.0!, Operator 3.9.0, Software 4.0.0, Finalize 4.0.0!")]
+    [TestCase("zookeeper", "3.6.1", "3.9.2", "strimzi", "Operator 3.6.1, Software 3.7.1, Protocol 3.7.1!, Operator 3.7.1, "
+        + "Software 3.8.0, Protocol 3.8.0!, Operator 3.8.0, Software 3.9.2, Protocol 3.9.2!")]
     [TestCase("zookeeper", "3.6.0", "4.0.0", "msk", "Software 3.9.2!, End 3.9.2!, Software 4.0.0!")]
     [TestCase("zookeeper", "7.5.1", "8.1.0", "kafka", "Software 7.9.0, Protocol 7.9.0!, Bridge 7.9.0, KRaft 7.9.0, End 7.9.0!, Software 8.1.0, Finalize 8.1.0!")]
     public void EachPlatformGoesItsOwnWay(string metadata, string from, string to, string platform, string stages) =>
@@ -91,9 +93,21 @@ public sealed class UpgradePlanTests
     [TestCase("3.8.0", "3.9.2", "Strimzi 0.45.2, Kafka 3.9.2")]
     [TestCase("3.9.2", "4.1.0", "Strimzi 0.45.2, Kafka 3.9.1, Strimzi 0.47.0, Kafka 4.0.0, Strimzi 0.50.1, Kafka 4.1.0")]
     [TestCase("4.1.0", "4.1.1", "Strimzi 1.0.1, Kafka 4.1.1")]
+    [TestCase("3.9.1", "3.9.2", "Strimzi 0.45.2, Kafka 3.9.2")]
     [TestCase("3.4.0", "4.1.0", null)]
     public void AnOperatorKnowsTheClusterThatItFinds(string from, string to, string? steps) =>
-        Assert.That(StrimziReleases.Between(from, to) is { } found ? string.Join(", ", found) : null, Is.EqualTo(steps));
+        Assert.That(StrimziReleases.Between(from, to) is { } found ? string.Join(", ", found.Select(leg => $"Strimzi {leg.Operator}, Kafka {leg.Kafka}")) : null, Is.EqualTo(steps));
+
+    [TestCase("kafka", true)]
+    [TestCase("strimzi", false)]
+    public void OldZooKeeper_OnlyWhereTheTeamChoosesItsRelease_IsToBeUpgraded(string platform, bool isAdvised)
+    {
+        var today = Read("zookeeper", "3.6.1", "");
+
+        var obstacles = UpgradeChecks.Of(today with { ZooKeeper = today.ZooKeeper! with { Version = "3.8.3" } }, "3.9.2", UpgradePlatform.Named(platform));
+
+        Assert.That(obstacles.Any(obstacle => obstacle.Do.StartsWith("Upgrade ZooKeeper", StringComparison.Ordinal)), Is.EqualTo(isAdvised));
+    }
 
     [TestCase("3.9.1", "4.2.0", true)]
     [TestCase("3.9.1", "4.1.0", false)]
