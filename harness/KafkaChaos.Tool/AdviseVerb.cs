@@ -44,7 +44,7 @@ internal static class AdviseVerb
                 return ExitCode.BadInput;
             }
 
-            var advice = Advisor.Advise(question, parsed.GetValue(top));
+            var advice = Advisor.Advise(question with { Today = topology }, parsed.GetValue(top));
             if (parsed.GetValue(write) is { } wanted)
             {
                 Write(path, advice, wanted);
@@ -61,10 +61,10 @@ internal static class AdviseVerb
         if (Path.GetFullPath(wanted) == Path.GetFullPath(path) || Layout.Read(path, out _) is not { } layout)
         {
             const string Refusal = "--write needs a topology's own file, not a scenario, and another name for the new one";
-            throw new ScenarioException([new Problem(path, 0, 0, "", Refusal, null, [])]);
+            throw new ScenarioException([Problem.Of(path, Refusal)]);
         }
 
-        // Settings that name today's nodes, such as groups, no longer fit.
+        // Settings that name today's nodes, such as machines, no longer fit.
         var text = AdvisedLayout.Of(layout, advice);
         if (ScenarioReader.ReadTopologyText(text, wanted) is { Topology: null } broken)
         {

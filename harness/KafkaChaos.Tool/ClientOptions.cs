@@ -21,7 +21,7 @@ internal sealed class ClientOptions
     /// <exception cref="ScenarioException">Something else is meant, which would ignore the team's file.</exception>
     public bool AreMeant(ParseResult parsed, string[] given)
     {
-        var isMeant = given is [ClientBatch.Name] && !File.Exists(ClientBatch.Name) && !HasScenarios(ClientBatch.Name);
+        var isMeant = RehearsalName.IsMeant(given, ClientBatch.Name);
         return isMeant || parsed.GetValue(_config) is null
             ? isMeant
             : throw Refusal(_config.Name, "only run clients takes it; in a scenario, give a client's file as its config");
@@ -48,7 +48,5 @@ internal sealed class ClientOptions
         ? throw Refusal("run clients", "compares clients in one run; leave out --repeat, and give at most one --version")
         : plan;
 
-    private static bool HasScenarios(string folder) => Directory.Exists(folder) && BatchInput.Read([folder]).Items.Count > 0;
-
-    private static ScenarioException Refusal(string where, string message) => new([new Problem(where, 0, 0, "", message, null, [])]);
+    private static ScenarioException Refusal(string where, string message) => new([Problem.Of(where, message)]);
 }

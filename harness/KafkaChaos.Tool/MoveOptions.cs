@@ -46,10 +46,12 @@ internal sealed class MoveOptions
 
     public static Option<string?> MethodOption() => new Option<string?>("--voters-by")
     {
-        Description = "With --move-to: restart or reconfig, how ZooKeeper's voters are changed. [default: restart]",
+        Description = "With --move-to: restart or reconfig, how ZooKeeper's voters are changed. "
+            + "[default: reconfig if the ensemble is dynamic, else restart]",
     }.AcceptOnlyFromAmong("restart", ByReconfig);
 
-    public static VoterMethod MethodOf(string? word) => word == ByReconfig ? VoterMethod.Reconfig : VoterMethod.Restart;
+    public static VoterMethod? MethodOf(string? word) =>
+        word is null ? null : word == ByReconfig ? VoterMethod.Reconfig : VoterMethod.Restart;
 
     public bool Asks(ParseResult parsed) => parsed.GetValue(_wanted) is not null;
 
@@ -64,7 +66,13 @@ internal sealed class MoveOptions
         };
         if (MoveObjections.Of(request).ToList() is { Count: > 0 } objections)
         {
-            throw new ScenarioException([.. objections.Select(objection => new Problem(path, 0, 0, "", objection, null, []))]);
+            throw new ScenarioException([.. objections.Select(objection => Problem.Of(path, objection))]);
+        }
+
+        // A mistyped name under deployment could keep another node than was meant.
+        foreach (var warning in read.Problems)
+        {
+            Console.Error.WriteLine(warning);
         }
 
         var runbook = MovePlanner.Of(name, AnswerOptions.NameOf(path), request);

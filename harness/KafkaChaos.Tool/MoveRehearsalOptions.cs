@@ -15,11 +15,16 @@ internal sealed class MoveRehearsalOptions
 
     private readonly Option<string?> _method = MoveOptions.MethodOption();
 
+    private readonly Option<bool> _rollbacks = new("--rollbacks")
+    {
+        Description = "With run move: one more run, which takes each stage forward, back, and forward again.",
+    };
+
     /// <param name="verb">Gets the options.</param>
     /// <param name="scenarios">What it is to run.</param>
     public MoveRehearsalOptions(Command verb, Argument<string[]> scenarios)
     {
-        Option[] own = [_wanted, _method];
+        Option[] own = [_wanted, _method, _rollbacks];
         Array.ForEach(own, verb.Options.Add);
         verb.Validators.Add(given =>
         {
@@ -32,7 +37,7 @@ internal sealed class MoveRehearsalOptions
     }
 
     /// <summary>Whether the rehearsal of a move is meant, and no file of that name.</summary>
-    public static bool AreMeant(string[] given) => given is [MoveBatch.Name] && !File.Exists(MoveBatch.Name);
+    public static bool AreMeant(string[] given) => RehearsalName.IsMeant(given, MoveBatch.Name);
 
     /// <param name="parsed">With the options.</param>
     /// <param name="layouts">Given with <c>--topology</c>.</param>
@@ -43,10 +48,11 @@ internal sealed class MoveRehearsalOptions
         {
             const string Needs = "needs one --topology and --move-to, "
                 + "such as --topology six-servers-in-a-and-b --move-to seven-servers-with-a-tiebreaker";
-            throw new ScenarioException([new Problem("run move", 0, 0, "", Needs, null, [])]);
+            throw new ScenarioException([Problem.Of("run move", Needs)]);
         }
 
         var wanted = Layout.Read(BuiltIns.Find(path), out var problems) ?? throw new ScenarioException(problems);
-        return MoveBatch.Of(today, wanted, MoveOptions.MethodOf(parsed.GetValue(_method)), Platforms.HasRoomFor);
+        var method = MoveOptions.MethodOf(parsed.GetValue(_method));
+        return MoveBatch.Of(today, wanted, method, Platforms.HasRoomFor, parsed.GetValue(_rollbacks));
     }
 }

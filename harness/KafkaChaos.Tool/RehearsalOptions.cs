@@ -23,7 +23,7 @@ internal sealed class RehearsalOptions
     }
 
     /// <summary>Whether the rehearsal of an upgrade is meant, and no file of that name.</summary>
-    public static bool AreMeant(string[] given) => given is [UpgradeBatch.Name] && !Path.Exists(UpgradeBatch.Name);
+    public static bool AreMeant(string[] given) => RehearsalName.IsMeant(given, UpgradeBatch.Name);
 
     /// <param name="parsed">With the options.</param>
     /// <param name="layouts">Given with <c>--topology</c>.</param>
@@ -32,7 +32,7 @@ internal sealed class RehearsalOptions
     {
         if (parsed.GetValue(_from) is not { } from || parsed.GetValue(_to) is not { } to)
         {
-            throw new ScenarioException([new Problem("run upgrade", 0, 0, "", "needs --from and --to, such as --from 3.6.0 --to 3.9.2", null, [])]);
+            throw new ScenarioException([Problem.Of("run upgrade", "needs --from and --to, such as --from 3.6.0 --to 3.9.2")]);
         }
 
         var layout = layouts.Count > 0 ? layouts[0] : Layout.Read(BuiltIns.Find(UsualLayout), out _)!;

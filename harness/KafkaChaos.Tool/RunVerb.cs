@@ -130,7 +130,7 @@ internal static class RunVerb
         RunResult result;
         using (var view = ProgressView.Create())
         {
-            result = await experiment.ExecuteAsync(runs, $"{ToolName.Here} run {path}", Home.ClusterWatcher, view, token);
+            result = await experiment.ExecuteAsync(runs, $"{ToolName.Here} run {FilledCommand.Quoted(path)}", Home.ClusterWatcher, view, token);
         }
 
         show.Write(parsed, result.Judgement, result.Folder.Path, result.Code);

@@ -116,4 +116,7 @@ internal interface IMembership
 
     /// <summary>Takes note that a node has learned of these voters by itself, for whenever it is replaced.</summary>
     void Note(INode node, QuorumList quorum);
+
+    /// <summary>Has a node that is stopped come back as a runbook has prepared it.</summary>
+    void Install(INode node, Installation installation);
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using KafkaChaos.Model;
+using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;
 
@@ -64,6 +65,9 @@ internal sealed record FoundNode(string Name, NodeRole Role)
 
     /// <summary>The machines on each of which one such node runs, as the files choose them; null where it is not so.</summary>
     public string? Fleet { get; init; }
+
+    /// <summary>Its id and its address, as far as they are certain.</summary>
+    public DeployedNode Deployed { get; init; } = Deployments.Unknown;
 
     public bool Votes => Role is NodeRole.Voter or NodeRole.Controller or NodeRole.Combined;
 }
@@ -140,6 +144,8 @@ internal sealed class FoundCluster(string name)
 
     /// <summary>Under the names of <c>zoo.cfg</c>, as the files have them.</summary>
     public Dictionary<string, string> ZooKeeperSettings { get; init; } = [];
+
+    public Deployment Deployment { get; set; } = new();
 
     public List<FoundTopic> Topics { get; init; } = [];
 

@@ -95,6 +95,7 @@ internal static class Import
         var security = client is null ? new Dictionary<string, string>() : ClientProperties.Read(client);
         using var questions = new ClusterQuestions(bootstrap, security, AccessWords.Options);
         var told = await QuorumQuestions.AskAsync(await questions.AskAsync(token), token);
+        told = told with { NeedsLogin = security.GetValueOrDefault("security.protocol")?.ToUpperInvariant() is not (null or "PLAINTEXT") };
         return Of(told, string.Create(CultureInfo.InvariantCulture, $"{bootstrap} on {DateTime.UtcNow:yyyy-MM-dd}"), answers);
     }
 

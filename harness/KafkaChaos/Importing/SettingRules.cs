@@ -56,7 +56,7 @@ internal static partial class SettingRules
             {
                 cluster.Add(PrivateLeftOut);
             }
-            else if (!OfNodes().IsMatch(name))
+            else if (!OfNodes().IsMatch(name) && name != "reconfigEnabled")
             {
                 leftOut.Add((Objection(part, name, value)!, name));
             }

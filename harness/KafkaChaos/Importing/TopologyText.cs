@@ -68,6 +68,7 @@ internal static class TopologyText
             }
         }
 
+        text.Append(DeploymentOf(draft));
         if (draft.Topics.Count > 0)
         {
             Remarks(text, cluster, Part.Topics);
@@ -76,6 +77,18 @@ internal static class TopologyText
         }
 
         return text.ToString();
+    }
+
+    // Files that give two nodes one id don't tell which of them has it.
+    private static string DeploymentOf(Draft draft)
+    {
+        var owners = draft.Nodes.ToLookup(node => (RoleWords.KindOf(node.Role), node.Deployed.Id));
+        var nodes = from node in draft.Nodes
+                    where node.Deployed != Deployments.Unknown
+                    let isShared = owners[(RoleWords.KindOf(node.Role), node.Deployed.Id)].Count() > 1
+                    select (Name: draft.NameOf(node), isShared ? node.Deployed with { Id = null } : node.Deployed);
+        var section = DeploymentReader.Write(draft.Cluster.Deployment, nodes.DistinctBy(node => node.Name));
+        return section.Length == 0 ? "" : $"# For the runbook of plan --move-to. No run connects to these addresses.\n{section}";
     }
 
     private static void Domains(StringBuilder text, Draft draft)

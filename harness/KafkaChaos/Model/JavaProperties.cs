@@ -33,6 +33,14 @@ internal static class JavaProperties
         return found;
     }
 
+    /// <summary>Writes a value so that Java, which takes such files for Latin-1, reads the same.</summary>
+    public static string Escape(string value) => string.Concat(value.Select(letter => letter switch
+    {
+        '\\' => "\\\\",
+        < ' ' or > '~' => string.Create(CultureInfo.InvariantCulture, $"\\u{(int)letter:X4}"),
+        _ => letter.ToString(),
+    }));
+
     private static void Add(Dictionary<string, string> found, string line)
     {
         var end = 0;

@@ -38,8 +38,14 @@ public enum NodeRole
 /// <param name="Zone">The zone that it stands in.</param>
 public sealed record Node(string Name, NodeKind Kind, int Id, string Zone)
 {
-    /// <summary>The id that a broker has in a cluster that exists, which a run does not use; null where the topology says none.</summary>
+    /// <summary>Its id in a cluster that exists, which only the rehearsal of a move uses; null where the topology says none.</summary>
     internal int? ExistingId { get; init; }
+
+    /// <summary>Where it is reached in a cluster that exists.</summary>
+    internal NodeAddress Address { get; init; } = new();
+
+    /// <summary>What a runbook has prepared for its next start; null if the run configures it.</summary>
+    internal Installation? Installation { get; init; }
 
     /// <summary>Left out: a voter or a broker.</summary>
     public NodeRole Role { get; init; } = Kind == NodeKind.ZooKeeper ? NodeRole.Voter : NodeRole.Broker;

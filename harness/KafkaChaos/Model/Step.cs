@@ -41,4 +41,7 @@ public sealed record Step(string? Name, TimeSpan After, Fault Fault, Target Targ
 
     /// <summary>Most that may lie between the first and the last process to stop; null for no limit.</summary>
     public TimeSpan? SkewBudget { get; init; }
+
+    /// <summary>The actions that make a change of the members; null if the run makes it in its own way.</summary>
+    internal RunbookPart? Runbook { get; init; }
 }

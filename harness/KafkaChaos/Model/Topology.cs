@@ -52,6 +52,9 @@ public sealed record Topology(
     /// <summary>Where there are several, each zone is on one; empty where one machine runs all nodes.</summary>
     internal IReadOnlyList<Host> Hosts { get; init; } = [];
 
+    /// <summary>How the cluster that it describes is configured.</summary>
+    internal Deployment Deployment { get; init; } = new();
+
     /// <summary>The same without its spare nodes.</summary>
     internal Topology AtLaunch =>
         Nodes.Any(node => node.IsSpare) ? this with { Nodes = [.. Nodes.Where(node => !node.IsSpare)] } : this;

@@ -110,7 +110,7 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
 
             var others = step.Options?.OtherEnd;
             var toward = others is null ? null : await FoundAsync(index, step.Fault, others, token);
-            await ApplyAsync(index, due, step.Fault, step.Options, resolution, toward, token);
+            await ApplyAsync(index, due, step.Fault, step.Options, resolution, toward, token, step.Runbook);
             LookAgain(index, step.Fault, step.Target, resolution, token);
             if (others is not null)
             {
@@ -300,7 +300,7 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
     };
 
     /// <param name="toward">The other end of a network fault; null where it is toward everybody, or there is none.</param>
-    private async Task ApplyAsync(int step, TimeSpan? due, Fault fault, FaultOptions? options, ResolvedTarget resolution, ResolvedTarget? toward, CancellationToken token)
+    private async Task ApplyAsync(int step, TimeSpan? due, Fault fault, FaultOptions? options, ResolvedTarget resolution, ResolvedTarget? toward, CancellationToken token, RunbookPart? runbook = null)
     {
         await faults.Cluster.ReadyAsync(fault, resolution.Nodes, token);
         var isolation = options as FaultOptions.Isolation;
@@ -322,7 +322,7 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
             Direction = blocked ?? isolation?.Direction,
         });
         await (options is FaultOptions.Migration migration ? MigrateAsync(step, migration, resolution.Nodes, token)
-            : fault.ChangesMembers() ? MemberSteps.ApplyAsync(step, fault, options, resolution.Nodes, token)
+            : fault.ChangesMembers() ? MemberSteps.ApplyAsync(step, fault, options, runbook, resolution.Nodes, token)
             : fault.Returns() ? _rolling.ApplyAsync(step, fault, options, resolution.Nodes, token)
             : faults.ApplyAsync(step, fault, options, resolution.Nodes, toward?.Nodes, token));
     }

@@ -20,5 +20,6 @@ public static class ClusterMetadata
         _ => new ZooKeeperMetadata(cluster, Session(cluster)),
     };
 
-    private static ZooKeeperSession Session(ICluster cluster) => new(cluster.ZooKeeperConnect, SessionOf(cluster));
+    private static ZooKeeperSession Session(ICluster cluster) =>
+        new(cluster.ZooKeeperConnect + cluster.Topology.Deployment.ChrootOfRun, SessionOf(cluster));
 }

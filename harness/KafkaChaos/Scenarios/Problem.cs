@@ -41,6 +41,9 @@ public sealed record Problem(
     /// <summary>Given where the right values are too many to be listed.</summary>
     internal string? Meant { get; init; }
 
+    /// <summary>An error of a whole file, a command or an option.</summary>
+    internal static Problem Of(string where, string message) => new(where, 0, 0, "", message, null, []);
+
     /// <summary>One line: <c>file:line:column: key: message; given x; allowed: a, b</c>.</summary>
     public override string ToString()
     {

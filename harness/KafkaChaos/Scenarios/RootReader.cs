@@ -40,6 +40,7 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
         var deadline = section.Get(Deadline);
 
         section.Reading.Migrates = section.HasBelow(Steps, FaultKind.Of(Fault.Migrate).Key);
+        section.Reading.FollowsRunbook = section.HasBelow(Steps, RunbookPartReader.Key);
 
         // First of the rest: targets and expectations are checked against what it declares.
         var topology = (section.Get(TopologyField) ?? section.Get(RunningCluster))?.Value;

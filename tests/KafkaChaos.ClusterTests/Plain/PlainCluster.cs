@@ -190,7 +190,7 @@ internal sealed class PlainCluster : IAsyncDisposable
         broker.heartbeat.interval.ms=500
         """;
 
-    private static List<int> FreePorts(int count)
+    public static List<int> FreePorts(int count)
     {
         var sockets = Enumerable.Range(0, count).Select(_ => new Socket(SocketType.Stream, ProtocolType.Tcp)).ToList();
         sockets.ForEach(socket => socket.Bind(new IPEndPoint(IPAddress.Loopback, 0)));

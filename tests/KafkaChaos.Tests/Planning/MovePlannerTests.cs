@@ -47,7 +47,7 @@ internal sealed class MovePlannerTests
             rows, Has.Count.EqualTo(6).And.All.EquivalentTo((int[])[1, 2, 4, 5]), "Broker 3 leaves, and nobody gets its id.");
         Assert.That(rows.CountBy(row => row[0]).Max(leader => leader.Value), Is.EqualTo(2));
         Assert.That(RowsOf(runbook.Files["consumer_offsets-1.json"]).SelectMany(row => row), Has.None.EqualTo(3));
-        Assert.That(runbook.Notes, Has.Some.Contains("guess the brokers' ids"));
+        Assert.That(runbook.Notes, Has.Some.Contains("move more than is needed"));
     }
 
     [Test]
@@ -96,7 +96,7 @@ internal sealed class MovePlannerTests
         var wanted = Layout(
             "a: { combined: 1, kafka: 1 }, c: { combined: 1, kafka: 1 }, w: { controllers: 1 }", FourReplicas, "4.3.1");
 
-        var text = RunbookReport.Of(RunbookOf(today, wanted), ReportFormat.Table);
+        var text = string.Join('\n', TeamLayouts.LinesOf(RunbookOf(today, wanted).Stages.SelectMany(stage => stage.Do)));
 
         string[] inOrder =
             ["kraft.version=1", "--no-initial-controllers", "--execute", "add-controller", "remove-controller", "unregister"];
@@ -136,12 +136,13 @@ internal sealed class MovePlannerTests
 
         var page = RunbookReport.Of(MovePlanner.Of("<img>", "[x](y)", request), ReportFormat.Markdown);
 
-        Assert.That(page, Does.StartWith(@"# Move from \<img\> to \[x\](y)").And.Contain("\n    kafka-reassign-partitions.sh "));
+        Assert.That(page, Does.StartWith(@"# Move from \<img\> to \[x\](y)").And.Contain("\n      kafka-reassign-partitions.sh "));
     }
 
     private static Runbook RunbookOf(Topology today, Topology wanted, VoterMethod method = VoterMethod.Restart)
     {
-        var request = new MoveRequest(today, wanted) { Method = method };
+        var withIds = today.Nodes.Select(node => node with { ExistingId = node.Id }).ToList();
+        var request = new MoveRequest(today with { Nodes = withIds }, wanted) { Method = method };
         Assert.That(MoveObjections.Of(request), Is.Empty);
         return MovePlanner.Of("today", "wanted", request);
     }

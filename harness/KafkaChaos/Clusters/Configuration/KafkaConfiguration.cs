@@ -7,7 +7,7 @@ namespace KafkaChaos.Clusters;
 internal static class KafkaConfiguration
 {
     // 16 bytes in base64, as Kafka wants it; runs have networks of their own, so one for all of them will do.
-    private const string ClusterId = "a2Fma2FjaGFvcy1jbHVzdA";
+    public const string ClusterId = "a2Fma2FjaGFvcy1jbHVzdA";
 
     public const string File = $"{NodeConfiguration.Folder}/server.properties";
 
@@ -33,12 +33,13 @@ internal static class KafkaConfiguration
         }
 
         var kraft = MigrationConfiguration.RunsAsKRaft(node, topology);
+        var hasGeneratedId = topology.Deployment.IsRehearsed && node.Id > Deployment.HighestBrokerId(topology);
         if (kraft)
         {
             lines["node.id"] = NodeConfiguration.Text(node.Id);
             lines["process.roles"] = Roles(node);
         }
-        else
+        else if (!hasGeneratedId)
         {
             lines["broker.id"] = NodeConfiguration.Text(node.Id);
         }
@@ -51,7 +52,7 @@ internal static class KafkaConfiguration
 
         if (MigrationConfiguration.KnowsZooKeeper(node, topology))
         {
-            lines["zookeeper.connect"] = ZooKeeperConnect(topology.KnownTo(node));
+            lines["zookeeper.connect"] = ZooKeeperConnect(topology.KnownTo(node)) + topology.Deployment.ChrootOfRun;
         }
 
         MigrationConfiguration.Add(lines, node, topology);
@@ -59,33 +60,50 @@ internal static class KafkaConfiguration
 
         var files = new Dictionary<string, string>
         {
-            [File] = NodeConfiguration.Properties(lines),
+            [File] = NodeConfiguration.Properties(node.Installation is { } installed ? WithListeners(installed, lines) : lines),
             [$"{NodeConfiguration.Folder}/log4j.properties"] = LogConfiguration.Log4J,
             [$"{NodeConfiguration.Folder}/log4j2.properties"] = LogConfiguration.Log4J2,
         };
         string[] users = [.. security?.NewUsersOf(topology) ?? []];
-        string[] joining = node.Quorum is { IsDynamic: true } ? ["--no-initial-controllers"] : [];
+        string[] joining = !NodeConfiguration.IsDynamic(node, topology) ? []
+            : node.Quorum is null ? ["--initial-controllers", Founders(topology)]
+            : ["--no-initial-controllers"];
         // Kafka's tool costs a second of processor time, so it runs only where it writes more than an identity and the default metadata version.
-        var needsFeatures = VersionRule.FeaturesFromFormatting.Holds(version);
+        var needsFeatures = VersionRule.FeaturesFromFormatting.Holds(version) || joining.Length > 0;
         var formatted = node.IsController && (MigrationConfiguration.IsFor(topology) || users.Length > 0 || needsFeatures);
-        if (kraft && !formatted)
+        if ((kraft && !formatted) || hasGeneratedId)
         {
             // A disk that is replaced in the middle of a migration keeps the old form: with the new one there is no way back to ZooKeeper.
-            files[identity] = MigrationConfiguration.IsFor(topology)
+            files[identity] = hasGeneratedId ? $"version=0\nbroker.id={NodeConfiguration.Text(node.Id)}\n"
+                : MigrationConfiguration.IsFor(topology)
                 ? $"version=0\ncluster.id={ClusterId}\nbroker.id={NodeConfiguration.Text(node.Id)}\n"
                 : $"version=1\ncluster.id={ClusterId}\nnode.id={NodeConfiguration.Text(node.Id)}\n";
         }
 
         var heap = NodeConfiguration.Heap(node, topology);
-        return new(files, [.. NodeConfiguration.Java(image, heap, [LogConfiguration.Log4JFlag, LogConfiguration.Log4J2Flag, .. security?.FlagsOf(node, topology) ?? []]), "kafka.Kafka", File])
+        return new NodeConfiguration(files, [.. NodeConfiguration.Java(image, heap, [LogConfiguration.Log4JFlag, LogConfiguration.Log4J2Flag, .. security?.FlagsOf(node, topology) ?? []]), "kafka.Kafka", File])
         {
             Then = ForgetVoters(node, version),
             Secrets = security?.SecretsOf(node, topology) ?? ImmutableDictionary<string, string>.Empty,
             First = formatted ? new(identity, [.. Format(image, version, heap, MigrationConfiguration.IsFor(topology) ? MigrationConfiguration.LevelOf(node, topology) : null), .. users, .. joining])
                 : !kraft && MigrationConfiguration.IsFor(topology) ? MigrationConfiguration.GiveId(image, topology, ClusterId, identity)
                 : null,
-        };
+        }.WithIdentityBy(node.Installation, identity);
     }
+
+    // A runbook leaves these two to the operator.
+    private static Dictionary<string, string> WithListeners(Installation installed, Dictionary<string, string> own)
+    {
+        string[] keys = ["listeners", "advertised.listeners"];
+        var others = installed.Settings.Where(line => !keys.Contains(line.Key));
+        return others.Concat(own.Where(line => keys.Contains(line.Key))).ToDictionary();
+    }
+
+    // A directory id is any 16 bytes in base64.
+    private static string Founders(Topology topology) => string.Join(
+        ',', topology.AtLaunch.Controllers.Select(voter => $"{voter.Id}@{AddressOf(voter)}:kafkachaos-{voter.Id:D10}A"));
+
+    private static string AddressOf(Node controller) => $"{controller.Name}:{NodeConfiguration.ControllerPort}";
 
     // Without a log configuration, for it would log every setting at every start on a new disk.
     private static string[] Format(NodeImage image, string version, IReadOnlyList<string> heap, string? level) =>
@@ -117,22 +135,17 @@ internal static class KafkaConfiguration
         lines["controller.listener.names"] = "CONTROLLER";
         lines["listener.security.protocol.map"] = $"{listener}:{listener},CONTROLLER:PLAINTEXT";
         var voters = topology.KnownTo(node).Controllers;
-        if (node.Quorum is not { IsDynamic: true })
-        {
-            lines["controller.quorum.voters"] =
-                string.Join(',', voters.Select(voter => $"{NodeConfiguration.Text(voter.Id)}@{AddressOf(voter)}"));
-            return;
-        }
-
-        lines["controller.quorum.bootstrap.servers"] = string.Join(',', voters.Select(AddressOf));
-        if (node.IsController)
+        var isDynamic = NodeConfiguration.IsDynamic(node, topology);
+        lines[isDynamic ? "controller.quorum.bootstrap.servers" : "controller.quorum.voters"] =
+            string.Join(',', voters.Select(voter => isDynamic ? AddressOf(voter) : $"{voter.Id}@{AddressOf(voter)}"));
+        var mayBecomeDynamic = topology is { Deployment.IsRehearsed: true, Security: not { Encrypts: true } }
+            && VersionRule.StaticQuorumBecomesDynamic.Holds(topology.Kafka!.Version);
+        if (node.IsController && (isDynamic || mayBecomeDynamic))
         {
             // Without it, add-controller tells the others that this one is at localhost.
             var ofBroker = lines.TryGetValue("advertised.listeners", out var advertised) ? $"{advertised}," : "";
             lines["advertised.listeners"] = $"{ofBroker}CONTROLLER://{AddressOf(node)}";
         }
-
-        static string AddressOf(Node controller) => $"{controller.Name}:{NodeConfiguration.ControllerPort}";
     }
 
     // The marker keeps a later start of the same container from forgetting its votes again.

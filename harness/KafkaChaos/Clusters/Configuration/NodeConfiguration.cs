@@ -20,6 +20,8 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
     public string Then { get; init; } = "";
 
     public const int ZooKeeperPort = 2181;
+    public const int QuorumPort = 2888;
+    public const int ElectionPort = 3888;
     public const int KafkaPort = 9092;
 
     /// <summary>Of KRaft's controllers.</summary>
@@ -28,8 +30,11 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
     /// <summary>Of ZooKeeper's super user, who may reconfigure. A run's ZooKeeper is open to its whole network anyway.</summary>
     public const string SuperPassword = "kafkachaos";
 
-    private const string SuperUserFlag =
-        "-Dzookeeper.DigestAuthenticationProvider.superDigest=super:Q9NIvnc82YmepEcUU7JFKICC4lw=";
+    public const string SuperDigest = "Q9NIvnc82YmepEcUU7JFKICC4lw=";
+
+    private const string SuperUserFlag = $"-Dzookeeper.DigestAuthenticationProvider.superDigest=super:{SuperDigest}";
+
+    public const string ZooKeeperFile = $"{Folder}/zoo.cfg";
 
     /// <summary>Where a container finds its files.</summary>
     public const string Folder = "/kafkachaos";
@@ -82,24 +87,44 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
         };
         Ensemble(lines, node, topology.KnownTo(node));
 
-        return new(
-            new Dictionary<string, string>
-            {
-                [$"{Folder}/zoo.cfg"] = Properties(lines),
-                [$"{Data}/myid"] = Text(node.Id) + "\n",
-                [$"{Folder}/logback.xml"] = LogConfiguration.Logback,
-                [$"{Folder}/log4j.properties"] = LogConfiguration.Log4J,
-            },
-            [.. Java(image, Heap(node, topology), LogConfiguration.Log4JFlag, $"-Dlogback.configurationFile={Folder}/logback.xml"),
-                .. node.Quorum is { IsDynamic: true } ? (string[])[SuperUserFlag] : [], "org.apache.zookeeper.server.quorum.QuorumPeerMain", $"{Folder}/zoo.cfg"]);
+        const string Identity = $"{Data}/myid";
+        var files = new Dictionary<string, string>
+        {
+            [ZooKeeperFile] = Properties(node.Installation?.Settings ?? lines),
+            [Identity] = Text(node.Id) + "\n",
+            [$"{Folder}/logback.xml"] = LogConfiguration.Logback,
+            [$"{Folder}/log4j.properties"] = LogConfiguration.Log4J,
+        };
+        var java = Java(image, Heap(node, topology), LogConfiguration.Log4JFlag, $"-Dlogback.configurationFile={Folder}/logback.xml");
+        string[] superUser = IsDynamic(node, topology) ? [SuperUserFlag] : [];
+        return new NodeConfiguration(files, [.. java, .. superUser, "org.apache.zookeeper.server.quorum.QuorumPeerMain", ZooKeeperFile])
+            .WithIdentityBy(node.Installation, Identity);
     }
+
+    /// <summary>A node that a runbook installs has only the identity that the runbook's command gives it.</summary>
+    internal NodeConfiguration WithIdentityBy(Installation? installation, string identity) => installation is null ? this : this with
+    {
+        Files = Files.Where(file => file.Key != identity).ToDictionary(),
+        First = installation.Command is { } command ? new(identity, command) : null,
+    };
+
+    internal static bool IsDynamic(Node node, Topology topology) =>
+        node.Quorum?.IsDynamic ?? topology.Deployment is { IsRehearsed: true, IsDynamic: true };
 
     // Who the members are, which of them vote, and in which groups with how many votes.
     private static void Ensemble(Dictionary<string, string> lines, Node node, Topology topology)
     {
+        var clientPort = "";
+        if (topology.Deployment is { IsRehearsed: true, HasPortsInServerLines: true })
+        {
+            lines.Remove("clientPort");
+            clientPort = $";{ZooKeeperPort}";
+        }
+
         foreach (var member in topology.Ensemble)
         {
-            lines[$"server.{member.Id}"] = $"{member.Name}:2888:3888{(member.Role == NodeRole.Observer ? ":observer" : "")}";
+            var role = member.Role == NodeRole.Observer ? ":observer" : "";
+            lines[$"server.{member.Id}"] = $"{member.Name}:{QuorumPort}:{ElectionPort}{role}{clientPort}";
         }
 
         if (node.Role == NodeRole.Observer)
@@ -109,12 +134,12 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
 
         // A single voter would run alone: it would refuse observers and newcomers, and begin no new epoch.
         var isAlone = topology.Voters.Count() == 1 && (topology.Ensemble.Count() > 1 || node.Quorum is not null);
-        if (isAlone || node.Quorum is { IsDynamic: true })
+        if (isAlone || IsDynamic(node, topology))
         {
             lines["standaloneEnabled"] = "false";
         }
 
-        if (node.Quorum is { IsDynamic: true })
+        if (IsDynamic(node, topology))
         {
             lines["reconfigEnabled"] = "true";
         }
@@ -167,15 +192,7 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
     internal static string Quoted(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
     internal static string Properties(IReadOnlyDictionary<string, string> lines) =>
-        lines.Aggregate(new StringBuilder(), (text, line) => text.Append(line.Key).Append('=').Append(Escape(line.Value)).Append('\n')).ToString();
-
-    // Java reads such files as Latin-1.
-    private static string Escape(string value) => string.Concat(value.Select(letter => letter switch
-    {
-        '\\' => "\\\\",
-        > '~' => string.Create(CultureInfo.InvariantCulture, $"\\u{(int)letter:X4}"),
-        _ => letter.ToString(),
-    }));
+        lines.Aggregate(new StringBuilder(), (text, line) => text.Append(line.Key).Append('=').Append(JavaProperties.Escape(line.Value)).Append('\n')).ToString();
 
     internal static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -157,7 +157,8 @@ public sealed class Cluster : ICluster, IMigration
             {
                 var servers = topology.AtLaunch.Ensemble
                     .Select(member => $"{hosts[member.Name]}:{NodeConfiguration.ZooKeeperPort}");
-                await ZooKeeperUsers.WriteAsync(string.Join(',', servers), mechanism, logins!.Passwords, token);
+                await ZooKeeperUsers.WriteAsync(
+                    string.Join(',', servers), topology.Deployment.ChrootOfRun, mechanism, logins!.Passwords, token);
             }
         }
 

@@ -16,4 +16,6 @@ internal sealed class ClusterMembership(Topology topology, IReadOnlyList<Cluster
     }
 
     public void Note(INode node, QuorumList quorum) => ((ClusterNode)node).Know(quorum);
+
+    public void Install(INode node, Installation installation) => ((ClusterNode)node).Install(installation);
 }

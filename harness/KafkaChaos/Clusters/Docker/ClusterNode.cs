@@ -160,6 +160,13 @@ public sealed class ClusterNode : INode, ISandbox
     /// <summary>Names other voters in the configuration of its next container.</summary>
     internal void Know(QuorumList quorum) => _configured = _configured with { Quorum = quorum };
 
+    /// <inheritdoc cref="IMembership.Install"/>
+    internal void Install(Installation installation)
+    {
+        _configured = _configured with { Installation = installation };
+        Replace(Image, null);
+    }
+
     /// <summary>Has a node that is stopped use a new address of its sandbox from its next start on.</summary>
     internal void Move(string address)
     {

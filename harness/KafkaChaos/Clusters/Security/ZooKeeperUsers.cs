@@ -12,18 +12,22 @@ internal static class ZooKeeperUsers
 
     /// <summary>To be called before any broker starts: brokers log in to each other, too.</summary>
     /// <param name="connect">The ensemble's.</param>
+    /// <param name="chroot">Of the brokers; empty if they have none.</param>
     /// <param name="mechanism">With which they log in.</param>
     /// <param name="passwords">By user.</param>
     /// <param name="token">Ends the wait for the ensemble.</param>
     /// <exception cref="WaitException">It does not serve.</exception>
-    public static async Task WriteAsync(string connect, string mechanism, IReadOnlyDictionary<string, string> passwords, CancellationToken token)
+    public static async Task WriteAsync(string connect, string chroot, string mechanism, IReadOnlyDictionary<string, string> passwords, CancellationToken token)
     {
+        var names = chroot.Split('/');
+        var znodes = Enumerable.Range(2, names.Length - 1).Select(count => (string.Join('/', names[..count]), ""))
+            .Concat(Znodes(mechanism, passwords).Select(znode => (chroot + znode.Path, znode.Data)));
         var client = ZooKeeperClients.Create(connect, SessionTimeout);
         try
         {
             await Wait.UntilAsync("ZooKeeper to take the users of the cluster", Patience, async cancelled =>
             {
-                foreach (var (path, data) in Znodes(mechanism, passwords))
+                foreach (var (path, data) in znodes)
                 {
                     await MakeAsync(client, path, data).WaitAsync(cancelled);
                 }

@@ -125,6 +125,7 @@ internal static class InventoryReader
             {
                 ConfiguredId = PropertiesReader.IdOf(settings),
                 Hosts = [.. new[] { host, variables.Text("ansible_host") }.OfType<string>().Distinct()],
+                IsTemplate = true,
                 Machine = host,
                 Zone = variables.Zone ?? rack,
                 Release = variables.Kafka,
@@ -139,6 +140,7 @@ internal static class InventoryReader
             yield return new Server(host, NodeRole.Controller)
             {
                 Hosts = [host],
+                IsTemplate = true,
                 Machine = host,
                 Id = (place + 1).ToString(CultureInfo.InvariantCulture),
                 Zone = variables.Zone ?? own.GetValueOrDefault(host)?.KafkaSettings("kafka_broker").GetValueOrDefault("broker.rack"),
@@ -184,6 +186,7 @@ internal static class InventoryReader
             yield return new Server(host, NodeRole.Voter)
             {
                 Hosts = [host],
+                IsTemplate = true,
                 Machine = host,
                 Id = member.Id,
                 Zone = variables.Zone,

@@ -37,6 +37,12 @@ internal sealed record ClusterAnswers(string Id, IReadOnlyList<BrokerAnswer> Bro
     /// <summary>The ids of those that vote in KRaft's quorum; null where it cannot be asked.</summary>
     public IReadOnlyList<int>? Voters { get; init; }
 
+    /// <summary>Where those voters are; null if the cluster doesn't tell.</summary>
+    public Probing.QuorumAddresses? Quorum { get; init; }
+
+    /// <summary>Whether it was asked with TLS or SASL.</summary>
+    public bool NeedsLogin { get; init; }
+
     /// <summary>What a ZooKeeper says of its ensemble, in the form of <c>zoo.cfg</c>; null where it cannot be asked.</summary>
     public IReadOnlyDictionary<string, string>? Ensemble { get; init; }
 

@@ -29,7 +29,11 @@ internal static partial class QuorumQuestions
         try
         {
             var quorum = await QuorumDescription.AskAsync(endpoints[0], token);
-            return cluster with { Release = await SupportedFeatures.LineAsync(endpoints[0], token) ?? cluster.Release, Voters = quorum is null ? null : [.. quorum.Voters.Select(voter => voter.Id)] };
+            cluster = cluster with { Release = await SupportedFeatures.LineAsync(endpoints[0], token) ?? cluster.Release, Voters = quorum is null ? null : [.. quorum.Voters.Select(voter => voter.Id)] };
+
+            // An older broker would log an error for that request.
+            var tellsAddresses = quorum is not null && Version.TryParse(cluster.Release, out var line) && line >= new Version(3, 9);
+            return tellsAddresses ? cluster with { Quorum = await QuorumAddresses.AskAsync(endpoints[0], token) } : cluster;
         }
         catch (InvalidDataException)
         {

@@ -16,6 +16,7 @@ internal static class RunningCluster
         var brokers = told.Brokers.Select(broker => new Server(NameOf(broker, told.Brokers), NodeRole.Broker) { Id = Text(broker.Id), Hosts = [broker.Host], Zone = broker.Rack, Settings = broker.Settings ?? new Dictionary<string, string>() }).ToList();
         var cluster = new FoundCluster(told.Id)
         {
+            Deployment = Deployments.OfKafkas(brokers) with { NeedsLogin = told.NeedsLogin },
             HasRacks = told.Brokers.Count > 0 && told.Brokers.All(broker => broker.Rack is not null),
             HasUnknownVoters = told.Voters is null && answers is { Controllers: null, ZooKeepers: null } && !told.Brokers.Any(broker => Voters.Any(name => broker.Settings?.GetValueOrDefault(name) is { Length: > 0 })),
         };
@@ -24,7 +25,7 @@ internal static class RunningCluster
             cluster.Say(Part.Kafka, "Only some of the brokers have a broker.rack, so Kafka can't spread replicas over racks.");
         }
 
-        cluster.Nodes.AddRange(brokers.Select((broker, place) => new FoundNode(broker.Name, broker.Role) { Id = told.Brokers[place].Id, Zone = broker.Zone, Machine = MachineOf(told.Brokers[place], told.Brokers) }));
+        cluster.Nodes.AddRange(brokers.Select((broker, place) => new FoundNode(broker.Name, broker.Role) { Id = told.Brokers[place].Id, Deployed = DeployedOf(told.Brokers[place]), Zone = broker.Zone, Machine = MachineOf(told.Brokers[place], told.Brokers) }));
         SharedSettings.Add(cluster, Part.Kafka, cluster.KafkaSettings, [.. brokers.Where(broker => broker.Settings.Count > 0)]);
         Missing(cluster, told);
         Quorum(cluster, told, answers);
@@ -61,7 +62,9 @@ internal static class RunningCluster
     private static void Controllers(FoundCluster cluster, ClusterAnswers told)
     {
         // A broker that is a controller, too, says so itself, or the others do.
-        var listed = MemberLists.Voters(cluster.KafkaSettings.GetValueOrDefault("controller.quorum.voters"));
+        var listed = told.Quorum?.Voters.Select(voter => new Member(Text(voter.Id), voter.Host, Port: Text(voter.Port))).ToList()
+            ?? MemberLists.Voters(cluster.KafkaSettings.GetValueOrDefault("controller.quorum.voters"));
+        cluster.Deployment = cluster.Deployment with { IsDynamic = told.Quorum?.IsDynamic ?? cluster.Deployment.IsDynamic };
         var combined = told.Brokers
             .Where(broker => PropertiesReader.RoleOf(broker.Settings?.GetValueOrDefault("process.roles")) == NodeRole.Combined)
             .Select(broker => broker.Id)
@@ -76,7 +79,11 @@ internal static class RunningCluster
         combined.UnionWith(downVoters.Select(node => node.Id!.Value));
         for (var place = 0; place < cluster.Nodes.Count; place++)
         {
-            cluster.Nodes[place] = cluster.Nodes[place] with { Role = combined.Contains(cluster.Nodes[place].Id!.Value) ? NodeRole.Combined : NodeRole.Broker };
+            if (cluster.Nodes[place] is var broker && combined.Contains(broker.Id!.Value))
+            {
+                var entry = listed.FirstOrDefault(voter => voter.Id == Text(broker.Id.Value));
+                cluster.Nodes[place] = broker with { Role = NodeRole.Combined, Deployed = Deployments.WithVote(broker.Deployed, entry) };
+            }
         }
 
         // The others are known by their list, by the quorum, or by the addresses where it can be asked, which may be some of them only.
@@ -91,7 +98,11 @@ internal static class RunningCluster
         }
 
         cluster.Nodes.AddRange(voters.Where(voter => voters == asked || !combined.Select(Text).Contains(voter.Id))
-            .Select(voter => new FoundNode(voter.Host.Length == 0 || voters.Count(other => other.Host == voter.Host) > 1 ? $"controller-{voter.Id}" : voter.Host, NodeRole.Controller) { Machine = voter.Host.Length == 0 ? null : voter.Host }));
+            .Select(voter => new FoundNode(voter.Host.Length == 0 || voters.Count(other => other.Host == voter.Host) > 1 ? $"controller-{voter.Id}" : voter.Host, NodeRole.Controller)
+            {
+                Machine = voter.Host.Length == 0 ? null : voter.Host,
+                Deployed = voters == asked ? Deployments.Unknown : Deployments.OfVoter(voter),
+            }));
     }
 
     private static void Ensemble(FoundCluster cluster, ClusterAnswers told, string? connect)
@@ -100,7 +111,8 @@ internal static class RunningCluster
         if (told.Ensemble is { } lines)
         {
             var ensemble = new Ensemble([PropertiesReader.ZooKeeper(new Dictionary<string, string>(lines), addresses[0].Host)]);
-            cluster.Nodes.AddRange(ensemble.Nodes);
+            cluster.Nodes.AddRange(ensemble.Nodes.Select(member => Deployments.WithClientPort(member, addresses)));
+            cluster.Deployment = Deployments.WithEnsemble(cluster.Deployment, ensemble.Servers);
             EnsembleVotes.Add(cluster, ensemble);
             cluster.Say(Part.ZooKeeper, "ZooKeeper tells no client its settings, so they are assumed to be its defaults.");
             return;
@@ -180,6 +192,9 @@ internal static class RunningCluster
             cluster.Say(Part.Zones, $"{(missing.Count == 1 ? "Broker" : "Brokers")} {string.Join(", ", missing)} should have copies of partitions, and {(missing.Count == 1 ? "is" : "are")} down. The plan counts as if {(missing.Count == 1 ? "it" : "they")} ran. Import again when that is mended.");
         }
     }
+
+    private static DeployedNode DeployedOf(BrokerAnswer broker) =>
+        new(broker.Id, new() { Host = Deployments.Host(new("", broker.Host)), Port = broker.Port });
 
     // Racks tell a machine with several brokers from a proxy in front of several machines.
     private static string? MachineOf(BrokerAnswer broker, IReadOnlyList<BrokerAnswer> all) => all.All(other => other.Host != broker.Host || other.Rack == broker.Rack) ? broker.Host : null;

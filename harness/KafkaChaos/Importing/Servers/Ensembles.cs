@@ -26,7 +26,13 @@ internal sealed record Ensemble(IReadOnlyList<Server> Servers)
             {
                 var named = Servers.SelectMany(server => server.Members).FirstOrDefault(other => other.Id == member.Id && !other.IsLocal);
                 var own = Servers.FirstOrDefault(server => server.Id == member.Id) ?? Servers.FirstOrDefault(server => named is not null && server.IsReachedAs(named.Host));
-                return new FoundNode(own?.Name ?? named?.Host ?? $"zookeeper-{member.Id}", member.Observes ? NodeRole.Observer : NodeRole.Voter) { Zone = own?.Zone, Fleet = own?.Fleet, Machine = own?.Machine ?? named?.Host };
+                return new FoundNode(own?.Name ?? named?.Host ?? $"zookeeper-{member.Id}", member.Observes ? NodeRole.Observer : NodeRole.Voter)
+                {
+                    Zone = own?.Zone,
+                    Fleet = own?.Fleet,
+                    Machine = own?.Machine ?? named?.Host,
+                    Deployed = Deployments.OfMember(named ?? member, own, Servers),
+                };
             });
         }
     }

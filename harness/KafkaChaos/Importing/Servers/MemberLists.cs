@@ -40,7 +40,13 @@ internal static partial class MemberLists
 
     /// <summary>The value of a line <c>server.N</c>.</summary>
     public static Member Server(string id, string value) =>
-        new(id, HostOf(value), value.Split(';')[0].EndsWith(":observer", StringComparison.OrdinalIgnoreCase), PortOf(value));
+        new(id, HostOf(value), value.Split(';')[0].EndsWith(":observer", StringComparison.OrdinalIgnoreCase), PortOf(value))
+        {
+            ElectionPort = Address().Match(value.Trim()).Groups["election"].Value,
+            Client = Split(value, ";") is not [_, var client, ..] ? null
+                : Numbers.Count(client) is null ? new(id, HostOf(client), Port: PortOf(client))
+                : new(id, "", Port: client),
+        };
 
     /// <summary>The addresses in a list such as <c>one:2181,two:2181/kafka</c>.</summary>
     public static IReadOnlyList<Member> Addresses(string? list) =>
@@ -56,7 +62,7 @@ internal static partial class MemberLists
 
     private static string PortOf(string address) => Address().Match(address.Trim()).Groups["port"].Value;
 
-    [GeneratedRegex(@"^(?:[A-Za-z_]+://)?(?<host>\[[^\]]*\]|[^:;/]*)(?::(?<port>[0-9]+))?", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(@"^(?:[A-Za-z_]+://)?(?<host>\[[^\]]*\]|[^:;/]*)(?::(?<port>[0-9]+))?(?::(?<election>[0-9]+))?", RegexOptions.CultureInvariant)]
     private static partial Regex Address();
 
     [GeneratedRegex(@"server\.([0-9]+)\s*=\s*(\S+?)(?=[\s,]|\z)", RegexOptions.CultureInvariant)]

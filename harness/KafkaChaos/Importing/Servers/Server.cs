@@ -38,6 +38,9 @@ internal sealed record Server(string Name, NodeRole Role)
     /// <summary>Whether it is a pod of Kubernetes, where a name may be followed by a service, a namespace and a domain.</summary>
     public bool IsPod { get; init; }
 
+    /// <summary>Whether a playbook makes its real id and addresses, so that those here only stand in for them.</summary>
+    public bool IsTemplate { get; init; }
+
     /// <summary>Whether its storage is formatted with the voters of a dynamic quorum.</summary>
     public bool HasInitialControllers { get; init; }
 
@@ -68,6 +71,12 @@ internal sealed record Server(string Name, NodeRole Role)
 /// <param name="Port">The first one that the list names; tells members on one machine apart.</param>
 internal sealed record Member(string Id, string Host, bool Observes = false, string Port = "")
 {
+    /// <summary>The second port of a server line.</summary>
+    public string? ElectionPort { get; init; }
+
+    /// <summary>The address for clients at the end of a server line; null if it has none.</summary>
+    public Member? Client { get; init; }
+
     /// <summary>A member often writes itself so, as it listens everywhere.</summary>
     public bool IsAnywhere => Host is "0.0.0.0" or "::" or "*" or "";
 

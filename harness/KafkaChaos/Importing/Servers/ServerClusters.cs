@@ -42,6 +42,7 @@ internal static class ServerClusters
             Zone = server.Zone,
             Rack = server.Setting("broker.rack"),
             ConfiguredId = server.Copies == 1 ? Numbers.Count(server.ConfiguredId ?? server.Id) : null,
+            Deployed = Deployments.Of(server),
             Fleet = server.Fleet,
             Machine = server.Machine,
         });
@@ -104,7 +105,13 @@ internal static class ServerClusters
         if (missing.Count > 0)
         {
             var role = known.Count > 0 && known.TrueForAll(node => node.Role == NodeRole.Combined) ? NodeRole.Combined : NodeRole.Controller;
-            cluster.Nodes.AddRange(missing.Select(voter => new FoundNode(voter.IsLocal ? $"node-{voter.Id}" : voter.Host, role)));
+            cluster.Nodes.AddRange(missing.Select(voter => new FoundNode(voter.IsLocal ? $"node-{voter.Id}" : voter.Host, role)
+            {
+                // Only a static quorum's list has ids.
+                Deployed = MemberLists.Voters(servers[0].Setting("controller.quorum.voters")).Contains(voter) && !servers[0].IsTemplate
+                    ? Deployments.OfVoter(voter)
+                    : Deployments.Unknown,
+            }));
             var (verb, counts) = missing.Count == 1 ? ("is", "It counts") : ("are", "They count");
             var what = role == NodeRole.Combined ? "broker and controller, like the others" : "controllers without a broker";
             var text = $"{Numbers.Of(missing.Count, "voter")} of controller.quorum.voters {verb} in no file. {counts} as {what}.";
@@ -195,6 +202,7 @@ internal static class ServerClusters
         cluster.ZooKeeper ??= servers.Select(server => server.Release).FirstOrDefault(release => release is not null);
         SharedSettings.Add(cluster, Part.ZooKeeper, cluster.ZooKeeperSettings, servers);
         EnsembleVotes.Add(cluster, ensembles[0]);
+        cluster.Deployment = Deployments.WithEnsemble(cluster.Deployment, servers);
         AddWhatTheySay(cluster, servers);
         if (nodes.Count > 1 && ensembles.Any(ensemble => !ensemble.IsListed))
         {
@@ -210,7 +218,7 @@ internal static class ServerClusters
 
     private static FoundCluster Begin(Server first, List<Server> kafkas)
     {
-        var cluster = new FoundCluster(first.Name) { Nodes = [.. kafkas.SelectMany(Copies)] };
+        var cluster = new FoundCluster(first.Name) { Nodes = [.. kafkas.SelectMany(Copies)], Deployment = Deployments.OfKafkas(kafkas) };
         var brokers = kafkas.Where(server => server.Role != NodeRole.Controller).ToList();
         var releases = kafkas.Select(server => server.Release).OfType<FoundRelease>().DistinctBy(release => release.Version).ToList();
         cluster.Kafka = releases.Count > 0 ? releases[0] : null;

@@ -68,15 +68,21 @@ internal sealed class MemberWork(
         nodes.FirstOrDefault(IsUp) ?? throw new FaultException($"no {what} runs, so nobody can be asked");
 
     /// <summary>Starts nodes with these voters in their configuration, and waits until they serve.</summary>
-    public async Task StartAsync(MemberStep step, IReadOnlyList<INode> nodes, QuorumList quorum)
+    public Task StartAsync(MemberStep step, IReadOnlyList<INode> nodes, QuorumList quorum)
     {
         foreach (var node in nodes)
         {
             _membership.Configure(node, quorum);
-            _started.Add(node);
         }
 
-        await rolling.PartAsync(step.Index, Fault.Start, null, nodes, step.Fault, step.Token);
+        return StartAsync(step, nodes);
+    }
+
+    /// <summary>The same with the configuration that they have.</summary>
+    public Task StartAsync(MemberStep step, IReadOnlyList<INode> nodes)
+    {
+        _started.UnionWith(nodes);
+        return rolling.PartAsync(step.Index, Fault.Start, null, nodes, step.Fault, step.Token);
     }
 
     /// <summary>Shuts down those of these nodes that are up.</summary>

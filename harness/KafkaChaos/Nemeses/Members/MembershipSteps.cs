@@ -23,17 +23,20 @@ internal sealed class MembershipSteps(MemberWork work)
     private readonly Reassignments _replicas = new(work);
     private readonly FailureRecord _failures = new(work.Recorder);
 
+    private RunbookSteps ByRunbook => field ??= new(work, _replicas);
+
     /// <exception cref="FaultException">The cluster refused it.</exception>
     /// <exception cref="WaitException">The cluster did not confirm it in time.</exception>
     /// <exception cref="StalledException">New voters formed an ensemble of their own.</exception>
     public async Task ApplyAsync(
-        int index, Fault fault, FaultOptions? options, IReadOnlyList<INode> nodes, CancellationToken token)
+        int index, Fault fault, FaultOptions? options, RunbookPart? runbook, IReadOnlyList<INode> nodes, CancellationToken token)
     {
         var (step, sent) = (new MemberStep(index, fault, token), work.Recorder.Now);
         var names = nodes.Select(node => node.Name).ToList();
         try
         {
-            await _failures.RecordingAsync(index, fault, names, () => ChangeAsync(step, options, nodes));
+            await _failures.RecordingAsync(index, fault, names, () =>
+                runbook is null ? ChangeAsync(step, options, nodes) : ByRunbook.ApplyAsync(step, runbook, options, nodes));
             Record(fault is Fault.AddVoter or Fault.RemoveVoter or Fault.RebuildQuorum
                 ? $"the voters are {Names.And(work.Members.Voters)}"
                 : "confirmed by the cluster");
@@ -118,7 +121,7 @@ internal sealed class MembershipSteps(MemberWork work)
             if (work.Cluster.Topology.IsKRaft)
             {
                 var asked = work.AnyUp(staying, "broker");
-                await work.Tools.RunAsync(asked, ToolCall.Unregister(asked.Endpoint, node.Node.Id), step.Token);
+                await work.Tools.RunAsync(asked, ToolCall.Unregister(asked.Endpoint, $"{node.Node.Id}"), step.Token);
             }
 
             await work.UntilAsync(step, $"{node.Name} to be unregistered", async token =>

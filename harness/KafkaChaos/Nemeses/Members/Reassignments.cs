@@ -54,6 +54,35 @@ internal sealed class Reassignments(MemberWork work)
         }
     }
 
+    /// <summary>Begins to move the run's own topics off brokers. No team's runbook knows of them.</summary>
+    public async Task MoveOwnTopicsAsync(MemberStep step, IReadOnlyList<INode> leaving)
+    {
+        var layout = await ReadLayoutAsync(step);
+        var staying = layout.Brokers.Where(broker => leaving.All(node => node.Name != broker.Name)).ToList();
+        List<PartitionMove> moves =
+        [
+            .. from topic in layout.OwnTopics
+               from row in topic.Placement!.Index()
+               where work.OwnTopics.Contains(topic.Name) && leaving.Any(node => row.Item.Contains(node.Name))
+               select new PartitionMove(topic.Name, row.Index, [], [.. staying.Take(row.Item.Count)]),
+        ];
+        if (moves.Count > 0)
+        {
+            await RunAsync(step, moves, ["--execute"]);
+        }
+    }
+
+    /// <summary>Records how a runbook has laid topics out. Where it names no placement, that is read from the cluster.</summary>
+    public async Task RecordAsync(MemberStep step, IReadOnlyList<TopicLayout> topics)
+    {
+        var seen = (await ReadLayoutAsync(step)).Topics.ToDictionary(topic => topic.Name, topic => topic.Placement);
+        foreach (var topic in topics)
+        {
+            var placement = topic.Placement ?? seen[topic.Name];
+            work.Recorder.Record(new TopicLaidOut(topic.Name, topic.MinInsyncReplicas, placement) { At = work.Recorder.Now });
+        }
+    }
+
     /// <summary>Lowers <c>min.insync.replicas</c> of every topic that has a higher one.</summary>
     public Task LowerMinInSyncAsync(MemberStep step, int value) =>
         SetMinInSyncAsync(

@@ -32,8 +32,10 @@ internal sealed class ZooKeeperVoters(MemberWork work) : IVoterChanges
         MemberStep step, IReadOnlyList<INode> joining, IReadOnlyList<INode> leaving, List<INode> after)
     {
         await StartAsync(step, joining, ListOf([.. work.Voters, .. joining]));
-        var request = MoveCommands.ReconfigRequest(
-            joining is [var joins] ? (joins.Node.Id, joins.Name) : null, leaving is [var leaves] ? leaves.Node.Id : null);
+        var ports = $"{NodeConfiguration.QuorumPort}:{NodeConfiguration.ElectionPort}:participant;{NodeConfiguration.ZooKeeperPort}";
+        var request = "reconfig"
+            + (joining is [var joins] ? $" -add server.{joins.Node.Id}={joins.Name}:{ports}" : "")
+            + (leaving is [var leaves] ? $" -remove {leaves.Node.Id}" : "");
         var asked = work.AnyUp(work.Voters.OrderBy(leaving.Contains), "voter");
 
         // A request that removes the leader loses its connection and succeeds, so only the servers can tell.

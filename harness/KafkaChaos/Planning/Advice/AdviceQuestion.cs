@@ -20,6 +20,9 @@ public sealed record AdviceQuestion(IReadOnlyList<Zone> Zones, int Voters, int B
     /// <summary>Whether a machine may hold several nodes.</summary>
     internal bool SharesMachines { get; init; }
 
+    /// <summary>The cluster whose settings and topics the result keeps; null if only the numbers count.</summary>
+    internal Topology? Today { get; init; }
+
     /// <summary>What is wrong with the numbers, each in one sentence with what was given and what is expected; empty where nothing is.</summary>
     public IEnumerable<string> Problems()
     {

@@ -24,12 +24,21 @@ public static class Advisor
         }
 
         var groups = new ZoneGroups(question.Zones, question.Witnesses);
-        var best = AdviceSearch.Best(question, top)
+        var ideal = AdviceSearch.Best(question, top)
             .Select(found => Told(question, groups, found.Voters, found.Brokers)).ToList();
+        var limits = question.Today is { Kafka: not null, Topics.Count: > 0 } today ? new AdviceLimits(today, question) : null;
+        var best = limits is null ? ideal : ideal.ConvertAll(limits.Limited);
+        string[] more = best[0] != ideal[0] ? [limits!.Changes(best[0])] : question.SharesMachines ? [AdviceNotes.OfMachines(question)] : [];
         var witnessed = question.Witnesses.Count == 0 && DomainsOf(question).Count == 2 ? Advise(WithWitness(question), top) : null;
         return new Advice(question, question.Combinations(), best, [.. AdviceNotes.Of(question, best, witnessed?.Best[0])], witnessed)
         {
-            Answer = [.. question.HasUnknownDomains ? [UnknownPlaces.ForAdvice] : Array.Empty<string>(), .. AdviceAnswer.Of(best[0], witnessed?.Best[0]), .. question.SharesMachines ? [AdviceNotes.OfMachines(question)] : Array.Empty<string>()],
+            Answer =
+            [
+                .. question.HasUnknownDomains ? [UnknownPlaces.ForAdvice] : Array.Empty<string>(),
+                .. question.Today is null ? [] : UnknownPlaces.OfImport(question.Today),
+                .. AdviceAnswer.Of(best[0], witnessed?.Best[0]),
+                .. more,
+            ],
         };
     }
 

@@ -1,92 +1,104 @@
 using KafkaChaos.Model;
-using static KafkaChaos.Planning.MoveCommands;
+using static KafkaChaos.Planning.Instructions;
+using static KafkaChaos.Planning.MoveFacts;
 
 namespace KafkaChaos.Planning;
 
 /// <summary>The stages that start, repoint and stop Kafka's processes.</summary>
-internal sealed class BrokerStages(MoveRequest request, MovedNodes nodes)
+internal sealed class BrokerStages(MoveFacts facts)
 {
-    private readonly bool _isKRaft = request.Today.IsKRaft;
+    private readonly BrokerChecks _checks = new(facts);
 
-    private List<Node> Members => [.. nodes.All.Where(node => _isKRaft ? node.IsController : node.Kind == NodeKind.ZooKeeper)];
+    private string[] StaticVoters => facts.IsKRaft && facts.Nodes.ChangesVoters ? ["controller.quorum.voters"] : [];
 
-    /// <summary>How new brokers or controllers are configured and started.</summary>
-    public List<Instruction> Launch(List<Node> joining)
+    /// <summary>Prepares a new broker or controller, after the running node that is most like it.</summary>
+    public IEnumerable<Instruction> Install(Node node, IEnumerable<Node> running)
     {
-        var changesVoters = nodes.Joining.Concat(nodes.Leaving).Any(node => node.CanVote);
-        List<Instruction> steps = [.. joining.Select(node => Configure(node, changesVoters))];
-        if (_isKRaft)
+        yield return Copy(MovedNodes.ModelOf(node, running)!, node);
+
+        // Kafka takes either key for the id, and refuses two that differ.
+        yield return Edit([node], [facts.IsKRaft ? "broker.id" : "node.id", "broker.rack", .. StaticVoters], [.. SettingsOf(node)]);
+        if (facts.IsKRaft)
         {
-            var quorum = changesVoters ? " --no-initial-controllers" : "";
-            steps.Add(new(
-                "On each new node, format the disk with the cluster's id, which meta.properties of any running node has:",
-                $"kafka-storage.sh format --cluster-id \"$CLUSTER_ID\" --config server.properties{quorum}"));
+            string[] arguments =
+            [
+                "format", "--ignore-formatted", $"--cluster-id={Placeholder.For(Placeholder.ClusterId)}",
+                "--config", Placeholder.For(Placeholder.Config), .. node.IsController ? ["--no-initial-controllers"] : Array.Empty<string>(),
+            ];
+            yield return RunOn([node], "Format its disk.", $"{new ToolCall(KafkaTool.Storage, arguments)}");
         }
-
-        return [.. steps, new($"Start {Names(joining)}.")];
     }
 
-    public MoveStage Start(List<Node> joining)
+    /// <param name="joining">Brokers.</param>
+    /// <param name="others">The nodes that run already.</param>
+    public MoveStage Add(List<Node> joining, List<Node> others) => new(
+        $"Start {Labels(joining)}",
+        [.. joining.SelectMany(node => Install(node, others)), Start(joining, _checks.Listed([.. others, .. joining]))],
+        [_checks.InSync],
+        [.. Retire(joining), _checks.Listed(others)])
     {
-        var steps = Launch(joining);
-        Instruction verify = _isKRaft
-            ? new("Each must be listed as an observer with a lag near 0:", KRaftStages.Describe(nodes.Today.First(node => node.IsBroker)))
-            : new("Each must be listed:", $"kafka-broker-api-versions.sh {Bootstrap(nodes)} | grep 'id:'");
-        return new(
-            $"Start {Names(joining)}", steps, [verify], [new("Stop them, unless a topic was created on them meanwhile.")]);
-    }
+        Step = new(Fault.AddBroker, joining),
+        RollbackStep = new(Fault.RemoveBroker, joining),
+    };
+
+    /// <param name="leaving">Brokers.</param>
+    /// <param name="others">The nodes that go on.</param>
+    public MoveStage Remove(List<Node> leaving, List<Node> others) => new(
+        $"Stop {Labels(leaving)}",
+        [.. Retire(leaving)],
+        [_checks.Listed(others), _checks.InSync],
+        [Start(leaving, _checks.Listed([.. others, .. leaving]))])
+    {
+        Step = new(Fault.RemoveBroker, leaving),
+        RollbackStep = new(Fault.AddBroker, leaving),
+    };
 
     /// <summary>Nodes that only know the old members would find none once those are gone.</summary>
-    public MoveStage Repoint(List<Node> running)
+    public MoveStage Repoint(List<Node> uninformed, List<Node> running, IReadOnlyList<Node> voters)
     {
-        var replaced = _isKRaft ? "in place of controller.quorum.voters" : "and keep a chroot at its end if there is one";
+        var quorum = facts.IsKRaft ? new KRaftChecks(facts).CaughtUp(voters) : ZooKeeperChecks.Serving(voters);
+        Instruction[] health = running.Exists(node => node.IsBroker) ? [quorum, _checks.InSync] : [quorum];
         Instruction[] steps =
         [
-            new($"On {Names(running)}, set this, {replaced}. Every name in it must resolve:", QuorumSetting(Members, _isKRaft)),
-            new("Restart them one at a time."),
-            AllInSync(nodes, "Before each restart"),
+            .. health,
+            Edit(uninformed, StaticVoters, facts.QuorumSetting),
+            .. uninformed.GroupBy(node => node.Role).Select(alike => Restart([.. alike], WaitsOf(alike.Key))),
         ];
-        var rollback = _isKRaft
-            ? "None is needed. A dynamic quorum ignores controller.quorum.voters."
-            : "None is needed, because the list has the old members, too.";
-        return new("Tell Kafka's nodes of the new voters", steps, [AllInSync(nodes, "After the last restart")], [new(rollback)])
+        var rollback = new Instruction.Note("None is needed, because the list has the old voters, too.");
+        return new("Tell Kafka's nodes of the new voters", steps, [quorum], [rollback]) { Step = new(Fault.AnnounceVoters, []) };
+
+        // A dedicated controller has no replicas that would show that it is still away.
+        Instruction.Shell[] WaitsOf(NodeRole role) => role switch
         {
-            Restarts = true,
+            NodeRole.Controller => [quorum],
+            NodeRole.Combined => [_checks.Listed(running), _checks.InSync, quorum],
+            _ => [_checks.Listed(running), _checks.InSync],
         };
     }
 
-    public MoveStage Stop(List<Node> leaving)
+    private IEnumerable<Instruction> Retire(List<Node> brokers)
     {
-        List<Instruction> steps =
-        [
-            new(
-                "A topic that was created during the move may have replicas here. Plan again unless this lists no partition:",
-                $"kafka-log-dirs.sh {Bootstrap(nodes)} --describe --broker-list {string.Join(',', leaving.Select(IdOf))}"),
-            new("Stop them, and keep their disks until you are sure."),
-        ];
-        if (_isKRaft)
+        yield return _checks.Drained(brokers);
+        yield return Stop(brokers);
+        if (facts.IsKRaft)
         {
-            steps.Add(new("Unregister the brokers:", [.. leaving.Select(node => $"{ToolCall.Unregister(Broker(nodes), IdOf(node))}")]));
+            var calls = brokers.Select(broker => ToolCall.Unregister(facts.Bootstrap, IdOf(broker)));
+            yield return Run(NodeKind.Kafka, "Unregister what you have stopped.", calls.Select(facts.Line));
         }
-
-        Instruction rollback = new("Start them again. They have neither votes nor replicas.");
-        return new($"Stop {Names(leaving)}", steps, [AllInSync(nodes, "Afterward")], [rollback]);
     }
 
-    private Instruction Configure(Node node, bool changesVoters)
+    private IEnumerable<string> SettingsOf(Node node)
     {
-        var roles =
-            node.Role switch { NodeRole.Combined => "broker,controller", NodeRole.Controller => "controller", _ => "broker" };
+        var wanted = facts.Request.Wanted;
+        var roles = node.Role switch { NodeRole.Combined => "broker,controller", NodeRole.Controller => "controller", _ => "broker" };
         string?[] lines =
         [
-            $"{(_isKRaft ? "node.id" : "broker.id")}={IdOf(node)}",
-            _isKRaft ? $"process.roles={roles}" : null,
-            node.IsBroker && request.Wanted.Kafka is { Racks: true } ? $"broker.rack={request.Wanted.RackOf(node)}" : null,
-            changesVoters ? QuorumSetting(Members, _isKRaft) : null,
+            $"{(facts.IsKRaft ? "node.id" : "broker.id")}={IdOf(node)}",
+            node.ExistingId > Deployment.HighestBrokerId(facts.Request.Today) ? "broker.id.generation.enable=false" : null,
+            facts.IsKRaft ? $"process.roles={roles}" : null,
+            node.IsBroker && wanted.Kafka is { Racks: true } ? Setting("broker.rack", wanted.RackOf(node)) : null,
+            facts.Nodes.ChangesVoters ? facts.QuorumSetting : null,
         ];
-        var listeners = node.IsController ? "listeners, whose advertised CONTROLLER must have its host name" : "listeners";
-        var text = $"Give {node.Name} in zone {node.Zone} the settings of a running node of its kind, its own {listeners}, and";
-        text += _isKRaft && changesVoters ? ", without controller.quorum.voters:" : ":";
-        return new(text, [.. lines.OfType<string>()]);
+        return lines.OfType<string>().Concat(OwnSettings(node));
     }
 }

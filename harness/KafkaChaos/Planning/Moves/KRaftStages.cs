@@ -1,55 +1,72 @@
 using KafkaChaos.Model;
-using static KafkaChaos.Planning.MoveCommands;
+using static KafkaChaos.Planning.Instructions;
+using static KafkaChaos.Planning.MoveFacts;
 
 namespace KafkaChaos.Planning;
 
 /// <summary>The stages that change KRaft's controllers.</summary>
-internal static class KRaftStages
+internal sealed class KRaftStages(MoveFacts facts)
 {
-    /// <summary>The command that lists voters and observers, by way of a broker or a controller.</summary>
-    public static string Describe(Node asked) => asked.IsController
-        ? $"{ToolCall.DescribeQuorum(ToolCall.ByController, Endpoint(asked, ControllerPort))}"
-        : $"{ToolCall.DescribeQuorum(ToolCall.ByBroker, Endpoint(asked, BrokerPort))}";
+    private readonly KRaftChecks _checks = new(facts);
 
-    public static MoveStage MakeDynamic(IReadOnlyList<Node> voters)
+    public MoveStage MakeDynamic(IReadOnlyList<Node> voters)
     {
-        var asked = Endpoint(voters[0], ControllerPort);
+        var upgrade = Run(NodeKind.Kafka, "This can't be undone.", facts.Line(ToolCall.MakeDynamic(QuorumEndpoint(voters[0]))));
         return new(
             "Make the quorum dynamic",
-            [new("Skip this stage if kraft.version is at level 1 already:", $"{ToolCall.MakeDynamic(asked)}")],
-            [new("kraft.version must have the finalized level 1:", $"{ToolCall.DescribeFeatures(asked)}")],
-            [new("None. A dynamic quorum can't become static again.")]);
-    }
-
-    /// <param name="change">Of one voter.</param>
-    /// <param name="launch">Tells how a new controller is started. One that is a broker, too, runs already.</param>
-    public static MoveStage Change(VoterChange change, Func<List<Node>, List<Instruction>> launch)
-    {
-        var asked = change.After.Intersect(change.Before).First();
-        Instruction healthy = new(
-            "Go on only if every voter, and a newcomer, has a lag near 0 and fetched just now. "
-                + "Removing a live voter while another is dead can stop all writes:",
-            Describe(asked));
-        Instruction verify = new(
-            $"The leader and the followers must be {Planning.Names.And(change.After.Select(voter => $"{IdOf(voter)}"))}:",
-            Describe(asked));
-        if (change.Joins is { } joins)
+            [_checks.CaughtUp(voters), _checks.Advertised(voters), upgrade],
+            [_checks.Level(isDynamic: true) with { Repeats = true }, _checks.Addresses(voters), _checks.CaughtUp(voters)],
+            [new Instruction.Note("None. A dynamic quorum can't become static again.")])
         {
-            var start = joins.IsBroker ? [] : launch([joins]);
-            return new(VoterTitle.Of(change), [.. start, healthy, Add(asked, joins)], [verify], [Remove(asked, joins)]);
-        }
-
-        var leaves = change.Leaves!;
-        Instruction[] stop = leaves.IsBroker ? [] : [VoterTitle.Stop(leaves)];
-        Instruction[] restart = leaves.IsBroker ? [] : [new($"Start {leaves.Name} again.")];
-        return new(VoterTitle.Of(change), [healthy, Remove(asked, leaves)], [verify, .. stop], [.. restart, Add(asked, leaves)]);
+            Step = new(Fault.MakeDynamic, []),
+        };
     }
 
-    private static Instruction Add(Node asked, Node voter) => new(
-        $"On {voter.Name}, with its own configuration file:",
-        $"{ToolCall.AddController(Endpoint(asked, ControllerPort), "server.properties")}");
+    public MoveStage Change(VoterChange change) => change.ToStage(Make, Confirm);
 
-    private static Instruction Remove(Node asked, Node voter) => new(
-        $"Take the directory id of {voter.Name} from that list. With controller.quorum.auto.join.enable, stop it first:",
-        $"{ToolCall.RemoveController(Endpoint(asked, ControllerPort), IdOf(voter), "$DIRECTORY_ID")}");
+    private IEnumerable<Instruction> Make(VoterChange change) =>
+        change.Joins is { } joins ? Add(joins, change) : Remove(change.Leaves!, change);
+
+    private IEnumerable<Instruction> Confirm(VoterChange change) => change.Leaves is { IsBroker: false } leaves
+        ? [_checks.CaughtUp(change.After), Stop(leaves)]
+        : [_checks.CaughtUp(change.After)];
+
+    private IEnumerable<Instruction> Add(Node joins, VoterChange change)
+    {
+        var observes = _checks.CaughtUp(change.Before, joins);
+        var isNew = facts.Nodes.Joining.Contains(joins) && !joins.IsBroker;
+
+        // The tool takes the newcomer's identity and its own login from the same file.
+        var login = Placeholder.Quoted(Placeholder.For(Placeholder.ControllerClientConfig));
+        var file = facts.NeedsLogin ? $"<(cat {Config}; echo; cat {login})" : Config;
+        var add = $"{new ToolCall(KafkaTool.MetadataQuorum, ToolCall.ByController, Asked(change))} --command-config {file} add-controller";
+        const string IdAndAddress = @"sed -nE 's|.*controller ([0-9]+) [^/]*//([^,]*).*|\1 \2|p'";
+        return
+        [
+            .. isNew ? new BrokerStages(facts).Install(joins, change.Before) : [],
+            joins.IsBroker ? observes : Start([joins], observes),
+            RunOn([joins], "It would join with this id and address.", $"{add} --dry-run | {IdAndAddress}")
+                .MustPrint($"{IdOf(joins)} {QuorumEndpoint(joins)}")
+                .Else("Name its controller listener with that address in advertised.listeners, and restart it."),
+            RunOn([joins], "Give it a vote.", add),
+        ];
+    }
+
+    private IEnumerable<Instruction> Remove(Node leaves, VoterChange change)
+    {
+        var row = Placeholder.Quoted($"^{IdOf(leaves)} .*(Leader|Follower)");
+        var remove = facts.Line(new(
+            KafkaTool.MetadataQuorum, ToolCall.ByController, Asked(change), "remove-controller", "--controller-id", IdOf(leaves)));
+        return
+        [
+            _checks.CaughtUp(change.Before).Else("Don't go on. Removing a live voter while another is down can stop all writes."),
+            Run(
+                NodeKind.Kafka,
+                $"Take the vote from {Labels(leaves)}.",
+                $"directory=$({_checks.Replication} | grep -E {row} | cut -d' ' -f2)",
+                $"{remove} --controller-directory-id=\"${{directory:?}}\""),
+        ];
+    }
+
+    private static string Asked(VoterChange change) => QuorumEndpoint(change.Staying.First());
 }

@@ -9,7 +9,8 @@ internal static class MoveObjections
     {
         var (today, wanted) = (request.Today, request.Wanted);
         var ofFiles = OfKnowledge(today).Concat(OfSoftware(today, wanted)).Concat(OfPlaces(today, wanted)).ToList();
-        return ofFiles.Count > 0 ? ofFiles : OfTopics(today, wanted).Concat(OfVoters(request, new MovedNodes(today, wanted)));
+        var nodes = new MovedNodes(today, wanted);
+        return ofFiles.Count > 0 ? ofFiles : [.. OfTopics(today, wanted), .. OfAddresses(nodes), .. OfVoters(request, nodes)];
     }
 
     private static IEnumerable<string> OfKnowledge(Topology today)
@@ -91,6 +92,15 @@ internal static class MoveObjections
         }
     }
 
+    private static IEnumerable<string> OfAddresses(MovedNodes nodes) =>
+        from node in nodes.Joining
+        from other in nodes.All.TakeWhile(other => other != node)
+        where node.Address.Host is not null && node.Address.Host == other.Address.Host && PortsOf(node).Intersect(PortsOf(other)).Any()
+        select $"the new node {node.Name} would have the host and a port of {other.Name}; give it its own under deployment";
+
+    private static IEnumerable<int> PortsOf(Node node) =>
+        new[] { node.Address.Port, node.Address.QuorumPort, node.Address.ElectionPort }.OfType<int>();
+
     private static IEnumerable<string> OfVoters(MoveRequest request, MovedNodes nodes)
     {
         var (today, changed) = (request.Today, nodes.Leaving.Concat(nodes.Joining).ToList());
@@ -108,7 +118,7 @@ internal static class MoveObjections
         {
             yield return "somebody else runs the voters, so they can't be moved; leave them as they are";
         }
-        else if (today.IsKRaft && !VersionRule.StaticQuorumBecomesDynamic.Holds(today.Kafka!.Version))
+        else if (today.IsKRaft && today.Deployment.IsDynamic != true && !VersionRule.StaticQuorumBecomesDynamic.Holds(today.Kafka!.Version))
         {
             yield return $"Kafka {today.Kafka.Version} can't change the controllers of a static quorum; "
                 + $"releases from {VersionRule.StaticQuorumBecomesDynamic.Since} can";
@@ -117,7 +127,17 @@ internal static class MoveObjections
         {
             yield return "the voters of an ensemble with groups can't be changed one at a time; take the groups out first";
         }
-        else if (request.Method == VoterMethod.Reconfig && !today.IsKRaft && !VersionRule.Reconfig.Holds(today.ZooKeeper!.Version))
+        else if (request is { UsesReconfig: true, Method: VoterMethod.Restart })
+        {
+            yield return "the ensemble has reconfigEnabled, so restarted members would take the old list back from "
+                + "the leader; leave --voters-by out";
+        }
+        else if (!request.UsesReconfig && (today.Voters.Count() == 1 || request.Wanted.Voters.Count() == 1))
+        {
+            yield return "a single ZooKeeper runs standalone, so a rolling restart can't lead from or to one; "
+                + "use --voters-by reconfig";
+        }
+        else if (request.UsesReconfig && !VersionRule.Reconfig.Holds(today.ZooKeeper!.Version))
         {
             yield return $"ZooKeeper {today.ZooKeeper.Version} has no reconfig; "
                 + $"releases from {VersionRule.Reconfig.Since} have, "

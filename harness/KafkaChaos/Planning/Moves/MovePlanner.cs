@@ -8,6 +8,7 @@ internal sealed class MovePlanner
 {
     private readonly MoveRequest _request;
     private readonly MovedNodes _nodes;
+    private readonly MoveFacts _facts;
     private readonly MovedReplicas _replicas;
     private readonly MoveRisk _risk;
     private readonly Dictionary<string, Harm> _today;
@@ -21,9 +22,10 @@ internal sealed class MovePlanner
 
     private MovePlanner(MoveRequest request)
     {
-        (_request, _nodes) = (request, new MovedNodes(request.Today, request.Wanted));
+        (_request, _nodes) = (request, new MovedNodes(request.Today, request.Wanted, request.HidesAddresses));
         (_replicas, _risk) = (new MovedReplicas(request, _nodes), new MoveRisk(_nodes, request.Today.HidesVoters));
         (_ofReplicas, _voters) = (_risk.OfReplicas(_replicas.Before), [.. _nodes.Today.Where(node => node.CanVote)]);
+        _facts = new MoveFacts(request, _nodes);
         _running = [.. _nodes.Today];
         _today = Now;
         _end = MoveRisk.Both(_risk.OfReplicas(_replicas.After), _risk.OfVoters([.. _nodes.Wanted.Where(node => node.CanVote)]));
@@ -40,33 +42,33 @@ internal sealed class MovePlanner
 
     private Runbook Plan(string from, string to)
     {
-        var (brokers, replicas) = (new BrokerStages(_request, _nodes), new ReplicaStages(_request, _nodes, _replicas));
-        var canSwap = !IsKRaft && _request.Method == VoterMethod.Reconfig;
-        var changes = VoterOrder.Of(_nodes, canSwap, voters => MoveRisk.Worse(_risk.OfVoters(voters), _today, _end).Count > 0);
-        if (IsKRaft && changes.Count > 0)
+        var (brokers, replicas) = (new BrokerStages(_facts), new ReplicaStages(_facts, _replicas));
+        if (IsKRaft && _nodes.ChangesVoters && _facts.Deployment.IsDynamic != true)
         {
-            Add(KRaftStages.MakeDynamic(_voters), new(Fault.MakeDynamic, []));
+            Add(new KRaftStages(_facts).MakeDynamic(_voters));
         }
 
         if (_nodes.Joining.Where(node => node.IsBroker).ToList() is { Count: > 0 } joining)
         {
             _running.AddRange(joining);
-            Add(brokers.Start(joining), new(Fault.AddBroker, joining));
+            Add(brokers.Add(joining, [.. _nodes.Today]));
         }
 
         MoveReplicas(replicas);
         Stop(NodeRole.Broker, brokers);
-        if (changes.Any(change => change.Joins is not null)
-            && _running.Except(_nodes.Joining).Where(node => node.Kind == NodeKind.Kafka).ToList() is { Count: > 0 } uninformed)
+        if (_nodes.ChangesVoters)
         {
-            Add(brokers.Repoint(uninformed), new(Fault.AnnounceVoters, []));
+            MoveVoters(brokers);
         }
 
-        MoveVoters(changes, brokers);
         Stop(NodeRole.Combined, brokers);
         var sites = _nodes.Zones.Where(zone => _nodes.Wanted.Any(node => node.Zone == zone.Name)).Select(zone => zone.Domain);
+        var checks = _stages.Count == 0 ? [] : Assumptions.Of(_facts);
+        var instructions = _stages.SelectMany(stage => stage.Do.Concat(stage.Verify).Concat(stage.Rollback));
         return new(from, to, [.. Answer()], _stages.Count == 0 ? [] : [.. Notes()], _stages, replicas.Files)
         {
+            Checks = checks,
+            Variables = UnknownFacts.In(checks.Concat(instructions), _facts),
             ExpendableZones = Expendable(_today, _nodes.Today),
             Sites = [.. sites.Distinct().Select(site => (site, MoveRisk.GoesOnWithoutSite(_end, site)))],
         };
@@ -77,7 +79,7 @@ internal sealed class MovePlanner
         if (_nodes.Leaving.Where(node => node.Role == role).ToList() is { Count: > 0 } leaving)
         {
             _running.RemoveAll(leaving.Contains);
-            Add(stages.Stop(leaving), new(Fault.RemoveBroker, leaving));
+            Add(stages.Remove(leaving, _running));
         }
     }
 
@@ -85,63 +87,48 @@ internal sealed class MovePlanner
     private void MoveReplicas(ReplicaStages stages)
     {
         var changes = _replicas.MinInSyncChanges;
-        var (lowered, raised) =
-            (changes.FindAll(change => change.To < change.From), changes.FindAll(change => change.To > change.From));
-        if (lowered.Count > 0)
+        var lowest = changes.ConvertAll(change => (change.Topic, Math.Min(change.From, change.To)));
+        var (lowered, moved) = (WithMinInSync(_replicas.Before, lowest), WithMinInSync(_replicas.After, lowest));
+        if (changes.Exists(change => change.To < change.From))
         {
-            _ofReplicas = _risk.OfReplicas(
-                WithMinInSync(_replicas.Before, lowered.Select(change => (change.Topic, change.To))));
-            Add(stages.SetMinInSync("Lower", lowered), _replicas.Moves.Count + raised.Count == 0 ? Reassignment() : null);
+            _ofReplicas = _risk.OfReplicas(lowered);
+            Add(stages.SetMinInSync("Lower", _replicas.Before, lowered));
         }
 
         if (_replicas.Moves.Count > 0)
         {
-            _ofReplicas = _risk.OfReplicas(
-                WithMinInSync(_replicas.After, raised.Select(change => (change.Topic, change.From))));
-            Add(stages.Reassign(), raised.Count == 0 ? Reassignment() : null);
+            _ofReplicas = _risk.OfReplicas(moved);
+            Add(stages.Reassign(lowered, moved));
         }
 
-        if (raised.Count > 0)
+        if (changes.Exists(change => change.To > change.From))
         {
             _ofReplicas = _risk.OfReplicas(_replicas.After);
-            Add(stages.SetMinInSync("Raise", raised), Reassignment());
+            Add(stages.SetMinInSync("Raise", moved, _replicas.After));
         }
     }
 
-    // One step does what up to three stages do.
-    private StageStep Reassignment()
+    private void MoveVoters(BrokerStages brokers)
     {
-        var before = _replicas.Before.Topics.ToDictionary(topic => topic.Name);
-        var stated = _request.Wanted.Topics.Where(topic => topic.Placement is not null).Select(topic => topic.Name).ToHashSet();
-        var changed = from topic in _replicas.After.Topics
-                      let old = before[topic.Name]
-                      where stated.Contains(topic.Name)
-                          || (old.Replication, old.MinInsyncReplicas) != (topic.Replication, topic.MinInsyncReplicas)
-                      select stated.Contains(topic.Name) ? topic : topic with { Placement = null };
-        var options = new FaultOptions.Reassignment([.. changed], FaultOptions.Reassignment.UsualThrottle, Waits: true);
-        return new(Fault.Reassign, [.. _nodes.Wanted.Where(node => node.IsBroker)], options);
-    }
-
-    private void MoveVoters(IReadOnlyList<VoterChange> changes, BrokerStages brokers)
-    {
-        var zooKeeper = new ZooKeeperStages([.. _nodes.Staying.Where(node => node.Role == NodeRole.Observer)]);
-        var byReconfig = !IsKRaft && _request.Method == VoterMethod.Reconfig;
-        if (byReconfig && changes.Count > 0)
+        // Also if voters only leave, because a node's list may name none of those that stay.
+        if (_running.Except(_nodes.Joining).Where(node => node.Kind == NodeKind.Kafka).ToList() is { Count: > 0 } uninformed)
         {
-            Add(ZooKeeperStages.EnableReconfig(_voters), new(Fault.MakeDynamic, []));
+            Add(brokers.Repoint(uninformed, _running, _voters));
         }
 
-        foreach (var change in changes)
+        if (_request.UsesReconfig && _facts.Deployment.IsDynamic != true)
+        {
+            Add(new ZooKeeperStages(_facts).EnableReconfig(_voters));
+        }
+
+        foreach (var change in VoterOrder.Of(_nodes, _request.UsesReconfig, IsFragile))
         {
             _voters = change.After;
             _running = [.. _running.Where(node => node.IsBroker || !node.CanVote).Union(_voters)];
-            var stage = IsKRaft ? KRaftStages.Change(change, brokers.Launch)
-                : byReconfig ? zooKeeper.ByReconfig(change)
-                : zooKeeper.ByRestart(change);
-            Add(stage, change.Joins is { } joins
-                ? new(Fault.AddVoter, [joins], new FaultOptions.NewVoters(change.Leaves is { } leaves ? [leaves.Name] : [], AtOnce: false))
-                : new(Fault.RemoveVoter, [change.Leaves!]));
+            Add(IsKRaft ? new KRaftStages(_facts).Change(change) : new ZooKeeperStages(_facts).Change(change));
         }
+
+        bool IsFragile(IReadOnlyList<Node> voters) => MoveRisk.Worse(_risk.OfVoters(voters), _today, _end).Count > 0;
     }
 
     private static Topology WithMinInSync(Topology layout, IEnumerable<(string Topic, int Value)> values)
@@ -153,14 +140,13 @@ internal sealed class MovePlanner
         };
     }
 
-    private void Add(MoveStage stage, StageStep? step)
+    private void Add(MoveStage stage)
     {
         var now = Now;
         _stages.Add(stage with
         {
             CanLose = _risk.Sentences(now, _nodes.All),
             WorseFor = MoveRisk.Worse(now, _today, _end),
-            Step = step,
             ExpendableZones = Expendable(now, _running),
         });
     }
@@ -178,6 +164,11 @@ internal sealed class MovePlanner
         {
             yield return "Nothing has to move.";
             yield break;
+        }
+
+        if (KRaftChecks.WrongAddress(_facts) is { } wrong)
+        {
+            yield return $"Don't begin: {wrong}.";
         }
 
         yield return $"Today: {string.Join(' ', _risk.Sentences(_today, _nodes.Today))}";
@@ -209,13 +200,34 @@ internal sealed class MovePlanner
     private IEnumerable<string> Notes()
     {
         var today = _request.Today;
-        yield return "Host names and voters' ids are those of the files, and ports are Apache's usual ones. "
-            + "Compare them with yours. "
-            + "With TLS or SASL, add --command-config.";
-        if (_replicas.Moves.Count > 0 && (today.Brokers.Any(broker => broker.ExistingId is null) || today.Topics.Any(topic => topic.Placement is null)))
+        yield return "Run one command at a time, in bash, with Apache's scripts in the PATH. The lines with # below a check "
+            + "are all that it must print, in any order. Never go on after an error, or after a check that prints anything else.";
+        yield return "Each rollback is for a stage that is complete. Roll the later stages back first.";
+        if (today.Kafka is not null && !_facts.NeedsLogin)
         {
-            yield return "Today's layout doesn't say which brokers have the replicas, so the files guess the brokers' ids, "
-                + "move more than is needed, and miss any topic that it leaves out. Import it with --bootstrap HOST:PORT first.";
+            yield return "With TLS or SASL, write login: true under deployment in today's topology, and plan again.";
+        }
+
+        if (_nodes.ChangesVoters && _facts.Deployment.IsDynamic is null)
+        {
+            yield return "Today's layout doesn't say whether the quorum is static or dynamic. "
+                + "This runbook is for a static one, and stage 0 checks that.";
+        }
+
+        if (_replicas.Moves.Count > 0 && today.Topics.Any(topic => topic.Placement is null))
+        {
+            yield return "Today's layout doesn't say which brokers have the replicas, so the files move more than is needed, "
+                + "and miss any topic that it leaves out. Import it with --bootstrap HOST:PORT first.";
+        }
+
+        if (_replicas.Moves.Count > 0)
+        {
+            yield return "Work in the folder that --files has written.";
+        }
+
+        if (_nodes.Joining.Any(node => node.CanVote))
+        {
+            yield return "The names of the new voters must resolve from stage 1 on, before those run.";
         }
 
         if (!IsKRaft && _nodes.Leaving.Any(node => node.CanVote))

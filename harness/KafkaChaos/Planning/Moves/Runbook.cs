@@ -12,11 +12,6 @@ internal enum VoterMethod
     Reconfig,
 }
 
-/// <summary>One thing that an operator does or looks at.</summary>
-/// <param name="Text">A sentence.</param>
-/// <param name="Lines">Commands, or lines of a configuration file, that belong to it.</param>
-internal sealed record Instruction(string Text, params IReadOnlyList<string> Lines);
-
 /// <summary>What a stage does, as a scenario says it.</summary>
 /// <param name="Fault">The step.</param>
 /// <param name="Nodes">Its target; empty for a step that has none.</param>
@@ -32,7 +27,7 @@ internal sealed record MoveStage(
     string Title, IReadOnlyList<Instruction> Do, IReadOnlyList<Instruction> Verify, IReadOnlyList<Instruction> Rollback)
 {
     /// <summary>Whether it restarts nodes, so that one at a time is down.</summary>
-    public bool Restarts { get; init; }
+    public bool Restarts => Do.Any(instruction => instruction is Instruction.Restart);
 
     /// <summary>What the cluster survives afterward, in sentences.</summary>
     public IReadOnlyList<string> CanLose { get; init; } = [];
@@ -40,8 +35,11 @@ internal sealed record MoveStage(
     /// <summary>The losses that do more harm afterward than both today and in the end.</summary>
     public IReadOnlyList<string> WorseFor { get; init; } = [];
 
-    /// <summary>The step of a scenario that does the same; null if another stage's step does it, too.</summary>
-    internal StageStep? Step { get; init; }
+    /// <summary>What it changes, for the checks of a rehearsal.</summary>
+    internal StageStep Step { get; init; } = null!;
+
+    /// <summary>The same of its rollback; null if it has none.</summary>
+    internal StageStep? RollbackStep { get; init; }
 
     /// <summary>The zones with nodes whose processes can all die afterward, and stop nobody.</summary>
     internal IReadOnlyList<string> ExpendableZones { get; init; } = [];
@@ -62,6 +60,12 @@ internal sealed record Runbook(
     IReadOnlyList<MoveStage> Stages,
     IReadOnlyDictionary<string, string> Files)
 {
+    /// <summary>What its placeholders stand for.</summary>
+    public IReadOnlyList<RunbookVariables> Variables { get; init; } = [];
+
+    /// <summary>Stage 0, which changes nothing.</summary>
+    public IReadOnlyList<Instruction> Checks { get; init; } = [];
+
     /// <summary>As <see cref="MoveStage.ExpendableZones"/>, before the first stage.</summary>
     internal IReadOnlyList<string> ExpendableZones { get; init; } = [];
 
@@ -74,5 +78,11 @@ internal sealed record Runbook(
 /// <param name="Wanted">The same cluster in another layout.</param>
 internal sealed record MoveRequest(Topology Today, Topology Wanted)
 {
-    public VoterMethod Method { get; init; }
+    /// <summary>Null for the one that fits today's ensemble.</summary>
+    public VoterMethod? Method { get; init; }
+
+    /// <summary>Whether every host and port is a placeholder, so that a rehearsal can't reach the real cluster.</summary>
+    public bool HidesAddresses { get; init; }
+
+    public bool UsesReconfig => !Today.IsKRaft && (Method == VoterMethod.Reconfig || Today.Deployment.IsDynamic == true);
 }

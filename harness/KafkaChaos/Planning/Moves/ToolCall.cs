@@ -2,9 +2,9 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Planning;
 
-/// <summary>A call of one of Kafka's tools. A runbook prints it, and a rehearsal runs it.</summary>
+/// <summary>A call of one of Kafka's tools.</summary>
 /// <param name="Tool">Which.</param>
-/// <param name="Arguments">One that begins with a dollar sign is a variable of the reader's shell.</param>
+/// <param name="Arguments">They may have a <see cref="Placeholder"/>.</param>
 internal sealed record ToolCall(KafkaTool Tool, params IReadOnlyList<string> Arguments)
 {
     public const string ByBroker = "--bootstrap-server";
@@ -25,8 +25,8 @@ internal sealed record ToolCall(KafkaTool Tool, params IReadOnlyList<string> Arg
             "--add-config", $"min.insync.replicas={value}",
         ]);
 
-    public static ToolCall Unregister(string broker, int id) =>
-        new(KafkaTool.Registrations, "unregister", ByBroker, broker, "--id", $"{id}");
+    public static ToolCall Unregister(string broker, string id) =>
+        new(KafkaTool.Registrations, "unregister", ByBroker, broker, "--id", id);
 
     public static ToolCall MakeDynamic(string controller) =>
         new(KafkaTool.Features, ByController, controller, "upgrade", "--feature", "kraft.version=1");
@@ -47,10 +47,15 @@ internal sealed record ToolCall(KafkaTool Tool, params IReadOnlyList<string> Arg
         KafkaTool.MetadataQuorum,
         [ByController, controller, "remove-controller", "--controller-id", $"{id}", "--controller-directory-id", directory]);
 
+    /// <summary>Adds a client's properties beside the address, because some tools take neither after their subcommand.</summary>
+    public ToolCall WithLogin(string file)
+    {
+        var index = Arguments.TakeWhile(word => word is not (ByBroker or ByController)).Count() + 2;
+        return this with { Arguments = [.. Arguments.Take(index), Tool.LoginOption, file, .. Arguments.Skip(index)] };
+    }
+
     /// <summary>As a line of a shell.</summary>
-    public override string ToString() =>
-        string.Join(
-            ' ', Arguments.Select(word => word.StartsWith('$') ? $"\"{word}\"" : FilledCommand.Quoted(word)).Prepend(Tool.Script));
+    public override string ToString() => string.Join(' ', Arguments.Select(Placeholder.Quoted).Prepend(Tool.Script));
 }
 
 /// <summary>A script in Kafka's folder <c>bin</c>.</summary>
@@ -81,4 +86,18 @@ internal sealed record KafkaTool(string Script, string LoginOption, params IRead
 
     public static KafkaTool MetadataQuorum { get; } =
         new("kafka-metadata-quorum.sh", CommandConfig, $"{Tools}.MetadataQuorumCommand");
+
+    public static KafkaTool Topics { get; } =
+        new("kafka-topics.sh", CommandConfig, $"{Tools}.TopicCommand", "kafka.admin.TopicCommand");
+
+    public static KafkaTool LogDirs { get; } =
+        new("kafka-log-dirs.sh", CommandConfig, $"{Tools}.LogDirsCommand", "kafka.admin.LogDirsCommand");
+
+    public static KafkaTool ApiVersions { get; } = new(
+        "kafka-broker-api-versions.sh", CommandConfig, $"{Tools}.BrokerApiVersionsCommand", "kafka.admin.BrokerApiVersionsCommand");
+
+    public static KafkaTool Storage { get; } = new("kafka-storage.sh", "", $"{Tools}.StorageTool", "kafka.tools.StorageTool");
+
+    public static IReadOnlyList<KafkaTool> All { get; } =
+        [Reassign, LeaderElection, Configs, Registrations, Features, MetadataQuorum, Topics, LogDirs, ApiVersions, Storage];
 }

@@ -2,15 +2,6 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Planning;
 
-/// <summary>One change of the voters. With both a node that joins and one that leaves, it is one request.</summary>
-/// <param name="Joins">Null if none does.</param>
-/// <param name="Leaves">Null if none does.</param>
-/// <param name="Before">The voters before it.</param>
-internal sealed record VoterChange(Node? Joins, Node? Leaves, IReadOnlyList<Node> Before)
-{
-    public IReadOnlyList<Node> After { get; } = [.. Before.Where(voter => voter != Leaves).Append(Joins).OfType<Node>()];
-}
-
 /// <summary>Finds the order of changes with the fewest fragile quorums on the way, and of those the shortest.</summary>
 /// <remarks>Only one voter changes at a time, so that every old majority meets every new one.</remarks>
 internal static class VoterOrder

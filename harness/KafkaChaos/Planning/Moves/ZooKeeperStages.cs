@@ -1,105 +1,143 @@
 using KafkaChaos.Model;
-using static KafkaChaos.Planning.MoveCommands;
+using static KafkaChaos.Planning.Instructions;
+using static KafkaChaos.Planning.MoveFacts;
+using static KafkaChaos.Planning.ZooKeeperChecks;
 
 namespace KafkaChaos.Planning;
 
 /// <summary>The stages that change ZooKeeper's voters, by a rolling restart or by <c>reconfig</c>.</summary>
-/// <param name="observers">They stand in every list of members.</param>
-internal sealed class ZooKeeperStages(IReadOnlyList<Node> observers)
+internal sealed class ZooKeeperStages(MoveFacts facts)
 {
-    public static Instruction Roles(IEnumerable<Node> voters) => new(
-        "Exactly one must say leader, and the others follower. Two leaders mean two ensembles:",
-        [.. voters.Select(voter => $"echo srvr | nc {FilledCommand.Quoted(HostOf(voter))} {ClientPort} | grep Mode")]);
+    private readonly ZooKeeperChecks _checks = new(facts);
 
-    public static MoveStage EnableReconfig(IReadOnlyList<Node> voters)
+    // A port in the line also fits an ensemble with clientPort, so it is right if nobody knows. Reconfig demands it.
+    private bool WritesPortsInLines => facts.Request.UsesReconfig
+        || (facts.Deployment.HasPortsInServerLines ?? VersionRule.Reconfig.Holds(facts.Request.Today.ZooKeeper!.Version));
+
+    public MoveStage EnableReconfig(IReadOnlyList<Node> voters)
     {
+        var members = WithObservers(voters);
+        var digest = $"DigestAuthenticationProvider.superDigest=super:{Placeholder.For(Placeholder.SuperDigest)}";
+        Instruction[] ofStandalone = members is [var only] ? [Edit(members, ["dynamicConfigFile"], Line(only)), WriteId(only)] : [];
         Instruction[] steps =
         [
-            new($"Skip this stage if it is on already. Add to zoo.cfg of {Names(voters)}:", "reconfigEnabled=true", "standaloneEnabled=false"),
-            new("ZooKeeper will rewrite zoo.cfg, so its folder must be writable, and no other tool may put the old file back."),
-            new("Give them a super user, by the Java property zookeeper.DigestAuthenticationProvider.superDigest."),
-            new("Restart them one at a time, the leader last. Each must follow before the next."),
+            new Instruction.Note("ZooKeeper will rewrite zoo.cfg, so its folder must be writable, and no tool may put the old file back."),
+            Serving(members),
+            .. ofStandalone,
+            Edit(members, [], "reconfigEnabled=true", "standaloneEnabled=false", digest),
+            RestartLeaderLast(members, members),
         ];
-        return new("Turn reconfig on", steps, [Roles(voters)], [new("Take the lines out, and restart again.")]) { Restarts = true };
-    }
-
-    public MoveStage ByRestart(VoterChange change)
-    {
-        var staying = change.After.Intersect(change.Before).ToList();
-        List<Instruction> steps =
+        Instruction[] rollback =
         [
-            Healthy(change),
-            .. change.Leaves is { Name: var old }
-                ? [new($"If {old} leads, restart it first. Nobody follows a leader that is not in their list.")]
-                : Array.Empty<Instruction>(),
-            new($"Make these the only server lines in zoo.cfg of {Names(change.After.Concat(observers))}:", [.. Lines(change.After)]),
+            new Instruction.Note("The server lines stay in the dynamicConfigFile that ZooKeeper has made."),
+            Serving(members),
+            Edit(members, [], "reconfigEnabled=false"),
+            RestartLeaderLast(members, members),
+            _checks.Voters(members),
         ];
-        if (change.Joins is { } joins)
-        {
-            steps.Add(
-                new($"Write {IdOf(joins)} into the file myid of {joins.Name}, whose data folder must be empty, and start it."));
-        }
-
-        steps.Add(new($"Restart {Names(staying.Concat(observers))} one at a time, the leader last. Each must serve before the next."));
-        if (change.Leaves is { } leaves)
-        {
-            steps.Add(new($"Stop {leaves.Name} only now, because the others needed its vote until here."));
-        }
-
-        Instruction rollback = new("Do the same with the old lines:", [.. Lines(change.Before)]);
-        return new(VoterTitle.Of(change), steps, [Roles(change.After)], [rollback]) { Restarts = true };
+        var step = new StageStep(Fault.MakeDynamic, []);
+        return new("Turn reconfig on", steps, [_checks.Voters(members)], rollback) { Step = step, RollbackStep = step };
     }
 
-    public MoveStage ByReconfig(VoterChange change)
-    {
-        var asked = change.After.Intersect(change.Before).Concat(change.Before).First();
-        List<Instruction> steps = [Healthy(change)];
-        if (change.Joins is { } joins)
-        {
-            var text = $"Start {joins.Name} with an empty data folder, myid {IdOf(joins)}, the others' settings, "
-                + "and only these server lines. "
-                + "A line for another newcomer could make a second ensemble:";
-            steps.Add(new(text, [.. Lines([.. change.Before, joins])]));
-            steps.Add(new("Wait until it says follower. It has no vote yet."));
-        }
+    public MoveStage Change(VoterChange change) =>
+        change.ToStage(facts.Request.UsesReconfig ? ByReconfig : ByRestart, Confirm);
 
-        steps.Add(new("If this removes the leader, the command may lose its connection and still succeed:", Reconfig(asked, change.Joins, change.Leaves)));
-        Instruction verify = new(
-            $"The participants must be {Planning.Names.And(change.After.Select(voter => $"server.{IdOf(voter)}"))}:",
-            $"zkCli.sh -server {Address(asked, ClientPort)} config");
-        Instruction rollback =
-            new("Start a voter again that you have stopped, and then:", Reconfig(asked, change.Leaves, change.Joins));
-        Instruction[] stop = change.Leaves is { } leaves ? [VoterTitle.Stop(leaves)] : [];
-        return new(VoterTitle.Of(change), steps, [verify, .. stop], [rollback]);
+    // The command never overwrites the id of a member on whose machine it is pasted by mistake.
+    private static Instruction.Shell WriteId(Node member)
+    {
+        var id = Placeholder.Quoted(IdOf(member));
+        return RunOn(
+            [member],
+            $"Give it its id. If this doesn't print {IdOf(member)}, the machine has another member.",
+            $"data=$({DataDir}) && mkdir -p \"${{data:?}}\" && {{ [ -s \"$data/myid\" ] || echo {id} >\"$data/myid\"; }} "
+            + $"&& echo {id} | grep -xf \"$data/myid\"");
     }
 
-    private static Instruction Healthy(VoterChange change) =>
-        Roles(change.Before) with { Text = "Go on only if one says leader and all others follower:" };
+    private static Instruction.Restart RestartLeaderLast(List<Node> restarted, List<Node> running) =>
+        Restart(restarted, Serving(running)) with
+        {
+            Modes = restarted.Count > 1 ? Modes("Before the first, see which one leads. That one goes last.", restarted) : null,
+        };
 
-    private static string Reconfig(Node asked, Node? joins, Node? leaves)
+    // The members' other lines stay as they are, whatever form they have.
+    private IEnumerable<Instruction> ByRestart(VoterChange change)
     {
-        var request = ReconfigRequest(joins is null ? null : (IdOf(joins), HostOf(joins)), leaves?.ExistingId);
+        var (before, staying) = (WithObservers(change.Before), WithObservers(change.Staying));
+        if (change.Joins is { } joins)
+        {
+            return
+            [
+                Serving(before),
+                .. facts.Nodes.Joining.Contains(joins) ? Configure(joins, change) : [],
+                Start([joins], Serving([.. before, joins])),
+                Edit(staying, [], Line(joins)),
+                RestartLeaderLast(staying, [.. before, joins]),
+            ];
+        }
+
+        var leaves = change.Leaves!;
+        const string Leads = "Nobody follows a leader that is not in their list. Only if this prints anything:";
+        return
+        [
+            Serving(before),
+            new Instruction.OnlyIf(Leads, NodeKind.ZooKeeper, [Restart([leaves], Serving(before))])
+            {
+                Lines = [$"{Status(leaves)} | sed -n '/Mode: leader/p'"],
+            },
+            Edit(staying, [$"server.{IdOf(leaves)}"]),
+            RestartLeaderLast(staying, staying),
+        ];
+    }
+
+    private IEnumerable<Instruction> ByReconfig(VoterChange change)
+    {
+        var before = WithObservers(change.Before);
+        Instruction[] start = change.Joins is { } joins ? [.. Configure(joins, change), Start([joins], Serving([.. before, joins]))] : [];
+        return [Serving(before), .. start, Reconfig(change)];
+    }
+
+    private IEnumerable<Instruction> Confirm(VoterChange change)
+    {
+        var members = WithObservers(change.After);
+        return [Serving(members), _checks.Voters(members), .. change.Leaves is { } leaves ? [Stop(leaves)] : Array.Empty<Instruction>()];
+    }
+
+    // A line for another newcomer could make a second ensemble. A voter that reconfig removed lacks its own line.
+    private IEnumerable<Instruction> Configure(Node joins, VoterChange change)
+    {
+        string?[] port =
+        [
+            WritesPortsInLines ? null : $"clientPort={ClientPortOf(joins)}",
+            WritesPortsInLines || joins.Address.ClientHost is null ? null : $"clientPortAddress={joins.Address.ClientHost}",
+        ];
+        var edit = Edit(
+            [joins],
+            ["server.*", "dynamicConfigFile", "clientPort", "clientPortAddress"],
+            [.. WithObservers([.. change.Before, joins]).Select(Line), .. port.OfType<string>(), .. OwnSettings(joins)]);
+        return facts.Nodes.Joining.Contains(joins) ? [Copy(change.Before[0], joins), edit, WriteId(joins)] : [edit];
+    }
+
+    private Instruction.Shell Reconfig(VoterChange change)
+    {
+        // Clients that follow the list, as Curator does, would know only the members that have a client port in it.
+        var restates = change.Joins is not null && facts.Deployment.HasPortsInServerLines != true;
+        var added = restates ? WithObservers(change.After) : [.. change.After.Except(change.Before)];
+        var request = "reconfig"
+            + (added.Count > 0 ? $" -add {string.Join(',', added.Select(Line))}" : "")
+            + (change.Leaves is { } leaves ? $" -remove {IdOf(leaves)}" : "");
+        var login = Placeholder.Quoted($"addauth digest super:{Placeholder.For(Placeholder.SuperPassword)}");
+        var asked = Placeholder.Quoted(ClientEndpoint(change.Staying.Concat(change.Before).First()));
 
         // The client echoes what it reads, and so the password.
-        return $"printf '%s\\n' \"addauth digest super:$SUPER_PASSWORD\" {FilledCommand.Quoted(request)} quit "
-            + $"| zkCli.sh -server {Address(asked, ClientPort)} | grep -v addauth";
+        var line = $@"printf '%s\n' {login} {Placeholder.Quoted(request)} quit | zkCli.sh -server {asked} | grep -v addauth";
+        const string Text = "Change the voters. If the leader changes, this may lose its connection and still succeed.";
+        return Run(NodeKind.ZooKeeper, Text, line) with { MayFail = true };
     }
 
-    private static string Line(Node member) => ServerLine(IdOf(member), HostOf(member));
+    private string Line(Node member) => !WritesPortsInLines
+        ? ServerLine(member)
+        : $"{ServerLine(member)};{(member.Address.ClientHost is null ? ClientPortOf(member) : ClientEndpoint(member))}";
 
-    private IEnumerable<string> Lines(IEnumerable<Node> voters) =>
-        voters.OrderBy(IdOf).Select(Line).Concat(observers.Select(observer => $"{Line(observer)}:observer"));
-}
-
-/// <summary>The words that all changes of the voters share.</summary>
-internal static class VoterTitle
-{
-    public static Instruction Stop(Node removed) => new($"Only then stop {removed.Name}, and keep its disk until you are sure.");
-
-    public static string Of(VoterChange change) => change switch
-    {
-        { Joins: { } joins, Leaves: { } leaves } => $"Replace the voter {leaves.Name} with {joins.Name}",
-        { Joins: { } joins } => $"Add the voter {joins.Name}",
-        _ => $"Remove the voter {change.Leaves!.Name}",
-    };
+    private List<Node> WithObservers(IEnumerable<Node> voters) =>
+        [.. voters, .. facts.Nodes.Staying.Where(node => node.Role == NodeRole.Observer)];
 }

@@ -24,9 +24,11 @@ internal sealed record QuorumDescription(int Leader, int Epoch, long HighWaterma
     public static async Task<QuorumDescription?> AskAsync(string endpoint, CancellationToken token)
     {
         using var connection = new KafkaConnection(endpoint);
-        var request = new KafkaWriter().Count(1).Text("__cluster_metadata").Count(1).Int32(0).Untagged().Untagged().Untagged();
-        return await connection.AskAsync(Api, Version, request, token) is { } answer ? Parse(answer) : null;
+        return await connection.AskAsync(Api, Version, Request(), token) is { } answer ? Parse(answer) : null;
     }
+
+    internal static KafkaWriter Request() =>
+        new KafkaWriter().Count(1).Text("__cluster_metadata").Count(1).Int32(0).Untagged().Untagged().Untagged();
 
     internal static QuorumDescription? Parse(KafkaReader answer)
     {

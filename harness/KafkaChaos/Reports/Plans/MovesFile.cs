@@ -45,5 +45,6 @@ internal static class MovesFile
     /// <summary>Whether any one machine, zone or site can be lost.</summary>
     public static bool IsMended(Plan plan) => plan.Rows.Where(row => row.Unit != Unit.Node).All(LossEffect.IsHarmless);
 
-    private static string Command(string path) => $"kafka-reassign-partitions.sh --bootstrap-server HOST:PORT --reassignment-json-file {path}";
+    private static string Command(string path) =>
+        $"kafka-reassign-partitions.sh --bootstrap-server HOST:PORT --reassignment-json-file {FilledCommand.Quoted(path)}";
 }

@@ -10,7 +10,7 @@ internal static class UpgradeConsole
 
     public static void Write(IAnsiConsole console, UpgradeTable table, string page)
     {
-        string[] titles = [.. Titles, table.IsOfMove ? "Zone" : "Rollback"];
+        string[] titles = [.. Titles, .. table.Columns.Select(column => column.Title)];
         var grid = new Grid();
         foreach (var _ in titles)
         {
@@ -20,8 +20,8 @@ internal static class UpgradeConsole
         grid.AddRow([.. titles.Select(title => new Text(title, new Style(Color.Grey)))]);
         foreach (var row in table.Rows)
         {
-            var last = table.IsOfMove ? row.LostZone ?? "-" : row.BackVerdict;
-            string[] cells = [row.Stage, Told(row.Alone?.Took), Told(row.Alone?.Pause), Told(row.WithLoss?.Pause), last];
+            var others = table.Columns.Select(column => column.Cell(row));
+            string[] cells = [row.Stage, Told(row.Alone?.Took), Told(row.Alone?.Pause), Told(row.WithLoss?.Pause), .. others];
             grid.AddRow([.. cells.Select(cell => new Text(Printable.Line(cell)))]);
         }
 

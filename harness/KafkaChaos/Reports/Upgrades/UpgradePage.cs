@@ -13,9 +13,9 @@ internal static class UpgradePage
         ["title"] = Html.Text(table.Headline),
         ["headline"] = Html.Text(table.Headline),
         ["runs"] = string.Concat(table.Runs.Select(run => Run(run, folder))),
-        ["subject"] = table.IsOfMove ? "a move" : "an upgrade",
-        ["last"] = table.IsOfMove ? "lost zone" : "Rollback once it is done",
-        ["rows"] = string.Concat(table.Rows.Select(row => Row(row, table.IsOfMove ? row.LostZone ?? "-" : Rollback(row)))),
+        ["subject"] = Html.Text(table.Subject),
+        ["columns"] = string.Concat(table.Columns.Select(column => $"<th class=\"back\">{Html.Text(column.PageTitle)}</th>")),
+        ["rows"] = string.Concat(table.Rows.Select(row => Row(row, table.Columns))),
         ["footer"] = Html.Text(string.Join(' ', [.. table.NotChecked, table.WritesTold, "Times are this machine's own."])),
     });
 
@@ -27,11 +27,12 @@ internal static class UpgradePage
         return $"<li>{linked}: {Html.Text(BatchOutcomes.Word(run.Outcome))}{Html.Text(lost)}</li>";
     }
 
-    private static string Rollback(UpgradeRow row) => row.Back is null ? "None." : $"{row.Back} Worked here: {row.BackVerdict}.";
-
-    private static string Row(UpgradeRow row, string last) =>
-        $"<tr><th scope=\"row\">{Html.Text(row.Stage)}</th>{Cell(row.Alone?.Took)}{Cell(row.Alone?.Pause)}"
-        + $"{Cell(row.WithLoss?.Pause)}<td class=\"back\">{Html.Text(last)}</td></tr>\n";
+    private static string Row(UpgradeRow row, IReadOnlyList<RehearsalColumn> columns)
+    {
+        var times = $"{Cell(row.Alone?.Took)}{Cell(row.Alone?.Pause)}{Cell(row.WithLoss?.Pause)}";
+        var others = columns.Select(column => $"<td class=\"back\">{Html.Text(column.PageCell(row))}</td>");
+        return $"<tr><th scope=\"row\">{Html.Text(row.Stage)}</th>{times}{string.Concat(others)}</tr>\n";
+    }
 
     private static string Cell(TimeSpan? time) => $"<td>{Html.Text(UpgradeConsole.Told(time))}</td>";
 }

@@ -42,8 +42,10 @@ internal sealed record UpgradeRun(string Name, BatchOutcome Outcome, long? Lost,
 /// <param name="Runs">In their order.</param>
 internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> Rows, IReadOnlyList<UpgradeRun> Runs)
 {
-    /// <summary>Whether a move to another layout was rehearsed, whose rollbacks only its runbook has.</summary>
-    public bool IsOfMove { get; init; }
+    /// <summary>What was rehearsed.</summary>
+    public string Subject { get; init; } = "an upgrade";
+
+    public IReadOnlyList<RehearsalColumn> Columns { get; init; } = [RehearsalColumn.Rollback];
 
     /// <summary>What the runs say nothing of, such as the parts of the layout that a smaller copy left out.</summary>
     public IReadOnlyList<string> NotChecked { get; init; } = [];

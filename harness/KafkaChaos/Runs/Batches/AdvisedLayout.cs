@@ -12,37 +12,32 @@ internal static class AdvisedLayout
     public static string Of(Layout layout, Advice advice)
     {
         var topology = layout.Read();
-        var shares = advice.Best[0].Shares.ToDictionary(share => share.Zone);
-        var zones = topology.Zones.Aggregate(
-            YamlEdit.Map(null),
-            (map, zone) => YamlEdit.Set(map, zone.Name, _ => NodesOf(topology, shares.GetValueOrDefault(zone.Name))));
-        var advised = YamlEdit.Set(layout.Topology, "zones", _ => zones);
-        foreach (var topic in topology.Topics)
+        var question = advice.Question;
+        var zones = advice.Best[0].Shares.Aggregate(
+            YamlEdit.Map(null), (map, share) => YamlEdit.Set(map, share.Zone, _ => NodesOf(topology, share)));
+
+        // These name today's nodes, and the advice counts on a plain majority and on zones as racks.
+        var advised = YamlEdit.Set(YamlEdit.Without(layout.Topology, DeploymentReader.Key), "zones", _ => zones);
+        advised = YamlEdit.Keep(advised, "zookeeper", key => key is not ("groups" or "weights"));
+        advised = YamlEdit.Keep(advised, "kafka", key => key != "racks" || topology.Kafka!.RackNames.Count == 0);
+        var replicated = topology.Topics
+            .Select(topic => topic with { Replication = question.Replication, MinInsyncReplicas = question.MinInsync });
+        foreach (var topic in replicated.Concat(AdviceLimits.OwnTopicsOf(topology, question)))
         {
             advised = YamlEdit.Set(advised, "topics", topics =>
-                YamlEdit.Set(YamlEdit.Map(topics), topic.Name, written => Replicated(YamlEdit.Map(written), topic, advice.Question)));
+                YamlEdit.Set(YamlEdit.Map(topics), topic.Name, written => Replicated(YamlEdit.Map(written), topic)));
         }
 
         return YamlText.Of(advised);
     }
 
-    private static YamlMap NodesOf(Topology topology, ZoneShare? share)
-    {
-        var (voters, brokers) = (share?.Voters ?? 0, share?.Brokers ?? 0);
-        var combined = topology.Nodes.Any(node => node.Role == NodeRole.Combined) ? Math.Min(voters, brokers) : 0;
-        (string Key, int Count)[] counts =
-        [
-            ("combined", combined),
-            (topology.IsKRaft ? "controllers" : "zookeeper", voters - combined),
-            ("kafka", brokers - combined),
-        ];
-        return WithNumbers(YamlEdit.Map(null), [.. counts.Where(nodes => nodes.Count > 0)]);
-    }
+    private static YamlMap NodesOf(Topology topology, ZoneShare share) => WithNumbers(
+        YamlEdit.Map(null), [.. AdviceLimits.NodesOf(topology, share).Select(nodes => (ZoneReader.KeyOf(nodes.Role), nodes.Count))]);
 
     // A placement names today's brokers.
-    private static YamlMap Replicated(YamlMap written, TopicLayout topic, AdviceQuestion question) => WithNumbers(
+    private static YamlMap Replicated(YamlMap written, TopicLayout topic) => WithNumbers(
         YamlEdit.Without(written, "placement", "observers"),
-        [("partitions", topic.Partitions), ("replication", question.Replication), ("min.insync.replicas", question.MinInsync)]);
+        [("partitions", topic.Partitions), ("replication", topic.Replication), ("min.insync.replicas", topic.MinInsyncReplicas)]);
 
     private static YamlMap WithNumbers(YamlMap map, (string Key, int Value)[] numbers) => numbers.Aggregate(
         map,

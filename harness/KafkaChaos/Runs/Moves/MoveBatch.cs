@@ -10,7 +10,7 @@ internal sealed class MoveBatch
 {
     public const string Name = "move";
 
-    private const int Rate = 60;
+    private const int Rate = RehearsalScenario.Rate;
 
     // Kafka throttles nothing that fits into one fetch, and a run has far fewer records than a real cluster.
     private const string FetchSetting = "replica.fetch.max.bytes";
@@ -28,6 +28,12 @@ internal sealed class MoveBatch
         {
             throw Refusal(objections);
         }
+
+        // A run's controllers have addresses of their own, so it would get past that check.
+        if (KRaftChecks.WrongAddress(new(request, new(request.Today, request.Wanted))) is { } wrong)
+        {
+            throw new ScenarioException([Problem.Of(today.Path ?? today.Name, wrong)]);
+        }
     }
 
     /// <summary>Today's layout with the nodes that join it.</summary>
@@ -38,20 +44,21 @@ internal sealed class MoveBatch
     /// <param name="wanted">The same in another layout.</param>
     /// <param name="method">How ZooKeeper's voters are changed.</param>
     /// <param name="hasRoom">Whether the machine can run a topology.</param>
+    /// <param name="withRollbacks">Whether a third run tries each rollback.</param>
     /// <exception cref="ScenarioException">No runbook leads there, or a run can't follow it.</exception>
-    public static MoveRehearsal Of(Layout today, Layout wanted, VoterMethod method, Func<Topology, bool> hasRoom)
+    public static MoveRehearsal Of(Layout today, Layout wanted, VoterMethod? method, Func<Topology, bool> hasRoom, bool withRollbacks = false)
     {
         var whole = new MoveBatch(today, wanted, new(today.Read(), wanted.Read()) { Method = method }, []);
         var hasFewPartitions = whole.Both.Topics.Sum(topic => topic.Partitions) <= Rate;
         if (hasFewPartitions && hasRoom(whole.Both))
         {
-            return whole.Rehearsal();
+            return whole.Rehearsal(withRollbacks);
         }
 
         // Without fewer or smaller nodes, a copy would make no room.
         var copy = whole.OnSmallerCopies();
         var savesRoom = hasRoom(copy.Both) || copy.Both.Nodes.Count < whole.Both.Nodes.Count;
-        return (hasFewPartitions && !savesRoom ? whole : copy).Rehearsal();
+        return (hasFewPartitions && !savesRoom ? whole : copy).Rehearsal(withRollbacks);
     }
 
     private MoveBatch OnSmallerCopies()
@@ -68,31 +75,36 @@ internal sealed class MoveBatch
         return new MoveBatch(today, wanted, request, leftOut.Count > 0 ? [note] : []);
     }
 
-    private MoveRehearsal Rehearsal()
+    private MoveRehearsal Rehearsal(bool withRollbacks)
     {
-        var runbook = MovePlanner.Of(_today.Name, _wanted.Name, _request);
+        var runbook = MovePlanner.Of(_today.Name, _wanted.Name, _request with { HidesAddresses = true });
         if (runbook.Stages.Count == 0)
         {
             throw Refusal([$"has the same nodes and replicas as {_today.Name}, so there is nothing to rehearse"]);
         }
 
         var layout = MoveLayout.Of(_today, _wanted, _request);
-        var sites = runbook.Sites.Where(site => site.IsExpendable).Select(site => site.Name);
-        var alone = new MoveSteps(_request.Today).Take(runbook, withLosses: false).LoseSites(sites);
-        var lossy = new MoveSteps(_request.Today).Take(runbook, withLosses: true);
+        var alone = new MoveSteps(_request.Today, runbook).WholeWay();
+        var lossy = new MoveSteps(_request.Today, runbook).WithLosses();
         var way = $"the move from {_today.Name} to {_wanted.Name}";
         var withLosses = Item(
             WithSmallFetches(layout),
             "with-a-zone-lost-in-each-stage",
             $"Does {way} survive the loss of a zone in each stage?",
             lossy);
-        BatchItem[] items =
+        List<BatchItem> items =
         [
             Item(layout, "whole-way", $"Does writing go on during {way}, and afterward when a site loses power?", alone),
             lossy.Rows.Any(row => row.LostZone is not null)
                 ? withLosses
                 : withLosses with { Skipped = "No stage can lose a zone." },
         ];
+        if (withRollbacks)
+        {
+            var steps = new MoveSteps(_request.Today, runbook).WithRollbacks();
+            items.Add(Item(layout, MoveRehearsal.WithRollbacks, $"Can each stage of {way} be rolled back, and taken again?", steps));
+        }
+
         return new MoveRehearsal(runbook, items, alone.Rows, lossy.Rows);
     }
 
@@ -103,21 +115,12 @@ internal sealed class MoveBatch
 
     private BatchItem Item(YamlMap layout, string name, string question, MoveSteps steps)
     {
-        var load = _request.Today.Brokers.Any() ? $"load: {UpgradeBatch.Load}" : "";
-        var notChecked = _notChecked.Count > 0
-            ? $"{RootReader.NotCheckedKey}: {YamlText.List(_notChecked.Select(YamlText.Word))}"
-            : "";
-        var text = $"""
-            question: {YamlText.Word(question)}
-            tags: [members]
-            topology:
-            {YamlText.Indented(layout).TrimEnd('\n')}
-            {load}
-            {notChecked}
-            steps:
-            {steps.Text}
-            """;
-        var read = ScenarioReader.ReadText(text, $"{name}.yaml");
+        var scenario = new RehearsalScenario(question, "members", layout, steps.Steps)
+        {
+            HasLoad = _request.Today.Brokers.Any(),
+            NotChecked = _notChecked,
+        };
+        var read = scenario.Read(name);
 
         // Nobody has seen this text, so its lines would mean nothing.
         var errors = read.Problems.Where(problem => problem.Severity == Severity.Error);
@@ -127,5 +130,5 @@ internal sealed class MoveBatch
     }
 
     private ScenarioException Refusal(IEnumerable<string> reasons) =>
-        new([.. reasons.Select(reason => new Problem(_wanted.Path ?? _wanted.Name, 0, 0, "", reason, null, []))]);
+        new([.. reasons.Select(reason => Problem.Of(_wanted.Path ?? _wanted.Name, reason))]);
 }

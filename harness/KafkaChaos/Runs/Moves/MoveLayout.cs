@@ -14,6 +14,7 @@ internal static class MoveLayout
         var nodes = new MovedNodes(request.Today, request.Wanted);
         var layout = WithSites(Without(today.Topology, "sites", SpareNodes.Key), nodes.Zones);
         layout = WithDistances(layout, request);
+        layout = Set(layout, DeploymentReader.Key, known => Set(Map(known), "nodes", _ => IdsOf(nodes)));
         foreach (var zone in nodes.Zones)
         {
             layout = Set(layout, "zones", zones => Set(Map(zones), zone.Name, Map));
@@ -27,6 +28,17 @@ internal static class MoveLayout
         return nodes.Joining.Count == 0
             ? layout
             : Set(layout, SpareNodes.Key, _ => List(nodes.Joining.Select(node => Name(node.Name))));
+    }
+
+    // A run gets the real ids, free ones for those that nobody knows, and no real address.
+    private static YamlMap IdsOf(MovedNodes nodes)
+    {
+        var taken = nodes.All.Select(node => (node.Kind, node.ExistingId)).ToHashSet();
+        return nodes.All.Aggregate(Map(null), (entries, node) =>
+        {
+            var id = node.ExistingId ?? Enumerable.Range(1, int.MaxValue).First(free => taken.Add((node.Kind, free)));
+            return Set(entries, node.Name, _ => Set(Map(null), "id", _ => YamlScalar.Of($"{id}")));
+        });
     }
 
     private static YamlMap WithSites(YamlMap layout, IReadOnlyList<Zone> zones) => Set(

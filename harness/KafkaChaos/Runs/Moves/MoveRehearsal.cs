@@ -5,13 +5,17 @@ namespace KafkaChaos.Runs;
 
 /// <summary>What the rehearsal of a move runs, and what its runs showed.</summary>
 /// <param name="Runbook">What it follows.</param>
-/// <param name="Items">The whole way with the loss of the sites, and the way with losses.</param>
+/// <param name="Items">The whole way with the loss of the sites, the way with losses, and perhaps that with rollbacks.</param>
 /// <param name="Alone">The rows of the first.</param>
 /// <param name="WithLoss">Those of the second.</param>
 internal sealed record MoveRehearsal(
     Runbook Runbook, IReadOnlyList<BatchItem> Items, IReadOnlyList<MoveRow> Alone, IReadOnlyList<MoveRow> WithLoss) : IRehearsal
 {
+    public const string WithRollbacks = "with-each-stage-rolled-back";
+
     public string Name => MoveBatch.Name;
+
+    private bool TriesRollbacks => Items.Any(item => item.Name == WithRollbacks);
 
     public async Task<UpgradeTable> ReadAsync(BatchResult result, CancellationToken token)
     {
@@ -21,11 +25,17 @@ internal sealed record MoveRehearsal(
             var lossy = WithLoss.ElementAtOrDefault(index);
             var withLoss = lossy?.LostZone is null ? null : runs.TimesOf(Items[1].Name, lossy.First, lossy.Last);
             var alone = runs.TimesOf(Items[0].Name, row.First, row.Last);
-            return new UpgradeRow(row.Title, null, alone, withLoss) { LostZone = lossy?.LostZone };
+            var back = Runbook.Stages.ElementAtOrDefault(index)?.RollbackStep is null ? null : "As in the runbook.";
+            return new UpgradeRow(row.Title, back, alone, withLoss)
+            {
+                LostZone = lossy?.LostZone,
+                BackOutcome = runs.Told.Find(run => run.Name == WithRollbacks)?.Outcome,
+            };
         });
         return new UpgradeTable(HeadlineOf(runs.Told), [.. rows], runs.Told)
         {
-            IsOfMove = true,
+            Subject = "a move",
+            Columns = TriesRollbacks ? [RehearsalColumn.LostZone, RehearsalColumn.Rollback] : [RehearsalColumn.LostZone],
             NotChecked = Items[0].Read.Required.NotChecked,
         };
     }
@@ -33,7 +43,7 @@ internal sealed record MoveRehearsal(
     private string HeadlineOf(IReadOnlyList<UpgradeRun> runs)
     {
         var way = $"from {Runbook.From} to {Runbook.To}";
-        var due = WithLoss.Any(row => row.LostZone is not null) ? Items : Items.Take(1);
+        var due = WithLoss.Any(row => row.LostZone is not null) ? Items : Items.Where((_, index) => index != 1);
         var ended = runs.ToDictionary(run => run.Name, run => run.Outcome);
         var outcomes = due.Select(item => (item.Name, Outcome: ended.GetValueOrDefault(item.Name, BatchOutcome.NotRun)))
             .Where(run => run.Outcome != BatchOutcome.Passed)
@@ -48,8 +58,11 @@ internal sealed record MoveRehearsal(
 
         return outcomes.Count > 0
             ? $"This doesn't tell whether the cluster can move {way}: {told}."
-            : string.Join(' ', [$"The cluster can move {way} while it is written.", Losses(), .. Sites()]);
+            : string.Join(' ', [$"The cluster can move {way} while it is written.", Losses(), .. Sites(), Rollbacks()]);
     }
+
+    private string Rollbacks() =>
+        TriesRollbacks ? "Each rollback of the runbook worked." : "The rollbacks were not tried; --rollbacks does that.";
 
     private string Losses()
     {

@@ -1,7 +1,5 @@
-using System.Text;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
 
@@ -12,105 +10,118 @@ namespace KafkaChaos.Runs;
 /// <param name="LostZone">The zone that dies in them; null if none does.</param>
 internal sealed record MoveRow(string Title, int First, int Last, string? LostZone = null);
 
-/// <summary>Writes a runbook's stages as the steps of a scenario.</summary>
+/// <summary>Makes a step of each stage of a runbook, which carries the stage's own actions.</summary>
 /// <param name="topology">Today's.</param>
-internal sealed class MoveSteps(Topology topology)
+/// <param name="runbook">With at least one stage.</param>
+internal sealed class MoveSteps(Topology topology, Runbook runbook)
 {
-    private const string InSync = "full-in-sync";
-    private const string Written = "writes-succeed";
-
     // Far below what the load writes, so that the copying is still under way when the zone dies.
     private const long Trickle = 1_000;
 
-    private readonly string _within = UpgradeSteps.WithinOf(topology);
-    private readonly string _healthy = topology.Brokers.Any() ? InSync : "quorum-whole";
-    private readonly StringBuilder _text = new();
+    // The load begins early, so that a reassignment finds records to copy.
+    private static readonly TimeSpan Lead = TimeSpan.FromSeconds(5);
+    private static readonly Condition Written = new Condition.WritesSucceed();
+
+    private readonly TimeSpan _timeout = RehearsalScenario.TimeoutOf(topology);
+    private readonly Condition _healthy = topology.Brokers.Any() ? new Condition.FullInSync() : new Condition.QuorumWhole();
+    private readonly List<Step> _steps = [];
     private readonly List<MoveRow> _rows = [];
     private readonly List<string> _lost = [];
-    private int _count;
 
-    public string Text => _text.ToString();
+    public IReadOnlyList<Step> Steps => _steps;
 
     public IReadOnlyList<MoveRow> Rows => _rows;
 
-    /// <param name="runbook">With at least one stage.</param>
-    /// <param name="withLosses">Whether a zone dies in each stage that the runbook says can lose one.</param>
-    public MoveSteps Take(Runbook runbook, bool withLosses)
+    /// <summary>Every stage, and then the power loss of each site that the wanted layout can lose.</summary>
+    public MoveSteps WholeWay()
     {
-        var (titles, expendableBefore) = (new List<string>(), runbook.ExpendableZones);
-        foreach (var (index, stage) in runbook.Stages.Index())
+        EachStage((number, stage) => Follow(number, stage.Step, ActionsOf(stage)));
+        foreach (var (site, _) in runbook.Sites.Where(site => site.IsExpendable))
         {
-            titles.Add($"{index + 1}. {stage.Title}");
-            if (stage.Step is not { } step)
-            {
-                continue;
-            }
-
-            var first = _count;
-            var lost = Take(step, withLosses ? stage.ExpendableZones : [], runbook.Files.Count > 0 ? expendableBefore : []);
-            _rows.Add(new(string.Join("; ", titles), first, _count - 1, lost));
-            (titles, expendableBefore) = ([], stage.ExpendableZones);
+            Add(_healthy, Fault.PowerOff, Target.Site(site));
+            Add(Written, Fault.PowerOn, Target.Site(site));
+            _rows.Add(new($"Then site {site} loses power", _steps.Count - 2, _steps.Count - 1));
         }
 
         return this;
     }
 
-    /// <summary>Cuts the power of each site in turn, until the rest can be written again by itself.</summary>
-    public MoveSteps LoseSites(IEnumerable<string> sites)
+    /// <summary>A zone dies in each stage that the runbook says can lose one.</summary>
+    public MoveSteps WithLosses() => EachStage((number, stage) =>
     {
-        foreach (var site in sites)
+        var actions = ActionsOf(stage);
+        var copying = actions.FindIndex(action => action is Instruction.Shell { BeginsCopying: true });
+        var before = runbook.Stages.ElementAtOrDefault(number - 2)?.ExpendableZones ?? runbook.ExpendableZones;
+        if (copying >= 0 && Choose(stage.ExpendableZones.Intersect(before)) is { } midway)
         {
-            Add(_healthy, $"power-off: {{ site: {YamlText.Word(site)} }}");
-            Add(Written, $"power-on: {{ site: {YamlText.Word(site)} }}");
-            _rows.Add(new($"Then site {site} loses power", _count - 2, _count - 1));
-        }
-
-        return this;
-    }
-
-    /// <returns>The zone that is lost; null if none is.</returns>
-    private string? Take(StageStep step, IReadOnlyList<string> expendable, IReadOnlyList<string> expendableBefore)
-    {
-        if (step.Options is FaultOptions.Reassignment how && Choose(expendable.Intersect(expendableBefore)) is { } midway)
-        {
-            Add(_healthy, TextOf(step with { Options = how with { Throttle = Trickle, Waits = false } }));
+            Follow(number, stage.Step with { Options = new FaultOptions.Reassignment([], Trickle, Waits: false) }, actions[..(copying + 1)]);
             Lose(midway, when: Written);
-            Add("every-node-serves", TextOf(step with { Options = how with { Topics = [] } }));
-            return midway;
+
+            // The runbook says to run that command again for another throttle.
+            Follow(stage.Step, new($"stage {number}", actions[copying..], NoFiles), new Condition.EveryNodeServes());
+            return;
         }
 
-        Add(_healthy, TextOf(step));
-        var zone = Choose(expendable);
-        if (zone is not null)
+        Follow(number, stage.Step, actions);
+        if (Choose(stage.ExpendableZones) is { } zone)
         {
             Lose(zone, when: _healthy);
         }
+    });
 
-        return zone;
+    /// <summary>Each stage that has a rollback goes forward, back, and forward again.</summary>
+    public MoveSteps WithRollbacks() => EachStage((number, stage) =>
+    {
+        Follow(number, stage.Step, ActionsOf(stage));
+        if (stage.RollbackStep is { } back)
+        {
+            Follow(back, new($"the rollback of stage {number}", stage.Rollback, NoFiles));
+            Follow(stage.Step, new($"stage {number} after its rollback", ActionsOf(stage), NoFiles));
+        }
+    });
+
+    private static Dictionary<string, string> NoFiles => [];
+
+    private static List<Instruction> ActionsOf(MoveStage stage) => [.. stage.Do, .. stage.Verify];
+
+    private MoveSteps EachStage(Action<int, MoveStage> take)
+    {
+        foreach (var (index, stage) in runbook.Stages.Index())
+        {
+            var (first, losses) = (_steps.Count, _lost.Count);
+            take(index + 1, stage);
+            _rows.Add(new($"{index + 1}. {stage.Title}", first, _steps.Count - 1, _lost.ElementAtOrDefault(losses)));
+        }
+
+        return this;
+    }
+
+    // A stage follows the one before it at once. Only the end of a loss is waited for, which no runbook knows of.
+    private void Follow(int number, StageStep change, List<Instruction> actions)
+    {
+        var files = change.Fault == Fault.Reassign ? runbook.Files : NoFiles;
+        var part = number == 1
+            ? new RunbookPart("stage 0 or 1", [.. runbook.Checks, .. actions], files)
+            : new RunbookPart($"stage {number}", actions, files);
+        Follow(change, part, _steps is [.., { Fault: Fault.Start }] ? _healthy : null);
+    }
+
+    private void Follow(StageStep change, RunbookPart part, Condition? when = null)
+    {
+        Add(when, change.Fault, Target.Node([.. change.Nodes.Select(node => node.Name)]));
+        _steps[^1] = _steps[^1] with { Options = change.Options, Runbook = part };
     }
 
     // The one that was lost longest ago, or never.
     private string? Choose(IEnumerable<string> zones) => zones.MinBy(_lost.LastIndexOf);
 
-    private void Lose(string zone, string when)
+    private void Lose(string zone, Condition when)
     {
         _lost.Add(zone);
-        Add(when, $"kill: {{ zone: {YamlText.Word(zone)} }}");
-        Add(Written, $"start: {{ zone: {YamlText.Word(zone)} }}");
+        Add(when, Fault.Kill, Target.Zone(zone));
+        Add(Written, Fault.Start, Target.Zone(zone));
     }
 
-    private static string TextOf(StageStep step)
-    {
-        var kind = FaultKind.Of(step.Fault);
-        var target = step.Nodes.Count == 0 ? [] : StepText.Where(Target.Node([.. step.Nodes.Select(node => node.Name)]));
-        var options = step.Options is null ? [] : FaultReader.Of(kind).Write(step.Options);
-        return $"{kind.Key}: {YamlText.Map([.. target, .. options])}";
-    }
-
-    // The load begins early, so that a reassignment finds records to copy.
-    private void Add(string when, string step)
-    {
-        var begin = _count++ == 0 ? "after: 10s" : $"when: {when}, within: {_within}";
-        _text.Append("  - { ").Append(begin).Append(", ").Append(step).Append(" }\n");
-    }
+    private void Add(Condition? when, Fault fault, Target target) => _steps.Add(
+        new(null, _steps.Count == 0 ? Lead : TimeSpan.Zero, fault, target) { When = when is null ? null : new(when, _timeout) });
 }

@@ -12,9 +12,6 @@ internal static class UpgradeBatch
     // Works with every Kafka that has a ZooKeeper mode.
     private const string LastZooKeeper = "3.9.4";
 
-    // With more requests in flight, librdkafka can write a record twice when a leader changes, and the upgrade would be blamed.
-    internal const string Load = "{ rate: 60/s, acks: all, idempotence: true, record: 100B, settings: { max.in.flight: 1 } }";
-
     /// <param name="layout">The cluster; its Kafka is taken to run <paramref name="from"/>.</param>
     /// <param name="from">The release of Kafka before.</param>
     /// <param name="to">The release after.</param>
@@ -26,7 +23,7 @@ internal static class UpgradeBatch
         to = topology.Kafka is { } kafka ? ProjectVersion.AsTarget(to, kafka) : to;
         if (UpgradePlan.Objection(topology, to) is { } objection)
         {
-            throw new ScenarioException([new Problem(layout.Name, 0, 0, "", objection, null, [])]);
+            throw new ScenarioException([Problem.Of(layout.Name, objection)]);
         }
 
         var stages = UpgradeRoute.Of(topology.Kafka!, to, platform).ToList();
@@ -140,15 +137,7 @@ internal static class UpgradeBatch
             before = UpgradeLayout.WithControllerVersion(before, ofControllers);
         }
 
-        var read = ScenarioReader.ReadText($"""
-            question: {YamlText.Word(question)}
-            tags: [upgrade]
-            topology:
-            {YamlText.Indented(before).TrimEnd('\n')}
-            load: {Load}
-            steps:
-            {steps.Text}
-            """, $"{name}.yaml");
+        var read = new RehearsalScenario(question, Name, before, steps.Steps) { NotChecked = steps.NotChecked }.Read(name);
         return read.Scenario is null ? throw new ScenarioException(read.Problems) : new BatchItem(name, read) { Skipped = BatchInput.Refused(read.Required) };
     }
 }

@@ -1,37 +1,35 @@
-using System.Globalization;
-using System.Text;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
 
-/// <summary>Writes the steps of an upgrade as a scenario has them.</summary>
+/// <summary>Makes the steps of an upgrade.</summary>
 /// <param name="topology">Of the cluster.</param>
 /// <param name="platform">Who is to carry it out.</param>
 internal sealed class UpgradeSteps(Topology topology, UpgradePlatform platform)
 {
-    private const string InSync = "full-in-sync";
-    private const string Written = "writes-succeed";
+    private static readonly Condition InSync = new Condition.FullInSync();
+    private static readonly Condition Written = new Condition.WritesSucceed();
+    private static readonly TimeSpan Lead = TimeSpan.FromSeconds(5);
 
-    // Beyond what the cluster's own timeouts explain, replicas have to catch up and clients have to retry.
-    private static readonly TimeSpan Allowance = TimeSpan.FromSeconds(30);
-
-    private readonly string _within = WithinOf(topology);
+    private readonly TimeSpan _timeout = RehearsalScenario.TimeoutOf(topology);
     private readonly List<string> _zones = [.. topology.Zones.Select(zone => zone.Name).Where(zone => topology.Nodes.Any(node => node.Zone == zone && node.Kind == NodeKind.Kafka))];
-    private readonly StringBuilder _text = new();
+    private readonly List<Step> _steps = [];
     private readonly List<StageSteps> _stages = [];
-    private int _count;
     private int _lost;
     private MigrationStage _migration;
 
     // What the next step waits for.
-    private string _when = InSync;
+    private Condition _when = InSync;
 
-    public string Text => _text.ToString();
+    public IReadOnlyList<Step> Steps => _steps;
 
     /// <summary>The release of the waiting controllers, if the brokers reach it only by the first stages.</summary>
     public string? ControllerVersion { get; init; }
+
+    public IReadOnlyList<string> NotChecked => platform == UpgradePlatform.Strimzi
+        ? ["This rehearsal left out the upgrades of the operator, and the releases of Kafka that only the operator needs."]
+        : [];
 
     /// <summary>Which steps do what.</summary>
     public IReadOnlyList<StageSteps> Stages => _stages;
@@ -39,15 +37,15 @@ internal sealed class UpgradeSteps(Topology topology, UpgradePlatform platform)
     /// <summary>ZooKeeper before everything else, as Kafka's manual wants it.</summary>
     public void UpgradeZooKeeper(string to)
     {
-        var servers = $"zone: {List(ZooKeeperZones)}, only: zookeeper";
+        var release = new Release(NodeKind.ZooKeeper, to);
         if (VersionRule.NeedsSnapshot.Holds(topology.ZooKeeper!.Version))
         {
-            Add($"upgrade: {{ {servers}, to: {to}{Wait} }}");
+            Add(Fault.Upgrade, ZooKeepers, Replacement(release));
             return;
         }
 
-        Add($"upgrade: {{ {servers}, to: {to}, settings: {{ {VersionRule.TrustEmptySnapshot}: true }}{Wait} }}");
-        Add($"restart: {{ {servers}, settings: {{ {VersionRule.TrustEmptySnapshot}: false }}{Wait} }}");
+        Add(Fault.Upgrade, ZooKeepers, Setting(VersionRule.TrustEmptySnapshot, "true") with { To = release });
+        Add(Fault.Restart, ZooKeepers, Setting(VersionRule.TrustEmptySnapshot, "false"));
     }
 
     /// <summary>One stage.</summary>
@@ -55,9 +53,9 @@ internal sealed class UpgradeSteps(Topology topology, UpgradePlatform platform)
     /// <param name="withLoss">Whether a zone is lost when half of it is done.</param>
     public void Take(UpgradeStage stage, bool withLoss)
     {
-        var first = _count;
+        var first = _steps.Count;
         Write(stage, withLoss);
-        _stages.Add(new(stage, first, _count - 1));
+        _stages.Add(new(stage, first, _steps.Count - 1));
     }
 
     /// <summary>Through every stage between, which some platforms take without being asked.</summary>
@@ -65,23 +63,26 @@ internal sealed class UpgradeSteps(Topology topology, UpgradePlatform platform)
     {
         while (_migration != to)
         {
-            var takeover = _migration == MigrationStage.ZooKeeper ? Takeover : "";
+            var takesOver = _migration == MigrationStage.ZooKeeper;
             _migration += to > _migration ? 1 : -1;
-            Add($"migrate: {{ to: {_migration.ToString().ToLowerInvariant()}{Wait}{takeover} }}");
+            Add(Fault.Migrate, Target.Node(), new FaultOptions.Migration(_migration, Rolling.NodeByNode, WaitsForInSync)
+            {
+                // Only a team that restarts the nodes itself can choose the order that avoids Kafka's hang.
+                TakesOverInSync = takesOver && platform == UpgradePlatform.Kafka,
+                RestartsHungBroker = takesOver,
+            });
         }
     }
 
-    public void GoBack(string version) => Add($"downgrade: {{ zone: {List(KafkaZones)}, only: kafka, to: {version} }}");
+    public void GoBack(string version) => Add(
+        Fault.Downgrade, In(KafkaZones, NodeKind.Kafka), Replacement(new(NodeKind.Kafka, version)) with { WaitForInSync = true });
 
     // Strimzi goes on while a partition could not lose one more.
-    private string Wait => platform.Wait == UpgradeWait.MinimumInSync ? ", wait: nothing" : "";
-
-    // Only a team that restarts the nodes itself can choose the order that avoids Kafka's hang.
-    private string Takeover => platform == UpgradePlatform.Kafka ? ", takeover: full-in-sync, hang: restart" : ", hang: restart";
+    private bool WaitsForInSync => platform.Wait != UpgradeWait.MinimumInSync;
 
     private bool IsMigrated => _migration == MigrationStage.Done;
 
-    private List<string> ZooKeeperZones => [.. topology.Ensemble.Select(node => node.Zone).Distinct()];
+    private Target ZooKeepers => In(topology.Ensemble.Select(node => node.Zone).Distinct(), NodeKind.ZooKeeper);
 
     // The new controllers are where ZooKeeper's voters were, perhaps in a zone without a broker.
     private List<string> KafkaZones => IsMigrated ? [.. _zones.Union(topology.Voters.Select(voter => voter.Zone))] : _zones;
@@ -92,17 +93,17 @@ internal sealed class UpgradeSteps(Topology topology, UpgradePlatform platform)
         switch (stage.Work)
         {
             case UpgradeWork.Software:
-                Roll(target => $"upgrade: {{ {target}, to: {stage.To}{Wait} }}", withLoss);
+                Roll(Fault.Upgrade, Replacement(new(NodeKind.Kafka, stage.To)), withLoss);
                 return;
             case UpgradeWork.Protocol:
-                Roll(target => $"restart: {{ {target}, settings: {{ inter.broker.protocol.version: \"{line}\" }}{Wait} }}", withLoss);
+                Roll(Fault.Restart, Setting(UpgradeRoute.ProtocolVersion, $"{line}"), withLoss);
                 return;
             case UpgradeWork.Finalize:
-                Add($"finalize: {{ metadata: \"{line}\" }}");
+                Add(Fault.Finalize, Target.Node(), new FaultOptions.Finalization($"{line}"));
                 return;
             case UpgradeWork.End:
                 Migrate(MigrationStage.Done);
-                Add($"stop: {{ zone: {List(ZooKeeperZones)}, only: zookeeper }}", then: Written);
+                Add(Fault.Stop, ZooKeepers, then: Written);
                 break;
             case UpgradeWork.Bridge when platform.Ways.ContainsKey(UpgradeWork.KRaft):
                 Migrate(MigrationStage.Bridge);
@@ -118,56 +119,45 @@ internal sealed class UpgradeSteps(Topology topology, UpgradePlatform platform)
         }
     }
 
-    private void Roll(Func<string, string> step, bool withLoss)
+    private void Roll(Fault fault, FaultOptions options, bool withLoss)
     {
         if (!withLoss || _zones.Count < 2)
         {
-            Add(step(KafkaIn(KafkaZones)));
+            Add(fault, KafkaIn(KafkaZones), options);
             return;
         }
 
-        Add(step(KafkaIn([_zones[0]])));
+        Add(fault, KafkaIn([_zones[0]]), options);
         Lose();
-        Add(step(KafkaIn([.. KafkaZones.Skip(1)])));
+        Add(fault, KafkaIn([.. KafkaZones.Skip(1)]), options);
     }
 
     // Controllers that wait with a later release have no part in the stages that bring the brokers to it.
-    private string KafkaIn(List<string> zones)
+    private Target KafkaIn(List<string> zones)
     {
         var brokers = topology.Brokers.Where(broker => zones.Contains(broker.Zone)).Select(broker => broker.Name);
-        return ControllerVersion is null || IsMigrated ? $"zone: {List(zones)}, only: kafka" : $"node: {List([.. brokers])}";
+        return ControllerVersion is null || IsMigrated ? In(zones, NodeKind.Kafka) : Target.Node([.. brokers]);
     }
 
     // Another zone each time; it comes back when the rest can be written again by itself.
     private void Lose()
     {
-        var zone = YamlText.Word(_zones[++_lost % _zones.Count]);
-        var target = IsMigrated ? $"{{ zone: {zone}, only: kafka }}" : $"{{ zone: {zone} }}";
-        Add($"kill: {target}", then: Written);
-        Add($"start: {target}");
+        var target = In([_zones[++_lost % _zones.Count]], IsMigrated ? NodeKind.Kafka : null);
+        Add(Fault.Kill, target, then: Written);
+        Add(Fault.Start, target);
     }
 
-    private void Add(string step, string then = InSync)
+    private void Add(Fault fault, Target target, FaultOptions? options = null, Condition? then = null)
     {
-        var begin = _count == 0 ? "after: 5s" : $"when: {_when}, within: {_within}";
-        _text.Append("  - { ").Append(begin).Append(", ").Append(step).Append(" }\n");
-        _when = then;
-        _count++;
+        var step = new Step(null, TimeSpan.Zero, fault, target) { Options = options };
+        _steps.Add(_steps.Count == 0 ? step with { After = Lead } : step with { When = new(_when, _timeout) });
+        _when = then ?? InSync;
     }
 
-    // A wait that outlasts an election and a session, wherever the metadata is by then, is a hang.
-    internal static string WithinOf(Topology before)
-    {
-        Topology[] modes = before.Kafka is { } kafka
-            ? [before, before with { Kafka = kafka with { Metadata = MetadataMode.KRaft } }]
-            : [before];
-        var failover = modes.Max(mode =>
-        {
-            var settings = ClusterSettings.Of(mode);
-            return Bounds.Election(mode, settings, silent: false) + Bounds.Expiry(mode, settings, elected: false);
-        });
-        return string.Create(CultureInfo.InvariantCulture, $"{Math.Ceiling((failover + Allowance).TotalSeconds)}s");
-    }
+    private FaultOptions.Replacement Replacement(Release? to) => new(Rolling.NodeByNode, WaitsForInSync, to);
 
-    private static string List(List<string> names) => YamlText.List(names.Select(YamlText.Word));
+    private FaultOptions.Replacement Setting(string key, string value) =>
+        Replacement(null) with { Settings = new Dictionary<string, string> { [key] = value } };
+
+    private static Target In(IEnumerable<string> zones, NodeKind? only) => Target.Zone([.. zones]) with { Only = only };
 }

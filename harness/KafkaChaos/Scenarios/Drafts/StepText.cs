@@ -12,7 +12,15 @@ internal static class StepText
         var reader = FaultReader.Of(kind);
         var target = reader.ExactlyOneOf.Count > 0 ? Where(step.Target) : [];
         var options = step.Options is null ? [] : reader.Write(step.Options);
-        return YamlText.Map([("after", Duration(step.After)), (kind.Key, YamlText.Map([.. target, .. options]))]);
+        (string Key, string? Value)[] entries =
+        [
+            step.When is null ? ("after", Duration(step.After)) : ("when", Word(step.When.Condition)),
+            ("within", step.When is null ? null : Duration(step.When.Within)),
+            ("as", step.Name is null ? null : YamlText.Word(step.Name)),
+            (kind.Key, YamlText.Map([.. target, .. options])),
+            (RunbookPartReader.Key, step.Runbook is null ? null : RunbookPartReader.Write(step.Runbook)),
+        ];
+        return YamlText.Map(entries.Where(entry => entry.Value is not null).Select(entry => (entry.Key, entry.Value!)));
     }
 
     public static string Duration(TimeSpan span) => string.Create(CultureInfo.InvariantCulture, $"{span.TotalMilliseconds}ms");
@@ -39,6 +47,16 @@ internal static class StepText
             yield return ("only", kind == NodeKind.Kafka ? "kafka" : "zookeeper");
         }
     }
+
+    private static string Word(Condition condition) => condition switch
+    {
+        Condition.FullInSync => "full-in-sync",
+        Condition.QuorumWhole => "quorum-whole",
+        Condition.EveryNodeServes => "every-node-serves",
+        Condition.WritesSucceed => "writes-succeed",
+        Condition.Acknowledged wanted => YamlText.Map([("acknowledged", $"{wanted.Records}")]),
+        _ => throw new ArgumentOutOfRangeException(nameof(condition), condition, "no scenario can name this condition"),
+    };
 
     private static string Names(IEnumerable<string> names) => YamlText.List(names.Select(YamlText.Word));
 }

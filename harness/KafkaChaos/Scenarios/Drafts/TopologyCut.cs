@@ -12,6 +12,7 @@ internal sealed class TopologyCut(Topology copy)
     public YamlNode Of(YamlNode written) => Each(written, (key, value) => key switch
     {
         "zones" => Each(value, ZoneOf),
+        DeploymentReader.Key => Each(value, (fact, given) => fact == "nodes" ? LeftByName(given) : given),
         "machines" => Left(value),
         "kafka" => Each(WithoutHardware(value), (setting, given) => setting == "racks" ? Left(given) : given),
         "zookeeper" => WithoutHardware(value),
@@ -31,6 +32,11 @@ internal sealed class TopologyCut(Topology copy)
             _ => value,
         });
     }
+
+    private YamlMap? LeftByName(YamlNode nodes) =>
+        Each(nodes, (name, node) => copy.Nodes.Any(kept => kept.Name == name) ? node : null) is YamlMap { Entries.Count: > 0 } left
+            ? left
+            : null;
 
     // Of names with nodes, those that have any left.
     private YamlNode Left(YamlNode groups) => Each(groups, (_, nodes) =>

@@ -33,6 +33,9 @@ internal static partial class YamlText
     /// <summary>A name or a sentence, in quotes where it would else be something other than itself.</summary>
     public static string Word(string value) => Scalar(new YamlScalar(default, value, !new YamlScalar(default, value, Plain: true).IsNothing));
 
+    /// <summary>Text that is never taken for a number or a flag.</summary>
+    public static string InQuotes(string value) => Scalar(new YamlScalar(default, value, Plain: false));
+
     private static void Write(StringBuilder text, YamlMap map, string indent)
     {
         foreach (var (key, value) in map.Entries)

@@ -37,6 +37,9 @@ internal sealed class Reading(string file)
     /// <summary>Whether a step takes the cluster from ZooKeeper to KRaft, so that controllers may wait beside ZooKeeper.</summary>
     internal bool Migrates { get; set; }
 
+    /// <summary>Whether steps are taken by a runbook, so that the nodes are launched as the deployment says.</summary>
+    internal bool FollowsRunbook { get; set; }
+
     /// <summary>Null until the zones are read, and where they cannot be.</summary>
     internal Places? Places { get; set; }
 

@@ -13,6 +13,9 @@ internal sealed class StepReader : SectionReader<Step>
     private static readonly Field<string> As = new("as", Words.Name, "A name for later steps to refer to; in a repetition, for those of its round.");
     private static readonly Field<TimeSpan> SkewAtMost = new("skew-at-most", Units.Duration, "Most that may lie between the first and the last process to stop.");
 
+    private static readonly Field<RunbookPart> ByRunbook = new(
+        RunbookPartReader.Key, new RunbookPartReader(), "The actions that make this change of the members. run move writes it.");
+
     private static readonly IReadOnlyList<(Fault Fault, Field<Aimed> Field)> Faults =
         [.. FaultKind.All.Select(kind => (kind.Fault, new Field<Aimed>(kind.Key, FaultReader.Of(kind), kind.Meaning)))];
 
@@ -22,7 +25,7 @@ internal sealed class StepReader : SectionReader<Step>
 
     internal override IReadOnlyList<IReadOnlyList<Field>> Ways { get; } = [[After], [When, Within]];
 
-    internal override IReadOnlyList<Field> Fields { get; } = [After, When, Within, As, .. Faults.Select(fault => fault.Field), SkewAtMost];
+    internal override IReadOnlyList<Field> Fields { get; } = [After, When, Within, As, .. Faults.Select(fault => fault.Field), SkewAtMost, ByRunbook];
 
     internal override string Expected => "a step such as { after: 10s, kill: { zone: a } }";
 
@@ -46,6 +49,7 @@ internal sealed class StepReader : SectionReader<Step>
         var when = AwaitOf(section);
         var name = section.Get(As);
         var skew = section.Get(SkewAtMost);
+        var runbook = section.Get(ByRunbook);
         var (fault, field, aimed) = Faults.Select(one => (one.Fault, one.Field, Aimed: section.Get(one.Field))).ToList().Find(one => one.Aimed is not null);
         var target = aimed is null ? null : WholeMachines(fault, aimed.Value.Target, reading.Places);
         var reach = target is null ? null : PossibleNodes.Of(target, reading);
@@ -65,7 +69,7 @@ internal sealed class StepReader : SectionReader<Step>
             return null;
         }
 
-        var step = new Step(full, after?.Value ?? TimeSpan.Zero, fault, target) { When = when, Options = aimed.Value.Options, SkewBudget = skew?.Value };
+        var step = new Step(full, after?.Value ?? TimeSpan.Zero, fault, target) { When = when, Options = aimed.Value.Options, SkewBudget = skew?.Value, Runbook = runbook?.Value };
         reading.Steps.Places[step] = section.PlaceOf(field);
         return step;
     }
@@ -86,6 +90,11 @@ internal sealed class StepReader : SectionReader<Step>
         if ((UndoTargets.Objection(fault, aimed.Target) ?? objection ?? lost) is { } reason)
         {
             section.Error(field, reason + steps.InRound);
+        }
+
+        if (section.Reading.FollowsRunbook && section.Has(ByRunbook) != fault.ChangesMembers())
+        {
+            section.Error(ByRunbook, "give it to every step that changes the members and to no other, or leave it out everywhere");
         }
 
         if (section.Has(SkewAtMost) && !fault.TakesDown())

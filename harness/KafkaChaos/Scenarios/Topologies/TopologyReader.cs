@@ -61,10 +61,13 @@ internal sealed class TopologyReader : SectionReader<Topology>
     private static readonly Field<ClusterSecurity> Security = new(
         "security", new ClusterSecurityReader(), "Encryption, login and rights for clients and brokers. A run makes certificates and passwords for itself. Left out, brokers take anybody.");
 
+    private static readonly Field<Deployment> DeploymentField = new(
+        DeploymentReader.Key, new DeploymentReader(), "The ids, addresses and quorum of your own cluster, for the runbook of a move.");
+
     internal override IReadOnlyList<Field> Fields { get; } =
     [
         DomainsField, Distance, Unknown, Unconfirmed, Down, Zones, HostsField, MachinesField, Spare, ZooKeeper, Kafka,
-        Topics, Security,
+        Topics, Security, DeploymentField,
     ];
 
     /// <summary>Whether a file's root is a topology; a scenario has its zones one level below.</summary>
@@ -101,6 +104,8 @@ internal sealed class TopologyReader : SectionReader<Topology>
             section.Reading.Places = Machines.On(whole, machines, section.KeyOf(MachinesField), problems);
         }
 
+        var deployment = section.Get(DeploymentField)?.Value ?? new();
+
         // All that follows is about the cluster as it is launched.
         var declared = SpareNodes.Mark(section.Reading, section.Get(Spare)?.Value ?? [], section.KeyOf(Spare));
         var zooKeeper = section.Get(ZooKeeper)?.Value;
@@ -134,6 +139,7 @@ internal sealed class TopologyReader : SectionReader<Topology>
 
         return new Topology(places.Zones, declared, zooKeeper?.Software, kafka?.Software, [.. layouts.Except(own)])
         {
+            Deployment = deployment,
             Unknown = unknown,
             OwnTopics = section.Reading.StartsNothing ? own : [],
             HasUnknownVoters = unsaid.Contains(Voters),

@@ -25,6 +25,9 @@ internal sealed class ZoneReader : SectionReader<ZoneNodes>
 
     internal override IReadOnlyList<Field> Fields { get; } = [.. Counts.Select(count => count.Field), Nodes];
 
+    /// <summary>The key that counts the nodes of a role.</summary>
+    internal static string KeyOf(NodeRole role) => Counts.Single(count => count.Role == role).Field.Name;
+
     protected override ZoneNodes? Build(Section section)
     {
         var counts = Counts.Where(count => section.Has(count.Field)).Select(count => (count.Field.Name, count.Role, Count: section.Get(count.Field))).ToList();

@@ -79,6 +79,13 @@ internal sealed class MemberOrder(Topology topology)
             Fault.RemoveBroker => RemoveBrokers(nodes),
             _ => Rebuild(nodes),
         };
+
+        // A runbook has its own order, and its rollbacks bring nodes back.
+        if (topology.Deployment.IsRehearsed)
+        {
+            return null;
+        }
+
         _removed.UnionWith(before.Nodes.Except(_members.Nodes));
         return objection;
     }

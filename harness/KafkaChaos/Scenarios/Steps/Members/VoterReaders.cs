@@ -20,7 +20,8 @@ internal sealed class WholeQuorumReader : MemberReader
     protected override IReadOnlyList<string>? NodesOf(Section section, MemberOrder members)
     {
         var nodes = members.Layout.Nodes.Where(node => members.Fits(_fault, node)).Select(node => node.Name).ToList();
-        var hasNews = _fault == Fault.MakeDynamic || section.Reading.Launched!.Nodes.Any(node => node.IsSpare && node.CanVote);
+        var hasNews = _fault == Fault.MakeDynamic || section.Reading.FollowsRunbook
+            || section.Reading.Launched!.Nodes.Any(node => node.IsSpare && node.CanVote);
         if (nodes.Count == 0 || !hasNews)
         {
             section.Error("there is no spare voter that one of Kafka's nodes doesn't know by then; leave this out");

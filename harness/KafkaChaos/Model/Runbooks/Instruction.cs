@@ -1,0 +1,88 @@
+using System.Text.Json.Serialization;
+
+namespace KafkaChaos.Model;
+
+/// <summary>One action of a runbook. <c>plan</c> prints it, and a rehearsal carries it out.</summary>
+/// <param name="Text">What the operator reads.</param>
+[JsonPolymorphic(TypeDiscriminatorPropertyName = "action")]
+[JsonDerivedType(typeof(Note), "note")]
+[JsonDerivedType(typeof(Shell), "shell")]
+[JsonDerivedType(typeof(OnlyIf), "only-if")]
+[JsonDerivedType(typeof(Copy), "copy")]
+[JsonDerivedType(typeof(Edit), "edit")]
+[JsonDerivedType(typeof(Start), "start")]
+[JsonDerivedType(typeof(Stop), "stop")]
+[JsonDerivedType(typeof(Restart), "restart")]
+internal abstract record Instruction([property: JsonPropertyOrder(-1)] string Text)
+{
+    /// <summary>The nodes on which it is done; empty if any machine with the tools will do.</summary>
+    public IReadOnlyList<string> Nodes { get; init; } = [];
+
+    /// <summary>Commands, or lines of a configuration file. They may have a <see cref="Placeholder"/>.</summary>
+    public IReadOnlyList<string> Lines { get; init; } = [];
+
+    /// <summary>The instructions within this one.</summary>
+    public IEnumerable<Instruction> Parts() => this switch
+    {
+        OnlyIf branch => branch.Then,
+        Start start => start.Waits,
+        Restart { Modes: { } modes } restart => [modes, .. restart.Waits],
+        Restart restart => restart.Waits,
+        _ => [],
+    };
+
+    public IEnumerable<Instruction> WithAllParts() => Parts().SelectMany(part => part.WithAllParts()).Prepend(this);
+
+    /// <summary>Asks for nothing to be done.</summary>
+    internal sealed record Note(string Text) : Instruction(Text);
+
+    /// <summary>Commands for bash.</summary>
+    /// <param name="Text">What they do, or what they prove.</param>
+    /// <param name="Tools">Whose scripts they call.</param>
+    internal sealed record Shell(string Text, NodeKind Tools) : Instruction(Text)
+    {
+        /// <summary>Of a check, which changes nothing: all lines of its output, in any order.</summary>
+        public IReadOnlyList<string>? Prints { get; init; }
+
+        /// <summary>Whether the check is repeated until it holds.</summary>
+        public bool Repeats { get; init; }
+
+        /// <summary>What to do if the check doesn't hold.</summary>
+        public string? Otherwise { get; init; }
+
+        /// <summary>Whether an error means nothing, because only a later check can tell.</summary>
+        public bool MayFail { get; init; }
+
+        /// <summary>Whether replicas are being copied after it. It may be run again, with another throttle.</summary>
+        public bool BeginsCopying { get; init; }
+    }
+
+    /// <summary>Instructions that are due only if its commands print anything.</summary>
+    internal sealed record OnlyIf(string Text, NodeKind Tools, IReadOnlyList<Instruction> Then) : Instruction(Text);
+
+    /// <summary>Gives a new node the configuration file of a running one, with listeners of its own.</summary>
+    internal sealed record Copy(string Text, string From) : Instruction(Text);
+
+    /// <summary>Puts its lines into configuration files, in place of those with the same keys.</summary>
+    /// <param name="Text">Names the nodes, and what is removed.</param>
+    /// <param name="Removes">Keys. One that ends in <c>*</c> stands for all that begin so.</param>
+    internal sealed record Edit(string Text, IReadOnlyList<string> Removes) : Instruction(Text);
+
+    internal sealed record Start(string Text, IReadOnlyList<Shell> Waits) : Instruction(Text);
+
+    /// <summary>Stops nodes for good.</summary>
+    internal sealed record Stop(string Text) : Instruction(Text);
+
+    /// <summary>A rolling restart, with the same waits after each node.</summary>
+    internal sealed record Restart(string Text, IReadOnlyList<Shell> Waits) : Instruction(Text)
+    {
+        /// <summary>Prints a line for each node, by which the leader goes last; null if the order doesn't matter.</summary>
+        public Shell? Modes { get; init; }
+    }
+}
+
+/// <summary>The part of a runbook by which a step is taken.</summary>
+/// <param name="Title">Such as <c>the rollback of stage 2</c>.</param>
+/// <param name="Actions">In order.</param>
+/// <param name="Files">The contents of the files that they name.</param>
+internal sealed record RunbookPart(string Title, IReadOnlyList<Instruction> Actions, IReadOnlyDictionary<string, string> Files);

@@ -1,0 +1,39 @@
+using KafkaChaos.Model;
+using static KafkaChaos.Planning.Instructions;
+using static KafkaChaos.Planning.MoveFacts;
+
+namespace KafkaChaos.Planning;
+
+/// <summary>Read-only commands about brokers and replicas. Each must print something, so a tool that fails passes none.</summary>
+internal sealed class BrokerChecks(MoveFacts facts)
+{
+    public Instruction.Shell InSync => Ask(
+        "All replicas are in sync.",
+        $"{facts.Ask(KafkaTool.Topics, "--describe", "--under-replicated-partitions")} && echo all in sync")
+        .Until("all in sync");
+
+    public Instruction.Shell NoReassignment =>
+        Ask("No reassignment is under way.", facts.Ask(KafkaTool.Reassign, "--list")).Until("No partition reassignments found.");
+
+    public Instruction.Shell Listed(IEnumerable<Node> nodes) => Ask(
+        "Exactly these brokers answer, with these ids.",
+        $@"{facts.Ask(KafkaTool.ApiVersions)} | sed -nE 's/^(.*) \(id: ([0-9]+) .*-> \(?/\2 \1 /p'")
+        .Until(nodes.Where(node => node.IsBroker).Select(broker => $"{IdOf(broker)} {ClientHostOf(broker)}:{ClientPortOf(broker)}"));
+
+    public Instruction.Shell Chroot(Node broker)
+    {
+        var describe = facts.Ask(KafkaTool.Configs, "--describe", "--all", "--entity-type", "brokers", "--entity-name", IdOf(broker));
+        return Ask("The brokers have this chroot.", $@"{describe} | sed -nE 's|^ *zookeeper\.connect=[^/ ]*/?([^ ]*) .*|/\1|p'")
+            .MustPrint(facts.Chroot);
+    }
+
+    public Instruction.Shell Drained(IReadOnlyList<Node> brokers)
+    {
+        var describe = facts.Ask(KafkaTool.LogDirs, "--describe", "--broker-list", string.Join(',', brokers.Select(IdOf)));
+        return Ask($"No replica is on {Labels(brokers)}.", $"{describe} | grep -oE '\"(broker|partition)\":[^,}}]*'")
+            .Until(brokers.Select(broker => $"\"broker\":{IdOf(broker)}"))
+            .Else("A partition that stays belongs to a topic that this runbook doesn't know. Import and plan again.");
+    }
+
+    private static Instruction.Shell Ask(string text, string line) => Run(NodeKind.Kafka, text, line);
+}

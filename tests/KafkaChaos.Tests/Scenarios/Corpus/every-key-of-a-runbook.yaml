@@ -1,0 +1,16 @@
+question: Are the keys of a deployment and of a runbook read?
+topology:
+  zones: { a: { zookeeper: 3 } }
+  zookeeper: { version: 3.9.4 }
+  deployment:
+    chroot: /prod
+    quorum: static
+    client-port: server-line
+    login: true
+    nodes:
+      zookeeper-a-1: { id: 7, host: zk1, port: 2181, quorum-port: 2888, election-port: 3888 }
+      zookeeper-a-2: { id: 2, host: zk2, client-host: zk2-clients, advertised-host: zk2 }
+steps:
+  - after: 1s
+    make-dynamic: {}
+    by-runbook: { title: stage 1, actions: [{ action: note, text: Nothing is to be done. }], files: {} }
