@@ -10,7 +10,7 @@ namespace KafkaChaos.Runs;
 internal sealed class LastingChanges(Topology topology, string? release)
 {
     private readonly Topology _launched = topology.AtLaunch;
-    private readonly Aim _cluster = Aim.Cluster(topology.AtLaunch);
+    private readonly Aim _cluster = Aim.Everything(topology.AtLaunch);
 
     public IEnumerable<Move> All => OfVoters().Concat(OfBrokers()).Concat(OfReleases()).Select(move => move with { IsLasting = true });
 
@@ -64,7 +64,6 @@ internal sealed class LastingChanges(Topology topology, string? release)
 
     private IEnumerable<Move> OfReleases()
     {
-        yield return new(Fault.Migrate, _cluster, "to: bridge");
         if (release is null || topology.Kafka is not { } kafka)
         {
             yield break;
