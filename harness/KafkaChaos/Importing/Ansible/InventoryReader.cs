@@ -149,6 +149,7 @@ internal static class InventoryReader
             var defaults = AddDefaults(inventory, variables, settings, brokers.Count);
             yield return new Server(host, roles[host])
             {
+                IsTemplate = true,
                 ConfiguredId = PropertiesReader.IdOf(settings),
                 Hosts = [.. new[] { host, variables.Text("ansible_host") }.OfType<string>().Distinct()],
                 Machine = inventory.MachineOf(host),
@@ -165,6 +166,7 @@ internal static class InventoryReader
             var variables = inventory.VariablesOf(host);
             yield return new Server(host, NodeRole.Controller)
             {
+                IsTemplate = true,
                 Hosts = [host],
                 Machine = inventory.MachineOf(host),
                 Id = (place + 1).ToString(CultureInfo.InvariantCulture),
@@ -211,6 +213,7 @@ internal static class InventoryReader
             var defaults = inventory.IsOfConfluent ? Vendor.ConfluentPlaybooks.Fill(settings) : [];
             yield return new Server(host, NodeRole.Voter)
             {
+                IsTemplate = true,
                 Hosts = [host],
                 Machine = inventory.MachineOf(host),
                 Id = member.Id,
