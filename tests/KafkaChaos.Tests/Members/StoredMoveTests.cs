@@ -18,6 +18,7 @@ internal sealed class StoredMoveTests
 
     [TestCase(WholeWay, BatchOutcome.Passed)]
     [TestCase(Reassignment, BatchOutcome.Passed)]
+    [TestCase("rolled-back", BatchOutcome.Passed, Description = "A voter is added again right after its stop.")]
     [TestCase(SecondEnsemble, BatchOutcome.Damaged)]
     [TestCase(LostSite, BatchOutcome.Damaged)]
     [TestCase($"{LostSite}-kraft", BatchOutcome.Damaged)]

@@ -17,7 +17,9 @@ internal static class UnplannedExits
     /// <summary>The first end after a kill of that node, before the node's next start: a kill ends a process once.</summary>
     private static bool WasKilled(Trial trial, Timeline timeline, NodeProcess exit)
     {
-        var request = Requests(trial, exit.Node).LastOrDefault(one => one.At <= exit.At + Timeline.ClockTolerance);
+        // A change of the members touches no process itself, and may be requested right after a stop.
+        var request = Requests(trial, exit.Node)
+            .LastOrDefault(asked => !asked.Fault.ChangesMembers() && asked.At <= exit.At + Timeline.ClockTolerance);
         if (request is null || !request.Fault.EndsProcesses())
         {
             return false;
