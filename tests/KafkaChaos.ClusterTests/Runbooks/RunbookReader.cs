@@ -26,7 +26,8 @@ internal sealed class RunbookReader(ForeignCluster cluster, Func<string, Foreign
 
     private async Task DoAsync(JsonNode instruction, List<ForeignNode> nodes)
     {
-        switch ((string)instruction["action"]!)
+        // Waits are always commands, and name no action.
+        switch ((string?)instruction["action"] ?? "shell")
         {
             case "shell":
                 await Task.WhenAll(nodes.DefaultIfEmpty().Select(node => PasteAsync(node, instruction)));

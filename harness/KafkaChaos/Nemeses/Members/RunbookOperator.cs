@@ -35,8 +35,10 @@ internal sealed class RunbookOperator(MemberWork work, MemberStep step, RunbookP
             {
                 Instruction.Shell command => ExecuteAsync(command, step.Token),
                 Instruction.OnlyIf branch => BranchAsync(branch),
-                Instruction.Copy copy => EachAsync(nodes, node => files.CopyAsync(work.Cluster.Named(copy.From), node, step.Token)),
-                Instruction.Edit edit => EachAsync(nodes, node => files.EditAsync(node, edit.Removes, edit.Lines.Select(shell.Fill), step.Token)),
+                Instruction.Copy copy =>
+                    EachAsync(nodes, node => files.CopyAsync(work.Cluster.Named(copy.From), node, step.Token)),
+                Instruction.Edit edit =>
+                    EachAsync(nodes, node => files.EditAsync(node, edit.Removes, edit.Lines.Select(shell.Fill), step.Token)),
                 Instruction.Start start => StartAsync(nodes, start.Waits),
                 Instruction.Stop => StopAsync(nodes),
                 Instruction.Restart restart => RestartAsync(nodes, restart),

@@ -37,7 +37,8 @@ internal sealed class RunbookSteps(MemberWork work, Reassignments replicas)
         {
             Fault.AddBroker => before.WithBrokers(names),
             Fault.RemoveBroker => before.WithoutBrokers(names),
-            Fault.AddVoter => before.WithVoters([.. before.Voters.Except(((FaultOptions.NewVoters)options!).Replaced), .. names], topology),
+            Fault.AddVoter =>
+                before.WithVoters([.. before.Voters.Except(((FaultOptions.NewVoters)options!).Replaced), .. names], topology),
             Fault.RemoveVoter => before.WithVoters([.. before.Voters.Except(names)], topology),
             _ => null,
         };

@@ -84,7 +84,8 @@ internal sealed class AdviceLimits(Topology today, AdviceQuestion question)
         return today with
         {
             Zones = question.Zones,
-            Nodes = [.. places.Select((place, index) => new Node($"node-{index + 1}", place.Kind, index + 1, place.Zone) { Role = place.Role })],
+            Nodes = [.. places.Select((place, index) =>
+                new Node($"node-{index + 1}", place.Kind, index + 1, place.Zone) { Role = place.Role })],
             ZooKeeper = today.ZooKeeper is null ? null : today.ZooKeeper with { Groups = [], Weights = new Dictionary<string, int>() },
             Kafka = today.Kafka! with { RackNames = new Dictionary<string, string>() },
             Topics = [.. topics],

@@ -9,7 +9,19 @@ internal static class Assumptions
     private const string ReconfigEnabled = "reconfigEnabled *= *true";
 
     public static List<Instruction> Of(MoveFacts facts) =>
-        [.. OfChosenIds(facts.Nodes), .. OfBrokers(facts), .. facts.IsKRaft ? OfControllers(facts) : OfEnsemble(facts)];
+    [
+        OfZones(facts.Nodes.Today.Where(node => node.IsBroker || !facts.Request.Today.HidesVoters)),
+        .. OfChosenIds(facts.Nodes),
+        .. OfBrokers(facts),
+        .. facts.IsKRaft ? OfControllers(facts) : OfEnsemble(facts),
+    ];
+
+    // An import may have dealt the nodes out evenly over the zones that it was given.
+    private static Instruction.Note OfZones(IEnumerable<Node> nodes)
+    {
+        var zones = nodes.GroupBy(node => node.Zone).Select(zone => $"zone {zone.Key} has {MoveFacts.Labels(zone)}");
+        return new($"No command tells where a machine is. Make sure that {string.Join("; ", zones)}.");
+    }
 
     // ZooKeeper would take a newcomer with a member's id for that member's new address.
     private static IEnumerable<Instruction> OfChosenIds(MovedNodes nodes) =>

@@ -24,14 +24,18 @@ internal sealed class KRaftChecks(MoveFacts facts)
         var rows = Placeholder.Quoted(newcomer is null ? "Leader|Follower" : $"Leader|Follower|^{IdOf(newcomer)} ");
         const string Shortened = @"sed -E 's/ .* [01] [0-9]+ [0-9]+ ([A-Z])/ \1/; s/Leader|Follower/Voter/'";
         var also = newcomer is null ? "" : $" So has {Labels(newcomer)}, which has no vote yet.";
-        return Ask($"Exactly these controllers vote, and each has a lag of at most 1.{also}", $"{Replication} | grep -E {rows} | {Shortened}")
+        return Ask(
+            $"Exactly these controllers vote, and each has a lag of at most 1.{also}",
+            $"{Replication} | grep -E {rows} | {Shortened}")
             .Until([.. voters.Select(voter => $"{IdOf(voter)} Voter"), .. newcomer is null ? [] : new[] { $"{IdOf(newcomer)} Observer" }]);
     }
 
     public Instruction.Shell Addresses(IEnumerable<Node> voters)
     {
         const string Pairs = """grep CurrentVoters | tr '{' '\n' | sed -nE 's|"id": ([0-9]+),[^/]*//([^"]*)".*|\1 \2|p'""";
-        return Ask("The voters reach each other at these addresses.", $"{facts.Ask(KafkaTool.MetadataQuorum, "describe", "--status")} | {Pairs}")
+        return Ask(
+            "The voters reach each other at these addresses.",
+            $"{facts.Ask(KafkaTool.MetadataQuorum, "describe", "--status")} | {Pairs}")
             .Until(voters.Select(voter => $"{IdOf(voter)} {QuorumEndpoint(voter)}"));
     }
 
@@ -40,7 +44,9 @@ internal sealed class KRaftChecks(MoveFacts facts)
     {
         var list = facts.Line(new(KafkaTool.Registrations, "list-endpoints", ToolCall.ByController, QuorumEndpoint(voters[0])));
         var rows = Placeholder.Quoted($"^({string.Join('|', voters.Select(IdOf))}) ");
-        return Ask("Each controller advertises the address at which the others reach it.", $"{list} | tr -s ' ' | cut -d' ' -f1-3 | grep -E {rows}")
+        return Ask(
+            "Each controller advertises the address at which the others reach it.",
+            $"{list} | tr -s ' ' | cut -d' ' -f1-3 | grep -E {rows}")
             .MustPrint(voters.Select(voter => $"{IdOf(voter)} {HostOf(voter)} {QuorumPortOf(voter)}"))
             .Else("Stop, also after a timeout. A dynamic quorum uses these addresses, and with localhost it never elects "
                 + "a leader again. Correct advertised.listeners of the controllers, and restart them one at a time.");

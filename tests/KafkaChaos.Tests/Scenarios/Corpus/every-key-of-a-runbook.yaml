@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../../../scenarios/schema/scenario.schema.json
 question: Are the keys of a deployment and of a runbook read?
 topology:
   zones: { a: { zookeeper: 3 } }
