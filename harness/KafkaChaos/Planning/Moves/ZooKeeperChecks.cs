@@ -28,12 +28,6 @@ internal sealed class ZooKeeperChecks(MoveFacts facts)
             .Until(["Mode: leader", .. others.Select(member => member.CanVote ? "Mode: follower" : "Mode: observer")]);
     }
 
-    /// <summary>For members whose leader may be another: a voter that they no longer list can still be elected.</summary>
-    public static Instruction.Shell CaughtUp(IReadOnlyList<Node> members) => Run(
-        NodeKind.ZooKeeper,
-        "Each member that stays leads, or has caught up with the leader.",
-        members.Select(member => $"{Status(member)} | grep -c Mode")).Until(members.Select(_ => "1"));
-
     /// <summary>A node without a vote says follower, too, so only the members' own lists tell who votes.</summary>
     public Instruction.Shell Voters(IReadOnlyList<Node> members)
     {

@@ -25,14 +25,14 @@ internal sealed class ZooKeeperStages(MoveFacts facts)
             Serving(members),
             .. ofStandalone,
             Edit(members, [], "reconfigEnabled=true", "standaloneEnabled=false", digest),
-            RestartLeaderLast(members, Serving(members)),
+            RestartLeaderLast(members, members),
         ];
         Instruction[] rollback =
         [
             new Instruction.Note("The server lines stay in the dynamicConfigFile that ZooKeeper has made."),
             Serving(members),
             Edit(members, [], "reconfigEnabled=false"),
-            RestartLeaderLast(members, Serving(members)),
+            RestartLeaderLast(members, members),
             _checks.Voters(members),
         ];
         var step = new StageStep(Fault.MakeDynamic, []);
@@ -53,8 +53,8 @@ internal sealed class ZooKeeperStages(MoveFacts facts)
             + $"&& echo {id} | grep -xf \"$data/myid\"");
     }
 
-    private static Instruction.Restart RestartLeaderLast(List<Node> restarted, Instruction.Shell wait) =>
-        Restart(restarted, wait) with
+    private static Instruction.Restart RestartLeaderLast(List<Node> restarted, List<Node> running) =>
+        Restart(restarted, Serving(running)) with
         {
             Modes = restarted.Count > 1 ? Modes("Before the first, see which one leads. That one goes last.", restarted) : null,
         };
@@ -71,12 +71,12 @@ internal sealed class ZooKeeperStages(MoveFacts facts)
                 .. facts.Nodes.Joining.Contains(joins) ? Configure(joins, change) : [],
                 Start([joins], Serving([.. before, joins])),
                 Edit(staying, [], Line(joins)),
-                RestartLeaderLast(staying, Serving([.. before, joins])),
+                RestartLeaderLast(staying, [.. before, joins]),
             ];
         }
 
         var leaves = change.Leaves!;
-        const string Leads = "A restarted member may not follow a leader that is not in its list. Only if this prints anything:";
+        const string Leads = "Nobody follows a leader that is not in their list. Only if this prints anything:";
         return
         [
             Serving(before),
@@ -85,7 +85,7 @@ internal sealed class ZooKeeperStages(MoveFacts facts)
                 Lines = [$"{Status(leaves)} | sed -n '/Mode: leader/p'"],
             },
             Edit(staying, [$"server.{IdOf(leaves)}"]),
-            RestartLeaderLast(staying, CaughtUp(staying)),
+            RestartLeaderLast(staying, staying),
         ];
     }
 
@@ -99,9 +99,7 @@ internal sealed class ZooKeeperStages(MoveFacts facts)
     private IEnumerable<Instruction> Confirm(VoterChange change)
     {
         var members = WithObservers(change.After);
-        return change.Leaves is { } leaves
-            ? [CaughtUp(members), _checks.Voters(members), Stop(leaves), Serving(members)]
-            : [Serving(members), _checks.Voters(members)];
+        return [Serving(members), _checks.Voters(members), .. change.Leaves is { } leaves ? [Stop(leaves)] : Array.Empty<Instruction>()];
     }
 
     // A line for another newcomer could make a second ensemble. A voter that reconfig removed lacks its own line.
