@@ -58,9 +58,13 @@ internal sealed class PastedRunbookTests : ClusterTest
         await using var cluster = await StartAsync(machines, isKRaft: true);
         var (runbook, reader) = await PlanAsync(cluster, machines, isKRaft: true);
 
-        var stops = Throws.InstanceOf<InvalidDataException>().With.Message.Contains($"7 localhost {VoterPort}");
-        await Assert.ThatAsync(() => reader.FollowAsync(runbook["checks"]), stops);
-        await Assert.ThatAsync(() => reader.FollowAsync(runbook["stages"]![0]!["do"]), stops);
+        // Whoever skips stage 0 meets the same check again.
+        foreach (var stage in new[] { runbook["checks"], runbook["stages"]![0]!["do"] })
+        {
+            await Assert.ThatAsync(
+                () => reader.FollowAsync(stage),
+                Throws.InstanceOf<InvalidDataException>().With.Message.Contains($"7 localhost {VoterPort}"));
+        }
 
         Assert.That((await QuorumAddresses.AskAsync($"127.0.0.1:{BrokerPort}", CancellationToken.None))!.IsDynamic, Is.False);
     }
