@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Scenarios;
@@ -7,7 +8,7 @@ internal sealed class FinalizeReader : FaultReader
 {
     private static readonly Field<string> Metadata = new(
         "metadata",
-        Words.KRaftLine,
+        new LineReader(),
         "The line of Kafka, such as 4.3, whose metadata version and features the cluster is to use.",
         Required: true);
 
@@ -36,4 +37,16 @@ internal sealed class FinalizeReader : FaultReader
 
     internal override IEnumerable<(string Key, string Value)> Write(FaultOptions options) =>
         [(Metadata.Name, YamlText.Word(((FaultOptions.Finalization)options).Metadata))];
+
+    /// <summary>An editor takes a release line without quotes for a number.</summary>
+    private sealed class LineReader : Reader<string>
+    {
+        internal override string Expected => Words.KRaftLine.Expected;
+
+        internal override JsonObject Schema(Definitions definitions) =>
+            Shape.AnyOf(Words.KRaftLine.Schema(definitions), new JsonObject { ["type"] = "number" });
+
+        internal override Placed<string>? Read(YamlNode node, string key, Reading reading) =>
+            Words.KRaftLine.Read(node, key, reading);
+    }
 }
