@@ -44,7 +44,7 @@ internal sealed class OverlappingLossTests
 
         Assert.That(cause, Does.Contain(
             "kafka-b-1 took over orders/0 at 17 s (after the kill of kafka-a-1) without it. This explains 1 of the 2."));
-        Assert.That(cause, Does.Contain("which lost power at 32 s. This explains 1 of the 2."));
+        Assert.That(cause, Does.Contain("which lost power at 32 s (step 5). This explains 1 of the 2."));
         Assert.That(remedy, Is.EqualTo(AcksAndFlush));
     }
 

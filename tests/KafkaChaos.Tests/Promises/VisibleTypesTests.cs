@@ -14,7 +14,7 @@ public sealed class VisibleTypesTests
         "Fault", "FaultOptions", "Peers", "Direction", "Rolling", "DataFile", "FileChoice", "DamageKind", "StartOutcome", "Release", "Target", "Role", "Unit", "Condition", "Await", "Step", "Scenario", "Expectations", "Limit", "Limit`1", "Comparison",
         "Judgement", "Verdict", "Finding", "Evidence", "Figure", "Measure", "RecordedRun",
         "Measurements", "QuorumResult", "ControllerResult", "PartitionsResult", "ClientResult", "RecordsResult",
-        "LeadershipChange", "HealthResult",
+        "LeadershipChange", "HealthResult", "RunImpact", "StallResult", "StallCause", "StallKind", "FaultResult",
         "Problem", "ScenarioException", "EnvironmentException",
     ];
 
