@@ -51,6 +51,16 @@ internal sealed class StoredOutageTests
         }
     }
 
+    [TestCase("deposed-leader-goes-on", "With acks=1, only the leader has to have a record", "Unexplained: 115")]
+    [TestCase("restart-meets-its-old-session", "before its old session ended", "had not finished")]
+    [TestCase("coordinator-loses-power", "Before that, kafka-north-1 was down", "kafka-south-1 was not elected")]
+    public async Task Explanation_OfARealRun_AgreesWithTheLogsOfItsNodes(string name, string right, string wrong)
+    {
+        var run = await StoredOutages.ReadAsync(name);
+
+        Assert.That(RunPage.Of(run, run.Judge()), Does.Contain(right).And.Not.Contain(wrong));
+    }
+
     // The verdict, the three numbers, and the first sentence.
     private static string FirstLines(string text) =>
         string.Join('\n', text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Take(3));

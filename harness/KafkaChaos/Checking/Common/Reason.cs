@@ -14,11 +14,6 @@ internal sealed record Reason(string Cause, string? Remedy = null, string? Code 
 
     public static Reason Overloaded(string cause) => new(cause, Quieter, ReasonCodes.HostOverloaded);
 
-    /// <summary>Of two faults at once, either of which may be absent.</summary>
-    public static Reason? Both(Reason? first, Reason? second) => first is null || second is null
-        ? first ?? second
-        : new($"{first.Cause} {second.Cause}", Planning.Remedies.Together(first.Remedy, second.Remedy));
-
     /// <summary>A clause that ends with no full stop.</summary>
     public static Reason? Of(string? clause, string? remedy) => clause is null ? null : new($"{clause.TrimEnd('.')}.", remedy);
 }

@@ -67,9 +67,14 @@ internal sealed class LossCauses
         var losses = _dataLosses.FindAll(loss => loss.Effect > at - Timeline.ClockTolerance && (loss.Fault.Harm() != DataHarm.Unsynced || !isOnDisk));
         var later = _timeline.StatesAfter(partition, at).ToList();
         var replicated = Follow(inSync: true);
-        if (byAll || Follow(inSync: false) is not { } alone)
+                if (byAll)
         {
             return replicated;
+        }
+
+        if (Follow(inSync: false) is not { } alone)
+        {
+            return replicated ?? OfDeposedLeader(partition, state.Leader, at);
         }
 
         // acks=1 is to blame only if the followers would have kept the record, or were kept from copying it.
@@ -87,6 +92,23 @@ internal sealed class LossCauses
 
             return cause;
         }
+    }
+
+        // A leader that is cut off from the cluster doesn't hear of its successor, and goes on acknowledging with acks=1.
+    private LossCause? OfDeposedLeader(PartitionName partition, int leader, TimeSpan at)
+    {
+        var former = _timeline.StatesAfter(partition, TimeSpan.MinValue)
+            .LastOrDefault(state => state.At <= at && state.Leader >= 0 && state.Leader != leader && IsCutOff(state.Leader));
+        if (former is null)
+        {
+            return null;
+        }
+
+        var cause = Find(partition, former.Leader, [former.Leader], [.. _timeline.StatesAfter(partition, former.At)], []);
+        return cause is null ? null : cause with { IsUnreplicated = true };
+
+        bool IsCutOff(int broker) => _faults.On(_timeline.NameOf(broker), at - Timeline.ClockTolerance)
+            .Any(fault => fault.Request.CutsLinks && fault.Request.From?.Contains(Peers.Clients) != true);
     }
 
     // A broker that had ended before the power went has written its data.

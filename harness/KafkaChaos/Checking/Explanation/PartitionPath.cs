@@ -114,13 +114,15 @@ internal sealed class PartitionPath
     private Blocker? NoLeader()
     {
         // With eligible leader replicas, the ISR becomes empty, and its last members may lead.
-        var eligible = _timeline.StatesAfter(_partition, TimeSpan.MinValue)
-            .LastOrDefault(state => state.At <= _at && state.InSync.Count > 0)?.InSync ?? [];
+        var past = _timeline.StatesAfter(_partition, TimeSpan.MinValue).Where(state => state.At <= _at).ToList();
+        var eligible = past.FindLast(state => state.InSync.Count > 0)?.InSync ?? [];
         var troubles = eligible.Select(id => _nodes.OfBroker(id, _at)).ToList();
         if (troubles.Count == 0 || troubles.Contains(null))
         {
+            var lost = past.FindLast(state => state.Leader >= 0) is { } led ? _nodes.OfBroker(led.Leader, _at) : null;
             var back = eligible.Select(id => _nodes.After(_timeline.NameOf(id), _at, "was not elected yet"));
-            return Blocker.Of($"{_partition} needed a leader", back)?.Because(_quorum.OfMetadataChange(null));
+            return Blocker.Of($"{_partition} needed a leader", lost is null ? back : [lost])
+                ?.Because(_quorum.OfMetadataChange(null));
         }
 
         var blocker = Blocker.Of($"Only an in-sync replica may lead {_partition}", troubles)!;

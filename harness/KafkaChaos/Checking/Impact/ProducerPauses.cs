@@ -87,8 +87,9 @@ internal sealed class ProducerPauses
             ? history.Of<QuorumWrite>().Select(write => write.Invoked).DefaultIfEmpty().Max()
             : TimeSpan.Zero;
         var absences = load.Producers
-            .ToDictionary(producer =>
-                producer.Name, producer => ClientPresence.Absences(trial.Scenario, producer.Program, history));
+            .ToDictionary(
+                producer => producer.Name,
+                producer => ClientPresence.Absences(trial.Scenario, producer.Program, history));
         return
         [
             .. from partition in timeline.Partitions

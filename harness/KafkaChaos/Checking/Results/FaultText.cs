@@ -63,7 +63,10 @@ internal sealed class FaultText(Trial trial)
     {
         var failed = trial.History.Of<FaultFailed>().Where(failure => failure.Step == fault.Step);
         var request = trial.History.Of<FaultRequested>().First(requested => requested.Step == fault.Step);
-        var isUnfinished = fault.Until is null && FaultKind.Of(request.Fault).Undo is null;
+        var finished = trial.History.Of<FaultApplied>()
+            .Where(applied => applied.Step == fault.Step && applied.Fault == request.Fault)
+            .Select(applied => applied.Node);
+        var isUnfinished = FaultKind.Of(request.Fault).Undo is null && request.Nodes.Except(finished).Any();
         return Sentence("It failed on", failed.Select(failure => failure.Node).Distinct())
             ?? (isUnfinished ? "It had not finished when the run ended." : null);
     }
@@ -94,6 +97,6 @@ internal sealed class FaultText(Trial trial)
                 part.Step == fault.Step && part.Span.From < back.At)
             where left is not null
             select $"{back.Node} after {Seconds(back.Seen - left.Request.At)}";
-        return Sentence("Ready again:", Names.Few([.. away]));
+        return Sentence("Running again:", Names.Few([.. away]));
     }
 }

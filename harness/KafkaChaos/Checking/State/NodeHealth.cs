@@ -9,6 +9,8 @@ namespace KafkaChaos.Checking;
 /// <summary>Whether a node ran at a moment, was ready and could write, and which grave errors it had logged.</summary>
 internal sealed partial class NodeHealth
 {
+    private const string StillStarting = "was still starting";
+
     // A thread that runs out of memory stands still for a while before it can log that.
     private static readonly TimeSpan LogDelay = TimeSpan.FromSeconds(1);
 
@@ -54,7 +56,10 @@ internal sealed partial class NodeHealth
             && !_timeline.RegistrationsAfter(id, start).Any(seen => seen.Registered && seen.At <= at)
             && registration?.At < at;
         var hasNoSession = registration is { Registered: false };
-        var own = Own(node, at, isStarting);
+        var hasOldSession = registration is { Registered: true }
+            && _timeline.RegistrationsAfter(id, at).FirstOrDefault() is { Registered: false };
+        var starting = hasOldSession ? "could not register again before its old session ended" : StillStarting;
+        var own = Own(node, at, isStarting ? starting : null);
 
         // Records don't pass ZooKeeper, so a broker without it serves on until it is replaced.
         var lacksOnlyZooKeeper = own is { Kind: TroubleKind.Down, Faults: [{ Request.From: [Peers.ZooKeeper] }] };
@@ -63,8 +68,11 @@ internal sealed partial class NodeHealth
     }
 
     /// <returns>Null if nothing was wrong with the voter itself.</returns>
-    public Trouble? OfVoter(string node, TimeSpan at) =>
-        Own(node, at, _timeline.RoleAt(node, at) is { Mode: MemberMode.Silent } role && role.Since <= StartOf(node, at));
+    public Trouble? OfVoter(string node, TimeSpan at)
+    {
+        var isStarting = _timeline.RoleAt(node, at) is { Mode: MemberMode.Silent } role && role.Since <= StartOf(node, at);
+        return Own(node, at, isStarting ? StillStarting : null);
+    }
 
     /// <summary>Says what a node went through because of its last fault, which may be over.</summary>
     public Trouble After(string node, TimeSpan at, string words) =>
@@ -85,8 +93,8 @@ internal sealed partial class NodeHealth
 
     /// <summary>Such as <c>kafka-a-1 and kafka-b-1 (kill at 20 s)</c>.</summary>
     public string Describe(IEnumerable<string> down, TimeSpan at) => Names.And(
-        down.GroupBy(node =>
-            Since(node, at)).Select(alike => Names.And(alike) + (alike.Key is null ? "" : $" ({alike.Key})")));
+        down.GroupBy(node => Since(node, at))
+            .Select(alike => Names.And(alike) + (alike.Key is null ? "" : $" ({alike.Key})")));
 
     /// <returns>Null unless the node is down since it refused to start on damaged files.</returns>
     public DamagedNode? RefusalOf(string node, TimeSpan at) => _damaged.FindLast(damaged =>
@@ -95,7 +103,7 @@ internal sealed partial class NodeHealth
     private static bool CutsClientsOff(NodeFault fault, string node) =>
         fault.Node == node && fault.Request.From?.Contains(Peers.Clients) == true;
 
-    private Trouble? Own(string node, TimeSpan at, bool isStarting)
+    private Trouble? Own(string node, TimeSpan at, string? starting)
     {
         if (!_timeline.IsUp(node, at))
         {
@@ -115,7 +123,7 @@ internal sealed partial class NodeHealth
             return Trouble.By(stop, TroubleKind.Passing, "was shutting down");
         }
 
-        return isStarting ? After(node, at, "was still starting") : LoggedError(node, at);
+        return starting is null ? LoggedError(node, at) : After(node, at, starting);
     }
 
     private Trouble? LoggedError(string node, TimeSpan at)

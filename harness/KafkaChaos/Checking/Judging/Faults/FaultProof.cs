@@ -50,8 +50,9 @@ internal static class FaultProof
     {
         // Not every two nodes talk, so of a partial partition one link has to show it.
         var history = trial.History;
-        var droppedElsewhere = history.Of<FaultRequested>().Any(request =>
-            request.Step == isolation.Step && request.Others is not null)
+        var isPartial = history.Of<FaultRequested>()
+            .Any(request => request.Step == isolation.Step && request.Others is not null);
+        var droppedElsewhere = isPartial
             && history.Of<FaultApplied>().Any(rule => rule.Step == isolation.Step && rule.Packets > 0);
         return isolation.Packets is null
             || (isolation.Packets == 0 && Timeline.Of(trial).IsUp(isolation.Node, isolation.Sent) && !droppedElsewhere);
