@@ -10,7 +10,8 @@ internal static partial class ForeignYaml
     public static IReadOnlyList<YamlNode> Read(SourceFile file, Problems problems)
     {
         var own = new Problems();
-        var documents = YamlDocument.ParseForeign(file.Text, file.Path, own);
+        var text = Path.GetExtension(file.Path) == ".json" ? JsonComment().Replace(file.Text, "${text}") : file.Text;
+        var documents = YamlDocument.ParseForeign(text, file.Path, own);
         if (own.HasErrors && Template().Match(file.Text) is { Success: true } template)
         {
             var line = file.Text.AsSpan(0, template.Index).Count('\n') + 1;
@@ -28,4 +29,8 @@ internal static partial class ForeignYaml
 
     [GeneratedRegex(@"^\s*(-\s+)?([\w./-]+:\s*)?\{\{", RegexOptions.Multiline | RegexOptions.CultureInvariant)]
     private static partial Regex Template();
+
+    // The settings files of .NET may have comments. Strings are matched too, so that a URL stays whole.
+    [GeneratedRegex(@"(?<text>""(?>[^""\\\n]+|\\.)*""?)|//.*")]
+    private static partial Regex JsonComment();
 }

@@ -11,10 +11,12 @@ internal static class Sources
 
     private static readonly string[] Endings = [".yaml", ".yml", ".json", ".properties", ".cfg", ".ini", ".tf", ".tfvars"];
 
-    // No reader knows these, but settings are often in them.
-    private static readonly string[] OtherEndings =
-        ["", ".txt", ".j2", ".sh", ".env", ".conf", ".config", ".tpl", ".tmpl", ".tftpl", ".template", ".erb",
-            ".hcl", ".toml"];
+    // Settings can be in any text but prose, logs, old copies and the source code of programs.
+    private static readonly string[] EndingsWithoutSettings =
+    [
+        ".md", ".rst", ".adoc", ".html", ".svg", ".log", ".out", ".bak", ".orig", ".example", ".sample", ".tfstate", ".backup",
+        ".java", ".kt", ".scala", ".cs", ".go", ".js", ".ts", ".py", ".rs", ".c", ".cpp", ".h",
+    ];
 
     public static IReadOnlyList<SourceFile> Read(IEnumerable<string> paths, Problems problems) =>
         [.. paths.SelectMany(path => Directory.Exists(path) ? Below(path, problems) : [path]).DistinctBy(Path.GetFullPath).Select(path => Open(path, problems)).OfType<SourceFile>()];
@@ -32,12 +34,17 @@ internal static class Sources
     /// <summary>The scripts, templates and other text files in the folders among some paths.</summary>
     public static IEnumerable<string> OtherText(IEnumerable<string> paths) =>
         paths.Where(Directory.Exists).SelectMany(FilesIn)
-        .Where(file => OtherEndings.Contains(Path.GetExtension(file)) && IsWorthOpening(file))
+        .Where(file => !Endings.Concat(EndingsWithoutSettings).Contains(Path.GetExtension(file)) && IsWorthOpening(file))
         .Order(StringComparer.Ordinal);
 
     private static IEnumerable<string> FilesIn(string folder) => Directory.EnumerateFiles(
-        folder, "*", new EnumerationOptions { RecurseSubdirectories = true,
-            AttributesToSkip = FileAttributes.Hidden | FileAttributes.ReparsePoint });
+        folder,
+        "*",
+        new EnumerationOptions
+        {
+            RecurseSubdirectories = true,
+            AttributesToSkip = FileAttributes.Hidden | FileAttributes.ReparsePoint,
+        });
 
     // A named pipe has no length, and would never end.
     private static bool IsWorthOpening(string file) =>

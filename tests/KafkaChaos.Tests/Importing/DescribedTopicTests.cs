@@ -12,7 +12,7 @@ public sealed class DescribedTopicTests
     private const string Header =
         "Topic: views\tTopicId: x-Y\tPartitionCount: 2\tReplicationFactor: 2\tConfigs: min.insync.replicas=2\n";
     private const string First = "\tTopic: views\tPartition: 0\tLeader: 3\tReplicas: 3,1\tIsr: 3,1\tElr: N/A\n";
-    private const string Second = "  Topic: views  Partition: 1  Leader: none  Replicas: 1,2  Isr: \r\n";
+    private const string Second = "  Topic: views  Partition: 1  Leader: none  Replicas: 1,2  Isr: 2,1\r\n";
 
     private static readonly (string, string) Brokers = Compose("image: 'apache/kafka:3.9.2'");
 

@@ -69,7 +69,9 @@ internal sealed class FileAssignments
                 {
                     if (ValueOf(value) is { Length: > 0 } text)
                     {
-                        _found.Add(Assignment.Of(_file, key.At.Line, parents, key.Value, text));
+                        // Ansible's ini_file names a setting beside its value.
+                        var name = key.Value == "value" ? map.TextAt("option") ?? key.Value : key.Value;
+                        _found.Add(Assignment.Of(_file, key.At.Line, parents, name, text));
                     }
 
                     AddBelow(value, [.. parents, key.Value]);

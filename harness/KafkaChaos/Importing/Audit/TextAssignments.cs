@@ -34,10 +34,11 @@ internal sealed partial class TextAssignments(string file, IReadOnlyList<string>
             }
 
             var parents = ParentsOf(line);
-            foreach (Match pair in Pair().Matches(line))
+            var spelledOut = _command.Length > 0 ? ShortReplicasOption().Replace(line, "--replication-factor ") : line;
+            foreach (Match pair in Pair().Matches(spelledOut))
             {
                 var (name, value) = (pair.Groups["name"].Value, pair.Groups["value"].Value);
-                _lastName = name is "name" or "key" or "path" ? value.TrimEnd(',') : _lastName;
+                _lastName = name is "name" or "key" or "path" or "option" ? value.TrimEnd(',') : _lastName;
                 yield return Assignment.Of(file, index + 1, parents, name == "value" ? _lastName ?? name : name, value);
             }
         }
@@ -116,7 +117,10 @@ internal sealed partial class TextAssignments(string file, IReadOnlyList<string>
     [GeneratedRegex(@"(--topic[ =]+|^\s*Topic:\s*)[""']?(?<name>[^\s""']+)")]
     private static partial Regex Topic();
 
-    [GeneratedRegex("kafka-topics|--entity-type[ =]+topics")]
+    [GeneratedRegex(@"(?<= )(-r|--replicas)[ =]*(?=[0-9]+(\s|$))")]
+    private static partial Regex ShortReplicasOption();
+
+    [GeneratedRegex(@"kafka-topics|--entity-type[ =]+topics|\btopics? create\b|\bcreate topics?\b")]
     private static partial Regex TopicCommand();
 
     [GeneratedRegex("--entity-type[ =]+brokers|--broker-defaults")]

@@ -34,6 +34,14 @@ internal static partial class TopicDescriptions
             context.Remarks.Add(Remark.Unconfirmed(Part.Topics, text));
         }
 
+                var behind = Remark.List(rows.Where(topic => topic.Any(row => row.IsUnderReplicated)).Select(topic => topic.Key));
+        if (behind.Length > 0)
+        {
+            var text = $"In {Path.GetFileName(file.Path)}, replicas of these topics are out of sync: {behind}. "
+                + "The plan holds only once they have caught up; describe the topics again then.";
+            context.Remarks.Add(Remark.Unconfirmed(Part.Topics, text));
+        }
+
         return topics;
     }
 
@@ -41,7 +49,9 @@ internal static partial class TopicDescriptions
     {
         var observers = Ids(Observers().Match(row.Value));
         var isMoving = Moving().IsMatch(row.Value);
-        return new(Numbers.Count(row.Groups["number"].Value), [.. Ids(row).Except(observers)], observers, isMoving);
+        string[] replicas = [.. Ids(row).Except(observers)];
+        var isBehind = !isMoving && InSync().Match(row.Value) is { Success: true } isr && replicas.Except(Ids(isr)).Any();
+        return new(Numbers.Count(row.Groups["number"].Value), replicas, observers, isMoving, isBehind);
 
         static string[] Ids(Match list) => [.. list.Groups["id"].Captures.Select(id => id.Value)];
     }
@@ -84,11 +94,14 @@ internal static partial class TopicDescriptions
     [GeneratedRegex(@"\bObservers: *((?<id>[0-9]+)(,|\b))+")]
     private static partial Regex Observers();
 
+    [GeneratedRegex(@"\bIsr: *((?<id>[0-9]+)(, ?|\b))*")]
+    private static partial Regex InSync();
+
     [GeneratedRegex("(Adding|Removing) Replicas: *[0-9]")]
     private static partial Regex Moving();
 
     [GeneratedRegex(@"([a-z.]+)=([^,\s]*)")]
     private static partial Regex Setting();
 
-    private sealed record Partition(int? Number, string[] Replicas, string[] Observers, bool IsMoving);
+    private sealed record Partition(int? Number, string[] Replicas, string[] Observers, bool IsMoving, bool IsUnderReplicated);
 }
