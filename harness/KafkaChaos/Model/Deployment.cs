@@ -16,6 +16,9 @@ internal sealed record Deployment
     /// <summary>Whether Kafka's tools need a client's properties, for TLS or SASL.</summary>
     public bool NeedsLogin { get; init; }
 
+    /// <summary>The Kubernetes operator that owns the configuration of the nodes.</summary>
+    public string? Operator { get; init; }
+
     /// <summary>Whether a run configures its nodes like this, as it does to rehearse a runbook.</summary>
     public bool IsRehearsed { get; init; }
 

@@ -49,6 +49,7 @@ internal static class ConfluentReader
         var isWide = kafkas.Count > 1;
         var cluster = new FoundCluster(kafkas[0].Name)
         {
+            Deployment = new() { Operator = "Confluent" },
             Kafka = ReleaseNames.Kafka(TagOf(kafkas[0]), isConfluent: true),
             HasRacks = kafkas.TrueForAll(kafka => HasZonesAsRacks(kafka) || SettingsOf(kafka).ContainsKey("broker.rack")),
             IsKRaft = kafkas[0].Spec.At("dependencies", "kRaftController") is not null,

@@ -15,6 +15,12 @@ internal static class MoveObjections
 
     private static IEnumerable<string> OfKnowledge(Topology today)
     {
+        if (today.Deployment.Operator is { } name)
+        {
+            yield return $"the {name} operator would undo what a runbook changes by hand; change its resources instead, "
+                + "or remove operator under deployment to see only the order of the stages";
+        }
+
         if (UnknownPlaces.DownBrokers(today) is { } down)
         {
             yield return $"{down}, so a move could drop the only live copy of a partition; "

@@ -171,6 +171,11 @@ internal sealed class MovePlanner
             yield return $"Don't begin: {wrong}.";
         }
 
+        foreach (var difference in UnmetFacts())
+        {
+            yield return difference;
+        }
+
         yield return $"Today: {string.Join(' ', _risk.Sentences(_today, _nodes.Today))}";
         yield return $"After {_stages.Count} stage{(_stages.Count == 1 ? "" : "s")}: "
             + $"{string.Join(' ', _risk.Sentences(_end, _nodes.Wanted))}";
@@ -191,6 +196,28 @@ internal sealed class MovePlanner
         }
     }
 
+    private IEnumerable<string> UnmetFacts()
+    {
+        foreach (var asked in _request.Wanted.Nodes)
+        {
+            var node = _nodes.OfWanted(asked.Name);
+            if (_nodes.Joining.Contains(node) && asked.ExistingId is { } id && id != node.ExistingId)
+            {
+                yield return $"The new node {node.Name} can't have the id {id}, which is in use. Give it the runbook's.";
+            }
+
+            if (asked.Address.Port is { } wanted && node.Address.Port is { } port && wanted != port)
+            {
+                yield return $"{node.Name} keeps its port {port}, because a move changes no address of a node that stays.";
+            }
+        }
+
+        if (_request.Wanted.Deployment.Chroot is { } other && _facts.Deployment.Chroot is { } chroot && other != chroot)
+        {
+            yield return $"The chroot stays {chroot}, because the cluster's metadata is there.";
+        }
+    }
+
     private string? Numbered(Func<MoveStage, bool> which)
     {
         var numbers = _stages.Index().Where(stage => which(stage.Item)).Select(stage => $"{stage.Index + 1}").ToList();
@@ -203,6 +230,11 @@ internal sealed class MovePlanner
         yield return "Run one command at a time, in bash, with Apache's scripts in the PATH. The lines with # below a check "
             + "are all that it must print, in any order. Never go on after an error, or after a check that prints anything else.";
         yield return "Each rollback is for a stage that is complete. Roll the later stages back first.";
+        foreach (var node in _nodes.Leaving.Where(node => node is { Address.Host: null, Machine: not null }))
+        {
+            yield return $"{node.Name}, which leaves, runs on the machine {node.Machine}.";
+        }
+
         if (today.Kafka is not null && !_facts.NeedsLogin)
         {
             yield return "With TLS or SASL, write login: true under deployment in today's topology, and plan again.";

@@ -26,12 +26,15 @@ internal sealed partial class DeploymentReader : SectionReader<Deployment>
     private static readonly Field<bool> Login = new(
         "login", Words.YesNo, "Whether Kafka's tools need a client's properties, for TLS or SASL.");
 
+    private static readonly Field<string> Operator = new(
+        "operator", Words.Text("a name"), "The Kubernetes operator that runs the cluster. Then no runbook is written.");
+
     private static readonly Field<IReadOnlyList<Named<DeployedNode>>> Nodes = new(
         "nodes",
         new NamedReader<DeployedNode>("ids and addresses", Words.Text("a node's name"), new DeployedNodeReader()),
         "The id and the address of each node.");
 
-    internal override IReadOnlyList<Field> Fields { get; } = [Chroot, Quorum, ClientPort, Login, Nodes];
+    internal override IReadOnlyList<Field> Fields { get; } = [Chroot, Quorum, ClientPort, Login, Operator, Nodes];
 
     public static bool IsChroot(string text) => ChrootPattern().IsMatch(text);
 
@@ -48,6 +51,7 @@ internal sealed partial class DeploymentReader : SectionReader<Deployment>
             deployment.IsDynamic is { } isDynamic ? $"{Quorum.Name}: {(isDynamic ? "dynamic" : "static")}" : null,
             deployment.HasPortsInServerLines is { } has ? $"{ClientPort.Name}: {(has ? "server-line" : "setting")}" : null,
             deployment.NeedsLogin ? $"{Login.Name}: true" : null,
+            deployment.Operator is { } name ? $"{Operator.Name}: {YamlText.Word(name)}" : null,
             entries.Count > 0 ? $"{Nodes.Name}:" : null,
             .. entries,
         ];
@@ -79,6 +83,7 @@ internal sealed partial class DeploymentReader : SectionReader<Deployment>
             IsDynamic = section.Get(Quorum)?.Value,
             HasPortsInServerLines = section.Get(ClientPort)?.Value,
             NeedsLogin = section.Get(Login)?.Value ?? false,
+            Operator = section.Get(Operator)?.Value,
             IsRehearsed = section.Reading.FollowsRunbook,
         };
     }
@@ -89,7 +94,8 @@ internal sealed partial class DeploymentReader : SectionReader<Deployment>
         if (index < 0)
         {
             // People change the counts of an imported file to try another layout.
-            problems.Warning(entry.Name.At, key, "no node has this name, so this is ignored; correct it or remove it");
+            problems.Warning(entry.Name.At, key, "no node has this name, so this is ignored; remove it, "
+                + "or, to keep that node in a move, write its id or host under a name that this layout has");
             return;
         }
 

@@ -26,6 +26,20 @@ internal sealed class RunbookFactsTests
         LinesOf(Forward(RunbookOf(Imported(), Wanted(ZooKeeper, "nodes: { zookeeper-a-1: { host: zk3 } }")))),
         Has.One.Contains("-remove 1"));
 
+    [TestCase("nodes: { kafka-c-1: { id: 1001 } }", "kafka-c-1 can't have the id 1001")]
+    [TestCase("nodes: { kafka-a-1: { port: 9999 } }", "kafka-a-1 keeps its port 9092")]
+    [TestCase("chroot: /other", "The chroot stays /prod")]
+    public void WantedFact_ThatAMoveCannotBringAbout_IsNamedFirst(string deployment, string sentence) =>
+        Assert.That(RunbookOf(Imported(), Wanted(ZooKeeper, deployment)).Answer[0], Does.Contain(sentence));
+
+    [Test]
+    public void Move_OfAClusterThatStrimziRuns_IsRefused()
+    {
+        var today = Importing.Imported.Of(Importing.Imported.ThreeSites, Importing.TeamFiles.Strimzi()).Topology;
+
+        Assert.That(MoveObjections.Of(new(today, today)), Has.One.Contains("the Strimzi operator would undo"));
+    }
+
     [TestCase("", VoterMethod.Restart, "has reconfigEnabled")]
     [TestCase("nodes: { zookeeper-c-1: { host: zk3 } }", VoterMethod.Reconfig, "the host and a port of zookeeper-a-2")]
     public void Move_ThatTheFactsRuleOut_IsRefused(string deployment, VoterMethod method, string objection) => Assert.That(

@@ -8,6 +8,7 @@ topology:
     quorum: static
     client-port: server-line
     login: true
+    operator: Strimzi
     nodes:
       zookeeper-a-1: { id: 7, host: zk1, port: 2181, quorum-port: 2888, election-port: 3888 }
       zookeeper-a-2: { id: 2, host: zk2, client-host: zk2-clients, advertised-host: zk2 }
