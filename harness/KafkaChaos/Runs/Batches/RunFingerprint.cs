@@ -12,9 +12,10 @@ internal static class RunFingerprint
         var scenario = read.Required;
         var names = scenario.Steps.Select(step => step.Name).ToList();
         var targets = new StepTargets(scenario.Topology);
-        var steps = scenario.Steps.Select(step =>
-            $"{step.When?.Condition} {step.SkewBudget} {StepText.Of(step with { Target = Resolved(step) })}");
+        var steps = scenario.Steps.Select(step => $"{step.When?.Condition} {step.SkewBudget} {StepText.Of(Bare(step))}");
         return string.Join('\n', steps.Prepend(LayoutVariant.TextWithout(read, "question", "tags", RootReader.StepsKey)));
+
+        Step Bare(Step step) => step with { Name = null, When = null, Target = Resolved(step) };
 
         Target Resolved(Step step) => step.Target switch
         {
