@@ -3,7 +3,7 @@ using KafkaChaos.Planning;
 
 namespace KafkaChaos.Reports;
 
-/// <summary>What became of each fault, and every stall with its causes.</summary>
+/// <summary>What became of each fault, and every stall with its causes. Two printed sheets have no room for it.</summary>
 internal static class ImpactSection
 {
     public static string Of(RunImpact? impact)
@@ -16,7 +16,7 @@ internal static class ImpactSection
         var faults = impact.Faults.Select(fault => Item($"Step {fault.Step}: {fault.Fault}.", fault.Outcome));
         var loss = impact.LossCause is { } cause ? Item("Lost records.", cause) : "";
         return $"""
-            <section class="predicted" aria-labelledby="impact">
+            <section class="predicted screen" aria-labelledby="impact">
               <h2 id="impact">Faults and stalls</h2>
               <ul class="reasons">{string.Concat(faults)}{loss}</ul>
               {Stalls(impact)}
