@@ -43,7 +43,8 @@ internal sealed class CountingLoad : IDisposable
     {
         await _timer.DisposeAsync();
         var missing = _acknowledged.ToHashSet();
-        var config = new ConsumerConfig { BootstrapServers = _bootstrap, GroupId = "reader", EnableAutoCommit = false, EnablePartitionEof = true };
+        var config =
+            new ConsumerConfig { BootstrapServers = _bootstrap, GroupId = "reader", EnableAutoCommit = false, EnablePartitionEof = true };
         using var consumer = new ConsumerBuilder<Null, int>(config).SetLogHandler((_, _) => { }).Build();
         consumer.Assign(Enumerable.Range(0, Partitions).Select(partition => new TopicPartitionOffset(Topic, partition, Offset.Beginning)));
         var ended = new HashSet<Partition>();

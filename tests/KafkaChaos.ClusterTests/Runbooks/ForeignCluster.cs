@@ -43,7 +43,8 @@ internal sealed class ForeignCluster(string folder, string container, NodeImage 
         string[] script =
         [
             "exec 2>>errors.log",
-            .. RunbookShell.Scripts(["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", .. image.ClassPath, .. image.ArchiveFlags]),
+            .. RunbookShell.Scripts(
+                ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", .. image.ClassPath, .. image.ArchiveFlags]),
             .. Variables.Select(variable => $"{variable.Key}={FilledCommand.Quoted(variable.Value)}"),
             node is null ? "" : $"CONFIG={ConfigOf(node)}",
             .. lines,
@@ -74,7 +75,8 @@ internal sealed class ForeignCluster(string folder, string container, NodeImage 
     public Task StopAsync(ForeignNode node, string signal = "TERM")
     {
         Running.Remove(node);
-        return RunAsync(node, $"id=$(<{node.Name}.pid)", $"kill -{signal} $id", "while grep -qs java /proc/$id/cmdline; do sleep 0.1; done");
+        return RunAsync(
+            node, $"id=$(<{node.Name}.pid)", $"kill -{signal} $id", "while grep -qs java /proc/$id/cmdline; do sleep 0.1; done");
     }
 
     public async ValueTask DisposeAsync() => await Command.DockerAsync("", "rm", "--force", "--volumes", container);

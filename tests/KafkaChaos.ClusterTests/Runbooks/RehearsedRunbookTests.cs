@@ -58,7 +58,8 @@ internal sealed class RehearsedRunbookTests : ClusterTest
     {
         var right = WithRollbacks(Ensemble, SpreadEnsemble, ZooKeeper, "quorum: dynamic").Text;
         var wrong = right.Replace("-remove ${ZOOKEEPER_A_2_ID", "-remove ${ZOOKEEPER_B_1_ID", StringComparison.Ordinal)
-            .Replace(",server.${ZOOKEEPER_B_1_ID:?}=${ZOOKEEPER_B_1_HOST", ",server.${ZOOKEEPER_A_2_ID:?}=${ZOOKEEPER_A_2_HOST", StringComparison.Ordinal);
+            .Replace(",server.${ZOOKEEPER_B_1_ID:?}=${ZOOKEEPER_B_1_HOST",
+                ",server.${ZOOKEEPER_A_2_ID:?}=${ZOOKEEPER_A_2_HOST", StringComparison.Ordinal);
 
         var (code, output) = await RunHereAsync(ScenarioReader.ReadText(wrong, "wrong.yaml"));
 

@@ -94,7 +94,8 @@ internal sealed class RunbookReader(ForeignCluster cluster, Func<string, Foreign
         var lines = Printed(edit).ConvertAll(Filled);
         var keys = Texts(edit["removes"]).Concat(lines.Select(line => line.Split('=')[0]))
             .Select(key => Regex.Escape(key).Replace(@"\*", ".*", StringComparison.Ordinal));
-        return cluster.RunAsync(node, [$"sed -Ei '/^({string.Join('|', keys)})=/d' $CONFIG", .. lines.Select(line => $"echo '{line}' >>$CONFIG")]);
+        return cluster.RunAsync(
+            node, [$"sed -Ei '/^({string.Join('|', keys)})=/d' $CONFIG", .. lines.Select(line => $"echo '{line}' >>$CONFIG")]);
     }
 
     private List<string> Printed(JsonNode instruction)

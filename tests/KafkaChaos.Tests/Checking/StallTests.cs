@@ -91,7 +91,8 @@ internal sealed class StallTests
     public void Stall_WithinAGenerousLimit_IsDamageIfLongerThanAnOrdinaryFailover(double until, bool isDamage)
     {
         var story = new Story();
-        var impatient = story.Scenario.Load!.Producers[0] with { Settings = new Dictionary<string, string> { ["socket.timeout.ms"] = "1000" } };
+        var impatient =
+            story.Scenario.Load!.Producers[0] with { Settings = new Dictionary<string, string> { ["socket.timeout.ms"] = "1000" } };
         story.Scenario =
             story.Scenario with { Load = new Load(impatient), Expect = new Expectations(UnavailableAtMost: S(60)) };
         story.Change<SendOperation>(send => send.At > S(20) && send.At < S(until), send => send with { At = S(until) });

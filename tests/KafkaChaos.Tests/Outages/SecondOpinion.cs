@@ -107,7 +107,8 @@ internal sealed class SecondOpinion
         var probes = _lines["quorum-write"].Where(_ => PhaseAt("final-read") is null).Select(write => write.Invoked ?? 0);
         var until = Math.Min(_ended, outcomes.Select(line => line.At).Concat(probes).Max());
 
-        List<long> marks = [_began!.Value, .. sends.Select(ConfirmedAt).OfType<long>().Where(at => at >= _began && at <= _ended).Order(), until];
+        List<long> marks =
+            [_began!.Value, .. sends.Select(ConfirmedAt).OfType<long>().Where(at => at >= _began && at <= _ended).Order(), until];
         return marks.Zip(marks.Skip(1), (before, after) => after - before).Append(0).Max();
     }
 

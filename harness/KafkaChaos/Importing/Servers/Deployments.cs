@@ -82,7 +82,8 @@ internal static class Deployments
     public static Deployment OfKafkas(IReadOnlyList<Server> kafkas)
     {
         var known = kafkas.Where(server => !server.IsTemplate).ToList();
-        var connect = Expressions.Literal(known.Select(server => server.Setting("zookeeper.connect")).FirstOrDefault(text => text is not null));
+        var connect = Expressions.Literal(
+            known.Select(server => server.Setting("zookeeper.connect")).FirstOrDefault(text => text is not null));
         var chroot = MemberLists.PathOf(connect) is { Length: > 0 } path ? path : Deployment.NoChroot;
         return new()
         {
@@ -128,7 +129,8 @@ internal static class Deployments
         .Where(listener => !ControllerListeners(server).Contains(listener.Name))
         .MinBy(listener => listener.Address.IsLocal);
 
-    private static string[] ControllerListeners(Server server) => [.. Items(server, "controller.listener.names").DefaultIfEmpty("CONTROLLER")];
+    private static string[] ControllerListeners(Server server) =>
+        [.. Items(server, "controller.listener.names").DefaultIfEmpty("CONTROLLER")];
 
     private static IEnumerable<Listener> Listeners(Server server) =>
         (from entry in Items(server, "advertised.listeners").Concat(Items(server, "listeners"))

@@ -38,7 +38,8 @@ internal sealed class RunbookOperator(MemberWork work, MemberStep step, RunbookP
                 Instruction.Copy copy =>
                     EachAsync(nodes, node => files.CopyAsync(work.Cluster.Named(copy.From), node, step.Token)),
                 Instruction.Edit edit =>
-                    EachAsync(nodes, node => files.EditAsync(node, [.. edit.Removes.Select(shell.Fill)], edit.Lines.Select(shell.Fill), step.Token)),
+                    EachAsync(nodes, node => files.EditAsync(
+                        node, [.. edit.Removes.Select(shell.Fill)], edit.Lines.Select(shell.Fill), step.Token)),
                 Instruction.Start start => StartAsync(nodes, start.Waits),
                 Instruction.Stop => StopAsync(nodes),
                 Instruction.Restart restart => RestartAsync(nodes, restart),

@@ -95,7 +95,8 @@ internal static class Assumptions
         // A standalone server has no list.
         return members.Count == 1 && !isDynamic
             ? [ZooKeeperChecks.Serving(members), configuration]
-            : [ZooKeeperChecks.Serving(members), .. checks.Identities(members), checks.Voters(members) with { Repeats = false }, configuration];
+            : [ZooKeeperChecks.Serving(members), .. checks.Identities(members),
+                checks.Voters(members) with { Repeats = false }, configuration];
     }
 
     private static string OtherQuorum(bool isDynamic) =>

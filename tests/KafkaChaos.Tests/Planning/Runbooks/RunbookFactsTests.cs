@@ -96,7 +96,8 @@ internal sealed class RunbookFactsTests
     [Test]
     public void Controller_WhoseFileAdvertisesLocalhost_IsNamedFirstAndNotRehearsed()
     {
-        const string File = "controller.quorum.voters=9@c1:9093\nlisteners=CONTROLLER://:9093\nadvertised.listeners=CONTROLLER://localhost:9093";
+        const string File =
+            "controller.quorum.voters=9@c1:9093\nlisteners=CONTROLLER://:9093\nadvertised.listeners=CONTROLLER://localhost:9093";
         var address = Deployments.Of(new("c", NodeRole.Controller) { Id = "9", Settings = JavaProperties.Parse(File) }).Address;
         var today = Today(KRaft, $"nodes: {{ controller-b-1: {{ host: {address.Host}, advertised-host: {address.AdvertisedHost} }} }}");
 
