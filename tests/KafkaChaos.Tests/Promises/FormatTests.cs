@@ -26,6 +26,7 @@ public sealed class FormatTests
     [TestCase("format-6")]
     [TestCase("format-7")]
     [TestCase("format-8")]
+    [TestCase("format-9")]
     public async Task Run_OfAnEarlierFormat_KeepsTheVerdictOfEveryFinding(string name)
     {
         var folder = Path.Combine(FirstVersion.Folder, "..", name);
