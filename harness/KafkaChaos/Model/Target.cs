@@ -37,7 +37,7 @@ public abstract record Target
     public NodeKind? Only { get; init; }
 
     /// <summary>Whether it depends on who holds a role or leads a partition.</summary>
-    public bool IsLookedUp => Innermost is HolderOf or LeaderOf;
+    public bool IsLookedUp => Innermost is HolderOf or LeaderOf or CoordinatorOf;
 
     /// <summary>What the machine, zone or domain is of; else itself. Not public, for a record shows what is, and would without an end.</summary>
     internal Target Innermost => this switch
@@ -65,6 +65,13 @@ public abstract record Target
 
     /// <summary>Every node of the sites of another target. It is the same as <see cref="DomainOf"/>.</summary>
     public static Target SiteOf(Target inner) => new DomainOf(inner);
+
+    /// <summary>The broker that coordinates a consumer group at the moment of the fault.</summary>
+    public static Target GroupCoordinator(string groupId) => new CoordinatorOf(InternalTopics.Offsets, groupId);
+
+    /// <summary>The broker that coordinates a producer's transactions at the moment of the fault.</summary>
+    public static Target TransactionCoordinator(string transactionalId) =>
+        new CoordinatorOf(InternalTopics.Transactions, transactionalId);
 
     /// <summary>Nodes by name.</summary>
     /// <param name="Names">At least one.</param>
@@ -102,4 +109,14 @@ public abstract record Target
 
     /// <summary>The nodes that an earlier, named step went to.</summary>
     public sealed record SameAs(string Step) : Target;
+
+    /// <summary>The leader of the partition of an internal topic to which Kafka hashes an id.</summary>
+    /// <param name="Topic">One of <see cref="InternalTopics"/>.</param>
+    /// <param name="Id">A group id or a transactional id.</param>
+    internal sealed record CoordinatorOf(string Topic, string Id) : Target
+    {
+        public bool IsOfGroup => Topic == InternalTopics.Offsets;
+
+        public string Subject => IsOfGroup ? $"group {Id}" : $"transactional id {Id}";
+    }
 }

@@ -47,6 +47,7 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
             Target.Domains domains => In(Unit.Domain, domains.Names),
             Target.HolderOf holder => Alive(await HolderAsync(holder.Role, token), gone),
             Target.LeaderOf partition => Alive(await LeaderOfAsync(partition, token), gone),
+            Target.CoordinatorOf client => Alive(await CoordinatorAsync(client, token), gone),
             Target.Random random => Chosen(RandomChoice.Of(cluster.Layout, random, seed, step), random.Unit),
             Target.MachineOf outer => Widen(await FindAsync(step, outer.Inner, gone, token), Unit.Machine),
             Target.ZoneOf outer => Widen(await FindAsync(step, outer.Inner, gone, token), Unit.Zone),
@@ -88,6 +89,19 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
         var leader = cluster.Brokers.FirstOrDefault(broker => broker.Node.Id == state?.Leader)
             ?? throw new FaultException($"no broker leads {partition.Topic}/{partition.Partition} now: its state names {(state is null ? "none" : $"leader {state.Leader}")}");
         return new([leader], string.Create(CultureInfo.InvariantCulture, $"leader of {partition.Topic}/{partition.Partition} is {leader.Name}, leader epoch {state!.LeaderEpoch}"));
+    }
+
+    private async Task<ResolvedTarget> CoordinatorAsync(Target.CoordinatorOf client, CancellationToken token)
+    {
+        var partitions = (await metadata.AssignmentAsync(client.Topic, token)).Count;
+        if (partitions == 0)
+        {
+            throw new FaultException(
+                $"{client.Subject} has no coordinator, because no client has made Kafka create {client.Topic} yet");
+        }
+
+        var leader = await LeaderOfAsync(new(client.Topic, InternalTopics.PartitionOf(client.Id, partitions)), token);
+        return leader with { Because = $"coordinator of {client.Subject}: {leader.Because}" };
     }
 
     private async Task<INode> ControllerAsync(CancellationToken token)

@@ -53,6 +53,7 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
         Declare(section, topology);
         var written = section.Get(LoadField);
         var load = WithoutIdleTopics(section, written?.Value, topology);
+        section.Reading.Load = section.Reading.Problems.HasErrorsBelow(LoadField.Name) ? null : load;
         var steps = section.Has(Steps) ? section.Get(Steps)?.Value.SelectMany(item => item.Value).ToList() : [];
         if (section.Reading.Steps is { Count: > StepsSoFar.Most, Refused: false })
         {
@@ -71,7 +72,6 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
 
         if (load is not null && !section.Reading.Problems.HasErrorsBelow(LoadField.Name))
         {
-            section.Reading.Load = load;
             ContainerClientRules.Check(written! with { Value = load }, steps, section.Reading.Problems);
         }
 

@@ -187,5 +187,5 @@ internal sealed class StallTests
     [TestCase("billing", 50, 9)]
     [TestCase("polygenelubricants", 50, 0)]
     public void Coordinator_OfAGroup_IsWhereKafkaPutsIt(string group, int partitions, int expected) =>
-        Assert.That(Coordinators.PartitionOf(group, partitions), Is.EqualTo(expected));
+        Assert.That(InternalTopics.PartitionOf(group, partitions), Is.EqualTo(expected));
 }

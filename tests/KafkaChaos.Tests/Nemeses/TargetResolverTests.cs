@@ -120,6 +120,31 @@ public sealed class TargetResolverTests
         Assert.That(Names(await ResolveAsync(new Target.ZoneOf(new Target.LeaderOf("orders", 0)))), Is.EqualTo("zookeeper-c-1 kafka-c-1"));
     }
 
+    // Java's hash code of "ab" is 3105, which is odd.
+    [TestCase(InternalTopics.Offsets, "group ab")]
+    [TestCase(InternalTopics.Transactions, "transactional id ab")]
+    public async Task Coordinator_OfAnyId_LeadsThePartitionOfItsHash(string topic, string subject)
+    {
+        Serve(
+            ($"/brokers/topics/{topic}", """{"version":3,"partitions":{"0":[1],"1":[3]}}"""),
+            ($"/brokers/topics/{topic}/partitions/1/state", LedByTheBrokerInC));
+
+        var found = await ResolveAsync(new Target.CoordinatorOf(topic, "ab"));
+
+        Assert.That(Names(found), Is.EqualTo("kafka-c-1"));
+        Assert.That(found.Because, Does.StartWith($"coordinator of {subject}: leader of {topic}/1 is kafka-c-1"));
+    }
+
+    [Test]
+    public async Task Coordinator_BeforeAnyGroupExists_IsNoTarget()
+    {
+        Serve();
+
+        var refused = await Assert.ThrowsAsync<FaultException>(() => ResolveAsync(Target.GroupCoordinator("billing")));
+
+        Assert.That(refused!.Message, Does.StartWith("group billing has no coordinator"));
+    }
+
     [TestCase(LedByTheBrokerInC, 1, "its state names none")]
     [TestCase("""{"controller_epoch":1,"leader":-1,"version":1,"leader_epoch":5,"isr":[3]}""", 0, "its state names leader -1")]
     public async Task APartitionWithoutALeaderIsNoTarget(string state, int partition, string seen)

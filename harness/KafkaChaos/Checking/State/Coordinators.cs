@@ -1,4 +1,5 @@
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
@@ -18,16 +19,10 @@ internal static class Coordinators
             : null;
     }
 
-    /// <summary>Kafka takes the absolute value of Java's hash code of the name.</summary>
-    public static int PartitionOf(string name, int partitions)
-    {
-        var hash = name.Aggregate(0, (sum, letter) => unchecked((31 * sum) + letter));
-        return hash == int.MinValue ? 0 : Math.Abs(hash) % partitions;
-    }
-
-    private static PartitionName? Find(Trial trial, string topic, string name)
+    /// <returns>Null as above.</returns>
+    public static PartitionName? Find(Trial trial, string topic, string name)
     {
         var all = Timeline.Of(trial).InternalPartitions.Where(partition => partition.Topic == topic).ToList();
-        return all.Find(partition => partition.Partition == PartitionOf(name, all.Count));
+        return all.Find(partition => partition.Partition == InternalTopics.PartitionOf(name, all.Count));
     }
 }

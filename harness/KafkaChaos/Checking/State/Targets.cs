@@ -24,6 +24,7 @@ internal sealed class Targets(Trial trial, int step, TimeSpan at)
             Target.Domains domains => In(node => domains.Names.Contains(_topology.DomainOf(node))),
             Target.HolderOf role => Known(Holder(role.Role)),
             Target.LeaderOf partition => Known(Leader(partition)),
+            Target.CoordinatorOf client => Known(Leader(Coordinators.Find(trial, client.Topic, client.Id))),
             Target.Random random => RandomChoice.Of(_layout, random, trial.Scenario.Seed, step),
             Target.MachineOf machine => Around(machine.Inner, Unit.Machine),
             Target.ZoneOf zone => Around(zone.Inner, Unit.Zone),
@@ -43,9 +44,13 @@ internal sealed class Targets(Trial trial, int step, TimeSpan at)
         _ => _timeline.ControllerAt(at)?.Broker is { } id ? _timeline.NameOf(id) : null,
     };
 
-    private string? Leader(Target.LeaderOf target) =>
-        _timeline.Partitions.FirstOrDefault(one => one.Topic == target.Topic && one.Partition == target.Partition) is { } partition
-        && _timeline.StateAt(partition, at) is { Leader: >= 0 } state ? _timeline.NameOf(state.Leader) : null;
+    private string? Leader(Target.LeaderOf target) => Leader(_timeline.Partitions
+        .FirstOrDefault(partition => partition.Topic == target.Topic && partition.Partition == target.Partition));
+
+    private string? Leader(PartitionName? partition) =>
+        partition is not null && _timeline.StateAt(partition, at) is { Leader: >= 0 } state
+            ? _timeline.NameOf(state.Leader)
+            : null;
 
     private List<string>? Went(string earlier)
     {

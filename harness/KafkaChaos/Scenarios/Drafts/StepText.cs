@@ -35,6 +35,7 @@ internal static class StepText
             Target.Domains domains => ("domain", Names(domains.Names)),
             Target.HolderOf holder => ("role", holder.Role == Role.Controller ? "controller" : "zookeeper-leader"),
             Target.LeaderOf partition => ("leader-of", YamlText.Word(string.Create(CultureInfo.InvariantCulture, $"{partition.Topic}/{partition.Partition}"))),
+            Target.CoordinatorOf client => (CoordinatorFields.KeyOf(client), YamlText.Word(client.Id)),
             Target.Random random => ("random", random.Unit.Word()),
             Target.MachineOf outer => ("machine-of", YamlText.Map(Where(outer.Inner))),
             Target.ZoneOf outer => ("zone-of", YamlText.Map(Where(outer.Inner))),

@@ -78,7 +78,9 @@ internal sealed class StepReader : SectionReader<Step>
     private static Target WholeMachines(Fault fault, Target target, Places? places) =>
         fault is Fault.PowerOff or Fault.PowerOn
         && places?.Nodes.Any(node => node.Machine is not null) == true
-        && (target.Only is not null || target is Target.Nodes or Target.HolderOf or Target.LeaderOf or Target.Random { Unit: Unit.Node })
+        && (target.Only is not null
+            || target is Target.Nodes or Target.HolderOf or Target.LeaderOf or Target.CoordinatorOf
+                or Target.Random { Unit: Unit.Node })
             ? new Target.MachineOf(target)
             : target;
 

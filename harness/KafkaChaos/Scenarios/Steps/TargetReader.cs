@@ -48,7 +48,11 @@ internal sealed class TargetReader : SectionReader<Target>
         machineOf = new("machine-of", this, "Every node on the machines of another target.");
         zoneOf = new("zone-of", this, "Every node of the zones of another target.");
         domainOf = new("domain-of", this, "Every node of the sites of another target.") { Alias = "site-of" };
-        ExactlyOneOf = [Node, Machine, Zone, Domain, RoleField, LeaderOf, Random, Each, machineOf, zoneOf, domainOf, SameAs];
+        ExactlyOneOf =
+        [
+            Node, Machine, Zone, Domain, RoleField, LeaderOf, .. CoordinatorFields.All,
+            Random, Each, machineOf, zoneOf, domainOf, SameAs,
+        ];
         Fields = [.. ExactlyOneOf, Only];
     }
 
@@ -98,7 +102,7 @@ internal sealed class TargetReader : SectionReader<Target>
             : onMachineOf is not null ? new Target.MachineOf(onMachineOf.Value)
             : inZoneOf is not null ? new Target.ZoneOf(inZoneOf.Value)
             : inDomainOf is not null ? new Target.DomainOf(inDomainOf.Value)
-            : Earlier(section);
+            : CoordinatorFields.Read(section) ?? Earlier(section);
     }
 
     private static Target? ThisRounds(Unit unit, Section section)

@@ -1,0 +1,52 @@
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Scenarios;
+
+/// <summary>Reads the targets that name a coordinator.</summary>
+internal static class CoordinatorFields
+{
+    private static readonly Field<string> Group = new(
+        "group-coordinator",
+        Words.Text("a group id"),
+        "The broker that coordinates this consumer group at the moment of the fault.");
+
+    private static readonly Field<string> Transactions = new(
+        "transaction-coordinator",
+        Words.Text("a transactional id"),
+        "The broker that coordinates this transactional id at the moment of the fault. A producer's id is its name.");
+
+    public static IReadOnlyList<Field> All { get; } = [Group, Transactions];
+
+    public static string KeyOf(Target.CoordinatorOf target) => (target.IsOfGroup ? Group : Transactions).Name;
+
+    /// <returns>Null if the section names no coordinator.</returns>
+    public static Target? Read(Section section)
+    {
+        var load = section.Reading.Load ?? new Load([], []);
+        var groups = load.Consumers.Select(consumer => consumer.Group).OfType<string>().Distinct();
+        var producers = load.Producers.Where(producer => producer.TransactionRecords > 0);
+        return Read(section, Group, InternalTopics.Offsets, [.. groups])
+            ?? Read(section, Transactions, InternalTopics.Transactions, [.. producers.Select(producer => producer.Name)]);
+    }
+
+    private static Target.CoordinatorOf? Read(Section section, Field<string> field, string topic, List<string> loadIds)
+    {
+        if (section.Get(field)?.Value is not { } id)
+        {
+            return null;
+        }
+
+        var target = new Target.CoordinatorOf(topic, id);
+        if (section.Reading.Running is not null)
+        {
+            section.Error(field, "the coordinators of a running cluster are not observed; name a node or a zone");
+        }
+        else if (loadIds.Count > 0 && !loadIds.Contains(id))
+        {
+            // Every id hashes to some broker, so a run would not notice a typo.
+            section.Warn(field, $"the load has no {target.Subject}, only {string.Join(", ", loadIds)}");
+        }
+
+        return target;
+    }
+}
