@@ -2,7 +2,7 @@
 # A supervisor starts a dead broker again before its session ends, so the cluster may still take it for alive.
 question: Does a partition go on when its leader crashes and restarts at once, three times in a row?
 tags: [restart]
-topology: { zookeeper: topologies/three-zones.yaml, kraft: topologies/three-zones-kraft.yaml }
+topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 load: { rate: 60/s }
 steps:
   - repeat: 3

@@ -3,7 +3,7 @@
 # named old speaks as Kafka 0.9 did.
 question: Do clients that Kafka 4 refuses go on writing on Kafka 3.9?
 tags: [upgrade, clients, kraft]
-topology: topologies/three-zones-kraft.yaml
+topology: three-zones-kraft
 
 load:
   producers:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 question: Do the others take over from a zone that hangs without a word, and does it rejoin when it wakes up?
 tags: [zone]
-topology: { zookeeper: topologies/three-zones.yaml, kraft: topologies/three-zones-kraft.yaml }
+topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 load: { rate: 60/s, acks: all, idempotence: true, record: 100B }
 steps:
   # Longer than a session: the frozen broker is taken for dead, and wakes up as a controller that is none any more.

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 question: After three voters have become five, does the cluster survive the loss of two of the old ones?
 tags: [members, quorum]
-topology: { zookeeper: topologies/three-zones-and-two-spare.yaml, kraft: topologies/three-zones-and-two-spare-kraft.yaml }
+topology: { zookeeper: three-zones-and-two-spare, kraft: three-zones-and-two-spare-kraft }
 load: { rate: 60/s, settings: { max.in.flight: 1 } }
 steps:
   - { after: 5s, make-dynamic: {} }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
-# Nobody dies here: the zone is cut off, its processes run on, and nobody's connection is closed.
+# Nobody dies here: the zone is isolated, its processes run on, and nobody's connection is closed.
 question: Does the cluster carry on without loss when the zone of the controller can no longer reach anybody?
 tags: [zone, network]
 
-topology: { zookeeper: topologies/three-zones.yaml, kraft: topologies/three-zones-kraft.yaml }
+topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 
 load: { rate: 60/s, acks: all, idempotence: true, record: 100B }
 

@@ -8,7 +8,7 @@ tags: [zone, quorum, zookeeper]
 seed: 11
 
 topology:
-  domains: { site-1: a, site-2: b, site-3: c }
+  sites: { site-1: a, site-2: b, site-3: c }
   zones:
     a: { zookeeper: 1, kafka: 1 }
     b: { zookeeper: 1, kafka: 1 }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 question: Is anything lost when a second zone dies while the first is still catching up?
 tags: [zone]
-topology: { zookeeper: topologies/three-zones.yaml, kraft: topologies/three-zones-kraft.yaml }
+topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 load: { rate: 60/s }
 steps:
   - { after: 5s, as: first, kill: { zone-of: { role: quorum-leader } } }

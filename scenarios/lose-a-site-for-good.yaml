@@ -2,7 +2,7 @@
 # The steps are those of "If a site never comes back" in the manual. The check rebuild tells what they cost.
 question: When the site with most of the voters never comes back, how soon do writes return, and what is lost?
 tags: [members, site, power, outage]
-topology: { zookeeper: topologies/two-sites-and-a-spare-broker.yaml, kraft: topologies/two-sites-and-a-spare-broker-kraft.yaml }
+topology: { zookeeper: two-sites-and-a-spare-broker, kraft: two-sites-and-a-spare-broker-kraft }
 load: { rate: 60/s, settings: { max.in.flight: 1 } }
 steps:
   - { after: 5s, power-off: { site: east } }

@@ -2,7 +2,7 @@
 # Kafka throttles nothing that fits into one fetch of 1 MB. So the records are large, and the load begins early.
 question: Does a reassignment finish without losing a record when a zone dies in the middle of it?
 tags: [members, zone]
-topology: { zookeeper: topologies/three-zones-and-two-spare.yaml, kraft: topologies/three-zones-and-two-spare-kraft.yaml }
+topology: { zookeeper: three-zones-and-two-spare, kraft: three-zones-and-two-spare-kraft }
 load: { rate: 60/s, record: 16KB, settings: { max.in.flight: 1 } }
 steps:
   - { after: 15s, add-broker: { zone: d } }

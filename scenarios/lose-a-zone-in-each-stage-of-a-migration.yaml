@@ -4,7 +4,7 @@ question: Does a move from ZooKeeper to KRaft survive the loss of a zone in each
 tags: [upgrade, migration, zone]
 
 topology:
-  domains: { site-1: [a], site-2: [b], site-3: [c] }
+  sites: { site-1: [a], site-2: [b], site-3: [c] }
   zones:
     a: &node-of-each { zookeeper: 1, controllers: 1, kafka: 1 }
     b: *node-of-each

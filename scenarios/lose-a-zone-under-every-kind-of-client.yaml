@@ -3,7 +3,7 @@
 # its own way through the loss of a zone, and each is judged by what it was promised.
 question: Does every kind of client come through the loss of the zone of the quorum leader with what it was promised?
 tags: [zone, clients]
-topology: { zookeeper: topologies/three-topics.yaml, kraft: topologies/three-topics-kraft.yaml }
+topology: { zookeeper: three-topics, kraft: three-topics-kraft }
 load:
   producers:
     shop: { topic: orders, rate: 50/s, keys: hashed }

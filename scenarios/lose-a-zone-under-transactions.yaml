@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 question: Does a zone loss leave every transaction whole, and does a consumer group read each exactly as committed?
 tags: [zone, clients]
-topology: { zookeeper: topologies/three-zones.yaml, kraft: topologies/three-zones-kraft.yaml }
+topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 load:
   producers:
     bank: { topic: orders, rate: 60/s, transactions: 12 }

@@ -2,7 +2,7 @@
 # A negative control: it passes only if writes stop until the zone is back.
 question: What stops when both replicas of a partition are in the zone that dies?
 tags: [zone, negative-control]
-topology: { zookeeper: topologies/replicas-in-one-zone.yaml, kraft: topologies/replicas-in-one-zone-kraft.yaml }
+topology: { zookeeper: replicas-in-one-zone, kraft: replicas-in-one-zone-kraft }
 # One request at a time: with several in flight toward a broker that is just starting to lead, librdkafka can write a record twice.
 load: { rate: 20/s, settings: { max.in.flight: 1 } }
 steps:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 question: Does the cluster survive the loss of each of its zones?
 tags: [zone]
-topology: { zookeeper: topologies/three-zones.yaml, kraft: topologies/three-zones-kraft.yaml }
+topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 load: { rate: 60/s }
 steps:
   - repeat: each-zone

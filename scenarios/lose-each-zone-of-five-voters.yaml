@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 question: Do five voters in three zones survive the loss of each zone, even of those with two voters?
 tags: [zone, quorum]
-topology: { zookeeper: topologies/five-voters.yaml, kraft: topologies/five-voters-kraft.yaml }
+topology: { zookeeper: five-voters, kraft: five-voters-kraft }
 load: { rate: 60/s }
 steps:
   - repeat: each-zone

@@ -4,7 +4,7 @@ question: Does a KRaft cluster keep its quorum and every acknowledged record whe
 tags: [zone, kraft]
 
 topology:
-  domains: { site-1: [a], site-2: [b], site-3: [c] }
+  sites: { site-1: [a], site-2: [b], site-3: [c] }
   zones:
     a: &node-of-each { combined: 1 }
     b: *node-of-each

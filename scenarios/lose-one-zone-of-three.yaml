@@ -4,8 +4,8 @@ question: Does the cluster keep its quorum and every acknowledged record when th
 tags: [zone, zookeeper]
 
 topology:
-  # Domains are the physical sites. Zones in one domain would die together; here none share one.
-  domains: { site-1: [a], site-2: [b], site-3: [c] }
+  # A site is a physical place, such as a data center. Zones in one site would die together; here none share one.
+  sites: { site-1: [a], site-2: [b], site-3: [c] }
   zones:
     a: &node-of-each { zookeeper: 1, kafka: 1 }
     b: *node-of-each

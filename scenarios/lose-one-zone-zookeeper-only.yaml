@@ -4,7 +4,7 @@ question: Does the ensemble keep its quorum when the zone of its leader dies?
 tags: [zone, quorum, zookeeper]
 
 topology:
-  # Without domains: every zone is a physical site of its own.
+  # Without the key sites, every zone is a physical site of its own.
   zones:
     a: { zookeeper: 1 }
     b: { zookeeper: 1 }

@@ -2,10 +2,10 @@
 # Each partition has two replicas in each of two sites, and a witness in a third place has the deciding vote.
 question: Does every acknowledged record survive when each site in turn loses power?
 tags: [site, power]
-topology: { zookeeper: topologies/two-sites-and-a-witness.yaml, kraft: topologies/two-sites-and-a-witness-kraft.yaml }
+topology: { zookeeper: two-sites-and-a-witness, kraft: two-sites-and-a-witness-kraft }
 load: { rate: 60/s }
 steps:
-  - repeat: each-domain
+  - repeat: each-site
     steps:
-      - { when: full-in-sync, within: 60s, as: outage, power-off: { each: domain } }
+      - { when: full-in-sync, within: 60s, as: outage, power-off: { each: site } }
       - { when: writes-succeed, within: 60s, power-on: { same-as: outage } }

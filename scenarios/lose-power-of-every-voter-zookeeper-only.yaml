@@ -3,7 +3,7 @@
 question: Does the ensemble keep every acknowledged znode when all of its voters lose power at one instant?
 tags: [power, quorum, zookeeper, outage]
 topology:
-  domains: { east: [a, b], west: [c, d] }
+  sites: { east: [a, b], west: [c, d] }
   zones:
     a: { zookeeper: 1 }
     b: { zookeeper: 1 }
@@ -12,7 +12,7 @@ topology:
   # ZooKeeper syncs its log before it acknowledges. With forceSync=no in these settings it does not, and the same run shows a loss.
   zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
 steps:
-  - { after: 5s, as: outage, power-off: { domain: [east, west] } }
+  - { after: 5s, as: outage, power-off: { site: [east, west] } }
   # Longer than a quorum that survived may take to elect: then it is seen that there is none.
   - { after: 16s, power-on: { same-as: outage } }
 

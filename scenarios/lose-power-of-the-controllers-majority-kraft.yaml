@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
-# Zones a and b are one building with two of three controllers; every partition has a replica in c, which goes on alone.
+# Zones a and b share one site with two of three controllers; every partition has a replica in c, which goes on alone.
 question: What stops, and is anything lost, when the site with the majority of the KRaft controllers loses power?
 tags: [site, power, quorum, kraft, outage]
 
 topology:
-  domains: { east: [a, b], west: [c] }
+  sites: { east: [a, b], west: [c] }
   zones:
     a: { controllers: 1, kafka: 1 }
     b: { controllers: 1, kafka: 1 }
@@ -19,5 +19,5 @@ topology:
 load: { rate: 30/s, acks: all, idempotence: true, record: 100B }
 
 steps:
-  - { after: 5s, as: outage, power-off: { domain: east } }
+  - { after: 5s, as: outage, power-off: { site: east } }
   - { after: 20s, power-on: { same-as: outage } }

@@ -3,7 +3,7 @@
 # settings, so they wait for a broker without power long after it was replaced: each is held to a limit of its own.
 question: Do stock Java and librdkafka clients go on by themselves, and lose nothing, when a zone loses power?
 tags: [zone, power, clients]
-topology: { zookeeper: topologies/three-zones.yaml, kraft: topologies/three-zones-kraft.yaml }
+topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 load:
   producers:
     java: { client: java, topic: orders, rate: 30/s }

@@ -2,7 +2,7 @@
 # Nobody can write orders until a second broker is back. Clicks go on, but their readers can't commit what they have read.
 question: Which topics can be written when two of three brokers are dead?
 tags: [clients, outage]
-topology: { zookeeper: topologies/strict-and-lax-topics.yaml, kraft: topologies/strict-and-lax-topics-kraft.yaml }
+topology: { zookeeper: strict-and-lax-topics, kraft: strict-and-lax-topics-kraft }
 load:
   producers:
     # What only one replica took before the others died is sent again, and can be there twice: duplicates are counted, not judged.

@@ -4,7 +4,7 @@ question: Does a cluster go on being written while it moves from ZooKeeper to KR
 tags: [upgrade, migration]
 
 topology:
-  domains: { site-1: [a], site-2: [b], site-3: [c] }
+  sites: { site-1: [a], site-2: [b], site-3: [c] }
   zones:
     a: &node-of-each { zookeeper: 1, controllers: 1, kafka: 1 }
     b: *node-of-each
@@ -25,6 +25,6 @@ steps:
   # The controllers copy the metadata once every broker knows them. A broker can hang if an ISR changes just then.
   - { after: 5s, migrate: { to: bridge, takeover: full-in-sync } }
   - { when: full-in-sync, within: 60s, migrate: { to: kraft } }
-  # Until here there is a way back.
+  # Until here there is a rollback.
   - { when: full-in-sync, within: 60s, migrate: { to: done } }
   - { when: full-in-sync, within: 60s, stop: { zone: [a, b, c], only: zookeeper } }

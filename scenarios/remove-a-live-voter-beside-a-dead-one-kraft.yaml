@@ -2,7 +2,7 @@
 # A negative control. Kafka's tool times out, but the removal takes effect, and one of the two voters left is dead.
 question: Is it noticed when the removal of a live controller costs the quorum, because another one is dead?
 tags: [members, quorum, kraft, negative-control]
-topology: topologies/three-zones-and-two-spare-kraft.yaml
+topology: three-zones-and-two-spare-kraft
 load: { rate: 60/s, settings: { max.in.flight: 1 } }
 steps:
   - { after: 5s, make-dynamic: {} }

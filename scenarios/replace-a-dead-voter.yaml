@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 question: Can a zone that is gone for good be replaced by another, so that the cluster survives the next loss?
 tags: [members, quorum]
-topology: { zookeeper: topologies/three-zones-and-two-spare.yaml, kraft: topologies/three-zones-and-two-spare-kraft.yaml }
+topology: { zookeeper: three-zones-and-two-spare, kraft: three-zones-and-two-spare-kraft }
 load: { rate: 60/s, settings: { max.in.flight: 1 } }
 steps:
   - { after: 5s, make-dynamic: {} }

@@ -2,7 +2,7 @@
 # What a deployment does that only looks whether a broker answers.
 question: Is anything lost when each broker is restarted before the one before is in sync?
 tags: [restart]
-topology: { zookeeper: topologies/three-zones.yaml, kraft: topologies/three-zones-kraft.yaml }
+topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 load: { rate: 60/s }
 steps:
   - repeat: each-zone

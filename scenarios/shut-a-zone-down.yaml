@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 question: Can a zone be shut down for maintenance without a long pause for clients?
 tags: [zone, restart]
-topology: { zookeeper: topologies/three-zones.yaml, kraft: topologies/three-zones-kraft.yaml }
+topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 load: { rate: 60/s }
 steps:
   - { after: 5s, as: maintenance, stop: { zone-of: { role: controller } } }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 question: Does the cluster keep its leaders while the link to the quorum leader's site is slow?
 tags: [network, site]
-topology: { zookeeper: topologies/three-zones.yaml, kraft: topologies/three-zones-kraft.yaml }
+topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 load: { rate: 60/s }
 steps:
-  - { after: 5s, as: slow-link, slow: { domain-of: { role: quorum-leader }, delay: 60ms, jitter: 20ms } }
+  - { after: 5s, as: slow-link, slow: { site-of: { role: quorum-leader }, delay: 60ms, jitter: 20ms } }
   - { after: 20s, heal: { same-as: slow-link } }

@@ -3,7 +3,7 @@
 # To ask whether a cluster survives this, replace expect by { recovers-by-itself: true }.
 question: Does writing stop while a leader's disk hangs, and does it go on without loss afterward?
 tags: [disk, zookeeper, negative-control]
-topology: topologies/three-zones.yaml
+topology: three-zones
 load: { rate: 60/s }
 steps:
   - { after: 5s, as: stall, stall-disk: { leader-of: orders/0 } }

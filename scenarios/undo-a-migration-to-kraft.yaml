@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
-# Until the controllers leave ZooKeeper, every stage has a way back. A second attempt then begins anew.
+# Until the controllers leave ZooKeeper, every stage has a rollback. A second attempt then begins anew.
 question: Can a move from ZooKeeper to KRaft be undone while the cluster is written?
 tags: [upgrade, migration]
 
 topology:
-  domains: { site-1: [a], site-2: [b], site-3: [c] }
+  sites: { site-1: [a], site-2: [b], site-3: [c] }
   zones:
     a: &node-of-each { zookeeper: 1, controllers: 1, kafka: 1 }
     b: *node-of-each

@@ -5,7 +5,7 @@ question: Does a KRaft cluster go on being written while it is upgraded from Kaf
 tags: [upgrade, kraft]
 
 topology:
-  domains: { site-1: [a], site-2: [b], site-3: [c] }
+  sites: { site-1: [a], site-2: [b], site-3: [c] }
   zones:
     a: &node-of-each { combined: 1 }
     b: *node-of-each
@@ -20,5 +20,5 @@ topology:
 load: { rate: 60/s, acks: all, idempotence: true, record: 100B }
 
 steps:
-  # Each next node waits for full in-sync sets and a whole quorum.
-  - { after: 5s, upgrade: { domain: [site-1, site-2, site-3], to: 4.3.1 } }
+  # Each next node waits until all replicas and voters are in sync.
+  - { after: 5s, upgrade: { site: [site-1, site-2, site-3], to: 4.3.1 } }

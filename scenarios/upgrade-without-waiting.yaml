@@ -5,7 +5,7 @@ question: How long does writing stop if an upgrade doesn't wait for the replicas
 tags: [upgrade, kraft, negative-control]
 
 topology:
-  domains: { site-1: [a], site-2: [b], site-3: [c] }
+  sites: { site-1: [a], site-2: [b], site-3: [c] }
   zones:
     a: &node-of-each { combined: 1 }
     b: *node-of-each
@@ -29,7 +29,7 @@ steps:
   - { after: 0s, slow: { zone: b, toward: { zone: c }, rate: *narrow } }
   - { after: 0s, slow: { zone: c, toward: { zone: a }, rate: *narrow } }
   - { after: 0s, slow: { zone: c, toward: { zone: b }, rate: *narrow } }
-  - { after: 5s, upgrade: { domain: [site-1, site-2, site-3], to: 4.3.1, wait: nothing } }
+  - { after: 5s, upgrade: { site: [site-1, site-2, site-3], to: 4.3.1, wait: nothing } }
   - { after: 0s, heal: { zone: [a, b, c] } }
 
 # A pause can last through the restarts of two brokers, so the default limit, which is that of one election, doesn't apply.

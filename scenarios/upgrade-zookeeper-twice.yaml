@@ -4,10 +4,10 @@ question: Does a ZooKeeper ensemble go on being written while it is upgraded twi
 tags: [upgrade, zookeeper]
 
 topology:
-  domains: { site-1: [a], site-2: [b], site-3: [c] }
+  sites: { site-1: [a], site-2: [b], site-3: [c] }
   zones: { a: { zookeeper: 1 }, b: { zookeeper: 1 }, c: { zookeeper: 1 } }
   zookeeper: { version: 3.6.4, settings: { tickTime: 500 } }
 
 steps:
-  - { after: 5s, upgrade: { domain: [site-1, site-2, site-3], to: 3.8.6 } }
-  - { when: quorum-whole, within: 60s, upgrade: { domain: [site-1, site-2, site-3], to: 3.9.4 } }
+  - { after: 5s, upgrade: { site: [site-1, site-2, site-3], to: 3.8.6 } }
+  - { when: quorum-whole, within: 60s, upgrade: { site: [site-1, site-2, site-3], to: 3.9.4 } }

@@ -12,20 +12,39 @@ internal static class AdviseVerb
 {
     public static Command Create()
     {
-        var file = new Argument<string>("topology") { Description = $"A topology or scenario file, or a name from {ToolName.Here} list; its zones and sites count, its nodes do not." };
-        var voters = new Option<int>("--voters") { Description = "How many voters, odd.", DefaultValueFactory = _ => 3 };
-        var brokers = new Option<int>("--brokers") { Description = "How many brokers.", Required = true };
-        var replication = new Option<int>("--replication") { Description = "Replicas of every partition.", DefaultValueFactory = _ => 3 };
+        var file = new Argument<string>("topology")
+        {
+            Description = "A topology, a scenario or a built-in name. Its zones and sites are used.",
+            CompletionSources = { BuiltIns.LayoutNames },
+        };
+        var voters = new Option<int>("--voters")
+        {
+            Description = "The number of voters. It must be odd.",
+            DefaultValueFactory = _ => 3,
+        };
+        var brokers = new Option<int>("--brokers") { Description = "The number of brokers.", Required = true };
+        var replication = new Option<int>("--replication")
+        {
+            Description = "The replication factor.",
+            DefaultValueFactory = _ => 3,
+        };
         var minInsync = new Option<int?>("--min-insync") { Description = "min.insync.replicas. [default: the replication less one, at least 1]" };
         var top = Counts.Option("--top", "How many placements to show.", 5, most: 1000);
-        var reasons = new Option<bool>("--reasons", "--verbose", "-v") { Description = "Also why, for every answer." };
-        var format = new Option<ReportFormat>("--format") { Description = "For whom.", DefaultValueFactory = _ => ReportFormat.Table };
+        var reasons = new Option<bool>("--reasons", "--verbose", "-v")
+        {
+            Description = "Give the reason for every answer.",
+        };
+        var format = FormatOption.ForPlans();
         var write = new Option<string?>("--write")
         {
             Description = "Also write the topology with the best placement to this file, for plan --move-to.",
             HelpName = "wanted.yaml",
         };
-        var verb = new Command("advise", "Find the placements that survive most single site losses, best first.") { file, voters, brokers, replication, minInsync, top, reasons, format, write };
+        var verb = new Verb(
+            "advise",
+            "Find the placements that survive the loss of a site.",
+            "advise spread-over-a-and-c --brokers 4",
+            "advise my-cluster.yaml --brokers 6 --voters 5 --write wanted.yaml") { file, voters, brokers, replication, minInsync, top, reasons, format, write };
         verb.SetAction(parsed =>
         {
             var path = BuiltIns.Find(parsed.GetValue(file)!);

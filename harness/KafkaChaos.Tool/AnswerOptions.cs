@@ -9,15 +9,40 @@ namespace KafkaChaos.Tool;
 /// <summary>The options that answer what a team's files leave open, for every command that takes such files.</summary>
 internal sealed class AnswerOptions
 {
-    private readonly Option<string[]> _sameSite = Several("--same-site", "Zones that share a site, such as a,b. Several sites: given again. none: each zone is a site of its own.", "zones or none");
-    private readonly Option<string[]> _zones = Several("--zones", "The zones, such as a,b,c, over which nodes are spread whose zone nobody says; or the zone of single nodes, such as kafka-1=a.", "zones or node=zone");
-    private readonly Option<string?> _cluster = new("--cluster") { Description = "Which of several clusters: its name, or that of a node.", HelpName = "name" };
-    private readonly Option<int?> _brokers = Count("--brokers", "How many brokers there are, where nobody says.");
-    private readonly Option<int?> _zooKeepers = Count("--zookeepers", "How many ZooKeepers there are, where nobody says.");
-    private readonly Option<int?> _controllers = Count("--controllers", "How many KRaft controllers without partitions there are, where nobody says.");
-    private readonly Option<string?> _version = new("--version") { Description = "The release of Kafka, where nobody says.", HelpName = "version" };
-    private readonly Option<string?> _zooKeeperVersion = new("--zookeeper-version") { Description = "The release of ZooKeeper, where nobody says.", HelpName = "version" };
-    private readonly Option<string[]> _topics = Several("--topics", "Topics in place of those in the files, such as orders:12:3:2 for partitions, replicas and min.insync.replicas.", "topics");
+    private readonly Option<string[]> _sameSite =
+        Several("--same-site", "Zones that share a site, such as a,b. Repeat it for each site. With none, each zone is its own site.", "zones or none");
+
+    private readonly Option<string[]> _zones =
+        Several("--zones", "Zones for the nodes that have none, such as a,b,c or kafka-1=a.", "zones or node=zone");
+
+    private readonly Option<string?> _cluster = new("--cluster")
+    {
+        Description = "If the files have several clusters: the name of one, or of its node.",
+        HelpName = "name",
+    };
+
+    private readonly Option<int?> _brokers = Count("--brokers", "The number of brokers, if the files don't give it.");
+
+    private readonly Option<int?> _zooKeepers =
+        Count("--zookeepers", "The number of ZooKeeper servers, if the files don't give it.");
+
+    private readonly Option<int?> _controllers =
+        Count("--controllers", "The number of dedicated KRaft controllers, if the files don't give it.");
+
+    private readonly Option<string?> _version = new("--version")
+    {
+        Description = "The Kafka release, if the files don't give it.",
+        HelpName = "version",
+    };
+
+    private readonly Option<string?> _zooKeeperVersion = new("--zookeeper-version")
+    {
+        Description = "The ZooKeeper release, if the files don't give it.",
+        HelpName = "version",
+    };
+
+    private readonly Option<string[]> _topics =
+        Several("--topics", "Use these topics instead. orders:12:3:2 has 12 partitions, 3 replicas and min.insync.replicas 2.", "topics");
 
     /// <summary>The command's own option for acks, if it has one.</summary>
     public Option? Acks { get; init; }
@@ -25,13 +50,7 @@ internal sealed class AnswerOptions
     public IEnumerable<Option> All => [_sameSite, _zones, _cluster, _brokers, _zooKeepers, _controllers, _version, _zooKeeperVersion, _topics];
 
     /// <summary>Adds those options whose names the command doesn't have yet.</summary>
-    public void AddTo(Command verb)
-    {
-        foreach (var option in All.Where(option => verb.Options.All(other => other.Name != option.Name)))
-        {
-            verb.Add(option);
-        }
-    }
+    public void AddTo(Verb verb) => verb.AddGroup("Import", All.Where(option => !verb.HasOption(option.Name)));
 
     public ImportAnswers Of(ParseResult parsed) => new()
     {

@@ -8,16 +8,39 @@ namespace KafkaChaos.Tool;
 /// <summary>The options of <c>run</c> for several runs.</summary>
 internal sealed class BatchOptions
 {
-    private readonly Option<string[]> _only = Words("--only", "Run only scenarios with this name or tag.");
-    private readonly Option<string[]> _skip = Words("--skip", "Leave out scenarios with this name or tag.");
-    private readonly Option<string[]> _topologies = new("--topology") { Description = "Run on this topology, or on a file or folder to import, in place of the scenario's own, and pass only if it survives. Several: given again.", HelpName = "file or name", Arity = ArgumentArity.OneOrMore };
-    private readonly Option<string[]> _versions = new("--version") { Description = "Run this release of Kafka, or one of ZooKeeper such as zookeeper:3.9.4, in place of the scenario's own. Several: with commas, or given again.", HelpName = "version", Arity = ArgumentArity.OneOrMore };
-    private readonly Option<int> _repeat = Counts.Option("--repeat", "Run each scenario so often.", 1, BatchFileReader.MostRounds);
-    private readonly Option<int?> _again = new("--repeat-inconclusive") { Description = "Repeat an inconclusive run up to so many times." };
-    private readonly Option<int?> _atOnce = new("--at-once") { Description = "Run so many scenarios at the same time. Left out: as many as free memory and cores allow." };
-    private readonly Option<int?> _shuffle = new("--shuffle") { Description = "Run in another order: the same seed, a whole number, gives the same one.", HelpName = "seed" };
-    private readonly Option<string?> _throughput = new("--throughput") { Description = "What your producers write, such as 20MB/s: run spread computes the traffic between sites with it. Default: 1MB/s.", HelpName = "rate" };
-    private readonly Option<bool> _failFast = new("--fail-fast") { Description = "Begin no further run after one that fails or can't start." };
+    private readonly Option<string[]> _only = Words("--only", "Run only the scenarios with these names or tags.");
+    private readonly Option<string[]> _skip = Words("--skip", "Leave out the scenarios with these names or tags.");
+
+    private readonly Option<string[]> _versions = new("--version")
+    {
+        Description = "Use these releases, such as 3.7.0,3.9.2 or zookeeper:3.9.4.",
+        HelpName = "version",
+        Arity = ArgumentArity.OneOrMore,
+    };
+
+    private readonly Option<int> _repeat =
+        Counts.Option("--repeat", "Run each scenario this many times.", 1, BatchFileReader.MostRounds);
+
+    private readonly Option<int?> _again = new("--repeat-inconclusive")
+    {
+        Description = "Repeat an inconclusive run up to this many times.",
+    };
+
+    private readonly Option<int?> _atOnce = new("--at-once")
+    {
+        Description = "Run this many scenarios at the same time. [default: as many as memory and cores allow]",
+    };
+
+    private readonly Option<int?> _shuffle = new("--shuffle")
+    {
+        Description = "Run in a random order. The same number gives the same order.",
+        HelpName = "seed",
+    };
+
+    private readonly Option<bool> _failFast = new("--fail-fast")
+    {
+        Description = "Stop after the first run that fails or can't start.",
+    };
 
     private readonly Option<string?> _shard = new("--shard")
     {
@@ -32,12 +55,26 @@ internal sealed class BatchOptions
 
     private readonly AnswerOptions _answers = new();
 
+    public Option<string[]> Topologies { get; } = new("--topology")
+    {
+        Description = "Use your topology, or a file or folder to import. Can be repeated.",
+        HelpName = "file or name",
+        Arity = ArgumentArity.OneOrMore,
+        CompletionSources = { BuiltIns.LayoutNames },
+    };
+
+    public Option<string?> Throughput { get; } = new("--throughput")
+    {
+        Description = "What your producers write. A spread computes the traffic between sites from it. [default: 1MB/s]",
+        HelpName = "rate",
+    };
+
     private IEnumerable<Option> All =>
     [
-        _shard, _only, _skip, _topologies, _keepPartitions, _versions, _repeat, _again, _atOnce, _shuffle, _throughput, _failFast,
+        _shard, _only, _skip, Topologies, _keepPartitions, _versions, _repeat, _again, _atOnce, _shuffle, Throughput, _failFast,
     ];
 
-    public void AddTo(Command verb)
+    public void AddTo(Verb verb)
     {
         _again.Validators.Add(given =>
         {
@@ -53,11 +90,11 @@ internal sealed class BatchOptions
                 given.AddError($"{_atOnce.Name}: give at least 1");
             }
         });
-        _throughput.Validators.Add(given =>
+        Throughput.Validators.Add(given =>
         {
             if (given.GetValueOrDefault<string?>() is { } text && NetworkUnits.ParseThroughput(text) is null)
             {
-                given.AddError($"{_throughput.Name}: give a rate from 1KB/s to 100GB/s, such as 20MB/s");
+                given.AddError($"{Throughput.Name}: give a rate from 1KB/s to 100GB/s, such as 20MB/s");
             }
         });
         _shard.Validators.Add(given =>
@@ -68,14 +105,11 @@ internal sealed class BatchOptions
             }
         });
         AddChoiceTo(verb);
-        foreach (var option in All.Except(verb.Options).ToList())
-        {
-            verb.Add(option);
-        }
+        verb.AddGroup("Suites", [.. All.Except(verb.Options)]);
     }
 
     /// <summary>Adds only the options that decide which scenarios run, and on what.</summary>
-    public void AddChoiceTo(Command verb)
+    public void AddChoiceTo(Verb verb)
     {
         _versions.Validators.Add(given =>
         {
@@ -85,7 +119,7 @@ internal sealed class BatchOptions
                 given.AddError($"{_versions.Name}: {word} is no version; give one such as 3.9.2 or zookeeper:3.9.4");
             }
         });
-        foreach (var option in (Option[])[_only, _skip, _topologies, _versions])
+        foreach (var option in (Option[])[Topologies, _versions, _only, _skip])
         {
             verb.Add(option);
         }
@@ -106,9 +140,9 @@ internal sealed class BatchOptions
     public BatchPlan Plan(ParseResult parsed, string name, IReadOnlyList<BatchItem> items, bool isObserved, BatchFile? file = null, bool isLaidOut = false)
     {
         var isSpread = file is { IsSpread: true };
-        if (!isSpread && parsed.GetResult(_throughput) is { Implicit: false })
+        if (!isSpread && parsed.GetResult(Throughput) is { Implicit: false })
         {
-            throw new ScenarioException([new Problem(_throughput.Name, 0, 0, "", $"only {BatchFileReader.SpreadKey}: true computes with it, as in run spread", null, [])]);
+            throw new ScenarioException([new Problem(Throughput.Name, 0, 0, "", $"only {BatchFileReader.SpreadKey}: true computes with it, as in run spread", null, [])]);
         }
 
         var (variants, hasLayouts) = Variants(parsed, items, file, isLaidOut);
@@ -124,7 +158,7 @@ internal sealed class BatchOptions
             // Runs beside each other would blur the times that a comparison shows.
             AtOnce = parsed.GetValue(_atOnce) ?? (isSpread ? 1 : Platforms.RunsAtOnce([.. fitting.Where(item => item.Skipped is null).Select(item => item.Read.Required.Topology)], isObserved)),
             IsSpread = isSpread,
-            Throughput = parsed.GetValue(_throughput) is { } text && NetworkUnits.ParseThroughput(text) is { } throughput ? throughput : BatchPlan.UsualThroughput,
+            Throughput = parsed.GetValue(Throughput) is { } text && NetworkUnits.ParseThroughput(text) is { } throughput ? throughput : BatchPlan.UsualThroughput,
             Rounds = file?.Rounds is { } said && parsed.GetResult(_repeat) is not { Implicit: false } ? said : parsed.GetValue(_repeat),
             MoreTries = parsed.GetValue(_again) ?? 0,
             Seed = parsed.GetValue(_shuffle),
@@ -155,7 +189,7 @@ internal sealed class BatchOptions
     {
         var ofKafka = Split(parsed.GetValue(_versions)).Where(word => VersionWord.Read(word).Kind == NodeKind.Kafka).ToList();
         var version = ofKafka is [var only] ? only : null;
-        return _answers.Layouts(parsed, BuiltIns.FindAll(parsed.GetValue(_topologies) ?? []), version);
+        return _answers.Layouts(parsed, BuiltIns.FindAll(parsed.GetValue(Topologies) ?? []), version);
     }
 
     private Shard? ShardOf(ParseResult parsed, IReadOnlyList<BatchItem> suite, bool isComparison)
@@ -171,7 +205,13 @@ internal sealed class BatchOptions
             : Shard.Of(number, count, suite);
     }
 
-    private static Option<string[]> Words(string name, string description) => new(name) { Description = $"{description} Several: with commas, or given again.", HelpName = "name or tag", Arity = ArgumentArity.OneOrMore };
+    private static Option<string[]> Words(string name, string description) => new(name)
+    {
+        Description = description,
+        HelpName = "name,tag",
+        CompletionSources = { BuiltIns.ScenarioNames },
+        Arity = ArgumentArity.OneOrMore,
+    };
 
     private static IReadOnlyList<string> Split(string[]? words) => [.. (words ?? []).SelectMany(word => word.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))];
 }

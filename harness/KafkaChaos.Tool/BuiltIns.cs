@@ -10,20 +10,30 @@ namespace KafkaChaos.Tool;
 internal static partial class BuiltIns
 {
     private const string Ending = ".yaml";
+    private const string FolderName = "scenarios";
 
     /// <summary>What <c>run</c> and <c>doctor</c> take where nothing is named.</summary>
     public const string Default = "lose-one-zone-of-three";
 
-    public static IReadOnlyList<string> Scenarios { get; } = FilesOf("scenarios");
+    public static IReadOnlyList<string> Scenarios { get; } = FilesOf("");
 
     /// <summary>Scenarios that fail on their own release, and pass on one with the fix.</summary>
-    public static IReadOnlyList<string> KnownBugs { get; } = FilesOf("scenarios", KnownBug.Folder);
+    public static IReadOnlyList<string> KnownBugs { get; } = FilesOf(KnownBug.Folder);
 
     /// <summary>Topologies of their own, for <c>plan</c> and <c>advise</c>.</summary>
-    public static IReadOnlyList<string> Layouts { get; } = FilesOf("scenarios", "topologies");
+    public static IReadOnlyList<string> Layouts { get; } = FilesOf("topologies");
 
     /// <summary>Batches, for <c>run</c>.</summary>
-    public static IReadOnlyList<string> Batches { get; } = FilesOf("scenarios", "batches");
+    public static IReadOnlyList<string> Batches { get; } = FilesOf("batches");
+
+    public static string[] ScenarioNames => [.. Scenarios.Concat(KnownBugs).Select(NameOf)];
+
+    public static string[] LayoutNames => [.. Layouts.Select(NameOf)];
+
+    // Built-in files name each other, so the tool's own copies stand in if its home has none.
+    private static string Folder => Path.Combine(Home.Files, FolderName) is var inHome && Directory.Exists(inHome)
+        ? inHome
+        : Path.Combine(AppContext.BaseDirectory, FolderName);
 
     private static IReadOnlyList<string> All => [.. Scenarios, .. KnownBugs, .. Layouts, .. Batches];
 
@@ -46,19 +56,34 @@ internal static partial class BuiltIns
 
     /// <summary>A built-in file by its name, or the folder of all scenarios; null where there is none.</summary>
     public static string? Named(string name) =>
-        name == "scenarios" ? Path.Combine(Home.Files, name) : All.FirstOrDefault(file => NameOf(file) == name);
+        name == FolderName ? Folder : All.FirstOrDefault(file => NameOf(file) == name);
 
     /// <summary>A command that runs a scenario, to be pasted into a shell.</summary>
     /// <param name="arguments">Behind <c>run</c>. Of a built-in file, its name is shown.</param>
     public static string CommandOf(IEnumerable<string> arguments) =>
-        $"{ToolName.Here} run {string.Join(' ', arguments.Select(one => All.Contains(one) ? NameOf(one) : Plain().IsMatch(one) ? one : NodeConfiguration.Quoted(one)))}";
+        $"{ToolName.Here} run {string.Join(' ', arguments.Select(one => All.Contains(one) ? NameOf(one) : Quoted(one)))}";
+
+    /// <summary>Whether a shell takes a word as it is.</summary>
+    public static bool IsPlain(string word) => Plain().IsMatch(word);
+
+    public static string Quoted(string word) => IsPlain(word) ? word : NodeConfiguration.Quoted(word);
 
     public static Problem Unknown(string given) =>
-        new("scenario", 0, 0, "", $"there is no such file, and no built-in scenario has that name; {ToolName.Here} list shows them", given, [.. All.Select(NameOf)]);
+        new("scenario", 0, 0, "", $"there is no such file, and no built-in scenario has that name; {ToolName.Here} list shows them", given, [])
+        {
+            Meant = NearMiss.Of(given, [.. All.Select(NameOf)]) ?? SubcommandLike(given),
+        };
 
-    private static IReadOnlyList<string> FilesOf(params string[] folders)
+    private static string? SubcommandLike(string given)
     {
-        var folder = Path.Combine([Home.Files, .. folders]);
+        var names = RunVerb.CreateSubcommands().Select(subcommand => subcommand.Name).ToList();
+        var name = names.Contains(given) ? given : NearMiss.Of(given, names);
+        return name is null ? null : $"{RunVerb.Name} {name}";
+    }
+
+    private static IReadOnlyList<string> FilesOf(string subfolder)
+    {
+        var folder = Path.Combine(Folder, subfolder);
         return Directory.Exists(folder) ? [.. Directory.EnumerateFiles(folder, $"*{Ending}").Order(StringComparer.Ordinal)] : [];
     }
 

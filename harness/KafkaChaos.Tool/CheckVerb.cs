@@ -8,28 +8,38 @@ namespace KafkaChaos.Tool;
 /// <summary><c>check PATH</c>: judges a stored run, or a history of another tool.</summary>
 internal static class CheckVerb
 {
+    private const string JUnit = "junit";
+
     public static Command Create()
     {
         var path = new Argument<string[]>("run folder or history")
         {
-            Description = "A folder that a run made, such as runs/20260101T000000Z-lose-one-zone-of-three, or a history of JSON lines. Or the files with the output of Kafka's VerifiableProducer and VerifiableConsumer.",
+            Description = "A run's folder, a history in JSON lines, or the output of Kafka's VerifiableProducer and VerifiableConsumer.",
             Arity = ArgumentArity.OneOrMore,
         };
-        var scenario = new Option<string?>("--scenario") { Description = "The scenario that it is judged by; left out, the scenario.yaml beside the history." };
-        var format = new Option<string>("--format") { Description = $"table, or {string.Join(", ", RunReport.All.Select(report => report.Name))}.", DefaultValueFactory = _ => "table" };
-        format.AcceptOnlyFromAmong(["table", .. RunReport.All.Select(report => report.Name)]);
+        var scenario = new Option<string?>("--scenario")
+        {
+            Description = "The scenario to judge it by. Without it, the scenario.yaml beside the history.",
+            HelpName = "file",
+        };
         var shards = new Option<bool>("--shards")
         {
             Description = "Merge what run --shard left in these folders. The first one gets the page of the suite.",
         };
-        var result = new ResultOptions();
-        var verb = new Command("check", "Judge a stored run or another tool's history, without Docker.") { path, scenario, format, shards };
+        var result = new ResultOptions(JUnit);
+        var verb = new Verb(
+            "check",
+            "Judge a stored run or another tool's recording again.",
+            "check runs/20260101T000000Z-lose-one-zone-of-three --format junit",
+            "check history.jsonl --scenario my-scenario.yaml",
+            "check --shards runs") { path, scenario, shards };
         verb.Validators.Add(given =>
         {
-            var isForOneRun = given.GetResult(scenario) is not null || given.GetResult(format) is { Implicit: false };
+            var isForOneRun = given.GetResult(scenario) is not null
+                || (given.GetResult(result.Format)?.Tokens is [var format] && format.Value.Equals(JUnit, StringComparison.OrdinalIgnoreCase));
             if (given.GetValue(shards) && isForOneRun)
             {
-                given.AddError($"{shards.Name}: leave out {scenario.Name} and {format.Name}, which are for one run");
+                given.AddError($"{shards.Name}: leave out {scenario.Name} and {FormatOption.Name} {JUnit}, which are for one run");
             }
         });
         result.AddTo(verb);
@@ -56,7 +66,7 @@ internal static class CheckVerb
             }
 
             var code = ExitCode.Of(judgement);
-            if (RunReport.All.FirstOrDefault(report => report.Name == parsed.GetValue(format)) is { } report)
+            if (RunReport.All.FirstOrDefault(report => report.Name == parsed.GetValue(result.Format)) is { } report)
             {
                 Console.Out.Write(report.Write([run]));
                 return code;

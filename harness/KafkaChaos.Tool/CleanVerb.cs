@@ -10,8 +10,12 @@ internal static class CleanVerb
 {
     public static Command Create()
     {
-        var run = new Argument<string?>("run") { Description = "The id of a run that was kept; left out, every run whose program is gone and that nobody keeps.", Arity = ArgumentArity.ZeroOrOne };
-        var verb = new Command("clean", "Remove what runs left on this machine.") { run };
+        var run = new Argument<string?>("run")
+        {
+            Description = "The id of a run that was kept. [default: every run that has ended and was not kept]",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var verb = new Verb("clean", "Remove the containers that runs left on this machine.", "clean") { run };
         verb.SetAction((parsed, token) => CleanAsync(parsed.GetValue(run), token));
         return verb;
     }

@@ -2,6 +2,7 @@ using System.CommandLine;
 using KafkaChaos.Checking;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
+using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 
@@ -11,12 +12,20 @@ internal static class CompareVerb
     public static Command Create()
     {
         var runs = new Argument<string[]>("runs") { Description = $"{StoredRunArgument.Meaning} The first is the baseline. Runs of the same scenario with the same software are repetitions of each other.", Arity = ArgumentArity.OneOrMore };
-        var after = new Option<string[]>("--after") { Description = "Runs to compare with those before this option, whatever they have in common.", AllowMultipleArgumentsPerToken = true };
+        var after = new Option<string[]>("--after")
+        {
+            Description = "Compare these runs with the ones before this option.",
+            HelpName = "run folders",
+            AllowMultipleArgumentsPerToken = true,
+        };
         var folder = Home.RunsOption();
-        var format = new Option<string>("--format") { Description = $"{string.Join(", ", ComparisonReport.Formats.Keys)}.", DefaultValueFactory = _ => ComparisonReport.Table };
-        format.AcceptOnlyFromAmong([.. ComparisonReport.Formats.Keys]);
+        var format = FormatOption.Create(ComparisonReport.Formats.Keys);
         var gate = new Option<bool>("--fail-on-regression") { Description = "End with exit code 1 if something got worse, and 2 if the runs prove nothing." };
-        var verb = new Command("compare", "Show stored runs side by side, such as before and after an upgrade, and what got worse.") { runs, after, folder, format, gate };
+        var verb = new Verb(
+            "compare",
+            "Show stored runs side by side, and what got worse.",
+            "compare runs/before runs/after",
+            "compare old-1 old-2 --after new-1 new-2 --fail-on-regression") { runs, after, folder, format, gate };
         verb.Validators.Add(given =>
         {
             if (given.GetValue(runs) is [_] && given.GetValue(after) is null or [])
@@ -41,7 +50,8 @@ internal static class CompareVerb
         var runs = new List<ComparedRun>();
         foreach (var path in paths)
         {
-            runs.Add(ComparedRun.Of(Path.GetFileName(path), await RecordedRun.ReadAsync(path, token), await RunFiles.Of(path).ScenarioTextAsync(token)));
+            var scenario = Spelling.Unify(await RunFiles.Of(path).ScenarioTextAsync(token));
+            runs.Add(ComparedRun.Of(Path.GetFileName(path), await RecordedRun.ReadAsync(path, token), scenario));
         }
 
         return runs;

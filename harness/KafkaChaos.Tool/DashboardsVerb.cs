@@ -11,7 +11,10 @@ internal static class DashboardsVerb
     public static Command Create()
     {
         var folder = new Argument<string>("folder") { Description = "Where to write them. Files of the same names are replaced." };
-        var verb = new Command("dashboards", "Write Grafana dashboards, alert rules and exporter rules for your own clusters.") { folder };
+        var verb = new Verb(
+            "dashboards",
+            "Write Grafana dashboards and alert rules for your clusters.",
+            "dashboards monitoring") { folder };
         verb.SetAction(parsed =>
         {
             foreach (var (name, text) in DashboardFolder.Files)

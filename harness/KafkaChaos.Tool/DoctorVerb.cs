@@ -13,9 +13,18 @@ internal static class DoctorVerb
 {
     public static Command Create()
     {
-        var scenario = new Argument<string>("scenario") { Description = "Whose need is compared with what is here.", DefaultValueFactory = _ => BuiltIns.Default };
+        var scenario = new Argument<string>("scenario")
+        {
+            Description = "The scenario that you want to run.",
+            CompletionSources = { BuiltIns.ScenarioNames },
+            DefaultValueFactory = _ => BuiltIns.Default,
+        };
         var runs = Home.RunsOption();
-        var verb = new Command("doctor", "Show what this machine can do, and how to mend what it cannot.") { scenario, runs };
+        var verb = new Verb(
+            "doctor",
+            "Check that this machine can run a scenario.",
+            "doctor",
+            "doctor lose-power-of-each-zone-in-turn") { scenario, runs };
         verb.SetAction(async (parsed, token) =>
         {
             var read = ScenarioReader.Read(BuiltIns.Find(parsed.GetValue(scenario)!));

@@ -17,15 +17,36 @@ internal static partial class ExploreVerb
 
     public static Command Create()
     {
-        var file = new Argument<string>("topology") { Description = $"A topology file, a name from {ToolName.Here} list, or a file or folder to import." };
-        var time = new Option<TimeSpan>("--for") { Description = "How long new runs may begin, such as 30m or 8h.", Required = true, CustomParser = given => Time(given.Tokens[0].Value, given.AddError) };
-        var within = new Option<string?>("--within") { Description = "site: hit one site at a time, so that the cluster has to survive every scenario." };
+        var file = new Argument<string>("topology")
+        {
+            Description = "A topology, a built-in name, or a file or folder to import.",
+            CompletionSources = { BuiltIns.LayoutNames },
+        };
+        var time = new Option<TimeSpan>("--for")
+        {
+            Description = "How long to keep starting runs, such as 30m or 8h.",
+            HelpName = "time",
+            Required = true,
+            CustomParser = given => Time(given.Tokens[0].Value, given.AddError),
+        };
+        var within = new Option<string?>("--within")
+        {
+            Description = "Break only one site at a time, so the cluster must survive every scenario.",
+            HelpName = "site",
+        };
         within.AcceptOnlyFromAmong("site");
         var to = new Option<string?>("--to") { Description = "A later release of Kafka: some scenarios upgrade brokers to it.", HelpName = "version" };
         var seed = new Option<int?>("--seed") { Description = "Run the scenario of this seed first." };
-        var failFast = new Option<bool>("--fail-fast") { Description = "End once the smallest scenario of a new find is known." };
+        var failFast = new Option<bool>("--fail-fast")
+        {
+            Description = "Stop after the first new finding has been reduced to its smallest scenario.",
+        };
         var runs = Home.RunsOption();
-        var verb = new Command(Name, "Run random scenarios on your layout, and find the smallest one that shows what the plan doesn't predict.") { file, time, within, to, seed, failFast, runs };
+        var verb = new Verb(
+            Name,
+            "Run random scenarios to find failures that nobody predicted.",
+            "explore three-zones --for 30m",
+            "explore my-cluster.yaml --for 8h --within site") { file, time, within, to, seed, failFast, runs };
         var answers = new AnswerOptions();
         answers.AddTo(verb);
         verb.SetAction(async (parsed, token) =>

@@ -16,8 +16,8 @@ internal static partial class FileFailure
             "A file or folder cannot be used.",
             path.Success ? path.Groups[1].Value : $"a file of {verb.Name}",
             problem.Message,
-            "a file or folder that this user may use, on a disk with room",
-            "mend its path, its rights or the room on its disk" + (verb.Options.Any(option => option.Name == "--runs") ? "; or choose another folder with --runs" : ""),
+            "a file or folder that this user may use, on a disk with free space",
+            "fix its path or its permissions, or free some disk space" + (verb.Options.Any(option => option.Name == "--runs") ? "; or choose another folder with --runs" : ""),
             problem);
     }
 

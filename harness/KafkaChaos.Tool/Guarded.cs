@@ -11,12 +11,16 @@ namespace KafkaChaos.Tool;
 internal static class Guarded
 {
     // These end by themselves, when they have removed what they made. The others have nothing to remove, and may be too busy to notice that they are to end.
-    private static readonly string[] CleaningUp = ["run", WatchVerb.Name, ExploreVerb.Name, "clean", "doctor", GuardVerb.Name, GuardClusterVerb.Name, ExportVerb.Name];
+    private static readonly string[] CleaningUp = [RunVerb.Name, WatchVerb.Name, ExploreVerb.Name, "clean", "doctor", GuardVerb.Name, GuardClusterVerb.Name, ExportVerb.Name];
 
     public static async Task<int> InvokeAsync(RootCommand root, string[] args)
     {
         var isCheck = args is [InputCheck.Name, _, ..];
-        var parsed = root.Parse(isCheck ? args[1..] : args);
+        var parsed = RunVerb.Parse(root, isCheck ? args[1..] : args);
+        if (UsageErrors.Of(parsed) is { Count: > 0 } errors)
+        {
+            return Refuse(root, parsed, errors);
+        }
 
         // Not by the library: what it cancels fails before anybody can know why, and what looks at no token it lets go on.
         var configuration = new InvocationConfiguration { EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null };
@@ -29,8 +33,7 @@ internal static class Guarded
             var acting = Task.Run(() => isCheck
                 ? InputCheck.InvokeAsync(parsed, configuration, stop.Token)
                 : Elsewhere.InvokeAsync(parsed, args, configuration, stop.Token));
-            var code = await (CleaningUp.Contains(parsed.CommandResult.Command.Name) ? acting : acting.WaitAsync(stop.Token));
-            return parsed.Errors.Count > 0 ? ExitCode.BadInput : code;
+            return await (CleaningUp.Contains(CommandTree.VerbOf(parsed)) ? acting : acting.WaitAsync(stop.Token));
         }
         catch (Exception problem) when (stop.IsCancellationRequested && (problem is OperationCanceledException or EnvironmentException { MayPass: true } || EngineFailure.Is(problem)))
         {
@@ -63,7 +66,7 @@ internal static class Guarded
         }
         catch (Exception problem)
         {
-            return Say(ExitCode.Internal, $"This is a mistake in KafkaChaos {RunEnvironment.ToolVersion}; please report it with what follows and the run folder.\n{problem}");
+            return Say(ExitCode.Internal, $"This is a bug in KafkaChaos {RunEnvironment.ToolVersion}; please report it with what follows and the run folder.\n{problem}");
         }
 
         void Stop(PosixSignalContext signal)
@@ -79,6 +82,18 @@ internal static class Guarded
             Console.SetError(Console.IsErrorRedirected ? Console.Error : TextWriter.Null);
             Stop(signal);
         }
+    }
+
+    private static int Refuse(RootCommand root, ParseResult parsed, IReadOnlyList<string> errors)
+    {
+        if (parsed.Tokens.Count == 0)
+        {
+            root.Parse("--help").Invoke();
+            return ExitCode.BadInput;
+        }
+
+        var help = root is CommandTree ? HelpText.CommandFor(parsed.CommandResult.Command) : "--help";
+        return Say(ExitCode.BadInput, string.Join('\n', [.. errors, $"For help: {help}"]));
     }
 
     private static int Say(int code, string message)

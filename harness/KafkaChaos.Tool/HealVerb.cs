@@ -18,7 +18,11 @@ internal static class HealVerb
         };
         var runs = Home.RunsOption();
         var yes = new Option<bool>("--yes") { Description = "Heal by a scenario file without asking first." };
-        var verb = new Command("heal", "Heal a running cluster after a run that died, and remove the run's topics.")
+        var verb = new Verb(
+            "heal",
+            "Undo what an interrupted run left in a running cluster.",
+            "heal",
+            "heal my-scenario.yaml")
         {
             what, runs, yes,
         };

@@ -14,7 +14,12 @@ internal static class Home
     private const string Runs = "--runs";
 
     /// <summary>Where runs are kept, for every verb that makes or reads them.</summary>
-    public static Option<string> RunsOption() => new(Runs) { Description = "The folder that keeps runs.", DefaultValueFactory = _ => DefaultRuns };
+    public static Option<string> RunsOption() => new(Runs)
+    {
+        Description = "The folder for results.",
+        HelpName = "folder",
+        DefaultValueFactory = _ => DefaultRuns,
+    };
 
     /// <summary>Where a verb keeps or finds runs, as a full path; null where it has nothing to do with them.</summary>
     public static string? RunsOf(ParseResult parsed) =>

@@ -10,11 +10,24 @@ internal static class ImportVerb
     public static Command Create()
     {
         var files = new Argument<string[]>("files") { Description = "docker compose files, Kubernetes resources or rendered charts, Ansible inventories, Helm values, server.properties, zoo.cfg, Terraform or CloudFormation for Amazon MSK, what kafka-topics --describe prints; or folders of them. - is the standard input.", Arity = ArgumentArity.ZeroOrMore };
-        var bootstrap = new Option<string?>("--bootstrap") { Description = "Ask a running cluster in place of files. Nothing is changed.", HelpName = "host:port" };
-        var client = new Option<string?>("--client") { Description = "The client.properties with which Kafka's own tools reach this cluster, for encryption and login.", HelpName = "file" };
-        var verb = new Command("import", "Make a topology from the files that describe your cluster, or from the cluster itself, without Docker.") { files, bootstrap, client };
+        var bootstrap = new Option<string?>("--bootstrap")
+        {
+            Description = "Read a running cluster instead of files. This changes nothing in it.",
+            HelpName = "host:port",
+        };
+        var client = new Option<string?>("--client")
+        {
+            Description = "The client.properties with the TLS and SASL settings for that cluster.",
+            HelpName = "file",
+        };
+        var verb = new Verb(
+            "import",
+            "Make a topology from your cluster's files, or from the cluster.",
+            "import docker-compose.yml > my-cluster.yaml",
+            "import kafka.yaml topics.yaml --zones a,b,c --same-site a,b",
+            "import --bootstrap kafka-1:9092 --client client.properties") { files, bootstrap, client };
         var options = new AnswerOptions();
-        options.AddTo(verb);
+        options.All.ToList().ForEach(verb.Add);
         verb.Validators.Add(given =>
         {
             if (given.GetValue(files) is { Length: > 0 } == given.GetValue(bootstrap) is not null)

@@ -10,18 +10,13 @@ internal static class InputCheck
     public const string Name = "needs-docker";
 
     // These call StopHere when they have read their input. No other command is invoked for a check.
-    private static readonly string[] Checkable = ["run", ExploreVerb.Name];
+    private static readonly string[] Checkable = [RunVerb.Name, ExploreVerb.Name];
 
     private static bool IsOn { get; set; }
 
     public static async Task<int> InvokeAsync(ParseResult parsed, InvocationConfiguration configuration, CancellationToken token)
     {
-        if (parsed.Errors.Count > 0)
-        {
-            return ExitCode.BadInput;
-        }
-
-        if (!Checkable.Contains(parsed.CommandResult.Command.Name))
+        if (!Checkable.Contains(CommandTree.VerbOf(parsed)))
         {
             return ExitCode.Environment;
         }

@@ -10,7 +10,7 @@ internal static class ListVerb
 {
     public static Command Create()
     {
-        var verb = new Command("list", "Show the built-in scenarios and their questions.");
+        var verb = new Verb("list", "Show the built-in scenarios and topologies.", "list");
         verb.SetAction(_ =>
         {
             Console.Out.WriteLine($"Scenarios ({ToolName.Here} run NAME):");
@@ -20,9 +20,13 @@ internal static class ListVerb
             }
 
             Write("Known bugs, which fail on their own release and run only if you ask for them", Read(BuiltIns.KnownBugs));
-            Console.Out.WriteLine($"\nBatches ({ToolName.Here} run NAME):\n\n  {string.Join("\n  ", BuiltIns.Batches.Select(BuiltIns.NameOf))}");
-            Console.Out.WriteLine($"\nClient libraries side by side: {ToolName.Here} run clients");
-            Console.Out.WriteLine($"\nLayouts without steps ({ToolName.Here} plan NAME):\n\n  {string.Join("\n  ", BuiltIns.Layouts.Select(BuiltIns.NameOf))}");
+            Console.Out.WriteLine($"\nRehearsals and comparisons ({ToolName.Here} help run NAME):\n");
+            foreach (var subcommand in RunVerb.CreateSubcommands())
+            {
+                Console.Out.WriteLine($"  run {subcommand.Name}\n      {subcommand.Description}");
+            }
+
+            Console.Out.WriteLine($"\nTopologies ({ToolName.Here} plan NAME, or topology: NAME in a scenario):\n\n  {string.Join("\n  ", BuiltIns.LayoutNames)}");
             return ExitCode.Passed;
         });
         return verb;

@@ -6,9 +6,13 @@ namespace KafkaChaos.Tool;
 /// <summary>The option of <c>run</c> that changes how much brokers log.</summary>
 internal sealed class LogOption
 {
-    private readonly Option<string[]> _levels = new("--log") { Description = "Have the brokers log more or less, such as kafka.controller=DEBUG. Several: given again.", HelpName = "logger=level" };
+    private readonly Option<string[]> _levels = new("--log")
+    {
+        Description = "Set a log level of the brokers, such as kafka.controller=DEBUG. Can be repeated.",
+        HelpName = "logger=level",
+    };
 
-    public void AddTo(Command verb)
+    public void AddTo(Verb verb)
     {
         _levels.Validators.Add(given =>
         {
@@ -17,7 +21,7 @@ internal sealed class LogOption
                 given.AddError($"{_levels.Name}: {wrong.Value} has no logger and level; write it like kafka.controller=DEBUG, with one of {string.Join(", ", BrokerLoggers.Levels)}");
             }
         });
-        verb.Add(_levels);
+        verb.AddGroup(MonitoringOptions.Group, _levels);
     }
 
     /// <summary>Levels by the names of their loggers.</summary>

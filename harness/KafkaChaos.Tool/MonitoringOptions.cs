@@ -7,12 +7,28 @@ namespace KafkaChaos.Tool;
 /// <summary>The options of <c>run</c> that say how its metrics are watched. Each of them turns that on.</summary>
 internal sealed class MonitoringOptions
 {
-    private readonly Option<bool> _observe = new("--observe") { Description = "Watch the cluster with Prometheus, as a team would, and show which alerts fire." };
-    private readonly Option<string?> _alerts = new("--alerts") { Description = "Watch with these alert rules of Prometheus in place of the built-in ones.", HelpName = "file" };
-    private readonly Option<string?> _rules = new("--jmx-rules") { Description = "Your own configuration of the JMX exporter for Kafka.", HelpName = "file" };
-    private readonly Option<string[]> _labels = new("--label") { Description = "A label that your Prometheus gives to Kafka's metrics, such as job=prod/kafka. Several: given again.", HelpName = "name=value" };
+    public const string Group = "Monitoring";
 
-    public void AddTo(Command verb)
+    private readonly Option<bool> _observe = new("--observe")
+    {
+        Description = "Watch the cluster with Prometheus, and show which alerts fire.",
+    };
+
+    private readonly Option<string?> _alerts = new("--alerts")
+    {
+        Description = "Use these Prometheus alert rules instead of the built-in ones.",
+        HelpName = "file",
+    };
+
+    private readonly Option<string?> _rules = new("--jmx-rules") { Description = "Your own configuration of the JMX exporter for Kafka.", HelpName = "file" };
+
+    private readonly Option<string[]> _labels = new("--label")
+    {
+        Description = "A label that your Prometheus gives to Kafka's metrics, such as job=prod/kafka. Can be repeated.",
+        HelpName = "name=value",
+    };
+
+    public void AddTo(Verb verb)
     {
         _labels.Validators.Add(given =>
         {
@@ -21,10 +37,7 @@ internal sealed class MonitoringOptions
                 given.AddError($"{_labels.Name}: {wrong.Value} has no name and value; write it like job=prod/kafka");
             }
         });
-        foreach (var option in (Option[])[_observe, _alerts, _rules, _labels])
-        {
-            verb.Add(option);
-        }
+        verb.AddGroup(Group, _observe, _alerts, _rules, _labels);
     }
 
     /// <summary>Null where nobody asked for it.</summary>

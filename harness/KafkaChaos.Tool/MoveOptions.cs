@@ -12,12 +12,7 @@ internal sealed class MoveOptions
 {
     private const string ByReconfig = "reconfig";
 
-    private readonly Option<string?> _wanted = new("--move-to")
-    {
-        Description = "The layout that you want: show the runbook that takes the running cluster there, in place of losses.",
-        HelpName = "file or name",
-    };
-
+    private readonly Option<string?> _wanted = WantedOption("Print the runbook that moves the cluster to this layout.");
     private readonly Option<string?> _method = MethodOption();
 
     private readonly Option<string?> _folder = new("--files")
@@ -44,9 +39,17 @@ internal sealed class MoveOptions
         });
     }
 
+    public static Option<string?> WantedOption(string description) => new("--move-to")
+    {
+        Description = description,
+        HelpName = "file or name",
+        CompletionSources = { BuiltIns.LayoutNames },
+    };
+
     public static Option<string?> MethodOption() => new Option<string?>("--voters-by")
     {
-        Description = "With --move-to: restart or reconfig, how ZooKeeper's voters are changed. "
+        HelpName = "method",
+        Description = "How a move changes ZooKeeper's voters: restart or reconfig. "
             + "[default: reconfig if the ensemble is dynamic, else restart]",
     }.AcceptOnlyFromAmong("restart", ByReconfig);
 

@@ -10,7 +10,11 @@ internal static class OpenVerb
     public static Command Create()
     {
         var run = new StoredRunArgument();
-        var verb = new Command("open", "Open the page of a stored run in the browser. Without a desktop, print where it is.");
+        var verb = new Verb(
+            "open",
+            "Open the report of a stored run in the browser.",
+            "open",
+            "open lose-the-controller");
         run.AddTo(verb);
         verb.SetAction(async (parsed, token) =>
         {

@@ -20,19 +20,46 @@ internal static class PlanVerb
     {
         var file = new Argument<string[]>("files")
         {
-            Description = $"A scenario, a topology's own file, a name from {ToolName.Here} list, or the files that describe your cluster, as for import.",
+            Description = "A topology, a scenario, a built-in name, or files to import.",
+            CompletionSources = { BuiltIns.ScenarioNames, BuiltIns.LayoutNames },
             Arity = ArgumentArity.OneOrMore,
         };
-        var pairs = new Option<bool>("--pairs") { Description = "Also every pair of nodes, of machines, of zones and of sites." };
-        var transient = new Option<bool>("--transient") { Description = "Also every loss while one other node restarts." };
-        var reasons = new Option<bool>("--reasons", "--verbose", "-v") { Description = "Also why, for every answer." };
-        var format = new Option<ReportFormat>("--format") { Description = "For whom.", DefaultValueFactory = _ => ReportFormat.Table };
-        var acks = new Option<string?>("--acks") { Description = "all, 1 or 0; left out, the scenario's, else all." };
+        var pairs = new Option<bool>("--pairs")
+        {
+            Description = "Also lose every pair of nodes, machines, zones and sites.",
+        };
+        var transient = new Option<bool>("--transient")
+        {
+            Description = "Also show every loss while one other node restarts.",
+        };
+        var reasons = new Option<bool>("--reasons", "--verbose", "-v")
+        {
+            Description = "Give the reason for every answer.",
+        };
+        var format = FormatOption.ForPlans();
+        var acks = new Option<string?>("--acks")
+        {
+            Description = "The producers' acks: all, 1 or 0. Without it, the scenario's, or else all.",
+        };
         acks.AcceptOnlyFromAmong(AcksNames);
-        var survive = new Option<string?>("--must-survive") { Description = "machine, zone or site: end with 1 if the loss of any one of them does harm, and with 2 if the file doesn't tell." };
+        var survive = new Option<string?>("--must-survive")
+        {
+            Description = "Exit with 1 if losing any one machine, zone or site does harm, and with 2 if that is unknown.",
+            HelpName = "place",
+        };
         survive.AcceptOnlyFromAmong(Places);
-        var fix = new Option<string?>("--fix") { Description = "Write the fewest moves of replicas that mend the placement, for kafka-reassign-partitions.", HelpName = "moves.json" };
-        var verb = new Command("plan", "Show what survives which loss, from the topology alone, without Docker.") { file, pairs, transient, reasons, format, acks, survive, fix };
+        var fix = new Option<string?>("--fix")
+        {
+            Description = "Write the smallest partition reassignment that fixes the placement.",
+            HelpName = "moves.json",
+        };
+        var verb = new Verb(
+            "plan",
+            "Predict what survives each failure, or plan an upgrade or a move.",
+            "plan docker-compose.yml --zones a,b,c --same-site a,b",
+            "plan my-cluster.yaml --must-survive site",
+            "plan my-cluster.yaml --to 4.3",
+            "plan my-cluster.yaml --move-to wanted.yaml") { file, pairs, transient, reasons, format, acks, survive, fix };
         var upgrade = new UpgradeOptions(verb, pairs, transient, acks, survive, fix);
         var move = new MoveOptions(verb, [.. verb.Options.Except([format, reasons])]);
         var answers = new AnswerOptions { Acks = acks };

@@ -6,18 +6,23 @@ using KafkaChaos.Runs;
 namespace KafkaChaos.Tool;
 
 /// <summary>How much of a result is shown: the options that <c>run</c> and <c>check</c> share.</summary>
-internal sealed class ResultOptions
+/// <param name="ownFormats">Further formats, which the command writes itself.</param>
+internal sealed class ResultOptions(params string[] ownFormats)
 {
     private readonly Option<bool> _verbose = new("--verbose", "-v") { Description = "Show every check with its evidence." };
     private readonly Option<bool> _quiet = new("--quiet", "-q") { Description = "Show only the verdict." };
-    private readonly Option<bool> _json = new("--json") { Description = "Print what verdict.json contains." };
+
+    // Scripts use this older spelling of --format json.
+    private readonly Option<bool> _json = new("--json") { Hidden = true };
+
+    public Option<string> Format { get; } = FormatOption.Create(ownFormats);
 
     /// <summary>Whether more than the verdict is shown, and to people.</summary>
-    public bool AreForPeople(ParseResult parsed) => !parsed.GetValue(_json) && !parsed.GetValue(_quiet);
+    public bool AreForPeople(ParseResult parsed) => FormatOf(parsed) == FormatOption.Table && !parsed.GetValue(_quiet);
 
     public void AddTo(Command verb)
     {
-        foreach (var option in new[] { _verbose, _quiet, _json })
+        foreach (var option in new Option[] { Format, _verbose, _quiet, _json })
         {
             verb.Add(option);
         }
@@ -29,9 +34,13 @@ internal sealed class ResultOptions
     /// <param name="code">The program's exit code.</param>
     public void Write(ParseResult parsed, Judgement judgement, string place, int code)
     {
-        if (parsed.GetValue(_json))
+        if (FormatOf(parsed) == FormatOption.Json)
         {
             Console.Out.Write(VerdictFile.Of([judgement]));
+        }
+        else if (FormatOf(parsed) == FormatOption.Markdown)
+        {
+            Console.Out.Write(GitHubReport.Summary(judgement));
         }
         else if (parsed.GetValue(_quiet))
         {
@@ -57,9 +66,13 @@ internal sealed class ResultOptions
     public void Write(ParseResult parsed, BatchResult batch, string place, int code)
     {
         var judgements = batch.Entries.SelectMany(entry => entry.Runs).Select(run => run.Judgement).OfType<Judgement>().ToList();
-        if (parsed.GetValue(_json))
+        if (FormatOf(parsed) == FormatOption.Json)
         {
             Console.Out.Write(VerdictFile.ListOf(judgements));
+        }
+        else if (FormatOf(parsed) == FormatOption.Markdown)
+        {
+            Console.Out.Write(BatchMarkdown.Of(batch));
         }
         else if (parsed.GetValue(_quiet))
         {
@@ -85,7 +98,7 @@ internal sealed class ResultOptions
     /// <param name="throughput">What the user's producers write, in bytes a second.</param>
     public void Write(ParseResult parsed, BatchResult batch, IReadOnlyList<SpreadColumn> columns, string page, long throughput)
     {
-        if (parsed.GetValue(_json) || parsed.GetValue(_quiet))
+        if (!AreForPeople(parsed))
         {
             Write(parsed, batch, page, ExitCode.Of(batch));
         }
@@ -94,4 +107,6 @@ internal sealed class ResultOptions
             SpreadConsole.Write(StandardOutput.Console(), columns, page, throughput);
         }
     }
+
+    private string FormatOf(ParseResult parsed) => parsed.GetValue(_json) ? FormatOption.Json : parsed.GetValue(Format)!;
 }

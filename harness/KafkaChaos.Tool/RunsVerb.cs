@@ -10,7 +10,7 @@ internal static class RunsVerb
     public static Command Create()
     {
         var folder = Home.RunsOption();
-        var verb = new Command("runs", "List stored runs with their results, the latest first.") { folder };
+        var verb = new Verb("runs", "List the stored runs with their results, the latest first.", "runs") { folder };
         verb.SetAction(async (parsed, token) =>
         {
             var runs = parsed.GetValue(folder)!;

@@ -14,10 +14,18 @@ internal static class SchemaVerb
 
     public static Command Create()
     {
-        var which = new Argument<string>("which") { Description = "The schema to print.", DefaultValueFactory = _ => Word(Schemas.Scenario) };
+        var which = new Argument<string>("which")
+        {
+            Description = "scenario, topology, cluster, batch or verdict.",
+            DefaultValueFactory = _ => Word(Schemas.Scenario),
+        };
         which.AcceptOnlyFromAmong([.. All.Select(Word)]);
-        var write = new Option<bool>("--write") { Description = "Write every schema into scenarios/schema in place of printing one." };
-        var verb = new Command("schema", "Print the JSON schema of a scenario, a topology, a running cluster, a batch or a verdict.") { which, write };
+        var write = new Option<bool>("--write") { Description = "Write all schemas into scenarios/schema instead." };
+        var verb = new Verb(
+            "schema",
+            "Print the JSON schema of a file format, for your editor.",
+            "schema > scenario.schema.json",
+            "schema verdict") { which, write };
         verb.SetAction(parsed =>
         {
             if (parsed.GetValue(write))

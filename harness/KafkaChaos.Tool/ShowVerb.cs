@@ -14,7 +14,12 @@ internal static class ShowVerb
     {
         var run = new StoredRunArgument();
         var result = new ResultOptions();
-        var verb = new Command("show", "Print the result of a stored run again.");
+        var verb = new Verb(
+            "show",
+            "Print the result of a stored run again.",
+            "show",
+            "show lose-the-controller --verbose",
+            "show --format json");
         run.AddTo(verb);
         result.AddTo(verb);
         verb.SetAction(async (parsed, token) =>

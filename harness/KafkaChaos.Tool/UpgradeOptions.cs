@@ -11,8 +11,16 @@ namespace KafkaChaos.Tool;
 /// <summary><c>plan FILE --to VERSION</c>: what stands in the way of an upgrade, in place of what survives which loss.</summary>
 internal sealed class UpgradeOptions
 {
-    private readonly Option<string?> _to = new("--to") { Description = "A release of Kafka, or a line such as 3.9: show the way there and what stands in it, in place of losses.", HelpName = "version" };
-    private readonly Option<string?> _platform = new("--platform") { Description = "kafka, strimzi or msk: who carries out that upgrade. [default: kafka]" };
+    private readonly Option<string?> _to = new("--to")
+    {
+        Description = "Plan an upgrade to this Kafka release, or to a line such as 3.9.",
+        HelpName = "version",
+    };
+
+    private readonly Option<string?> _platform = new("--platform")
+    {
+        Description = "With --to: what restarts the nodes, kafka (you), strimzi or msk. [default: kafka]",
+    };
 
     /// <param name="verb">Gets the options.</param>
     /// <param name="others">What speaks of losses, and so of no upgrade.</param>

@@ -12,9 +12,21 @@ internal static class ValidateVerb
 {
     public static Command Create()
     {
-        var paths = new Argument<string[]>("files") { Description = $"Scenario, topology and batch files, folders of them, or names from {ToolName.Here} list.", Arity = ArgumentArity.OneOrMore };
-        var here = new Option<bool>("--here") { Description = "Show also which faults the kernel or the engine of this machine cannot do." };
-        var verb = new Command("validate", "Show every problem of scenario files, without Docker.") { paths, here };
+        var paths = new Argument<string[]>("files")
+        {
+            Description = "Scenario, topology and batch files, folders of them, or built-in names.",
+            CompletionSources = { BuiltIns.ScenarioNames, BuiltIns.LayoutNames },
+            Arity = ArgumentArity.OneOrMore,
+        };
+        var here = new Option<bool>("--here")
+        {
+            Description = "Also show which faults this machine's kernel or Docker can't apply.",
+        };
+        var verb = new Verb(
+            "validate",
+            "Find the errors in scenario files, without running them.",
+            "validate my-scenario.yaml",
+            "validate scenarios --topology my-cluster.yaml") { paths, here };
         var options = new BatchOptions();
         options.AddChoiceTo(verb);
         verb.SetAction((parsed, token) =>
@@ -62,7 +74,7 @@ internal static class ValidateVerb
 
         var files = read.Files.ToLookup(file => file.Path);
         var right = files.Count(file => file.All(one => one.IsRight) && !HaveErrors(problems.Where(problem => problem.File == file.Key)));
-        Console.Out.WriteLine($"{right} of {files.Count} files are right; errors: {problems.Count(IsError)}, warnings: {problems.Count(problem => !IsError(problem))}");
+        Console.Out.WriteLine($"{right} of {files.Count} files are valid; errors: {problems.Count(IsError)}, warnings: {problems.Count(problem => !IsError(problem))}");
         return HaveErrors(problems) ? ExitCode.BadInput : ExitCode.Passed;
     }
 

@@ -14,9 +14,18 @@ internal static class WatchVerb
     public static Command Create()
     {
         var file = new Argument<string>("cluster") { Description = "The file that says where the cluster is." };
-        var command = new Argument<string[]>("command") { Description = "Behind --: the command that changes the cluster. Without one, Ctrl-C ends it.", Arity = ArgumentArity.ZeroOrMore };
+        var command = new Argument<string[]>("command")
+        {
+            Description = "After --, the command that changes the cluster. Without one, press Ctrl-C when you are done.",
+            Arity = ArgumentArity.ZeroOrMore,
+        };
         var runs = Home.RunsOption();
-        var verb = new Command(Name, "Watch a running cluster while you upgrade or restart it with your own tools, and judge whether records were lost. Nothing is broken.") { file, command, runs };
+        var verb = new Verb(
+            Name,
+            "Check that no records are lost while you change your cluster.",
+            "watch cluster.yaml",
+            "watch cluster.yaml -- ./rolling-restart.sh") { file, command, runs };
+        verb.ForeignCommand = command;
         var result = new ResultOptions();
         result.AddTo(verb);
         verb.Validators.Add(given =>

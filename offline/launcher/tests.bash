@@ -28,9 +28,8 @@ END
 verbs_help() {
   cat <<'END'
 Commands of a checkout:
-  test   Run the project's own tests.
-  bench  Measure KafkaChaos side by side with what it is compared to.
-
+  test        Run the project's own tests.
+  bench       Run the project's benchmarks.
 END
 }
 

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../schema/batch.schema.json
-# Each site of four layouts loses power: what does a building take with it?
-scenarios: ../lose-power-of-one-of-two-sites.yaml
+# Each site of four layouts loses power: what does a site take with it?
+scenarios: lose-power-of-one-of-two-sites
 topologies:
-  - ../topologies/six-servers-in-a-and-b.yaml
-  - ../topologies/six-servers-in-a-and-c.yaml
-  - ../topologies/seven-servers-with-a-tiebreaker.yaml
-  - ../topologies/six-servers-in-three-sites.yaml
+  - six-servers-in-a-and-b
+  - six-servers-in-a-and-c
+  - seven-servers-with-a-tiebreaker
+  - six-servers-in-three-sites
 spread: true

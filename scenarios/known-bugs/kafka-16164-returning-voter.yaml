@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# KAFKA-16164: a KRaft controller that is cut off stands for election again and again, and raises its epoch each time.
+# KAFKA-16164: a KRaft controller that is isolated stands for election again and again, and raises its epoch each time.
 # When it returns, that epoch deposes a healthy leader. With pre-vote (KIP-996), it asks first, and its epoch stays.
 question: Does a KRaft controller that returns from a network partition leave the new leader in office?
 tags: [known-bug, quorum, network, kraft]
@@ -14,5 +14,5 @@ load: { rate: 10/s, acks: all }
 steps:
   - { after: 3s, as: cut, isolate: { role: controller, from: peers } }
   - { after: 20s, heal: { same-as: cut } }
-# One election replaces the leader that is cut off. A second one is needless.
+# One election replaces the leader that is isolated. A second one is needless.
 expect: { elections-at-most: 1 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
 # As a-replica-in-each-site, on KRaft.
-domains: { east: [a, b], west: [c, d] }
+sites: { east: [a, b], west: [c, d] }
 zones:
   a: { controllers: 1, kafka: 1 }
   b: {}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
 # As both-replicas-in-one-site, on KRaft.
-domains: { east: [a, b], west: [c, d] }
+sites: { east: [a, b], west: [c, d] }
 zones:
   a: { controllers: 1, kafka: 1 }
   b: { kafka: 1 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
 # As seven-servers-with-a-tiebreaker, on KRaft.
-domains: { east: [a, b], west: [c, d], elsewhere: [w] }
+sites: { east: [a, b], west: [c, d], elsewhere: [w] }
 distance: { east-west: 2ms, east-elsewhere: 10ms, west-elsewhere: 10ms }
 zones:
   a: { controllers: 1, kafka: 2 }

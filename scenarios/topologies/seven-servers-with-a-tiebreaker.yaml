@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
 # Two replicas in each of two sites, and one voter in a third place: writing goes on whichever of them fails.
-domains: { east: [a, b], west: [c, d], elsewhere: [w] }
+sites: { east: [a, b], west: [c, d], elsewhere: [w] }
 distance: { east-west: 2ms, east-elsewhere: 10ms, west-elsewhere: 10ms }
 zones:
   a: { zookeeper: 1, kafka: 2 }
@@ -12,7 +12,7 @@ zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
 kafka:
   version: 3.9.2
   metadata: zookeeper
-  # Survivors of a silent ZooKeeper need 4 to 5 s to reconnect: shorter sessions would end with it.
+  # Survivors of an unresponsive ZooKeeper need 4 to 5 s to reconnect: shorter sessions would end with it.
   settings: { zookeeper.session.timeout.ms: 10000 }
 topics:
   orders: { partitions: 6, replication: 4, min.insync.replicas: 2 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
 # As six-servers-in-a-and-b, on KRaft.
-domains: { east: [a, b], west: [c, d] }
+sites: { east: [a, b], west: [c, d] }
 distance: { east-west: 2ms }
 zones:
   a: { controllers: 2, kafka: 2 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
-# Three brokers and three voters in two zones that are one building.
-domains: { east: [a, b], west: [c, d] }
+# Three brokers and three voters in two zones that share one site.
+sites: { east: [a, b], west: [c, d] }
 distance: { east-west: 2ms }
 zones:
   a: { zookeeper: 2, kafka: 2 }
@@ -11,7 +11,7 @@ zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
 kafka:
   version: 3.9.2
   metadata: zookeeper
-  # Survivors of a silent ZooKeeper need 4 to 5 s to reconnect: shorter sessions would end with it.
+  # Survivors of an unresponsive ZooKeeper need 4 to 5 s to reconnect: shorter sessions would end with it.
   settings: { zookeeper.session.timeout.ms: 10000 }
 topics:
   orders: { partitions: 6, replication: 3, min.insync.replicas: 2 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
-# The same six in two buildings, with one voter in a third place: the quorum survives the loss of any one of them.
-domains: { east: [a, b], west: [c, d], elsewhere: [w] }
+# The same six in two sites, with one voter in a third place: the quorum survives the loss of any one of them.
+sites: { east: [a, b], west: [c, d], elsewhere: [w] }
 distance: { east-west: 2ms, east-elsewhere: 10ms, west-elsewhere: 10ms }
 zones:
   a: { zookeeper: 1, kafka: 1 }
@@ -12,7 +12,7 @@ zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
 kafka:
   version: 3.9.2
   metadata: zookeeper
-  # Survivors of a silent ZooKeeper need 4 to 5 s to reconnect: shorter sessions would end with it.
+  # Survivors of an unresponsive ZooKeeper need 4 to 5 s to reconnect: shorter sessions would end with it.
   settings: { zookeeper.session.timeout.ms: 10000 }
 topics:
   orders: { partitions: 6, replication: 3, min.insync.replicas: 2 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
-# The same six in two buildings. One of them has most of the voters, the other most of the replicas.
-domains: { east: [a, b], west: [c, d] }
+# The same six in two sites. One of them has most of the voters, the other most of the replicas.
+sites: { east: [a, b], west: [c, d] }
 distance: { east-west: 2ms }
 zones:
   a: { zookeeper: 2, kafka: 1 }
@@ -11,7 +11,7 @@ zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
 kafka:
   version: 3.9.2
   metadata: zookeeper
-  # Survivors of a silent ZooKeeper need 4 to 5 s to reconnect: shorter sessions would end with it.
+  # Survivors of an unresponsive ZooKeeper need 4 to 5 s to reconnect: shorter sessions would end with it.
   settings: { zookeeper.session.timeout.ms: 10000 }
 topics:
   orders: { partitions: 6, replication: 3, min.insync.replicas: 2 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
-# Two zones that are one building: it looks redundant, and the loss of east ends everything.
-domains: { east: [a, b], west: [c, d] }
+# Two zones that share one site: it looks redundant, and the loss of east ends everything.
+sites: { east: [a, b], west: [c, d] }
 zones:
   a: { zookeeper: 2, kafka: 2 }
   b: { zookeeper: 1, kafka: 1 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
-# Three zones, but two of them are one building: two of three replicas and votes go with it.
-domains: { east: [a, b], west: [c, d] }
+# Three zones, but two of them share one site: two of three replicas and votes go with it.
+sites: { east: [a, b], west: [c, d] }
 zones:
   a: { zookeeper: 1, kafka: 1 }
   b: { zookeeper: 1, kafka: 1 }

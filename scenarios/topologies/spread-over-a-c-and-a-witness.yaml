@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
-# Two buildings with brokers, and a voter in a third place: the quorum survives the loss of any one of them.
-domains: { east: [a, b], west: [c, d], elsewhere: [w] }
+# Two sites with brokers, and a voter in a third place: the quorum survives the loss of any one of them.
+sites: { east: [a, b], west: [c, d], elsewhere: [w] }
 zones:
   a: { zookeeper: 1, kafka: 2 }
   b: {}

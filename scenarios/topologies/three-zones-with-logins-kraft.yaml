@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
-# As three-zones-kraft, with TLS, logins and rights.
+# As three-zones-kraft, with TLS, authentication and ACLs.
 zones:
   a: &node-of-each { combined: 1 }
   b: *node-of-each

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
-# As three-zones, with TLS, logins and rights.
+# As three-zones, with TLS, authentication and ACLs.
 zones:
   a: &node-of-each { zookeeper: 1, kafka: 1 }
   b: *node-of-each

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
 # As two-of-three-replicas-in-one-site, on KRaft. The controllers are no part of the question, so one will do.
-domains: { east: [a, b], west: [c, d] }
+sites: { east: [a, b], west: [c, d] }
 zones:
   a: { kafka: 1 }
   b: { kafka: 1 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
 # As two-sites-and-a-spare-broker, on KRaft.
-domains: { east: [a], west: [c, d] }
+sites: { east: [a], west: [c, d] }
 distance: { east-west: 2ms }
 zones:
   a: { controllers: 2, kafka: 1 }

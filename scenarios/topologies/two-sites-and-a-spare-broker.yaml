@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
 # Site east has most of the voters, and site west most of the replicas. Zone d starts only when a step adds it.
-domains: { east: [a], west: [c, d] }
+sites: { east: [a], west: [c, d] }
 distance: { east-west: 2ms }
 zones:
   a: { zookeeper: 2, kafka: 1 }

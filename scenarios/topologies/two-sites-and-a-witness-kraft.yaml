@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
 # As two-sites-and-a-witness, on KRaft.
-domains: { east: [a, b], west: [c, d], elsewhere: [w] }
+sites: { east: [a, b], west: [c, d], elsewhere: [w] }
 zones:
   a: { combined: 1 }
   b: { kafka: 1 }

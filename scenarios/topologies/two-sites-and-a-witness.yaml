@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
 # Two sites with brokers. The witness in a third place has a vote and no data. Any one site may be lost.
-domains: { east: [a, b], west: [c, d], elsewhere: [w] }
+sites: { east: [a, b], west: [c, d], elsewhere: [w] }
 zones:
   a: { zookeeper: 1, kafka: 1 }
   b: { kafka: 1 }

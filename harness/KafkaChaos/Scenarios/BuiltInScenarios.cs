@@ -4,14 +4,12 @@ namespace KafkaChaos.Scenarios;
 internal static class BuiltInScenarios
 {
     private const string Prefix = "scenarios/";
+    private const string TopologyPrefix = "topologies/";
 
     /// <summary>The names of their files, without the extension.</summary>
-    public static IReadOnlyList<string> Names { get; } =
-    [
-        .. typeof(BuiltInScenarios).Assembly.GetManifestResourceNames()
-            .Where(resource => resource.StartsWith(Prefix, StringComparison.Ordinal))
-            .Select(resource => resource[Prefix.Length..]),
-    ];
+    public static IReadOnlyList<string> Names { get; } = NamesAfter(Prefix);
+
+    public static IReadOnlyList<string> TopologyNames { get; } = NamesAfter(TopologyPrefix);
 
     /// <param name="name">A file's name, or that with <c>-kraft</c> for the second mode of a file that has both.</param>
     /// <returns>Null if no scenario has that name.</returns>
@@ -21,7 +19,14 @@ internal static class BuiltInScenarios
         .FirstOrDefault(read => read.Required.Name == name);
 
     public static SourceFile OpenTopology(string path) =>
-        new(path, TextOf($"topologies/{Path.GetFileNameWithoutExtension(path)}"));
+        new(path, TextOf(TopologyPrefix + Path.GetFileNameWithoutExtension(path)));
+
+    private static IReadOnlyList<string> NamesAfter(string prefix) =>
+    [
+        .. typeof(BuiltInScenarios).Assembly.GetManifestResourceNames()
+            .Where(resource => resource.StartsWith(prefix, StringComparison.Ordinal))
+            .Select(resource => resource[prefix.Length..]),
+    ];
 
     private static string TextOf(string resource)
     {

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using KafkaChaos.Runs;
 using KafkaChaos.Tests.Checking;
 using KafkaChaos.Tool;
@@ -16,7 +15,7 @@ public sealed class CommandTextTests
     [Test]
     public void TheCommandThatRepeatsARunOfABatchWatchesItTheSameWay()
     {
-        var (verb, monitoring) = (new Command("run"), new MonitoringOptions());
+        var (verb, monitoring) = (new Verb("run", ""), new MonitoringOptions());
         monitoring.AddTo(verb);
         var again = monitoring.Again(verb.Parse("--observe --alerts rules.yaml --label job=prod --label env=eu")).ToList();
         var read = new KafkaChaos.Scenarios.ReadResult(new Story().Scenario, "", []);

@@ -28,7 +28,7 @@ public sealed class VerbTests
     {
         var (code, output) = await _folder.TypeAsync($"./kafkachaos {verb} --help");
         Assert.That((code, output), Is.EqualTo((0, output)));
-        Assert.That(output, Does.Contain($"kafkachaos {verb}").And.Contain("--help"));
+        Assert.That(output, Does.Contain($"kafkachaos {verb}").And.Contain("Examples:"));
     }
 
     [Test]

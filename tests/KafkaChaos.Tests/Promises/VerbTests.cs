@@ -12,7 +12,7 @@ public sealed partial class VerbTests
     public async Task EveryVerbTakesWhatItTook()
     {
         var old = FirstVersion.Lines("verbs.txt").Where(line => line.Length > 0 && line[0] != '#').Select(line => line.Split(" | ", StringSplitOptions.TrimEntries)).ToList();
-        var now = await Task.WhenAll(old.Select(async verb => await FirstVersion.RunAsync(Tool, verb[0], "--help")));
+        var now = await Task.WhenAll(old.Select(async verb => await FirstVersion.RunAsync(Tool, "help", verb[0], "--all")));
         Assert.That(old, Has.Count.EqualTo(8));
         Assert.Multiple(() =>
         {
@@ -58,7 +58,7 @@ public sealed partial class VerbTests
     private static List<string> Options(string help) =>
         [.. Option().Matches(help).Select(option => option.Groups["name"].Value + option.Groups["required"].Value + (option.Groups["absent"] is { Success: true, Value: var absent } ? $" = {absent.ToLowerInvariant()}" : ""))];
 
-    [GeneratedRegex(@"(?<=Usage:\s+kafkachaos )\w+ .*")]
+    [GeneratedRegex(@"(?<=Usage:\s+kafkachaos )\w+.*")]
     private static partial Regex Usage();
 
     [GeneratedRegex(@"(?<!\[)<[^>]+>")]

@@ -32,7 +32,7 @@ internal sealed class LayoutVariant(Layout layout, Topology topology)
 
     /// <summary>Whether two scenarios differ only in what another layout replaces.</summary>
     public static bool AskTheSame(ReadResult one, ReadResult other) =>
-        TextWithout(one, "topology", "tags") == TextWithout(other, "topology", "tags");
+        Spelling.Unify(TextWithout(one, "topology", "tags")) == Spelling.Unify(TextWithout(other, "topology", "tags"));
 
     /// <summary>A scenario without some of its keys, in a form that doesn't depend on comments or the keys' order.</summary>
     public static string TextWithout(ReadResult read, params string[] keys)
@@ -97,7 +97,7 @@ internal sealed class LayoutVariant(Layout layout, Topology topology)
         {
             Entries =
             [
-                .. map.Entries.Select(entry => entry.Key.Value is "zone" or "domain" or "each"
+                .. map.Entries.Select(entry => entry.Key.Value is "zone" or "site" or "domain" or "each"
                     ? new YamlEntry(YamlScalar.Of("zone"), List(zones.Select(Name)))
                     : entry with { Value = Aim(entry.Value, zones) }),
             ],

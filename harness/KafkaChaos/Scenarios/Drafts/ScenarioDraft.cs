@@ -30,7 +30,7 @@ internal sealed class ScenarioDraft
     public static ScenarioDraft? Open(string path, bool producer, out IReadOnlyList<Problem> problems)
     {
         var found = new Problems();
-        var root = Parse(path, Position.Whole(path), "", found);
+        var root = Parse(SourceFile.Open(path, Position.Whole(path), "", found), "", found);
         var head = root is null ? [] : Head(root, path, found);
         if (found.HasErrors)
         {
@@ -56,9 +56,9 @@ internal sealed class ScenarioDraft
         ? problem with { Line = 0, Column = 0, Key = problem.Key[(problem.Key.IndexOf('.', StringComparison.Ordinal) + 1)..] }
         : problem;
 
-    private static YamlMap? Parse(string path, Position asked, string key, Problems problems)
+    private static YamlMap? Parse(SourceFile? file, string key, Problems problems)
     {
-        var root = SourceFile.Open(path, asked, key, problems) is { } file ? YamlDocument.Parse(file.Text, path, problems) : null;
+        var root = file is null ? null : YamlDocument.Parse(file.Text, file.Path, problems);
         if (root is not null and not YamlMap)
         {
             problems.Error(root.At, key, "expected a topology or a scenario", root.Said);
@@ -76,7 +76,8 @@ internal sealed class ScenarioDraft
 
         var head = root.Entries.Where(entry => entry.Key.Value is not ("load" or "steps" or "deadline")).ToList();
         var place = head.FindIndex(entry => entry.Key.Value == "topology");
-        if (place >= 0 && ModeFilesReader.FileIn(head[place].Value) is { } named && Parse(Path.Combine(Path.GetDirectoryName(path) ?? "", named.Value), named.At, "topology", problems) is { } topology)
+        if (place >= 0 && ModeFilesReader.FileIn(head[place].Value) is { } named
+            && Parse(TopologyReference.Open(named, path, "topology", problems), "topology", problems) is { } topology)
         {
             head[place] = head[place] with { Value = topology };
         }

@@ -42,8 +42,8 @@ internal sealed class TopologyOrFileReader : Reader<Topology>
         var isKept = reading.TopologyFile is not null;
         reading.TopologyFile ??= reading.IsBuiltIn
             ? BuiltInScenarios.OpenTopology(path)
-            : SourceFile.Open(path, node.At, key, reading.Problems);
-        var root = reading.TopologyFile is { } file ? YamlDocument.Parse(file.Text, path, reading.Problems) : null;
+            : TopologyReference.Open((YamlScalar)node, reading.File, key, reading.Problems);
+        var root = reading.TopologyFile is { } file ? YamlDocument.Parse(file.Text, isKept ? path : file.Path, reading.Problems) : null;
         var topology = root is null ? null : Inline.Read(root, key, reading);
         if (topology is not null && reading.HasBothModes && !isKept && topology.Value.IsKRaft != (reading.Mode == MetadataMode.KRaft))
         {

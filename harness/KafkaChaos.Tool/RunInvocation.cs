@@ -1,0 +1,178 @@
+using System.CommandLine;
+using KafkaChaos.Model;
+using KafkaChaos.Reports;
+using KafkaChaos.Runs;
+using KafkaChaos.Scenarios;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>One call of <c>run</c> or of a subcommand: plans its runs, carries them out, and shows the result.</summary>
+/// <remarks>Wrong input ends in a <see cref="ScenarioException"/>. The numbers that are returned are exit codes.</remarks>
+internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
+{
+    public ParseResult Parsed => parsed;
+
+    public RunOptions Options { get; } = shared.Read(parsed);
+
+    public BatchFolder Folder => new(Options.Runs, _ => { });
+
+    public bool IsForPeople => shared.Result.AreForPeople(parsed);
+
+    private bool IsObserved => Options.Monitoring is not null;
+
+    /// <summary>Reads what <c>--topology</c> names.</summary>
+    public IReadOnlyList<Layout> Layouts() => shared.Batch.Layouts(parsed);
+
+    /// <param name="given">Scenario files, folders and built-in names, or one batch file.</param>
+    /// <param name="token">Ends the runs.</param>
+    public Task<int> RunFilesAsync(IReadOnlyList<string> given, CancellationToken token)
+    {
+        var paths = BuiltIns.FindAll(given);
+        if (paths is not [var path] || Directory.Exists(path))
+        {
+            return RunAsync(Plan(string.Join(", ", given), BatchInput.Read(paths)), token);
+        }
+
+        // The file is read once, because it may be a pipe.
+        var read = ScenarioReader.Read(path);
+        if (ScenarioReader.IsBatch(read.Text))
+        {
+            var (input, file) = BatchFile.Read(new SourceFile(path, read.Text), BuiltIns.Named);
+            return RunAsync(Plan(BuiltIns.NameOf(path), input, file), token);
+        }
+
+        if (shared.Batch.AreIn(parsed))
+        {
+            var modes = ScenarioReader.ReadModes(read.Text, path).Select(mode => (path, mode));
+            return RunAsync(Plan(BuiltIns.NameOf(path), BatchInput.Of([.. modes], [])), token);
+        }
+
+        return read.Running is null ? RunOneAsync(read, path, token) : BreakAsync(read, path, token);
+    }
+
+    /// <summary>Plans scenarios, and moves them to the layouts that <c>--topology</c> or the batch file names.</summary>
+    public BatchPlan Plan(string name, BatchInput input, BatchFile? file = null) =>
+        shared.Batch.Plan(parsed, name, ItemsOf(input), IsObserved, file).With(shared.Again(parsed));
+
+    /// <summary>Plans scenarios that are on the layout of <c>--topology</c> already.</summary>
+    public BatchPlan PlanLaidOut(string name, BatchInput input) =>
+        shared.Batch.Plan(parsed, name, ItemsOf(input), IsObserved, isLaidOut: true);
+
+    public async Task<int> RunAsync(BatchPlan plan, CancellationToken token) =>
+        await ShowAsync(plan, await ExecuteAsync(plan, token));
+
+    public async Task<int> RehearseAsync(IRehearsal rehearsal, CancellationToken token)
+    {
+        var plan = PlanLaidOut(rehearsal.Name, new BatchInput(rehearsal.Items, []));
+        var result = await ExecuteAsync(plan, token);
+        var table = await rehearsal.ReadAsync(result, CancellationToken.None);
+        WholeFile.Write(Folder.PageOf(rehearsal), UpgradePage.Of(table, Options.Runs));
+        if (IsForPeople)
+        {
+            UpgradeConsole.Write(StandardOutput.Console(), table, Folder.PageOf(rehearsal));
+        }
+
+        return await ShowAsync(plan, result);
+    }
+
+    public Task<BatchResult> ExecuteAsync(BatchPlan plan, CancellationToken token)
+    {
+        if (Options.Keep && plan.Order.Count > 1)
+        {
+            var message = $"leaves one cluster up, and these are {plan.Order.Count} runs; run one scenario with it";
+            throw new ScenarioException([Problem.Of("--keep", message)]);
+        }
+
+        InputCheck.StopHere(needsDocker: true);
+        return BatchRunner.RunAsync(plan, Options, parsed.CommandResult.Command, token);
+    }
+
+    public async Task<int> ShowAsync(BatchPlan plan, BatchResult result)
+    {
+        var code = ExitCode.Of(result);
+        if (plan.Shard is { } shard)
+        {
+            // A matrix may be wider than its suite. Whether the suite proved anything is for the merge to say.
+            code = plan.Order.Count == 0 ? ExitCode.Passed : code;
+            shared.Result.Write(parsed, result, ShardFile.PathOf(shard, Options.Runs), code);
+        }
+        else if (plan.IsSpread)
+        {
+            var columns = await Spread.ReadAsync(plan, result, CancellationToken.None, BuiltIns.Layouts);
+            WholeFile.Write(Folder.Spread, SpreadPage.Of(columns, Options.Runs, plan.Throughput));
+            shared.Result.Write(parsed, result, columns, Folder.Spread, plan.Throughput);
+        }
+        else
+        {
+            shared.Result.Write(parsed, result, Folder.Page, code);
+        }
+
+        return code;
+    }
+
+    private async Task<int> RunOneAsync(ReadResult read, string path, CancellationToken token)
+    {
+        Report(read.Problems, hasErrors: read.Scenario is null);
+        InputCheck.StopHere(needsDocker: true);
+        var options = Options with { Command = BuiltIns.CommandOf([path, .. shared.Again(parsed)]) };
+        var result = await WithProgressAsync(view => Run.ExecuteAsync(read, options, view, token));
+        NextStepsConsole.Write(result.NextSteps);
+        return result.Code;
+    }
+
+    private async Task<int> BreakAsync(ReadResult read, string path, CancellationToken token)
+    {
+        if (IsObserved || Options.Keep || Options.LogLevels.Count > 0)
+        {
+            const string Message = "a running cluster is neither kept nor observed, and its log levels stay; leave these options out";
+            throw new ScenarioException([new Problem(path, 0, 0, "cluster", Message, null, [])]);
+        }
+
+        // If its nodes are containers, their engine runs already. Another one would not have them.
+        InputCheck.StopHere(needsDocker: false);
+        UnhealedRun.RequireNone(Options.Runs, string.Join(',', read.Running!.Bootstrap));
+        read = await FoundNodes.FillInAsync(read, path, token);
+        Report(read.Problems, hasErrors: read.Scenario is null);
+
+        using var experiment = await Experiment.PrepareAsync(read, path, token);
+        if (!await Agreement.GivenAsync(experiment.Warning, parsed.GetValue(shared.Yes), Console.In, Console.Error, token))
+        {
+            return ExitCode.Cancelled;
+        }
+
+        var command = $"{ToolName.Here} run {FilledCommand.Quoted(path)}";
+        var result = await WithProgressAsync(view => experiment.ExecuteAsync(Options.Runs, command, Home.ClusterWatcher, view, token));
+        return result.Code;
+    }
+
+    private async Task<RunResult> WithProgressAsync(Func<IProgressView, Task<RunResult>> execute)
+    {
+        RunResult result;
+        using (var view = ProgressView.Create())
+        {
+            result = await execute(view);
+        }
+
+        shared.Result.Write(parsed, result.Judgement, result.Folder.Path, result.Code);
+        return result;
+    }
+
+    private static IReadOnlyList<BatchItem> ItemsOf(BatchInput input)
+    {
+        Report(input.Problems, input.HasErrors);
+        return input.Items;
+    }
+
+    private static void Report(IReadOnlyList<Problem> problems, bool hasErrors)
+    {
+        if (hasErrors)
+        {
+            throw new ScenarioException(problems);
+        }
+
+        foreach (var warning in problems)
+        {
+            Console.Error.WriteLine(warning);
+        }
+    }
+}

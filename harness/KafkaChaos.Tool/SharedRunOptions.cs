@@ -1,0 +1,67 @@
+using System.CommandLine;
+using KafkaChaos.Runs;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>The options that <c>run</c> and its subcommands share.</summary>
+internal sealed class SharedRunOptions
+{
+    private readonly Option<string> _runs = Home.RunsOption();
+    private readonly MonitoringOptions _monitoring = new();
+    private readonly LogOption _log = new();
+    private readonly List<Option> _ignored = [];
+
+    private readonly Option<bool> _keep = new("--keep")
+    {
+        Description = "Leave the cluster up if the run doesn't pass, or with --observe.",
+    };
+
+    private readonly Option<bool> _noAgent = new("--no-agent")
+    {
+        Description = "Kill and pause nodes through Docker's API. They then don't stop at the same instant.",
+    };
+
+    public Option<bool> Yes { get; } = new("--yes")
+    {
+        Description = "If the scenario names a running cluster, break it without asking first.",
+    };
+
+    public BatchOptions Batch { get; } = new();
+
+    public ResultOptions Result { get; } = new();
+
+    public void AddTo(Verb verb)
+    {
+        Batch.AddTo(verb);
+        verb.Add(_keep);
+        verb.Add(_runs);
+        Result.AddTo(verb);
+        _monitoring.AddTo(verb);
+        _log.AddTo(verb);
+        verb.AddGroup("Faults", _noAgent, Yes);
+
+        // Scripts may give the options of an upgrade to any run, because released versions accept that.
+        foreach (var option in new RunUpgrade().Options.Where(option => !verb.HasOption(option.Name)))
+        {
+            option.Hidden = true;
+            verb.Add(option);
+            _ignored.Add(option);
+        }
+    }
+
+    /// <summary>Reads them, and warns of those that have no effect.</summary>
+    public RunOptions Read(ParseResult parsed)
+    {
+        foreach (var option in _ignored.Where(option => parsed.GetResult(option) is { Implicit: false }))
+        {
+            Console.Error.WriteLine($"warning: {option.Name} has no effect here. It belongs to run {UpgradeBatch.Name}.");
+        }
+
+        var options = Home.Options(parsed.GetValue(_runs)!, parsed.GetValue(_keep), !parsed.GetValue(_noAgent));
+        return options with { Monitoring = _monitoring.Of(parsed, options.Exporter), LogLevels = _log.Of(parsed) };
+    }
+
+    /// <summary>The same options for a command that runs a scenario again.</summary>
+    public IReadOnlyList<string> Again(ParseResult parsed) =>
+        [.. parsed.GetValue(_noAgent) ? new[] { _noAgent.Name } : [], .. _log.Again(parsed), .. _monitoring.Again(parsed)];
+}
