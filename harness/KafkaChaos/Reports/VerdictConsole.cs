@@ -47,7 +47,7 @@ public static class VerdictConsole
 
         if (judgement.RestsOn is { } tuning)
         {
-            console.Write(new Text($"These times rest on {Printable.Line(tuning)}.\n\n", Faint));
+            console.Write(new Text($"These times were measured with {Printable.Line(tuning)}.\n\n", Faint));
         }
 
         if (judgement.NotChecked.Count > 0)
@@ -71,17 +71,17 @@ public static class VerdictConsole
     }
 
     private static string Line(IReadOnlyList<Finding> same) => same is [var only]
-        ? $"{only.Property}: {only.Statement}"
-        : $"{string.Join(", ", same.Select(finding => finding.Property).Distinct())}: {same[0].Cause}{(same[0].Remedy is { } remedy ? $" {remedy}" : "")}";
+        ? $"{CheckTitles.WithId(only.Property)}: {only.Statement}"
+        : $"{string.Join(", ", same.Select(finding => CheckTitles.WithId(finding.Property)).Distinct())}: {same[0].Cause}{(same[0].Remedy is { } remedy ? $" {remedy}" : "")}";
 
     private static Table Table(IEnumerable<Finding> findings)
     {
         var table = new Table { Border = TableBorder.Simple };
-        table.AddColumns(new TableColumn("property") { NoWrap = true }, new TableColumn("verdict") { NoWrap = true }, new TableColumn("what was seen"));
+        table.AddColumns(new TableColumn("check") { NoWrap = true }, new TableColumn("verdict") { NoWrap = true }, new TableColumn("what was seen"));
         foreach (var finding in findings)
         {
             table.AddRow(
-                new Text(Printable.Line(finding.Property)),
+                new Text(Printable.Line(CheckTitles.Of(finding.Property))),
                 VerdictWords.Of(finding.Verdict),
                 Seen(finding));
         }
@@ -91,7 +91,7 @@ public static class VerdictConsole
 
     private static Rows Stacked(IEnumerable<Finding> findings) => new(findings.SelectMany(finding => new IRenderable[]
     {
-        new Columns(VerdictWords.Of(finding.Verdict), new Text(Printable.Line(finding.Property))) { Expand = false },
+        new Columns(VerdictWords.Of(finding.Verdict), new Text(Printable.Line(CheckTitles.Of(finding.Property)))) { Expand = false },
         new Padder(Seen(finding), new Padding(2, 0, 0, 0)),
     }));
 

@@ -32,24 +32,24 @@ internal static class VerdictWords
         _ => Doubtful,
     };
 
-    /// <summary>Such as <c>FAILED  2 properties failed, 1 inconclusive, 15 hold  (exit code 1)</c>, with what must be told even where all hold.</summary>
+    /// <summary>Such as <c>FAILED  2 checks failed, 1 inconclusive, 15 passed  (exit code 1)</c>, with what must be told even where all hold.</summary>
     public static string Last(Judgement judgement, int exitCode)
     {
         var (failed, doubtful, held) = (Number(judgement, Verdict.Failed), Number(judgement, Verdict.Inconclusive), Number(judgement, Verdict.Passed));
         var parts = new List<string>();
         if (failed > 0)
         {
-            parts.Add($"{Properties(failed)} failed");
+            parts.Add($"{Checks(failed)} failed");
         }
 
         if (doubtful > 0)
         {
-            parts.Add($"{(failed > 0 ? Printable.Count(doubtful) : Properties(doubtful))} inconclusive");
+            parts.Add($"{(failed > 0 ? Printable.Count(doubtful) : Checks(doubtful))} inconclusive");
         }
 
         if (held > 0)
         {
-            parts.Add($"{(parts.Count > 0 ? Printable.Count(held) : Properties(held))} {(held == 1 ? "holds" : "hold")}");
+            parts.Add($"{(parts.Count > 0 ? Printable.Count(held) : Checks(held))} passed");
         }
 
         return $"{judgement.Verdict.ToString().ToUpperInvariant()}{Qualifier(judgement)}  {(parts.Count == 0 ? "nothing was judged" : string.Join(", ", parts))}{string.Concat(Notes(judgement).Select(note => $"; {note}"))}  (exit code {exitCode})";
@@ -65,5 +65,5 @@ internal static class VerdictWords
 
     private static int Number(Judgement judgement, Verdict verdict) => judgement.Findings.Count(finding => finding.Verdict == verdict);
 
-    private static string Properties(int number) => $"{number} {(number == 1 ? "property" : "properties")}";
+    private static string Checks(int number) => Printable.Count(number, "check");
 }

@@ -28,7 +28,7 @@ internal static class LoadRights
         }
         catch (KafkaException refused)
         {
-            throw new EnvironmentException("The brokers gave the clients no rights.", cluster.Bootstrap, refused.Error.Reason, "an answer from the controller", "see the brokers' logs in the run folder", refused);
+            throw new EnvironmentException("The brokers refused to create the ACLs of the clients.", cluster.Bootstrap, refused.Error.Reason, "an answer from the controller", "see the brokers' logs in the run folder", refused);
         }
     }
 

@@ -15,7 +15,7 @@ public sealed class CauseTests
     public void BothCopiesInASiteThatLostPower()
     {
         var lost = Losing(SiteWithoutPower()).Find("lost");
-        Assert.That(lost.Statement, Is.EqualTo("1 of 222 acknowledged records were lost. None may be."));
+        Assert.That(lost.Statement, Is.EqualTo("1 of 222 acknowledged records were lost. The scenario allows no loss."));
         Assert.That(
             lost.Cause,
             Is.EqualTo("Both copies of every partition were in site east, which lost power at 30 s (step 1)."));

@@ -14,7 +14,7 @@ public sealed class ContradictionTests
         ("broker 9 was observed at 8 s, but the scenario has no such node", story => story.Change<ControllerSeen>(one => one.At == S(8), one => one with { Broker = 9 })),
         ("broker 9 was observed", story => story.Change<BrokerRegistration>(one => one is { Broker: 1 } && one.At == S(8), one => one with { Broker = 9 })),
         ("zookeeper-d-1 was observed", story => story.Add(new MemberRole("zookeeper-d-1", S(11), MemberMode.Leader, 1) { At = S(12) })),
-        ("orders/0 was led by broker 1, which is not in its in-sync set []", story => story.Change<PartitionState>(one => one.Partition == 0 && one.At == S(9.5), one => one with { InSync = [] })),
+        ("orders/0 was led by broker 1, which is not in its ISR []", story => story.Change<PartitionState>(one => one.Partition == 0 && one.At == S(9.5), one => one with { InSync = [] })),
         ("step 2 was taken at 40 s, but the scenario has 1 step", story => story.Scenario = story.Scenario with { Steps = [story.Scenario.Steps[0]] }),
         ("orders/2 was observed, but the scenario gives orders 2 partitions", story => story.Scenario = story.Scenario with { Topology = story.Scenario.Topology with { Topics = [story.Scenario.Topology.Topics[0] with { Partitions = 2 }] } }),
         ("the quorum probe read #900 at the end, but that write is missing", story => story.Change<QuorumRead>(_ => true, one => one with { Sequence = 900 })),

@@ -16,7 +16,7 @@ public sealed class LookBackTests
     [TestCase("show one", 0, "PASSED  small\n")]
     [TestCase("show one --quiet", 0, "PASSED\n")]
     [TestCase("show one --json", 0, "\"run\": \"39da7a13\"")]
-    [TestCase("show one --verbose", 0, "leaders-at-end")]
+    [TestCase("show one --verbose", 0, "leaders at the end")]
     [TestCase("show none", 64, "no run in")]
     [TestCase("compare runs/one runs/two", 0, "NOT WORSE")]
     [TestCase("compare one --after two --fail-on-regression", 0, "NOT WORSE")]

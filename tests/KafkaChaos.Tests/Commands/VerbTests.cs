@@ -70,7 +70,7 @@ public sealed class VerbTests
     [TestCase("plan spread-over-a-and-b --must-survive zone", 1, "and doesn't. You can't lose zone a: the quorum is lost, and writes stop.")]
     [TestCase("import docker-compose.yml > imported.yaml && ./kafkachaos plan imported.yaml --must-survive site", 2, "and its file doesn't tell.")]
     [TestCase("import docker-compose.yml --zones a,b,c --same-site a,b > imported.yaml && ./kafkachaos plan imported.yaml --must-survive site", 1, "You can't lose site a-b (a, b)")]
-    [TestCase("plan docker-compose.yml --must-survive site", 2, "Nobody has said which zones share a site")]
+    [TestCase("plan docker-compose.yml --must-survive site", 2, "The topology doesn't say which zones share a site")]
     [TestCase("plan docker-compose.yml --zones a,b,c --same-site none --must-survive site", 2, "No topic is known")]
     [TestCase("plan - --zones a,b,c --same-site none --topics orders:6:3:2 --must-survive site < docker-compose.yml", 0, "stdin survives the loss of any one site.")]
     [TestCase("plan docker-compose.yml --zones a,b,c --same-site a,b --must-survive site", 1, "You can't lose site a-b (a, b)")]
@@ -79,7 +79,7 @@ public sealed class VerbTests
     [TestCase("validate lose-one-zone-of-three --same-site none", 64, "--same-site: is only for files that are imported")]
     [TestCase("import - < docker-compose.yml", 0, "zones:\n")]
     [TestCase("import my-cluster.yaml", 64, "my-cluster.yaml: a topology already")]
-    [TestCase("import docker-compose.yml > imported.yaml && DOCKER_HOST=unix:///dev/null ./kafkachaos run spread --topology imported.yaml", 64, "nobody has said which zones share one")]
+    [TestCase("import docker-compose.yml > imported.yaml && DOCKER_HOST=unix:///dev/null ./kafkachaos run spread --topology imported.yaml", 64, "the topology doesn't say which zones share one")]
     public async Task A_pipeline_learns_whether_a_layout_survives(string command, int expected, string said)
     {
         var (code, output) = await _folder.TypeAsync($"./kafkachaos {command}");

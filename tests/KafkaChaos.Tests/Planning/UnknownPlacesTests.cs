@@ -17,7 +17,7 @@ public sealed class UnknownPlacesTests
         var plan = (Safe with { Unknown = [Unit.Domain] }).Plan();
         Assert.That(plan.Answer, Is.EqualTo((string[])
         [
-            "Nobody has said which zones share a site, so this doesn't tell whether you can lose one.",
+            "The topology doesn't say which zones share a site, so this doesn't tell whether you can lose one.",
             "You can lose any one node or zone. If all replicas are in sync, reading and writing go on, and no acknowledged record is lost.",
             "If any two of the zones a, b and c are one site, you can't lose it.",
         ]));

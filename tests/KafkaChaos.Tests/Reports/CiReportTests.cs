@@ -34,8 +34,8 @@ public sealed class CiReportTests
     [Test]
     public void GitHubAnnotatesWhatDidNotPass() => Assert.That(GitHubReport.Annotations(Red), Is.EqualTo((string[])
     [
-        "::warning title=sample%3A bite::Step 2 is in doubt.",
-        "::error title=sample%3A lost::5 records were lost: 100%25\uFFFD <gone>.%0AAdd a broker.",
+        "::warning title=sample%3A fault took effect (bite)::Step 2 is in doubt.",
+        "::error title=sample%3A lost records (lost)::5 records were lost: 100%25\uFFFD <gone>.%0AAdd a broker.",
     ]));
 
     [Test]
@@ -49,8 +49,8 @@ public sealed class CiReportTests
 
         | Check | Verdict | What was seen |
         |---|---|---|
-        | bite | inconclusive | Step 2 is in doubt. |
-        | lost | failed | 5 records were lost: 100%� \<gone\>. |
+        | fault took effect (bite) | inconclusive | Step 2 is in doubt. |
+        | lost records (lost) | failed | 5 records were lost: 100%� \<gone\>. |
 
         1 check passed.
 

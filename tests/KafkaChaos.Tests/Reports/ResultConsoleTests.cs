@@ -9,7 +9,7 @@ namespace KafkaChaos.Tests.Reports;
 
 public sealed class ResultConsoleTests
 {
-    private static readonly Finding Lost = new("lost", Verdict.Failed, "2,423 of 3,551 acknowledged records were lost. None may be.", [], [])
+    private static readonly Finding Lost = new("lost", Verdict.Failed, "2,423 of 3,551 acknowledged records were lost. The scenario allows no loss.", [], [])
     {
         Cause = "Both copies of every partition were in site east, which lost power at 74.2 s.",
         Remedy = "Put one broker in zone c.",
@@ -25,7 +25,7 @@ public sealed class ResultConsoleTests
             """
 
             FAILED  sample
-            2,423 of 3,551 acknowledged records were lost. None may be.
+            2,423 of 3,551 acknowledged records were lost. The scenario allows no loss.
 
               why     Both copies of every partition were in site east, which lost power at 74.2 s.
               do      Put one broker in zone c.
@@ -59,7 +59,7 @@ public sealed class ResultConsoleTests
     {
         var (console, text) = Plain(100);
         ResultConsole.Write(console, Judgement(Lost with { Cause = null, Remedy = null, Evidence = [new(At(3), "delivery report", "orders/1 #7 is gone")] }), "runs/x");
-        Assert.That(Seen(text), Does.Contain("None may be.\n\n  example  +3.000 s  orders/1 #7 is gone\n"));
+        Assert.That(Seen(text), Does.Contain("The scenario allows no loss.\n\n  example  +3.000 s  orders/1 #7 is gone\n"));
     }
 
     /// <summary>How a run that went well is spoiled.</summary>
@@ -74,7 +74,7 @@ public sealed class ResultConsoleTests
 
     /// <summary>What is seen first must do without the rest.</summary>
     [TestCase("passed", "PASSED  lose-a-zone\n\n  step 1")]
-    [TestCase("lost", "FAILED  lose-a-zone\n1 of 222 acknowledged records were lost. None may be.")]
+    [TestCase("lost", "FAILED  lose-a-zone\n1 of 222 acknowledged records were lost. The scenario allows no loss.")]
     [TestCase("refuted", "FAILED  lose-a-zone\n")]
     [TestCase("in doubt", "INCONCLUSIVE  lose-a-zone\n1 process exit was not caused by a step: kafka-c-1 at 49 s")]
     [TestCase("cut off", "INCONCLUSIVE  lose-a-zone\nThe run was cut off at 30 s, while the load ran.\n\n  why")]

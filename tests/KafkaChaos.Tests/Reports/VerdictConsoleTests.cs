@@ -20,10 +20,10 @@ public sealed class VerdictConsoleTests
     [Test]
     public void OneCauseIsOneLineAtTheEnd()
     {
-        var (console, text) = Plain(90);
+        var (console, text) = Plain(120);
         var doubted = Unseen with { Cause = "The read stopped early.", Remedy = "Read again." };
         VerdictConsole.Write(console, Judgement(doubted, doubted with { Property = "moved" }, Unseen with { Property = "software" }), "runs/x", 2);
-        Assert.That(Seen(text), Does.Contain("INCONCLUSIVE  unseen, moved: The read stopped early. Read again.\nINCONCLUSIVE  software: the final read"));
+        Assert.That(Seen(text), Does.Contain("INCONCLUSIVE  final read (unseen), changed offsets (moved): The read stopped early. Read again.\nINCONCLUSIVE  software versions (software): the final read"));
     }
 
     [Test]
@@ -31,13 +31,13 @@ public sealed class VerdictConsoleTests
     {
         var (console, text) = Plain(90);
         VerdictConsole.Write(console, Judgement(Quorum with { Note = "24 of 86 sends failed" }), "runs/x", 0);
-        Assert.That(Seen(text), Does.Contain("PASSED  1 property holds; 24 of 86 sends failed  (exit code 0)"));
+        Assert.That(Seen(text), Does.Contain("PASSED  1 check passed; 24 of 86 sends failed  (exit code 0)"));
     }
 
     [Test]
     public void AFailureIsShownInPlaceAndOnceMoreAtTheEnd()
     {
-        var (console, text) = Plain(90);
+        var (console, text) = Plain(94);
         VerdictConsole.Write(console, Judgement(Quorum, Unseen, Lost) with { Derivations = ["three voters, one dies: two of three are a majority"] }, "runs/20260101T000000Z-sample", 1);
         Assert.That(Seen(text), Is.EqualTo(
             """
@@ -45,20 +45,20 @@ public sealed class VerdictConsoleTests
             Does it survive?
 
 
-              property   verdict        what was seen
-            ──────────────────────────────────────────────────────────────────────────────────────────
-              quorum     passed         the quorum survived: zookeeper-a-1 leads, elected after
-                                        0.412 s, expected at most 10 s
-                                          +12.345 s  zookeeper-a-1 srvr: Mode: leader
-                                          log: LEADING - LEADER ELECTION TOOK - 275 MS
-              unseen     INCONCLUSIVE   the final read of orders/1 stopped at 17 of 20
-              lost       FAILED         12 of 7000 acknowledged records were lost, expected at most
-                                        0
-                                          +20.000 s  delivery report: orders/0 persisted at offset 0
-                                          +21.000 s  delivery report: orders/1 persisted at offset 1
-                                          +22.000 s  delivery report: orders/2 persisted at offset 2
-                                          +23.000 s  delivery report: orders/3 persisted at offset 3
-                                          3 more in verdict.json
+              check          verdict        what was seen
+            ──────────────────────────────────────────────────────────────────────────────────────────────
+              quorum         passed         the quorum survived: zookeeper-a-1 leads, elected after
+                                            0.412 s, expected at most 10 s
+                                              +12.345 s  zookeeper-a-1 srvr: Mode: leader
+                                              log: LEADING - LEADER ELECTION TOOK - 275 MS
+              final read     INCONCLUSIVE   the final read of orders/1 stopped at 17 of 20
+              lost records   FAILED         12 of 7000 acknowledged records were lost, expected at most
+                                            0
+                                              +20.000 s  delivery report: orders/0 persisted at offset 0
+                                              +21.000 s  delivery report: orders/1 persisted at offset 1
+                                              +22.000 s  delivery report: orders/2 persisted at offset 2
+                                              +23.000 s  delivery report: orders/3 persisted at offset 3
+                                              3 more in verdict.json
 
 
             KafkaChaos derived these limits from the cluster:
@@ -66,10 +66,11 @@ public sealed class VerdictConsoleTests
 
             Run folder: runs/20260101T000000Z-sample
 
-            FAILED        lost: 12 of 7000 acknowledged records were lost, expected at most 0
-            INCONCLUSIVE  unseen: the final read of orders/1 stopped at 17 of 20
+            FAILED        lost records (lost): 12 of 7000 acknowledged records were lost, expected at most
+                          0
+            INCONCLUSIVE  final read (unseen): the final read of orders/1 stopped at 17 of 20
 
-            FAILED  1 property failed, 1 inconclusive, 1 holds  (exit code 1)
+            FAILED  1 check failed, 1 inconclusive, 1 passed  (exit code 1)
 
             """.ReplaceLineEndings("\n")));
     }
@@ -93,7 +94,16 @@ public sealed class VerdictConsoleTests
 
     [Test]
     public void TheLastLineCountsWhatHolds() =>
-        Assert.That(Written(90, Judgement([.. Enumerable.Repeat(Quorum, 18)]), 0), Does.EndWith("\nPASSED  18 properties hold  (exit code 0)\n"));
+        Assert.That(Written(90, Judgement([.. Enumerable.Repeat(Quorum, 18)]), 0), Does.EndWith("\nPASSED  18 checks passed  (exit code 0)\n"));
+
+    [Test]
+    public void Titles_OfAllChecks_AreDistinctAndBelongToAnId()
+    {
+        var ids = Property.All.Select(check => check.Name).ToList();
+
+        Assert.That(ids.Select(CheckTitles.Of), Is.Unique);
+        Assert.That(CheckTitles.ById.Keys, Is.SubsetOf(ids));
+    }
 
     [Test]
     public void NoFindingIsNoPass() =>

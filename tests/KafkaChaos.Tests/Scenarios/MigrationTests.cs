@@ -19,8 +19,8 @@ public sealed class MigrationTests
 
     [TestCase("- { after: 1s, migrate: { to: kraft } }", "the stage by then is zookeeper, and from there it goes to bridge")]
     [TestCase("- { after: 1s, migrate: { to: zookeeper } }", "the cluster is at this stage by then")]
-    [TestCase(ThroughKRaft + "\n  - { after: 1s, migrate: { to: kraft } }", "the migration is over by then, and Kafka has no way back")]
-    [TestCase("- { after: 1s, migrate: { to: bridge, forget: migration } }", "only the way back to zookeeper removes that znode")]
+    [TestCase(ThroughKRaft + "\n  - { after: 1s, migrate: { to: kraft } }", "the migration is over by then, and Kafka can't roll back")]
+    [TestCase("- { after: 1s, migrate: { to: bridge, forget: migration } }", "only the rollback to zookeeper removes that znode")]
     [TestCase("- { after: 1s, migrate: { to: zookeeper, crash: controller } }", "the metadata is copied only on the way from zookeeper to bridge")]
     [TestCase("- { after: 1s, migrate: { to: bridge } }\n  - { after: 1s, migrate: { to: kraft } }\n  - { after: 1s, migrate: { to: bridge, crash: controller } }", "the metadata is copied only on the way from zookeeper to bridge")]
     [TestCase("- { after: 1s, migrate: { to: bridge } }\n  - { after: 1s, upgrade: { zone: a, only: kafka, to: 4.3.1 } }", "Kafka 4.3.1 has no ZooKeeper mode")]

@@ -52,7 +52,7 @@ public sealed class TopologyProblemTests
         Sample.HasOneProblem(
             Sample.With(Domains, "{ site-1: [a, b] }").Replace("    c: {", "    §c: {", StringComparison.Ordinal),
             "topology.domains",
-            "in no domain",
+            "in no site",
             "given c");
 
     [Test]

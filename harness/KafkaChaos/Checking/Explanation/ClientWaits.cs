@@ -24,7 +24,7 @@ internal sealed class ClientWaits(Trial trial, Stall stall)
         if (stall.Timeouts is not { } client)
         {
             var search = Bounds.Election(_timeline.Modes.TopologyAt(wait.From), trial.Settings, unresponsive is not null);
-            return waited <= search ? new(BlockerKind.Client, "The probe had to find a voter that served again.") : null;
+            return waited <= search ? new(BlockerKind.Client, "The probe had to find a voter that was ready again.") : null;
         }
 
         var library = client.Library;

@@ -47,7 +47,7 @@ public static class Judge
     private static Finding Crashed(string property, Exception broken) => FindingText
         .Inconclusive(property, $"This check broke on this history: {broken.GetType().Name}: {broken.Message}")
         .For(new(
-            "KafkaChaos has a mistake in this check. The other checks are not affected.",
+            "KafkaChaos has a bug in this check. The other checks are not affected.",
             "Report it, with the run folder.",
             ReasonCodes.CheckerError));
 

@@ -132,7 +132,7 @@ public sealed record DockerEndpoint(Uri Address, Version ApiVersion)
         }
         catch (JsonException broken)
         {
-            throw new EnvironmentException("Docker's configuration cannot be read.", path, broken.Message, "JSON", "mend or remove that file, or set DOCKER_HOST", broken);
+            throw new EnvironmentException("Docker's configuration cannot be read.", path, broken.Message, "JSON", "fix or remove that file, or set DOCKER_HOST", broken);
         }
     }
 

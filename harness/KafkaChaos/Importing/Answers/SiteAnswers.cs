@@ -40,7 +40,7 @@ internal static class SiteAnswers
             }
         }
 
-        draft.Cluster.Say(Part.Domains, $"Which zones share a site? Nobody has said, so plans can't tell whether you can lose one. If {zones[0]} and {zones[1]} do, import again with {Option} {zones[0]},{zones[1]}. If none do, use {Option} {None}.");
+        draft.Cluster.Say(Part.Domains, $"Which zones share a site? The files don't say, so plans can't tell whether you can lose one. If {zones[0]} and {zones[1]} do, import again with {Option} {zones[0]},{zones[1]}. If none do, use {Option} {None}.");
     }
 
     private static IReadOnlyList<IReadOnlyList<string>> Sites(Draft draft, IReadOnlyList<string> given)

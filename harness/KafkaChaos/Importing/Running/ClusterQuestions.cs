@@ -107,7 +107,7 @@ internal sealed class ClusterQuestions : IDisposable
         {
             throw new EnvironmentException(
                 $"Broker {node.Id} can't be reached under the address that the cluster gives to clients.", $"{node.Host}:{node.Port}", (_trouble ?? silent.Error).Reason,
-                "an answer: each broker is asked for its own settings", "start the broker if it is down. If it serves, do this on a machine where clients run, or mend its advertised.listeners", silent);
+                "an answer: each broker is asked for its own settings", "start the broker if it is down. If it serves, do this on a machine where clients run, or fix its advertised.listeners", silent);
         }
     }
 

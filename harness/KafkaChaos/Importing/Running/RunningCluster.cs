@@ -156,7 +156,7 @@ internal static class RunningCluster
         Left(topic => topic.Name.StartsWith("__", StringComparison.Ordinal) && !Words.IsOwnTopic(topic.Name), "Left out, because names that begin with __ are for Kafka itself");
         if (cluster.KafkaSettings.ContainsKey("authorizer.class.name"))
         {
-            cluster.Say(Part.Topics, "The cluster has access rights. Topics that this login may not describe are not here.");
+            cluster.Say(Part.Topics, "The cluster has ACLs. Topics that this user may not describe are not here.");
         }
 
         void Left(Func<TopicAnswer, bool> which, string why)
@@ -189,7 +189,7 @@ internal static class RunningCluster
         if (missing.Count > 0)
         {
             cluster.Nodes.AddRange(missing.Select(id => new FoundNode($"broker-{id}", NodeRole.Broker) { Id = id, IsDown = true }));
-            cluster.Say(Part.Zones, $"{(missing.Count == 1 ? "Broker" : "Brokers")} {string.Join(", ", missing)} should have copies of partitions, and {(missing.Count == 1 ? "is" : "are")} down. The plan counts as if {(missing.Count == 1 ? "it" : "they")} ran. Import again when that is mended.");
+            cluster.Say(Part.Zones, $"{(missing.Count == 1 ? "Broker" : "Brokers")} {string.Join(", ", missing)} should have copies of partitions, and {(missing.Count == 1 ? "is" : "are")} down. The plan counts as if {(missing.Count == 1 ? "it" : "they")} ran. Import again when that is fixed.");
         }
     }
 

@@ -13,8 +13,8 @@ internal static class AdviceNotes
         {
             (true, true) => $"Topics stay writable. {live}",
             (true, false) => $"Some partitions can't be written. {live}",
-            (false, _) when most == 0 => "No replica is lost, so topics are written until the next change of an in-sync set. Then writing stops until the quorum is back.",
-            (false, _) => "Partitions with a replica there can't be written until the quorum is back. Without it, no leader is elected and no in-sync set shrinks.",
+            (false, _) when most == 0 => "No replica is lost, so topics are written until the next change of an ISR. Then writing stops until the quorum is back.",
+            (false, _) => "Partitions with a replica there can't be written until the quorum is back. Without it, no leader is elected and no ISR shrinks.",
         };
     }
 

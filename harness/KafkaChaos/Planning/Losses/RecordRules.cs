@@ -20,7 +20,7 @@ internal static class RecordRules
 
         if (now.Replicas == 1)
         {
-            return Cell.No("A killed process leaves its records in the page cache. The only replica is the in-sync set, so no other can lead without them.");
+            return Cell.No("A killed process leaves its records in the page cache. The only replica is the whole ISR, so no other can lead without them.");
         }
 
         if (now.Acks == Acks.Leader)
@@ -67,7 +67,7 @@ internal static class RecordRules
 
         // Kafka 4 takes a broker out of the in-sync sets as it registers, KAFKA-18106; before, it is refused until its old session has ended and others lead.
         var elected = now.Quorum == Answer.Yes || now.Registers;
-        const string early = "if a replica returns without its latest records and leads before a controller takes it out of the in-sync set";
+        const string early = "if a replica returns without its latest records and leads before a controller takes it out of the ISR";
         if (most >= smallest)
         {
             return Cell.When("may", $"If all replicas were in sync, {(elected ? "no record is lost: a replica that is left has every acknowledged one and leads" : $"acknowledged records are lost only {early}")}. Worst case: only {smallest} {(smallest == 1 ? "was" : "were")} in sync (min.insync.replicas={now.Topic.MinInsyncReplicas}), and {(smallest == 1 ? "it" : "all of them")} lost power. Then records that were not yet written to disk are gone{now.Chance(smallest)}.");

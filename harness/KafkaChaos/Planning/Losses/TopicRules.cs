@@ -76,7 +76,7 @@ internal static class TopicRules
     private static Cell WithoutQuorum(Circumstances now) => now switch
     {
         { Hit.Most: 0 } => Cell.When(UntilNextChange, "No replica is lost, so writing goes on with the replicas in sync. But without a quorum, the next failure of one of them stops its partitions until the quorum is back."),
-        { Acks: Acks.All, Hit.Every: > 0 } => Cell.When(Stalls, "If all replicas were in sync, every partition has lost one that only a quorum can take out of its in-sync set. So acks=all waits until the quorum is back. Partitions that lost none of their in-sync replicas are written until the next change."),
+        { Acks: Acks.All, Hit.Every: > 0 } => Cell.When(Stalls, "If all replicas were in sync, every partition has lost one that only a quorum can take out of its ISR. So acks=all waits until the quorum is back. Partitions that lost none of their in-sync replicas are written until the next change."),
         { Acks: Acks.All } => Cell.When("partly", "Partitions that lost none of their in-sync replicas are written until the next change. The others wait until the quorum is back."),
         _ => Cell.When("partly", $"With acks={now.AcksName}, partitions whose leader is alive are written until the next change, whichever replicas are in sync. The others wait until the quorum is back."),
     };

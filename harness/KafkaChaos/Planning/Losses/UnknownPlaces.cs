@@ -6,8 +6,8 @@ namespace KafkaChaos.Planning;
 internal static class UnknownPlaces
 {
     private const int MostZones = 8;
-    private const string Zones = "Nobody has said in which zones the nodes are. The zones in the file are assumed, and results about them hold only if they are right.";
-    private const string Sites = "Nobody has said which zones share a site, so this doesn't tell whether you can lose one.";
+    private const string Zones = "The topology doesn't say in which zones the nodes are. The zones in the file are assumed, and results about them hold only if they are right.";
+    private const string Sites = "The topology doesn't say which zones share a site, so this doesn't tell whether you can lose one.";
 
     private const string Voters = "Somebody else runs the voters, and nobody can see how many there are or where. Those in the file stand in for them, so this doesn't tell whether the quorum survives a loss.";
 
@@ -17,7 +17,7 @@ internal static class UnknownPlaces
 
     private const string Unconfirmed = "The import assumed or could not read something that could change this answer. Give what is missing, or check it yourself and remove its entry from unconfirmed in what import writes.";
 
-    public const string ForAdvice = "Nobody has said which zones share a site. This advice holds only if each zone is a site of its own.";
+    public const string ForAdvice = "The topology doesn't say which zones share a site. This advice holds only if each zone is a site of its own.";
 
     /// <returns>One sentence or more for each; empty where all is known.</returns>
     public static IEnumerable<string> Of(Topology topology)

@@ -46,7 +46,7 @@ internal sealed class PlacementFix
 
         if (topology.Unknown.Contains(Unit.Domain))
         {
-            return "nobody has said which zones share a site, so the right moves can't be told; import the cluster again with --same-site";
+            return "the topology doesn't say which zones share a site, so the right moves can't be told; import the cluster again with --same-site";
         }
 
         var hasPlacement = Placed(topology).Any() && topology.Brokers.All(broker => broker.ExistingId is not null);

@@ -32,7 +32,7 @@ internal static class GitHubReport
     public static IEnumerable<string> Annotations(Judgement judgement) =>
         from finding in judgement.Findings
         where finding.Verdict != Verdict.Passed
-        select Annotation(finding.Verdict == Verdict.Failed, $"{judgement.Scenario}: {finding.Property}", new[] { finding.Statement, finding.Cause, finding.Remedy }.OfType<string>());
+        select Annotation(finding.Verdict == Verdict.Failed, $"{judgement.Scenario}: {CheckTitles.WithId(finding.Property)}", new[] { finding.Statement, finding.Cause, finding.Remedy }.OfType<string>());
 
     /// <summary>One annotation for each scenario that may need somebody, the worst first: the runner shows only the first ten.</summary>
     public static IEnumerable<string> Annotations(BatchResult batch) =>
@@ -59,7 +59,7 @@ internal static class GitHubReport
         if (open.Count > 0)
         {
             text.Append("\n| Check | Verdict | What was seen |\n|---|---|---|\n");
-            open.ForEach(finding => text.Append($"| {Markdown.Text(finding.Property)} | {Html.Class(finding.Verdict)} | {Markdown.Text(finding.Statement)} |\n"));
+            open.ForEach(finding => text.Append($"| {Markdown.Text(CheckTitles.WithId(finding.Property))} | {Html.Class(finding.Verdict)} | {Markdown.Text(finding.Statement)} |\n"));
         }
 
         return text.Append($"\n{Printable.Count(judgement.Findings.Count - open.Count, "check")} passed.\n").ToString();

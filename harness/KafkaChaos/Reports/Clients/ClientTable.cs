@@ -86,8 +86,8 @@ internal sealed record ClientTable(TimeSpan? Failover, IReadOnlyList<LibraryRows
     /// <summary>What a reader must know before acting on it, a sentence each.</summary>
     public IEnumerable<string> Caveats => new[]
     {
-        Doubt is null ? null : $"Nothing is recommended, because the run is in doubt: {Doubt}",
-        RestsOn is null ? null : $"This rests on {RestsOn}. With longer ones, the same advice can cause duplicates.",
+        Doubt is null ? null : $"Nothing is recommended, because the run is inconclusive: {Doubt}",
+        RestsOn is null ? null : $"This was measured with {RestsOn}. With longer ones, the same advice can cause duplicates.",
     }.OfType<string>();
 
     /// <summary>A dash if it wasn't measured.</summary>

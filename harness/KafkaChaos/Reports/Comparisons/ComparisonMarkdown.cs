@@ -19,7 +19,7 @@ internal static class ComparisonMarkdown
             Row(text, [Markdown.Text(run.Name), group.Label, Html.Class(run.Verdict), Markdown.Text(run.Sentence)]);
         }
 
-        List<string> columns = ["Figure", .. comparison.Groups.SelectMany((group, place) => place == 0 ? [group.Label] : new[] { group.Label, "change" })];
+        List<string> columns = ["Metric", .. comparison.Groups.SelectMany((group, place) => place == 0 ? [group.Label] : new[] { group.Label, "change" })];
         Row(text.Append('\n'), columns);
         Row(text, columns.Select(_ => "---"));
         foreach (var row in comparison.Rows)

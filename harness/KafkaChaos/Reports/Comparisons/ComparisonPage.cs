@@ -20,7 +20,7 @@ internal static class ComparisonPage
             ["sentence"] = Html.Text(ComparisonWords.Sentence(comparison)),
             ["sides"] = string.Concat(sides.Select(side => $"<dt>{Html.Text(side.Label)}</dt><dd>{Html.Text(side.Text)}</dd>")),
             ["worse"] = worse.Length == 0 ? "" : $"""<section aria-labelledby="worse"><h2 id="worse">What got worse</h2><ul class="worse">{worse}</ul></section>""",
-            ["columns"] = "<th>Figure</th>" + string.Concat(comparison.Groups.Select((group, place) => $"<th>{Html.Text(group.Label)}</th>{(place == 0 ? "" : "<th>Change</th>")}")) + "<th>Each run, from 0</th>",
+            ["columns"] = "<th>Metric</th>" + string.Concat(comparison.Groups.Select((group, place) => $"<th>{Html.Text(group.Label)}</th>{(place == 0 ? "" : "<th>Change</th>")}")) + "<th>Each run, from 0</th>",
             ["rows"] = string.Join('\n', comparison.Rows.Select(Row)),
             ["notes"] = string.Concat(ComparisonWords.Notes(comparison).Select(note => $"""<p class="notes small soft">{Html.Text(note)}</p>""")),
             ["runs"] = string.Concat(comparison.Groups.SelectMany(group => group.Runs.Select(run =>

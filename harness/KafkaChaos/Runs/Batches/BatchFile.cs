@@ -36,7 +36,7 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
         var layouts = batch.Topologies.Select(source => LayoutOf(source, folder, builtIn, reading.Problems)).OfType<Layout>().ToList();
         if (batch.IsSpread && !input.HasErrors && (layouts.Count == 0 || input.Items.Select(item => item.Read.Text).Distinct().Count() != 1 || SiteLoss.SitesOf(input.Items[0].Read.Required).Count != 1))
         {
-            reading.Problems.Error(batch.Scenarios[0].At, BatchFileReader.SpreadKey, $"needs {BatchFileReader.TopologiesKey}, and one scenario whose steps name one domain");
+            reading.Problems.Error(batch.Scenarios[0].At, BatchFileReader.SpreadKey, $"needs {BatchFileReader.TopologiesKey}, and one scenario whose steps name one site");
         }
 
         if (!reading.Problems.HasErrors && !input.HasErrors)

@@ -38,7 +38,7 @@ internal static class UpgradeBatch
         {
             var name = $"way-back-from-{Reached(undone[^1])}";
             var steps = Back(new(topology, platform), before, undone);
-            items.Add(Item(LayoutBefore(begin), begin.From, name, $"Is there a way back from {Reached(undone[^1])}?", steps));
+            items.Add(Item(LayoutBefore(begin), begin.From, name, $"Can the cluster roll back from {Reached(undone[^1])}?", steps));
             undone.ForEach(stage => rollbacks[stage] = name);
         }
 

@@ -24,7 +24,7 @@ internal static class ClusterHealth
             .Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.Item1.Count} partition{(one.Item1.Count == 1 ? "" : "s")} {one.Item2}: {Names.Some(one.Item1)}")).ToList();
         if (wrong.Count > 0)
         {
-            throw new EnvironmentException(Unhealthy, bootstrap, string.Join("; ", wrong), "every partition with a leader and all replicas in sync", "mend the cluster, or wait until it has recovered, and start again");
+            throw new EnvironmentException(Unhealthy, bootstrap, string.Join("; ", wrong), "every partition with a leader and all replicas in sync", "fix the cluster, or wait until it has recovered, and start again");
         }
     }
 

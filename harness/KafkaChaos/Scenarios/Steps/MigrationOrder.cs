@@ -16,7 +16,7 @@ internal sealed class MigrationOrder
         var from = stage;
         stage = to;
         Copies = from == MigrationStage.ZooKeeper && to == MigrationStage.Bridge;
-        return from == MigrationStage.Done ? "the migration is over by then, and Kafka has no way back"
+        return from == MigrationStage.Done ? "the migration is over by then, and Kafka can't roll back"
             : to == from ? "the cluster is at this stage by then"
             : Math.Abs(to - from) > 1 ? $"the stage by then is {Word(from)}, and from there it goes to {string.Join(" or ", new[] { from - 1, from + 1 }.Where(Enum.IsDefined).Select(Word))}"
             : null;

@@ -84,7 +84,7 @@ internal sealed class MigrationReader : FaultReader
         var stage = section.Get(To)?.Value ?? MigrationStage.Bridge;
         if (section.Has(Forget) && stage != MigrationStage.ZooKeeper)
         {
-            section.Error(Forget, "only the way back to zookeeper removes that znode; leave it out");
+            section.Error(Forget, "only the rollback to zookeeper removes that znode; leave it out");
         }
 
         Field[] ofTheCopy = [Crash, Takeover, Hang];

@@ -89,7 +89,7 @@ internal sealed class NodeVersions
         var wrong = nodes.Where(node => Running(node) is { } old && (fault == Fault.Upgrade ? Compare(node.Kind, version, old) <= 0 : Compare(node.Kind, version, old) >= 0)).ToList();
         var refused = wrong.Count > 0 && !doubtful && (reach.Exact || wrong.Count == nodes.Count);
         var reason = nodes[0].Kind == NodeKind.Kafka && Unreadable(version) is { } unreadable ? unreadable
-            : nodes[0].Kind == NodeKind.Kafka && fault == Fault.Downgrade && MetadataVersions.Line(version) < protocol ? $"brokers speak the protocol of {protocol} by then, which {ProjectVersion.Name(NodeKind.Kafka, version)} does not know; Kafka has no way back from there"
+            : nodes[0].Kind == NodeKind.Kafka && fault == Fault.Downgrade && MetadataVersions.Line(version) < protocol ? $"brokers speak the protocol of {protocol} by then, which {ProjectVersion.Name(NodeKind.Kafka, version)} does not know; Kafka can't roll back from there"
             : refused ? $"{wrong[0].Name} runs {Running(wrong[0])} by then; {(fault == Fault.Upgrade ? "an upgrade goes to a later version" : "a downgrade goes to an earlier version")}"
             : null;
         if (nodes[0].Kind == NodeKind.Kafka)
@@ -117,7 +117,7 @@ internal sealed class NodeVersions
         return lines.Count > 1 ? string.Join(" and ", lines) : null;
     }
 
-    private string? Unreadable(string version) => MetadataVersions.Line(version) < level ? $"the cluster's metadata is that of Kafka {level} by then, which {ProjectVersion.Name(NodeKind.Kafka, version)} can't read; Kafka has no way back from there"
+    private string? Unreadable(string version) => MetadataVersions.Line(version) < level ? $"the cluster's metadata is that of Kafka {level} by then, which {ProjectVersion.Name(NodeKind.Kafka, version)} can't read; Kafka can't roll back from there"
         : !launched.TryGetValue(NodeKind.Kafka, out var first) || (protocolGiven && MetadataVersions.HasProtocolVersion(first))
         ? MetadataVersions.Objection(metadata, version)
         : MetadataVersions.Objection(metadata, first, version);

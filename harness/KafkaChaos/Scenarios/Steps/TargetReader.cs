@@ -87,7 +87,7 @@ internal sealed class TargetReader : SectionReader<Target>
         var inDomainOf = section.Get(domainOf);
         if (places is { HasUnknownDomains: true } && (domains is not null || inDomainOf is not null || random?.Value == Unit.Domain || each?.Value == Unit.Domain))
         {
-            section.Error( "the topology doesn't say which zones share a domain; give domains in place of unknown");
+            section.Error( "the topology doesn't say which zones share a site; give sites in place of unknown");
             return null;
         }
 

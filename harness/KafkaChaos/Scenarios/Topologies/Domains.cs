@@ -17,11 +17,11 @@ internal static class Domains
         string key,
         Problems problems)
     {
-        var found = Groups.Of(domains ?? [], [.. zones.Select(zone => zone.Name.Value)], "zone", "a zone is in one domain, and this one is in", key, problems);
+        var found = Groups.Of(domains ?? [], [.. zones.Select(zone => zone.Name.Value)], "zone", "a zone is in one site, and this one is in", key, problems);
         var complete = domains is not null && domains.All(domain => domain.Value is not null);
         foreach (var zone in zones.Where(zone => complete && !found.ContainsKey(zone.Name.Value)))
         {
-            problems.Error(zone.Name.At, $"{key}", "this zone is in no domain; where domains are given, each zone is in one", zone.Name.Value);
+            problems.Error(zone.Name.At, $"{key}", "this zone is in no site; where sites are given, each zone is in one", zone.Name.Value);
         }
 
         return found;

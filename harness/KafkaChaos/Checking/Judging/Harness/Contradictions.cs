@@ -39,7 +39,7 @@ internal static class Contradictions
         var wrong = history.Of<PartitionState>().Where(state => state.Leader >= 0 && !state.InSync.Contains(state.Leader)).DistinctBy(state => (state.Topic, state.Partition));
         foreach (var state in wrong)
         {
-            yield return new Flaw(state.At, $"{state.Topic}/{state.Partition} was led by broker {state.Leader}, which is not in its in-sync set [{string.Join(", ", state.InSync)}]", EventSubject.State(state.Topic, state.Partition, state.At));
+            yield return new Flaw(state.At, $"{state.Topic}/{state.Partition} was led by broker {state.Leader}, which is not in its ISR [{string.Join(", ", state.InSync)}]", EventSubject.State(state.Topic, state.Partition, state.At));
         }
     }
 

@@ -66,7 +66,7 @@ internal sealed class Lost : IChecker
     // What a wipe may take is counted afterward, so nobody set that as a limit.
     private static string DescribeLimit(Trial trial, long lost) => trial.Expect.Lost! switch
     {
-        { Comparison: Comparison.AtMost, Bound: 0 } when lost > 0 => ". None may be.",
+        { Comparison: Comparison.AtMost, Bound: 0 } when lost > 0 => ". The scenario allows no loss.",
         { Bound: var wiped } when trial.Scenario.Expect.Lost is null && WipedRecords.Of(trial) is not null =>
             lost <= wiped ? ", all with the wiped disks." : $", and only {FindingText.Count(wiped)} with the wiped disks.",
         var allowed => $" ({FindingText.Allowed(allowed)}).",
