@@ -23,6 +23,15 @@ if (args is [AbandonedDisks.Option, var dead])
     return;
 }
 
+// KafkaChaos.Agent --forward ROUTE...: without rights, leads the ports at which a service expects Kafka to the brokers.
+if (args is [PortForwarder.Option, .. var routes])
+{
+    var forwarders = routes.Select(PortForwarder.Listen).ToList();
+    Console.Out.WriteLine(PortForwarder.Listening);
+    await Task.WhenAll(forwarders.Select(forwarder => forwarder.RunAsync(CancellationToken.None)));
+    return;
+}
+
 // KafkaChaos.Agent NAME PORTS [PORT...]: without a run and without rights, for a minute at most.
 if (args.Length > 1)
 {

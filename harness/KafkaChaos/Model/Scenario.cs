@@ -37,6 +37,9 @@ public sealed record Scenario(
     /// <summary>The ZooKeeper sessions that compete for a lock; null if there are none.</summary>
     internal LockLoad? Locks { get; init; }
 
+    /// <summary>The team's own service, with the steps that aim at it; null if there is none.</summary>
+    internal TeamService? Service { get; init; }
+
     /// <summary>What a run of it can't show, a sentence each; empty where nothing is said.</summary>
     internal IReadOnlyList<string> NotChecked { get; init; } = [];
 }

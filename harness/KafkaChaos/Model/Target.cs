@@ -118,5 +118,12 @@ public abstract record Target
         public bool IsOfGroup => Topic == InternalTopics.Offsets;
 
         public string Subject => IsOfGroup ? $"group {Id}" : $"transactional id {Id}";
+
+        /// <summary>Whether another broker is meant, so that the group can go on committing.</summary>
+        public bool IsSpared { get; init; }
+
+        /// <summary>Chooses that broker. If it can, it spares the controller, too.</summary>
+        public static string Bystander(Topology topology, string coordinator, string? controller) => topology.Brokers
+            .Select(broker => broker.Name).OrderBy(name => name == coordinator).ThenBy(name => name == controller).First();
     }
 }

@@ -39,6 +39,10 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
     /// <summary>Whether the observers have recorded that a node is up.</summary>
     internal Func<Node, bool> IsSeenUp { get; init; } = _ => true;
 
+    /// <summary>The steps that aim at the team's service, and what takes one.</summary>
+    internal (IReadOnlyList<ServiceStep> Steps, Func<ServiceStep, CancellationToken, Task> TakeAsync) Service { get; init; } =
+        ([], (_, _) => Task.CompletedTask);
+
     private static TimeSpan AbortTimeout { get; } = TimeSpan.FromSeconds(30);
 
     // Several looks of an observer.
@@ -88,15 +92,15 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
     {
         for (var index = from; index < steps.Count; index++)
         {
+            await TakeServiceStepsAsync(index, token);
             var step = steps[index];
+            var wait = step.After - ServiceStep.WaitBefore(Service.Steps, index);
             var begun = recorder.Now;
             var ready = index == 0 ? Ready(token) : Task.CompletedTask;
-            await (step.When is { } awaited
-                ? Wait.UntilAsync(string.Create(CultureInfo.InvariantCulture, $"{Words(awaited.Condition)}, before step {index + 1}"), awaited.Within, cancelled => conditions(awaited.Condition, cancelled), token)
-                : PassAsync(step.After, token));
+            await WaitAsync(step.When, wait, $"step {index + 1}", token);
             var early = !ready.IsCompleted;
             await ready;
-            var due = step.When is null && !early ? begun + step.After : recorder.Now;
+            var due = step.When is null && !early ? begun + wait : recorder.Now;
             var resolution = await FoundAsync(index, step.Fault, step.Target, token);
             if (step.Options is FaultOptions.Replacement { Rolling: Rolling.NodeByNode } && resolution.Nodes.Count > 1)
             {
@@ -123,8 +127,22 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
             }
         }
 
+        await TakeServiceStepsAsync(steps.Count, token);
         await Task.WhenAll(_looks);
     }
+
+    private async Task TakeServiceStepsAsync(int before, CancellationToken token)
+    {
+        foreach (var step in Service.Steps.Where(step => step.Before == before))
+        {
+            await WaitAsync(step.When, step.After, $"the service's {FaultKind.Of(step.Fault).Key}", token);
+            await Service.TakeAsync(step, token);
+        }
+    }
+
+    private Task WaitAsync(Await? when, TimeSpan after, string step, CancellationToken token) => when is null
+        ? PassAsync(after, token)
+        : Wait.UntilAsync($"{Words(when.Condition)}, before {step}", when.Within, cancelled => conditions(when.Condition, cancelled), token);
 
     // A step can know that its nodes serve before the observers do. A fault at that moment could not be shown to have hit a node that was up.
     private async Task SeenBackAsync(ResolvedTarget back, CancellationToken token)

@@ -21,6 +21,9 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
     /// <summary>What faults have left the nodes in; null where there were none.</summary>
     internal NodeStates? States { get; init; }
 
+    /// <summary>The group that a target means by a name, which may be that of the team's service.</summary>
+    internal Func<string, string> GroupOf { get; init; } = name => name;
+
     /// <summary>Remembers what a named step went to.</summary>
     internal void Remember(string step, ResolvedTarget resolution) => _named[step] = resolution;
 
@@ -93,6 +96,7 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
 
     private async Task<ResolvedTarget> CoordinatorAsync(Target.CoordinatorOf client, CancellationToken token)
     {
+        client = client.IsOfGroup ? client with { Id = GroupOf(client.Id) } : client;
         var partitions = (await metadata.AssignmentAsync(client.Topic, token)).Count;
         if (partitions == 0)
         {
@@ -101,7 +105,14 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
         }
 
         var leader = await LeaderOfAsync(new(client.Topic, InternalTopics.PartitionOf(client.Id, partitions)), token);
-        return leader with { Because = $"coordinator of {client.Subject}: {leader.Because}" };
+        if (!client.IsSpared)
+        {
+            return leader with { Because = $"coordinator of {client.Subject}: {leader.Because}" };
+        }
+
+        var (coordinator, controller) = (leader.Nodes[0].Name, (await ControllerAsync(token)).Name);
+        var other = cluster.Named(Target.CoordinatorOf.Bystander(cluster.Layout, coordinator, controller));
+        return new([other], $"the coordinator of {client.Subject} is {coordinator}");
     }
 
     private async Task<INode> ControllerAsync(CancellationToken token)

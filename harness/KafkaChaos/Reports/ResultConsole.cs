@@ -20,6 +20,7 @@ public static class ResultConsole
     // What people ask of a cluster that survived: how long it took.
     private static readonly string[] Times =
     [
+        ServiceWork.Property, ServiceProgress.Property, ServiceAnswers.Property,
         "restarts", Rebuild.Property, "quorum", "leaders", "availability", "recovery",
         TopicAvailability.Property, TopicOffsets.Property,
         FalseHealth.Property, StaleLeader.Property, LockSafety.Property,
@@ -95,9 +96,9 @@ public static class ResultConsole
     // The causes of the two stalls in the second line, unless `why` has told them.
     private static IEnumerable<(string, string)> Stalls(Judgement judgement, RunSummary summary) =>
         from stall in (judgement.Impact?.Stalls ?? []).DistinctBy(stall => stall.Kind)
-        where stall.Kind is StallKind.Write or StallKind.Read
+        where stall.Kind is StallKind.Write or StallKind.Read or StallKind.Service
         where summary.Why?.Contains(stall.Why, StringComparison.Ordinal) != true
-        select (stall.Kind == StallKind.Write ? "write stall" : "read stall", stall.Why);
+        select ($"{stall.Kind.ToString().ToLowerInvariant()} stall", stall.Why);
 
     private static int Height(IAnsiConsole console, string text, int indent) =>
         text.Split('\n').Sum(line => 1 + ((Math.Max(1, line.Length) - 1) / Math.Max(1, console.Profile.Width - indent)));

@@ -22,7 +22,7 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
 
     // Of what failed: what cannot be brought back comes first, then what took too long. What is in doubt is so for the first reason that the judge gives.
     private static readonly string[] Gravity =
-        [TopicOffsets.Property, "lost", "znode-loss", "atomicity", "metadata-loss", "consumed-lost", "undelivered", "quorum", "leaders-at-end", "restarts", "availability", "leaders", "controller", "recovery", "survival", TopicAvailability.Property];
+        [ServiceLoss.Property, ServiceExits.Property, ServiceProgress.Property, TopicOffsets.Property, "lost", "znode-loss", "atomicity", "metadata-loss", "consumed-lost", "undelivered", "quorum", "leaders-at-end", "restarts", "availability", "leaders", "controller", "recovery", "survival", TopicAvailability.Property];
 
     public static RunSummary Of(Judgement judgement)
     {
@@ -51,7 +51,7 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
             return OfExpectedDamage(judgement, damage);
         }
 
-        return judgement.Findings.FirstOrDefault(finding => finding.Property == "lost") is { } lost
+        return judgement.Findings.FirstOrDefault(finding => finding.Property is "lost" or ServiceLoss.Property) is { } lost
             ? new RunSummary(lost.Statement, null, null)
             : new RunSummary(judgement.Findings.Count == 0 ? "Nothing was judged." : "Every check passed.", null, null);
     }

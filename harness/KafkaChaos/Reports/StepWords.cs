@@ -48,6 +48,7 @@ internal static class StepWords
         Target.HolderOf { Role: Role.ZooKeeperLeader } => "the ZooKeeper leader",
         Target.HolderOf { Role: Role.Controller } => "the controller",
         Target.LeaderOf leader => FormattableString.Invariant($"the leader of {leader.Topic}/{leader.Partition}"),
+        Target.CoordinatorOf { IsSpared: true } client => $"a broker that doesn't coordinate {client.Subject}",
         Target.CoordinatorOf client => $"the coordinator of {client.Subject}",
         Target.Random random => $"a random {random.Unit.Word()}",
         Target.MachineOf machine => $"the machine of {Of(machine.Inner)}",

@@ -44,7 +44,7 @@ public sealed record RunFolder(string Path)
         var stem = System.IO.Path.Combine(runs, $"{time.GetUtcNow().ToString(TimeFormat, CultureInfo.InvariantCulture)}-{name}");
         var path = Enumerable.Range(1, int.MaxValue).Select(number => number == 1 ? stem : $"{stem}-{number}").First(Claim);
         var folder = new RunFolder(path);
-        File.WriteAllText(folder.Files.Scenario, read.Text);
+        File.WriteAllText(folder.Files.Scenario, ServiceSection.WithoutSecrets(read));
         if (read.TopologyFile is { } topology)
         {
             File.WriteAllText(folder.Files.Topology, topology.Text);

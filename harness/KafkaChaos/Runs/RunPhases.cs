@@ -16,9 +16,6 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
     // Longer than brokers take to tell each other who is in sync.
     private static readonly TimeSpan Steady = TimeSpan.FromSeconds(1);
 
-    // In an aborted run, this lets the answers arrive that are on their way. All other sends are unknown.
-    private static readonly TimeSpan AbortGrace = TimeSpan.FromSeconds(2);
-
     private readonly Scenario scenario = plan.Scenario;
 
     private readonly ClusterState _state = new();
@@ -54,20 +51,25 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
         {
             await ReadyAsync(readiness, starter, token);
             await BrokerLoggers.SetAsync(cluster.Brokers.Select(broker => (broker.Name, broker.Node.Id, broker.Endpoint)), cluster.Access.Security, LogLevels, token);
-            await probe.PrepareAsync(token);
-            await (ensemble?.PrepareAsync(token) ?? Task.CompletedTask);
             await (topics?.WaitForBaselineAsync(Deadlines.Ensemble(cluster), token) ?? Task.CompletedTask);
-            await LoadAsync(readiness, new Faults(cluster, starter, states, recorder), metadata, probe, ensemble, restarts, topics, token);
-            recorder.Record(new PhaseBegan(Phase.FinalRead) { At = recorder.Now });
-            var measuring = new DiskSampler(cluster, recorder).MeasureAsync(withSync: true, background.Token);
-            await probe.ReadAsync(token);
-            var comparing = ensemble?.CompareAsync(background.Token) ?? Task.CompletedTask;
-            if (scenario.Load is { } load)
-            {
-                await new FinalRead(cluster.Access, scenario.Topology with { Topics = [.. scenario.Topology.Topics.Where(topic => load.Uses(topic.Name))] }, recorder).RunAsync(Deadlines.FinalRead(load), token);
-            }
+            using var clients = new ClientLoad(scenario, cluster, _state, recorder, folder.Logs);
+            using var service = scenario.Service is null ? null : new ServiceLoad(scenario, cluster, recorder, folder.Logs);
+            IWorkload?[] workloads = [new QuorumLoad(probe, ensemble), clients, service, new DiskUse(new(cluster, recorder))];
+            await new WorkloadSet([.. workloads.OfType<IWorkload>()], recorder).RunAsync(BreakAndRecoverAsync, token);
 
-            await Task.WhenAll(measuring, comparing);
+            async Task BreakAndRecoverAsync()
+            {
+                var recovery = new InSyncRecovery(_state, scenario.Topology)
+                {
+                    Steady = cluster.IsSupervised ? Steady : TimeSpan.Zero,
+                    Now = () => recorder.Now,
+                };
+                var conditions = new Conditions(cluster, readiness, _state, scenario.Load, clients.CanWrite);
+                var nemesis = NemesisOf(new Faults(cluster, starter, states, recorder), conditions, metadata, probe, clients, service);
+                await TakeStepsAsync(new(cluster.Access, nemesis, folder, clients.TriedAsync), conditions, token);
+                recorder.Record(new PhaseBegan(Phase.Recovering) { At = recorder.Now });
+                await recorder.RecordIfTimedOutAsync(RecoverAsync(readiness, recovery, restarts, topics, token));
+            }
         }
         finally
         {
@@ -160,127 +162,36 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
         }
     }
 
-    private async Task LoadAsync(Readiness readiness, Faults faults, IMetadata metadata, IQuorumProbe probe, EnsembleLoad? ensemble, RestartWatch? restarts, TopicWatch? topics, CancellationToken token)
+    private Nemesis NemesisOf(
+        Faults faults, Conditions conditions, IMetadata metadata, IQuorumProbe probe, ClientLoad clients, ServiceLoad? service)
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(token);
-        using var abort = CancellationTokenSource.CreateLinkedTokenSource(token);
-        var access = AccessOfLoad();
-        var stage = cluster.Clients is { } containers ? new ClientStage(containers, access, scenario, recorder, folder.Logs) : null;
-        using var clients = scenario.Load is { } load ? new Clients(access, scenario.Topology, load, recorder, stage) : null;
-        var hasLoadBegun = false;
-        recorder.Record(new PhaseBegan(Phase.WarmingUp) { At = recorder.Now });
-        var warming = Task.WhenAll(WarmAsync(clients, token), new DiskSampler(cluster, recorder).MeasureAsync(withSync: false, token));
-        var probing = probe.RunAsync(stop.Token);
-        var writingZnodes = ensemble?.RunAsync(stop.Token, abort.Token) ?? Task.CompletedTask;
-        var producing = clients?.ProduceAsync(stop.Token) ?? Task.CompletedTask;
-        try
+        var targets = new TargetResolver(cluster, metadata, scenario.Seed)
         {
-            await warming;
-            hasLoadBegun = true;
-            WaitReporter.Current = new(recorder);
-            var began = recorder.Now;
-            clients?.Begin(began);
-            recorder.Record(new PhaseBegan(Phase.Load) { At = began });
-            var recovery = new InSyncRecovery(_state, scenario.Topology) { Steady = cluster.IsSupervised ? Steady : TimeSpan.Zero, Now = () => recorder.Now };
-            var conditions = new Conditions(cluster, readiness, _state, scenario.Load, producer => producer.Program is null || clients!.IsRunning(producer.Name));
-            var nemesis = new Nemesis(
-                new TargetResolver(cluster, metadata, scenario.Seed) { States = faults.States }, conditions.LookAsync, faults, () => Deadlines.Recovery(scenario, cluster, recorder.Snapshot()), () => Deadlines.Vacancy(scenario, recorder.Snapshot()), recorder, TimeProvider.System)
-            {
-                Ready = cancelled => TriedAsync(clients, cancelled),
-                Migration = MeansOf(metadata, probe),
-                Membership = new(metadata, [MetadataProbe.Topic]),
-                Observed = (step, target) => new Targets(Trials.Prepare(scenario, recorder.Snapshot()).Trial, step, recorder.Now).Of(target),
-                IsSeenUp = _state.IsUp,
-            };
-            recorder.Recorded += conditions.Add;
-            recorder.Acknowledged += conditions.Add;
-            await plan.TakeAndUndoAsync(new(cluster.Access, nemesis, folder, cancelled => TriedAsync(clients, cancelled)), token);
-            recorder.Recorded -= conditions.Add;
-            recorder.Acknowledged -= conditions.Add;
-            recorder.Record(new PhaseBegan(Phase.Recovering) { At = recorder.Now });
-            await recorder.RecordIfTimedOutAsync(RecoverAsync(readiness, recovery, restarts, topics, token));
-            if (clients is not null)
-            {
-                await recorder.RecordIfTimedOutAsync(ClientCatchUp.WaitForProducersAsync(scenario, clients, recorder, token));
-            }
-        }
-        catch
+            States = faults.States,
+            GroupOf = name => ServiceGroup.Resolve(name, scenario, recorder.Snapshot()),
+        };
+        return new Nemesis(targets, conditions.LookAsync, faults, RecoveryTimeout, VacancyTimeout, recorder, TimeProvider.System)
         {
-            stage?.WasCutShort = token.IsCancellationRequested || hasLoadBegun || clients?.Failure is not null;
-            abort.CancelAfter(AbortGrace);
+            Ready = clients.TriedAsync,
+            Migration = MeansOf(metadata, probe),
+            Membership = new(metadata, [MetadataProbe.Topic]),
+            Observed = (step, target) => new Targets(Trials.Prepare(scenario, recorder.Snapshot()).Trial, step, recorder.Now).Of(target),
+            IsSeenUp = _state.IsUp,
+            Service = (scenario.Service?.Steps ?? [], (step, token) => service!.Operator.TakeAsync(step, token)),
+        };
 
-            // What broke the run is thrown, not what broke because of it.
-            await EndLoadAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            throw;
-        }
+        TimeSpan RecoveryTimeout() => Deadlines.Recovery(scenario, cluster, recorder.Snapshot());
 
-        await EndLoadAsync();
-
-        async Task EndLoadAsync()
-        {
-            await stop.CancelAsync();
-            await Task.WhenAll(probing, EndClientsAsync(clients, producing, abort.Token), writingZnodes);
-        }
+        TimeSpan VacancyTimeout() => Deadlines.Vacancy(scenario, recorder.Snapshot());
     }
 
-    private async Task EndClientsAsync(Clients? clients, Task producing, CancellationToken token)
+    private async Task TakeStepsAsync(RunStage stage, Conditions conditions, CancellationToken token)
     {
-        if (clients is null)
-        {
-            return;
-        }
-
-        try
-        {
-            await producing;
-        }
-        finally
-        {
-            // Only the flush gives open sends their outcome.
-            await clients.FlushAsync(token);
-        }
-
-        await recorder.RecordIfTimedOutAsync(clients.DrainAsync(ClientCatchUp.DrainTimeout(scenario, recorder), token));
-    }
-
-    // A client may start anew when all the first brokers have left, so it knows the spare ones, too.
-    private ClusterAccess AccessOfLoad() => cluster.Membership is null
-        ? cluster.Access.OfLoad
-        : cluster.Access.OfLoad with { Bootstrap = string.Join(',', cluster.AllBrokers.Select(broker => broker.Endpoint)) };
-
-    // To be called before the first record is sent.
-    private Task WarmAsync(Clients? clients, CancellationToken token) => AcknowledgedAsync(
-        "every producer to have an acknowledgement of each of its partitions, and every consumer a record", clients, withConsumers: true, token);
-
-    private Task TriedAsync(Clients? clients, CancellationToken token) =>
-        AcknowledgedAsync("every producer to have an acknowledgement of each of its partitions since the load began", clients, withConsumers: false, token);
-
-    private async Task AcknowledgedAsync(string condition, Clients? clients, bool withConsumers, CancellationToken token)
-    {
-        if (scenario.Load is not { } load || clients is null)
-        {
-            // Then the probe is the load.
-            var written = _state.Written;
-            await Wait.UntilAsync("a quorum write to succeed", Deadlines.Ensemble(cluster), _ => Task.FromResult(new Look(_state.Written > written, "none did")), token);
-            return;
-        }
-
-        var warm = new WarmUp(load, scenario.Topology);
-        recorder.Recorded += warm.Add;
-        recorder.Acknowledged += warm.Add;
-        var began = recorder.Now;
-        await Wait.UntilAsync(condition, Deadlines.WarmUp(load, scenario.Topology), _ =>
-        {
-            var (cold, other) = (warm.Cold, withConsumers ? clients.Consume() : new Look(true, ""));
-            var isOver = (cold.Count == 0 && other.Holds) || clients.Failure is not null;
-            return Task.FromResult(new Look(isOver, cold.Count == 0 ? other.Seen : $"none of {string.Join(", ", cold)}"));
-        }, token);
-        recorder.Recorded -= warm.Add;
-        recorder.Acknowledged -= warm.Add;
-        if (clients.Failure is { } failure)
-        {
-            throw new WaitException(condition, recorder.Now - began, failure);
-        }
+        recorder.Recorded += conditions.Add;
+        recorder.Acknowledged += conditions.Add;
+        await plan.TakeAndUndoAsync(stage, token);
+        recorder.Recorded -= conditions.Add;
+        recorder.Acknowledged -= conditions.Add;
     }
 
     /// <summary>Partitions from which acknowledgements are due and that have no more than before.</summary>

@@ -19,6 +19,9 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
     private static readonly Field<Topology> TopologyField = new("topology", new TopologyOrFileReader(), "What is launched.");
     private static readonly Field<Topology> RunningCluster = new(ClusterKey, new RunningClusterReader(), "A cluster that runs already, in place of one that is launched.");
     private static readonly Field<Load> LoadField = new("load", new LoadReader(), "What is written while faults happen; given exactly where there is a broker.");
+    private static readonly Field<TeamService> Service = new(
+        ServiceReader.Key, new ServiceReader(), "Your own service, which is fed and judged while faults happen.");
+
     private static readonly Field<LockLoad> Locks = new("locks", new LockLoadReader(), "ZooKeeper sessions that compete for a lock.");
     private static readonly Field<IReadOnlyList<Placed<IReadOnlyList<Step>>>> Steps = new(StepsKey, new ListReader<IReadOnlyList<Step>>("steps", new StepItemReader()) { MayBeEmpty = true }, "What is broken, in order; a scenario without steps only judges recordings.");
     private static readonly Field<Expectations> Expect = new("expect", new ExpectationReader(), "What must hold; what is left out, the planner predicts.");
@@ -28,7 +31,7 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
     private static readonly Field<int> Seed = new("seed", Units.Count(0, int.MaxValue), "For every random choice; 1 where left out.");
     private static readonly Field<TimeSpan> Deadline = new("deadline", Units.Duration, "How long the steps may take together; no limit where left out.");
 
-    internal override IReadOnlyList<Field> Fields { get; } = [Question, Tags, Seed, Deadline, TopologyField, RunningCluster, WatchFileReader.Topic, LoadField, Locks, Steps, Expect, NotChecked];
+    internal override IReadOnlyList<Field> Fields { get; } = [Question, Tags, Seed, Deadline, TopologyField, RunningCluster, WatchFileReader.Topic, LoadField, Service, Locks, Steps, Expect, NotChecked];
 
     internal override IReadOnlyList<Field> ExactlyOneOf { get; } = [TopologyField, RunningCluster];
 
@@ -51,6 +54,8 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
         }
 
         Declare(section, topology);
+        var service = section.Reading.Service = section.Get(Service)?.Value;
+        topology = WithIdleTopics(topology, service);
         var written = section.Get(LoadField);
         var load = WithoutIdleTopics(section, written?.Value, topology);
         section.Reading.Load = section.Reading.Problems.HasErrorsBelow(LoadField.Name) ? null : load;
@@ -78,7 +83,7 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
         var locks = section.Get(Locks);
         var expect = section.Get(Expect);
         var notChecked = section.Get(NotChecked);
-        CheckLoad(section);
+        CheckLoad(section, load);
         if (deadline is not null && steps is not null)
         {
             CheckDeadline(section, deadline.Value, steps);
@@ -92,6 +97,7 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
                 Seed = seed?.Value ?? UsualSeed,
                 Deadline = deadline?.Value,
                 Locks = locks?.Value,
+                Service = service is null ? null : service with { Steps = section.Reading.Steps.OfService },
                 NotChecked = [.. (notChecked?.Value ?? []).Select(sentence => sentence.Value)],
             };
     }
@@ -112,6 +118,14 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
             reading.Steps.Members = new MemberOrder(topology);
         }
     }
+
+    // The load would take a service's records for phantoms, and the service would get the load's.
+    private static Topology? WithIdleTopics(Topology? topology, TeamService? service) => topology is null || service is null
+        ? topology
+        : topology with
+        {
+            Topics = [.. topology.Topics.Select(topic => service.Topics.Contains(topic.Name) ? topic with { IsIdle = true } : topic)],
+        };
 
     // A client that names no topics uses all that are not idle.
     private static Load? WithoutIdleTopics(Section section, Load? load, Topology? topology)
@@ -135,15 +149,20 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
         };
     }
 
-    private static void CheckLoad(Section section)
+    private static void CheckLoad(Section section, Load? load)
     {
+        if (section.Reading.Service?.Topics.FirstOrDefault(topic => load?.Uses(topic) == true) is { } shared)
+        {
+            section.Error(LoadField, $"{shared} belongs to the service; give the load another topic, or leave the load out");
+        }
+
         if (section.Reading.Places is not { Complete: true } places)
         {
             return;
         }
 
         var brokers = places.Brokers.Count;
-        if (brokers > 0 && !section.Has(LoadField) && !section.Reading.MayLackLoad)
+        if (brokers > 0 && !section.Has(LoadField) && !section.Has(Service) && !section.Reading.MayLackLoad)
         {
             section.Error(LoadField, $"missing; without it nothing shows what the {brokers} broker{(brokers == 1 ? "" : "s")} lose");
         }

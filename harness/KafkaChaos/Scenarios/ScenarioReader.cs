@@ -99,7 +99,8 @@ public static class ScenarioReader
     private static ReadResult Read(YamlNode? root, string text, Reading reading)
     {
         // What is kept of a run has the clients' settings themselves, and not the files with their credentials.
-        if (root is not null && ClientPropertiesFile.Inline(root, reading) is YamlMap inlined && !ReferenceEquals(inlined, root))
+        if (root is not null && ServiceSection.Anchor(ClientPropertiesFile.Inline(root, reading), reading) is YamlMap inlined
+            && !ReferenceEquals(inlined, root))
         {
             (root, text) = (inlined, YamlText.Of(inlined));
         }

@@ -15,6 +15,7 @@ internal sealed class RequestPath
         (_trial, _stall) = (trial, stall);
         _needs = stall.Producer is { } producer ? [new(stall.Partition!, producer.Acks), .. OfTransactions(producer)]
             : stall.Consumer is { } consumer ? [.. OfReader(consumer, stall.Partition!)]
+            : stall.Kind == StallKind.Service ? [.. OfService(trial.Scenario.Service!)]
             : [];
     }
 
@@ -23,7 +24,21 @@ internal sealed class RequestPath
     /// <returns>Null if nothing was seen to be in the way.</returns>
     public Blocker? At(TimeSpan at) => _stall.Kind == StallKind.Quorum
         ? new QuorumPath(_trial, at, _stall.Span.Length).OfProbe()
-        : Blocker.First(_needs.Select(need => Follow(need, at))) ?? UnobservedCoordinator(at);
+        : Blocker.First(_needs.Select(need => Follow(need, at)).Append(ServiceAt(at))) ?? UnobservedCoordinator(at);
+
+    private Blocker? ServiceAt(TimeSpan at) =>
+        _stall.Kind == StallKind.Service ? new ServiceLink(_trial).At(at, _stall.Span.From) : null;
+
+    // Nobody knows to which partition it sends an input, or whether one that waits holds up the others.
+    private IEnumerable<Need> OfService(TeamService service)
+    {
+        var partitions = Timeline.Of(_trial).Partitions.ToLookup(partition => partition.Topic);
+        var topics = service.OutputTopics.Union(service.Topics.Count > 0 ? service.Topics : partitions.Select(topic => topic.Key));
+        var needs = topics.SelectMany(topic => partitions[topic]).Select(partition => new Need(partition, Acks.All));
+        return ServiceStates.Of(_trial).Group is { } group && Coordinators.OfGroup(_trial, group) is { } offsets
+            ? needs.Append(new(offsets, Acks.All, $"Group {group} needs its coordinator, the leader of {offsets}."))
+            : needs;
+    }
 
     private Blocker? Follow(Need need, TimeSpan at)
     {

@@ -64,7 +64,7 @@ internal sealed class StallExplainer
                 causes.Add(piece);
             }
 
-            var wait = piece.IsExplained || piece.Blocker.IsLasting
+            var wait = piece.IsExplained || piece.Blocker.IsLasting || stall.Kind == StallKind.Service
                 ? null
                 : waits.Of(piece.Span, causes.LastOrDefault(), LastUnresponsive(causes));
             explained.Add(piece with { Blocker = wait ?? WithHint(piece) });
@@ -87,7 +87,7 @@ internal sealed class StallExplainer
 
     private static bool ChangesState(HistoryEvent happened) => happened
         is FaultRequested or NodeProcess or MemberRole or BrokerRegistration or ControllerSeen or NameResolved
-        or StartRefused or MembersChanged or MetadataMoved or TopicLaidOut;
+        or StartRefused or MembersChanged or MetadataMoved or TopicLaidOut or ServiceFault or ServiceProcess or GroupChanged;
 
     private static Trouble? LastUnresponsive(List<StallPiece> causes) => causes
         .Select(piece => piece.Blocker.Troubles.FirstOrDefault(trouble => trouble.IsSilent))

@@ -17,7 +17,7 @@ internal sealed class ClientImpact
         LongestWriteStall = writers.Max(pauses => (TimeSpan?)pauses.Longest.Length);
         LongestReadStall = readers.Max(delays => (TimeSpan?)delays.Longest);
         QuorumStalls = [.. OfQuorum()];
-        Stalls = [.. writers.SelectMany(OfWriter), .. readers.SelectMany(OfReader), .. QuorumStalls];
+        Stalls = [.. writers.SelectMany(OfWriter), .. readers.SelectMany(OfReader), .. QuorumStalls, .. OfService()];
     }
 
     /// <summary>Null if no producer asked for an acknowledgement.</summary>
@@ -54,6 +54,18 @@ internal sealed class ClientImpact
     private IEnumerable<Stall> OfReader(Delays delays) => delays.Waits.All
         .Select(wait => Stall.Of(_trial, delays, wait))
         .Where(stall => stall.Span.Length > stall.Timeouts!.Interval + LongWaits.Notable);
+
+    private IEnumerable<Stall> OfService()
+    {
+        var (longest, open) = (new LongWaits(), new HashSet<Span>());
+        foreach (var wait in (InputFates.Of(_trial)?.Waits ?? []).OrderBy(wait => wait.Span.To))
+        {
+            longest.Add(wait.Span);
+            open.UnionWith(wait.IsOpen ? [wait.Span] : []);
+        }
+
+        return longest.All.Select(span => Stall.Of(_trial.Scenario.Service!, span) with { IsOpen = open.Contains(span) });
+    }
 
     // A write through any session proves a quorum.
     private IEnumerable<Stall> OfQuorum()

@@ -16,12 +16,15 @@ public enum StallKind
 
     /// <summary>The quorum accepted no write.</summary>
     Quorum = 3,
+
+    /// <summary>An input of the team's own service had not reached its output.</summary>
+    Service = 4,
 }
 
 /// <summary>A time in which a client waited. It says nothing of faults or limits.</summary>
 /// <param name="Kind">For what.</param>
 /// <param name="Client">A producer, a group, a consumer without one, or the quorum probe.</param>
-/// <param name="Partition">Null for the quorum.</param>
+/// <param name="Partition">Null for the quorum, and for a service.</param>
 /// <param name="Span">From when to when.</param>
 /// <param name="Timeouts">The client's; null for the quorum probe.</param>
 internal sealed record Stall(StallKind Kind, string Client, PartitionName? Partition, Span Span, ClientTimeouts? Timeouts)
@@ -55,6 +58,15 @@ internal sealed record Stall(StallKind Kind, string Client, PartitionName? Parti
             Consumer = consumer,
             IsOpen = span == delays.Open,
         };
+    }
+
+    // Nobody knows its clients, so it gets the longest stock request timeout.
+    public static Stall Of(TeamService service, Span span)
+    {
+        var (library, interval) = (ClientLibrary.Librdkafka, TimeSpan.FromSeconds(1 / service.Input.Rate));
+        var program = new ClientProgram(Library: null) { Zone = service.Zones is [var only] ? only : null };
+        var timeouts = new ClientTimeouts(library, new Dictionary<string, string>(), library.Request, interval, program);
+        return new(StallKind.Service, service.Name, null, span, timeouts);
     }
 
     public static Stall OfQuorum(Span span) => new(StallKind.Quorum, "quorum probe", null, span, null);

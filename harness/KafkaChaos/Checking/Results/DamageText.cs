@@ -20,6 +20,7 @@ internal sealed class DamageText(Trial trial)
                 OfLong(StallKind.Write) ?? OfLong(StallKind.SlowWrite),
                 StandstillText.OfConsumers(trial),
                 OfLong(StallKind.Read),
+                OfLong(StallKind.Service),
                 TopicText.Outages(TopicOutage.All(trial.History)),
             ];
             return string.Join(' ', sentences.OfType<string>()) is { Length: > 0 } all ? all : null;
@@ -55,6 +56,7 @@ internal sealed class DamageText(Trial trial)
                 Remedy = losses.Records > 0 ? losses.Reason?.Remedy : OutageReason?.Remedy,
                 Stalls = [.. kept.OrderByDescending(explained => explained.Length).Select(ResultOf)],
                 Faults = new FaultText(trial).All(),
+                Service = ServiceResult.Of(trial),
             };
         }
     }
@@ -96,6 +98,7 @@ internal sealed class DamageText(Trial trial)
             StallKind.Write => $"{StandstillText.Writing(trial, stalled)} stopped for",
             StallKind.Read => $"{StandstillText.Reading(stalled)} stopped for",
             StallKind.SlowWrite => $"{StandstillText.Writing(trial, stalled)} was late by up to",
+            StallKind.Service => $"Inputs of {longest.Stall.Client} waited for",
             _ => "The quorum accepted no write for",
         };
         var end = longest.Stall.IsOpen ? ", up to the end of the run" : "";

@@ -56,6 +56,7 @@ internal sealed class FaultText(Trial trial)
         StallKind.Write => $"{Seconds(explained.Length)} without writing",
         StallKind.Read => $"{Seconds(explained.Length)} without reading",
         StallKind.SlowWrite => $"a write that took {Seconds(explained.Length)}",
+        StallKind.Service => $"a wait of {Seconds(explained.Length)} for {explained.Stall.Client}",
         _ => $"{Seconds(explained.Length)} without a quorum",
     };
 

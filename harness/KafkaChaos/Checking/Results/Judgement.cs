@@ -82,6 +82,17 @@ public sealed record Judgement(
     [JsonIgnore]
     public HealthResult Health => Measured.Health;
 
+    /// <summary>What the team's own service did with its inputs.</summary>
+    [JsonIgnore]
+    public ServiceResult Service
+    {
+        get
+        {
+            Scope.RequireConclusive("the service", ServiceWork.Property, ServiceLoss.Property, ServiceProgress.Property);
+            return Impact?.Service ?? throw Scope.NotMeasured("the service", "The scenario has none.");
+        }
+    }
+
     /// <summary>What the results are measured from; null if only the verdict was kept.</summary>
     internal Trial? Trial { get; init; }
 

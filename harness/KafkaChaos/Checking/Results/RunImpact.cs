@@ -39,8 +39,14 @@ public sealed record RunImpact
     /// <summary>What became of each fault, in order.</summary>
     public IReadOnlyList<FaultResult> Faults { get; init; } = [];
 
-    /// <summary>The three numbers in one line.</summary>
-    public override string ToString()
+    /// <summary>What the team's own service did with its inputs; null if the scenario has none.</summary>
+    public ServiceResult? Service { get; init; }
+
+    /// <summary>The three numbers in one line, after those of a service.</summary>
+    public override string ToString() =>
+        Service is null ? DescribeLoad() : AcknowledgedRecords == 0 ? $"{Service}" : $"{Service} {DescribeLoad()}";
+
+    private string DescribeLoad()
     {
         var lost = LostRecords is { } count
             ? $"{FindingText.Count(count)} of {FindingText.Count(AcknowledgedRecords)}"
@@ -86,6 +92,7 @@ public sealed record StallResult(StallKind Kind, string Client, string? Partitio
         StallKind.Write => $"writing to {Partition} by {Client}",
         StallKind.Read => $"reading of {Partition} by {Client}",
         StallKind.SlowWrite => $"a slow write to {Partition} by {Client}",
+        StallKind.Service => $"an input of {Client}",
         _ => "writing to the quorum",
     };
 }

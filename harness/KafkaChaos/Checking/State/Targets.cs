@@ -24,7 +24,7 @@ internal sealed class Targets(Trial trial, int step, TimeSpan at)
             Target.Domains domains => In(node => domains.Names.Contains(_topology.DomainOf(node))),
             Target.HolderOf role => Known(Holder(role.Role)),
             Target.LeaderOf partition => Known(Leader(partition)),
-            Target.CoordinatorOf client => Known(Leader(Coordinators.Find(trial, client.Topic, client.Id))),
+            Target.CoordinatorOf client => Known(Coordinator(client)),
             Target.Random random => RandomChoice.Of(_layout, random, trial.Scenario.Seed, step),
             Target.MachineOf machine => Around(machine.Inner, Unit.Machine),
             Target.ZoneOf zone => Around(zone.Inner, Unit.Zone),
@@ -43,6 +43,15 @@ internal sealed class Targets(Trial trial, int step, TimeSpan at)
         Role.ZooKeeperLeader => _timeline.LeaderAt(at)?.Node,
         _ => _timeline.ControllerAt(at)?.Broker is { } id ? _timeline.NameOf(id) : null,
     };
+
+    private string? Coordinator(Target.CoordinatorOf client)
+    {
+        var id = client.IsOfGroup ? ServiceGroup.Resolve(client.Id, trial.Scenario, trial.History) : client.Id;
+        var coordinator = Leader(Coordinators.Find(trial, client.Topic, id));
+        return client.IsSpared && coordinator is not null
+            ? Target.CoordinatorOf.Bystander(_layout, coordinator, Holder(Role.Controller))
+            : coordinator;
+    }
 
     private string? Leader(Target.LeaderOf target) => Leader(_timeline.Partitions
         .FirstOrDefault(partition => partition.Topic == target.Topic && partition.Partition == target.Partition));

@@ -90,6 +90,10 @@ public sealed class Cluster : ICluster, IMigration
     /// <summary>Null until they have their addresses, and for a cluster that no run launched.</summary>
     internal ClientContainers? Clients { get; set; }
 
+    IServiceContainers? ICluster.Service => Service;
+
+    internal ServiceContainers? Service { get; set; }
+
     ClusterAccess ICluster.Access => Logins?.Access(Bootstrap) ?? new(Bootstrap);
 
     /// <summary>Null where the brokers take anybody.</summary>

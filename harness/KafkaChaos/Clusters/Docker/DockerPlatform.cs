@@ -36,6 +36,7 @@ internal sealed class DockerPlatform : IPlatform
     // Of all that the scenario's nodes ever run.
     private IReadOnlyDictionary<Release, NodeImage> _images = new Dictionary<Release, NodeImage>();
     private ClientImages? _clientImages;
+    private ServiceProject? _service;
     private RunLock? _held;
     private RunWatcher? _watcher;
     private RunHosts _hosts;
@@ -70,6 +71,7 @@ internal sealed class DockerPlatform : IPlatform
     {
         FaultSupport.Require(scenario.Steps, _engine);
         RunAgent.Require(scenario, _options.Agent);
+        _service = scenario.Service is { } service ? await ServiceProject.ReadAsync(service, token) : null;
         if (scenario.Topology.Distances.Count > 0 && Kernel.Read().Of(KernelFeature.PacketQueue) == KernelSupport.Absent)
         {
             _say($"this kernel can't delay packets, so the distance between sites is missing, and the result will be inconclusive; {KernelFeature.PacketQueue.Remedy(KernelSupport.Absent)}");
@@ -88,6 +90,8 @@ internal sealed class DockerPlatform : IPlatform
             _images = await ImageSource.GetAllAsync(_engine, scenario, _options.Home, _say, token);
             _clientImages = new ClientImages(_engine, _images);
             await _clientImages.GetAsync(scenario.Load, _options.Home, _say, token);
+            // It has the program that answers where a service expects Kafka.
+            await (_service is null ? Task.CompletedTask : new AgentImage(_engine, _options.Home, _say).GetAsync(token));
             await PrepareHostsAsync(scenario.Topology, token);
             await TryObservingAsync(async () =>
             {
@@ -113,6 +117,9 @@ internal sealed class DockerPlatform : IPlatform
             await HostSwarm.MarkAsync(_hosts, _run, held, token);
         }
 
+        // Its images belong to the run, so they are built only now that the watcher would remove them.
+        var service = _service is null ? null : new ServiceLaunch(_engine, _service, _run, held);
+        await (service?.GetImagesAsync(_clientImages!, _say, token) ?? Task.CompletedTask);
         var starting = _hosts.All.ToDictionary(host => host.Engine, host => new RunAgent(host.Engine, _options, _run, held, recorder, _say).StartAsync(scenario, token));
         try
         {
@@ -124,6 +131,11 @@ internal sealed class DockerPlatform : IPlatform
             _cluster = await Cluster.LaunchAsync(_hosts, scenario.Topology, _images, _run, held, disks.SelectMany(some => some).ToDictionary(), _prometheus is { Volume: var volume } ? new(volume, _options.JmxRules) : null, connecting, files.Configuration, token);
             _cluster.Clients = new ClientContainers(_engine, scenario, _run, held, _clientImages!);
             await _cluster.Clients.LinkAsync(await connecting, _cluster.Nodes, token);
+            if (service is not null)
+            {
+                await service.Network.LinkAsync(_cluster, await connecting, token);
+                _cluster.Service = new ServiceContainers(_engine, service, _run, recorder);
+            }
         }
         finally
         {

@@ -120,6 +120,8 @@ internal static class JUnitReport
             ("lost-records", impact?.LostRecords),
             ("longest-write-stall-seconds", impact?.LongestWriteStall?.TotalSeconds),
             ("longest-read-stall-seconds", impact?.LongestReadStall?.TotalSeconds),
+            ("lost-inputs", impact?.Service?.Lost),
+            ("longest-input-wait-seconds", impact?.Service?.LongestWait.TotalSeconds),
         ];
         if (all.Where(property => property.Value is not null).ToList() is not [_, ..] measured)
         {

@@ -41,7 +41,7 @@ internal static class RunPage
             ["passed-summary"] = $"{passed.Count} {(passed.Count == 1 ? "check" : "checks")} passed",
             ["passed-findings"] = string.Concat(passed.Select(FindingHtml.Held)),
             ["numbers"] = judgement.Impact is { } impact ? $"<p>{Html.Text(impact.ToString())}</p>" : "",
-            ["impact"] = ImpactSection.Of(judgement.Impact),
+            ["impact"] = ServiceTimeline.Of(trial) + ImpactSection.Of(judgement.Impact),
             ["health"] = HealthSection.Of(judgement),
             ["topics"] = TopicTable.Of(run.History),
             ["alerts"] = AlertTable.Of(judgement),

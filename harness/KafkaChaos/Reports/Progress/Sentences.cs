@@ -56,7 +56,7 @@ internal sealed class Sentences(NotableChange story)
         WaitTimedOut { Aborted: false } wait => [new(one.At, $"timeout: {Printable.Line(wait.Reason)}")],
         RunEnded ended => [new(one.At, OfEnd(ended))],
         LeftoverAudit audit => [new(one.At, OfAudit(audit))],
-        _ => [],
+        _ => ServiceWords.Of(one) is { } text ? [new(one.At, text)] : [],
     };
 
     private bool IsNews(NodeProcess process) => story.Nodes.Runs(process.Node) == (process.Change == ProcessChange.Exited);

@@ -51,7 +51,7 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
     {
         lock (_shared)
         {
-            if (_begun == _order.Count || (_failed && plan.FailFast) || token.IsCancellationRequested)
+            if (_begun == _order.Count || _failed || token.IsCancellationRequested)
             {
                 return 0;
             }
@@ -61,7 +61,7 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
         }
     }
 
-    /// <returns>Whether it failed or could not start.</returns>
+    /// <returns>Whether no run is to begin after it.</returns>
     private async Task<bool> RoundAsync(int number, CancellationToken token)
     {
         var (round, item) = _order[number - 1];
@@ -80,9 +80,14 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
                 Ended?.Invoke(item.Name, number, ended, SoFar(cancelled: false));
             }
 
+            if (plan.EndsAfter(ended))
+            {
+                return true;
+            }
+
             if (ended.Judgement?.Verdict != Checking.Verdict.Inconclusive || more == 0)
             {
-                return ended.Outcome is BatchOutcome.Failed or BatchOutcome.NotStarted;
+                return plan.FailFast && ended.Outcome is BatchOutcome.Failed or BatchOutcome.NotStarted;
             }
         }
     }

@@ -68,6 +68,9 @@ internal sealed record BatchPlan(string Name, IReadOnlyList<BatchItem> Items)
     /// <summary>Whether no run begins after one that failed or could not start.</summary>
     public bool FailFast { get; init; }
 
+    /// <summary>Whether a run has shown that the others would prove nothing either, so that none is tried after it.</summary>
+    public Func<BatchRun, bool> EndsAfter { get; init; } = _ => false;
+
     /// <summary>The same with options that every run gets, for the commands that run one alone.</summary>
     public BatchPlan With(IReadOnlyList<string> options) =>
         this with { Items = [.. Items.Select(item => item.Arguments.Count == 0 ? item : item with { Arguments = [.. item.Arguments, .. options] })] };

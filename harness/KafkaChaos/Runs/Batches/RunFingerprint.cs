@@ -13,7 +13,8 @@ internal static class RunFingerprint
         var names = scenario.Steps.Select(step => step.Name).ToList();
         var targets = new StepTargets(scenario.Topology);
         var steps = scenario.Steps.Select(step => $"{step.When?.Condition} {step.SkewBudget} {StepText.Of(Bare(step))}");
-        return string.Join('\n', steps.Prepend(LayoutVariant.TextWithout(read, "question", "tags", RootReader.StepsKey)));
+        var ofService = (scenario.Service?.Steps ?? []).Select(step => $"{step} {string.Join(',', step.Instances)}");
+        return string.Join('\n', steps.Concat(ofService).Prepend(LayoutVariant.TextWithout(read, "question", "tags", RootReader.StepsKey)));
 
         Step Bare(Step step) => step with { Name = null, When = null, Target = Resolved(step) };
 

@@ -74,7 +74,7 @@ internal sealed class ScenarioDraft
             return [Entry("question", YamlText.Word(Question)), new(new YamlScalar(root.At, "topology", Plain: true), root)];
         }
 
-        var head = root.Entries.Where(entry => entry.Key.Value is not ("load" or "steps" or "deadline")).ToList();
+        var head = root.Entries.Where(entry => entry.Key.Value is not ("load" or "service" or "steps" or "deadline")).ToList();
         var place = head.FindIndex(entry => entry.Key.Value == "topology");
         if (place >= 0 && ModeFilesReader.FileIn(head[place].Value) is { } named
             && Parse(TopologyReference.Open(named, path, "topology", problems), "topology", problems) is { } topology)

@@ -37,7 +37,7 @@ internal static class ScenarioVariant
     public static IReadOnlySet<string> WordsOf(ReadResult read)
     {
         var root = (YamlMap)YamlDocument.Parse(read.Text, $"{read.Required.Name}.yaml", new Problems())!;
-        return root.Entries.Where(entry => entry.Key.Value is "load" or "steps").SelectMany(entry => Words(entry.Value)).ToHashSet(StringComparer.Ordinal);
+        return root.Entries.Where(entry => entry.Key.Value is "load" or "service" or "steps").SelectMany(entry => Words(entry.Value)).ToHashSet(StringComparer.Ordinal);
     }
 
     private static IEnumerable<string> Words(YamlNode node) => node switch

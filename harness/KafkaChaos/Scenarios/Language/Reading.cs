@@ -64,6 +64,9 @@ internal sealed class Reading(string file)
     /// <summary>Null until the load is read, and where it can't be.</summary>
     internal Load? Load { get; set; }
 
+    /// <summary>Null until the service is read, and if there is none.</summary>
+    internal TeamService? Service { get; set; }
+
     /// <summary>The steps above the one that is being read.</summary>
     internal StepsSoFar Steps { get; } = new();
 }

@@ -10,22 +10,28 @@ internal static class CoordinatorFields
         Words.Text("a group id"),
         "The broker that coordinates this consumer group at the moment of the fault.");
 
+    private static readonly Field<string> NotGroup = new(
+        "not-group-coordinator", Group.Reader, "One broker that is neither this group's coordinator nor the controller.");
+
     private static readonly Field<string> Transactions = new(
         "transaction-coordinator",
         Words.Text("a transactional id"),
         "The broker that coordinates this transactional id at the moment of the fault. A producer's id is its name.");
 
-    public static IReadOnlyList<Field> All { get; } = [Group, Transactions];
+    public static IReadOnlyList<Field> All { get; } = [Group, NotGroup, Transactions];
 
-    public static string KeyOf(Target.CoordinatorOf target) => (target.IsOfGroup ? Group : Transactions).Name;
+    public static string KeyOf(Target.CoordinatorOf target) =>
+        (target.IsSpared ? NotGroup : target.IsOfGroup ? Group : Transactions).Name;
 
     /// <returns>Null if the section names no coordinator.</returns>
     public static Target? Read(Section section)
     {
         var load = section.Reading.Load ?? new Load([], []);
-        var groups = load.Consumers.Select(consumer => consumer.Group).OfType<string>().Distinct();
+        var service = section.Reading.Service;
+        var groups = load.Consumers.Select(consumer => consumer.Group).Concat([service?.Name, service?.Group]).OfType<string>().Distinct();
         var producers = load.Producers.Where(producer => producer.TransactionRecords > 0);
         return Read(section, Group, InternalTopics.Offsets, [.. groups])
+            ?? Read(section, NotGroup, InternalTopics.Offsets, [.. groups])
             ?? Read(section, Transactions, InternalTopics.Transactions, [.. producers.Select(producer => producer.Name)]);
     }
 
@@ -36,7 +42,7 @@ internal static class CoordinatorFields
             return null;
         }
 
-        var target = new Target.CoordinatorOf(topic, id);
+        var target = new Target.CoordinatorOf(topic, id) { IsSpared = field == NotGroup };
         if (section.Reading.Running is not null)
         {
             section.Error(field, "the coordinators of a running cluster are not observed; name a node or a zone");

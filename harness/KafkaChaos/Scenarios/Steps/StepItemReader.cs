@@ -7,16 +7,19 @@ namespace KafkaChaos.Scenarios;
 internal sealed class StepItemReader : Reader<IReadOnlyList<Step>>
 {
     private readonly StepReader one = new();
+    private readonly ServiceStepReader ofService = new();
     private readonly RepeatReader several;
 
     internal StepItemReader() => several = new RepeatReader(this);
 
     internal override string Expected => one.Expected;
 
-    internal override JsonObject Schema(Definitions definitions) => Shape.AnyOf(one.Schema(definitions), several.Schema(definitions));
+    internal override JsonObject Schema(Definitions definitions) =>
+        Shape.AnyOf(one.Schema(definitions), several.Schema(definitions), ofService.Schema(definitions));
 
     internal override Placed<IReadOnlyList<Step>>? Read(YamlNode node, string key, Reading reading) =>
         node is YamlMap map && map.Entries.Any(entry => entry.Key.Value is "repeat" or "steps") ? several.Read(node, key, reading)
+        : ServiceStepReader.IsMeant(node) ? ofService.Read(node, key, reading) is null ? null : new([], node)
         : one.Read(node, key, reading) is { } step ? new Placed<IReadOnlyList<Step>>([step.Value], node)
         : null;
 }

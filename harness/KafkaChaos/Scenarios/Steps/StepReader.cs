@@ -7,9 +7,9 @@ internal sealed class StepReader : SectionReader<Step>
 {
     private static readonly TimeSpan LeastWait = TimeSpan.FromMilliseconds(100);
 
-    private static readonly Field<TimeSpan> After = new("after", Units.Duration, "Time since the step before was complete, or since the start of the load.");
-    private static readonly Field<Condition> When = new("when", new ConditionReader(), "What the step waits for in place of a time.");
-    private static readonly Field<TimeSpan> Within = new("within", Units.Duration, "How long the condition may take; given exactly with when.");
+    internal static readonly Field<TimeSpan> After = new("after", Units.Duration, "Time since the step before was complete, or since the start of the load.");
+    internal static readonly Field<Condition> When = new("when", new ConditionReader(), "What the step waits for in place of a time.");
+    internal static readonly Field<TimeSpan> Within = new("within", Units.Duration, "How long the condition may take; given exactly with when.");
     private static readonly Field<string> As = new("as", Words.Name, "A name for later steps to refer to; in a repetition, for those of its round.");
     private static readonly Field<TimeSpan> SkewAtMost = new("skew-at-most", Units.Duration, "Most that may lie between the first and the last process to stop.");
 
@@ -69,7 +69,8 @@ internal sealed class StepReader : SectionReader<Step>
             return null;
         }
 
-        var step = new Step(full, after?.Value ?? TimeSpan.Zero, fault, target) { When = when, Options = aimed.Value.Options, SkewBudget = skew?.Value, Runbook = runbook?.Value };
+        var wait = after is null ? TimeSpan.Zero : after.Value + ServiceStep.WaitBefore(reading.Steps.OfService, reading.Steps.Count - 1);
+        var step = new Step(full, wait, fault, target) { When = when, Options = aimed.Value.Options, SkewBudget = skew?.Value, Runbook = runbook?.Value };
         reading.Steps.Places[step] = section.PlaceOf(field);
         return step;
     }
@@ -106,7 +107,7 @@ internal sealed class StepReader : SectionReader<Step>
         }
     }
 
-    private static Await? AwaitOf(Section section)
+    internal static Await? AwaitOf(Section section)
     {
         var when = section.Get(When);
         var within = section.Get(Within);

@@ -13,6 +13,9 @@ internal sealed class StepsSoFar
 
     internal StepOrder Order { get; } = new();
 
+    /// <summary>The steps that aim at the service. <see cref="Count"/> leaves them out.</summary>
+    internal List<ServiceStep> OfService { get; } = [];
+
     internal LostHosts Hosts { get; } = new();
 
     internal NodeVersions Versions { get; } = new();

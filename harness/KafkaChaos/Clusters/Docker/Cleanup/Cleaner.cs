@@ -147,12 +147,32 @@ public sealed class Cleaner(DockerEngine engine)
         var volumes = await engine.Client.Volumes.ListAsync(new VolumesListParameters { Filters = filter }, token);
         return
         [
-            .. containers.Select(one => Of(one.Labels.ContainsKey(RunIdentity.NodeLabel) ? Kind.Process : Kind.Container, one.Labels, $"container {one.Names.FirstOrDefault()?.TrimStart('/') ?? one.ID}", cancelled =>
+            .. containers.Select(one => Of(KindOf(one), one.Labels, $"container {one.Names.FirstOrDefault()?.TrimStart('/') ?? one.ID}", cancelled =>
                 engine.Client.Containers.RemoveContainerAsync(one.ID, new ContainerRemoveParameters { Force = true, RemoveVolumes = true }, cancelled))),
             .. networks.Select(one => Of(one.Scope == "swarm" ? Kind.Shared : Kind.Other, one.Labels, $"network {one.Name}", cancelled => engine.Client.Networks.DeleteNetworkAsync(one.ID, cancelled))),
             .. (volumes.Volumes ?? []).Where(one => run is null || !SwarmMark.Is(one.Name, run)).Select(one => Of(Kind.Other, one.Labels, $"volume {one.Name}", cancelled => engine.Client.Volumes.RemoveAsync(one.Name, true, cancelled))),
+            .. engine.IsElsewhere ? [] : await ServiceImagesAsync(run, token),
         ];
     }
+
+    // Only the tag goes if the team has built the same image.
+    private async Task<IEnumerable<Thing>> ServiceImagesAsync(string? run, CancellationToken token)
+    {
+        var reference = new Dictionary<string, bool> { [$"{IsolatedProject.Repository}/*:{run ?? "*"}"] = true };
+        var filter = new Dictionary<string, IDictionary<string, bool>> { ["reference"] = reference };
+        var images = engine.Client.Images;
+        return
+            from image in await images.ListImagesAsync(new ImagesListParameters { Filters = filter }, token)
+            from tag in image.RepoTags ?? []
+            let owner = tag.Split(':')[^1]
+            where tag.StartsWith($"{IsolatedProject.Repository}/", StringComparison.Ordinal) && owner == (run ?? owner)
+            select new Thing(Kind.Other, owner, $"image {tag}", null, null, null, cancelled => images.DeleteImageAsync(tag, new(), cancelled));
+    }
+
+    private static Kind KindOf(ContainerListResponse container) =>
+        container.Labels.ContainsKey(RunIdentity.NodeLabel) || container.HostConfig?.NetworkMode?.StartsWith("container:", StringComparison.Ordinal) == true
+            ? Kind.Process
+            : Kind.Container;
 
     private static Thing Of(Kind kind, IDictionary<string, string> labels, string name, Func<CancellationToken, Task> remove) => new(
         kind,
@@ -165,7 +185,7 @@ public sealed class Cleaner(DockerEngine engine)
 
     private enum Kind
     {
-        /// <summary>The container of a node's process.</summary>
+        /// <summary>The container of a process in a sandbox.</summary>
         Process,
 
         /// <summary>Any other: a sandbox, the agent.</summary>

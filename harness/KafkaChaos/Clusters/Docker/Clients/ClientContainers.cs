@@ -10,6 +10,15 @@ namespace KafkaChaos.Clusters;
 /// <param name="Zone">Null if the client is outside of all zones.</param>
 internal sealed record ClientSandbox(string Id, string? Zone, string Address, string SandboxGroup) : ISandbox;
 
+/// <summary>Asks for a sandbox.</summary>
+/// <param name="Host">Unique in the run.</param>
+/// <param name="Zone">Null outside of all zones.</param>
+internal sealed record ClientPlace(string Host, string? Zone)
+{
+    /// <summary>Its other names among the sandboxes that are made with it.</summary>
+    public IReadOnlyList<string> Aliases { get; init; } = [];
+}
+
 /// <summary>Runs the clients of a load in containers, each in a sandbox of its own.</summary>
 internal sealed class ClientContainers(
     DockerEngine engine, Scenario scenario, RunIdentity run, RunLock held, ClientImages images) : IClientContainers
@@ -17,7 +26,7 @@ internal sealed class ClientContainers(
     // They share the cores with a cluster.
     private static readonly string[] FrugalJava = ["-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"];
 
-    private Dictionary<string, ClientSandbox> _sandboxes = [];
+    private readonly Dictionary<string, ClientSandbox> _sandboxes = [];
     private int _started;
 
     public IReadOnlyCollection<ClientSandbox> All => _sandboxes.Values;
@@ -27,34 +36,52 @@ internal sealed class ClientContainers(
     /// <param name="nodes">Clients know their names, and a sandbox runs from the image of one.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <exception cref="EnvironmentException">The engine refused a sandbox, or the network is full.</exception>
-    public async Task LinkAsync(RunNetwork network, IReadOnlyList<ClusterNode> nodes, CancellationToken cancellationToken)
+    public Task LinkAsync(RunNetwork network, IReadOnlyList<ClusterNode> nodes, CancellationToken cancellationToken)
     {
-        var clients = (scenario.Load?.Programs ?? [])
-            .Select((client, index) => (client.Name, client.Program.Zone, Address: network.Address(nodes.Count + index)))
-            .ToList();
-        if (nodes.Count + clients.Count > RunNetwork.MostNodes)
+        var places = (scenario.Load?.Programs ?? []).Select(client => new ClientPlace(HostName(client.Name), client.Program.Zone));
+        return AddAsync([.. places], network, nodes, [], cancellationToken);
+    }
+
+    /// <summary>Makes sandboxes at the next free addresses. They know each other, the nodes, and the other hosts.</summary>
+    /// <exception cref="EnvironmentException">The engine refused a sandbox, or the network is full.</exception>
+    public async Task<ClientSandbox[]> AddAsync(
+        IReadOnlyList<ClientPlace> places,
+        RunNetwork network,
+        IReadOnlyList<ClusterNode> nodes,
+        IEnumerable<(string Name, string Address)> otherHosts,
+        CancellationToken cancellationToken)
+    {
+        var taken = nodes.Count + _sandboxes.Count;
+        if (taken + places.Count > RunNetwork.MostNodes)
         {
             throw new EnvironmentException(
                 "The run's network has too few addresses.",
                 scenario.Name,
-                $"{nodes.Count} nodes and {clients.Count} clients in containers",
+                $"{nodes.Count} nodes and {_sandboxes.Count + places.Count} clients in containers",
                 $"at most {RunNetwork.MostNodes} together",
                 "use fewer clients");
         }
 
-        var hosts = nodes.Select(node => (node.Name, node.Address))
-            .Concat(clients.Select(client => (HostName(client.Name), client.Address)))
+        var hosts = places
+            .SelectMany((place, index) => place.Aliases.Prepend(place.Host).Select(name => (Name: name, Address: network.Address(taken + index))))
+            .Concat(otherHosts)
+            .Concat(nodes.Select(node => (node.Name, node.Address)))
+            .DistinctBy(host => host.Name)
             .ToDictionary();
         var sandboxes = new Sandboxes(engine, run, network, hosts);
         var parent = ControlGroups.PathOf(sandboxes.ControlGroup, engine.SystemdDriver);
-        var linked = await Task.WhenAll(clients.Select(async client =>
+        var linked = await Task.WhenAll(places.Select(async place =>
         {
-            var place = new Node(HostName(client.Name), NodeKind.Kafka, 0, client.Zone ?? "");
-            var id = (await sandboxes.StartAsync(place, nodes[0].Image, run.Labels(held), cancellationToken)).Id;
-            var group = ControlGroups.OfContainer(parent, id, engine.SystemdDriver);
-            return (client.Name, new ClientSandbox(id, client.Zone, client.Address, group));
+            var node = new Node(place.Host, NodeKind.Kafka, 0, place.Zone ?? "");
+            var id = (await sandboxes.StartAsync(node, nodes[0].Image, run.Labels(held), cancellationToken)).Id;
+            return new ClientSandbox(id, place.Zone, hosts[place.Host], ControlGroups.OfContainer(parent, id, engine.SystemdDriver));
         }));
-        _sandboxes = linked.ToDictionary();
+        foreach (var (place, sandbox) in places.Zip(linked))
+        {
+            _sandboxes[place.Host] = sandbox;
+        }
+
+        return linked;
     }
 
     /// <summary>The clients in the zones that a step hits as a whole.</summary>
@@ -116,7 +143,7 @@ internal sealed class ClientContainers(
             Healthcheck = new() { Test = ["NONE"] },
             HostConfig = new HostConfig
             {
-                NetworkMode = $"container:{_sandboxes[launch.Client].Id}",
+                NetworkMode = $"container:{_sandboxes[HostName(launch.Client)].Id}",
                 SecurityOpt = ["no-new-privileges"],
                 RestartPolicy = new RestartPolicy { Name = RestartPolicyKind.No },
 

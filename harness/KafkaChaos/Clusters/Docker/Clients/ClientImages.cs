@@ -48,7 +48,7 @@ internal sealed class ClientImages(DockerEngine engine, IReadOnlyDictionary<Rele
 
         foreach (var image in programs.Select(program => program.Image).OfType<string>().Distinct())
         {
-            _pulled[image] = await PullAsync(image, say, cancellationToken);
+            _pulled[image] = await PullAsync(image, "a client in load", say, cancellationToken);
         }
     }
 
@@ -94,7 +94,8 @@ internal sealed class ClientImages(DockerEngine engine, IReadOnlyDictionary<Rele
         OwnImage.Write(context, NativeLibrary, library);
     }
 
-    private async Task<string> PullAsync(string image, Action<string> say, CancellationToken cancellationToken)
+    /// <returns>The name under which the engine has it.</returns>
+    public async Task<string> PullAsync(string image, string user, Action<string> say, CancellationToken cancellationToken)
     {
         var served = ImageMirror.Parse(Environment.GetEnvironmentVariable(ImageMirror.Variable)).Serving(image);
         foreach (var name in new[] { image, served })
@@ -108,7 +109,7 @@ internal sealed class ClientImages(DockerEngine engine, IReadOnlyDictionary<Rele
         return await new ImagePull(engine, TimeSpan.FromMinutes(1), say).PullAsync(served, cancellationToken) is { } refusal
             ? throw new EnvironmentException(
                 $"The image {served} can't be pulled.",
-                "image of a client in load",
+                $"image of {user}",
                 refusal,
                 "an image that Docker has, or can pull",
                 "correct its name, build it, or log in with docker login")

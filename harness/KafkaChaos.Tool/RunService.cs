@@ -1,0 +1,83 @@
+using System.CommandLine;
+using KafkaChaos.Clusters;
+using KafkaChaos.Model;
+using KafkaChaos.Reports;
+using KafkaChaos.Runs;
+using KafkaChaos.Scenarios;
+
+namespace KafkaChaos.Tool;
+
+/// <summary><c>run service</c>: a team's own service in four failures.</summary>
+internal sealed class RunService : RunSubcommand
+{
+    private readonly ServiceOptions _service = new();
+
+    private readonly Option<string?> _write = new("--write")
+    {
+        Description = "Only write the four scenarios, for a suite.",
+        HelpName = "folder",
+    };
+
+    public RunService()
+        : base(
+            ServiceScenarios.Name,
+            "Check that your own service loses nothing when Kafka fails.",
+            "run service docker-compose.yml --service billing --input orders --output invoices",
+            "run service --image shop:1.4 --input http://localhost:8080/orders --output orders")
+    {
+        _service.AddTo(this);
+        Add(_write);
+    }
+
+    public override string? GroupOf(Option option) => _service.Rare.Contains(option) ? "The service" : base.GroupOf(option);
+
+    protected override async Task<int> RunAsync(RunInvocation run, CancellationToken token)
+    {
+        var layouts = run.Layouts();
+        if (layouts.Count > 1)
+        {
+            throw Refusal("tries a service on one cluster; give one --topology");
+        }
+
+        var given = run.Parsed.GetValue(_write);
+        var folder = given ?? Path.Combine(run.Options.Runs, "service-scenarios");
+        var files = new ServiceScenarios(FirstOrDefault(layouts), _service.Read(run.Parsed, given)).Write()
+            .Select(scenario => new SourceFile(Path.Combine(folder, scenario.File), scenario.Text))
+            .ToList();
+        var input = BatchInput.Of([.. files.Select(file => (file.Path, ScenarioReader.ReadText(file.Text, file.Path)))], []);
+        var plan = run.PlanLaidOut(Name, input);
+        if (given is not null)
+        {
+            return WriteOnly(files, given);
+        }
+
+        // What Compose or a missing consent refuses, all four runs would.
+        await ServiceProject.ReadAsync(input.Items[0].Read.Required.Service!, token);
+        InputCheck.StopHere(needsDocker: true);
+        Write(files, folder);
+        var code = await run.RunAsync(plan with { EndsAfter = NeverWorked }, token);
+        await Console.Error.WriteLineAsync($"Scenarios: {Printable.Line(folder)} (--write FOLDER puts them into your repository)");
+        return code;
+    }
+
+    private static bool NeverWorked(BatchRun run) => run.Judgement is null or { Impact.Service.Accepted: 0 };
+
+    private static void Write(List<SourceFile> files, string folder)
+    {
+        Directory.CreateDirectory(folder);
+        files.ForEach(file => WholeFile.Write(file.Path, file.Text));
+    }
+
+    private int WriteOnly(List<SourceFile> files, string folder)
+    {
+        InputCheck.StopHere(needsDocker: false);
+        if (files.Find(file => File.Exists(file.Path) && File.ReadAllText(file.Path) != file.Text) is { } other)
+        {
+            throw Refusal($"{other.Path} is there already, with other content; remove it, or choose another folder");
+        }
+
+        Write(files, folder);
+        Console.WriteLine($"Wrote {files.Count} scenarios. Run them with: {ToolName.Here} run {FilledCommand.Quoted(folder)}");
+        return ExitCode.Passed;
+    }
+}

@@ -1,0 +1,148 @@
+using System.CommandLine;
+using KafkaChaos.Model;
+using KafkaChaos.Runs;
+using KafkaChaos.Scenarios;
+using static KafkaChaos.Scenarios.YamlEdit;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>The options that describe a service. They become the <c>service:</c> of a scenario, whose reader checks them.</summary>
+internal sealed class ServiceOptions
+{
+    private readonly Argument<string[]> _files = new("files")
+    {
+        Description = "Its Compose file, and overrides of it.",
+        Arity = ArgumentArity.ZeroOrMore,
+    };
+
+    private readonly Option<string?> _name = One("--service", "name", "The service in that file.");
+    private readonly Option<string?> _input = One("--input", "topic|url", "The topic that it reads, or its URL.");
+    private readonly Option<string[]> _output = Many("--output", "topics", "The topics that it writes, with dead letters.");
+    private readonly Option<string?> _template = One("--template", "text|file", "An input, with {id} or {uuid} in it.");
+    private readonly Option<string[]> _headers = Many("--header", "name=value", "A header of each input.");
+    private readonly Option<string[]> _variables = Many("--env", "name=value", "An environment variable on top of its own.");
+    private readonly Option<string?> _image = One("--image", "image", "Its image, in place of a Compose file.");
+
+    // Each of the following has the name of its key.
+    private readonly Option[] _ofInput =
+    [
+        One("--key", "text", "The key of each record. [default: {id}]"),
+        One("--method", "method", "The method of each request. [default: POST]"),
+        One("--rate", "rate", "How many inputs it gets. [default: 10/s]"),
+    ];
+
+    private readonly Option[] _ofService =
+    [
+        One("--output-command", "command", "A command that prints the ids that have arrived, such as a query."),
+        One("--output-container", "name", "The service in whose container that command runs."),
+        Many("--with", "names", "More services of the Compose file to start."),
+        Many("--brokers", "addresses", "Where it expects Kafka, if its Compose file doesn't show that."),
+        One("--group", "id", "Its consumer group, if several read the input."),
+        One("--instances", "count", "How many instances run. [default: 1]"),
+        new Option<bool>("--exactly-once") { Description = "Fail if an input arrives twice." },
+        new Option<bool>("--may-exit") { Description = "Accept that it exits and is restarted." },
+        One("--pause-at-most", "time", "How long it may pause beyond an outage. [default: 90s]"),
+        One("--answers-within", "time", "How long an HTTP answer may take. [default: 10s]"),
+        Many("--allow", "what", "Agree to network, host-folders, privileged or docker-socket."),
+    ];
+
+    public IReadOnlyList<Option> Rare => [_image, _variables, _headers, .. _ofInput, .. _ofService];
+
+    public void AddTo(Command command)
+    {
+        command.Add(_files);
+        foreach (var option in (Option[])[_name, _input, _output, _template, .. Rare])
+        {
+            command.Add(option);
+        }
+    }
+
+    /// <param name="parsed">With the options.</param>
+    /// <param name="folder">Where paths start; null for full paths.</param>
+    /// <exception cref="ScenarioException">Something is missing.</exception>
+    public YamlMap Read(ParseResult parsed, string? folder)
+    {
+        var (files, image) = (parsed.GetValue(_files) ?? [], parsed.GetValue(_image));
+        if ((files.Length == 0) == (image is null))
+        {
+            throw Refusal("give either a Compose file or --image");
+        }
+
+        if (files.FirstOrDefault(file => !File.Exists(file)) is { } missing)
+        {
+            throw Refusal($"there is no file {missing}");
+        }
+
+        var name = parsed.GetValue(_name) ?? image?.Split('/')[^1].Split(':', '@')[0] ?? throw Refusal("name the service with --service");
+        var paths = files.Select(file => Name(folder is null ? Path.GetFullPath(file) : Path.GetRelativePath(folder, file)));
+        return Section(
+        [
+            ("name", Name(name)),
+            image is null ? (ServiceReader.ComposeKey, List(paths)) : Entry(parsed, _image),
+            ("env", Pairs(parsed, _variables)),
+            ("input", Input(parsed)),
+            .. _ofService.Prepend(_output).Select(option => Entry(parsed, option)),
+        ]);
+    }
+
+    private static Option<string?> One(string name, string value, string text) => new(name) { HelpName = value, Description = text };
+
+    private static Option<string[]> Many(string name, string value, string text) => new(name) { HelpName = value, Description = text };
+
+    private static ScenarioException Refusal(string message) => new([Problem.Of($"run {ServiceScenarios.Name}", message)]);
+
+    private static YamlMap Section(IEnumerable<(string Key, YamlNode? Value)> entries) =>
+        entries.Where(entry => entry.Value is not null).Aggregate(Map(null), (map, entry) => Set(map, entry.Key, _ => entry.Value!));
+
+    private static (string Key, YamlNode? Value) Entry(ParseResult parsed, Option option) => (option.Name.TrimStart('-'), option switch
+    {
+        Option<bool> flag when parsed.GetValue(flag) => Name("true"),
+        Option<string?> one when parsed.GetValue(one) is { } text => Name(text),
+        Option<string[]> many when parsed.GetValue(many) is [_, ..] lists =>
+            List(lists.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries)).Select(Name)),
+        _ => null,
+    });
+
+    private static YamlMap? Pairs(ParseResult parsed, Option<string[]> option) => parsed.GetValue(option) is [_, ..] pairs
+        ? Section(pairs.Select(pair => pair.Split('=', 2) is [[_, ..] name, var value]
+            ? (name, (YamlNode?)Name(WithoutSecret(name, value)))
+            : throw Refusal($"write {option.Name} as NAME=VALUE")))
+        : null;
+
+    // The scenarios are meant to be committed, so a secret reaches them through the environment.
+    private static string WithoutSecret(string name, string value)
+    {
+        var secrets = new ServiceSecrets();
+        secrets.AddSetting(name, value);
+        if (secrets.Hide(value) == value)
+        {
+            return value;
+        }
+
+        var variable = $"SERVICE_{string.Concat(name.Select(letter => char.IsAsciiLetterOrDigit(letter) ? char.ToUpperInvariant(letter) : '_'))}";
+        Environment.SetEnvironmentVariable(variable, value);
+        Console.Error.WriteLine($"The scenarios take the secret in {name} from the environment variable {variable}.");
+        return $"${{{variable}}}";
+    }
+
+    private YamlMap Input(ParseResult parsed)
+    {
+        var input = parsed.GetValue(_input) ?? throw Refusal("give --input: the topic that the service reads, or its URL");
+        return Section(
+        [
+            (input.Contains('/', StringComparison.Ordinal) ? "url" : "topic", Name(input)),
+            ("value", parsed.GetValue(_template) is { } template ? Name(Template(template)) : null),
+            ("headers", Pairs(parsed, _headers)),
+            .. _ofInput.Select(option => Entry(parsed, option)),
+        ]);
+    }
+
+    // A mistyped path must not be sent as the input.
+    private static string Template(string given)
+    {
+        var problems = new Problems();
+        return given.AsSpan().ContainsAny("{<") && !File.Exists(given)
+            ? given
+            : SourceFile.Open(given, Position.Whole(given), "", problems)?.Text ?? throw new ScenarioException(problems.InOrder());
+    }
+}

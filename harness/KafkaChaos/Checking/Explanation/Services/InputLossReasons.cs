@@ -1,0 +1,87 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Planning;
+using static KafkaChaos.Checking.FindingText;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Tells at which link each lost input of a service was lost. The parts add up to all of them.</summary>
+internal sealed class InputLossReasons(Trial trial, InputFates fates)
+{
+    // What a client has only in memory is about this old at most when a fault takes it.
+    private static readonly TimeSpan Shortly = TimeSpan.FromSeconds(2);
+
+    private readonly ServiceStates _states = ServiceStates.Of(trial);
+
+    private enum Link
+    {
+        InputTopic,
+        Service,
+        Output,
+    }
+
+    private string Name => _states.Service.Name;
+
+    public Reason Explain()
+    {
+        var parts = fates.Lost.GroupBy(LinkOf).OrderByDescending(part => part.Count()).ToList();
+        var reasons = parts.ConvertAll(part => part.Key switch
+        {
+            Link.InputTopic => OfInputTopic(part.First()),
+            Link.Output => OfOutput(part.First()),
+            _ => OfService(part.First(), part.Last()),
+        });
+        var causes = parts.Zip(reasons, (part, reason) => parts.Count == 1 ? reason.Cause : $"{Count(part.Count(), "input")}: {reason.Cause}");
+        return new(string.Join(' ', causes), reasons[0].Remedy);
+    }
+
+    private Link LinkOf(ServiceInput input) =>
+        GoneFrom(input) is not null ? Link.Output
+        : fates.Outputs.Times(_states.Service.Input.Topic, input.Number) == 0 ? Link.InputTopic
+        : Link.Service;
+
+    private IEnumerable<string> Lacking(IEnumerable<string> outputs, ServiceInput input) =>
+        outputs.Where(output => fates.Outputs.Times(output, input.Number) == 0);
+
+    private string? GoneFrom(ServiceInput input) =>
+        Lacking(_states.Service.Outputs, input).FirstOrDefault(output => fates.Outputs.FirstSeen(output, input.Number) is not null);
+
+    private string When(TimeSpan at) => FaultSpan.At(FaultSpan.All(trial.History), at) is { } fault ? $"{Seconds(at)}, {fault}" : Seconds(at);
+
+    private Reason OfInputTopic(ServiceInput input) => new(
+        $"Kafka lost input {fates.Ids.Of(input.Number)} from {_states.Service.Input.Topic}/{input.Partition}. "
+            + $"It had acknowledged it at {When(input.At)}.",
+        "Change the cluster, not the service. `plan` shows which failures lose records, and `advise` what would help.");
+
+    private Reason OfOutput(ServiceInput input)
+    {
+        var output = GoneFrom(input)!;
+        var seen = When(fates.Outputs.FirstSeen(output, input.Number)!.Value);
+        return new(
+            $"Input {fates.Ids.Of(input.Number)} was in {output} at {seen}. In the end it was gone.",
+            "See with `plan` whether the cluster loses records in this failure. If not, name an output that keeps what it gets.");
+    }
+
+    private Reason OfService(ServiceInput input, ServiceInput last)
+    {
+        var usual = Lacking(fates.Rule.Usual, input).DefaultIfEmpty("any output");
+        var (id, outputs) = (fates.Ids.Of(input.Number), Names.And(usual));
+        var partition = $"{_states.Service.Input.Topic}/{input.Partition}";
+        var commit = _states.Commits[input.Partition].FirstOrDefault(candidate => candidate.Offset > input.Offset);
+        var (deed, remedy) = (input.Status, commit) switch
+        {
+            ({ } status, _) => (
+                $"{Name} answered {status} to input {id} at {Seconds(input.At)}, before it had reached {outputs}.",
+                "Answer only when the write is acknowledged, with acks=all, or use an outbox in the database."),
+            (_, not null) => (
+                $"{Name} committed offset {commit.Offset} of {partition} at {Seconds(commit.At)}, "
+                    + $"before the input at offset {input.Offset} had reached {outputs}.",
+                "Commit an offset only when its output is acknowledged, with acks=all, and never skip a failed write."),
+            _ => (
+                $"{Name} went on with {partition}, although the input at offset {input.Offset} had not reached {outputs}.",
+                "Let it resume from the last input whose output is acknowledged."),
+        };
+        var outage = ServicePauses.Of(trial).Meanwhile(new(input.Invoked, input.At + Shortly));
+        var end = _states.FirstEnd(new(commit?.At ?? input.At, Span.Later(last.At, commit?.At ?? last.At) + (3 * Shortly)));
+        return new(deed + outage + (end is null ? "" : $" The process of {end.Instance} ended at {Seconds(end.At)}."), remedy);
+    }
+}

@@ -1,0 +1,75 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+using static KafkaChaos.Checking.FindingText;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>The service as one more link of a request's path: its state while nothing in the cluster was in its way.</summary>
+internal sealed class ServiceLink(Trial trial)
+{
+    private readonly ServiceStates _states = ServiceStates.Of(trial);
+
+    private string Name => _states.Service.Name;
+
+    /// <param name="at">The moment that is asked about.</param>
+    /// <param name="since">When the wait began.</param>
+    public Blocker At(TimeSpan at, TimeSpan since) => HeldDown(at) ?? Exited(at) ?? OutOfGroup(at) ?? Running(at, since);
+
+    private static Blocker Own(string text, string remedy) => new(BlockerKind.Client, text) { Remedy = () => remedy };
+
+    private Blocker? HeldDown(TimeSpan at)
+    {
+        var instances = _states.Service.InstanceNames;
+        var down = instances.Where(instance => _states.HeldDown(instance, at) is not null)
+            .Select(instance => $"{instance} was {_states.HeldDown(instance, at)}")
+            .ToList();
+        return down.Count == 0 ? null
+            : down.Count == instances.Count ? Blocker.Of(new Reason($"{Names.And(down)}.", "Keep another instance running in another zone."))
+            : Own($"{Names.And(down)}, and no other instance had taken over.", "Lower its consumer's session.timeout.ms.");
+    }
+
+    private Blocker? Exited(TimeSpan at) =>
+        _states.Exits.FirstOrDefault(exit => _states.ExitAt(exit.Instance, at) == exit) is { } last
+            ? Own(
+                $"{last.Instance} had exited with code {last.ExitCode}, and was not running.",
+                "Let it retry instead of exiting, or give it a restart policy.")
+            : null;
+
+    private Blocker? OutOfGroup(TimeSpan at)
+    {
+        if (_states.EmptySince(at) is not { } left)
+        {
+            return null;
+        }
+
+        return _states.EmptySince(TimeSpan.MaxValue) == left
+            ? Own(
+                $"{Name} left its group {_states.Group} at {Seconds(left)}, and never came back. {Alive(at)}",
+                "Let its consumer go on after an error. If the consumer ends, end the process, too, so that it is restarted.")
+            : Own($"{Name} had not joined its group {_states.Group} again.", "Lower its consumer's reconnect.backoff.max.ms.");
+    }
+
+    private Blocker Running(TimeSpan at, TimeSpan since)
+    {
+        var outputs = trial.History.Of<ServiceOutput>();
+        if (!outputs.Any(output => output.At > at))
+        {
+            return Own(
+                $"The cluster could serve, but {Name} wrote nothing more. {Alive(at)}",
+                "Read its log in logs/services. Let it replace a consumer or producer that has failed for good.");
+        }
+
+        var hasRestarted = _states.Service.InstanceNames.Any(instance => _states.Last(instance, at, ServiceChange.Started)?.At > since);
+        return hasRestarted
+            ? Own(
+                $"{Name} had been started again, and had not caught up.",
+                "A group waits for a dead member until session.timeout.ms has passed. Lower that, or set group.instance.id.")
+            : Own(
+                $"The cluster could serve, but {Name} had not caught up.",
+                "Lower its clients' request timeouts (`run clients` shows which), or lower the rate if it is too slow for it.");
+    }
+
+    private string Alive(TimeSpan at) =>
+        _states.ClaimsHealth(at) ? "Its process ran, and its health check passed." : "Its process ran.";
+}

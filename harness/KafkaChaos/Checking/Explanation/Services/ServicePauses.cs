@@ -1,0 +1,47 @@
+using KafkaChaos.Histories;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Splits the waits of a service's inputs into the cluster's or the steps' part, and the service's own.</summary>
+internal sealed class ServicePauses
+{
+    private readonly List<StallPiece> _outages;
+
+    private ServicePauses(Trial trial)
+    {
+        var (fates, service) = (InputFates.Of(trial)!, trial.Scenario.Service!);
+        var whole = Stall.Of(service, new Span(fates.Inputs[0].Invoked, fates.End));
+        _outages = [.. StallExplainer.Of(trial).Explain(whole).Pieces.Where(piece => piece.Blocker.Kind != BlockerKind.Client)];
+        // Until Kafka has acknowledged a record, the service can't have it.
+        var waits = fates.Waits.Where(wait => service.Input.Topic is null || wait.Input.Outcome == Outcome.Ok)
+            .Select(wait => (Wait: wait, Own: OwnPartOf(service.Input.Topic is null ? wait.Span : wait.Span with { From = wait.Input.At })));
+        (Worst, Longest) = waits.DefaultIfEmpty().MaxBy(entry => entry.Own);
+        Late = waits.Count(entry => entry is { Wait: { IsOpen: false, Input.Outcome: Outcome.Ok } } && entry.Own > service.PauseLimit);
+        AtEnd = _outages.Find(outage => outage.Span.To >= fates.End)?.Blocker;
+    }
+
+    /// <summary>The wait with the longest part of the service's own.</summary>
+    public InputWait Worst { get; }
+
+    /// <summary>That part.</summary>
+    public TimeSpan Longest { get; }
+
+    /// <summary>How many inputs arrived after the limit.</summary>
+    public int Late { get; }
+
+    /// <summary>What was still in the service's way when the run ended; null if nothing was.</summary>
+    public Blocker? AtEnd { get; }
+
+    public static ServicePauses Of(Trial trial) => RunAnalysis.PartOf(trial, run => new ServicePauses(run));
+
+    /// <summary>What in the cluster was longest in the way in that time; null if nothing was.</summary>
+    public Blocker? ClusterOutage(Span span) => _outages
+        .Where(outage => outage.Blocker.Troubles.Count > 0 && outage.Span.Overlap(span) > TimeSpan.Zero)
+        .MaxBy(outage => outage.Span.Overlap(span))?.Blocker;
+
+    /// <summary>The same as a sentence that follows another; empty if there was none.</summary>
+    public string Meanwhile(Span span) => ClusterOutage(span) is { } outage ? $" At that time: {outage.Text}" : "";
+
+    private TimeSpan OwnPartOf(Span wait) =>
+        Span.Later(TimeSpan.Zero, wait.Length - Span.Total(_outages.Select(outage => outage.Span.Overlap(wait))));
+}

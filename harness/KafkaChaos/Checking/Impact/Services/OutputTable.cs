@@ -1,0 +1,49 @@
+using KafkaChaos.Histories;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>For each input of a service, when it was first seen in an output, and how often it was there in the end.</summary>
+internal sealed class OutputTable
+{
+    private readonly Dictionary<string, TimeSpan?[]> _seen;
+    private readonly Dictionary<string, (TimeSpan At, int[] Times)> _final = [];
+
+    /// <param name="history">Of the run.</param>
+    /// <param name="outputs">The service's.</param>
+    /// <param name="inputs">How many it got.</param>
+    public OutputTable(History history, IReadOnlyList<string> outputs, int inputs)
+    {
+        _seen = outputs.ToDictionary(output => output, _ => new TimeSpan?[inputs]);
+        foreach (var output in history.Of<ServiceOutput>().Where(output => output.Number < inputs))
+        {
+            _seen.GetValueOrDefault(output.Source)?[output.Number] ??= output.At;
+        }
+
+        foreach (var read in history.Of<ServiceRead>().Where(read => read.Error is null))
+        {
+            var times = new int[inputs];
+            foreach (var range in read.Found.Where(range => range.First < inputs))
+            {
+                Array.Fill(times, range.Times, range.First, Math.Min(range.Count, inputs - range.First));
+            }
+
+            _final[read.Source] = (read.At, times);
+        }
+    }
+
+    public bool WasRead(string source) => _final.ContainsKey(source);
+
+    public TimeSpan? FirstSeen(string output, int number) => _seen[output][number];
+
+    /// <returns>Null if that source had no final read.</returns>
+    public int? Times(string? source, int number) =>
+        source is not null && _final.TryGetValue(source, out var read) ? read.Times[number] : null;
+
+    /// <returns>Null if it never arrived there, or was gone in the end.</returns>
+    public TimeSpan? Arrival(string output, int number) => Times(output, number) switch
+    {
+        null => FirstSeen(output, number),
+        0 => null,
+        _ => FirstSeen(output, number) ?? _final[output].At,
+    };
+}

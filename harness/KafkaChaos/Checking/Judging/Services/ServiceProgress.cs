@@ -1,0 +1,57 @@
+using KafkaChaos.Model;
+using static KafkaChaos.Checking.FindingText;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>A service must go on soon after the cluster does, and finish every input.</summary>
+internal sealed class ServiceProgress : IChecker
+{
+    public const string Property = "service-progress";
+
+    public IEnumerable<Finding> Check(Trial trial) =>
+        InputFates.Of(trial) is { } fates ? [Judge(trial, trial.Scenario.Service!, fates, ServicePauses.Of(trial))] : [];
+
+    private static Finding Judge(Trial trial, TeamService service, InputFates fates, ServicePauses pauses)
+    {
+        Figure[] figures = [Figure("own-pause", pauses.Longest), new("late", pauses.Late, "inputs"), new("stuck", fates.Stuck.Count, "inputs")];
+        if (fates.Stuck.Count > 0 || !fates.WorksAgain)
+        {
+            return Unfinished(trial, service, fates, pauses) with { Figures = figures };
+        }
+
+        var statement = $"{service.Name} paused for up to {Limited(pauses.Longest, service.PauseLimit)} beyond the outages.";
+        if (pauses.Longest <= service.PauseLimit)
+        {
+            return Passed(Property, statement, figures).Against(pauses.Longest, service.PauseLimit);
+        }
+
+        var wait = pauses.Worst.Span;
+        var late = Failed(Property, $"{statement} {Count(pauses.Late, "input")} arrived late.", figures)
+            .Against(pauses.Longest, service.PauseLimit)
+            .For(OwnReason(trial, service, wait));
+        var allowed = wait.Length - pauses.Longest + service.PauseLimit;
+        return Excuse.Weigh(late, Timeline.Of(trial).Starvation.ExcuseOf(wait.From, wait.To, allowed));
+    }
+
+    private static Finding Unfinished(Trial trial, TeamService service, InputFates fates, ServicePauses pauses)
+    {
+        var statement = fates.Stuck is [var first, ..]
+            ? $"{service.Name} is stuck with {Count(fates.Stuck.Count, "input")}. The first has waited for {Seconds(fates.End - first.Invoked)}."
+            : $"After the faults, {service.Name} went on refusing or losing new inputs.";
+        if ((RunCauses.Of(trial.History) ?? pauses.AtEnd?.After("The cluster had not recovered.").Reason) is { } doubt)
+        {
+            return Inconclusive(Property, $"The run ended before {service.Name} could finish its inputs.").For(doubt);
+        }
+
+        // Its last state tells more than all that it went through. One that still writes is only behind.
+        var lastOutput = trial.History.Of<Histories.ServiceOutput>().Last().At;
+        var at = fates.End - lastOutput < 2 * LongWaits.Notable ? lastOutput - Timeline.ClockTolerance : fates.End;
+        return Failed(Property, statement).For(new ServiceLink(trial).At(at, at).Reason);
+    }
+
+    private static Reason OwnReason(Trial trial, TeamService service, Span wait)
+    {
+        var explained = StallExplainer.Of(trial).Explain(Stall.Of(service, wait));
+        return new(explained.Why, explained.Parts.First(part => part.Blocker.Kind == BlockerKind.Client).Blocker.Remedy());
+    }
+}

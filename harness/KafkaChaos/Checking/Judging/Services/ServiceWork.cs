@@ -1,0 +1,45 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using static KafkaChaos.Checking.FindingText;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>A verdict on a service means something only if it worked with this cluster, and met all of its faults.</summary>
+internal sealed class ServiceWork : IChecker
+{
+    public const string Property = "service";
+
+    public IEnumerable<Finding> Check(Trial trial) => trial.Scenario.Service is { } service ? [Judge(trial, service)] : [];
+
+    private static Finding Judge(Trial trial, TeamService service)
+    {
+        if (InputFates.Of(trial) is not { } fates)
+        {
+            return Inconclusive(Property, $"{service.Name} was not seen to work before the first fault.");
+        }
+
+        var states = ServiceStates.Of(trial);
+        var groups = trial.History.Of<OffsetCommitted>().Select(commit => commit.Group)
+            .Union(trial.History.Of<GroupChanged>().Select(change => change.Group))
+            .ToList();
+        if (!groups.Contains(states.Group!) && WhyGroupIsNeeded(trial.Scenario, service) is { } need)
+        {
+            var seen = groups.Count == 0 ? "No consumer group was seen" : $"The groups were {List(groups)}";
+            return Inconclusive(Property, $"{service.Name} was not seen in {(service.Group is null ? "a group" : $"group {service.Group}")}.")
+                .For(need with { Cause = $"{seen}, {need.Cause}" });
+        }
+
+        var outputs = service.Outputs.Select(output =>
+            $"{Count(fates.Inputs.Count(input => fates.Outputs.Arrival(output, input.Number) is not null))} in {output}");
+        var statement = $"Of {Count(fates.Inputs.Count, "input")} for {service.Name}, {Count(fates.Accepted)} were accepted. "
+            + $"KafkaChaos found {Planning.Names.And(outputs)}.";
+        return Passed(Property, statement);
+    }
+
+    private static Reason? WhyGroupIsNeeded(Scenario scenario, TeamService service) =>
+        service.Group is not null ? new("so its commits are unknown.", "Correct the group, or leave it out.")
+        : service.Topics.Count == 0 ? new("so it may not have used the run's cluster at all.", "Name a topic that it writes as an output.")
+        : scenario.Steps.Any(step => step.Target.Innermost is Target.CoordinatorOf { IsSpared: false } aim && aim.Id == service.Name)
+            ? new("so the step had no coordinator to hit.", "Leave this scenario out for a service without a group.")
+        : null;
+}

@@ -1,0 +1,78 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>What held of a team's service at a moment: its processes, its group, and its commits.</summary>
+internal sealed class ServiceStates
+{
+    private readonly History _history;
+    private readonly Dictionary<string, List<(TimeSpan From, TimeSpan To)>> _zoneOutages;
+
+    private ServiceStates(Trial trial)
+    {
+        (Service, _history) = (trial.Scenario.Service!, trial.History);
+        Group = ServiceGroup.Of(Service, _history);
+        Commits = _history.Of<OffsetCommitted>()
+            .Where(commit => commit.Group == Group && commit.Topic == Service.Input.Topic)
+            .ToLookup(commit => (int?)commit.Partition);
+        _zoneOutages = Service.InstanceNames.ToDictionary(
+            instance => instance,
+            instance => ClientPresence.Absences(trial.Scenario, new(Library: null) { Zone = Service.ZoneOf(instance) }, _history));
+    }
+
+    public TeamService Service { get; }
+
+    /// <summary>Null if it was not seen to have one.</summary>
+    public string? Group { get; }
+
+    /// <summary>By the partition of the input topic, in order.</summary>
+    public ILookup<int?, OffsetCommitted> Commits { get; }
+
+    /// <summary>Those under load that no step asked for. A job beside the service may finish.</summary>
+    public IReadOnlyList<ServiceProcess> Exits => field ??=
+    [
+        .. _history.Of<ServiceProcess>()
+            .Where(process => process.Change == ServiceChange.Exited && process.At >= _history.Began(Phase.Load))
+            .Where(exit => exit.ExitCode != 0 || Service.InstanceNames.Contains(exit.Instance)),
+    ];
+
+    /// <summary>How many of those exits a start followed.</summary>
+    public int Restarts => Exits.Count(exit => ExitAt(exit.Instance, TimeSpan.MaxValue) != exit);
+
+    public static ServiceStates Of(Trial trial) => RunAnalysis.PartOf(trial, run => new ServiceStates(run));
+
+    /// <returns>What the run had done to an instance, such as <c>killed</c>; null if it was free to work.</returns>
+    public string? HeldDown(string instance, TimeSpan at) =>
+        _zoneOutages[instance].Exists(outage => outage.From <= at && at < outage.To) ? "lost with its zone"
+        : LastFault(instance, at)?.Fault switch
+        {
+            Fault.Kill => "killed",
+            Fault.Stop => "stopped",
+            Fault.Pause => "frozen",
+            _ => null,
+        };
+
+    public ServiceFault? LastFault(string instance, TimeSpan at) =>
+        _history.Of<ServiceFault>().LastOrDefault(fault => fault.Instance == instance && fault.At <= at);
+
+    /// <returns>Its own exit, if it had not started again since.</returns>
+    public ServiceProcess? ExitAt(string instance, TimeSpan at) =>
+        Last(instance, at, ServiceChange.Started, ServiceChange.Exited) is { Change: ServiceChange.Exited } exit ? exit : null;
+
+    public bool ClaimsHealth(TimeSpan at) => Service.InstanceNames.All(instance =>
+        Last(instance, at, Enum.GetValues<ServiceChange>())?.Change == ServiceChange.Healthy);
+
+    /// <returns>Since when its group had no member; null if it had one, or there is no group.</returns>
+    public TimeSpan? EmptySince(TimeSpan at) =>
+        _history.Of<GroupChanged>().LastOrDefault(change => change.Group == Group && change.At <= at) is { HasMembers: false } left
+            ? left.At
+            : null;
+
+    public ServiceProcess? Last(string instance, TimeSpan at, params ServiceChange[] changes) => _history.Of<ServiceProcess>()
+        .LastOrDefault(process => process.Instance == instance && process.At <= at && changes.Contains(process.Change));
+
+    /// <returns>The first end of one of its processes in that time, whoever caused it.</returns>
+    public ServiceProcess? FirstEnd(Span span) => _history.Of<ServiceProcess>().FirstOrDefault(process =>
+        process.Change is ServiceChange.Ended or ServiceChange.Exited && span.Contains(process.At));
+}

@@ -1,0 +1,66 @@
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Histories;
+
+/// <summary>The outcome of one input: Kafka's acknowledgement, or the service's HTTP answer.</summary>
+/// <param name="Number">From 0. It is the last part of the input's id.</param>
+/// <param name="Invoked">When it was sent.</param>
+/// <param name="Outcome">Only an input that is <see cref="Outcome.Ok"/> must arrive.</param>
+internal sealed record ServiceInput(int Number, TimeSpan Invoked, Outcome Outcome) : HistoryEvent
+{
+    public int? Partition { get; init; }
+
+    public long? Offset { get; init; }
+
+    /// <summary>Of the HTTP answer; null without one.</summary>
+    public int? Status { get; init; }
+}
+
+/// <summary>An input's id was seen in an output for the first time.</summary>
+internal sealed record ServiceOutput(string Source, int Number) : HistoryEvent;
+
+/// <summary>These inputs in a row have arrived: once before the first fault, and once after the recovery.</summary>
+/// <param name="IdPrefix">The first digits of every id.</param>
+/// <param name="First">The inputs before the first such row don't count, because the service was still starting.</param>
+/// <param name="Count">How many.</param>
+internal sealed record ServiceWorked(int IdPrefix, int First, int Count) : HistoryEvent;
+
+/// <summary>What an output, or the input topic, held at the end.</summary>
+/// <param name="Source">A topic, or <see cref="TeamService.CommandOutput"/>.</param>
+/// <param name="Found">In order.</param>
+/// <param name="Error">Why it could not be read to its end; null if it was.</param>
+internal sealed record ServiceRead(string Source, IReadOnlyList<FoundInputs> Found, string? Error) : HistoryEvent;
+
+/// <summary>Inputs in a row, of which each was found equally often.</summary>
+internal sealed record FoundInputs(int First, int Count, int Times);
+
+/// <summary>A group that is not the run's own committed another offset.</summary>
+internal sealed record OffsetCommitted(string Group, string Topic, int Partition, long Offset) : HistoryEvent;
+
+/// <summary>A group that is not the run's own got its first member, or lost its last one.</summary>
+internal sealed record GroupChanged(string Group, bool HasMembers) : HistoryEvent;
+
+/// <summary>The run is about to kill, stop, start, pause or resume an instance, for a step or with its zone.</summary>
+internal sealed record ServiceFault(string Instance, Fault Fault) : HistoryEvent;
+
+internal enum ServiceChange
+{
+    Started,
+
+    /// <summary>The run ended it.</summary>
+    Ended,
+
+    /// <summary>It ended by itself.</summary>
+    Exited,
+    Healthy,
+    Unhealthy,
+}
+
+/// <summary>What Docker reported of an instance, or of a service that was started with it.</summary>
+internal sealed record ServiceProcess(string Instance, ServiceChange Change) : HistoryEvent
+{
+    public long? ExitCode { get; init; }
+
+    /// <summary>Of an exit, the last message in its log.</summary>
+    public string? LastLine { get; init; }
+}

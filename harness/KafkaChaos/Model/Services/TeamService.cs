@@ -1,0 +1,120 @@
+using System.Collections.Immutable;
+
+namespace KafkaChaos.Model;
+
+/// <summary>What a service may do only if the user agrees.</summary>
+internal enum ServiceConsent
+{
+    Network,
+    HostFolders,
+    Privileged,
+    DockerSocket,
+}
+
+/// <summary>A team's own service, which runs unchanged. A run feeds it, and looks for each input in its outputs.</summary>
+internal sealed record TeamService(string Name, ServiceFeed Input)
+{
+    /// <summary>Stands for the command among the outputs. No topic has a space in its name.</summary>
+    public const string CommandOutput = "the command's output";
+
+    /// <summary>Stock clients wait up to 60 s for a dead broker, and 45 s for a dead member of their group.</summary>
+    public static readonly TimeSpan DefaultPauseLimit = TimeSpan.FromSeconds(90);
+
+    public static readonly TimeSpan DefaultAnswerLimit = TimeSpan.FromSeconds(10);
+
+    public static IReadOnlyList<(string Word, ServiceConsent Consent)> ConsentWords { get; } =
+    [
+        ("network", ServiceConsent.Network),
+        ("host-folders", ServiceConsent.HostFolders),
+        ("privileged", ServiceConsent.Privileged),
+        ("docker-socket", ServiceConsent.DockerSocket),
+    ];
+
+    /// <summary>Full paths. Later files override earlier ones. Empty with an <see cref="Image"/>.</summary>
+    public IReadOnlyList<string> ComposeFiles { get; init; } = [];
+
+    /// <summary>Services of those files to start beside the ones that it is seen to depend on.</summary>
+    public IReadOnlyList<string> With { get; init; } = [];
+
+    public string? Image { get; init; }
+
+    /// <summary>Replaces the image's command; empty to keep that.</summary>
+    public IReadOnlyList<string> Command { get; init; } = [];
+
+    public IReadOnlyDictionary<string, string> Environment { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>Addresses at which it expects Kafka, beside those that its files show.</summary>
+    public IReadOnlyList<string> Brokers { get; init; } = [];
+
+    /// <summary>The instances take them in turn. Empty for a service outside of all zones.</summary>
+    public IReadOnlyList<string> Zones { get; init; } = [];
+
+    public int Instances { get; init; } = 1;
+
+    /// <summary>Null for the first group that commits offsets of the input.</summary>
+    public string? Group { get; init; }
+
+    public IReadOnlyList<string> OutputTopics { get; init; } = [];
+
+    /// <summary>A shell command that prints the ids that have arrived; null if there is none.</summary>
+    public string? OutputCommand { get; init; }
+
+    /// <summary>The service in whose container that command runs; null for this one.</summary>
+    public string? OutputContainer { get; init; }
+
+    public bool IsExactlyOnce { get; init; }
+
+    public bool MayExit { get; init; }
+
+    /// <summary>How long an input may wait while the cluster could serve, and no step holds the service down.</summary>
+    public TimeSpan PauseLimit { get; init; } = DefaultPauseLimit;
+
+    public TimeSpan AnswerLimit { get; init; } = DefaultAnswerLimit;
+
+    public IReadOnlyList<ServiceConsent> Allowed { get; init; } = [];
+
+    public IReadOnlyList<ServiceStep> Steps { get; init; } = [];
+
+    public IReadOnlyList<string> Outputs => OutputCommand is null ? OutputTopics : [.. OutputTopics, CommandOutput];
+
+    public IReadOnlyList<string> Topics => Input.Topic is { } topic ? [topic, .. OutputTopics] : OutputTopics;
+
+    /// <summary>Such as <c>billing</c> and <c>billing.2</c>.</summary>
+    public IReadOnlyList<string> InstanceNames =>
+        [.. Enumerable.Range(1, Instances).Select(number => number == 1 ? Name : $"{Name}.{number}")];
+
+    /// <returns>Null for a container outside of all zones, as those of other services are.</returns>
+    public string? ZoneOf(string container) =>
+        InstanceNames.ToList().IndexOf(container) is >= 0 and var index && Zones.Count > 0 ? Zones[index % Zones.Count] : null;
+}
+
+/// <summary>The inputs of a service: records of a topic, or HTTP requests. Each text is a template.</summary>
+internal sealed record ServiceFeed(string? Topic, string? Url)
+{
+    public const string DefaultValue = """{"id":"{id}"}""";
+    public const double DefaultRate = 10;
+
+    public string Method { get; init; } = "POST";
+
+    public string Key { get; init; } = InputIds.Placeholder;
+
+    public string Value { get; init; } = DefaultValue;
+
+    public IReadOnlyDictionary<string, string> Headers { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    public double Rate { get; init; } = DefaultRate;
+}
+
+/// <summary>A step that kills, stops, starts, pauses or resumes a service.</summary>
+/// <param name="Before">The index of the cluster's step that follows it, whose wait includes this one's.</param>
+/// <param name="After">Since the step before it.</param>
+/// <param name="Fault">What is done.</param>
+/// <param name="Instances">By their names.</param>
+internal sealed record ServiceStep(int Before, TimeSpan After, Fault Fault, IReadOnlyList<string> Instances)
+{
+    public Await? When { get; init; }
+
+    /// <summary>How much of the wait before a step of the cluster belongs to the service's steps.</summary>
+    public static TimeSpan WaitBefore(IEnumerable<ServiceStep> steps, int index) =>
+        TimeSpan.FromTicks(steps.Where(step => step.Before == index).Sum(step => step.After.Ticks));
+}

@@ -1,0 +1,21 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Reports;
+
+/// <summary>What happens to a team's service, for the progress and the page.</summary>
+internal static class ServiceWords
+{
+    /// <returns>Null for an event that is not worth a line, or not about the service.</returns>
+    public static string? Of(HistoryEvent happened) => happened switch
+    {
+        ServiceFault fault => $"service: {FaultKind.Of(fault.Fault).Key} {fault.Instance}",
+        ServiceProcess { Change: ServiceChange.Started } process => $"{process.Instance} runs",
+        ServiceProcess { Change: ServiceChange.Ended } process => $"{process.Instance} is down",
+        ServiceProcess { Change: ServiceChange.Exited } exit => $"{exit.Instance} exited with code {exit.ExitCode}",
+        ServiceProcess health => $"{health.Instance} is {(health.Change == ServiceChange.Healthy ? "healthy" : "unhealthy")}",
+        GroupChanged change => Printable.Line($"group {change.Group} has {(change.HasMembers ? "members" : "no member")}"),
+        ServiceWorked worked => $"the service works: {worked.Count} inputs in a row have arrived",
+        _ => null,
+    };
+}

@@ -1,0 +1,137 @@
+using KafkaChaos.Model;
+using KafkaChaos.Scenarios;
+using static KafkaChaos.Scenarios.YamlEdit;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>Writes the four failures that <c>run service</c> tries, as ordinary scenarios.</summary>
+internal sealed class ServiceScenarios
+{
+    public const string Name = "service";
+
+    private const int MaxPartitions = 12;
+    private const int MaxReplicas = 3;
+
+    // The service gets this long with the new leaders before the old ones return.
+    private static readonly TimeSpan AfterFailover = TimeSpan.FromSeconds(5);
+
+    private readonly YamlMap _section;
+    private readonly TeamService _service;
+    private readonly Layout _layout;
+    private readonly Topology _topology;
+
+    /// <param name="layout">The cluster.</param>
+    /// <param name="section">What stands below <c>service:</c>. Its paths start at the scenarios' folder.</param>
+    /// <exception cref="ScenarioException">The section is wrong, or the layout has no brokers.</exception>
+    public ServiceScenarios(Layout layout, YamlMap section)
+    {
+        var reading = new Reading($"run {Name}");
+        var service = new ServiceReader().Read(section, "", reading)?.Value;
+        (_layout, _section, _topology) = (layout, section, layout.Read() with { Exists = false });
+        _service = reading.Problems.HasErrors
+            ? throw new ScenarioException([.. reading.Problems.InOrder().Select(problem => problem with { File = reading.File })])
+            : service!;
+        if (!_topology.Brokers.Any())
+        {
+            throw new ScenarioException([Problem.Of(layout.Name, "has no brokers, so no service can use it")]);
+        }
+    }
+
+    /// <summary>The section of a service that reads one topic.</summary>
+    public static YamlMap Section(string composeFile, string service, string input, IEnumerable<string> outputs) => Parse(YamlText.Map(
+    [
+        ("name", YamlText.Word(service)),
+        (ServiceReader.ComposeKey, YamlText.Word(composeFile)),
+        ("input", YamlText.Map([("topic", YamlText.Word(input))])),
+        ("output", YamlText.List(outputs.Select(YamlText.Word))),
+    ]));
+
+    /// <summary>Each scenario's file name and text.</summary>
+    public IReadOnlyList<(string File, string Text)> Write()
+    {
+        var name = YamlText.Word(_service.Name);
+        var leader = $"leader-of: {YamlText.Word($"{_service.OutputTopics.Append(Topics[0].Name).First()}/0")}";
+        var hasGroup = _service.Input.Topic is not null || _service.Topics.Count == 0;
+        var brokers = YamlText.List(_topology.Brokers.Select(broker => broker.Name));
+        return
+        [
+            Scenario("zone-loses-power", "a zone loses power", $$"""
+                - { after: 3s, as: outage, power-off: { zone-of: { {{leader}} } } }
+                - { after: {{Outage(isSilent: true)}}, power-on: { same-as: outage } }
+                """),
+            Scenario(hasGroup ? "coordinator-dies" : "leader-dies", hasGroup ? "its group's coordinator dies" : "a leader dies", $$"""
+                - { after: 3s, as: outage, kill: { {{(hasGroup ? $"group-coordinator: {name}" : leader)}} } }
+                - { after: {{Outage(isSilent: false)}}, start: { same-as: outage } }
+                """),
+            Scenario("killed-in-outage", "it is killed while it can't write", $$"""
+                # No failover ends this outage. The service still gets inputs, and can commit them, but some writes wait.
+                - { after: 3s, as: outage, isolate: { {{(hasGroup ? $"not-group-coordinator: {name}" : leader)}}, from: clients } }
+                - { after: 12s, kill: { service: {{name}} } }
+                - { after: 0s, heal: { same-as: outage } }
+                - { after: 0s, start: { service: {{name}} } }
+                """),
+            Scenario("starts-in-outage", "it starts while Kafka is down", $$"""
+                - { after: 1s, stop: { service: {{name}} } }
+                - { after: 0s, as: outage, kill: { node: {{brokers}} } }
+                - { after: 0s, start: { service: {{name}} } }
+                - { after: 20s, start: { same-as: outage } }
+                """),
+        ];
+    }
+
+    // Every broker leads a part of each. The input has one partition more, so that a key's input and output differ.
+    private List<TopicLayout> Topics
+    {
+        get
+        {
+            var brokers = _topology.Brokers.Count();
+            var replicas = Math.Min(brokers, MaxReplicas);
+            var usual = _topology.Topics.MaxBy(topic => topic.Replication) ?? new("", 1, replicas, Math.Max(1, replicas - 1));
+            return
+            [
+                .. from name in _service.Topics.DefaultIfEmpty("kafkachaos")
+                   let model = _topology.Topics.FirstOrDefault(topic => topic.Name == name) ?? usual
+                   let partitions = Math.Min(brokers, MaxPartitions) + (name == _service.Input.Topic ? 1 : 0)
+                   select model with { Name = name, Partitions = partitions },
+            ];
+        }
+    }
+
+    private static YamlMap Parse(string text) => (YamlMap)YamlDocument.Parse(text, $"{Name}.yaml", new Problems())!;
+
+    private string Outage(bool isSilent) => StepWaits.Text(LayoutWaits.Failover(_topology, isSilent, hasBrokers: true) + AfterFailover).Value;
+
+    private (string File, string Text) Scenario(string name, string failure, string steps)
+    {
+        string?[] lines =
+        [
+            $"question: {YamlText.Word($"Does {_service.Name} pass on every input when {failure}?")}",
+            $"tags: [{Name}]",
+            $"{ServiceReader.Key}:\n{YamlText.Indented(_section).TrimEnd()}",
+            $"{RootReader.StepsKey}:\n  {steps.ReplaceLineEndings("\n  ")}",
+            $"topology:\n{YamlText.Indented(Cluster()).TrimEnd()}",
+            _topology.Security is null ? null : $"{RootReader.NotCheckedKey}: The cluster ran without TLS, authentication and ACLs.",
+        ];
+        return ($"{_service.Name}-{name}.yaml", string.Concat(lines.OfType<string>().Select(line => $"{line}\n")));
+    }
+
+    // The service may use more topics than its inputs and outputs, as it does with the broker of its Compose file.
+    private YamlMap Cluster()
+    {
+        var topics = Topics.Aggregate(Map(null), (all, topic) => Set(all, topic.Name, _ => Written(topic)));
+        var kafka = Set(Map(ValueOf(_layout.Topology, "kafka")), "settings", settings =>
+        {
+            var creating = Set(Map(settings), "auto.create.topics.enable", _ => YamlScalar.Of("true"));
+            return Set(creating, "default.replication.factor", own => own ?? YamlScalar.Of($"{Topics.Max(topic => topic.Replication)}"));
+        });
+        return Set(Set(Without(_layout.Topology, "security", "hosts"), "kafka", _ => kafka), "topics", _ => topics);
+    }
+
+    // Where the layout has the topic, its placement and settings decide what it survives.
+    private YamlMap Written(TopicLayout topic) => ValueOf(ValueOf(_layout.Topology, "topics"), topic.Name) switch
+    {
+        YamlMap own when topic.Placement is not null => own,
+        YamlMap own => Set(own, "partitions", _ => YamlScalar.Of($"{topic.Partitions}")),
+        _ => Parse($"{{ partitions: {topic.Partitions}, replication: {topic.Replication}, min.insync.replicas: {topic.MinInsyncReplicas} }}"),
+    };
+}

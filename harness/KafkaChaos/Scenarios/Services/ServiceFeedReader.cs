@@ -1,0 +1,89 @@
+using System.Text.RegularExpressions;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Scenarios;
+
+/// <summary>Reads the <c>input:</c> of a service.</summary>
+internal sealed partial class ServiceFeedReader : SectionReader<ServiceFeed>
+{
+    private const int MaxRate = 2000;
+
+    // Each request that hangs keeps a connection open.
+    private const int MaxRequestRate = 500;
+
+    private static readonly Field<string> Topic = new("topic", Words.TopicName, "The topic that the service reads.");
+
+    private static readonly Field<string> Url = new(
+        "url", Words.Matching("a URL such as http://billing:8080/orders", UrlPattern()), "Where it takes HTTP requests.");
+
+    private static readonly Field<string> Method = new(
+        "method",
+        Words.Choice(("POST", "POST"), ("PUT", "PUT"), ("PATCH", "PATCH"), ("GET", "GET")),
+        "Of the requests; POST by default.");
+
+    private static readonly Field<string> Key = new("key", Words.Text("a template in quotes"), "Of a record; {id} by default.");
+
+    private static readonly Field<string> Value = new(
+        "value", Words.Text("a template in quotes"), "The value or body, with {id} or {uuid}; a small JSON object by default.");
+
+    private static readonly Field<IReadOnlyList<Named<string>>> Headers = new(
+        "headers",
+        new NamedReader<string>(
+            "values", Words.Matching("a header's name", HeaderPattern()), Words.Matching("one line of ASCII", LinePattern())),
+        "Of each record or request. ${NAME} takes a value from KafkaChaos's environment.");
+
+    private static readonly Field<double> Rate = new("rate", Units.Rate, "Inputs a second; 10/s by default.");
+
+    internal override IReadOnlyList<Field> Fields { get; } = [Topic, Url, Method, Key, Value, Headers, Rate];
+
+    internal override IReadOnlyList<Field> ExactlyOneOf { get; } = [Topic, Url];
+
+    protected override ServiceFeed? Build(Section section)
+    {
+        var usual = new ServiceFeed(section.Get(Topic)?.Value, section.Get(Url)?.Value);
+        var feed = usual with
+        {
+            Method = section.Get(Method)?.Value ?? usual.Method,
+            Key = section.Get(Key)?.Value ?? usual.Key,
+            Value = section.Get(Value)?.Value ?? usual.Value,
+            Headers = ServiceReader.Map(section.Get(Headers)),
+            Rate = section.Get(Rate)?.Value ?? usual.Rate,
+        };
+        Check(section, feed);
+        return feed is { Topic: null, Url: null } ? null : feed;
+    }
+
+    private static void Check(Section section, ServiceFeed feed)
+    {
+        var (foreign, owner, maxRate) = section.Has(Url) ? (Key, Topic, MaxRequestRate) : (Method, Url, MaxRate);
+        if (section.Has(foreign))
+        {
+            section.Error(foreign, $"only with {owner.Name}");
+        }
+
+        if (feed.Rate < 1 || feed.Rate > maxRate)
+        {
+            section.Error(Rate, $"must be from 1/s to {maxRate}/s");
+        }
+
+        if (feed.Url is { } url && !Uri.TryCreate(url, UriKind.Absolute, out _))
+        {
+            section.Error(Url, $"expected {Url.Reader.Expected}");
+        }
+
+        string?[] templates = [feed.Url ?? feed.Key, feed.Method == "GET" ? null : feed.Value, .. feed.Headers.Values];
+        if (!templates.Any(InputIds.AreIn))
+        {
+            section.Error(Value, "no part of an input has {id} or {uuid}, so it could not be found again; put one in");
+        }
+    }
+
+    [GeneratedRegex(@"^http://[A-Za-z0-9._-]+(:[0-9]{1,5})?(/\S*)?\z")]
+    private static partial Regex UrlPattern();
+
+    [GeneratedRegex(@"^[A-Za-z0-9._-]+\z")]
+    private static partial Regex HeaderPattern();
+
+    [GeneratedRegex(@"^[ -~]+\z")]
+    private static partial Regex LinePattern();
+}

@@ -1,0 +1,178 @@
+using System.Text.RegularExpressions;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Scenarios;
+
+/// <summary>Reads <c>service:</c>.</summary>
+internal sealed partial class ServiceReader : SectionReader<TeamService>
+{
+    public const string Key = "service";
+    public const string ComposeKey = "compose";
+
+    private const int MaxInstances = 12;
+
+    private static readonly Reader<string> ServiceName = Words.Matching("the name of a service, such as billing", NamePattern());
+
+    private static readonly Field<string> Name = new("name", ServiceName, "As its Compose file and steps call it.", Required: true);
+
+    private static readonly Field<IReadOnlyList<Placed<string>>> Compose = new(
+        ComposeKey, new NamesReader("a file or a list of files"), "Its Compose file, by the path from this file.");
+
+    private static readonly Field<IReadOnlyList<Placed<string>>> With = new(
+        "with", new NamesReader("a service or a list of services", ServiceName), "More services of that file to start.");
+
+    private static readonly Field<string> Image = new("image", Words.Text("an image"), "Its image, in place of a Compose file.");
+
+    private static readonly Field<IReadOnlyList<Placed<string>>> Command = new(
+        "command", new ListReader<string>("words", Words.Text("a word")), "With image, what replaces the image's command.");
+
+    private static readonly Field<IReadOnlyList<Named<string>>> Variables = new(
+        "env",
+        new NamedReader<string>("values", Words.Matching("a name such as BROKERS", VariablePattern()), Words.Text("a value")),
+        "Environment variables on top of its own. ${NAME} takes a value from KafkaChaos's environment.");
+
+    private static readonly Field<IReadOnlyList<Placed<string>>> Brokers = new(
+        "brokers",
+        new NamesReader("an address or a list of addresses", Words.Matching("a name and port such as kafka:9092", AddressPattern())),
+        "Where it expects Kafka, if neither its Compose file nor its environment shows that.");
+
+    private static readonly Field<IReadOnlyList<Placed<string>>> Zone = new(
+        "zone", new NamesReader("a zone or a list of zones"), "The zones that its instances take in turn; none by default.");
+
+    private static readonly Field<int> Instances = new("instances", Units.Count(1, MaxInstances), "How many run; 1 by default.");
+
+    private static readonly Field<string> Group = new(
+        "group", Words.Text("a group id"), "Its consumer group; by default, the first that commits offsets of its input.");
+
+    private static readonly Field<ServiceFeed> Input = new("input", new ServiceFeedReader(), "What it is fed.", Required: true);
+
+    private static readonly Field<IReadOnlyList<Placed<string>>> Output = new(
+        "output", new NamesReader("a topic or a list of topics", Words.TopicName), "Its output topics, with dead letters.");
+
+    private static readonly Field<string> OutputCommand = new(
+        "output-command", Words.Text("a shell command"), "Prints the ids that have arrived, as a query of its database does.");
+
+    private static readonly Field<string> OutputContainer = new(
+        "output-container", ServiceName, "The service in whose container that command runs; this one by default.");
+
+    private static readonly Field<bool> ExactlyOnce = new("exactly-once", Words.YesNo, "Whether a duplicate is a failure.");
+    private static readonly Field<bool> MayExit = new("may-exit", Words.YesNo, "Whether it may end by itself, to be restarted.");
+
+    private static readonly Field<TimeSpan> PauseLimit = new(
+        "pause-at-most", Units.Duration, "How long an input may wait beyond the cluster's outage; 90s by default.");
+
+    private static readonly Field<TimeSpan> AnswerLimit = new(
+        "answers-within", Units.Duration, "How long an HTTP answer may take; 10s by default.");
+
+    private static readonly Field<IReadOnlyList<Placed<ServiceConsent>>> Allow = new(
+        "allow",
+        new ListReader<ServiceConsent>("consents", Words.Choice([.. TeamService.ConsentWords])),
+        "What its containers may reach beyond the run.");
+
+    internal override IReadOnlyList<Field> Fields { get; } =
+    [
+        Name, Compose, With, Image, Command, Variables, Brokers, Zone, Instances, Group,
+        Input, Output, OutputCommand, OutputContainer, ExactlyOnce, MayExit, PauseLimit, AnswerLimit, Allow,
+    ];
+
+    internal override IReadOnlyList<Field> ExactlyOneOf { get; } = [Compose, Image];
+
+    internal override IReadOnlyList<IReadOnlyList<Field>> Ways { get; } = [[Output], [OutputCommand]];
+
+    internal static Dictionary<string, string> Map(Placed<IReadOnlyList<Named<string>>>? entries) => (entries?.Value ?? [])
+        .Where(entry => entry.Value is not null)
+        .ToDictionary(entry => entry.Name.Value, entry => entry.Value!.Value);
+
+    protected override TeamService? Build(Section section)
+    {
+        var (name, input) = (section.Get(Name)?.Value, section.Get(Input)?.Value);
+        var service = new TeamService(name ?? "", input ?? new(null, null))
+        {
+            ComposeFiles = Values(section.Get(Compose)),
+            With = Values(section.Get(With)),
+            Image = section.Get(Image)?.Value,
+            Command = Values(section.Get(Command)),
+            Environment = Map(section.Get(Variables)),
+            Brokers = Values(section.Get(Brokers)),
+            Zones = Values(section.Get(Zone)),
+            Instances = section.Get(Instances)?.Value ?? 1,
+            Group = section.Get(Group)?.Value,
+            OutputTopics = Values(section.Get(Output)),
+            OutputCommand = section.Get(OutputCommand)?.Value,
+            OutputContainer = section.Get(OutputContainer)?.Value,
+            IsExactlyOnce = section.Get(ExactlyOnce)?.Value ?? false,
+            MayExit = section.Get(MayExit)?.Value ?? false,
+            PauseLimit = section.Get(PauseLimit)?.Value ?? TeamService.DefaultPauseLimit,
+            AnswerLimit = section.Get(AnswerLimit)?.Value ?? TeamService.DefaultAnswerLimit,
+            Allowed = Values(section.Get(Allow)),
+        };
+        CheckKeys(section);
+        CheckTopics(section, service);
+        CheckCluster(section, service);
+        return name is null || input is null ? null : service;
+    }
+
+    private static List<T> Values<T>(Placed<IReadOnlyList<Placed<T>>>? list) => [.. (list?.Value ?? []).Select(item => item.Value)];
+
+    private static void CheckKeys(Section section)
+    {
+        (Field Given, Field Needed)[] pairs =
+            [(With, Compose), (Command, Image), (OutputContainer, OutputCommand), (OutputContainer, Compose)];
+        foreach (var (given, needed) in pairs.Where(pair => section.Has(pair.Given) && !section.Has(pair.Needed)))
+        {
+            section.Error(given, $"only with {needed.Name}");
+        }
+
+        if (!section.Has(Output) && !section.Has(OutputCommand))
+        {
+            section.Error(Output, $"missing; name the topics in which its inputs arrive, or give {OutputCommand.Name}");
+        }
+    }
+
+    private static void CheckTopics(Section section, TeamService service)
+    {
+        if (service.OutputTopics.Contains(service.Input.Topic))
+        {
+            section.Error(Output, "the input topic can't be an output, because every input would be found there");
+        }
+
+        var known = section.Reading.Topics?.Select(topic => topic.Name).ToList();
+        foreach (var topic in known is null ? [] : service.Topics.Except(known))
+        {
+            section.Error(topic == service.Input.Topic ? Input : Output, $"the topology has no topic {topic}; add it", known);
+        }
+    }
+
+    private static void CheckCluster(Section section, TeamService service)
+    {
+        if (section.Reading.Launched is not { } topology)
+        {
+            return;
+        }
+
+        var obstacle = section.Reading.Running is not null ? "only with a cluster that KafkaChaos launches"
+            : !topology.Brokers.Any() ? "needs a topology with brokers"
+            : topology.Security is not null ? "an unchanged service lacks the run's certificates and users; leave security out"
+            : topology.Hosts.Count > 1 ? "only with a cluster on this machine; leave hosts out"
+            : null;
+        if (obstacle is not null)
+        {
+            section.Error(obstacle);
+        }
+
+        var zones = topology.Nodes.Select(node => node.Zone).Distinct().ToList();
+        if (service.Zones.Except(zones).Any())
+        {
+            section.Error(Zone, "unknown zone", zones);
+        }
+    }
+
+    [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9._-]{0,49}\z")]
+    private static partial Regex NamePattern();
+
+    [GeneratedRegex(@"^[A-Za-z_][A-Za-z0-9_.:-]*\z")]
+    private static partial Regex VariablePattern();
+
+    [GeneratedRegex(@"^[A-Za-z][A-Za-z0-9._-]*:[1-9][0-9]{0,4}\z")]
+    private static partial Regex AddressPattern();
+}

@@ -1,0 +1,127 @@
+using System.Collections.Concurrent;
+using System.Text;
+using Confluent.Kafka;
+using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Workloads;
+
+/// <summary>Looks for the ids of inputs in a service's outputs: as they come, and once more at the end.</summary>
+internal sealed class OutputSearch(TeamService service, ICluster cluster, ServiceLedger ledger, Recorder recorder)
+{
+    // A slow query gets a quarter of the time.
+    private const int RestPerCommandTime = 3;
+
+    private static readonly TimeSpan CommandInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromMinutes(1);
+
+    private readonly ConcurrentDictionary<string, byte[]> _lastSeen = [];
+    private string? _commandError;
+
+    public Task FollowAsync(CancellationToken stop) => Task.WhenAll(service.Outputs.Select(source =>
+        source == TeamService.CommandOutput
+            ? RepeatCommandAsync(stop)
+            : TailOf(source).FollowAsync(record => Arrive(source, Find(source, record)), stop)));
+
+    /// <summary>What was seen once may be gone. The input topic shows what Kafka itself lost or duplicated.</summary>
+    public Task ReadAllAsync(CancellationToken cancellationToken) =>
+        Task.WhenAll(service.Topics.Union(service.Outputs).Select(source => ReadAllAsync(source, cancellationToken)));
+
+    /// <summary>What each output last showed, in sentences.</summary>
+    public string Describe() => string.Join(' ', service.Outputs.Select(source =>
+        source == TeamService.CommandOutput && _commandError is { } error ? $"The command failed ({error})."
+        : _lastSeen.TryGetValue(source, out var last)
+            ? $"The last in {source} was: {cluster.Service!.Secrets.Excerpt(Encoding.UTF8.GetString(last))}."
+        : $"Nothing was in {source}."));
+
+    internal static List<FoundInputs> Ranges(IReadOnlyList<int> times)
+    {
+        var ranges = new List<FoundInputs>();
+        foreach (var (number, count) in times.Index().Where(entry => entry.Item > 0))
+        {
+            if (ranges is [.., var last] && last.First + last.Count == number && last.Times == count)
+            {
+                ranges[^1] = last with { Count = last.Count + 1 };
+            }
+            else
+            {
+                ranges.Add(new(number, 1, count));
+            }
+        }
+
+        return ranges;
+    }
+
+    private async Task ReadAllAsync(string source, CancellationToken cancellationToken)
+    {
+        var times = new int[ledger.Sent];
+        var error = await (source == TeamService.CommandOutput
+            ? RunCommandAsync(Count, cancellationToken)
+            : TailOf(source).ReadAllAsync(record => Count(Find(source, record)), ReadTimeout, cancellationToken));
+        recorder.Record(new ServiceRead(source, Ranges(times), error) { At = recorder.Now });
+
+        void Count(HashSet<int> numbers)
+        {
+            foreach (var number in numbers.Where(number => number < times.Length))
+            {
+                times[number]++;
+            }
+        }
+    }
+
+    private async Task RepeatCommandAsync(CancellationToken stop)
+    {
+        while (!stop.IsCancellationRequested)
+        {
+            var began = recorder.Now;
+            _commandError = await RunCommandAsync(numbers => Arrive(TeamService.CommandOutput, numbers), stop);
+            await Task.Delay(CommandInterval + (RestPerCommandTime * (recorder.Now - began)), stop)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task<string?> RunCommandAsync(Action<HashSet<int>> take, CancellationToken cancellationToken)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter(ReadTimeout);
+        try
+        {
+            return await cluster.Service!.RunAsync(
+                service.OutputContainer ?? service.Name,
+                service.OutputCommand!,
+                line => take(Find(TeamService.CommandOutput, [Encoding.UTF8.GetBytes(line)])),
+                limit.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            return $"it had not ended, and may take {ReadTimeout.TotalSeconds:0} s";
+        }
+    }
+
+    private void Arrive(string source, HashSet<int> numbers)
+    {
+        foreach (var number in numbers)
+        {
+            ledger.AddOutput(source, number);
+        }
+    }
+
+    private HashSet<int> Find(string source, Message<byte[]?, byte[]?> record) =>
+        Find(source, [record.Key, .. record.Headers.Select(header => header.GetValueBytes()), record.Value]);
+
+    private HashSet<int> Find(string source, IEnumerable<byte[]?> parts)
+    {
+        var numbers = new HashSet<int>();
+        foreach (var part in parts.OfType<byte[]>().Where(part => part.Length > 0))
+        {
+            ledger.Ids.Find(part, numbers);
+            _lastSeen[source] = part;
+        }
+
+        return numbers;
+    }
+
+    private TopicTail TailOf(string topic) =>
+        new(cluster.Access, topic, cluster.Topology.Topics.Single(layout => layout.Name == topic).Partitions);
+}

@@ -1,0 +1,84 @@
+using System.Threading.Channels;
+using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Workloads;
+
+/// <summary>Keeps each instance of a service down or frozen for as long as a step or its zone's fault says so.</summary>
+internal sealed class ServiceOperator(Scenario scenario, IServiceContainers containers, Recorder recorder) : IDisposable
+{
+    private readonly SemaphoreSlim _acting = new(1);
+
+    private readonly List<Instance> _instances =
+    [
+        .. scenario.Service!.InstanceNames.Select(name =>
+            new Instance(name, new ClientPresence(scenario, new(Library: null) { Zone = scenario.Service.ZoneOf(name) }))),
+    ];
+
+    public Task TakeAsync(ServiceStep step, CancellationToken cancellationToken) => ChangeAsync(
+        _instances.FindAll(instance => step.Instances.Contains(instance.Name)),
+        instance => instance.ByStep = step.Fault.IsUndo() ? null : step.Fault,
+        cancellationToken);
+
+    public Task UndoAsync(CancellationToken cancellationToken) =>
+        ChangeAsync(_instances, instance => instance.ByStep = null, cancellationToken);
+
+    public async Task FollowZonesAsync(CancellationToken stop)
+    {
+        var faults = Channel.CreateUnbounded<HistoryEvent>();
+        recorder.Recorded += Queue;
+        using var ending = stop.Register(() => faults.Writer.TryComplete());
+        try
+        {
+            await foreach (var fault in faults.Reader.ReadAllAsync(CancellationToken.None))
+            {
+                await ChangeAsync(_instances, instance => instance.Zone.Add(fault), CancellationToken.None);
+            }
+        }
+        finally
+        {
+            recorder.Recorded -= Queue;
+        }
+
+        void Queue(HistoryEvent happened) => _ = happened is FaultRequested && faults.Writer.TryWrite(happened);
+    }
+
+    public void Dispose() => _acting.Dispose();
+
+    private async Task ChangeAsync(List<Instance> instances, Action<Instance> change, CancellationToken cancellationToken)
+    {
+        await _acting.WaitAsync(cancellationToken);
+        try
+        {
+            instances.ForEach(change);
+            await Task.WhenAll(instances.Select(instance => ApplyAsync(instance, cancellationToken)));
+        }
+        finally
+        {
+            _acting.Release();
+        }
+    }
+
+    private async Task ApplyAsync(Instance instance, CancellationToken cancellationToken)
+    {
+        var due = !instance.Zone.Runs ? Fault.Kill : instance.ByStep ?? (instance.Zone.IsFrozen ? Fault.Pause : null);
+        var staysDown = instance.InEffect is Fault.Kill or Fault.Stop && due is not null;
+        if (due == instance.InEffect || staysDown)
+        {
+            return;
+        }
+
+        var fault = due ?? FaultKind.Of(instance.InEffect!.Value).Undo!.Value;
+        recorder.Record(new ServiceFault(instance.Name, fault) { At = recorder.Now });
+        await containers.ApplyAsync(instance.Name, fault, cancellationToken);
+        instance.InEffect = due;
+    }
+
+    private sealed record Instance(string Name, ClientPresence Zone)
+    {
+        public Fault? ByStep { get; set; }
+
+        public Fault? InEffect { get; set; }
+    }
+}

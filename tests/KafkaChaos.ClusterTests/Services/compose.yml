@@ -1,0 +1,26 @@
+services:
+  queue:
+    image: confluentinc/cp-kafka:7.9.0
+    environment:
+      KAFKA_ADVERTISED_LISTENERS: INTERNAL://queue:19092
+
+  shipping:
+    image: kafkachaos/services:bookworm
+    container_name: shipping
+    command: python -u /planted.py
+    stop_signal: SIGKILL
+    restart: on-failure
+    ports: ["127.0.0.1:18080:8080"]
+    environment:
+      QUEUE: queue:19092
+      API_TOKEN: not-for-the-$$logs
+    volumes: ["./planted.py:/planted.py:ro", "labels:/labels"]
+    depends_on: [queue]
+
+  rsyslog:
+    image: kafkachaos/services:bookworm
+    command: rsyslogd -n -iNONE -f /rsyslog.conf
+    volumes: ["./rsyslog.conf:/rsyslog.conf:ro"]
+
+volumes:
+  labels: { external: true }

@@ -1,0 +1,90 @@
+using System.Text;
+using KafkaChaos.Model;
+using KafkaChaos.Runs;
+using KafkaChaos.Scenarios;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Services;
+
+internal sealed class ServiceScenarioTests
+{
+    private const string Usual = "input: { topic: in }, output: out";
+
+    private static IEnumerable<string> Layouts =>
+        Directory.GetFiles(Path.Combine(Repository.Root, "scenarios", "topologies"), "*.yaml")
+            .Where(file => Layout.Read(file, out _)!.Read() is var topology && topology.Brokers.Any())
+            .Select(file => Path.GetFileName(file));
+
+    [TestCaseSource(nameof(Layouts))]
+    public void FourFailures_OnABuiltInLayout_AreValidScenarios(string file)
+    {
+        var layout = Layout.Read(Path.Combine(Repository.Root, "scenarios", "topologies", file), out _)!;
+
+        var written = new ServiceScenarios(layout, ServiceScenarios.Section("/a b/#.yml", "null", "orders", ["true", "dead.letters"])).Write();
+
+        var services = written.Select(scenario => ScenarioReader.ReadText(scenario.Text, scenario.File).Required.Service!);
+        Assert.That(services.Select(service => service.Steps.Count), Is.EqualTo([0, 0, 2, 2]));
+    }
+
+    [Test]
+    public void ServiceStep_BetweenFaultAndUndo_CountsInTheOutage()
+    {
+        var steps = "{ after: 1s, kill: { zone: a } }, { after: 5s, pause: { service: app, instance: 2 } }, { after: 2s, start: { zone: a } }";
+
+        var scenario = Read($"{Usual}, instances: 2", steps).Required;
+
+        Assert.That(scenario.Steps[1].After, Is.EqualTo(TimeSpan.FromSeconds(7)));
+        Assert.That(scenario.Service!.Steps.Select(step => (step.Before, step.Instances.Single())), Is.EqualTo([(1, "app.2")]));
+    }
+
+    [TestCase("input: { topic: in }", "", "missing")]
+    [TestCase("input: { topic: in }, output: in", "", "can't be an output")]
+    [TestCase("input: { topic: in }, output: other", "", "no topic other")]
+    [TestCase("input: { topic: in, key: k, value: v }, output: out", "", "could not be found again")]
+    [TestCase($"{Usual}, zone: x", "", "unknown zone")]
+    [TestCase(Usual, "{ after: 1s, kill: { service: api } }", "no such service")]
+    [TestCase(Usual, "{ after: 1s, kill: { service: app, instance: 2 } }", "has only 1")]
+    [TestCase(Usual, "{ after: 1s, start: { service: app } }", "nothing to undo")]
+    [TestCase(Usual, "{ repeat: 2, steps: [{ after: 1s, kill: { service: app } }] }", "start it first")]
+    public void Scenario_WithAnError_IsRefused(string keys, string steps, string message) =>
+        Assert.That(Read(keys, steps).Problems.Select(problem => problem.ToString()), Has.One.Contains(message));
+
+    [Test]
+    public void StoredScenario_WithSecrets_LacksThemAndOpens()
+    {
+        var keys = "input: { url: 'http://app/?token=sesame', headers: { Authorization: Bearer sesame } }, output: out, "
+            + "env: { DB_PASSWORD: sesame, DB: 'postgres://app:sesame@db/x' }";
+
+        var stored = ServiceSection.WithoutSecrets(Read(keys, ""));
+
+        Assert.That(stored, Does.Not.Contain("sesame"));
+        Assert.That(ScenarioReader.ReadText(stored, "scenario.yaml").Required.Service!.Environment["DB"], Is.EqualTo("postgres://app:***@db/x"));
+    }
+
+    [TestCase("{\"id\":{id}}", 1)]
+    [TestCase("order-{uuid}", 1)]
+    [TestCase("7351{id}9 and {id}", 1)]
+    [TestCase("73519000004", 0)]
+    [TestCase("735180000042", 0)]
+    public void Id_InAnyText_IsFoundOnce(string template, int times)
+    {
+        var (ids, found) = (new InputIds(73519), new HashSet<int>());
+
+        ids.Find(Encoding.UTF8.GetBytes(ids.Fill(template, 42)), found);
+
+        Assert.That(found, Is.EqualTo(Enumerable.Repeat(42, times)));
+    }
+
+    private static ReadResult Read(string keys, string steps) => ScenarioReader.ReadText(
+        $$"""
+        question: Does it?
+        service: { name: app, image: app, {{keys}} }
+        steps: [{{steps}}]
+        topology:
+          zones: { a: { zookeeper: 1, kafka: 1 } }
+          zookeeper: { version: 3.9.4 }
+          kafka: { version: 3.9.2, metadata: zookeeper }
+          topics: { in: &topic { partitions: 1, replication: 1, min.insync.replicas: 1 }, out: *topic }
+        """,
+        "app.yaml");
+}
