@@ -10,6 +10,7 @@ internal static class RunVerb
 
     public static IReadOnlyList<RunSubcommand> CreateSubcommands() =>
     [
+        new RunService(),
         new RunUpgrade(),
         new RunMove(),
         new RunSpread(),

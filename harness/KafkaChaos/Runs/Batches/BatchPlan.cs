@@ -1,4 +1,5 @@
 using KafkaChaos.Clusters;
+using KafkaChaos.Reports;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
