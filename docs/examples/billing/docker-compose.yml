@@ -10,6 +10,7 @@ services:
       DATABASE_HOST: db
       DATABASE_PASSWORD: only-an-example
       FIXED: ${FIXED:-false}
+    init: true
     restart: unless-stopped
     depends_on:
       kafka: { condition: service_started }

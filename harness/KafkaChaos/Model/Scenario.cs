@@ -40,6 +40,9 @@ public sealed record Scenario(
     /// <summary>The team's own service, with the steps that aim at it; null if there is none.</summary>
     internal TeamService? Service { get; init; }
 
+    /// <summary>Whether all of its steps aim at the service, so that it asks nothing about a failover.</summary>
+    internal bool BreaksOnlyService => Steps.Count == 0 && Service?.Steps.Count > 0;
+
     /// <summary>What a run of it can't show, a sentence each; empty where nothing is said.</summary>
     internal IReadOnlyList<string> NotChecked { get; init; } = [];
 }

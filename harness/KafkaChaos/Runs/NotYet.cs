@@ -17,7 +17,7 @@ public static class NotYet
         new(scenario.Name, 0, 0, missing.Key, $"{missing.What} cannot be run in this version yet; {missing.Can}", null, []);
 
     private static IEnumerable<Missing> Steps(Scenario scenario) =>
-        scenario is { Steps.Count: 0, Service: null } ? [new("steps", "a scenario without steps", "recordings can be judged by it")]
+        scenario.Steps.Count == 0 && !scenario.BreaksOnlyService ? [new("steps", "a scenario without steps", "recordings can be judged by it")]
         : AddressLimits.Of(scenario) is var (what, can) ? [new("steps", what, can)]
         : [];
 

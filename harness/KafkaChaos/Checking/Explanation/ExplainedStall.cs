@@ -70,7 +70,10 @@ internal sealed record ExplainedStall(Stall Stall, IReadOnlyList<StallPiece> Pie
 
     public Reason Reason => new(
         Why,
-        Main.Select(part => part.Blocker.Remedy()).FirstOrDefault(remedy => remedy is not null),
+        // No change of a service ends an outage of the cluster.
+        Main.Where((part, index) => index == 0 || Stall.Kind != StallKind.Service || part.Blocker.Kind != BlockerKind.Client)
+            .Select(part => part.Blocker.Remedy())
+            .FirstOrDefault(remedy => remedy is not null),
         Parts is [var longest, ..] ? longest.Blocker.Code : null);
 
     private IEnumerable<(Blocker Blocker, TimeSpan Length)> Main =>

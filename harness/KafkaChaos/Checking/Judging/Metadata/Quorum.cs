@@ -14,7 +14,7 @@ internal sealed class Quorum : IChecker
 
     public IEnumerable<Finding> Check(Trial trial)
     {
-        if (!trial.Scenario.Topology.Members.Any())
+        if (!trial.Scenario.Topology.Members.Any() || trial.Scenario.BreaksOnlyService)
         {
             yield break;
         }
