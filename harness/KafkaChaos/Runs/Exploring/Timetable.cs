@@ -1,4 +1,5 @@
 using KafkaChaos.Model;
+using KafkaChaos.Planning;
 
 namespace KafkaChaos.Runs;
 
@@ -14,8 +15,7 @@ internal sealed class Timetable(Topology layout)
 
     private static readonly int[] Waits = [1, 3, 6, 12];
 
-    private readonly int _failover = (int)Math.Ceiling(
-        LayoutWaits.Failover(layout with { Exists = false }, isSilent: true, layout.Brokers.Any()).TotalSeconds);
+    private readonly int _failover = FailoverSeconds(layout with { Exists = false });
 
     /// <summary>How long replicas may take to be in sync again, in seconds.</summary>
     public int SyncTimeout => 60 + (2 * _failover);
@@ -31,6 +31,14 @@ internal sealed class Timetable(Topology layout)
         Math.Max(MinOutage, _failover + Clients),
         overlaps: (open, next) => open.Aim.Site == next.Aim.Site,
         mayHurry: false);
+
+    // A shorter fault than an election may take proves nothing about the quorum.
+    private static int FailoverSeconds(Topology run)
+    {
+        var failover = LayoutWaits.Failover(run, isSilent: true, run.Brokers.Any());
+        var election = Bounds.Election(run, ClusterSettings.Of(run), silent: true);
+        return (int)Math.Ceiling(Math.Max(failover.TotalSeconds, election.TotalSeconds));
+    }
 
     private static List<Turn> Arrange(
         IReadOnlyList<Move> moves, Random random, int outage, Func<Move, Move, bool> overlaps, bool mayHurry)

@@ -306,6 +306,38 @@ public sealed class ExplorationTests
         Assert.That(waits.Distinct(), Is.EqualTo((int[])[45]));
     }
 
+    [Test]
+    public void WithinSite_KRaftWithAShortSession_OutagesOutlastAnElection()
+    {
+        const string Text = """
+            zones: { x: { combined: 1 }, y: { combined: 1 }, z: { combined: 1 } }
+            kafka: { version: 4.3.1, metadata: kraft, settings: { broker.session.timeout.ms: 6000 } }
+            topics: { events: { partitions: 3, replication: 3, min.insync.replicas: 2 } }
+            """;
+        var maker = new IdeaMaker(Layout.Read(new SourceFile("short.yaml", Text), out _)!, true, null);
+
+        var undos = Enumerable.Range(1, 10).SelectMany(seed => maker.Of(seed).Turns).Where(turn => turn.IsUndo);
+
+        // An election may take 18 s, and clients 8 s.
+        Assert.That(undos.Max(turn => turn.After), Is.EqualTo(26));
+    }
+
+    [Test]
+    public async Task Exploration_ResultWithAGap_KeepsAndListsItsRunWithoutReducingIt()
+    {
+        var (log, run) = (ExplorationLog.Open(_folder), Directory.CreateDirectory(Path.Combine(_folder, "run")).FullName);
+        var audit = new ResultAudit(TimeSpan.FromSeconds(40), TimeSpan.FromSeconds(10), "10 s are unexplained.", run);
+        var attempt = new Attempt(ExitCode.Passed, TimeSpan.Zero, "", run, null) { Audit = audit };
+
+        await new Exploration(_layout, Maker(), log, _folder, (_, _) => Task.FromResult(attempt), _ => { })
+            .ExecuteAsync(() => log.Seeds.Count > 0, CancellationToken.None);
+
+        var summary = ExplorationTable.Of(ExplorationLog.Open(_folder).Seeds, _folder, _layout.Read(), null);
+        Assert.That(summary.Gaps.Single().Told, Does.Contain("10 s are unexplained."));
+        Assert.That(run, Does.Exist);
+        Assert.That(Directory.GetFiles(_folder, "seed-*"), Has.Length.EqualTo(1));
+    }
+
     private IdeaMaker Maker(bool withinSite = false) => new(_layout, withinSite, null);
 
     private Exploration Explore(ExplorationLog log, Func<string, Find?> look, Idea? first = null) => new(_layout, Maker(), log, _folder, async (file, token) =>
