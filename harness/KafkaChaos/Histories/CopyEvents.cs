@@ -15,7 +15,11 @@ internal sealed record ZnodesCompared(
     IReadOnlyList<ZnodeDifference> Differences,
     long Changing,
     long Created,
-    IReadOnlyList<string> Lost) : HistoryEvent;
+    IReadOnlyList<string> Lost) : HistoryEvent
+{
+    /// <summary>When each of the lost ones was acknowledged; null before format 10.</summary>
+    public IReadOnlyList<TimeSpan>? LostCreated { get; init; }
+}
 
 /// <summary>The tree of one ZooKeeper server.</summary>
 /// <param name="Node">The server.</param>

@@ -146,6 +146,17 @@ internal sealed class StoredMoveTests
         Assert.That(runs.TimesOf(WholeWay, first, last)!.Pause.TotalSeconds, Is.EqualTo(seconds).Within(0.1));
     }
 
+    [TestCase(false, Verdict.Passed)]
+    [TestCase(true, Verdict.Failed)]
+    public async Task LostZnode_InARunWithARebuild_FailsIfItWasCreatedAfterIt(bool isLater, Verdict verdict)
+    {
+        var run = Changed(await ReadAsync(LostSite), change => change is ZnodesCompared compared
+            ? compared with { Lost = ["/kafkachaos-trail/7"], LostCreated = [isLater ? compared.Began : TimeSpan.Zero] }
+            : change);
+
+        Assert.That(run.Judge().Verdict, Is.EqualTo(verdict));
+    }
+
     private static Task<RecordedRun> ReadAsync(string name) => RecordedRun.ReadAsync(
         Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Members", name, "history.jsonl.gz"),
         CancellationToken.None);

@@ -28,7 +28,7 @@ internal sealed class EnsembleLoad : IAsyncDisposable
     {
         (_cluster, _timeout, _recorder) = (cluster, timeout, recorder);
         _across = new ZooKeeperSession(cluster.ZooKeeperConnect, ClusterMetadata.SessionOf(cluster));
-        _trail = new ZnodeTrail(_across);
+        _trail = new ZnodeTrail(_across, () => recorder.Now);
         _locks = locks is null ? null : new LockWorkload(cluster, locks, recorder);
     }
 
@@ -53,9 +53,14 @@ internal sealed class EnsembleLoad : IAsyncDisposable
         try
         {
             var readers = serving.Zip(sessions, (server, session) => new ServerZnodes(server.Name, session, _timeout));
-            var compared = await new TreeComparison([.. readers], BetweenRounds).RunAsync(_trail.Created, began, token);
+            var compared = await new TreeComparison([.. readers], BetweenRounds).RunAsync([.. _trail.Created.Keys], began, token);
             var others = servers.Except(serving).Select(server => new ServerTree(server.Name, Serves: false, null, null));
-            _recorder.Record(compared with { Servers = [.. compared.Servers, .. others], At = _recorder.Now });
+            _recorder.Record(compared with
+            {
+                Servers = [.. compared.Servers, .. others],
+                LostCreated = [.. compared.Lost.Select(path => _trail.Created[path])],
+                At = _recorder.Now,
+            });
         }
         finally
         {

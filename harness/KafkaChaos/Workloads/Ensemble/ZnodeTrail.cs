@@ -11,15 +11,16 @@ namespace KafkaChaos.Workloads;
 /// lacks the znodes that were created in that part.
 /// </remarks>
 /// <param name="session">Across all servers, and used by nobody else.</param>
-internal sealed class ZnodeTrail(ZooKeeperSession session)
+/// <param name="now">The run's clock.</param>
+internal sealed class ZnodeTrail(ZooKeeperSession session, Func<TimeSpan> now)
 {
     private const string Root = "/kafkachaos-trail";
     private const int ZnodesPerPace = 5_000;
 
-    private readonly List<string> _created = [];
+    private readonly Dictionary<string, TimeSpan> _created = [];
 
-    /// <summary>The paths whose creation was acknowledged. Only to be read when <see cref="RunAsync"/> has ended.</summary>
-    public IReadOnlyList<string> Created => _created;
+    /// <summary>When each path's creation was acknowledged. Only to be read when <see cref="RunAsync"/> has ended.</summary>
+    public IReadOnlyDictionary<string, TimeSpan> Created => _created;
 
     /// <summary>The pause doubles with every 5,000 znodes, so that a run of a day leaves about 32,000.</summary>
     internal static TimeSpan PauseAfter(int znodes) => TimeSpan.FromMilliseconds(200) * (1 << (znodes / ZnodesPerPace));
@@ -52,7 +53,7 @@ internal sealed class ZnodeTrail(ZooKeeperSession session)
         try
         {
             await session.AskAsync(client => client.CreateEmptyAsync(path, CreateMode.PERSISTENT)).WaitAsync(stop);
-            _created.Add(path);
+            _created[path] = now();
         }
         catch (KeeperException)
         {

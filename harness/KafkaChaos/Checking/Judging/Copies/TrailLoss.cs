@@ -1,5 +1,3 @@
-using KafkaChaos.Histories;
-
 namespace KafkaChaos.Checking;
 
 /// <summary>Acknowledged znodes that no server has: the servers agree, and all of them are wrong.</summary>
@@ -8,17 +6,18 @@ internal static class TrailLoss
     /// <returns>One failed finding; none if no znode is missing.</returns>
     public static IEnumerable<Finding> Check(Trial trial, string property)
     {
-        // After a rebuild from a minority, `rebuild` counts them.
-        if (ZnodeAgreement.ComparisonOf(trial) is not { Lost.Count: > 0 } compared || trial.History.Of<QuorumRebuilt>().Any())
+        // `rebuild` counts what a rebuild from a minority has lost.
+        if (ZnodeAgreement.ComparisonOf(trial) is not { } compared
+            || compared.Lost.Except(RebuildLoss.Znodes(trial.History, compared)).ToList() is not [_, ..] lost)
         {
             return [];
         }
 
-        var statement = $"No ZooKeeper server has {FindingText.Count(compared.Lost.Count)} "
+        var statement = $"No ZooKeeper server has {FindingText.Count(lost.Count)} "
             + $"of the {FindingText.Count(compared.Created, "znode")} whose creation was acknowledged.";
-        var evidence = compared.Lost.Select(path =>
+        var evidence = lost.Select(path =>
             new Evidence(compared.At, ZnodeAgreement.Source, $"{path} is gone") { On = [compared] });
-        Figure[] figures = [new("lost", compared.Lost.Count, "znodes")];
+        Figure[] figures = [new("lost", lost.Count, "znodes")];
         return [FindingText.Failed(property, statement, figures, evidence).For(MemberLosses.Of(trial))];
     }
 }

@@ -51,7 +51,7 @@ internal sealed class Rebuild : IChecker
 
     private static (Figure Lost, string Sentence) MetadataLost(Trial trial, QuorumRebuilt rebuilt)
     {
-        var znodes = ZnodeAgreement.ComparisonOf(trial)?.Lost.Count ?? 0;
+        var znodes = RebuildLoss.Znodes(trial.History, ZnodeAgreement.ComparisonOf(trial)).Count;
         var lost = rebuilt.LostRecords ?? (RebuildLoss.Writes(trial.History).Count + znodes);
         var what = rebuilt.LostRecords is null
             ? "of KafkaChaos's acknowledged writes to ZooKeeper"

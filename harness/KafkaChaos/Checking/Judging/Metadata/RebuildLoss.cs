@@ -24,6 +24,12 @@ internal static class RebuildLoss
            select read,
     ];
 
+    /// <summary>The lost znodes that were created before the last rebuild. It can't have lost later ones.</summary>
+    public static List<string> Znodes(History history, ZnodesCompared? compared) =>
+        compared is not null && history.Of<QuorumRebuilt>().LastOrDefault() is { } rebuilt
+            ? [.. compared.Lost.Where((_, index) => !(compared.LostCreated?.ElementAtOrDefault(index) > BeginOf(history, rebuilt)))]
+            : [];
+
     /// <summary>When the step began.</summary>
     public static TimeSpan BeginOf(History history, QuorumRebuilt rebuilt) =>
         history.Of<FaultRequested>().FirstOrDefault(request => request.Step == rebuilt.Step)?.At ?? rebuilt.At;
