@@ -58,7 +58,7 @@ public sealed class LaunchTests : ClusterTest
         var late = await Assert.ThrowsAsync<NotServingException>(() => starter.SeenAsync(cluster["kafka-a-1"], CancellationToken.None));
         Assert.That(late!.Node, Is.EqualTo("kafka-a-1"));
         Assert.That(late.Message, Does.Contain("waited 5.5 s for kafka-a-1 to serve; last seen: registered; no metadata yet")
-            .And.Contain("the last lines of its log").And.Contain("configured maximum of 0 connections"));
+            .And.Contain("The last lines of its log").And.Contain("configured maximum of 0 connections"));
         Assert.That(late.ExitCode, Is.Null);
     }
 

@@ -249,7 +249,7 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
         INode node, string seen, long? exitCode, WaitException? timeout, CancellationToken token)
     {
         var log = (await node.LastLinesAsync(LogLines, token)).TakeLast(LogLines).Select(line => line.Text).ToList();
-        var withLog = log.Count == 0 ? seen : $"{seen}; the last lines of its log:\n    {string.Join("\n    ", log)}";
+        var withLog = log.Count == 0 ? seen : $"{seen}\n    The last lines of its log:\n    {string.Join("\n    ", log)}";
         return new(node, cluster.Metadata == MetadataMode.KRaft, exitCode, withLog) { Timeout = timeout };
     }
 }

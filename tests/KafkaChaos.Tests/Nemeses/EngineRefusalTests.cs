@@ -91,7 +91,7 @@ public sealed class EngineRefusalTests
         _paper.Engine["zookeeper-a-1"].Crashes.Enqueue((1, "No snapshot found, but there are log entries"));
         _paper.Engine["zookeeper-a-1"].Crashes.Enqueue((1, "No snapshot found, but there are log entries"));
         var failed = await Assert.ThrowsAsync<NotServingException>(() => DoAsync(Fault.Start, "zookeeper-a-1"));
-        Assert.That((failed!.What, failed.Seen), Is.EqualTo(("zookeeper-a-1 does not serve.", "its process exited with 1; the last lines of its log:\n    No snapshot found, but there are log entries")));
+        Assert.That((failed!.What, failed.Seen), Is.EqualTo(("zookeeper-a-1 does not serve.", "its process exited with 1\n    The last lines of its log:\n    No snapshot found, but there are log entries")));
         Assert.That(_paper.Engine.Calls.Skip(1), Is.EqualTo(Enumerable.Repeat("POST /containers/zookeeper-a-1/start", 2)));
         Assert.That(_paper.Recorded<FaultFailed>().Single().ExitCode, Is.EqualTo(1));
     }
