@@ -72,13 +72,13 @@ internal sealed partial class SettingsReader(string file, IReadOnlyDictionary<st
             {
                 reading.Problems.Error(value.At, path, "the harness derives its bounds from this: give a whole number above 0", scalar.Value);
             }
-            else if (flags.Contains(name.Value) && !TrueOrFalse.Contains(scalar.Value))
+            else if (flags.Contains(name.Value) && !TrueOrFalse.Contains(scalar.Value, StringComparer.OrdinalIgnoreCase))
             {
                 reading.Problems.Error(value.At, path, "the harness derives its predictions from this: give one word", scalar.Value, TrueOrFalse);
             }
             else
             {
-                settings[name.Value] = scalar.Value;
+                settings[name.Value] = flags.Contains(name.Value) ? scalar.Value.ToLowerInvariant() : scalar.Value;
             }
         }
 

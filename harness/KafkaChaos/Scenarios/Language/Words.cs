@@ -86,7 +86,8 @@ internal static partial class Words
             $"one of {string.Join(", ", words)}",
             (string text, out T value, out string refusal) =>
             {
-                var found = words.IndexOf(text);
+                // YAML also writes a boolean as True or TRUE.
+                var found = words.IndexOf(plain && text is "True" or "TRUE" or "False" or "FALSE" ? text.ToLowerInvariant() : text);
                 (value, refusal) = (found < 0 ? default! : choices[found].Meaning, "unknown value");
                 return found >= 0;
             },
