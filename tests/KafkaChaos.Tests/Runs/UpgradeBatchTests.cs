@@ -29,6 +29,15 @@ internal sealed class UpgradeBatchTests
     }
 
     [Test]
+    public void Table_StageThatOnlyFinalizes_HasNoTimeWithAZoneLost()
+    {
+        var rehearsal = Of(ZooKeeper, "3.6.0", "4.3.1");
+
+        Assert.That(rehearsal.LosesZone(rehearsal.WithLoss[^2]), Is.True);
+        Assert.That(rehearsal.LosesZone(rehearsal.WithLoss[^1]), Is.False);
+    }
+
+    [Test]
     public void Controllers_BesideOlderBrokers_WaitWithTheReleaseOfTheMigration([Values(0, 1)] int item)
     {
         var scenario = Of(ZooKeeper, "2.8.2", "4.4.0").Items[item].Read.Required;

@@ -6,7 +6,7 @@ namespace KafkaChaos.Reports;
 /// <param name="Stage">What changed, such as <c>Kafka 3.9.2 on every node</c>.</param>
 /// <param name="Back">The way back once it is done; null where there is none.</param>
 /// <param name="Alone">By itself; null where the run did not come so far.</param>
-/// <param name="WithLoss">While a zone was lost; null where the run did not come so far.</param>
+/// <param name="WithLoss">While a zone was lost; null if the stage loses none, or the run did not come so far.</param>
 internal sealed record UpgradeRow(string Stage, string? Back, StageTimes? Alone, StageTimes? WithLoss)
 {
     /// <summary>Of a move: the zone that was lost in the stage; null if none could be.</summary>

@@ -30,7 +30,7 @@ internal sealed record UpgradeRehearsal(string From, string To, IReadOnlyList<Ba
             Titled(steps.Stage),
             steps.Stage.Back,
             runs.TimesOf(Items[0].Name, steps.First, steps.Last),
-            WithLoss.ElementAtOrDefault(place) is { } lossy ? runs.TimesOf(Items[1].Name, lossy.First, lossy.Last) : null)
+            WithLoss.ElementAtOrDefault(place) is { } lossy && LosesZone(lossy) ? runs.TimesOf(Items[1].Name, lossy.First, lossy.Last) : null)
         {
             BackOutcome = runs.Told.Find(run => run.Name == Rollbacks.GetValueOrDefault(steps.Stage))?.Outcome,
         });
@@ -84,4 +84,7 @@ internal sealed record UpgradeRehearsal(string From, string To, IReadOnlyList<Ba
         UpgradeWork.End => "ZooKeeper switched off",
         _ => $"metadata of Kafka {UpgradeRoute.LineOf(stage.To)}",
     };
+
+    internal bool LosesZone(StageSteps stage) =>
+        Items[1].Read.Required.Steps.Take(stage.First..(stage.Last + 1)).Any(step => step.Fault == Model.Fault.Kill);
 }
