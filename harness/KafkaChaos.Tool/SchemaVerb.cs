@@ -17,9 +17,10 @@ internal static class SchemaVerb
         var which = new Argument<string>("which")
         {
             Description = "scenario, topology, cluster, batch or verdict.",
-            DefaultValueFactory = _ => Word(Schemas.Scenario),
+            DefaultValueFactory = _ => "scenario",
         };
-        which.AcceptOnlyFromAmong([.. All.Select(Word)]);
+        // Every command builds this one, and making the schemas to ask for their names would slow each of them down.
+        which.AcceptOnlyFromAmong("scenario", "topology", "cluster", "batch", "verdict");
         var write = new Option<bool>("--write") { Description = "Write all schemas into scenarios/schema instead." };
         var verb = new Verb(
             "schema",
