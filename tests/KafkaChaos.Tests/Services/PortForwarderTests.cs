@@ -1,0 +1,35 @@
+using System.Net;
+using System.Net.Sockets;
+using KafkaChaos.Agents;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Services;
+
+internal sealed class PortForwarderTests
+{
+    [Test]
+    [CancelAfter(60_000)]
+    public async Task Client_WhileOneServerIsDown_AlwaysReachesTheOther(CancellationToken cancellationToken)
+    {
+        using var front = new TcpListener(IPAddress.Loopback, 0);
+        using var live = new TcpListener(IPAddress.Loopback, 0);
+        using var dead = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        front.Start();
+        live.Start();
+        dead.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        _ = new PortForwarder(front, [(IPEndPoint)dead.LocalEndPoint!, (IPEndPoint)live.LocalEndpoint]).RunAsync(cancellationToken);
+
+        foreach (var sent in "ab"u8.ToArray())
+        {
+            using var client = new TcpClient();
+            await client.ConnectAsync((IPEndPoint)front.LocalEndpoint, cancellationToken);
+            using var server = await live.AcceptTcpClientAsync(cancellationToken);
+            var received = new byte[1];
+
+            await server.GetStream().WriteAsync(new[] { sent }, cancellationToken);
+            await client.GetStream().ReadExactlyAsync(received, cancellationToken);
+
+            Assert.That(received[0], Is.EqualTo(sent));
+        }
+    }
+}

@@ -1,0 +1,25 @@
+question: "Does shipping pass on every input when it starts while Kafka is down?"
+tags: [service]
+service:
+  name: shipping
+  compose: [/kafkachaos/tests/KafkaChaos.ClusterTests/Services/compose.yml]
+  env: { BUG: "${BUG}", INPUT: http }
+  input: { url: "http://shipping:8080/" }
+  output: [shipped]
+  pause-at-most: 25s
+steps:
+  - { after: 1s, stop: { service: shipping } }
+  - { after: 0s, as: outage, kill: { node: [kafka-a-1, kafka-b-1, kafka-c-1] } }
+  - { after: 0s, start: { service: shipping } }
+  - { after: 20s, start: { same-as: outage } }
+topology:
+  zones:
+    a: { zookeeper: 1, kafka: 1 }
+    b: { zookeeper: 1, kafka: 1 }
+    c: { zookeeper: 1, kafka: 1 }
+  zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
+  kafka:
+    version: 3.9.2
+    metadata: zookeeper
+    settings: { zookeeper.session.timeout.ms: 6000, offsets.topic.num.partitions: 3, transaction.state.log.num.partitions: 3, auto.create.topics.enable: true, default.replication.factor: 3 }
+  topics: { shipped: { partitions: 3, replication: 3, min.insync.replicas: 2 } }
