@@ -59,7 +59,7 @@ public sealed partial class KubernetesTests : ClusterTest
 
     // Those that the manual tells its readers to give.
     private static async Task<string> RightsAsync() =>
-        Resources().Matches(await File.ReadAllTextAsync(Path.Combine(ToolProcess.Home, "docs", "running-clusters.md"))).Select(block => block.Groups[1].Value).Single(text => text.Contains("kind: Role\n", StringComparison.Ordinal));
+        Resources().Matches(await File.ReadAllTextAsync(Path.Combine(ToolProcess.Home, "docs", "cluster-files.md"))).Select(block => block.Groups[1].Value).Single(text => text.Contains("kind: Role\n", StringComparison.Ordinal));
 
     private static string Text(string undo) => $$"""
         question: Does staging survive the loss of a zone?

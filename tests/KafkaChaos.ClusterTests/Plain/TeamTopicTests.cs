@@ -163,7 +163,7 @@ public sealed partial class TeamTopicTests : ClusterTest
     /// <summary>Exactly those that the manual tells its readers to give.</summary>
     private static List<AclBinding> DocumentedAcls()
     {
-        var manual = File.ReadAllText(Path.Combine(ToolProcess.Home, "docs", "running-clusters.md"));
+        var manual = File.ReadAllText(Path.Combine(ToolProcess.Home, "docs", "cluster-files.md"));
         var acls =
             from row in AclRow().Matches(manual)
             from operation in row.Groups["operations"].Value.Split(", ")

@@ -121,7 +121,7 @@ public sealed class FaultKindTests
     [Test]
     public void TheWayToTheCodeOfAFaultLeadsThere()
     {
-        var lines = File.ReadLines(Path.Combine(Repository.Root, "docs", "architecture.md")).SkipWhile(line => !line.Contains("\"a zone loses power\":", StringComparison.Ordinal)).Skip(1);
+        var lines = File.ReadLines(Path.Combine(Repository.Root, "docs", "contributing", "architecture.md")).SkipWhile(line => !line.Contains("\"a zone loses power\":", StringComparison.Ordinal)).Skip(1);
         var places = lines.TakeWhile(line => line.Length == 0 || line[0] == '|').SelectMany(line => line.Split('`').Where((_, part) => part % 2 == 1)).ToList();
         Assert.That(places, Has.Count.GreaterThanOrEqualTo(5));
         Assert.That(places.Where(place => !File.Exists(Path.Combine(Repository.Root, "harness", place))), Is.Empty);

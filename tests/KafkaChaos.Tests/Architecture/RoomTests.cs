@@ -3,7 +3,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Architecture;
 
-/// <summary>The rooms of the library and the arrows between them (docs/architecture.md).</summary>
+/// <summary>The rooms of the library and the arrows between them (docs/contributing/architecture.md).</summary>
 public sealed partial class RoomTests
 {
     private static readonly Dictionary<string, string[]> MayUse = new()

@@ -7,10 +7,10 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Checking;
 
-/// <summary>docs/checks.md says what is judged.</summary>
+/// <summary>docs/contributing/checks.md says what is judged.</summary>
 public sealed partial class ChecksPageTests
 {
-    private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "checks.md"));
+    private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "contributing", "checks.md"));
 
     [Test]
     public void EveryPropertyOfAVerdictHasASectionAndNoOther()

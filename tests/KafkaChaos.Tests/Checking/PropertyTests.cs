@@ -5,7 +5,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Checking;
 
-/// <summary>Every property of a verdict is a row, which knows its section of docs/checks.md and its key under <c>expect:</c>.</summary>
+/// <summary>Every property of a verdict is a row, which knows its section of docs/contributing/checks.md and its key under <c>expect:</c>.</summary>
 public sealed class PropertyTests
 {
     [Test]
@@ -22,7 +22,7 @@ public sealed class PropertyTests
     [Test]
     public void EveryRowHasItsSectionInTheDocument()
     {
-        var document = File.ReadAllLines(Path.Combine(Repository.Root, "docs", "checks.md"));
+        var document = File.ReadAllLines(Path.Combine(Repository.Root, "docs", "contributing", "checks.md"));
         Assert.That(document.Where(line => line.StartsWith("### `", StringComparison.Ordinal)).Select(line => line[5..^1]), Is.EquivalentTo(Property.All.Select(property => property.Name)));
     }
 

@@ -14,6 +14,10 @@ public sealed class DocumentedCommandTests
         using var reader = new ReadersFolder(Repository.Root);
         var (code, output) = await reader.TypeAsync(command.Typed);
         Assert.That(code, Is.EqualTo(command.Code), $"{command}\n{output}");
+        foreach (var passage in ShownOutput(command).Split("[...]"))
+        {
+            Assert.That(Unwrapped(output), Does.Contain(Unwrapped(passage)), $"{command}\n{output}");
+        }
     }
 
     [Test]
@@ -34,4 +38,15 @@ public sealed class DocumentedCommandTests
             new("page.md", 13, "./kafkachaos plan 'x#1.yaml' | head -3", 0, "cp a.yaml b.yaml && "),
         }));
     }
+
+    // Only a command behind a prompt has its output below it.
+    private static string ShownOutput(DocumentedCommand command)
+    {
+        var lines = File.ReadAllLines(Path.Combine(Repository.Root, command.Page));
+        var below = lines.Skip(command.Line).TakeWhile(line => line is not ("```" or ['$', ..]));
+        return lines[command.Line - 1].StartsWith('$') ? string.Join('\n', below) : "";
+    }
+
+    private static string Unwrapped(string text) =>
+        string.Join(' ', text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
 }

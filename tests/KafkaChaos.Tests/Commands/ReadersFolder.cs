@@ -32,6 +32,10 @@ internal sealed partial class ReadersFolder : IDisposable
 
         File.Copy(Path.Combine(checkout, "tests", "KafkaChaos.Tests", "Planning", "running-cluster.yaml"), Path.Combine(_folder, "running-cluster.yaml"));
 
+        // The guide has its reader save its first example.
+        var guide = File.ReadAllText(Path.Combine(checkout, "docs", "write-a-scenario.md"));
+        File.WriteAllText(Path.Combine(_folder, "my-scenario.yaml"), guide.Split("```yaml\n")[1].Split("```")[0]);
+
         // A copy has the launcher's mode.
         var tool = Path.Combine(_folder, "kafkachaos");
         File.Copy(Path.Combine(checkout, "kafkachaos"), tool);

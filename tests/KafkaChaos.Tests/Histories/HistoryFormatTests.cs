@@ -9,14 +9,14 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Histories;
 
-/// <summary>docs/history-format.md says what is read.</summary>
+/// <summary>docs/contributing/history-events.md says what is read.</summary>
 public sealed partial class HistoryFormatTests
 {
     private static readonly string[] Conclusive = ["completed", "producer", "unseen", "moved", "duplicated", "reordered", "inconsistent-offsets", "aborted-read", "phantom", "unknown"];
 
     private static readonly string[] Failed = ["lost"];
 
-    private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "history-format.md"));
+    private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "contributing", "history-events.md"));
 
     private static IEnumerable<JsonDerivedTypeAttribute> Types => typeof(HistoryEvent).GetCustomAttributes<JsonDerivedTypeAttribute>();
 
@@ -46,7 +46,8 @@ public sealed partial class HistoryFormatTests
         var path = Path.Combine(Path.GetTempPath(), $"example-{Guid.NewGuid():N}.jsonl");
         try
         {
-            await File.WriteAllTextAsync(path, Example().Match(Document).Groups[1].Value);
+            var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "history-format.md"));
+            await File.WriteAllTextAsync(path, Example().Match(page).Groups[1].Value);
             var history = await HistoryReader.ReadAsync(path, CancellationToken.None);
             var scenario = new Story(partitions: 2).Scenario with { Steps = [] };
             var findings = KafkaChaos.Checking.Judge.Of(Trials.Prepare(scenario, history).Trial).Findings;

@@ -1,5 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using KafkaChaos.Checking;
+using KafkaChaos.Monitoring;
 using KafkaChaos.Scenarios;
 using NUnit.Framework;
 
@@ -9,9 +11,16 @@ namespace KafkaChaos.Tests.Manual;
 public sealed partial class PageTests
 {
     private static IEnumerable<string> Pages =>
-        [.. Directory.GetFiles(Repository.Root, "*.md"), .. Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md")];
+    [
+        .. Directory.GetFiles(Repository.Root, "*.md"),
+        .. Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories),
+    ];
 
-    private static readonly string[] PagesOfTheLanguage = ["scenarios.md", "faults.md", "running-clusters.md", "clients.md", "moves.md"];
+    private static readonly string[] PagesOfTheLanguage =
+    [
+        "scenarios.md", "faults.md", "migration.md", "hosts.md",
+        "running-clusters.md", "cluster-files.md", "clients.md", "client-reference.md",
+    ];
 
     [Test]
     public void EveryLinkLeadsToAFileAndAHeading()
@@ -34,10 +43,39 @@ public sealed partial class PageTests
     [Test]
     public void EveryKeyOfTheLanguageIsInItsPages()
     {
-        var text = string.Concat(PagesOfTheLanguage.Select(page => File.ReadAllText(Path.Combine(Repository.Root, "docs", page))));
+        var text = string.Concat(PagesOfTheLanguage.Select(Read));
         var keys = Keys(JsonDocument.Parse(Schemas.Scenario.Text).RootElement).Distinct().ToList();
         Assert.That(keys, Has.Member("kill"));
         Assert.That(keys.Where(key => !Regex.IsMatch(text, $"[`{{ ,]{Regex.Escape(key)}[`:]")), Is.Empty);
+    }
+
+    [Test]
+    public void Readme_EveryPageForUsers_IsLinked()
+    {
+        var links = Link().Matches(Read("../README.md")).Select(link => link.Groups[1].Value);
+        var pages = Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md");
+
+        Assert.That(pages.Select(page => $"docs/{Path.GetFileName(page)}").Except(links), Is.Empty);
+    }
+
+    [Test]
+    public void ChecksPage_EveryCheck_IsNamed() =>
+        Assert.That(MissingFrom("checks.md", Property.All.Select(property => property.Name)), Is.Empty);
+
+    [Test]
+    public void SignalsPage_EveryAlertAboutFaults_IsNamed()
+    {
+        var alerts = AlertRules.Own.Groups.SelectMany(group => group.Rules).Select(rule => rule.Name);
+
+        Assert.That(MissingFrom("signals.md", alerts.Except([AlertRules.OfOldClients])), Is.Empty);
+    }
+
+    private static string Read(string page) => File.ReadAllText(Path.Combine(Repository.Root, "docs", page));
+
+    private static IEnumerable<string> MissingFrom(string page, IEnumerable<string> names)
+    {
+        var text = Read(page);
+        return names.Where(name => !text.Contains($"`{name}`", StringComparison.Ordinal));
     }
 
     // Settings of the software, whose names have a pattern, are no keys of the language.

@@ -95,7 +95,7 @@ public sealed class BatchFileTests
         var folder = Path.Combine(_folder, "manual");
         Directory.CreateDirectory(Path.Combine(folder, "resilience"));
         File.WriteAllText(Path.Combine(folder, "resilience", "lose-a-site.yaml"), Item("x").Read.Text);
-        var manual = File.ReadAllText(Path.Combine(Repository.Root, "docs", "nightly.md"));
+        var manual = File.ReadAllText(Path.Combine(Repository.Root, "docs", "suites.md"));
         var from = manual.IndexOf("scenarios: [", StringComparison.Ordinal);
         var (input, file) = BatchFile.Read(new SourceFile(Path.Combine(folder, "nightly.yaml"), manual[from..manual.IndexOf("```", from, StringComparison.Ordinal)]), BuiltIn);
         Assert.That(input.Problems, Is.Empty);
