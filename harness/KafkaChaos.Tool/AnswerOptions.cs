@@ -64,7 +64,7 @@ internal sealed class AnswerOptions
         ZooKeeperVersion = parsed.GetValue(_zooKeeperVersion),
         Topics = Split(parsed.GetValue(_topics)),
         HasAcks = Acks is not null && parsed.GetResult(Acks) is not null,
-        Ask = Console.IsInputRedirected ? null : Ask,
+        Ask = Prompt.IsPossible ? Prompt.Ask : null,
     };
 
     /// <summary>Opens a topology or a scenario, or imports a team's own files and tells what that assumed.</summary>
@@ -149,15 +149,6 @@ internal sealed class AnswerOptions
         }
     }
 
-    private static string? Ask(string question, string assumed)
-    {
-        Console.Error.Write(SafeText.Line($"{question} [{assumed}]") + " ");
-        Heartbeat.IsPaused = true;
-        var answer = Console.ReadLine()?.Trim();
-        Heartbeat.IsPaused = false;
-        return answer is { Length: > 0 } ? answer : null;
-    }
-
     private static Option<string[]> Several(string name, string description, string help) => new(name) { Description = description, HelpName = help, Arity = ArgumentArity.OneOrMore };
 
     private static Option<int?> Count(string name, string description)
@@ -173,5 +164,5 @@ internal sealed class AnswerOptions
         return count;
     }
 
-    private static IReadOnlyList<string> Split(string[]? words) => [.. (words ?? []).SelectMany(word => word.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))];
+    public static IReadOnlyList<string> Split(string[]? words) => [.. (words ?? []).SelectMany(word => word.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))];
 }

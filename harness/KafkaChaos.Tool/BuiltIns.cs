@@ -15,6 +15,8 @@ internal static partial class BuiltIns
     /// <summary>What <c>run</c> and <c>doctor</c> take where nothing is named.</summary>
     public const string Default = "lose-one-zone-of-three";
 
+    public const string DefaultLayoutName = "three-zones";
+
     public static IReadOnlyList<string> Scenarios { get; } = FilesOf("");
 
     /// <summary>Scenarios that fail on their own release, and pass on one with the fix.</summary>
@@ -36,6 +38,8 @@ internal static partial class BuiltIns
         : Path.Combine(AppContext.BaseDirectory, FolderName);
 
     private static IReadOnlyList<string> All => [.. Scenarios, .. KnownBugs, .. Layouts, .. Batches];
+
+    public static Layout DefaultLayout() => Layout.Read(Named(DefaultLayoutName)!, out _)!;
 
     public static string NameOf(string file) => Path.GetFileNameWithoutExtension(file);
 

@@ -26,7 +26,7 @@ internal sealed class CommandTree : RootCommand
     /// <summary>The commands that people type, grouped as the help shows them.</summary>
     public IReadOnlyList<(string Title, Command[] Commands)> Tasks { get; } =
     [
-        ("Get started", [ListVerb.Create(), DoctorVerb.Create()]),
+        ("Get started", [InitVerb.Create(), ListVerb.Create(), DoctorVerb.Create()]),
         ("Test in containers", [RunVerb.Create(), ExploreVerb.Create(), ValidateVerb.Create(), CleanVerb.Create()]),
         ("Plan without Docker", [ImportVerb.Create(), PlanVerb.Create(), AdviseVerb.Create()]),
         ("Read results", [RunsVerb.Create(), ShowVerb.Create(), OpenVerb.Create(), CompareVerb.Create(), CheckVerb.Create()]),

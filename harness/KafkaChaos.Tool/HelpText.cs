@@ -44,7 +44,7 @@ internal sealed class HelpText
 
     private void AddOverview(CommandTree tree)
     {
-        AddExamples(["run", "plan docker-compose.yml", "--version"]);
+        AddExamples(["run", "init", "plan docker-compose.yml", "--version"]);
         _lines.Add("");
         var column = tree.Tasks.SelectMany(task => task.Commands).Max(command => command.Name.Length);
         foreach (var (title, commands) in tree.Tasks)
@@ -74,15 +74,18 @@ internal sealed class HelpText
         if (isComplete)
         {
             groups.ForEach(group => AddSection(group.Key!, [.. group.Select(RowOf)]));
+            return;
         }
-        else if (verb is RunSubcommand)
+
+        var shared = verb is RunSubcommand subcommand
+            ? groups.FindAll(group => !group.Any(subcommand.OwnOptions.Contains))
+            : [];
+        var names = groups.Except(shared).Select(group =>
+            (group.Key!, string.Join(' ', group.Select(option => option.Name))));
+        AddSection($"More options ({CommandFor(verb)} --all explains them)", [.. names]);
+        if (shared.Count > 0)
         {
             _lines.AddRange(["", $"For the options that it shares with run: {CommandFor(verb)} --all"]);
-        }
-        else
-        {
-            var names = groups.ConvertAll(group => (group.Key!, string.Join(' ', group.Select(option => option.Name))));
-            AddSection($"More options ({CommandFor(verb)} --all explains them)", names);
         }
     }
 
@@ -125,7 +128,9 @@ internal sealed class HelpText
     }
 
     private static (string, string) RowOf(Argument argument) =>
-        ($"<{argument.Name}>", argument.Description + DefaultText(argument.HasDefaultValue ? argument.GetDefaultValue() : null));
+        ($"<{argument.Name}>", argument.Description + DefaultText(argument.HasDefaultValue
+            ? argument.GetDefaultValue()
+            : null));
 
     private static (string, string) RowOf(Option option)
     {

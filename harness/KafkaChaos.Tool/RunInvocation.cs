@@ -124,7 +124,8 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
     {
         if (IsObserved || Options.Keep || Options.LogLevels.Count > 0)
         {
-            const string Message = "a running cluster is neither kept nor observed, and its log levels stay; leave these options out";
+            const string Message =
+                "a running cluster is neither kept nor observed, and its log levels stay; leave these options out";
             throw new ScenarioException([new Problem(path, 0, 0, "cluster", Message, null, [])]);
         }
 
@@ -141,7 +142,8 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         }
 
         var command = $"{ToolName.Here} run {FilledCommand.Quoted(path)}";
-        var result = await WithProgressAsync(view => experiment.ExecuteAsync(Options.Runs, command, Home.ClusterWatcher, view, token));
+        var result = await WithProgressAsync(view =>
+            experiment.ExecuteAsync(Options.Runs, command, Home.ClusterWatcher, view, token));
         return result.Code;
     }
 

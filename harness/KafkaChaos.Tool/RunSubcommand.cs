@@ -9,16 +9,16 @@ namespace KafkaChaos.Tool;
 internal abstract class RunSubcommand(string name, string description, params string[] examples)
     : Verb(name, description, examples)
 {
-    private const string DefaultLayout = "three-zones";
-
     /// <summary>The options that mean this subcommand even if a file has its name.</summary>
     public IReadOnlyList<Option> OwnOptions { get; private set; } = [];
 
     /// <summary>Whether the user has scenarios of this name. Another folder may hold a team's code, or a runbook.</summary>
-    public virtual bool IsShadowed => File.Exists(Name) || (Directory.Exists(Name) && BatchInput.Read([Name]).Items.Count > 0);
+    public virtual bool IsShadowed =>
+        File.Exists(Name) || (Directory.Exists(Name) && BatchInput.Read([Name]).Items.Count > 0);
 
     /// <summary>What <c>--topology</c> means here.</summary>
-    protected virtual string TopologyHelp => $"Your topology, or a file or folder to import. [default: {DefaultLayout}]";
+    protected virtual string TopologyHelp =>
+        $"Your topology, or a file or folder to import. [default: {BuiltIns.DefaultLayoutName}]";
 
     protected SharedRunOptions Shared { get; } = new();
 
@@ -40,7 +40,7 @@ internal abstract class RunSubcommand(string name, string description, params st
     protected abstract Task<int> RunAsync(RunInvocation run, CancellationToken token);
 
     protected static Layout FirstOrDefault(IReadOnlyList<Layout> layouts) =>
-        layouts.Count > 0 ? layouts[0] : Layout.Read(BuiltIns.Named(DefaultLayout)!, out _)!;
+        layouts.Count > 0 ? layouts[0] : BuiltIns.DefaultLayout();
 
     protected ScenarioException Refusal(string message) => new([Problem.Of($"run {Name}", message)]);
 }

@@ -104,7 +104,7 @@ internal static partial class Formats
         Recognize(file, new Problems()).Format is Format.Inventory or Format.TopicDescriptions
         && !file.Text.StartsWith("#!", StringComparison.Ordinal);
 
-    private static Source Recognize(SourceFile file, Problems problems)
+    public static Source Recognize(SourceFile file, Problems problems)
     {
         var name = Path.GetFileName(file.Path);
         var format = name.StartsWith(".env", StringComparison.Ordinal) || name.EndsWith(".env", StringComparison.Ordinal) ? Format.ComposeVariables

@@ -50,7 +50,7 @@ internal static class Sources
     private static bool IsWorthOpening(string file) =>
         new FileInfo(file).Length > 0 && !Path.GetFileName(file).StartsWith("README", StringComparison.OrdinalIgnoreCase);
 
-    private static bool HasReader(string path) => Endings.Contains(Path.GetExtension(path))
+    public static bool HasReader(string path) => Endings.Contains(Path.GetExtension(path))
         || (Path.GetExtension(path) is "" or ".txt" or ".out" && IsWorthOpening(path)
             && Open(path, new Problems()) is { } file && Formats.IsInventoryOrTopics(file));
 

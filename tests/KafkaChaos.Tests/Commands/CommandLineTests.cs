@@ -25,6 +25,7 @@ public sealed class CommandLineTests
     [TestCase("watch cluster.yaml -- ls --format long", "watch")]
     [TestCase("show -kraft", "show")]
     [TestCase("plan - --format Json", "plan")]
+    [TestCase("plan - --format 1", "plan")]
     [TestCase("plan --nothing --help", "plan")]
     public void Parse_ReleasedCommandLine_ReachesItsCommand(string line, string command)
     {
@@ -136,9 +137,11 @@ public sealed class CommandLineTests
         Assert.That(ended, Is.EqualTo(await folder.TypeAsync("./kafkachaos show runs/old --json")));
     }
 
-    private static ParseResult Parse(string line) => RunVerb.Parse(new CommandTree(), [.. CommandLineParser.SplitCommandLine(line)]);
+    private static ParseResult Parse(string line) =>
+        RunVerb.Parse(new CommandTree(), [.. CommandLineParser.SplitCommandLine(line)]);
 
     private static string NameOf(Command command) => string.Join(' ', CommandTree.PathOf(command));
 
-    private static Command CommandNamed(string name) => CommandTree.Visible(new CommandTree()).Single(command => NameOf(command) == name);
+    private static Command CommandNamed(string name) =>
+        CommandTree.Visible(new CommandTree()).Single(command => NameOf(command) == name);
 }

@@ -42,6 +42,9 @@ internal static class CheckTitles
         ["consumed-aborted"] = "failed sends consumed",
         ["consumed-phantom"] = "consumed, never sent",
         ["placement"] = "replica placement",
+        ["service-lost"] = "lost inputs",
+        ["service-duplicates"] = "duplicate outputs",
+        ["service-answers"] = "HTTP answers",
         ["leftovers"] = "cleanup",
     };
 

@@ -43,6 +43,13 @@ internal static class ComposeReader
         return ServerClusters.Of(servers);
     }
 
+    /// <summary>The services of files that lie over each other.</summary>
+    public static IReadOnlyList<ComposeService> ServicesOf(IReadOnlyList<Source> files, Func<string, string?> shell, ImportContext context)
+    {
+        var variables = VariablesOf(FolderOf(files[0].Path), [], shell, context.Problems);
+        return Laid([.. files.SelectMany(file => Services(file, variables, context, 0))]);
+    }
+
     private static ComposeVariables VariablesOf(string folder, IReadOnlyList<Source> given, Func<string, string?> shell, Problems problems)
     {
         var variables = new ComposeVariables(shell);

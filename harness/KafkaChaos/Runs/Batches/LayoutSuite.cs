@@ -55,6 +55,11 @@ internal sealed class LayoutSuite(Layout layout, Func<BatchItem, bool> isLeftOut
             return item with { Skipped = objection };
         }
 
+        if (own.Service is not null)
+        {
+            return BatchVariants.Fit(item, ServiceScenarios.On(item.Read, layout));
+        }
+
         // A leader that only its clients can't reach stays the leader, so no layout recovers from that by itself.
         var cutsClientsOff = own.Steps.Any(step => step.Options is FaultOptions.Isolation { From: Peers.Clients });
         var waits = new LayoutWaits(own, _topology);
@@ -76,12 +81,13 @@ internal sealed class LayoutSuite(Layout layout, Func<BatchItem, bool> isLeftOut
             return "It is a negative control: it passes only if the cluster takes damage.";
         }
 
-        if (own.Load is null && _topology.Brokers.Any())
+        var writesRecords = own.Load is not null || own.Service is not null;
+        if (!writesRecords && _topology.Brokers.Any())
         {
             return "It writes no records, so it says nothing of the layout's brokers.";
         }
 
-        if (own.Load is not null && !_topology.Brokers.Any() && fit.OfEnsemble is null)
+        if (writesRecords && !_topology.Brokers.Any() && fit.OfEnsemble is null)
         {
             return "It needs brokers.";
         }

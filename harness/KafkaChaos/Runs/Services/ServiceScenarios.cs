@@ -9,6 +9,7 @@ internal sealed class ServiceScenarios
 {
     public const string Name = "service";
 
+    private const string WithoutSecurity = "The cluster ran without TLS, authentication and ACLs.";
     private const int MaxPartitions = 12;
     private const int MaxReplicas = 3;
 
@@ -45,6 +46,13 @@ internal sealed class ServiceScenarios
         ("input", YamlText.Map([("topic", YamlText.Word(input))])),
         ("output", YamlText.List(outputs.Select(YamlText.Word))),
     ]));
+
+    /// <summary>Moves a scenario of a service to another layout, which must have brokers.</summary>
+    /// <returns>Without a scenario if it doesn't fit there.</returns>
+    public static ReadResult On(ReadResult read, Layout layout) => ScenarioVariant.Read(
+        read,
+        $"on {layout.Name}",
+        root => new ServiceScenarios(layout, Map(ValueOf(root, ServiceReader.Key))).Move(Map(root), read.Required));
 
     /// <summary>Each scenario's file name and text.</summary>
     public IReadOnlyList<(string File, string Text)> Write()
@@ -99,6 +107,27 @@ internal sealed class ServiceScenarios
 
     private static YamlMap Parse(string text) => (YamlMap)YamlDocument.Parse(text, $"{Name}.yaml", new Problems())!;
 
+    private YamlMap Move(YamlMap root, Scenario own)
+    {
+        var waits = new LayoutWaits(own, _topology);
+        var brokers = own.Topology.Brokers.Select(broker => broker.Name).ToHashSet();
+        var moved = Set(root, "topology", _ => WrittenTopology());
+        moved = Set(moved, RootReader.StepsKey, steps => StepWaits.Change(Aim(steps!, brokers), waits.Outage, waits.Limit));
+        return _topology.Security is null
+            ? moved
+            : Set(moved, RootReader.NotCheckedKey, _ => List(own.NotChecked.Union([WithoutSecurity]).Select(YamlEdit.Name)));
+    }
+
+    // A step that lists all brokers takes Kafka down, which it must also do where there are more.
+    private YamlNode Aim(YamlNode node, HashSet<string> brokers) => node switch
+    {
+        YamlList list when brokers.SetEquals(list.Items.Select(item => (item as YamlScalar)?.Value ?? "")) =>
+            List(_topology.Brokers.Select(broker => YamlScalar.Of(broker.Name))),
+        YamlList list => List(list.Items.Select(item => Aim(item, brokers))),
+        YamlMap map => map with { Entries = [.. map.Entries.Select(entry => entry with { Value = Aim(entry.Value, brokers) })] },
+        _ => node,
+    };
+
     private string Outage(bool isSilent) => StepWaits.Text(LayoutWaits.Failover(_topology, isSilent, hasBrokers: true) + AfterFailover).Value;
 
     private (string File, string Text) Scenario(string name, string failure, string steps)
@@ -109,14 +138,14 @@ internal sealed class ServiceScenarios
             $"tags: [{Name}]",
             $"{ServiceReader.Key}:\n{YamlText.Indented(_section).TrimEnd()}",
             $"{RootReader.StepsKey}:\n  {steps.ReplaceLineEndings("\n  ")}",
-            $"topology:\n{YamlText.Indented(Cluster()).TrimEnd()}",
-            _topology.Security is null ? null : $"{RootReader.NotCheckedKey}: The cluster ran without TLS, authentication and ACLs.",
+            $"topology:\n{YamlText.Indented(WrittenTopology()).TrimEnd()}",
+            _topology.Security is null ? null : $"{RootReader.NotCheckedKey}: {WithoutSecurity}",
         ];
         return ($"{_service.Name}-{name}.yaml", string.Concat(lines.OfType<string>().Select(line => $"{line}\n")));
     }
 
     // The service may use more topics than its inputs and outputs, as it does with the broker of its Compose file.
-    private YamlMap Cluster()
+    private YamlMap WrittenTopology()
     {
         var topics = Topics.Aggregate(Map(null), (all, topic) => Set(all, topic.Name, _ => Written(topic)));
         var kafka = Set(Map(ValueOf(_layout.Topology, "kafka")), "settings", settings =>

@@ -35,14 +35,14 @@ public sealed class SpreadTests
     [TestCase("scenarios: lose-power-of-one-of-two-sites")]
     [TestCase("scenarios: [lose-power-of-one-of-two-sites, lose-power-of-two-zones-of-one-site]\ntopologies: three-zones")]
     public void ItNeedsLayoutsAndOneAccidentOfASite(string text) =>
-        Assert.That(Read($"{text}\nspread: true\n").Input.Problems.Select(problem => problem.Message), Has.One.EqualTo("needs topologies, and one scenario whose steps name one domain"));
+        Assert.That(Read($"{text}\nspread: true\n").Input.Problems.Select(problem => problem.Message), Has.One.EqualTo("needs topologies, and one scenario whose steps name one site"));
 
     private static IReadOnlyList<BatchItem> Accident() => BatchInput.Read([Path.Combine(Folder, "lose-power-of-one-of-two-sites.yaml")]).Items;
 
     private static BatchFile BuiltIn()
     {
         var path = Path.Combine(Folder, "batches", "spread.yaml");
-        var (input, file) = BatchFile.Read(new SourceFile(path, File.ReadAllText(path)), _ => null);
+        var (input, file) = BatchFile.Read(new SourceFile(path, File.ReadAllText(path)), Tool.BuiltIns.Named);
         Assert.That(input.Problems, Is.Empty);
         return file!;
     }

@@ -1,0 +1,48 @@
+using System.CommandLine;
+using KafkaChaos.Importing;
+using KafkaChaos.Model;
+using KafkaChaos.Runs;
+
+namespace KafkaChaos.Tool;
+
+/// <summary><c>init [FILES]</c>: writes a topology, a nightly suite and its workflow into a team's repository.</summary>
+internal static class InitVerb
+{
+    public static Command Create()
+    {
+        var folder = new Option<string>("--folder")
+        {
+            Description = "Where to write the topology and the suite.",
+            HelpName = "folder",
+            DefaultValueFactory = _ => "resilience",
+        };
+        var verb = new Verb(
+            "init",
+            "Set up a nightly test in your repository. Overwrites nothing.",
+            "init",
+            "init deploy/kafka.yaml --zones a,b,c --same-site none --ci gitlab",
+            "init --service billing --input orders --output invoices") { folder };
+        var (cluster, service, workflow) = (new InitCluster(verb), new InitService(verb), new InitWorkflow(verb));
+        verb.SetAction(async (parsed, token) =>
+        {
+            // Nothing is written before the last answer is known to be right.
+            var draft = new InitDraft(parsed.GetValue(folder)!);
+            using (var heartbeat = new Heartbeat("searching the repository"))
+            {
+                var repository = RepositoryFiles.In(".");
+                heartbeat.Activity = "preparing the suite";
+                var chosen = service.Choose(parsed, repository, draft);
+                var layout = cluster.Add(parsed, repository, draft, isOptional: chosen is not null);
+                InitSuite.Add(draft, layout, chosen);
+                await workflow.AddAsync(parsed, draft, token);
+            }
+
+            draft.Save(Say);
+            Say($"\nNext, run the suite once:\n  {InitDraft.CommandLine(RunVerb.Name, draft.SuitePath)}");
+            return ExitCode.Passed;
+        });
+        return verb;
+    }
+
+    private static void Say(string text) => Console.Out.WriteLine(SafeText.Lines(text));
+}

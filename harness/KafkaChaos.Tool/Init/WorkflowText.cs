@@ -1,0 +1,89 @@
+using KafkaChaos.Scenarios;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>The workflow that runs a suite every night.</summary>
+/// <param name="Suite">The batch file's path from the repository's root.</param>
+/// <param name="Repository">Where KafkaChaos comes from. If null, a variable of the CI system says it.</param>
+/// <param name="Revision">Its commit or tag, likewise.</param>
+internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revision)
+{
+    private const string SuiteVariable = "KAFKACHAOS_SCENARIOS";
+
+    /// <summary>Those that the team must set in its CI system.</summary>
+    public IEnumerable<string> MissingVariables =>
+        Variables.Where(variable => variable.Value is null).Select(variable => variable.Name);
+
+    private (string Name, string? Value)[] Variables =>
+        [("KAFKACHAOS_REPOSITORY", Repository?.AbsoluteUri), ("KAFKACHAOS_REF", Revision), (SuiteVariable, Suite)];
+
+    public string ForGitHub() => $$$"""
+        name: kafkachaos
+        on:
+          schedule: [{ cron: "17 3 * * *" }]
+          workflow_dispatch:
+        permissions: { contents: read }
+        jobs:
+          nightly:
+            runs-on: ubuntu-latest
+            timeout-minutes: 120
+            steps:
+              - uses: actions/checkout@v5
+              # The cache carries the results of earlier nights, which runs/suite.html shows.
+              - uses: actions/cache/restore@v4
+                with: { path: runs/suite.json, key: nights, restore-keys: nights- }
+              {{{(ActionStep() ?? FetchSteps()).ReplaceLineEndings("\n      ")}}}
+              - uses: actions/cache/save@v4
+                if: always()
+                with: { path: runs/suite.json, key: "nights-${{ github.run_id }}-${{ github.run_attempt }}" }
+              - uses: actions/upload-artifact@v4
+                if: always()
+                with: { name: kafkachaos, path: runs, overwrite: true }
+
+        """;
+
+    /// <summary>A copy of the template, because GitLab can't include a file from every server.</summary>
+    public string ForGitLab()
+    {
+        using var template =
+            new StreamReader(typeof(WorkflowText).Assembly.GetManifestResourceStream("nightly.gitlab-ci.yml")!);
+        var known = Variables.Where(variable => variable.Value is not null).Select(variable => $"  {Assignment(variable)}");
+        var lines = template.ReadToEnd().Split('\n')
+            .SkipWhile(line => line.StartsWith('#'))
+            .SelectMany(line => line.StartsWith($"  {SuiteVariable}:", StringComparison.Ordinal) ? known : [line]);
+        return string.Join('\n', lines.Prepend("# Runs the KafkaChaos suite in scheduled pipelines."));
+    }
+
+    private static string Assignment((string Name, string? Value) variable) =>
+        $"{variable.Name}: {YamlText.InQuotes(variable.Value ?? $$$"""${{ vars.{{{variable.Name}}} }}""")}";
+
+    // Only a repository on GitHub can be used as an action.
+    private string? ActionStep()
+    {
+        if (Repository is not { Host: "github.com", AbsolutePath: var path } || Revision is null)
+        {
+            return null;
+        }
+
+        var name = path.EndsWith(".git", StringComparison.Ordinal) ? path[1..^".git".Length] : path[1..];
+        return $$"""
+            - uses: {{name}}@{{Revision}}
+              with: { scenarios: {{YamlText.InQuotes(Suite)}} }
+            """;
+    }
+
+    private string FetchSteps() => $$"""
+        - uses: actions/setup-dotnet@v5
+          with: { dotnet-version: 10.0.x }
+        - name: Run the suite
+          env:
+            {{string.Join("\n    ", Variables.Select(Assignment))}}
+            KAFKACHAOS_OPTIONS: --repeat-inconclusive 1
+          run: |
+            tool=$RUNNER_TEMP/kafkachaos
+            git init --quiet "$tool"
+            git -C "$tool" fetch --quiet --depth 1 -- "${KAFKACHAOS_REPOSITORY:?}" "${KAFKACHAOS_REF:?}"
+            git -C "$tool" checkout --quiet FETCH_HEAD
+            exec bash "$tool/.ci/nightly"
+        """;
+}
