@@ -28,6 +28,8 @@ public sealed class DocumentedCommandTests : ClusterTest
     {
         [_, "doctor" or "clean", ..] => true,
         [_, "run"] or [_, "run", "scenarios"] => false,
+        // ServiceTests runs the example, with substitutes for its images.
+        [_, "run", "service", ..] => false,
         [_, "run", var scenario] when ScenarioTests.Files.Contains($"{Path.GetFileNameWithoutExtension(scenario)}.yaml") => false,
         _ => OnlyWithAllAttribute.IsAll,
     };

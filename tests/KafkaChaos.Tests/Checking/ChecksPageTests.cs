@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Confluent.Kafka;
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
+using KafkaChaos.Tests.Outages;
 using KafkaChaos.Workloads;
 using NUnit.Framework;
 
@@ -10,10 +11,13 @@ namespace KafkaChaos.Tests.Checking;
 /// <summary>docs/contributing/checks.md says what is judged.</summary>
 public sealed partial class ChecksPageTests
 {
+    // Real runs, for the checks that no history builder reaches.
+    private static readonly string[] StoredRuns = ["Services/correct", "Services/blocks"];
+
     private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "contributing", "checks.md"));
 
     [Test]
-    public void EveryPropertyOfAVerdictHasASectionAndNoOther()
+    public async Task EveryPropertyOfAVerdictHasASectionAndNoOther()
     {
         var story = new Story().Transact().Consume().KeepApart().CompareZnodes().CompareReplicas().CompeteForLocks().DamageLog();
         var limits = story.Scenario.Expect with { FalseHealthAtMost = TimeSpan.FromSeconds(5), StaleLeaderAtMost = TimeSpan.FromSeconds(5) };
@@ -25,12 +29,14 @@ public sealed partial class ChecksPageTests
         rebuilt.Scenario = rebuilt.Scenario with { Expect = new() { SplitBrain = true } };
         rebuilt.Add(new QuorumRebuilt(1, null) { At = TimeSpan.FromSeconds(41) });
         Story[] stories = [story, KRaftStory.Of(), WatchedStory.Of(), rebuilt];
-        var trials = stories.Select(told => told.Trial).ToList();
+        var runs = await Task.WhenAll(StoredRuns.Select(folder =>
+            StoredOutages.ReadFileAsync(Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", folder, "history.jsonl.gz"))));
+        var trials = stories.Select(told => told.Trial).Concat(runs.Select(run => Trials.Prepare(run.Scenario, run.History).Trial)).ToList();
         var silent = Judge.Checkers.Where(checker => !trials.SelectMany(checker.Check).Any()).Select(checker => checker.GetType().Name);
         Assert.That(silent, Is.Empty, "each checker has something to say of a run that lost a record");
 
         var sections = Section().Matches(Document).Select(section => section.Groups[1].Value).ToList();
-        var findings = stories.SelectMany(told => told.Judge().Findings);
+        var findings = stories.SelectMany(told => told.Judge().Findings).Concat(runs.SelectMany(run => run.Judge().Findings));
         Assert.That(sections, Is.EquivalentTo(findings.Select(finding => finding.Property).Distinct()));
     }
 
