@@ -26,7 +26,7 @@ internal sealed class NightlyTemplateTests : ClusterTest
     [Test]
     public async Task WorkflowsAndScripts_PassTheirLinters()
     {
-        var manual = await File.ReadAllTextAsync(Path.Combine(ToolProcess.Home, "docs", "nightly.md"));
+        var manual = await File.ReadAllTextAsync(Path.Combine(ToolProcess.Home, "docs", "suites.md"));
         var example = manual.Split("## GitHub Actions")[1].Split("```yaml")[1].Split("```")[0];
 
         // actionlint checks an action and its inputs only if it is a local one.
