@@ -18,6 +18,10 @@ public sealed record ProcessState(bool Running, bool Paused, long ExitCode, Date
     internal string End => Sign ?? string.Create(System.Globalization.CultureInfo.InvariantCulture, $"exit code {ExitCode}");
 }
 
+/// <summary>The processor time that a node's process has used since its start, and the memory that it has.</summary>
+/// <param name="Throttled">The length of all periods in which the kernel stopped it at its limit.</param>
+internal sealed record ProcessUsage(DateTimeOffset At, TimeSpan Cpu, TimeSpan Throttled, long MemoryBytes);
+
 /// <summary>A node of a cluster, whoever runs it: it keeps its name and its endpoint while its process comes and goes.</summary>
 /// <remarks>What the platform refuses or fails to do is thrown as an <see cref="EnvironmentException"/>.</remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -47,6 +51,9 @@ public interface INode
 
     /// <exception cref="EnvironmentException">The process cannot be found any more.</exception>
     Task<ProcessState> StateAsync(CancellationToken token);
+
+    /// <returns>Null if the process doesn't run, or if the platform can't tell.</returns>
+    internal Task<ProcessUsage?> UsageAsync(CancellationToken cancellationToken) => Task.FromResult<ProcessUsage?>(null);
 
     /// <summary>Waits for the end of the process; at once where it does not run.</summary>
     /// <returns>Its exit code.</returns>

@@ -75,6 +75,11 @@ namespace KafkaChaos.Histories;
 [JsonDerivedType(typeof(MachinePressure), "machine-pressure")]
 [JsonDerivedType(typeof(RoundTripMeasured), "round-trip")]
 [JsonDerivedType(typeof(DiskMeasured), "disk")]
+[JsonDerivedType(typeof(FetchSourceChanged), "fetch-source")]
+[JsonDerivedType(typeof(RateChanged), "rate")]
+[JsonDerivedType(typeof(NodeUsage), "node-usage")]
+[JsonDerivedType(typeof(TopicPrefilled), "prefill")]
+[JsonDerivedType(typeof(LogsLoaded), "logs-loaded")]
 [JsonDerivedType(typeof(LeftoverAudit), "leftovers")]
 [JsonDerivedType(typeof(Contents), "contents")]
 public abstract record HistoryEvent

@@ -61,7 +61,11 @@ public sealed record PartitionState(
     int Leader,
     int LeaderEpoch,
     IReadOnlyList<int> InSync,
-    int ControllerEpoch) : HistoryEvent;
+    int ControllerEpoch) : HistoryEvent
+{
+    /// <summary>The eligible leader replicas, which may lead though they are out of sync; null if it has none.</summary>
+    public IReadOnlyList<int>? Eligible { get; init; }
+}
 
 /// <summary>Where a partition's replicas are, as ZooKeeper or KRaft's log says: nowhere once it was removed.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -56,4 +56,9 @@ public sealed record ReadEnded(string Topic, int Partition, TimeSpan Began, long
 {
     /// <summary>End of the log when the read ended; null where it could not be asked. Only an end that stayed is a stable one.</summary>
     public long? EndAfter { get; init; }
+
+    /// <summary>How many records of the topic's prefill it found, which get no events; null if it found none.</summary>
+    public long? Prefilled { get; init; }
+
+    internal long FirstOfLoad => StartOffset + (Prefilled ?? 0);
 }

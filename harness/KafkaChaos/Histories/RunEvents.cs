@@ -105,7 +105,11 @@ internal sealed record RoundTripMeasured(string From, string To, TimeSpan Measur
 /// <param name="Cpu">Time in which at least one task waited for a processor.</param>
 /// <param name="Io">Time in which at least one task waited for a disk.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record MachinePressure(TimeSpan Cpu, TimeSpan Io) : HistoryEvent;
+public sealed record MachinePressure(TimeSpan Cpu, TimeSpan Io) : HistoryEvent
+{
+    /// <summary>How long its processors were idle or ran only niced work, added up; null if that is unknown.</summary>
+    public TimeSpan? Idle { get; init; }
+}
 
 /// <summary>What a node had on its disk.</summary>
 /// <param name="Used">Bytes of its data.</param>

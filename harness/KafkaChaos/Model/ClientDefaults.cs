@@ -69,7 +69,11 @@ internal static class ClientDefaults
     }
 
     /// <summary>The settings of a consumer: its own, and defaults for the others.</summary>
-    public static IReadOnlyDictionary<string, string> Effective(ConsumerLoad load) => With(Ours(Consumers), load.Settings);
+    public static IReadOnlyDictionary<string, string> Effective(ConsumerLoad load)
+    {
+        var refused = GroupProtocol.IsConsumer(load.Settings) ? GroupProtocol.Replaced.Keys : [];
+        return With(Ours(Consumers.ExceptBy(refused, setting => setting.Name)), load.Settings);
+    }
 
     /// <summary>The producers' settings that limit an outage, the largest of each; empty without a producer.</summary>
     public static IReadOnlyDictionary<string, string> Widest(IReadOnlyList<ProducerLoad> producers)

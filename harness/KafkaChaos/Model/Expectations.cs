@@ -47,6 +47,9 @@ public sealed record Expectations(
     /// <summary>Whether new voters must form a second ensemble, as in a negative control.</summary>
     internal bool SplitBrain { get; init; }
 
+    /// <summary>Whether a node must run out of the CPU, memory or heap that the scenario gives it.</summary>
+    internal bool ExceedsCapacity { get; init; }
+
     /// <summary>A client's retry may explain a shorter pause, so that is not measured as false health.</summary>
     internal static TimeSpan ShortestFalseHealth { get; } = TimeSpan.FromSeconds(1);
 
@@ -66,6 +69,6 @@ public sealed record Expectations(
     internal bool AsksForHarm => AsksForDamage || Alerts.Values.Any(within => within is not null);
 
     /// <summary>Whether it is a negative control: the quorum or writing has to stop, or records have to suffer.</summary>
-    internal bool AsksForDamage => QuorumSurvives == false || SplitBrain || UnavailableAtLeast > TimeSpan.Zero
+    internal bool AsksForDamage => QuorumSurvives == false || SplitBrain || ExceedsCapacity || UnavailableAtLeast > TimeSpan.Zero
         || new[] { Lost, Duplicated, Reordered, Failed }.Any(limit => limit?.Allows(0) == false);
 }

@@ -16,6 +16,15 @@ public enum DiskKind
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Hardware(long? MemoryBytes, long? HeapBytes, long? DiskBytes, DiskKind? Disk)
 {
+    private const double CpuSecondsOfStart = 10;
+
     /// <summary>How long its disk takes to sync a small write, as somebody measured it; for the planner's advice.</summary>
     internal TimeSpan? Sync { get; init; }
+
+    /// <summary>How many processors' time a run lets its container use.</summary>
+    public double? Cpu { get; init; }
+
+    /// <summary>How much longer it may take to start and catch up because it has less than one processor.</summary>
+    internal TimeSpan SlowerStart =>
+        TimeSpan.FromSeconds(Cpu < 1 ? Math.Ceiling((CpuSecondsOfStart / Cpu.Value) - CpuSecondsOfStart) : 0);
 }

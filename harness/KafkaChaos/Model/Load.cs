@@ -53,6 +53,12 @@ public sealed record ProducerLoad(double Rate, Acks Acks, bool Idempotence, int 
     /// <summary>What writes to its one topic from a container; null for KafkaChaos's own client.</summary>
     internal ClientProgram? Program { get; init; }
 
+    /// <summary>The lowest rate that a step gives it; null if none changes its rate.</summary>
+    internal double? LowestStepRate { get; init; }
+
+    /// <summary>Limits must allow for the pauses between its records at this rate.</summary>
+    internal double LowestRate => Math.Min(Rate, LowestStepRate ?? Rate);
+
     /// <summary>Whether it writes to that topic.</summary>
     public bool Writes(string topic) => Topics.Count == 0 || Topics.Contains(topic);
 
@@ -60,7 +66,7 @@ public sealed record ProducerLoad(double Rate, Acks Acks, bool Idempotence, int 
     public TimeSpan IntervalOn(Topology topology)
     {
         var partitions = topology.Topics.Where(topic => Writes(topic.Name)).Sum(topic => topic.Partitions);
-        return TimeSpan.FromSeconds((Program is { MayUseKeys: true } ? JavaKeys.Count(partitions) : partitions) / Rate);
+        return TimeSpan.FromSeconds((Program is { MayUseKeys: true } ? JavaKeys.Count(partitions) : partitions) / LowestRate);
     }
 }
 
@@ -77,6 +83,9 @@ public sealed record ConsumerLoad(string Name, IReadOnlyList<string> Topics, str
 
     /// <summary>What reads its one topic from a container; null for KafkaChaos's own client.</summary>
     internal ClientProgram? Program { get; init; }
+
+    /// <summary>The rack from whose replicas it wants to read; null if it reads from leaders.</summary>
+    internal string? Rack => Settings.GetValueOrDefault("client.rack") ?? Settings.GetValueOrDefault("rackId");
 
     /// <summary>Whether it reads that topic.</summary>
     public bool Reads(string topic) => Topics.Count == 0 || Topics.Contains(topic);
@@ -151,7 +160,7 @@ public sealed record Load(IReadOnlyList<ProducerLoad> Producers, IReadOnlyList<C
     /// <summary>The longest time between two acknowledgements that are due to one producer on one partition, of a transaction's records at its commit; zero where none is.</summary>
     public TimeSpan IntervalOn(Topology topology) => Producers
         .Where(producer => producer.Acks != Acks.None)
-        .Select(producer => producer.IntervalOn(topology) + TimeSpan.FromSeconds(producer.TransactionRecords / producer.Rate))
+        .Select(producer => producer.IntervalOn(topology) + TimeSpan.FromSeconds(producer.TransactionRecords / producer.LowestRate))
         .DefaultIfEmpty()
         .Max();
 }

@@ -25,6 +25,9 @@ public sealed record Scenario(
     internal IEnumerable<Release> NodeReleases =>
         Topology.Releases.Union(Steps.Select(step => (step.Options as FaultOptions.Replacement)?.To).OfType<Release>());
 
+    /// <summary>Whether it has steps, and none of them does anything to a node.</summary>
+    internal bool ChangesOnlyLoad => Steps.Count > 0 && Steps.All(step => step.Fault == Fault.SetRate);
+
     /// <summary>Words by which a batch chooses it; empty where it has none.</summary>
     public IReadOnlyList<string> Tags { get; init; } = [];
 

@@ -92,6 +92,12 @@ public sealed record KafkaSoftware(string Version, MetadataMode Metadata, IReadO
     /// <summary>The version with <c>-ccs</c> if it is Confluent Platform 5 or 6. Whatever compares versions takes this one.</summary>
     internal string QualifiedVersion { get; private init; } = ProjectVersion.InMode(Version, Metadata);
 
+    /// <summary>Whether the topology turns eligible leader replicas on or off; null for the release's default.</summary>
+    internal bool? EligibleLeaders { get; init; }
+
+    internal bool HasEligibleLeaders =>
+        EligibleLeaders ?? (Metadata == MetadataMode.KRaft && VersionRule.EligibleLeadersByDefault.Holds(QualifiedVersion));
+
     /// <summary>The release of the controllers that wait for a migration; null if it is that of the brokers.</summary>
     internal string? ControllerVersion { get; init; }
 

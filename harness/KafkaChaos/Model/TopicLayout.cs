@@ -30,4 +30,7 @@ public sealed record TopicLayout(string Name, int Partitions, int Replication, i
 
     /// <summary>Whether only clients that name it use it.</summary>
     internal bool IsIdle { get; init; }
+
+    /// <summary>The bytes that it has before the load begins, over all partitions and without replication.</summary>
+    internal long PrefillBytes { get; init; }
 }

@@ -132,6 +132,9 @@ public sealed record Topology(
         _ => broker.Zone,
     };
 
+    /// <summary>Whether any node is given a limit of CPU, memory or heap.</summary>
+    internal bool StatesLimits => Nodes.Any(node => HardwareOf(node) is not { Cpu: null, MemoryBytes: null, HeapBytes: null });
+
     /// <summary>What a node has: its own over its software's; null where neither says.</summary>
     public Hardware HardwareOf(Node node)
     {
@@ -140,7 +143,7 @@ public sealed record Topology(
             own?.MemoryBytes ?? common?.MemoryBytes,
             own?.HeapBytes ?? common?.HeapBytes,
             own?.DiskBytes ?? common?.DiskBytes,
-            own?.Disk ?? common?.Disk) { Sync = own?.Sync ?? common?.Sync };
+            own?.Disk ?? common?.Disk) { Sync = own?.Sync ?? common?.Sync, Cpu = own?.Cpu ?? common?.Cpu };
     }
 
     /// <exception cref="InvalidOperationException">No node has that name.</exception>

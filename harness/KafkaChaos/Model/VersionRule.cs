@@ -32,6 +32,9 @@ internal sealed record VersionRule(NodeKind Software, string What, string Source
     public static VersionRule UncleanElectionInKRaft { get; } = new(
         NodeKind.Kafka, "KRaft acts on unclean.leader.election.enable", "KAFKA-12670, ConfigurationControlManager.uncleanLeaderElectionEnabledForTopic", new Version(3, 9, 0));
 
+    public static VersionRule ConsumerProtocol { get; } = new(
+        NodeKind.Kafka, "the consumer protocol is on by default", "KIP-848", new Version(4, 0, 0));
+
     public static VersionRule EligibleLeaders { get; } = new(
         NodeKind.Kafka, "KRaft can keep eligible leader replicas", "KIP-966", new Version(4, 0, 0));
 

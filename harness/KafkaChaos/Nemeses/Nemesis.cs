@@ -100,6 +100,15 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
             await WaitAsync(step.When, wait, $"step {index + 1}", token);
             var early = !ready.IsCompleted;
             await ready;
+            if (step.Options is FaultOptions.NewRate change)
+            {
+                // The producer follows the history, so both have the same moment for the change.
+                recorder.Record(new RateChanged(index, change.Producer, change.Rate) { At = recorder.Now });
+                var usualHold = index == steps.Count - 1 ? FaultOptions.NewRate.HoldOfLastStep : TimeSpan.Zero;
+                await PassAsync(change.Hold ?? usualHold, token);
+                continue;
+            }
+
             var due = step.When is null && !early ? begun + wait : recorder.Now;
             var resolution = await FoundAsync(index, step.Fault, step.Target, token);
             if (step.Options is FaultOptions.Replacement { Rolling: Rolling.NodeByNode } && resolution.Nodes.Count > 1)

@@ -243,7 +243,8 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
     /// <summary>A member must find a leader, a controller perhaps with a second election; a broker must be registered.</summary>
     internal TimeSpan Deadline(INode node) => StartAllowance
         + (node.Node.IsController ? 2 * cluster.ElectionAtMost : node.Node.IsBroker ? TimeSpan.Zero : cluster.ElectionAtMost)
-        + (node.Node.IsBroker ? cluster.RegistrationAtMost : TimeSpan.Zero);
+        + (node.Node.IsBroker ? cluster.RegistrationAtMost + Prefill.Allowance(cluster.Topology) : TimeSpan.Zero)
+        + cluster.Topology.HardwareOf(node.Node).SlowerStart;
 
     private async Task<NotServingException> NotServingAsync(
         INode node, string seen, long? exitCode, WaitException? timeout, CancellationToken token)

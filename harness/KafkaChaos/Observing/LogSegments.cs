@@ -165,6 +165,6 @@ public sealed partial class LogSegments(ICluster cluster, Recorder recorder)
     private static partial Regex RecordLine();
 
     // All that an empty replica, or one with only markers of transactions, may print. Logging may complain, too.
-    [GeneratedRegex(@"^$|^(Log s|S)tarting offset: |^Found \d+ invalid bytes|count: 0 |isControl: true|endTxnMarker: |^log4j:|^SLF4J")]
+    [GeneratedRegex(@"^$|^(Log s|S)tarting offset: |^Found \d+ invalid bytes|count: 0 |isControl: true|endTxnMarker: |valueSize: -1 |^log4j:|^SLF4J")]
     private static partial Regex LineWithoutRecord();
 }

@@ -40,6 +40,7 @@ public sealed partial class NodeLogs
         {
             var hostErrors = new LastHostErrors(node.Name, faults, _recorder.OnClock);
             var errors = new NodeErrors(node.Name, _recorder.OnClock);
+            var loads = new LogLoading(node.Name, _topology, _recorder.OnClock);
             LogSign? previous = null;
             await foreach (var line in File.ReadLinesAsync(PathOf(folder, node.Name), token))
             {
@@ -47,6 +48,7 @@ public sealed partial class NodeLogs
                 forecast.Add(node.Name, line);
                 hostErrors.Add(line);
                 errors.Add(line);
+                loads.Add(line);
                 if (LogSigns.Read(node.Kind, line) is not var (at, sign, text))
                 {
                     continue;
@@ -61,6 +63,7 @@ public sealed partial class NodeLogs
                 previous = sign;
             }
 
+            loads.All.ForEach(_recorder.Record);
             foreach (var error in hostErrors.Lines.Concat(errors.Complete()))
             {
                 _recorder.Record(error);

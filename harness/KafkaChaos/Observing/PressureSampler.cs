@@ -20,7 +20,7 @@ public sealed class PressureSampler(Recorder recorder)
             {
                 if (Waited("cpu") is { } cpu && Waited("io") is { } io)
                 {
-                    recorder.Record(new MachinePressure(cpu, io) { At = recorder.Now });
+                    recorder.Record(new MachinePressure(cpu, io) { At = recorder.Now, Idle = Read("/proc/stat", ParseIdle) });
                 }
             }
             while (await timer.WaitForNextTickAsync(stop));
@@ -30,11 +30,21 @@ public sealed class PressureSampler(Recorder recorder)
         }
     }
 
-    private static TimeSpan? Waited(string resource)
+    private static TimeSpan? Waited(string resource) => Read($"/proc/pressure/{resource}", Parse);
+
+    /// <param name="text">It begins with <c>cpu</c> and the user, nice, system and idle times, in 1/100 s.</param>
+    internal static TimeSpan? ParseIdle(string text) =>
+        text.Split(' ', 6, StringSplitOptions.RemoveEmptyEntries) is ["cpu", _, var nice, _, var idle, _]
+        && long.TryParse(nice, CultureInfo.InvariantCulture, out var niceTicks)
+        && long.TryParse(idle, CultureInfo.InvariantCulture, out var idleTicks)
+            ? TimeSpan.FromMilliseconds(10 * (niceTicks + idleTicks))
+            : null;
+
+    private static TimeSpan? Read(string path, Func<string, TimeSpan?> parse)
     {
         try
         {
-            return Parse(File.ReadAllText($"/proc/pressure/{resource}"));
+            return parse(File.ReadAllText(path));
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {

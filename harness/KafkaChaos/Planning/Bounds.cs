@@ -54,7 +54,8 @@ public sealed record Bounds(Bound QuorumElected, Bound LeadersElected, Bound Una
         var counts = new PartitionCounts(topology);
         var cachedFor = scenario.Steps.Select(step => FaultKind.Of(step.Fault).NamesCachedFor).DefaultIfEmpty().Max();
         var staleNames = new ExplainedTime().AddIfAny("names that Java has cached", cachedFor);
-        var recovery = staleNames;
+        var slowerStart = topology.Nodes.Select(node => topology.HardwareOf(node).SlowerStart).DefaultIfEmpty().Max();
+        var recovery = staleNames.AddIfAny("nodes with less than one CPU", slowerStart);
         if (anyMember)
         {
             recovery = recovery.Add($"start of {times.Member}{settings.Measured}", settings.MemberStart).Add(times.Election(silent: false));
@@ -63,7 +64,8 @@ public sealed record Bounds(Bound QuorumElected, Bound LeadersElected, Bound Una
         if (anyBroker)
         {
             recovery = recovery.Add(times.Expiry).Add($"start of a broker{settings.Measured}", settings.BrokerStart)
-                .AddIfAny($"{counts.ReplicasPerBroker} replicas on a broker", counts.RecoveryTime);
+                .AddIfAny($"{counts.ReplicasPerBroker} replicas on a broker", counts.RecoveryTime)
+                .AddIfAny("prefilled data", Prefill.Allowance(topology));
         }
 
         var controller = new ExplainedTime()

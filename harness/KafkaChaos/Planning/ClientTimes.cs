@@ -29,21 +29,39 @@ internal static class ClientTimes
             .Add("first record", First);
         var open = OpenTransaction(load, consumer, topic);
         return (open > TimeSpan.Zero ? time.Add("a transaction that others have open", open + settings.RetryBackoffMost) : time)
-            .Add(consumer.Group is null ? new ExplainedTime() : new ExplainedTime().Add("members hear of a change of their group (heartbeat.interval.ms)", Heartbeat(consumer)));
+            .Add(consumer.Group is null ? new ExplainedTime() : Heartbeat(consumer, settings));
     }
 
     /// <summary>How long a transaction that is being filled keeps records from a consumer.</summary>
     public static TimeSpan OpenTransaction(Load load, ConsumerLoad consumer, string topic) => load.Producers
         .Where(producer => consumer.Committed && producer.TransactionRecords > 0 && producer.Writes(topic))
-        .Select(producer => TimeSpan.FromSeconds(producer.TransactionRecords / producer.Rate))
+        .Select(producer => TimeSpan.FromSeconds(producer.TransactionRecords / producer.LowestRate))
         .DefaultIfEmpty()
         .Max();
 
     /// <summary>From a new coordinator of a group until its members have their partitions again.</summary>
-    public static ExplainedTime Rejoin(ConsumerLoad consumer) => new ExplainedTime()
-        .Add("members that the group takes for lost (session.timeout.ms)", Of(consumer, "session.timeout.ms", 10_000));
+    public static ExplainedTime Rejoin(ConsumerLoad consumer, ClusterSettings settings) => OfGroup(
+        "members that the group takes for lost",
+        consumer.Program?.Behavior.Session ?? new("session.timeout.ms", 10_000),
+        GroupProtocol.Session,
+        consumer,
+        settings);
 
-    private static TimeSpan Heartbeat(ConsumerLoad consumer) => Of(consumer, "heartbeat.interval.ms", 3_000);
+    private static ExplainedTime Heartbeat(ConsumerLoad consumer, ClusterSettings settings) => OfGroup(
+        "members hear of a change of their group",
+        new("heartbeat.interval.ms", 3_000),
+        GroupProtocol.Heartbeat,
+        consumer,
+        settings);
+
+    private static ExplainedTime OfGroup(
+        string what, ClientTimeout ofClient, ClientTimeout ofBrokers, ConsumerLoad consumer, ClusterSettings settings)
+    {
+        var (timeout, given) = GroupProtocol.IsConsumer(consumer.Settings)
+            ? (ofBrokers, settings.Kafka)
+            : (ofClient, consumer.Settings);
+        return new ExplainedTime().Add($"{what} ({timeout.Name})", timeout.In(given));
+    }
 
     // What a run gives a client that its scenario says nothing of.
     private static TimeSpan Of(ConsumerLoad consumer, string name, double absent) =>

@@ -6,9 +6,7 @@ namespace KafkaChaos.Planning;
 /// <param name="Usual">Once the cluster serves it.</param>
 /// <param name="AfterSilence">On top of that, if a broker stops answering.</param>
 /// <param name="AfterLoss">On top of that, whenever a broker is lost.</param>
-/// <param name="Rejoin">Until its group has shared out the partitions again; only of a consumer.</param>
-internal sealed record ContainerClientTimes(
-    ExplainedTime Usual, ExplainedTime AfterSilence, ExplainedTime AfterLoss, ExplainedTime? Rejoin = null)
+internal sealed record ContainerClientTimes(ExplainedTime Usual, ExplainedTime AfterSilence, ExplainedTime AfterLoss)
 {
     // With what had piled up, and a few short retries.
     private static readonly TimeSpan First = TimeSpan.FromSeconds(3);
@@ -29,15 +27,16 @@ internal sealed record ContainerClientTimes(
 
     /// <param name="consumer">In a container.</param>
     /// <param name="open">How long a transaction of others may keep records from it.</param>
-    public static ContainerClientTimes Of(ConsumerLoad consumer, TimeSpan open)
+    /// <param name="cluster">The brokers may decide how often it sends a heartbeat.</param>
+    public static ContainerClientTimes Of(ConsumerLoad consumer, TimeSpan open, ClusterSettings cluster)
     {
         var (library, settings) = (consumer.Program!.Behavior, consumer.Settings);
+        var heartbeat = GroupProtocol.IsConsumer(settings) ? GroupProtocol.Heartbeat.In(cluster.Kafka) : Heartbeat;
         var usual = Time(settings, ("retry", library.Retry), ("fetch", library.Fetch))
             .Add("first record", First + open)
-            .Add("members hear of a change of their group", Heartbeat);
+            .Add("members hear of a change of their group", heartbeat);
         var silence = Silence(library, library.ConsumerRequest ?? library.Request, settings);
-        var rejoin = Time(settings, ("members that the group takes for lost", library.Session));
-        return new(WithLateStart(consumer.Program, usual), silence, Loss(consumer.Program, settings), rejoin);
+        return new(WithLateStart(consumer.Program, usual), silence, Loss(consumer.Program, settings));
     }
 
     private static ExplainedTime WithLateStart(ClientProgram program, ExplainedTime usual) =>

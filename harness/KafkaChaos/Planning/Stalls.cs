@@ -34,13 +34,14 @@ internal sealed class Stalls
 
         Lane LaneOf(ConsumerLoad consumer, TopicLayout topic)
         {
-            var own = consumer.Program is null ? null : ContainerClientTimes.Of(consumer, ClientTimes.OpenTransaction(load!, consumer, topic.Name));
+            var open = ClientTimes.OpenTransaction(load!, consumer, topic.Name);
+            var own = consumer.Program is null ? null : ContainerClientTimes.Of(consumer, open, settings);
             return new Lane(topic, own?.Usual ?? ClientTimes.Consumer(load!, settings, consumer, topic.Name))
             {
                 Own = own,
                 Reads = true,
                 Transacts = consumer.Committed && Transacts(topic),
-                Rejoins = own?.Rejoin ?? (consumer.Group is null ? null : ClientTimes.Rejoin(consumer)),
+                Rejoins = consumer is { Group: null, Program: null } ? null : ClientTimes.Rejoin(consumer, settings),
             };
         }
 

@@ -23,7 +23,7 @@ public static class ResultConsole
         ServiceWork.Property, ServiceProgress.Property, ServiceAnswers.Property,
         "restarts", Rebuild.Property, "quorum", "leaders", "availability", "recovery",
         TopicAvailability.Property, TopicOffsets.Property,
-        FalseHealth.Property, StaleLeader.Property, LockSafety.Property,
+        FalseHealth.Property, StaleLeader.Property, LockSafety.Property, Capacity.Property, DataRecovery.Property,
     ];
 
     private static Style Faint { get; } = new(Color.Grey);

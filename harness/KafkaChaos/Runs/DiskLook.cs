@@ -29,10 +29,10 @@ internal static class DiskLook
         }
 
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(token);
-        limit.CancelAfter(Deadline);
+        limit.CancelAfter(Deadline + Prefill.Allowance(scenario.Topology));
         try
         {
-            await segments.ReadAsync([.. scenario.Topology.Topics.Where(topic => scenario.Load!.Uses(topic.Name)).SelectMany(topic => Enumerable.Range(0, topic.Partitions).Select(partition => (topic.Name, partition)))], folder.Path, limit.Token);
+            await segments.ReadAsync([.. scenario.Topology.Topics.Where(topic => scenario.Load!.Uses(topic.Name) || topic.PrefillBytes > 0).SelectMany(topic => Enumerable.Range(0, topic.Partitions).Select(partition => (topic.Name, partition)))], folder.Path, limit.Token);
         }
         // What was counted stands; that it could not be counted again is for the checker to say.
         catch (Exception problem) when (problem is EnvironmentException or OperationCanceledException or IOException)

@@ -46,7 +46,7 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
         var restarts = topics is not null && plan.Scenario.Steps.Count == 0 ? RestartWatchOf(topics) : null;
         var followingTopics = topics?.RunAsync(background.Token) ?? Task.CompletedTask;
         var watching = new ClusterWatch(cluster, metadata, recorder).RunAsync(background.Token);
-        var sampling = Task.WhenAll(followingTopics, restarts?.RunAsync(background.Token) ?? Task.CompletedTask, new LagSampler(recorder).RunAsync(background.Token), new PressureSampler(recorder).RunAsync(background.Token), cluster.Distances is { } distances ? new DistanceSampler(distances, recorder).RunAsync(background.Token) : Task.CompletedTask);
+        var sampling = Task.WhenAll(followingTopics, restarts?.RunAsync(background.Token) ?? Task.CompletedTask, new LagSampler(recorder).RunAsync(background.Token), new PressureSampler(recorder).RunAsync(background.Token), new UsageSampler(cluster, recorder).RunAsync(background.Token), cluster.Distances is { } distances ? new DistanceSampler(distances, recorder).RunAsync(background.Token) : Task.CompletedTask);
         try
         {
             await ReadyAsync(readiness, starter, token);
@@ -159,6 +159,7 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
             await LoadRights.GrantAsync(cluster, scenario.Load);
             await new TopicSetup(cluster).RunAsync();
             await Wait.UntilAsync("every partition to have all its replicas in sync", Deadlines.Topics(cluster), _ => Task.FromResult(new InSyncRecovery(_state, scenario.Topology).Look()), token);
+            await new TopicPrefill(cluster, recorder).RunAsync(scenario.Load, token);
         }
     }
 

@@ -41,10 +41,15 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
     private static readonly Field<bool> SplitBrain = new(
         "split-brain", Words.YesNo, "Whether new voters must form a second ensemble, as in a negative control.");
 
+    private static readonly Field<bool> Capacity = new(
+        "capacity",
+        Words.Choice(("enough", false), ("exceeded", true)),
+        "With exceeded, a node must run out of its stated cpu, memory or heap, as in a negative control.");
+
     internal override IReadOnlyList<Field> Fields { get; } =
     [
         Quorum, Leaders, Producer, Consumer, Clients, Recovered, ByItself, Restarts, Replicas, FalseHealth, StaleLeader,
-        Elections, SplitBrain, MayStop, Alerts,
+        Elections, SplitBrain, Capacity, MayStop, Alerts,
     ];
 
     protected override Expectations Build(Section section)
@@ -71,10 +76,16 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
         }
 
         var isRunning = section.Reading is { Running: not null } or { StartsNothing: true, OnlyPlanned: false };
-        Field[] needLaunch = [Replicas, FalseHealth, StaleLeader, Elections, SplitBrain];
+        Field[] needLaunch = [Replicas, FalseHealth, StaleLeader, Elections, SplitBrain, Capacity];
         foreach (var field in needLaunch.Where(field => isRunning && section.Has(field)))
         {
             section.Error(field, "only with a cluster that KafkaChaos launches; leave it out");
+        }
+
+        var exceedsCapacity = section.Get(Capacity)?.Value ?? false;
+        if (section.Has(Capacity) && section.Reading.Launched is { StatesLimits: false })
+        {
+            section.Error(Capacity, "no node has a limit; give cpu, memory or heap in the topology");
         }
 
         var falseHealth = section.Get(FalseHealth)?.Value;
@@ -104,6 +115,7 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
             StaleLeaderAtMost = section.Get(StaleLeader)?.Value,
             ElectionsAtMost = section.Get(Elections)?.Value,
             SplitBrain = section.Get(SplitBrain)?.Value ?? false,
+            ExceedsCapacity = exceedsCapacity,
             MayStop = (mayStop?.Value ?? []).Select(topic => topic.Value).ToArray(),
             Alerts = (alerts?.Value ?? []).Where(alert => alert.Value is not null).ToImmutableDictionary(alert => alert.Name.Value, alert => alert.Value!.Value),
         };

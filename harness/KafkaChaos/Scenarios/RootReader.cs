@@ -53,6 +53,11 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
             section.Error(WatchFileReader.Topic, $"only with {RunningCluster.Name}; {TopologyField.Name} has its own topics");
         }
 
+        foreach (var error in topology is null ? [] : PrefillRules.Errors(topology.AtLaunch))
+        {
+            section.Error(TopologyField, error);
+        }
+
         Declare(section, topology);
         var service = section.Reading.Service = section.Get(Service)?.Value;
         topology = WithIdleTopics(topology, service);
@@ -80,6 +85,7 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
             ContainerClientRules.Check(written! with { Value = load }, steps, section.Reading.Problems);
         }
 
+        load = load is null ? null : SetRateReader.WithRatesOf(steps ?? [], load);
         var locks = section.Get(Locks);
         var expect = section.Get(Expect);
         var notChecked = section.Get(NotChecked);
@@ -151,6 +157,12 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
 
     private static void CheckLoad(Section section, Load? load)
     {
+        var prefilled = (section.Reading.Topics ?? []).Where(topic => topic.PrefillBytes > 0).Select(topic => topic.Name);
+        if (section.Reading.Service is { } service && prefilled.Any(topic => load is null || service.Topics.Contains(topic)))
+        {
+            section.Error(Service, "a service can't read prefilled records; prefill only other topics, and give them a load");
+        }
+
         if (section.Reading.Service?.Topics.FirstOrDefault(topic => load?.Uses(topic) == true) is { } shared)
         {
             section.Error(LoadField, $"{shared} belongs to the service; give the load another topic, or leave the load out");

@@ -23,9 +23,11 @@ internal sealed class ConsumerClient : IDisposable
         (_name, _recorder, _reached) = (name, recorder, reached);
         var config = ConsumerSettings.Of(load, access, name);
         recorder.Record(new ClientStarted(name, ClientKind.Consumer, ClientSettings.Described(config)) { At = recorder.Now, Group = load.Group });
+        var sources = new FetchSourceWatch(name, recorder);
         _consumer = new ConsumerBuilder<Ignore, byte[]>(config)
             .SetLogHandler((_, _) => { })
             .SetErrorHandler((_, _) => { })
+            .SetStatisticsHandler((_, statistics) => sources.Add(statistics))
             .SetPartitionsAssignedHandler((_, partitions) => Changed(AssignmentChange.Assigned, partitions))
             .SetPartitionsRevokedHandler((_, partitions) => Changed(AssignmentChange.Revoked, partitions.Select(one => one.TopicPartition)))
             .SetPartitionsLostHandler((_, partitions) => Changed(AssignmentChange.Lost, partitions.Select(one => one.TopicPartition)))
@@ -40,11 +42,11 @@ internal sealed class ConsumerClient : IDisposable
     /// <summary>Joins its group for these topics.</summary>
     public void Subscribe(IEnumerable<string> topics) => _consumer.Subscribe(topics);
 
-    /// <summary>Reads these partitions from their beginnings, and no others.</summary>
-    public void Assign(IReadOnlyList<TopicPartition> partitions)
+    /// <summary>Reads these partitions from these offsets, and no others.</summary>
+    public void Assign(IReadOnlyList<TopicPartitionOffset> starts)
     {
-        Changed(AssignmentChange.Assigned, partitions);
-        _consumer.Assign(partitions.Select(partition => new TopicPartitionOffset(partition, Offset.Beginning)));
+        Changed(AssignmentChange.Assigned, starts.Select(start => start.TopicPartition));
+        _consumer.Assign(starts);
     }
 
     /// <summary>Reads until <paramref name="stop"/> on a thread of its own, then leaves its group.</summary>
@@ -91,7 +93,7 @@ internal sealed class ConsumerClient : IDisposable
 
     private void Take(ConsumeResult<Ignore, byte[]> found)
     {
-        if (found.IsPartitionEOF)
+        if (found.IsPartitionEOF || TopicPrefill.Wrote(found))
         {
             _reached(found.TopicPartition, found.Offset.Value);
             return;

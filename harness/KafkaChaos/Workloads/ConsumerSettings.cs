@@ -16,6 +16,7 @@ internal static class ConsumerSettings
         config.AutoOffsetReset = AutoOffsetReset.Earliest;
         config.EnablePartitionEof = true;
         config.IsolationLevel = load.Committed ? IsolationLevel.ReadCommitted : IsolationLevel.ReadUncommitted;
+        config.StatisticsIntervalMs = load.Rack is null ? null : FetchSourceWatch.IntervalMs;
         return ClientSettings.With(config, ClientDefaults.Effective(load));
     }
 }

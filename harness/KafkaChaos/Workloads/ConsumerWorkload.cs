@@ -21,7 +21,7 @@ internal sealed class ConsumerWorkload : IConsumerWorkload
         _load = load;
         _topics = [.. topology.Topics.Select(topic => topic.Name).Where(load.Reads)];
         _members = [.. Members(load).Select(name => new ConsumerClient(access, load, name, recorder, Reach))];
-        var partitions = PartitionsOf.Topics(topology.Topics.Where(topic => load.Reads(topic.Name))).ToList();
+        var partitions = topology.Topics.Where(topic => load.Reads(topic.Name)).SelectMany(TopicPrefill.StartsOfLoad).ToList();
         for (var place = 0; place < _members.Count; place++)
         {
             if (load.Group is not null)

@@ -27,7 +27,7 @@ public sealed class FinalRead
     public async Task RunAsync(TimeSpan deadline, CancellationToken token)
     {
         var began = _recorder.Now;
-        TimeSpan Remains() => deadline - (_recorder.Now - began);
+        TimeSpan Remains() => deadline + Prefill.Allowance(_topology) - (_recorder.Now - began);
         using var ends = new LogEnds(_access, _topology);
 
         // A partition that cannot be asked or read has no ReadEnded, or one that stopped short: its records are then unseen, not lost.
@@ -49,6 +49,7 @@ public sealed class FinalRead
             {
                 At = _recorder.Now,
                 EndAfter = after.TryGetValue(partition, out var end) ? end : null,
+                Prefilled = reach.Prefilled > 0 ? reach.Prefilled : null,
             });
         }
     }
@@ -64,6 +65,7 @@ public sealed class FinalRead
                 IsolationLevel = IsolationLevel.ReadCommitted,
                 EnablePartitionEof = true,
                 FetchWaitMaxMs = 50,
+                FetchQueueBackoffMs = 10,
             },
             _access,
             "kafkachaos-final-read")).SetLogHandler((_, _) => { }).Build();
@@ -87,7 +89,11 @@ public sealed class FinalRead
 
                 // Behind the last record there may be the end of a transaction, which is none: only the end of the partition tells that it was passed.
                 logs[found.TopicPartition].Position = found.IsPartitionEOF ? found.Offset.Value : found.Offset.Value + 1;
-                if (!found.IsPartitionEOF)
+                if (TopicPrefill.Wrote(found))
+                {
+                    logs[found.TopicPartition].Prefilled++;
+                }
+                else if (!found.IsPartitionEOF)
                 {
                     Record(found);
                 }
@@ -112,5 +118,7 @@ public sealed class FinalRead
         public long High { get; } = high;
 
         public long Position { get; set; } = low;
+
+        public long Prefilled { get; set; }
     }
 }

@@ -12,6 +12,7 @@ internal sealed class ProducerWorkload : IProducerWorkload
     private readonly ProducerLoad _load;
     private readonly Recorder _recorder;
     private readonly RecordRoute _route;
+    private readonly Schedule _schedule;
     private readonly Func<string, ProducerClient> _connect;
 
     // When its schedule is to begin anew, for the sending thread; null where it is not.
@@ -26,6 +27,8 @@ internal sealed class ProducerWorkload : IProducerWorkload
         _route = new RecordRoute(load, topology);
         _connect = identity => new ProducerClient(access, _route, load, identity, recorder);
         _clients.Add(_connect(load.Name));
+        _schedule = new Schedule(load.Rate, _route.Partitions.Count, recorder);
+        recorder.Recorded += FollowRate;
     }
 
     /// <summary>Writes until <paramref name="stop"/>, on a thread of its own.</summary>
@@ -41,6 +44,7 @@ internal sealed class ProducerWorkload : IProducerWorkload
 
     public void Dispose()
     {
+        _recorder.Recorded -= FollowRate;
         foreach (var client in _clients)
         {
             client.Dispose();
@@ -50,14 +54,23 @@ internal sealed class ProducerWorkload : IProducerWorkload
     /// <summary>How long the start of a new client waits after so many that gave up: one that gives up at once would else be followed by thousands.</summary>
     internal static TimeSpan Pause(int clients) => TimeSpan.FromMilliseconds(Math.Min(10_000, 100 * Math.Pow(2, clients - 1)));
 
+    private void FollowRate(HistoryEvent happened)
+    {
+        if (happened is RateChanged change && change.Producer == _load.Name)
+        {
+            _schedule.ChangeRate(change.Rate, change.At);
+        }
+    }
+
     private void Run(CancellationToken stop)
     {
-        var (schedule, begun) = (new Schedule(_load.Rate, _route.Partitions.Count, _recorder), false);
-        while (schedule.Wait(stop))
+        var begun = false;
+        _schedule.Begin(_recorder.Now);
+        while (_schedule.Wait(stop))
         {
             if (Interlocked.Exchange(ref _begin, null) is { } begin)
             {
-                schedule.Begin(begin.Value);
+                _schedule.Begin(begin.Value);
                 _clients[^1].Begin();
                 begun = true;
                 continue;
@@ -77,9 +90,9 @@ internal sealed class ProducerWorkload : IProducerWorkload
                 }
             }
 
-            if (_clients[^1].TrySend(schedule.Number, schedule.Due, stop))
+            if (_clients[^1].TrySend(_schedule.Number, _schedule.Due, stop))
             {
-                schedule.Take();
+                _schedule.Take();
             }
             else
             {

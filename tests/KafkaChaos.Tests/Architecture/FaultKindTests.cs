@@ -20,9 +20,9 @@ public sealed class FaultKindTests
     private static string[] Document { get; } = File.ReadAllLines(Path.Combine(Repository.Root, "docs", "faults.md"));
 
     // The fake engine runs no commands in containers. NameFaultTests does the same for the faults that need them,
-    // and the cluster tests' MoveTests for the changes of the members.
+    // and the cluster tests' MoveTests for the changes of the members. SetRateTests has the one that goes to no node.
     private static IEnumerable<Fault> WithoutCommands =>
-        Enum.GetValues<Fault>().Except([Fault.NewAddress, Fault.HideName, Fault.RestoreName])
+        Enum.GetValues<Fault>().Except([Fault.NewAddress, Fault.HideName, Fault.RestoreName, Fault.SetRate])
             .Where(fault => !fault.ChangesMembers());
 
     [Test]
@@ -168,6 +168,7 @@ public sealed class FaultKindTests
         Fault.AddBroker => ["was not seen to join"],
         Fault.RemoveBroker => ["was not seen to leave"],
         Fault.RebuildQuorum => ["was not seen to have a leader"],
+        Fault.SetRate => ["is a node"],
 
         // Their stops and starts have proofs of their own, and the check `placement` judges where replicas are.
         Fault.MakeDynamic or Fault.AnnounceVoters or Fault.Reassign => [],

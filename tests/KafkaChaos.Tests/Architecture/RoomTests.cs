@@ -109,7 +109,7 @@ public sealed partial class RoomTests
     public void TheRecordsOfAHistoryAreGoneThroughOnceForAllCheckers()
     {
         // Where something is wrong, the lines of the examples are looked for, too, and what was under way at a wipe or a refusal.
-        string[] allowed = ["Ledger.cs", "Consumption.cs", "Examples.cs", "WipedRecords.cs", "ResentBatches.cs", "ClientLatency.cs"];
+        string[] allowed = ["Ledger.cs", "Consumption.cs", "Examples.cs", "WipedRecords.cs", "ResentBatches.cs", "ClientLatency.cs", "RateProof.cs"];
         var wrong = from file in Repository.SourcesBelow(Path.Combine(Library, "Checking"))
                     where !allowed.Contains(Path.GetFileName(file)) && Records().IsMatch(File.ReadAllText(file))
                     select Path.GetRelativePath(Library, file);

@@ -115,9 +115,14 @@ public sealed class CasualtyTests
 
     private static Story StalledAfter(NodeProcess exit)
     {
-        var story = new Story();
-        story.Scenario = story.Scenario with { Expect = story.Scenario.Expect with { UnavailableAtMost = S(9) } };
+        var story = StalledFrom30(new Story());
         story.Add(exit);
+        return story;
+    }
+
+    internal static Story StalledFrom30(Story story)
+    {
+        story.Scenario = story.Scenario with { Expect = story.Scenario.Expect with { UnavailableAtMost = S(9) } };
         story.Change<SendOperation>(
             send => send.Partition == 0 && send.Scheduled > S(30),
             send => send with { At = S(49.5), Outcome = Outcome.Unknown, Offset = null, Error = "Local_MsgTimedOut" });

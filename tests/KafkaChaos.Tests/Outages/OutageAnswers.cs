@@ -39,6 +39,8 @@ internal static class OutageAnswers
         ["slow-follower-breaks-the-latency-goal"] = NamesTheSlowFollower,
         ["two-faults-lose-records"] = AccountsForEveryLostRecord,
         ["clients-miss-the-coordinator"] = NamesTheCoordinator,
+        ["load-outgrows-the-heap"] = FailsForTheHeapAfterEachRestart,
+        ["killed-at-the-end-of-the-grace-period"] = MeasuresTheLogRecovery,
     };
 
     public static IEnumerable<string> Names => Answers.Keys;
@@ -239,8 +241,8 @@ internal static class OutageAnswers
     {
         var summary = SummaryOf(run.Judge(), Verdict.Failed);
 
-        Assert.That(summary.Sentence, Does.Contain("has only kafka-"));
-        Assert.That(summary.Why, Does.Contain("kafka-c-1 logged OutOfMemoryError"));
+        Assert.That(FindingOf(run, "recovery").Statement, Does.Contain("has only kafka-"));
+        Assert.That(summary.Why, Does.Match("kafka-c-1 (logged |ran out of its heap .*)OutOfMemoryError"));
         Assert.That(summary.Remedy, Is.EqualTo(Remedies.RaiseHeap));
     }
 
@@ -278,6 +280,25 @@ internal static class OutageAnswers
 
         Assert.That(summary.Sentence, Does.Match(@"^Reading by g\d stopped until the undo"));
         Assert.That(summary.Why, Does.Match(@"kafka-south-1 led __consumer_offsets/\d and was cut off from clients"));
+    }
+
+    private static void FailsForTheHeapAfterEachRestart(RecordedRun run)
+    {
+        var (summary, capacity) = (SummaryOf(run.Judge(), Verdict.Failed), FindingOf(run, "capacity"));
+
+        Assert.That(summary.Why, Does.Contain("kafka-c-1 ran out of its heap of 64 MiB"));
+        Assert.That(capacity.Verdict, Is.EqualTo(Verdict.Failed));
+        Assert.That(capacity.Statement, Does.EndWith("and again after 1 restart."));
+        Assert.That(capacity.Cause, Does.Contain("Step 2 had set producer to 40/s"));
+    }
+
+    private static void MeasuresTheLogRecovery(RecordedRun run)
+    {
+        SummaryOf(run.Judge(), Verdict.Passed);
+        var causes = run.Judge().Impact!.Stalls.SelectMany(stall => stall.Causes).Select(cause => cause.ToString());
+
+        Assert.That(FindingOf(run, "data-recovery").Statement, Does.StartWith("Log recovery on kafka-c-1: 1,900 MiB in "));
+        Assert.That(causes, Has.Some.Contains("kafka-c-1 was recovering its logs after an unclean shutdown"));
     }
 
     private static RunSummary SummaryOf(Judgement judgement, Verdict expected)

@@ -269,6 +269,37 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
               - { after: 14s, start: { same-as: down } }
             """),
         new(
+            "BrokerRunsOutOfCpu",
+            "capacity",
+            "Give the nodes more CPU, or send less.",
+            ZooKeeper(OneBroker) + """
+              kafka: { version: 3.9.2, metadata: zookeeper, cpu: 0.15, settings: { compression.type: gzip } }
+              topics: { orders: { partitions: 1, replication: 1, min.insync.replicas: 1 } }
+            load: { rate: 2/s, record: 900KB, settings: { compression.type: lz4 } }
+            steps:
+              - { after: 2s, set-rate: { rate: 50/s, hold: 14s } }
+            """),
+        new(
+            "HeapLeavesNoMemory",
+            "capacity",
+            "Give the nodes more memory, or a smaller heap.",
+            ZooKeeper(OneBroker) + """
+              kafka:
+                version: 3.9.2
+                metadata: zookeeper
+                memory: 384MiB
+                heap: 380MiB
+                settings: { log.cleaner.dedupe.buffer.size: 150000000, message.max.bytes: 40000000 }
+              topics: { orders: { partitions: 1, replication: 1, min.insync.replicas: 1 } }
+            load:
+              rate: 2/s
+              record: 900KB
+              settings: { message.max.bytes: 30000000, batch.size: 30000000, linger.ms: 900, message.timeout.ms: 10000 }
+            steps:
+              - { after: 3s, set-rate: { rate: 35/s, hold: 10s } }
+              - { after: 0s, set-rate: { rate: 2/s, hold: 0s } }
+            """),
+        new(
             "OneVoterIsDeadAndAnotherStalls",
             "quorum",
             "Run 5 voters, so that a majority is left.",

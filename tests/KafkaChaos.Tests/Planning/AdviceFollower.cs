@@ -76,6 +76,11 @@ internal static class AdviceFollower
             @"kill (?<node>[\w-]+) when its network fails, so that others take over",
             (file, words) => file.InsertStep(file.Steps().FindIndex(step => step.Children.ContainsKey("isolate")) + 1, "kill", words)),
         new(nameof(Remedies.RaiseHeap), "give the nodes a larger heap, or send less", (file, _) => file.Set("topology/kafka/heap", "512MiB")),
+        new(nameof(Remedies.RaiseCpu), "give the nodes more CPU, or send less", (file, _) => file.Set("topology/kafka/cpu", "2")),
+        new(
+            nameof(Remedies.RaiseMemory),
+            "give the nodes more memory, or a smaller heap",
+            (file, _) => file.Set("topology/kafka/memory", "1GiB")),
         new(nameof(Remedies.AddVoters), @"run (?<voters>\d+) voters, so that a majority is left", AddVoters),
         new(
             nameof(Remedies.RestoreFiles),

@@ -135,7 +135,7 @@ public sealed class PlanTests
         Assert.That(three.Plan(Acks.Leader).Notes, Has.Some.StartsWith("Planned for acks=1"));
         Assert.That(Sketch.Of("a=east:1/2", Sketch.Topic(1, 1)).Plan().Notes, Has.Some.Contains("no consumer group can start"));
         var kraft = three with { Kafka = new KafkaSoftware("4.1.0", MetadataMode.KRaft, Sketch.None) };
-        Assert.That(kraft.Plan().Notes, Has.Some.StartsWith("Eligible leader replicas (on by default on new clusters from 4.1)"));
+        Assert.That(kraft.Plan().Notes, Has.Some.StartsWith("Eligible leader replicas are on by default on new clusters from 4.1"));
     }
 
     [Test]

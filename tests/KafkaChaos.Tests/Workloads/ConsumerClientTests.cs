@@ -18,7 +18,7 @@ public sealed class ConsumerClientTests
         using var ended = new ManualResetEventSlim();
         using var stop = new CancellationTokenSource();
         using var client = new ConsumerClient(brokers.Bootstrap, new ConsumerLoad("c", [], null, 1, Committed: true), "c.1", recorder, (_, _) => ended.Set());
-        client.Assign([new TopicPartition("t", 1)]);
+        client.Assign([new TopicPartitionOffset("t", 1, Offset.Beginning)]);
         var reading = client.RunAsync(stop.Token);
         Assert.That(ended.Wait(TimeSpan.FromSeconds(10)), Is.True);
         Assert.That(client.Reads, Is.False);

@@ -36,6 +36,22 @@ public sealed class ScheduleTests
     }
 
     [Test]
+    public void ChangeRate_WithABacklog_KeepsWhatWasDueBefore()
+    {
+        var schedule = new Schedule(1, 1, _recorder);
+        schedule.Begin(TimeSpan.FromSeconds(-10));
+        schedule.ChangeRate(4, TimeSpan.FromSeconds(-8.5));
+
+        var due = new List<double>();
+        for (; due.Count < 5 && schedule.Wait(CancellationToken.None); schedule.Take())
+        {
+            due.Add(schedule.Due!.Value.TotalSeconds);
+        }
+
+        Assert.That(due, Is.EqualTo((double[])[-10, -9, -8.5, -8.25, -8]));
+    }
+
+    [Test]
     public void WhatWasNotSentBeforeTheLoadBeganIsDueFromThenOn()
     {
         var schedule = new Schedule(10, 3, _recorder);

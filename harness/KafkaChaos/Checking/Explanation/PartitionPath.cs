@@ -43,6 +43,21 @@ internal sealed class PartitionPath
     /// <returns>Null if nothing was seen to be in the way.</returns>
     public Blocker? OfRequest(Acks acks, string? clientZone = null) => _advice.For(Blocker.First(Links(acks, clientZone)));
 
+    /// <summary>What kept records from getting to a follower, and from there to a consumer.</summary>
+    public Blocker? OfFetchFrom(int follower, bool isObserved, string? clientZone)
+    {
+        var name = _timeline.NameOf(follower);
+        var found = OfFollower(follower).Concat(_links.ToClient(name, clientZone, _at)).ToList();
+        if (found.Count == 0 && !_state.InSync.Contains(follower))
+        {
+            found.Add(_nodes.After(name, _at, "had not caught up with the leader"));
+        }
+
+        var troubles = found.Select(trouble => isObserved ? trouble : trouble with { Kind = TroubleKind.Possible });
+        var need = $"The consumer {(isObserved ? "read" : "may have read")} {_partition} from the follower {name} (client.rack)";
+        return follower == _state.Leader ? null : _advice.For(Blocker.Of(need, troubles));
+    }
+
     /// <summary>What kept the replicas outside the ISR from joining it; null if nothing was seen to.</summary>
     public Blocker? OfMissingReplicas()
     {
@@ -115,7 +130,7 @@ internal sealed class PartitionPath
     {
         // With eligible leader replicas, the ISR becomes empty, and its last members may lead.
         var past = _timeline.StatesAfter(_partition, TimeSpan.MinValue).Where(state => state.At <= _at).ToList();
-        var eligible = past.FindLast(state => state.InSync.Count > 0)?.InSync ?? [];
+        var eligible = _state.Eligible ?? past.FindLast(state => state.InSync.Count > 0)?.InSync ?? [];
         var troubles = eligible.Select(id => _nodes.OfBroker(id, _at)).ToList();
         if (troubles.Count == 0 || troubles.Contains(null))
         {
@@ -125,7 +140,8 @@ internal sealed class PartitionPath
                 ?.Because(_quorum.OfMetadataChange(null));
         }
 
-        var blocker = Blocker.Of($"Only an in-sync replica may lead {_partition}", troubles)!;
+        var kind = _state.Eligible is null ? "in-sync" : "eligible leader";
+        var blocker = Blocker.Of($"Only an {kind} replica may lead {_partition}", troubles)!;
         var areAllDown = blocker.Troubles.All(trouble => trouble.Kind == TroubleKind.Down);
         return areAllDown ? new(BlockerKind.Broken, blocker.Text, blocker.Troubles) : blocker;
     }

@@ -57,7 +57,7 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
 
     private string? Against(Trouble trouble) => trouble switch
     {
-        { IsOutOfMemory: true } => Remedies.RaiseHeap,
+        { Remedy: { } remedy } => remedy,
         { NeededRate: not null } => MoreBandwidth(),
         { Kind: TroubleKind.Blocked or TroubleKind.Slow, Faults: [var fault] } => Fence(fault),
         _ => null,

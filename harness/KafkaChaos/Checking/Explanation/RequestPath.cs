@@ -24,7 +24,8 @@ internal sealed class RequestPath
     /// <returns>Null if nothing was seen to be in the way.</returns>
     public Blocker? At(TimeSpan at) => _stall.Kind == StallKind.Quorum
         ? new QuorumPath(_trial, at, _stall.Span.Length).OfProbe()
-        : Blocker.First(_needs.Select(need => Follow(need, at)).Append(ServiceAt(at))) ?? UnobservedCoordinator(at);
+        : Blocker.First(_needs.Select(need => Follow(need, at)).Prepend(OfFollower(at)).Append(ServiceAt(at)))
+            ?? UnobservedCoordinator(at);
 
     private Blocker? ServiceAt(TimeSpan at) =>
         _stall.Kind == StallKind.Service ? new ServiceLink(_trial).At(at, _stall.Span.From) : null;
@@ -39,6 +40,12 @@ internal sealed class RequestPath
             ? needs.Append(new(offsets, Acks.All, $"Group {group} needs its coordinator, the leader of {offsets}."))
             : needs;
     }
+
+    private Blocker? OfFollower(TimeSpan at) =>
+        _stall.Consumer is { } consumer && FetchSources.At(_trial, consumer, _stall.Partition!, at) is { } source
+            ? PartitionPath.At(_trial, _stall.Partition!, at, _stall.Span.Length)
+                ?.OfFetchFrom(source.Broker, source.IsObserved, consumer.Program?.Zone)
+            : null;
 
     private Blocker? Follow(Need need, TimeSpan at)
     {

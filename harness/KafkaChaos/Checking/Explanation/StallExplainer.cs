@@ -31,7 +31,7 @@ internal sealed class StallExplainer
             .. history.Others.Select(other => other.One).Where(ChangesState).Select(change => change.At),
             .. history.Of<NameResolved>().Select(name => name.At + LinkHealth.OldAddressLasts),
             .. ClientImpact.Of(trial).QuorumStalls.SelectMany(stall => new[] { stall.Span.From, stall.Span.To }),
-            .. NodeHealth.Of(trial).ErrorChanges,
+            .. NodeHealth.Of(trial).Changes,
             .. _failovers.Select(failover => failover.To),
         ];
         changes.Sort();
@@ -87,7 +87,8 @@ internal sealed class StallExplainer
 
     private static bool ChangesState(HistoryEvent happened) => happened
         is FaultRequested or NodeProcess or MemberRole or BrokerRegistration or ControllerSeen or NameResolved
-        or StartRefused or MembersChanged or MetadataMoved or TopicLaidOut or ServiceFault or ServiceProcess or GroupChanged;
+        or StartRefused or MembersChanged or MetadataMoved or TopicLaidOut or ServiceFault or ServiceProcess or GroupChanged
+        or FetchSourceChanged or RateChanged;
 
     private static Trouble? LastUnresponsive(List<StallPiece> causes) => causes
         .Select(piece => piece.Blocker.Troubles.FirstOrDefault(trouble => trouble.IsSilent))

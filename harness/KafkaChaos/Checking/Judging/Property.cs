@@ -31,6 +31,7 @@ internal sealed record Property(string Name, string Meaning, IChecker Checker, s
         new(DamagedStarts.Property, "Every node with damaged files started, or refused to, as expected.", new DamagedStarts()),
         new("restarts", "Nobody had to wait for a broker that was restarted.", new Restarts(), "restarts") { IsSeenFromOutside = true },
         new("unexpected-exits", "No process ended by itself.", new UnexpectedExits()),
+        new(Capacity.Property, "No node ran out of the CPU, memory or heap that it was given.", new Capacity(), Capacity.Property),
         new("harness", "KafkaChaos itself kept up and looked all the time.", new Harness()) { IsSeenFromOutside = true },
         new("software", "Every node ran the version that the scenario asks for.", new Software()),
         new("distance", "The sites were as far apart as the topology says.", new Distances()),
@@ -97,6 +98,8 @@ internal sealed record Property(string Name, string Meaning, IChecker Checker, s
         new(TopicOffsets.Property, "No end offset of your own topics went back.", new TopicOffsets()) { IsSeenFromOutside = true },
         new("placement", "The replicas are spread over the zones.", new Placement()),
         new("recovery", "The cluster was whole again in time, and stayed so.", new Recovery(), "recovered-within") { IsSeenFromOutside = true },
+        new(PrefillCheck.Property, "The data with which a topic started is still there.", new PrefillCheck()),
+        new(DataRecovery.Property, "How fast brokers recovered and copied their data.", new DataRecovery()),
         new("alerts", "Every alert did what the scenario expects.", new AlertReactions(), "alerts"),
         new("leftovers", "The run left nothing on the machine.", new Leftovers()) { IsSeenFromOutside = true },
     ];

@@ -15,6 +15,8 @@ internal sealed class DamageText(Trial trial)
             string?[] sentences =
             [
                 SplitBrain.Headline(trial),
+                Capacity.Headline(trial),
+                PrefillCheck.Headline(trial),
                 QuorumLostAt is { } at ? $"The quorum was lost at {Seconds(at)}." : OfLong(StallKind.Quorum),
                 StandstillText.OfProducers(trial),
                 OfLong(StallKind.Write) ?? OfLong(StallKind.SlowWrite),
@@ -29,6 +31,7 @@ internal sealed class DamageText(Trial trial)
 
     /// <summary>Why a client waited longest, or else the quorum; null if neither did.</summary>
     public Reason? OutageReason => field ??= SplitBrain.ReasonOf(trial)
+        ?? Capacity.ReasonOf(trial)
         ?? _damage.All.MinBy(explained => explained.Stall.Kind is StallKind.Quorum or StallKind.SlowWrite)?.Reason
         ?? (QuorumLostAt is { } at ? new QuorumPath(trial, at + Timeline.ClockTolerance).OfWrite()?.Reason : null)
         ?? (TopicOutage.All(trial.History) is [_, ..] topics ? TopicAvailability.Explain(trial, topics) : null);

@@ -5,12 +5,15 @@ namespace KafkaChaos.Checking;
 
 /// <summary>
 /// The nodes that were down because the host ended their process. An outage at such a time is not held against the
-/// cluster. A node that exits with an error of its own is not among them.
+/// cluster. A node that exits with an error of its own, or at a limit that the scenario states, is not among them.
 /// </summary>
 internal sealed class Casualties
 {
     private readonly Topology _topology;
     private readonly List<Downtime> _byHost;
+
+    // A process lives on with a full heap, but may have lost threads until its next start.
+    private readonly List<(LogLine Error, TimeSpan Restarted)> _fullHeaps;
 
     private Casualties(Trial trial)
     {
@@ -18,28 +21,34 @@ internal sealed class Casualties
 
         // From outside, nobody sees why a process exited.
         _byHost = trial.History.IsWatched ? [] : [.. Measure(trial).Where(IsCausedByHost)];
+        _fullHeaps = NodeLimits.Of(trial).OfDefaultHeap.ConvertAll(line => (line, NextStart(trial, line.Node, line.At)));
     }
 
     public static Casualties Of(Trial trial) => RunAnalysis.PartOf(trial, judged => new Casualties(judged));
 
     /// <summary>Names the first such node that was down between two moments; null if none was.</summary>
-    public string? Between(TimeSpan from, TimeSpan to) => Find(from, to) is { } downtime ? Describe(downtime) : null;
+    public string? Between(TimeSpan from, TimeSpan to) => Of(from, to)?.Cause.TrimEnd('.');
 
     /// <summary>The same as a finding's reason, with a remedy.</summary>
     public Reason? Of(TimeSpan from, TimeSpan to) =>
-        Find(from, to) is { } downtime ? new Reason($"{Describe(downtime)}.", Remedy(downtime)) : null;
+        Find(from, to) is { } downtime ? new Reason($"{Describe(downtime)}.", Remedy(downtime)) : OfDefaultHeap(from, to);
 
-    private static IEnumerable<Downtime> Measure(Trial trial)
-    {
-        var starts = trial.History.Of<NodeProcess>()
-            .Where(process => process.Change == ProcessChange.Started)
-            .ToLookup(process => process.Node, process => process.At);
-        foreach (var exit in UnplannedExits.All(trial, Timeline.Of(trial)))
-        {
-            var restarted = starts[exit.Node].Where(start => start > exit.At).DefaultIfEmpty(TimeSpan.MaxValue).Min();
-            yield return new Downtime(exit, ExitCauses.Of(trial.History, exit), restarted);
-        }
-    }
+    /// <summary>Null unless a node was hampered by a heap that KafkaChaos chose for it.</summary>
+    public Reason? OfDefaultHeap(TimeSpan from, TimeSpan to) =>
+        _fullHeaps.Find(full => full.Error.At < to && full.Restarted > from).Error is { } error
+            ? new(
+                $"{error.Node} ran out of KafkaChaos's small default heap at {FindingText.Seconds(error.At)}.",
+                "State the heap that your nodes have in the topology.")
+            : null;
+
+    private static IEnumerable<Downtime> Measure(Trial trial) =>
+        from exit in UnplannedExits.All(trial, Timeline.Of(trial))
+        where NodeLimits.Of(trial).Behind(exit) is null
+        select new Downtime(exit, ExitCauses.Of(trial.History, exit), NextStart(trial, exit.Node, exit.At));
+
+    private static TimeSpan NextStart(Trial trial, string node, TimeSpan after) => trial.History.Of<NodeProcess>()
+        .Where(process => process.Node == node && process.Change == ProcessChange.Started && process.At > after)
+        .Min(process => (TimeSpan?)process.At) ?? TimeSpan.MaxValue;
 
     private static bool IsCausedByHost(Downtime downtime) => downtime.Cause is not (ExitCause.OwnError or ExitCause.Fault);
 

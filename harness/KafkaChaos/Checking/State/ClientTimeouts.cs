@@ -36,6 +36,13 @@ internal sealed record ClientTimeouts(
         return new(library, settings, library.ConsumerRequest ?? library.Request, interval, consumer.Program);
     }
 
+    /// <summary>The same with the brokers' session timeout, if that holds for this client's group.</summary>
+    public ClientTimeouts In(ClusterSettings cluster)
+    {
+        var session = GroupProtocol.Session with { Stock = (int)GroupProtocol.Session.In(cluster.Kafka).TotalMilliseconds };
+        return GroupProtocol.IsConsumer(Settings) ? this with { Library = Library with { Session = session } } : this;
+    }
+
     /// <summary>What the cluster's timeouts allow for one loss, plus this client's request timeout.</summary>
     public TimeSpan OrdinaryFailover(Trial trial, TimeSpan at) =>
         Bounds.Failover(Timeline.Of(trial).Modes.TopologyAt(at), trial.Settings) + Request.In(Settings) + Interval;

@@ -137,7 +137,8 @@ internal sealed class LinkHealth(Trial trial, TimeSpan wait)
             where producer.Writes(partition.Topic)
             let partitions = trial.Scenario.Topology.Topics.Where(topic => producer.Writes(topic.Name))
                 .Sum(topic => topic.Partitions)
-            select producer.Rate * producer.RecordBytes / partitions * (followers + readers);
+            let change = trial.History.Of<RateChanged>().LastOrDefault(rate => rate.Producer == producer.Name && rate.At <= at)
+            select (change?.Rate ?? producer.Rate) * producer.RecordBytes / partitions * (followers + readers);
         return rates.Sum();
     }
 }

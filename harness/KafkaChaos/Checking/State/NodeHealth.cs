@@ -36,9 +36,16 @@ internal sealed partial class NodeHealth
             .ToLookup(process => process.Node, process => process.At);
     }
 
-    /// <summary>The moments at which a logged error begins or ceases to count.</summary>
-    public IEnumerable<TimeSpan> ErrorChanges =>
-        _errors.SelectMany(lines => lines).SelectMany(line => new[] { line.At - LogDelay, line.At + ErrorLasts });
+    /// <summary>The moments at which a logged error, a limit or a log recovery begins or ceases to count.</summary>
+    public IEnumerable<TimeSpan> Changes => _errors.SelectMany(lines => lines)
+        .Select(line => new Span(line.At - LogDelay, line.At + ErrorLasts))
+        .Concat(Limits.OfCpu.Select(reached => reached.Span))
+        .Concat(LogRecoveries.Select(loaded => new Span(loaded.Began, loaded.At)))
+        .SelectMany(span => new[] { span.From, span.To });
+
+    private NodeLimits Limits => NodeLimits.Of(_trial);
+
+    private IEnumerable<LogsLoaded> LogRecoveries => _trial.History.Of<LogsLoaded>().Where(loaded => loaded.Recovered);
 
     public static NodeHealth Of(Trial trial) => RunAnalysis.PartOf(trial, run => new NodeHealth(run));
 
@@ -123,7 +130,30 @@ internal sealed partial class NodeHealth
             return Trouble.By(stop, TroubleKind.Passing, "was shutting down");
         }
 
-        return starting is null ? LoggedError(node, at) : After(node, at, starting);
+        if (LogRecoveries.Any(loaded => loaded.Node == node && new Span(loaded.Began, loaded.At).Contains(at)))
+        {
+            return After(node, at, "was recovering its logs after an unclean shutdown");
+        }
+
+        return starting is null ? LoggedError(node, at) ?? AtCpuLimit(node, at) : After(node, at, starting);
+    }
+
+    // The faults behind it are those that took the brokers whose partitions it has inherited.
+    private Trouble? AtCpuLimit(string node, TimeSpan at)
+    {
+        if (Limits.OfCpu.Find(reached => reached.Node == node && reached.Span.Contains(at)) is not { } limit)
+        {
+            return null;
+        }
+
+        var faults = _timeline.Strikes.Where(loss => loss.Requested.At <= at).SelectMany(loss =>
+            from partition in _timeline.Partitions
+            let former = _timeline.LeaderOf(partition, loss.Requested.At)
+            where former != node && _timeline.LeaderOf(partition, at) == node
+            from fault in _faults.Ever(former)
+            where fault.Step == loss.Requested.Step
+            select fault);
+        return limit.Trouble with { Faults = [.. faults.Distinct()] };
     }
 
     private Trouble? LoggedError(string node, TimeSpan at)
@@ -139,7 +169,8 @@ internal sealed partial class NodeHealth
         var name = ErrorName().Match((outOfMemory ?? lines[0]).Text) is { Success: true } match
             ? match.Value
             : "a fatal error";
-        return new(TroubleKind.Error, node, $"logged {name}") { IsOutOfMemory = outOfMemory is not null };
+        return Limits.OfMemory.Find(full => full.Seen == outOfMemory)?.Trouble
+            ?? new(TroubleKind.Error, node, $"logged {name}") { Remedy = outOfMemory is null ? null : Remedies.RaiseHeap };
     }
 
     private string? Since(string node, TimeSpan at)
@@ -151,7 +182,8 @@ internal sealed partial class NodeHealth
 
         if (_ownExits.LastOrDefault(exit => exit.Node == node && exit.At <= at) is { } last && !(StartOf(node, at) > last.At))
         {
-            var error = LoggedError(node, last.At) is { } logged ? $", after it {logged.Words}" : "";
+            var cause = Limits.Behind(last)?.Trouble ?? LoggedError(node, last.At);
+            var error = cause is null ? "" : $", after it {cause.Words}";
             return $"exited at {Seconds(last.At)}, {last.Detail}{error}";
         }
 

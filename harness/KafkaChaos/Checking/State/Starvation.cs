@@ -40,6 +40,9 @@ internal sealed record Excuse(TimeSpan Starved, string Words)
 /// </remarks>
 internal sealed class Starvation
 {
+    // A machine that leaves this much of one processor unused is not short of them.
+    private const double SpareProcessors = 0.25;
+
     // Samples come twice a second; of a hole in them nothing is known.
     private static readonly TimeSpan LongestStep = TimeSpan.FromSeconds(2);
 
@@ -50,6 +53,7 @@ internal sealed class Starvation
     {
         _undos = undos;
         var holdups = Holdup.All(history);
+        var throttled = history.Of<NodeUsage>().Where(usage => usage.IsAtCpuLimit).ToList();
         var samples = history.Of<MachinePressure>().ToList();
         foreach (var (one, next) in samples.Zip(samples.Skip(1)))
         {
@@ -57,7 +61,12 @@ internal sealed class Starvation
             {
                 // Waiting for a disk that a step holds up is the fault, and no shortage of the machine.
                 var io = holdups.Exists(holdup => holdup.From < next.At && holdup.Until > one.At) ? TimeSpan.Zero : next.Io - one.Io;
-                _steps.Add((one.At, next.At, Math.Clamp((next.Cpu - one.Cpu + io) / (next.At - one.At), 0, 1)));
+
+                // The kernel also counts the waits of a node at its own limit.
+                var isOwnLimit = next.Idle - one.Idle >= SpareProcessors * (next.At - one.At)
+                    && throttled.Exists(usage => usage.Since < next.At && usage.At > one.At);
+                var cpu = isOwnLimit ? TimeSpan.Zero : next.Cpu - one.Cpu;
+                _steps.Add((one.At, next.At, Math.Clamp((cpu + io) / (next.At - one.At), 0, 1)));
             }
         }
     }

@@ -141,6 +141,9 @@ internal sealed class Timeline
     public PartitionState? StateAt(PartitionName partition, TimeSpan at) =>
         _states[(partition.Topic, partition.Partition)].LastOrDefault(state => state.At <= at);
 
+    /// <summary>The name of its leader, or one that no node has if there was none.</summary>
+    public string LeaderOf(PartitionName partition, TimeSpan at) => NameOf(StateAt(partition, at)?.Leader ?? -1);
+
     public IEnumerable<PartitionState> StatesAfter(PartitionName partition, TimeSpan at) =>
         _states[(partition.Topic, partition.Partition)].Where(state => state.At > at);
 

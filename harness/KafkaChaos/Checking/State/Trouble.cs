@@ -32,7 +32,8 @@ internal sealed record Trouble(TroubleKind Kind, string Node, string Words, para
     /// <summary>Of a link with a rate limit, the bytes per second that had to pass it; otherwise null.</summary>
     public double? NeededRate { get; init; }
 
-    public bool IsOutOfMemory { get; init; }
+    /// <summary>Of a node that had used up a resource, how to give it more; otherwise null.</summary>
+    public string? Remedy { get; init; }
 
     /// <summary>Whether requests were left without an answer, so that only a timeout ends them.</summary>
     public bool IsSilent => Faults.Any(fault => fault.Kind.IsSilent);

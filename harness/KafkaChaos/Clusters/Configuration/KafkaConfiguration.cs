@@ -68,6 +68,10 @@ internal static class KafkaConfiguration
         string[] joining = !NodeConfiguration.IsDynamic(node, topology) ? []
             : node.Quorum is null ? ["--initial-controllers", Founders(topology)]
             : ["--no-initial-controllers"];
+        string[] features = topology.Kafka!.EligibleLeaders is { } isOn && VersionRule.EligibleLeaders.Holds(version)
+            ? ["--feature", $"eligible.leader.replicas.version={(isOn ? 1 : 0)}"]
+            : [];
+
         // Kafka's tool costs a second of processor time, so it runs only where it writes more than an identity and the default metadata version.
         var needsFeatures = VersionRule.FeaturesFromFormatting.Holds(version) || joining.Length > 0;
         var formatted = node.IsController && (MigrationConfiguration.IsFor(topology) || users.Length > 0 || needsFeatures);
@@ -85,7 +89,7 @@ internal static class KafkaConfiguration
         {
             Then = ForgetVoters(node, version),
             Secrets = security?.SecretsOf(node, topology) ?? ImmutableDictionary<string, string>.Empty,
-            First = formatted ? new(identity, [.. Format(image, version, heap, MigrationConfiguration.IsFor(topology) ? MigrationConfiguration.LevelOf(node, topology) : null), .. users, .. joining])
+            First = formatted ? new(identity, [.. Format(image, version, heap, MigrationConfiguration.IsFor(topology) ? MigrationConfiguration.LevelOf(node, topology) : null), .. users, .. joining, .. features])
                 : !kraft && MigrationConfiguration.IsFor(topology) ? MigrationConfiguration.GiveId(image, topology, ClusterId, identity)
                 : null,
         }.WithIdentityBy(node.Installation, identity);

@@ -109,6 +109,9 @@ public sealed class ClusterNode : INode, ISandbox
             "find out who removes containers on this machine while a run goes on");
     }
 
+    async Task<ProcessUsage?> INode.UsageAsync(CancellationToken cancellationToken) =>
+        WasStarted && _engine.Presence.AwaySince is null ? await Process.UsageAsync(cancellationToken) : null;
+
     /// <summary>Waits for the end of the process; at once where it does not run.</summary>
     /// <returns>Its exit code.</returns>
     public async Task<long> ExitAsync(CancellationToken token) =>

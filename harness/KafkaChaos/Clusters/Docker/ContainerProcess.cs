@@ -17,6 +17,25 @@ internal readonly record struct ContainerProcess(DockerEngine Engine, string Con
             : null;
     }
 
+    /// <returns>Null if it doesn't run.</returns>
+    public async Task<ProcessUsage?> UsageAsync(CancellationToken cancellationToken)
+    {
+        var (engine, container) = this;
+        ContainerStatsResponse? stats = null;
+        await EngineFailure.ReportAsync(() => engine.Client.Containers.GetContainerStatsAsync(
+            container,
+            new ContainerStatsParameters { Stream = false, OneShot = true },
+            new Immediately<ContainerStatsResponse>(answer => stats = answer),
+            cancellationToken));
+        if (stats is not { CPUStats: { CPUUsage.TotalUsage: > 0 and var nanoseconds } cpu })
+        {
+            return null;
+        }
+
+        var throttled = (cpu.ThrottlingData?.ThrottledPeriods ?? 0) * NodeContainers.CpuPeriod;
+        return new(stats.Read, TimeSpan.FromMicroseconds(nanoseconds / 1000.0), throttled, (long)(stats.MemoryStats?.Usage ?? 0));
+    }
+
     public Task KillAsync(CancellationToken token)
     {
         var (engine, container) = this;

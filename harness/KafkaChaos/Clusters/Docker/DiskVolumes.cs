@@ -12,7 +12,8 @@ public static class DiskVolumes
     public const long DefaultBytes = 1L << 30;
 
     /// <summary>The size of a node's disk.</summary>
-    public static long BytesOf(Model.Topology topology, Node node) => topology.HardwareOf(node).DiskBytes ?? DefaultBytes;
+    public static long BytesOf(Model.Topology topology, Node node) =>
+        topology.HardwareOf(node).DiskBytes ?? DefaultBytes + (node.IsBroker ? 2 * Model.Prefill.Bytes(topology) : 0);
 
     /// <summary>Folders of the engine's own, which outlive a node's container and have no size.</summary>
     /// <inheritdoc cref="CreateAsync(DockerEngine, RunIdentity, RunLock, IReadOnlyDictionary{string, string})"/>

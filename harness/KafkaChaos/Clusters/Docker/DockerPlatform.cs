@@ -83,6 +83,11 @@ internal sealed class DockerPlatform : IPlatform
         }
 
         _hosts = await RunHosts.ConnectAsync(_engine, scenario.Topology, token);
+        foreach (var host in _hosts.All)
+        {
+            ResourceCheck.RequireCpuLimits(host.Part(scenario.Topology), host.Engine.Info.CPUCfsQuota);
+        }
+
         ResourceCheck.Require(_hosts.OfEngine(_engine).Part(scenario.Topology), _options.Observe, _engine.Info.DockerRootDir, _options.Runs);
         await Preparing.WaitAsync(token);
         try

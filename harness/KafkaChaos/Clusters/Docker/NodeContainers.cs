@@ -9,12 +9,27 @@ namespace KafkaChaos.Clusters;
 /// <summary>The container of a node's process, in its sandbox.</summary>
 internal static class NodeContainers
 {
+    /// <summary>A node with a limit of CPU gets its share anew this often.</summary>
+    public static TimeSpan CpuPeriod { get; } = TimeSpan.FromMilliseconds(100);
+
     /// <summary>Starts the node's process in its sandbox, in the control group of its zone.</summary>
     public static IContainer Process(NodePlace place, NodeImage image, string name) => Common(place.Engine, image, name, place.Labels)
         .WithLabel(RunIdentity.NodeLabel, place.Node.Name)
         .WithEntrypoint([.. place.Configuration(image).Entrypoint])
         .WithCreateParameterModifier(parameters => Place(parameters, place.Sandbox, place.ControlGroup, place.Topology.HardwareOf(place.Node).MemoryBytes, place.Disk, place.Exporter?.Volume))
+            .WithCreateParameterModifier(parameters => LimitCpu(parameters, place))
         .Build();
+
+    // Docker's --cpus would refuse the limit of a server that is larger than this machine.
+    private static void LimitCpu(CreateContainerParameters parameters, NodePlace place)
+    {
+        if (place.Topology.HardwareOf(place.Node).Cpu is { } processors)
+        {
+            parameters.HostConfig ??= new HostConfig();
+            parameters.HostConfig.CPUPeriod = (long)CpuPeriod.TotalMicroseconds;
+            parameters.HostConfig.CPUQuota = (long)(processors * CpuPeriod.TotalMicroseconds);
+        }
+    }
 
     /// <param name="memoryBytes">The most that it may use, without any swap; null for no limit.</param>
     internal static void Place(CreateContainerParameters parameters, string sandbox, string controlGroup, long? memoryBytes, string? disk, string? exporter = null)

@@ -66,6 +66,9 @@ internal static class HistoryRules
         TopicTruncated loss => Negative("partition", loss.Partition) ?? Negative("before", loss.Before) ?? Negative("after", loss.After),
         MachinePressure pressure => Negative("cpu", pressure.Cpu) ?? Negative("io", pressure.Io),
         DiskMeasured disk => Negative("used", disk.Used) ?? Negative("free", disk.Free) ?? Negative("sync", disk.Sync ?? TimeSpan.Zero),
+        NodeUsage usage => Order(("since", usage.Since), ("at", usage.At)),
+        TopicPrefilled fill => Negative("records", fill.Records) ?? Order(("began", fill.Began), ("at", fill.At)),
+        RateChanged { Rate: <= 0 } change => $"seen rate {change.Rate}, expected more than 0",
         RoundTripMeasured trip => Negative("took", trip.Took) ?? Order(("measured", trip.Measured), ("at", trip.At)),
         ReplicaLog log => Negative("partition", log.Partition) ?? Negative("start", log.Start ?? 0),
         ReplicaAssignment assignment => Negative("partition", assignment.Partition),
@@ -77,7 +80,7 @@ internal static class HistoryRules
         one.At >= latest || IsByWallClock(one) ? null : $"seen at {Nanoseconds(one.At)} behind a line of {Nanoseconds(latest)}, expected lines in the order of their times";
 
     /// <summary>Whether its time is another program's, by the wall clock: it is recorded some time after it happened. All others stand in the order of their times.</summary>
-    public static bool IsByWallClock(HistoryEvent one) => one is LogLine or NodeProcess or AlertRaised;
+    public static bool IsByWallClock(HistoryEvent one) => one is LogLine or NodeProcess or AlertRaised or LogsLoaded;
 
     /// <summary>Whether it has librdkafka's number for "no offset", as stored runs may. Then it counts as no final read.</summary>
     public static bool IsUnanswered(ReadEnded end) => end is { StartOffset: NoOffset } or { EndOffset: NoOffset } or { EndAfter: NoOffset };
@@ -112,6 +115,7 @@ internal static class HistoryRules
         Negative("partition", end.Partition)
         ?? Negative("startOffset", end.StartOffset)
         ?? Negative("position", end.Position)
+        ?? Negative("prefilled", end.Prefilled ?? 0)
         ?? Negative("endAfter", end.EndAfter ?? 0)
         ?? (end.EndOffset < end.StartOffset ? $"seen endOffset {end.EndOffset} and startOffset {end.StartOffset}, expected the end at or after the start" : null)
         ?? Order(("began", end.Began), ("at", end.At));

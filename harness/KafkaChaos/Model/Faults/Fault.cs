@@ -107,4 +107,7 @@ public enum Fault
 
     /// <summary>The voters that are left go on without the others.</summary>
     RebuildQuorum,
+
+    /// <summary>A producer of the load writes at another rate. It goes to no node.</summary>
+    SetRate,
 }

@@ -209,6 +209,8 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
             "removal of a broker", "removed", "has left"),
         OfMembers(Fault.RebuildQuorum, "rebuild-quorum", "Has these voters go on without the others, which are down.",
             "rebuild of the quorum", "rebuilt the quorum from", "is in the rebuilt quorum"),
+        new(Fault.SetRate, "set-rate", "A producer writes at another rate.", NodeState.Well, NodeState.Well, Ability.None)
+        { Noun = "rate change", Did = "set the rate of", Done = "has another rate" },
     ];
 
     private static readonly Dictionary<Fault, FaultKind> ByFault = All.ToDictionary(kind => kind.Fault);

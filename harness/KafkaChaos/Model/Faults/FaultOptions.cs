@@ -188,4 +188,14 @@ public abstract record FaultOptions
     /// <param name="ElectsUnclean">Whether partitions without a live in-sync replica get another as leader.</param>
     /// <param name="MinInSync">What <c>min.insync.replicas</c> is lowered to; null if it stays.</param>
     internal sealed record Rebuild(bool ElectsUnclean, int? MinInSync) : FaultOptions;
+
+    /// <summary>Of <see cref="Fault.SetRate"/>.</summary>
+    /// <param name="Producer">Its name in the load.</param>
+    /// <param name="Rate">In records a second.</param>
+    /// <param name="Hold">How long the step lasts; null if the scenario doesn't say.</param>
+    internal sealed record NewRate(string Producer, double Rate, TimeSpan? Hold) : FaultOptions
+    {
+        /// <summary>The load ends soon after the last step, whose rate would otherwise never be tried.</summary>
+        public static TimeSpan HoldOfLastStep { get; } = TimeSpan.FromSeconds(20);
+    }
 }

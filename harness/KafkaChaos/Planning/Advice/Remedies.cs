@@ -12,6 +12,8 @@ internal static class Remedies
     public const string DisableUncleanElections = "Set unclean.leader.election.enable to false.";
 
     public const string RaiseHeap = "Give the nodes a larger heap, or send less.";
+    public const string RaiseCpu = "Give the nodes more CPU, or send less.";
+    public const string RaiseMemory = "Give the nodes more memory, or a smaller heap.";
 
     public const string KeepForceSync = "Leave forceSync out.";
 

@@ -9,6 +9,10 @@ internal sealed class LossForesight(Scenario scenario)
     private readonly Spread _spread = new(scenario.Topology);
     private readonly bool _allowed = scenario.Expect.Lost is { Bound: > 0 } or { Comparison: Comparison.AtLeast };
 
+    // Only a crash costs a replica its place among the eligible leaders.
+    private readonly bool _crashesOnce =
+        scenario.Steps.Count(step => step.Fault.TakesData() || step.Fault == Fault.Kill) == 1;
+
     /// <param name="step">What is done.</param>
     /// <param name="nodes">To whom.</param>
     /// <param name="down">Names of the nodes that are down before it.</param>
@@ -29,6 +33,12 @@ internal sealed class LossForesight(Scenario scenario)
 
         var kind = FaultKind.Of(step.Fault);
         if (_allowed || !(kind.TakesData || (kind.IsAbrupt && (kind.Enters & NodeState.Down) != 0)))
+        {
+            return null;
+        }
+
+        var topology = scenario.Topology;
+        if (_crashesOnce && topology.Topics.All(topic => LastReplica.KeepsRecords(topology, topic, scenario.Load.Acks, hit.Count)))
         {
             return null;
         }

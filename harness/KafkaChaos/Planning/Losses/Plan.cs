@@ -103,6 +103,9 @@ public sealed record Plan(
 
     /// <summary>Those of the notes that ask for a change of the topology.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>Those of the notes that say how the load on the remaining brokers grows.</summary>
+    internal IReadOnlyList<string> LoadNotes { get; init; } = [];
 }
 
 /// <summary>Which losses of several at once a plan looks at.</summary>

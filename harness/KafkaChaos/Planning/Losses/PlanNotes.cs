@@ -51,7 +51,7 @@ internal static class PlanNotes
         var brokers = topology.Brokers.Count();
         if (kafka.Metadata == MetadataMode.KRaft && VersionRule.EligibleLeaders.Holds(kafka.Version))
         {
-            yield return $"Eligible leader replicas ({(VersionRule.EligibleLeadersByDefault.Holds(kafka.Version) ? "on by default on new clusters from 4.1" : "to be turned on in 4.0")}) help if the last in-sync replicas fail one after another. They don't help if a whole site loses power.";
+            yield return LastReplica.Note(topology, acks);
         }
 
         if (acks != Acks.All)

@@ -52,12 +52,15 @@ public static class Plans
         var cures = new PlanCures(topology, acks, domains);
         IReadOnlyList<string> answer = [.. UnknownPlaces.Of(topology), .. topology.HidesVoters ? ["If the quorum survives, this holds:"] : Array.Empty<string>(), .. PlanAnswer.Of(rows, counts, [.. cures.All()]), .. UnknownPlaces.SharedSites(topology, table)];
         var warnings = PlanWarnings.Of(topology, acks).ToList();
-        return new Plan(name, acks, table.Topics, [.. warnings, .. PlanNotes.Of(topology, acks)], rows, counts, PlanMeaning.Of(topology, answer, domains, cures))
+        string[] growth = new LoadGrowth(topology).Describe(single) is { } sentence ? [sentence] : [];
+        List<string> notes = [.. warnings, .. growth, .. PlanNotes.Of(topology, acks)];
+        return new Plan(name, acks, table.Topics, notes, rows, counts, PlanMeaning.Of(topology, answer, domains, cures))
         {
             Answer = answer,
             Partitions = PartitionLoss.Of(topology, single),
             Links = LinkLoss.All(topology, acks, table, looked),
             Warnings = warnings,
+            LoadNotes = growth,
         };
 
         void Add(LossKind kind, Unit unit, IEnumerable<(PlanRow Row, bool Said)> found)

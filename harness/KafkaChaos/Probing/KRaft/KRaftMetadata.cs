@@ -142,9 +142,14 @@ public sealed class KRaftMetadata(ICluster cluster) : IMetadata
             foreach (var (partition, state) in image.Topics.GetValueOrDefault(topic)?.Partitions ?? [])
             {
                 changes.SeeReplicas(topic, partition, state.Replicas);
-                var seen = (state.Leader, state.LeaderEpoch, string.Join(',', state.InSync), state.ControllerEpoch);
+                var members = $"{string.Join(',', state.InSync)} {string.Join(',', state.Eligible)}";
+                var seen = (state.Leader, state.LeaderEpoch, members, state.ControllerEpoch);
                 changes.See($"{topic}/{partition}", seen, from, since =>
-                    new PartitionState(topic, partition, since, state.Leader, state.LeaderEpoch, state.InSync, state.ControllerEpoch) { At = changes.Now });
+                    new PartitionState(topic, partition, since, state.Leader, state.LeaderEpoch, state.InSync, state.ControllerEpoch)
+                    {
+                        At = changes.Now,
+                        Eligible = state.Eligible.Count > 0 ? state.Eligible : null,
+                    });
             }
         }
     }

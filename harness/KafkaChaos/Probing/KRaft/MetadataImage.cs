@@ -52,7 +52,11 @@ internal sealed record TopicImage(Guid Id, ImmutableDictionary<int, PartitionIma
 /// <param name="LeaderEpoch">One more with each leader.</param>
 /// <param name="InSync">Broker ids.</param>
 /// <param name="ControllerEpoch">The leader epoch of the batch that said so last.</param>
-internal sealed record PartitionImage(IReadOnlyList<int> Replicas, int Leader, int LeaderEpoch, IReadOnlyList<int> InSync, int ControllerEpoch);
+internal sealed record PartitionImage(IReadOnlyList<int> Replicas, int Leader, int LeaderEpoch, IReadOnlyList<int> InSync, int ControllerEpoch)
+{
+    /// <summary>The broker ids of its eligible leader replicas.</summary>
+    public IReadOnlyList<int> Eligible { get; init; } = [];
+}
 
 /// <summary>A registered broker.</summary>
 /// <param name="Epoch">The broker epoch: another with each registration.</param>

@@ -133,10 +133,14 @@ internal sealed record PartitionChanged(Guid Topic, int Number, int[]? Replicas,
 {
     private const int Same = -2;
 
+    /// <summary>The eligible leader replicas; null where they stay as they are.</summary>
+    public int[]? Eligible { get; init; }
+
     internal static new PartitionChanged Read(KafkaReader value)
     {
         var (number, topic) = (value.Int32(), value.Uuid());
         var (replicas, inSync, leader) = (default(int[]), default(int[]), Same);
+        int[]? eligible = null;
         value.Tagged((tag, field) =>
         {
             switch (tag)
@@ -150,9 +154,12 @@ internal sealed record PartitionChanged(Guid Topic, int Number, int[]? Replicas,
                 case 2:
                     replicas = Ids(field);
                     break;
+                case 6:
+                    eligible = Ids(field);
+                    break;
             }
         });
-        return new(topic, number, replicas, inSync, leader == Same ? null : leader);
+        return new(topic, number, replicas, inSync, leader == Same ? null : leader) { Eligible = eligible };
     }
 }
 

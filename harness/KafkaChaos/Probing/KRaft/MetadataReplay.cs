@@ -134,7 +134,10 @@ internal sealed class MetadataReplay
                     change.Leader ?? old.Leader,
                     change.Leader is null ? old.LeaderEpoch : old.LeaderEpoch + 1,
                     change.InSync ?? old.InSync,
-                    batch.Epoch));
+                    batch.Epoch)
+                {
+                    Eligible = change.Eligible ?? old.Eligible,
+                });
                 break;
             case SettingChanged { Topic: { } name } setting:
                 Image = Image with

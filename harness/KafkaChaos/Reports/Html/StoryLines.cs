@@ -50,6 +50,12 @@ internal static class StoryLines
             }
         }
 
+        foreach (var change in history.Of<RateChanged>())
+        {
+            var text = FormattableString.Invariant($"The rate of {change.Producer} is now {change.Rate}/s");
+            yield return (FaultBands.Milliseconds(change.At), text);
+        }
+
         var first = data.Faults.Count > 0 ? data.Faults[0].From : data.End;
         foreach (var line in OfWriting(data, trial, first))
         {

@@ -54,7 +54,7 @@ public static class PlanConsole
             console.Write(new Text($"\n{string.Join('\n', links)}\n"));
         }
 
-        var notes = reasons ? plan.Notes : plan.Warnings;
+        var notes = reasons ? plan.Notes : [.. plan.Warnings, .. plan.LoadNotes];
         if (notes.Count > 0)
         {
             console.WriteLine();

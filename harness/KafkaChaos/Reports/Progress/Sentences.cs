@@ -36,6 +36,9 @@ internal sealed class Sentences(NotableChange story)
         // What somebody else does to nodes, their own changes tell.
         FaultRequested or FaultApplied when story.Scenario is { Topology.Exists: true, Steps.Count: 0 } => [],
         FaultRequested requested => [new(one.At, OfRequest(requested))],
+        RateChanged { Step: var step } =>
+            [new(one.At, $"step {step + 1} of {story.Steps.Steps.Count}: {StepWords.Of(story.Steps.Steps[step])}")],
+        TopicPrefilled fill => [new(one.At, $"{fill.Topic} is prefilled")],
         StartRefused refused => [new(one.At, $"{refused.Node} refuses to start ({Printable.Line(refused.Error ?? $"exit code {refused.ExitCode}")})")],
         FaultApplied applied when applied.Fault.StartsProcesses() && story.Nodes.HasRefused(applied.Node) => [],
         // After a failure, a node that was started need not serve.

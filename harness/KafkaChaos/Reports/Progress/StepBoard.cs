@@ -32,6 +32,10 @@ internal sealed class StepBoard(IReadOnlyList<Step> steps)
                 _requested.TryAdd(requested.Step, requested);
                 _open[(requested.Step, requested.Fault)] = [.. requested.Nodes];
                 break;
+            case RateChanged change:
+                Add(new FaultRequested(change.Step, Fault.SetRate, [change.Producer], "", "") { At = change.At });
+                Settle(change.Step, Fault.SetRate, change.Producer);
+                break;
             case FaultApplied applied:
                 Settle(applied.Step, applied.Fault, applied.Node);
                 break;

@@ -36,6 +36,9 @@ internal sealed record BuiltInFit(params LayoutNeed[] Needs)
     private static readonly LayoutNeed Kafka39 =
         new("Kafka 3.9", layout => layout.Kafka is { } kafka && MetadataVersions.Line(kafka.QualifiedVersion) == new Version(3, 9));
 
+    private static readonly LayoutNeed Kafka4 =
+        new("Kafka 4", layout => layout.Kafka is { } kafka && VersionRule.ConsumerProtocol.Holds(kafka.QualifiedVersion));
+
     private static readonly LayoutNeed PinnedProtocol = new(
         "a stated inter.broker.protocol.version. `run upgrade` rehearses an upgrade of any layout",
         layout => layout.Kafka?.Settings.ContainsKey("inter.broker.protocol.version") == true);
@@ -49,13 +52,16 @@ internal sealed record BuiltInFit(params LayoutNeed[] Needs)
 
     private static readonly Dictionary<string, BuiltInFit> ByName = new()
     {
+        ["carry-the-load-of-three-zones-on-two"] = new(OwnLayout),
         ["cut-a-leader-off-from-zookeeper"] = new(ZooKeeper),
+        ["cut-off-the-follower-that-a-consumer-reads"] = new(OwnLayout),
         ["cut-the-link-between-two-zones"] = new(OwnLayout),
         ["find-clients-that-kafka-4-refuses"] = new(OwnLayout),
         ["freeze-the-controllers-zone"] = new(SeveralZones) { Otherwise = ["freeze-the-leader-zookeeper-only"] },
         ["grow-to-five-voters-and-lose-two"] = new(SpareNodes),
         ["isolate-the-controllers-zone"] = new(SeveralZones) { Otherwise = ["isolate-the-leader-zookeeper-only"] },
         ["kill-the-controller-that-copies-the-metadata"] = new(ZooKeeper, WaitingControllers),
+        ["lose-a-coordinator-of-the-consumer-protocol-kraft"] = new(KRaft, Kafka4),
         ["lose-a-random-zone-of-three"] = new(OwnLayout) { Otherwise = [EachZone] },
         ["lose-a-second-zone-too-early"] = new(SeveralZones)
         {
@@ -86,6 +92,7 @@ internal sealed record BuiltInFit(params LayoutNeed[] Needs)
         ["lose-power-of-every-voter-zookeeper-only"] = new() { Zones = AllZones, StopsAnyLayout = true },
         ["lose-power-of-one-of-two-sites"] = new(OwnLayout) { Otherwise = [PowerOfEachSite] },
         ["lose-power-of-the-controllers-majority-kraft"] = new(OwnLayout) { Otherwise = [PowerOfEachSite] },
+        ["lose-the-last-replica-with-elr-kraft"] = new(OwnLayout),
         ["lose-the-observers"] = new(Observers) { Zones = ObserverZones },
         ["lose-the-quorum-leader-three-times"] = new()
         {
@@ -93,6 +100,7 @@ internal sealed record BuiltInFit(params LayoutNeed[] Needs)
         },
         ["lose-two-of-three-brokers"] = new(OwnLayout),
         ["migrate-to-kraft"] = new(ZooKeeper, WaitingControllers),
+        ["recover-and-move-a-broker-with-data"] = new(OwnLayout),
         ["replace-a-dead-voter"] = new(SpareNodes),
         ["replace-the-disks-of-a-zone"] = new(SeveralZones)
         {

@@ -96,6 +96,7 @@ internal static class SmallerCopies
             (All: whole.Topics.Count, Left: copy.Topics.Count, What: "topics"),
             (All: whole.Topics.Sum(topic => topic.Partitions), Left: copy.Topics.Sum(topic => topic.Partitions), What: "partitions"),
         }.Where(one => one.All > one.Left).Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.All - one.Left:N0} of {one.All:N0} {one.What}")),
+        .. whole.Nodes.Any(node => whole.HardwareOf(node).Cpu is not null) ? ["the limits of CPU"] : Array.Empty<string>(),
         .. whole.Nodes.Any(node => whole.HardwareOf(node) is not { MemoryBytes: null, HeapBytes: null, DiskBytes: null }) ? ["the sizes of memory, heap and disks"] : Array.Empty<string>(),
     ];
 }

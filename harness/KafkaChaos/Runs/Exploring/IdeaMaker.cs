@@ -31,7 +31,8 @@ internal sealed class IdeaMaker(Layout layout, bool withinSite, string? release)
     private readonly Fault[] _faults =
     [
         .. from kind in FaultKind.All
-           where !kind.IsUndo && kind.Needs is not (Ability.Releases or Ability.Members) && kind.Fault != Fault.Finalize
+           where !kind.IsUndo && kind.Needs is not (Ability.Releases or Ability.Members)
+           where kind.Fault is not (Fault.Finalize or Fault.SetRate)
            select kind.Fault,
         .. release is null ? Array.Empty<Fault>() : [Fault.Upgrade],
     ];

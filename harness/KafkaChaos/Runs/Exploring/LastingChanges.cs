@@ -12,7 +12,10 @@ internal sealed class LastingChanges(Topology topology, string? release)
     private readonly Topology _launched = topology.AtLaunch;
     private readonly Aim _cluster = Aim.Everything(topology.AtLaunch);
 
-    public IEnumerable<Move> All => OfVoters().Concat(OfBrokers()).Concat(OfReleases()).Select(move => move with { IsLasting = true });
+    public IEnumerable<Move> All => OfVoters().Concat(OfBrokers()).Concat(OfReleases()).Append(HigherRate)
+        .Select(move => move with { IsLasting = true });
+
+    private Move HigherRate => new(Fault.SetRate, _cluster, $"rate: {2 * IdeaMaker.MostRecords}/s");
 
     private Move MakeDynamic => new(Fault.MakeDynamic, _cluster, "");
 

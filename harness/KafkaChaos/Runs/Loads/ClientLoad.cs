@@ -76,7 +76,7 @@ internal sealed class ClientLoad(Scenario scenario, ICluster cluster, ClusterSta
     {
         if (scenario.Load is { } load)
         {
-            var used = scenario.Topology with { Topics = [.. scenario.Topology.Topics.Where(topic => load.Uses(topic.Name))] };
+            var used = scenario.Topology with { Topics = [.. scenario.Topology.Topics.Where(topic => load.Uses(topic.Name) || topic.PrefillBytes > 0)] };
             await new FinalRead(cluster.Access, used, recorder).RunAsync(Deadlines.FinalRead(load), cancellationToken);
         }
     }

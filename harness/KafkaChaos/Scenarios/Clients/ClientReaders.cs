@@ -58,9 +58,18 @@ internal sealed class ConsumerLoadReader : SectionReader<ConsumerLoad>
         }
 
         var consumer = new ConsumerLoad("", topics, group, members, committed) { Program = program };
-        return section.Get(Settings) is { } settings
-            ? consumer with { Settings = LibrarySettings.Check(program, isProducer: false, settings, section.KeyOf(Settings), section.Reading.Problems) }
-            : consumer;
+        if (section.Get(Settings) is not { } settings)
+        {
+            return consumer;
+        }
+
+        var key = section.KeyOf(Settings);
+        consumer = consumer with
+        {
+            Settings = LibrarySettings.Check(program, isProducer: false, settings, key, section.Reading.Problems),
+        };
+        ConsumerRules.Check(consumer, section, Settings);
+        return consumer;
     }
 }
 

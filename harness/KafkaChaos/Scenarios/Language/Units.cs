@@ -25,6 +25,10 @@ internal static partial class Units
     /// <summary>Above 0, at most 100000/s.</summary>
     internal static Reader<double> Rate { get; } = new ScalarReader<double>("a rate such as 200/s", ParseRate, pattern: RatePattern);
 
+    /// <summary>A number of processors, as Kubernetes writes it.</summary>
+    internal static Reader<double> Processors { get; } = new ScalarReader<double>(
+        "a number of processors such as 2, 0.5 or 500m", ParseProcessors, pattern: @"^[0-9]+(\.[0-9]+)?m?$");
+
     /// <summary>A size in whole bytes within bounds.</summary>
     internal static Reader<int> Size(int least, int most) =>
         new ScalarReader<int>(
@@ -62,6 +66,19 @@ internal static partial class Units
         }
 
         value = right ? TimeSpan.FromMilliseconds((long)milliseconds) : default;
+        return right;
+    }
+
+    private static bool ParseProcessors(string text, out double value, out string refusal)
+    {
+        var (number, parts) = text.EndsWith('m') ? (text, 1000) : ($"{text}m", 1);
+        var right = Quantity(number, [("m", 1m / parts)], out var processors, out refusal);
+        if (right && processors is < 0.1m or > 1024)
+        {
+            (right, refusal) = (false, "must be from 0.1 to 1024 processors");
+        }
+
+        value = right ? (double)processors : default;
         return right;
     }
 

@@ -3,10 +3,12 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>What a software's nodes or one node have, with the places of what is checked later.</summary>
-internal sealed record PlacedHardware(Placed<long>? Memory, Placed<long>? Heap, DataDisk? Disk)
+internal sealed record PlacedHardware(Placed<long>? Memory, Placed<long>? Heap, DataDisk? Disk, double? Cpu = null)
 {
     /// <summary>Null where nothing is said.</summary>
-    internal Hardware? Value => Memory is null && Heap is null && Disk is null ? null : new Hardware(Memory?.Value, Heap?.Value, Disk?.Bytes, Disk?.Kind) { Sync = Disk?.Sync };
+    internal Hardware? Value => Memory is null && Heap is null && Disk is null && Cpu is null
+        ? null
+        : new Hardware(Memory?.Value, Heap?.Value, Disk?.Bytes, Disk?.Kind) { Sync = Disk?.Sync, Cpu = Cpu };
 }
 
 /// <summary>The keys of what nodes have: the same for a software and for one node.</summary>
@@ -20,10 +22,12 @@ internal static class HardwareFields
     private static readonly Field<long> Memory = new("memory", Units.Capacity(LeastMemory, Most), "The memory of a node; a run limits its container to it.");
     private static readonly Field<long> Heap = new("heap", Units.Capacity(LeastHeap, Most), "The heap of its Java virtual machine; below the memory.");
     private static readonly Field<DataDisk> Disk = new("disk", new DiskReader(), "Its data disk.");
+    private static readonly Field<double> Cpu = new("cpu", Units.Processors, "The processor time of a node; a run limits its container to it.");
 
-    internal static IReadOnlyList<Field> All { get; } = [Memory, Heap, Disk];
+    internal static IReadOnlyList<Field> All { get; } = [Memory, Heap, Disk, Cpu];
 
-    internal static PlacedHardware Read(Section section) => new(section.Get(Memory), section.Get(Heap), section.Get(Disk)?.Value);
+    internal static PlacedHardware Read(Section section) =>
+        new(section.Get(Memory), section.Get(Heap), section.Get(Disk)?.Value, section.Get(Cpu)?.Value);
 
     /// <summary>Checks that the heap leaves memory for the rest of the process.</summary>
     /// <param name="own">What is checked.</param>

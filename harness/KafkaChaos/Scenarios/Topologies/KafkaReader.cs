@@ -53,8 +53,13 @@ internal sealed class KafkaReader : SectionReader<PlacedKafka>
 
     private static readonly Field<Racks> RacksField = new("racks", new RacksReader(), "broker.rack, over which replicas are spread: true for the zones, false for none, or names of racks with their brokers. The zones where left out.");
 
+    private static readonly Field<bool> EligibleLeaders = new(
+        "eligible-leader-replicas",
+        Words.YesNo,
+        "Whether the cluster has the feature eligible.leader.replicas.version; left out, true from Kafka 4.1 on.");
+
     internal override IReadOnlyList<Field> Fields { get; } =
-        [Version, ControllerVersion, Metadata, ImageReader.Field, Settings, .. HardwareFields.All, RacksField];
+        [Version, ControllerVersion, Metadata, ImageReader.Field, Settings, .. HardwareFields.All, RacksField, EligibleLeaders];
 
     protected override PlacedKafka? Build(Section section)
     {
@@ -65,6 +70,7 @@ internal sealed class KafkaReader : SectionReader<PlacedKafka>
         var settings = section.Get(Settings);
         var hardware = HardwareFields.Read(section);
         var racks = section.Get(RacksField)?.Value;
+        var eligibleLeaders = section.Get(EligibleLeaders)?.Value;
         HardwareFields.CheckHeap(hardware, null, section.Key, section.Reading.Problems);
         if (section.Reading.Places is { Complete: true } places)
         {
@@ -88,6 +94,11 @@ internal sealed class KafkaReader : SectionReader<PlacedKafka>
             section.Error(Metadata, reason);
         }
 
+        if (eligibleLeaders == true && !VersionRule.EligibleLeaders.Holds(release))
+        {
+            section.Error(EligibleLeaders, "needs Kafka 4.0 or later; leave it out");
+        }
+
         CheckControllers(section, metadata.Value, release, controllerVersion);
         if (metadata.Value == MetadataMode.KRaft && settings?.Value.Keys.Where(name => name.StartsWith("zookeeper.", StringComparison.Ordinal)).Order(StringComparer.Ordinal).ToList() is { Count: > 0 } idle)
         {
@@ -109,6 +120,7 @@ internal sealed class KafkaReader : SectionReader<PlacedKafka>
                 Image = image?.Flavour ?? ImageFlavour.Any,
                 TeamImage = image?.Named,
                 Hardware = hardware.Value,
+                EligibleLeaders = eligibleLeaders,
                 Racks = racks?.AreThere ?? true,
                 RackNames = RacksReader.Of(racks, section.Reading.Places, section.KeyOf(RacksField), section.Reading.Problems),
             },

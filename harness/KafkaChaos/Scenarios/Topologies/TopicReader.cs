@@ -9,6 +9,7 @@ internal sealed class TopicReader : SectionReader<TopicLayout>
 
     private const int MostPartitions = 100_000;
     private const int MostReplicas = 100;
+    private const int MostPrefillMebibytes = 100 * 1024;
 
     private static readonly Field<int> Partitions = new("partitions", Units.Count(1, MostPartitions), "How many partitions; follows from a placement.");
     private static readonly Field<int> Replication = new("replication", Units.Count(1, MostReplicas), "Replicas of each partition; at most the number of brokers; follows from a placement.");
@@ -32,8 +33,13 @@ internal sealed class TopicReader : SectionReader<TopicLayout>
     private static readonly Field<bool> Idle = new(
         IdleKey, Words.YesNo, "Whether only clients that name this topic use it; false where left out.");
 
+    private static readonly Field<long> PrefillField = new(
+        "prefill",
+        Units.Capacity(1, MostPrefillMebibytes),
+        "The data that it has before the load begins, over all partitions and without replication.");
+
     internal override IReadOnlyList<Field> Fields { get; } =
-        [Partitions, Replication, MinInsync, Placement, Observers, Settings, Idle];
+        [Partitions, Replication, MinInsync, Placement, Observers, Settings, Idle, PrefillField];
 
     internal override IReadOnlyList<IReadOnlyList<Field>> Ways { get; } = [[Partitions, Replication], [Placement]];
 
@@ -58,6 +64,7 @@ internal sealed class TopicReader : SectionReader<TopicLayout>
 
         var observers = section.Get(Observers)?.Value;
         var isIdle = section.Get(Idle)?.Value ?? false;
+        var prefill = section.Get(PrefillField)?.Value ?? 0;
         CheckBrokers(section, replication, placement, observers);
         var names = section.Reading.Places?.BrokerWords;
         if (minInsync > replication)
@@ -81,6 +88,7 @@ internal sealed class TopicReader : SectionReader<TopicLayout>
             Placement = placement is null ? null : Names(placement, names),
             Observers = observers is null ? [] : Names(observers, names),
             IsIdle = isIdle,
+            PrefillBytes = prefill,
         };
         return settings is null ? topic : topic with { Settings = settings.Value };
     }

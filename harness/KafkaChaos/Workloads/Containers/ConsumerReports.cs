@@ -35,7 +35,8 @@ internal sealed class ConsumerReports : IClientReports
     {
         (_member, _recorder, _reached) = (member, stage.Recorder, reached);
         _topic = stage.Scenario.Topology.Topics.Single(topic => load.Reads(topic.Name));
-        _rate = stage.Scenario.Load!.Producers.Sum(producer => producer.Writes(_topic.Name) ? Math.Ceiling(producer.Rate) : 0);
+        _rate = stage.Scenario.Load!.Producers.Sum(producer => producer.Writes(_topic.Name) ? Math.Ceiling(producer.Rate) : 0)
+            + stage.Scenario.Steps.Sum(step => (step.Options as FaultOptions.NewRate)?.Rate ?? 0);
         var task = ClientTask.Of(stage.Access, load, _topic, member);
         Launch = ClientLaunches.Of(task);
         _recorder.Record(task.Started(member, _recorder.Now));

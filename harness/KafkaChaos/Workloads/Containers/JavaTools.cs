@@ -86,7 +86,7 @@ internal static class JavaTools
             arguments.AddRange(["--group-instance-id", "None"]);
         }
 
-        if (string.Equals(task.Settings.GetValueOrDefault("group.protocol"), "consumer", StringComparison.OrdinalIgnoreCase))
+        if (GroupProtocol.IsConsumer(task.Settings))
         {
             return [.. arguments, "--group-protocol", "consumer"];
         }

@@ -23,6 +23,7 @@ public sealed class LayoutSuiteTests
         lose-a-zone-under-every-kind-of-client lose-a-zone-under-transactions lose-power-of-each-site-in-turn
         lose-the-controller lose-the-quorum-leader-three-times replace-the-disks-of-a-zone restart-one-node-at-a-time
         restart-without-waiting shut-a-zone-down slow-down-the-link-between-sites lose-power-under-stock-clients
+        lose-the-coordinator-of-a-group lose-the-coordinator-of-transactions raise-the-load
         """;
 
     private const string Stock = "cut-a-leader-off-from-zookeeper lose-each-site-in-turn lose-one-zone-of-three";
@@ -61,7 +62,7 @@ public sealed class LayoutSuiteTests
     [TestCase("one-partition", Stock)]
     [TestCase("logins", Stock + " lose-one-zone-of-three-with-logins")]
     [TestCase("combined", "lose-each-site-in-turn lose-one-zone-of-three-kraft upgrade-kraft-one-node-at-a-time")]
-    [TestCase("kraft-4", "lose-each-site-in-turn lose-one-zone-of-three-kraft")]
+    [TestCase("kraft-4", "lose-a-coordinator-of-the-consumer-protocol-kraft lose-each-site-in-turn lose-one-zone-of-three-kraft")]
     [TestCase("five-voters", "cut-a-leader-off-from-zookeeper lose-each-zone-of-five-voters lose-one-zone-of-three")]
     [TestCase("two-zones", "cut-a-leader-off-from-zookeeper lose-each-site-in-turn")]
     [TestCase("witness", "cut-a-leader-off-from-zookeeper lose-each-site-in-turn lose-each-zone-in-turn lose-power-of-each-zone-in-turn")]

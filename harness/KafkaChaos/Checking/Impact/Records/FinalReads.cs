@@ -78,7 +78,7 @@ internal sealed class FinalReads
             return "there was no final read";
         }
 
-        if (read == 0 && end.Position > end.StartOffset)
+        if (read == 0 && end.Position > end.FirstOfLoad)
         {
             return $"what the final read found from offset {end.StartOffset} to {end.Position} was not recorded";
         }

@@ -27,7 +27,7 @@ internal sealed class Latencies
     private readonly TimeSpan _began;
     private int _last;
 
-    public Latencies(History history) => (_windows, _began) = ([.. Windows(FaultSpan.All(history))], history.Began(Phase.Load) ?? TimeSpan.MinValue);
+    public Latencies(History history) => (_windows, _began) = ([.. Windows(history)], history.Began(Phase.Load) ?? TimeSpan.MinValue);
 
     /// <summary>Those with records, in order.</summary>
     public IEnumerable<LatencyWindow> Windows() => _windows.Where(window => window.Acknowledged.Count + window.Rest > 0);
@@ -66,7 +66,26 @@ internal sealed class Latencies
             _last++;
         }
 
-        return _windows[_last].Fault is null && _last + 1 < _windows.Length && send.At >= _windows[_last + 1].From ? _last + 1 : _last;
+        var next = _last + 1 < _windows.Length ? _windows[_last + 1] : null;
+        return _windows[_last].Fault is null && next?.Fault is not null && send.At >= next.From ? _last + 1 : _last;
+    }
+
+    // A new rate begins a stretch of its own, within a fault or not.
+    private static List<LatencyWindow> Windows(History history)
+    {
+        var windows = Windows(FaultSpan.All(history)).ToList();
+        foreach (var change in history.Of<RateChanged>())
+        {
+            var place = windows.FindLastIndex(window => window.From <= change.At);
+            var name = FormattableString.Invariant($"at {change.Rate}/s from step {change.Step + 1}");
+            windows.Insert(place + 1, new(name, windows[place].Fault, change.At));
+            if (place == 0)
+            {
+                windows[0] = new($"before step {change.Step + 1}", null, TimeSpan.MinValue);
+            }
+        }
+
+        return windows;
     }
 
     private static IEnumerable<LatencyWindow> Windows(IReadOnlyList<FaultSpan> spans)

@@ -14,7 +14,7 @@ internal sealed class Bite : IChecker
         {
             yield return StepEffect.Measure(trial, index) is { } effect
                 ? BiteText.Describe(effect, [.. Decide(effect)])
-                : BiteText.NeverReached(trial, index);
+                : RateProof.Of(trial, index) ?? BiteText.NeverReached(trial, index);
         }
     }
 

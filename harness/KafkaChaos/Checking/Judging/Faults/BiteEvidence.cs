@@ -154,7 +154,8 @@ internal sealed class BiteEvidence(Trial trial, Timeline timeline)
         }
 
         var ledger = Ledger.Of(trial.History);
-        var span = TimeSpan.FromSeconds(Math.Max(LastSeconds.TotalSeconds, 3 / trial.Scenario.Load.Rate));
+        var rate = trial.Scenario.Load.Producers.Sum(producer => producer.LowestRate);
+        var span = TimeSpan.FromSeconds(Math.Max(LastSeconds.TotalSeconds, 3 / rate));
         var running = first
             ? ledger.Logs.SelectMany(log => log.Sessions).Any(session => session.Acknowledgements.Any(from - span, from))
             : ledger.DueTimes.All.Any(due => due.To >= from - span && due.From <= from);

@@ -42,6 +42,7 @@ internal static class FaultProof
         Fault.Wipe => (one, _) => one.FileSystemBefore is null || one.FileSystemAfter is null ? $"nobody recorded whether the disk of {one.Node} was replaced"
             : one.FileSystemBefore == one.FileSystemAfter ? $"{one.Node} still has its old file system, {one.FileSystemAfter}"
             : null,
+        Fault.SetRate => (applied, _) => $"a rate is a producer's, and {applied.Node} is a node",
         _ when fault.ChangesMembers() => MemberProof.Of,
         _ => throw new ArgumentOutOfRangeException(nameof(fault), fault, "nothing proves this fault"),
     };

@@ -17,7 +17,7 @@ internal sealed class UnexpectedExits : IChecker
     public IEnumerable<Finding> Check(Trial trial)
     {
         var timeline = Timeline.Of(trial);
-        var unexpected = UnplannedExits.All(trial, timeline);
+        var unexpected = UnplannedExits.All(trial, timeline).Where(exit => NodeLimits.Of(trial).Behind(exit) is null).ToList();
         var unreported = Untold(trial, timeline).ToList();
         var gap = GapInEvents(trial, timeline);
 
@@ -35,7 +35,7 @@ internal sealed class UnexpectedExits : IChecker
             ? timeline.ObserverGaps.Blind.Find(gap => gap.Observer == Observers.Engine)
             : null;
 
-    private static Finding Unexpected(Trial trial, IReadOnlyList<NodeProcess> exits)
+    private static Finding Unexpected(Trial trial, List<NodeProcess> exits)
     {
         var count = $"{FindingText.Count(exits.Count, "process exit")} {(exits.Count == 1 ? "was" : "were")}";
         var named = exits.Take(MostNamed).Select(exit => $"{exit.Node} at {FindingText.Seconds(exit.At)} ({exit.Detail})");
@@ -74,6 +74,8 @@ internal sealed class UnexpectedExits : IChecker
     {
         _ when !trial.History.Of<NodeProcess>().Any() => "The history does not say when processes started or exited.",
         0 => "No process exited.",
+        _ when Timeline.Of(trial).Exits.Any(exit => NodeLimits.Of(trial).Behind(exit) is not null) =>
+            "Every process exit was caused by a step, or by a limit that the scenario states.",
         1 => "The only process exit was caused by a step or happened during startup.",
         _ => $"All {FindingText.Count(exits)} process exits were caused by a step or happened during startup.",
     };

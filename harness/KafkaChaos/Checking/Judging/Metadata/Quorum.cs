@@ -14,7 +14,7 @@ internal sealed class Quorum : IChecker
 
     public IEnumerable<Finding> Check(Trial trial)
     {
-        if (!trial.Scenario.Topology.Members.Any() || trial.Scenario.BreaksOnlyService)
+        if (!trial.Scenario.Topology.Members.Any() || trial.Scenario.BreaksOnlyService || trial.Scenario.ChangesOnlyLoad)
         {
             yield break;
         }

@@ -23,7 +23,9 @@ internal sealed class Recovery : IChecker
         if (timeline.FirstFault is not { } fault)
         {
             var untested = Inconclusive(Property, "Nothing was taken down, so this run did not test recovery.");
-            return trial.IsChangedByOthers || trial.Scenario.BreaksOnlyService ? [] : [untested.For(aborted ?? QuorumReasons.Untouched)];
+            return trial.IsChangedByOthers || trial.Scenario.BreaksOnlyService || trial.Scenario.ChangesOnlyLoad
+                ? []
+                : [untested.For(aborted ?? QuorumReasons.Untouched)];
         }
 
         var (undo, since) = LastUndo(trial.History);

@@ -63,13 +63,13 @@ internal static class RecordGaps
         }
 
         var read = Math.Min(end.Position, end.EndOffset);
-        if (log.IsFull(end.StartOffset, read))
+        if (log.IsFull(end.FirstOfLoad, read))
         {
             yield break;
         }
 
         var hidden = log.Sessions.Sum(session => session.Odd.LongCount(record => record.Outcome != Outcome.Ok));
-        var empty = log.Empty(end.StartOffset, read).Take((int)Math.Min(hidden + 1, int.MaxValue)).ToList();
+        var empty = log.Empty(end.FirstOfLoad, read).Take((int)Math.Min(hidden + 1, int.MaxValue)).ToList();
         if (empty.Count > hidden)
         {
             yield return new Flaw(end.At, $"the final read of {log.Name} passed offset {empty[0]}, but what it found there is missing", EventSubject.ReadEnd(log.Topic, log.Partition));

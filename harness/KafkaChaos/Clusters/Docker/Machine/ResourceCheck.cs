@@ -34,6 +34,20 @@ public static class ResourceCheck
         Require(SpaceFacts.Look(isObserved ? ResourceNeed.Observed(topology) : ResourceNeed.Of(topology), dockerRoot, runs));
     }
 
+    // Docker drops a limit that the kernel can't enforce, and the run would pass without it.
+    internal static void RequireCpuLimits(Topology topology, bool areSupported)
+    {
+        if (!areSupported && topology.Nodes.FirstOrDefault(node => topology.HardwareOf(node).Cpu is not null) is { } limited)
+        {
+            throw new EnvironmentException(
+                "Docker can't limit the CPU of a container here.",
+                $"cpu of {limited.Name}",
+                "docker info reports no CPU quota support",
+                "the cgroup controller cpu",
+                "enable that controller, or leave cpu out");
+        }
+    }
+
     internal static void Require(IReadOnlyList<MachineFact> facts)
     {
         var missing = facts.Where(fact => fact.State == FactState.Missing).ToList();

@@ -54,7 +54,7 @@ public sealed record ResourceNeed(long Memory, long EngineDisk, long RunsDisk, l
         var counts = new PartitionCounts(topology);
         return new(
             topology.Nodes.Sum(node => MemoryOf(node, topology, counts) + Sandbox) + Harness,
-            (members * MemberDisk) + ((topology.Nodes.Count - members) * BrokerDisk),
+            (members * MemberDisk) + ((topology.Nodes.Count - members) * BrokerDisk) + Prefill.ReplicatedBytes(topology),
             RunFolder,
             Temporary);
     }

@@ -66,7 +66,7 @@ internal sealed class ReassignReader() : MemberReader(Fault.Reassign, Topics, Th
             return $"the topic has {today.Partitions} partitions, and a reassignment keeps their number";
         }
 
-        if (wanted.Settings.Count > 0 || wanted.Observers.Count > 0)
+        if (wanted.Settings.Count > 0 || wanted.Observers.Count > 0 || wanted.PrefillBytes > 0)
         {
             return "a reassignment changes only replication, placement and min.insync.replicas; leave the rest out";
         }

@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=schema/scenario.schema.json
+question: What does a consumer suffer when the replica in its zone lags, and when it can't reach that replica?
+tags: [clients, network, outage]
+topology: { zookeeper: follower-fetching, kraft: follower-fetching-kraft }
+load:
+  producers:
+    shop: { rate: 30/s }
+  consumers:
+    in-zone-c: { settings: { client.rack: c } }
+    from-the-leader: { topic: orders }
+steps:
+  - { after: 3s, as: away, isolate: { zone: c, from: clients } }
+  - { after: 6s, heal: { same-as: away } }
+  # The follower leaves the ISR, but goes on answering its consumer that there is nothing new.
+  - { after: 5s, as: lag, isolate: { zone: c, from: { zone: a } } }
+  - { after: 15s, heal: { same-as: lag } }

@@ -1,0 +1,63 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using NUnit.Framework;
+using static KafkaChaos.Tests.Checking.Moment;
+
+namespace KafkaChaos.Tests.Checking;
+
+internal sealed class PrefillTests
+{
+    private const int Records = 100;
+
+    [Test]
+    public void Prefill_AllFound_LeavesEveryCheckPassed() =>
+        Assert.That(Prefilled(found: Records).Judge().Findings.Where(finding => finding.Verdict != Verdict.Passed), Is.Empty);
+
+    [Test]
+    public void Prefill_PartlyGone_FailsThoughTheLoadIsWhole()
+    {
+        var story = Prefilled(found: 90);
+
+        Assert.That((story.Find("lost").Verdict, story.Find("prefill").Verdict), Is.EqualTo((Verdict.Passed, Verdict.Failed)));
+        Assert.That(story.Judge().Outage, Is.EqualTo("The cluster lost 30 prefilled records."));
+    }
+
+    [Test]
+    public void Prefill_NotReadToTheEnd_IsInconclusive()
+    {
+        var story = Prefilled(found: Records);
+        story.Remove<ReadEnded>(read => read.Partition == 1);
+
+        Assert.That(story.Find("prefill").Verdict, Is.EqualTo(Verdict.Inconclusive));
+    }
+
+    [Test]
+    public void DataRecovery_AfterACrash_CountsOnlyWhatWasCheckedAndCopied()
+    {
+        var story = Prefilled(found: Records);
+        LoadedLog[] logs = [new(Story.Topic, 0, 40, 100), new(Story.Topic, 1, 0, 70)];
+        story.Add(new LogsLoaded("kafka-b-1", S(41), Recovered: true, logs) { At = S(43) });
+
+        Assert.That(
+            story.Find("data-recovery").Statement,
+            Does.Contain("Log recovery on kafka-b-1: 130 MiB in 2 s (65 MiB/s).")
+                .And.Contain("Catch-up on kafka-b-1: 130 MiB in 3 s (43.3 MiB/s).")
+                .And.Contain("For 26 s of the load, the cluster could not have taken a second loss."));
+    }
+
+    private static Story Prefilled(int found)
+    {
+        var story = new Story();
+        story.Add(new TopicPrefilled(Story.Topic, S(9.5), Records, 1 << 20) { At = S(9.9) });
+        story.Change<SendOperation>(_ => true, send => send with { Offset = send.Offset + found });
+        story.Change<ReadRecord>(_ => true, read => read with { Offset = read.Offset + found });
+        story.Change<ReadEnded>(_ => true, end => end with
+        {
+            Prefilled = found,
+            Position = end.Position + found,
+            EndOffset = end.EndOffset + found,
+            EndAfter = end.EndAfter + found,
+        });
+        return story;
+    }
+}
