@@ -161,7 +161,7 @@ public sealed class FaultTests : ClusterTest
         // A restart also requests its parts.
         var requested = history.Of<FaultRequested>().DistinctBy(one => one.Step).ToDictionary(one => one.Step);
         Assert.That(requested[2].Because, Does.StartWith("leader of orders/0 is kafka-"));
-        Assert.That(requested[4].Because, Is.EqualTo("node kafka-a-1, in domain east"));
+        Assert.That(requested[4].Because, Is.EqualTo("node kafka-a-1, in site east"));
         Assert.That(requested[4].Nodes, Is.EquivalentTo((string[])["kafka-a-1", "kafka-b-1"]));
     }
 

@@ -318,7 +318,7 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
 
     private static string Words(Condition condition) => condition switch
     {
-        Condition.FullInSync => "every in-sync set to be full",
+        Condition.FullInSync => "all replicas to be in sync",
         Condition.QuorumWhole => "every voter to lead or follow",
         Condition.EveryNodeServes => "every node to serve",
         Condition.WritesSucceed => "every partition and the quorum to accept a write",

@@ -69,7 +69,7 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
 
     private ResolvedTarget Chosen(IReadOnlyList<string> names, Unit unit) => new(
         [.. names.Select(name => cluster.Named(name))],
-        string.Create(CultureInfo.InvariantCulture, $"random {unit.Word()} of seed {seed}: {string.Join(", ", names)}"));
+        string.Create(CultureInfo.InvariantCulture, $"random {unit.Noun()} of seed {seed}: {string.Join(", ", names)}"));
 
     private ResolvedTarget Widen(ResolvedTarget inner, Unit unit)
     {
@@ -78,7 +78,7 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
     }
 
     private ResolvedTarget In(Unit unit, IReadOnlyList<string> places) =>
-        new([.. cluster.Nodes.Where(node => places.Contains(cluster.Topology.PlaceOf(node.Node, unit)))], $"{unit.Word()} {string.Join(", ", places)}");
+        new([.. cluster.Nodes.Where(node => places.Contains(cluster.Topology.PlaceOf(node.Node, unit)))], $"{unit.Noun()} {string.Join(", ", places)}");
 
     private async Task<ResolvedTarget> HolderAsync(Role role, CancellationToken token)
     {

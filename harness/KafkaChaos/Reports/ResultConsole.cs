@@ -60,11 +60,11 @@ public static class ResultConsole
             .. Stalls(judgement, summary),
             .. judgement.Verdict == Verdict.Passed ? Longest(judgement) : [],
             .. judgement.Findings.Where(finding => finding.Alerts is not null && finding != summary.Finding).OrderBy(finding => finding.Alerts!.Any(alert => alert.Fault is null)).Take(1).Select(finding => (finding.Property, finding.Statement)),
-            .. judgement is { Verdict: Verdict.Passed, RestsOn: { } tuning } ? [("rests on", tuning)] : Array.Empty<(string, string)>(),
+            .. judgement is { Verdict: Verdict.Passed, RestsOn: { } tuning } ? [("note", $"These times were measured with {tuning}.")] : Array.Empty<(string, string)>(),
             .. judgement.NotChecked.Select(sentence => ("not checked", sentence)),
         ];
         var room = MostLines - Frame - Height(console, summary.Sentence, 0) - reasons.Sum(reason => Height(console, reason.Text, LabelWidth));
-        var others = rest.Take(MostOthers).Select(finding => (Label: finding.Verdict == Verdict.Failed ? "failed" : "in doubt", Text: finding.Statement.Split('\n')[0])).TakeWhile(other => (room -= Height(console, other.Text, LabelWidth)) >= 0).ToList();
+        var others = rest.Take(MostOthers).Select(finding => (Label: finding.Verdict == Verdict.Failed ? "failed" : "inconclusive", Text: finding.Statement.Split('\n')[0])).TakeWhile(other => (room -= Height(console, other.Text, LabelWidth)) >= 0).ToList();
         reasons.AddRange(others);
         if (reasons.Count > 0)
         {
@@ -83,7 +83,7 @@ public static class ResultConsole
         group finding by finding.Property into all
         let longest = all.MaxBy(finding => finding.Measured is { Limit: > 0 } measured ? measured.Seen / measured.Limit : -1)
         where judgement.ExpectedDamage?.Contains(longest.Statement, StringComparison.Ordinal) != true
-        select (all.Key, (all.Count() > 1 ? $"The worst of {all.Count()}: " : "") + longest.Statement);
+        select (CheckTitles.Of(all.Key), (all.Count() > 1 ? $"The worst of {all.Count()}: " : "") + longest.Statement);
 
     private static IEnumerable<(string, string)> Faults(Judgement judgement)
     {

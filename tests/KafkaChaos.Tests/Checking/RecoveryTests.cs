@@ -59,9 +59,9 @@ public sealed class RecoveryTests
     public void StepsThatWereLeftOutLeaveDoubt()
     {
         var story = new Story();
-        story.Change<RunEnded>(_ => true, ended => ended with { Reason = "waited 60 s for every in-sync set to be full, before step 3; last seen: orders/0 in sync 1" });
+        story.Change<RunEnded>(_ => true, ended => ended with { Reason = "waited 60 s for all replicas to be in sync, before step 3; last seen: orders/0 in sync 1" });
         story.Scenario = story.Scenario with { Steps = [.. story.Scenario.Steps, story.Scenario.Steps[0]] };
-        Assert.That(story.Find("completed").Statement, Is.EqualTo("KafkaChaos left out the rest of the steps: waited 60 s for every in-sync set to be full, before step 3; last seen: orders/0 in sync 1."));
+        Assert.That(story.Find("completed").Statement, Is.EqualTo("KafkaChaos left out the rest of the steps: waited 60 s for all replicas to be in sync, before step 3; last seen: orders/0 in sync 1."));
         var bite = story.Judge().Findings.Last(finding => finding.Property == "bite");
         Assert.That((bite.Verdict, bite.Statement), Is.EqualTo((Verdict.Inconclusive, "Step 3 (kill) was never reached.")));
         Assert.That(bite.Cause, Does.StartWith("waited 60 s"));

@@ -37,16 +37,16 @@ public sealed class TargetResolverTests
         yield return new(new Target.Nodes(["kafka-c-1", "zookeeper-a-1"]), "kafka-c-1 zookeeper-a-1", "node kafka-c-1, zookeeper-a-1");
         yield return new(new Target.Zones(["b"]), "zookeeper-b-1 kafka-b-1", "zone b");
         yield return new(new Target.Zones(["c", "a"]), "zookeeper-a-1 kafka-a-1 zookeeper-c-1 kafka-c-1", "zone c, a");
-        yield return new(new Target.Domains(["east"]), "zookeeper-a-1 kafka-a-1 zookeeper-b-1 kafka-b-1", "domain east");
-        yield return new(new Target.Domains(["east", "west"]) { Only = NodeKind.Kafka }, "kafka-a-1 kafka-b-1 kafka-c-1", "domain east, west");
+        yield return new(new Target.Domains(["east"]), "zookeeper-a-1 kafka-a-1 zookeeper-b-1 kafka-b-1", "site east");
+        yield return new(new Target.Domains(["east", "west"]) { Only = NodeKind.Kafka }, "kafka-a-1 kafka-b-1 kafka-c-1", "site east, west");
         yield return new(new Target.ZoneOf(new Target.Nodes(["kafka-c-1"])), "zookeeper-c-1 kafka-c-1", "node kafka-c-1, in zone c");
         yield return new(new Target.ZoneOf(new Target.Nodes(["kafka-c-1", "kafka-a-1"])), "zookeeper-a-1 kafka-a-1 zookeeper-c-1 kafka-c-1", "node kafka-c-1, kafka-a-1, in zone c, a");
-        yield return new(new Target.DomainOf(new Target.Nodes(["kafka-b-1"])), "zookeeper-a-1 kafka-a-1 zookeeper-b-1 kafka-b-1", "node kafka-b-1, in domain east");
-        yield return new(new Target.DomainOf(new Target.Nodes(["kafka-a-1", "kafka-b-1"])) { Only = NodeKind.ZooKeeper }, "zookeeper-a-1 zookeeper-b-1", "node kafka-a-1, kafka-b-1, in domain east");
-        yield return new(new Target.DomainOf(new Target.Zones(["c"])), "zookeeper-c-1 kafka-c-1", "zone c, in domain west");
+        yield return new(new Target.DomainOf(new Target.Nodes(["kafka-b-1"])), "zookeeper-a-1 kafka-a-1 zookeeper-b-1 kafka-b-1", "node kafka-b-1, in site east");
+        yield return new(new Target.DomainOf(new Target.Nodes(["kafka-a-1", "kafka-b-1"])) { Only = NodeKind.ZooKeeper }, "zookeeper-a-1 zookeeper-b-1", "node kafka-a-1, kafka-b-1, in site east");
+        yield return new(new Target.DomainOf(new Target.Zones(["c"])), "zookeeper-c-1 kafka-c-1", "zone c, in site west");
         yield return new(new Target.HolderOf(Role.ZooKeeperLeader), "zookeeper-b-1", "zookeeper-leader is zookeeper-b-1");
         yield return new(new Target.ZoneOf(new Target.HolderOf(Role.ZooKeeperLeader)), "zookeeper-b-1 kafka-b-1", "zookeeper-leader is zookeeper-b-1, in zone b");
-        yield return new(new Target.DomainOf(new Target.HolderOf(Role.ZooKeeperLeader)) { Only = NodeKind.Kafka }, "kafka-a-1 kafka-b-1", "zookeeper-leader is zookeeper-b-1, in domain east");
+        yield return new(new Target.DomainOf(new Target.HolderOf(Role.ZooKeeperLeader)) { Only = NodeKind.Kafka }, "kafka-a-1 kafka-b-1", "zookeeper-leader is zookeeper-b-1, in site east");
     }
 
     [TestCaseSource(nameof(Named))]
@@ -161,7 +161,7 @@ public sealed class TargetResolverTests
         var expected = string.Join(' ', RandomChoice.Of(PaperCluster.Topology, target, Seed, step));
         var found = await _targets.FindAsync(step, target, CancellationToken.None);
         Assert.That(Names(found), Is.EqualTo(expected));
-        Assert.That(found.Because, Does.StartWith($"random {unit.ToString().ToLowerInvariant()} of seed 7: kafka-"));
+        Assert.That(found.Because, Does.StartWith($"random {unit.Noun()} of seed 7: kafka-"));
     }
 
     [Test]

@@ -26,7 +26,7 @@ public sealed class RunPlanTests
     public async Task TheRestOfTheStepsIsLeftOutAndTheRunGoesOn()
     {
         var plan = await TakeAsync(new Expectations(), Pause, Never with { Fault = Fault.Resume });
-        Assert.That(plan.Reservation(), Does.StartWith("waited 0.1 s for every in-sync set to be full, before step 2"));
+        Assert.That(plan.Reservation(), Does.StartWith("waited 0.1 s for all replicas to be in sync, before step 2"));
         Assert.That(_paper.Recorded<FaultRequested>().Select(one => one.Fault), Is.EqualTo(new[] { Fault.Pause }));
     }
 

@@ -232,7 +232,7 @@ internal sealed class Recovery : IChecker
         private string InTime(TimeSpan took)
         {
             var member = timeline.Modes.At(_state.Latest.At) == MetadataMode.KRaft ? "controller" : "ZooKeeper node";
-            var members = timeline.IsWatched ? "" : $"and every {member} served ";
+            var members = timeline.IsWatched ? "" : $"and every {member} was ready ";
             var start = trial.IsChangedByOthers ? "the last broker was back"
                 : undo.Fault.ChangesMembers() ? $"the {FaultKind.Of(undo.Fault).Noun}"
                 : "the undo";
