@@ -15,6 +15,7 @@ internal static class ScenarioGroups
         ("Is a rolling restart or an upgrade safe?", ["restart", "upgrade"]),
         ("Is the migration to KRaft safe?", ["migration"]),
         ("Can voters and replicas move while the cluster runs?", ["members"]),
+        ("Does the cluster cope with its load and its data?", ["load", "data"]),
         ("Meant to lose records or to stop", ["negative-control", "outage"]),
     ];
 

@@ -121,6 +121,18 @@ public sealed class VerbTests
         Assert.That(output, Does.Contain(said));
     }
 
+    [Test]
+    public async Task Validate_SettingThatTheClientRefuses_Warns()
+    {
+        const string Scenario = "{ question: Q, topology: three-zones, steps: [{ after: 1s, kill: { zone: a } }], "
+            + "load: { rate: 60/s, settings: { linger.ms: 800000 } } }";
+
+        var (code, output) = await _folder.TypeAsync($"echo '{Scenario}' > refused.yaml && ./kafkachaos validate refused.yaml");
+
+        Assert.That(code, Is.Zero, output);
+        Assert.That(output, Does.Contain("run will refuse this"));
+    }
+
     [TestCase("--top 0")]
     [TestCase("--top 1001")]
     public async Task A_number_out_of_its_bounds_is_refused(string option)
