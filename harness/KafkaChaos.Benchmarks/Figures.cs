@@ -2,7 +2,7 @@ using Spectre.Console;
 
 namespace KafkaChaos.Benchmarks;
 
-/// <summary>The table in which a benchmark prints what it measured, as Markdown for its place in docs/benchmarks.md, and the median of it.</summary>
+/// <summary>The table in which a benchmark prints what it measured, as Markdown for its place in docs/contributing/benchmarks.md, and the median of it.</summary>
 internal static class Figures
 {
     // Where the output is no terminal, the library takes 80 and breaks figures in two.

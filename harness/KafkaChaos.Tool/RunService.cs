@@ -44,7 +44,8 @@ internal sealed class RunService : RunSubcommand
         var files = new ServiceScenarios(FirstOrDefault(layouts), _service.Read(run.Parsed, given)).Write()
             .Select(scenario => new SourceFile(Path.Combine(folder, scenario.File), scenario.Text))
             .ToList();
-        var input = BatchInput.Of([.. files.Select(file => (file.Path, ScenarioReader.ReadText(file.Text, file.Path)))], []);
+        var input =
+            BatchInput.Of([.. files.Select(file => (file.Path, ScenarioReader.ReadText(file.Text, file.Path)))], []);
         var plan = run.PlanLaidOut(Name, input);
         if (given is not null)
         {
@@ -56,7 +57,8 @@ internal sealed class RunService : RunSubcommand
         InputCheck.StopHere(needsDocker: true);
         Write(files, folder);
         var code = await run.RunAsync(plan with { EndsAfter = NeverWorked }, token);
-        await Console.Error.WriteLineAsync($"Scenarios: {Printable.Line(folder)} (--write FOLDER puts them into your repository)");
+        await Console.Error.WriteLineAsync(
+            $"Scenarios: {Printable.Line(folder)} (--write FOLDER puts them into your repository)");
         return code;
     }
 
@@ -77,7 +79,8 @@ internal sealed class RunService : RunSubcommand
         }
 
         Write(files, folder);
-        Console.WriteLine($"Wrote {files.Count} scenarios. Run them with: {ToolName.Here} run {FilledCommand.Quoted(folder)}");
+        Console.WriteLine(
+            $"Wrote {files.Count} scenarios. Run them with: {ToolName.Here} run {FilledCommand.Quoted(folder)}");
         return ExitCode.Passed;
     }
 }

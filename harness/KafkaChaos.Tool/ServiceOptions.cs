@@ -6,7 +6,7 @@ using static KafkaChaos.Scenarios.YamlEdit;
 
 namespace KafkaChaos.Tool;
 
-/// <summary>The options that describe a service. They become the <c>service:</c> of a scenario, whose reader checks them.</summary>
+/// <summary>The options of a service. They become the <c>service:</c> of a scenario, whose reader checks them.</summary>
 internal sealed class ServiceOptions
 {
     private readonly Argument<string[]> _files = new("files")
@@ -20,7 +20,8 @@ internal sealed class ServiceOptions
     private readonly Option<string[]> _output = Many("--output", "topics", "The topics that it writes, with dead letters.");
     private readonly Option<string?> _template = One("--template", "text|file", "An input, with {id} or {uuid} in it.");
     private readonly Option<string[]> _headers = Many("--header", "name=value", "A header of each input.");
-    private readonly Option<string[]> _variables = Many("--env", "name=value", "An environment variable on top of its own.");
+    private readonly Option<string[]> _variables =
+        Many("--env", "name=value", "An environment variable on top of its own.");
     private readonly Option<string?> _image = One("--image", "image", "Its image, in place of a Compose file.");
 
     // Each of the following has the name of its key.
@@ -73,8 +74,10 @@ internal sealed class ServiceOptions
             throw Refusal($"there is no file {missing}");
         }
 
-        var name = parsed.GetValue(_name) ?? image?.Split('/')[^1].Split(':', '@')[0] ?? throw Refusal("name the service with --service");
-        var paths = files.Select(file => Name(folder is null ? Path.GetFullPath(file) : Path.GetRelativePath(folder, file)));
+        var name = parsed.GetValue(_name) ?? image?.Split('/')[^1].Split(':', '@')[0]
+            ?? throw Refusal("name the service with --service");
+        var paths =
+            files.Select(file => Name(folder is null ? Path.GetFullPath(file) : Path.GetRelativePath(folder, file)));
         return Section(
         [
             ("name", Name(name)),
@@ -85,16 +88,20 @@ internal sealed class ServiceOptions
         ]);
     }
 
-    private static Option<string?> One(string name, string value, string text) => new(name) { HelpName = value, Description = text };
+    private static Option<string?> One(string name, string value, string text) =>
+        new(name) { HelpName = value, Description = text };
 
-    private static Option<string[]> Many(string name, string value, string text) => new(name) { HelpName = value, Description = text };
+    private static Option<string[]> Many(string name, string value, string text) =>
+        new(name) { HelpName = value, Description = text };
 
     private static ScenarioException Refusal(string message) => new([Problem.Of($"run {ServiceScenarios.Name}", message)]);
 
     private static YamlMap Section(IEnumerable<(string Key, YamlNode? Value)> entries) =>
-        entries.Where(entry => entry.Value is not null).Aggregate(Map(null), (map, entry) => Set(map, entry.Key, _ => entry.Value!));
+        entries.Where(entry =>
+            entry.Value is not null).Aggregate(Map(null), (map, entry) => Set(map, entry.Key, _ => entry.Value!));
 
-    private static (string Key, YamlNode? Value) Entry(ParseResult parsed, Option option) => (option.Name.TrimStart('-'), option switch
+    private static (string Key, YamlNode? Value) Entry(ParseResult parsed, Option option) =>
+        (option.Name.TrimStart('-'), option switch
     {
         Option<bool> flag when parsed.GetValue(flag) => Name("true"),
         Option<string?> one when parsed.GetValue(one) is { } text => Name(text),
@@ -119,7 +126,8 @@ internal sealed class ServiceOptions
             return value;
         }
 
-        var variable = $"SERVICE_{string.Concat(name.Select(letter => char.IsAsciiLetterOrDigit(letter) ? char.ToUpperInvariant(letter) : '_'))}";
+        var letters = name.ToUpperInvariant().Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : '_');
+        var variable = $"SERVICE_{string.Concat(letters)}";
         Environment.SetEnvironmentVariable(variable, value);
         Console.Error.WriteLine($"The scenarios take the secret in {name} from the environment variable {variable}.");
         return $"${{{variable}}}";
@@ -143,6 +151,7 @@ internal sealed class ServiceOptions
         var problems = new Problems();
         return given.AsSpan().ContainsAny("{<") && !File.Exists(given)
             ? given
-            : SourceFile.Open(given, Position.Whole(given), "", problems)?.Text ?? throw new ScenarioException(problems.InOrder());
+            : SourceFile.Open(given, Position.Whole(given), "", problems)?.Text
+            ?? throw new ScenarioException(problems.InOrder());
     }
 }

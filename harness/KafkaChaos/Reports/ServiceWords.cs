@@ -13,7 +13,8 @@ internal static class ServiceWords
         ServiceProcess { Change: ServiceChange.Started } process => $"{process.Instance} runs",
         ServiceProcess { Change: ServiceChange.Ended } process => $"{process.Instance} is down",
         ServiceProcess { Change: ServiceChange.Exited } exit => $"{exit.Instance} exited with code {exit.ExitCode}",
-        ServiceProcess health => $"{health.Instance} is {(health.Change == ServiceChange.Healthy ? "healthy" : "unhealthy")}",
+        ServiceProcess health =>
+            $"{health.Instance} is {(health.Change == ServiceChange.Healthy ? "healthy" : "unhealthy")}",
         GroupChanged change => Printable.Line($"group {change.Group} has {(change.HasMembers ? "members" : "no member")}"),
         ServiceWorked worked => $"the service works: {worked.Count} inputs in a row have arrived",
         _ => null,

@@ -10,9 +10,11 @@ internal sealed class ServiceTests : ClusterTest
 {
     private const string Image = "kafkachaos/services:bookworm";
     private const string Records = "--service shipping --input parcels --output shipped --pause-at-most 25s";
-    private const string Requests = "--service shipping --input http://shipping:8080/ --output shipped --env INPUT=http --pause-at-most 25s";
+    private const string Requests =
+        "--service shipping --input http://shipping:8080/ --output shipped --env INPUT=http --pause-at-most 25s";
 
-    private static readonly string Planted = Path.Combine(ToolProcess.Home, "tests/KafkaChaos.ClusterTests/Services/compose.yml");
+    private static readonly string Planted =
+        Path.Combine(ToolProcess.Home, "tests/KafkaChaos.ClusterTests/Services/compose.yml");
     private static readonly string Example = Path.Combine(ToolProcess.Home, "docs/examples/billing/docker-compose.yml");
     private static readonly Lazy<Task<Dictionary<string, string>>> Variables = new(InstallAsync);
 
@@ -24,18 +26,24 @@ internal sealed class ServiceTests : ClusterTest
     public async Task Service_ThatCommitsEarly_LosesInputsAndTouchesNothingOutsideTheRun()
     {
         // A database of the team's, on another network of this machine.
-        var neighbor = (await Command.DockerAsync("", "run", "--detach", await ImageAsync(), "python", "-m", "http.server", "5432")).Trim();
+        var neighbor = (await Command.DockerAsync(
+            "", "run", "--detach", await ImageAsync(), "python", "-m", "http.server", "5432")).Trim();
         try
         {
-            var address = await Command.DockerAsync("", "inspect", "--format={{.NetworkSettings.Networks.bridge.IPAddress}}", neighbor);
+            var address = await Command.DockerAsync(
+                "", "inspect", "--format={{.NetworkSettings.Networks.bridge.IPAddress}}", neighbor);
 
-            var judgement = await JudgeAsync(Planted, $"{Records} --env BUG=commits-early --env NEIGHBOR={address.Trim()}", "killed-in-outage");
+            var judgement = await JudgeAsync(
+                Planted, $"{Records} --env BUG=commits-early --env NEIGHBOR={address.Trim()}", "killed-in-outage");
 
             AssertFails(judgement, "service-lost", "committed offset");
-            var log = await File.ReadAllTextAsync(Path.Combine(Directory.GetDirectories(Results)[0], "logs/services/shipping.log"));
+            var log = await File.ReadAllTextAsync(
+                Path.Combine(Directory.GetDirectories(Results)[0], "logs/services/shipping.log"));
             Assert.That(log, Does.Contain("starting with ***").And.Contain("neighbor: Network is unreachable"));
             var stored = Directory.EnumerateFiles(Runs, "*", SearchOption.AllDirectories);
-            Assert.That(stored.Where(file => File.ReadAllText(file).Contains("not-for-the", StringComparison.Ordinal)), Is.Empty);
+            Assert.That(
+                stored.Where(file => File.ReadAllText(file).Contains("not-for-the", StringComparison.Ordinal)),
+                Is.Empty);
         }
         finally
         {
@@ -45,11 +53,13 @@ internal sealed class ServiceTests : ClusterTest
 
     [OnlyWithAll]
     [TestCase($"{Records} --env BUG=consumer-dies", "coordinator-dies", "service-progress", "never came back")]
-    [TestCase($"{Requests} --env BUG=answers-early --answers-within 5s", "killed-in-outage", "service-lost", "answered 202")]
+    [TestCase(
+        $"{Requests} --env BUG=answers-early --answers-within 5s", "killed-in-outage", "service-lost", "answered 202")]
     [TestCase($"{Records} --env BUG=commits-stop", "coordinator-dies", "service-commits", "coordinator moved")]
     [TestCase($"{Requests} --env BUG=blocks", "starts-in-outage", "service-answers", "held its answer")]
     [TestCase($"{Records} --env BUG=needs-kafka", "starts-in-outage", "service-exits", "can't start during an outage")]
-    [TestCase("--service rsyslog --input parcels --output shipped --pause-at-most 25s", "killed-in-outage", "service-lost", "committed offset")]
+    [TestCase("--service rsyslog --input parcels --output shipped --pause-at-most 25s",
+        "killed-in-outage", "service-lost", "committed offset")]
     public async Task Service_WithAUsualBug_FailsTheCheckOfThatBug(string options, string scenario, string check, string why) =>
         AssertFails(await JudgeAsync(Planted, options, scenario), check, why);
 
@@ -58,7 +68,8 @@ internal sealed class ServiceTests : ClusterTest
     [TestCase("true", 0)]
     public async Task Example_InTheFourFailures_PassesOnlyWithItsFix(string isFixed, int exitCode)
     {
-        using var tool = await StartAsync(Example, $"--service billing --input orders --output invoices --env FIXED={isFixed}");
+        using var tool =
+            await StartAsync(Example, $"--service billing --input orders --output invoices --env FIXED={isFixed}");
 
         Assert.That(await tool.ExitAsync(), Is.EqualTo(exitCode), tool.Output);
     }
@@ -74,7 +85,8 @@ internal sealed class ServiceTests : ClusterTest
 
         tool.Signal(Signal.Kill);
 
-        await Wait.UntilAsync("the watcher to remove everything", TimeSpan.FromMinutes(1), PollAsync, CancellationToken.None);
+        await Wait.UntilAsync(
+            "the watcher to remove everything", TimeSpan.FromMinutes(1), PollAsync, CancellationToken.None);
 
         async Task<Look> PollAsync(CancellationToken cancellationToken)
         {
@@ -94,7 +106,8 @@ internal sealed class ServiceTests : ClusterTest
 
     private static async Task<Dictionary<string, string>> InstallAsync()
     {
-        var (code, output) = await Command.TryAsync("", "/", Path.Combine(ToolProcess.Home, "offline/images/build"), "services");
+        var (code, output) =
+            await Command.TryAsync("", "/", Path.Combine(ToolProcess.Home, "offline/images/build"), "services");
         Assert.That(code, Is.Zero, output);
         var variables = new Dictionary<string, string> { ["PYTHON_IMAGE"] = Image, ["POSTGRES_IMAGE"] = Image };
         if ((await Command.TryAsync("", "/", "docker", "compose", "version")).Code != 0)
@@ -106,13 +119,15 @@ internal sealed class ServiceTests : ClusterTest
     }
 
     private async Task<ToolProcess> StartAsync(string compose, string options, params string[] more) =>
-        ToolProcess.Start(await Variables.Value, ["run", "service", compose, "--runs", Results, .. options.Split(' '), .. more]);
+        ToolProcess.Start(
+            await Variables.Value, ["run", "service", compose, "--runs", Results, .. options.Split(' '), .. more]);
 
     private async Task<Judgement> JudgeAsync(string compose, string options, string scenario)
     {
         using var writer = await StartAsync(compose, options, "--write", Scenarios);
         Assert.That(await writer.ExitAsync(), Is.Zero, writer.Output);
-        using var tool = ToolProcess.Start(await Variables.Value, "run", Directory.GetFiles(Scenarios, $"*-{scenario}.yaml")[0], "--runs", Results);
+        using var tool = ToolProcess.Start(
+            await Variables.Value, "run", Directory.GetFiles(Scenarios, $"*-{scenario}.yaml")[0], "--runs", Results);
         Assert.That(await tool.ExitAsync(), Is.EqualTo(1), tool.Output);
         var run = await RecordedRun.ReadAsync(Directory.GetDirectories(Results).Single(), CancellationToken.None);
         Assert.That(run.History.Of<LeftoverAudit>().Single().Items, Is.Empty);

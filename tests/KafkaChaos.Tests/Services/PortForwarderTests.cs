@@ -17,7 +17,8 @@ internal sealed class PortForwarderTests
         front.Start();
         live.Start();
         dead.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        _ = new PortForwarder(front, [(IPEndPoint)dead.LocalEndPoint!, (IPEndPoint)live.LocalEndpoint]).RunAsync(cancellationToken);
+        _ = new PortForwarder(front, [(IPEndPoint)dead.LocalEndPoint!, (IPEndPoint)live.LocalEndpoint]).RunAsync(
+            cancellationToken);
 
         foreach (var sent in "ab"u8.ToArray())
         {

@@ -59,9 +59,11 @@ internal sealed class ServiceProjectTests
     [Test]
     public void IsolatedProject_OfAFileForProduction_NamesNothingOfIt()
     {
-        var isolated = new IsolatedProject(Read(Shop, App with { Instances = 2 }), "0badcafe", new Dictionary<string, string> { ["run"] = "1" });
+        var isolated = new IsolatedProject(
+            Read(Shop, App with { Instances = 2 }), "0badcafe", new Dictionary<string, string> { ["run"] = "1" });
 
-        var model = isolated.Write(name => $"container:{name}", new Dictionary<string, string> { ["postgres"] = "p", ["redis"] = "r" });
+        var model = isolated.Write(name =>
+            $"container:{name}", new Dictionary<string, string> { ["postgres"] = "p", ["redis"] = "r" });
 
         Assert.That(model.ToJsonString(), Does.Not.Match("prod|ports|external|\"bus\""));
         Assert.That((string?)model["services"]!["app.2"]!["image"], Is.EqualTo("kafkachaos-service/app:0badcafe"));
@@ -84,7 +86,9 @@ internal sealed class ServiceProjectTests
     {
         var consents = TeamService.ConsentWords.ToLookup(known => known.Word == word, known => known.Consent);
 
-        Assert.That(() => Read(Only(setting), App with { Allowed = [.. consents[false]] }), Throws.Exception.Message.Contains($"--allow {word}"));
+        Assert.That(
+            () => Read(Only(setting), App with { Allowed = [.. consents[false]] }),
+        Throws.Exception.Message.Contains($"--allow {word}"));
         Assert.That(Read(Only(setting), App with { Allowed = [.. consents[true]] }).Started, Has.Count.EqualTo(1));
     }
 
@@ -93,11 +97,13 @@ internal sealed class ServiceProjectTests
     [TestCase("\"volumes_from\": [\"container:prod\"]")]
     [TestCase("\"provider\": { \"type\": \"cloud\" }")]
     public void WayOut_WithEveryConsent_IsRefused(string setting) => Assert.That(
-        () => Read(Only(setting), App with { Allowed = Enum.GetValues<ServiceConsent>() }), Throws.Exception.Message.Contains("never allowed"));
+        () => Read(Only(setting), App with { Allowed = Enum.GetValues<ServiceConsent>() }),
+        Throws.Exception.Message.Contains("never allowed"));
 
     [Test]
     public void InputUrl_OfAHostOutsideTheProject_IsRefused() => Assert.That(
-        () => Read(Shop, App with { Input = new(null, "http://shop.example.com/orders") }), Throws.Exception.Message.Contains("stay within the run"));
+        () => Read(Shop, App with { Input = new(null, "http://shop.example.com/orders") }),
+        Throws.Exception.Message.Contains("stay within the run"));
 
     private static string Only(string setting) => $$"""{ "services": { "app": { "image": "app", {{setting}} } } }""";
 

@@ -20,7 +20,8 @@ internal sealed class ServiceScenarioTests
     {
         var layout = Layout.Read(Path.Combine(Repository.Root, "scenarios", "topologies", file), out _)!;
 
-        var written = new ServiceScenarios(layout, ServiceScenarios.Section("/a b/#.yml", "null", "orders", ["true", "dead.letters"])).Write();
+        var written = new ServiceScenarios(
+            layout, ServiceScenarios.Section("/a b/#.yml", "null", "orders", ["true", "dead.letters"])).Write();
 
         var services = written.Select(scenario => ScenarioReader.ReadText(scenario.Text, scenario.File).Required.Service!);
         Assert.That(services.Select(service => service.Steps.Count), Is.EqualTo([0, 0, 2, 2]));
@@ -29,12 +30,15 @@ internal sealed class ServiceScenarioTests
     [Test]
     public void ServiceStep_BetweenFaultAndUndo_CountsInTheOutage()
     {
-        var steps = "{ after: 1s, kill: { zone: a } }, { after: 5s, pause: { service: app, instance: 2 } }, { after: 2s, start: { zone: a } }";
+        var steps = "{ after: 1s, kill: { zone: a } }, { after: 5s, pause: { service: app, instance: 2 } }, "
+            + "{ after: 2s, start: { zone: a } }";
 
         var scenario = Read($"{Usual}, instances: 2", steps).Required;
 
         Assert.That(scenario.Steps[1].After, Is.EqualTo(TimeSpan.FromSeconds(7)));
-        Assert.That(scenario.Service!.Steps.Select(step => (step.Before, step.Instances.Single())), Is.EqualTo([(1, "app.2")]));
+        Assert.That(
+            scenario.Service!.Steps.Select(step => (step.Before, step.Instances.Single())),
+            Is.EqualTo([(1, "app.2")]));
     }
 
     [TestCase("input: { topic: in }", "", "missing")]
@@ -58,7 +62,9 @@ internal sealed class ServiceScenarioTests
         var stored = ServiceSection.WithoutSecrets(Read(keys, ""));
 
         Assert.That(stored, Does.Not.Contain("sesame"));
-        Assert.That(ScenarioReader.ReadText(stored, "scenario.yaml").Required.Service!.Environment["DB"], Is.EqualTo("postgres://app:***@db/x"));
+        Assert.That(
+            ScenarioReader.ReadText(stored, "scenario.yaml").Required.Service!.Environment["DB"],
+            Is.EqualTo("postgres://app:***@db/x"));
     }
 
     [TestCase("{\"id\":{id}}", 1)]

@@ -33,7 +33,9 @@ internal sealed class StoredServiceTests
         var run = await ReadAsync("rsyslog");
         var judgement = run.Judge();
 
-        Assert.That((judgement.Service.Accepted, judgement.Service.Lost, judgement.Service.Duplicated), Is.EqualTo((301, 21, 6)));
+        Assert.That(
+            (judgement.Service.Accepted, judgement.Service.Lost, judgement.Service.Duplicated),
+            Is.EqualTo((301, 21, 6)));
         Assert.That(RunPage.Of(run, judgement), Does.Contain("lost: 21 of 301").And.Contain("service: kill rsyslog"));
         Assert.That(JUnitReport.Of([(judgement, TimeSpan.Zero)]), Does.Contain("name=\"lost-inputs\" value=\"21\""));
         Assert.That(judgement.NotChecked, Is.Empty);
@@ -98,10 +100,20 @@ internal sealed class StoredServiceTests
     [Test]
     public async Task Duplicates_OfAServiceThatClaimsExactlyOnce_Fail()
     {
-        var summary = RunSummary.Of(await JudgeAsync(happened => [happened], service => service with { IsExactlyOnce = true }));
+        var summary =
+            RunSummary.Of(await JudgeAsync(happened => [happened], service => service with { IsExactlyOnce = true }));
 
         Assert.That(summary.Sentence, Does.StartWith("billing duplicated 12 inputs, but claims exactly-once."));
         Assert.That(summary.Why, Does.Contain("before it had committed"));
+    }
+
+    [Test]
+    public async Task Kill_WhileNoInputWaits_IsNotedAsWeakEvidence()
+    {
+        var judgement = await JudgeAsync(happened =>
+            [happened is ServiceFault { Fault: Fault.Stop } stop ? stop with { Fault = Fault.Kill } : happened]);
+
+        Assert.That(VerdictWords.Notes(judgement), Has.One.StartsWith("No input was waiting"));
     }
 
     [TestCase(10, Verdict.Failed)]
@@ -116,12 +128,15 @@ internal sealed class StoredServiceTests
         Assert.That(judgement.Service.Late > 0, Is.EqualTo(verdict == Verdict.Failed));
     }
 
-    private static ServiceRead WithoutVictim(ServiceRead read) => read with { Found = [new(0, Victim, 1), new(Victim + 1, 10_000, 1)] };
+    private static ServiceRead WithoutVictim(ServiceRead read) =>
+        read with { Found = [new(0, Victim, 1), new(Victim + 1, 10_000, 1)] };
 
     private static Task<RecordedRun> ReadAsync(string name) =>
-        StoredOutages.ReadFileAsync(Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Services", name, "history.jsonl.gz"));
+        StoredOutages.ReadFileAsync(
+            Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Services", name, "history.jsonl.gz"));
 
-    private static async Task<Judgement> JudgeAsync(Func<HistoryEvent, HistoryEvent[]> change, Func<TeamService, TeamService>? claim = null)
+    private static async Task<Judgement> JudgeAsync(
+        Func<HistoryEvent, HistoryEvent[]> change, Func<TeamService, TeamService>? claim = null)
     {
         var run = await ReadAsync("correct");
         var events = run.History.Events.Where(happened => happened is not Contents).SelectMany(change);

@@ -43,8 +43,10 @@ public sealed record ServiceResult(string Name)
     public override string ToString()
     {
         var lost = Lost is { } count ? $"{Count(count)} of {Count(Accepted)}" : "unknown";
-        (string Word, long? Inputs)[] others = [("stuck", Stuck), ("late", Late), ("duplicated", Duplicated), ("refused", Refused)];
-        var rest = string.Concat(others.Where(other => other.Inputs > 0).Select(other => $", {other.Word}: {Count(other.Inputs!.Value)}"));
+        (string Word, long? Inputs)[] others =
+            [("stuck", Stuck), ("late", Late), ("duplicated", Duplicated), ("refused", Refused)];
+        var rest = string.Concat(
+            others.Where(other => other.Inputs > 0).Select(other => $", {other.Word}: {Count(other.Inputs!.Value)}"));
         var wait = $" Longest wait: {Seconds(LongestWait)}. Own pause: {Seconds(OwnPause)}.";
         return $"Inputs of {Name} lost: {lost}{rest}.{(Accepted > 0 ? wait : "")}";
     }

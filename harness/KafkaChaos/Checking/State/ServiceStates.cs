@@ -18,7 +18,8 @@ internal sealed class ServiceStates
             .ToLookup(commit => (int?)commit.Partition);
         _zoneOutages = Service.InstanceNames.ToDictionary(
             instance => instance,
-            instance => ClientPresence.Absences(trial.Scenario, new(Library: null) { Zone = Service.ZoneOf(instance) }, _history));
+            instance =>
+                ClientPresence.Absences(trial.Scenario, new(Library: null) { Zone = Service.ZoneOf(instance) }, _history));
     }
 
     public TeamService Service { get; }
@@ -58,18 +59,22 @@ internal sealed class ServiceStates
 
     /// <returns>Its own exit, if it had not started again since.</returns>
     public ServiceProcess? ExitAt(string instance, TimeSpan at) =>
-        Last(instance, at, ServiceChange.Started, ServiceChange.Exited) is { Change: ServiceChange.Exited } exit ? exit : null;
+        Last(instance, at, ServiceChange.Started, ServiceChange.Exited) is { Change: ServiceChange.Exited } exit
+            ? exit
+            : null;
 
     public bool ClaimsHealth(TimeSpan at) => Service.InstanceNames.All(instance =>
         Last(instance, at, Enum.GetValues<ServiceChange>())?.Change == ServiceChange.Healthy);
 
     /// <returns>Since when its group had no member; null if it had one, or there is no group.</returns>
     public TimeSpan? EmptySince(TimeSpan at) =>
-        _history.Of<GroupChanged>().LastOrDefault(change => change.Group == Group && change.At <= at) is { HasMembers: false } left
+        _history.Of<GroupChanged>().LastOrDefault(change => change.Group == Group && change.At <= at)
+            is { HasMembers: false } left
             ? left.At
             : null;
 
-    public ServiceProcess? Last(string instance, TimeSpan at, params ServiceChange[] changes) => _history.Of<ServiceProcess>()
+    public ServiceProcess? Last(string instance, TimeSpan at, params ServiceChange[] changes) =>
+        _history.Of<ServiceProcess>()
         .LastOrDefault(process => process.Instance == instance && process.At <= at && changes.Contains(process.Change));
 
     /// <returns>The first end of one of its processes in that time, whoever caused it.</returns>

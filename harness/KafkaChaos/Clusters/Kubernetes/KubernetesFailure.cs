@@ -37,7 +37,7 @@ internal static class KubernetesFailure
     /// <param name="seen">What Kubernetes says.</param>
     /// <param name="cause">Null where nothing was tried.</param>
     public static EnvironmentException Forbidden(IReadOnlyList<string> rights, string place, string seen, Exception? cause = null) => new(
-        $"The login may not {string.Join(", ", rights)}.", $"namespace {place}", seen, "a role with that right", $"give it one; docs/running-clusters.md shows which, and kubectl auth can-i {rights[0]} -n {place} checks it", cause);
+        $"The login may not {string.Join(", ", rights)}.", $"namespace {place}", seen, "a role with that right", $"give it one; docs/cluster-files.md shows which, and kubectl auth can-i {rights[0]} -n {place} checks it", cause);
 
     // The message of a Status, without the JSON around it; a proxy may answer with a page.
     private static string Said(HttpOperationException refused)

@@ -49,7 +49,8 @@ internal sealed partial record ComposeEntry(string Name, JsonObject Definition)
     public static IEnumerable<(string Name, string Value)> Pairs(JsonNode? map) =>
         (map as JsonObject ?? []).Where(pair => pair.Value is not null).Select(pair => (pair.Key, Unescape(pair.Value!)));
 
-    public static IEnumerable<string> Texts(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonNode>().Select(Unescape);
+    public static IEnumerable<string> Texts(JsonNode? list) =>
+        (list as JsonArray ?? []).OfType<JsonNode>().Select(Unescape);
 
     public string? Text(string key) => Definition[key] is { } value ? Unescape(value) : null;
 
@@ -64,13 +65,15 @@ internal sealed partial record ComposeEntry(string Name, JsonObject Definition)
     {
         var name = Regex.Escape(host);
         var address = new Regex($@"(//|@|\b(host|server)=){name}(?![\w.-])|(?<![\w.-]){name}:\d", RegexOptions.IgnoreCase);
-        return Settings.Any(setting => address.IsMatch(setting.Value) || (setting.Value == host && HostKey().IsMatch(setting.Name)));
+        return Settings.Any(setting =>
+            address.IsMatch(setting.Value) || (setting.Value == host && HostKey().IsMatch(setting.Name)));
     }
 
     [GeneratedRegex("^KAFKA_(CFG_)?(ADVERTISED_LISTENERS|ADVERTISED_HOST_NAME|PROCESS_ROLES)$")]
     private static partial Regex BrokerVariable();
 
-    [GeneratedRegex("(^|/)(kafka|kafka-native|cp-kafka|cp-server|cp-enterprise-kafka|confluent-local|redpanda|fast-data-dev)([:@][^/]*)?$")]
+    [GeneratedRegex("(^|/)(kafka|kafka-native|cp-kafka|cp-server|cp-enterprise-kafka|"
+        + "confluent-local|redpanda|fast-data-dev)([:@][^/]*)?$")]
     private static partial Regex BrokerImage();
 
     [GeneratedRegex("(^|/)(cp-)?zookeeper([:@][^/]*)?$")]

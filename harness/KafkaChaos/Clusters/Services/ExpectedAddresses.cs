@@ -22,13 +22,18 @@ internal sealed partial class ExpectedAddresses
             .ToList();
         List<Address> kafka =
         [
-            .. brokers.SelectMany(broker => broker.Settings).Where(setting => Advertised().IsMatch(setting.Name)).SelectMany(Find),
-            .. used.Where(address => !zooKeeperNames.Contains(address.Host) && (brokerNames.Contains(address.Host) || IsOfKafka(address))),
+            .. brokers
+            .SelectMany(broker => broker.Settings)
+            .Where(setting => Advertised().IsMatch(setting.Name))
+            .SelectMany(Find),
+            .. used.Where(address => !zooKeeperNames.Contains(address.Host)
+                && (brokerNames.Contains(address.Host) || IsOfKafka(address))),
             .. project.Service.Brokers.SelectMany(broker => Find(("", broker))),
         ];
         var zooKeeperPorts = used.Where(address => zooKeeperNames.Contains(address.Host)).Select(address => address.Port);
 
-        Hosts = [.. brokerNames.Concat(zooKeeperNames).Concat(kafka.Select(address => address.Host)).Except(taken).Where(NeedsEntry)];
+        Hosts = [.. brokerNames.Concat(zooKeeperNames).Concat(kafka.Select(address => address.Host))
+            .Except(taken).Where(NeedsEntry)];
         KafkaPorts = [.. kafka.Select(address => address.Port).Union([UsualKafkaPort])];
         ZooKeeperPorts = zooKeeperNames.Count == 0 ? [] : [.. zooKeeperPorts.Append(UsualZooKeeperPort).Except(KafkaPorts)];
     }
@@ -43,7 +48,8 @@ internal sealed partial class ExpectedAddresses
 
     // Services pass the address under many names, so its port counts, too, unless they may listen there themselves.
     private static bool IsOfKafka(Address address) =>
-        BootstrapKey().IsMatch(address.Setting) || (NeedsEntry(address.Host) && address.Port % 10_000 is >= 9092 and <= 9099);
+        BootstrapKey().IsMatch(address.Setting)
+            || (NeedsEntry(address.Host) && address.Port % 10_000 is >= 9092 and <= 9099);
 
     private static IEnumerable<Address> Find((string Name, string Value) setting) =>
         from Match found in HostAndPort().Matches(setting.Value)

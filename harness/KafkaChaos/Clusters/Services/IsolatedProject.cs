@@ -76,7 +76,8 @@ internal sealed class IsolatedProject(ServiceProject project, string run, IReadO
         var copy = Without(entry.Definition, key => Drops(key) || key == "build");
         copy["container_name"] = ContainerOf(name);
         copy["labels"] = Map(LabelsOf(name));
-        copy["depends_on"] = Without(entry.Map("depends_on"), other => project.Started.All(started => started.Name != other));
+        copy["depends_on"] =
+            Without(entry.Map("depends_on"), other => project.Started.All(started => started.Name != other));
         copy["deploy"] = Without(entry.Map("deploy"), key => key is not ("resources" or "restart_policy"));
         copy["logging"] = new JsonObject
         {

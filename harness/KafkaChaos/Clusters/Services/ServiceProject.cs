@@ -21,8 +21,11 @@ internal sealed class ServiceProject
             (Main.Definition["environment"] ??= new JsonObject())[name] = ComposeEntry.Escape(ServiceSecrets.Expand(value));
         }
 
-        InputOwner = service.Input.Url is { } url && new Uri(url) is { IsLoopback: false } address ? Hosting(address.Host) : Main;
-        List<ComposeEntry> named = [Main, InputOwner, .. service.With.Append(service.OutputContainer ?? service.Name).Select(Named)];
+        InputOwner = service.Input.Url is { } url && new Uri(url) is { IsLoopback: false } address
+            ? Hosting(address.Host)
+            : Main;
+        List<ComposeEntry> named =
+            [Main, InputOwner, .. service.With.Append(service.OutputContainer ?? service.Name).Select(Named)];
         var brokers = service.Brokers.Select(broker => broker.Split(':')[0]).ToList();
         Replaced = [.. _all.Except(named).Where(entry => entry.IsBroker || entry.IsZooKeeper || brokers.Contains(entry.Name))];
         Started = WithDependencies(named);
@@ -87,7 +90,8 @@ internal sealed class ServiceProject
         {
             var user = started[next];
             var others = _all.Except(Replaced).Except(started).ToList();
-            started.AddRange(others.FindAll(other => user.Dependencies.Contains(other.Name) || other.HostNames.Any(user.Addresses)));
+            started.AddRange(
+                others.FindAll(other => user.Dependencies.Contains(other.Name) || other.HostNames.Any(user.Addresses)));
         }
 
         return started;
@@ -100,19 +104,22 @@ internal sealed class ServiceProject
             Secrets.AddSetting(name, value);
         }
 
-        var sources = entry.Items("secrets").SelectMany(secret => ComposeEntry.Pairs(Model["secrets"]?[$"{secret["source"]}"]));
+        var sources =
+            entry.Items("secrets").SelectMany(secret => ComposeEntry.Pairs(Model["secrets"]?[$"{secret["source"]}"]));
         foreach (var (kind, place) in sources)
         {
             Secrets.Add(kind switch
             {
                 "environment" => Environment.GetEnvironmentVariable(place) ?? "",
-                "file" when new FileInfo(place) is { Exists: true, Length: > 0 and < MaxSecretBytes } => File.ReadAllText(place),
+                "file" when new FileInfo(place) is { Exists: true, Length: > 0 and < MaxSecretBytes } =>
+                    File.ReadAllText(place),
                 _ => "",
             });
         }
     }
 
-    private ComposeEntry Named(string name) => _all.Find(entry => entry.Name == name) ?? throw Unknown(name, "correct the name");
+    private ComposeEntry Named(string name) =>
+        _all.Find(entry => entry.Name == name) ?? throw Unknown(name, "correct the name");
 
     private ComposeEntry Hosting(string host) =>
         _all.Find(entry => entry.HostNames.Contains(host, StringComparer.OrdinalIgnoreCase))

@@ -16,13 +16,15 @@ internal static class ServiceRisks
         "stop_grace_period", "stop_signal", "storage_opt", "sysctls", "tmpfs", "ulimits", "user", "volumes", "working_dir",
     ];
 
-    private static readonly string[] HarmlessCapabilities = ["CHOWN", "IPC_LOCK", "NET_BIND_SERVICE", "SETGID", "SETUID", "SYS_NICE"];
+    private static readonly string[] HarmlessCapabilities =
+        ["CHOWN", "IPC_LOCK", "NET_BIND_SERVICE", "SETGID", "SETUID", "SYS_NICE"];
 
     /// <exception cref="EnvironmentException">It names every risk at once.</exception>
     public static void Require(ServiceProject project)
     {
         var open = project.Started
-            .SelectMany(entry => Of(entry, project.Model), (entry, risk) => risk with { Text = $"{entry.Name} {risk.Text}" })
+            .SelectMany(entry =>
+                Of(entry, project.Model), (entry, risk) => risk with { Text = $"{entry.Name} {risk.Text}" })
             .Where(risk => risk.Consent is not { } consent || !project.Service.Allowed.Contains(consent))
             .ToList();
         if (open.Count == 0)
@@ -30,7 +32,9 @@ internal static class ServiceRisks
             return;
         }
 
-        var words = TeamService.ConsentWords.Where(known => open.Exists(risk => risk.Consent == known.Consent)).Select(known => known.Word);
+        var words = TeamService.ConsentWords
+            .Where(known => open.Exists(risk => risk.Consent == known.Consent))
+            .Select(known => known.Word);
         var remedy = open.Exists(risk => risk.Consent is null)
             ? "take that out, as an override file can; the host's network, providers and other containers are never allowed"
             : $"take that out, or agree with {string.Join(' ', words.Select(word => $"--allow {word}"))} (in a scenario: allow)";
@@ -53,12 +57,15 @@ internal static class ServiceRisks
 
     private static Risk? OfKey(ComposeEntry entry, string key) => key switch
     {
-        "network_mode" when entry.Text(key) is { } mode && (mode == "host" || IsOtherContainer(mode)) => new($"has {key}: {mode}", null),
-        "volumes_from" => entry.Texts(key).Any(IsOtherContainer) ? new("uses the volumes of another container", null) : null,
+        "network_mode" when entry.Text(key) is { } mode && (mode == "host" || IsOtherContainer(mode)) =>
+            new($"has {key}: {mode}", null),
+        "volumes_from" =>
+            entry.Texts(key).Any(IsOtherContainer) ? new("uses the volumes of another container", null) : null,
         "provider" or "models" => new($"has {key}", null),
         "use_api_socket" => new($"has {key}", ServiceConsent.DockerSocket),
         "cap_add" when !entry.Texts(key).Except(HarmlessCapabilities).Any() => null,
-        "security_opt" when entry.Texts(key).All(option => option.StartsWith("no-new-privileges", StringComparison.Ordinal)) => null,
+        "security_opt" when entry.Texts(key).All(option =>
+            option.StartsWith("no-new-privileges", StringComparison.Ordinal)) => null,
         "build" when entry.Map(key).Any(option => option.Key is "privileged" or "entitlements") =>
             new("has a privileged build", ServiceConsent.Privileged),
         _ when Harmless.Contains(key) || IsolatedProject.Drops(key) => null,
@@ -73,9 +80,12 @@ internal static class ServiceRisks
         }
 
         var path = Path.GetFullPath(ComposeEntry.Unescape(source));
-        var target = Path.Exists(path) && path != "/" ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName : null;
+        var target = Path.Exists(path) && path != "/"
+            ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName
+            : null;
         // A socket takes requests even through a read-only mount.
-        return MayHoldSocket(path) || MayHoldSocket(target ?? path) ? new($"reaches a socket in {path}", ServiceConsent.DockerSocket)
+        return MayHoldSocket(path) || MayHoldSocket(target ?? path)
+            ? new($"reaches a socket in {path}", ServiceConsent.DockerSocket)
             : isWritable ? new($"can write to {path}, which lacks :ro", ServiceConsent.HostFolders)
             : null;
     }

@@ -22,7 +22,8 @@ internal sealed class InputIds(int prefix)
     public static InputIds New() => new(Random.Shared.Next(50_000, 100_000));
 
     public static bool AreIn(string? template) => template is not null
-        && (template.Contains(Placeholder, StringComparison.Ordinal) || template.Contains(UuidPlaceholder, StringComparison.Ordinal));
+        && (template.Contains(Placeholder, StringComparison.Ordinal)
+            || template.Contains(UuidPlaceholder, StringComparison.Ordinal));
 
     public string Of(int number) => string.Create(CultureInfo.InvariantCulture, $"{prefix}{number:D7}");
 

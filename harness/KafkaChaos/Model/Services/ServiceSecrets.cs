@@ -33,7 +33,8 @@ internal sealed partial class ServiceSecrets
 
     /// <summary>Takes note of each line, because logs are read line by line.</summary>
     public void Add(string secret) => _values.UnionWith(
-        secret.Split('\n', StringSplitOptions.TrimEntries).Where(line => line.Length >= MinLength && !Variable().IsMatch(line)));
+        secret.Split('\n', StringSplitOptions.TrimEntries).Where(line =>
+            line.Length >= MinLength && !Variable().IsMatch(line)));
 
     public string Hide(string text) => _values
         .Where(secret => text.Contains(secret, StringComparison.Ordinal))

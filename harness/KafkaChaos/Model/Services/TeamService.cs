@@ -85,7 +85,9 @@ internal sealed record TeamService(string Name, ServiceFeed Input)
 
     /// <returns>Null for a container outside of all zones, as those of other services are.</returns>
     public string? ZoneOf(string container) =>
-        InstanceNames.ToList().IndexOf(container) is >= 0 and var index && Zones.Count > 0 ? Zones[index % Zones.Count] : null;
+        InstanceNames.ToList().IndexOf(container) is >= 0 and var index && Zones.Count > 0
+            ? Zones[index % Zones.Count]
+            : null;
 }
 
 /// <summary>The inputs of a service: records of a topic, or HTTP requests. Each text is a template.</summary>

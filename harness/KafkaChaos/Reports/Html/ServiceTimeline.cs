@@ -43,7 +43,8 @@ internal static class ServiceTimeline
         var faults = FaultSpan.All(trial.History).Select(fault =>
             Bar(ColumnOf(fault.From), 1, "waking", ColumnOf(fault.Until ?? sent.To) - ColumnOf(fault.From)));
         var waits = fates.Waits.GroupBy(wait => ColumnOf(wait.Span.From)).Select(column =>
-            Bar(column.Key, column.Max(wait => wait.Span.Length) / longest, column.Any(wait => wait.IsOpen) ? "doubt" : "series-strong"));
+            Bar(column.Key, column.Max(wait => wait.Span.Length) / longest,
+                column.Any(wait => wait.IsOpen) ? "doubt" : "series-strong"));
         var losses = fates.Lost.Where(_ => fates.IsProven).Select(input => ColumnOf(input.Invoked)).Distinct()
             .Select(column => Bar(column, 1, "bad"));
         var caption = $"How long inputs waited, up to {FindingText.Seconds(longest)}, by when they were sent, from "

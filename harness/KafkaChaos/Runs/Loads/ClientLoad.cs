@@ -70,7 +70,8 @@ internal sealed class ClientLoad(Scenario scenario, ICluster cluster, ClusterSta
         ? Task.CompletedTask
         : ClientCatchUp.WaitForProducersAsync(scenario, Clients, recorder, cancellationToken);
 
-    public void BreakOff(bool isCancelled) => _stage?.WasCutShort = isCancelled || _hasBegun || Clients?.Failure is not null;
+    public void BreakOff(bool isCancelled) =>
+        _stage?.WasCutShort = isCancelled || _hasBegun || Clients?.Failure is not null;
 
     public async Task FinalReadAsync(CancellationToken cancellationToken)
     {

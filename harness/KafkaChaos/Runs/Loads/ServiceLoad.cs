@@ -36,11 +36,14 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
 
     public ServiceLoad(Scenario scenario, ICluster cluster, Recorder recorder, string logs)
     {
-        (_service, _cluster, _containers, _recorder, _logs) = (scenario.Service!, cluster, cluster.Service!, recorder, logs);
+        (_service, _cluster, _containers, _recorder, _logs) =
+            (scenario.Service!, cluster, cluster.Service!, recorder, logs);
         _ledger = new(_service, InputIds.New(), recorder);
         _search = new(_service, cluster, _ledger, recorder);
         _groups = new([.. (scenario.Load?.Consumers ?? []).Select(consumer => consumer.Group).OfType<string>()], recorder);
-        var partitions = scenario.Topology.Topics.Where(topic => _service.Topics.Contains(topic.Name)).Select(topic => topic.Partitions);
+        var partitions = scenario.Topology.Topics
+            .Where(topic => _service.Topics.Contains(topic.Name))
+            .Select(topic => topic.Partitions);
         _row = Math.Clamp(InputsPerPartition * partitions.DefaultIfEmpty().Max(), MinRow, MaxRow);
         Operator = new(scenario, _containers, recorder);
     }
@@ -54,8 +57,11 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
         WaitReporter.Current = new(_recorder);
         _starting = _containers.StartAsync(cancellationToken);
         await _starting;
-        var timeout = _service.PauseLimit > TeamService.DefaultPauseLimit ? _service.PauseLimit : TeamService.DefaultPauseLimit;
-        if (!await WaitAsync($"{_row} inputs in a row", timeout + RowTime, () => _ledger.RecordIfWorking(0, _row), cancellationToken))
+        var timeout = _service.PauseLimit > TeamService.DefaultPauseLimit
+            ? _service.PauseLimit
+            : TeamService.DefaultPauseLimit;
+        if (!await WaitAsync(
+            $"{_row} inputs in a row", timeout + RowTime, () => _ledger.RecordIfWorking(0, _row), cancellationToken))
         {
             throw await NotWorkingAsync(cancellationToken);
         }
@@ -74,12 +80,15 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
         {
             await _starting;
             watchers = Task.WhenAll(
-                _search.FollowAsync(watching.Token), FollowGroupsAsync(watching.Token), Operator.FollowZonesAsync(watching.Token));
+                _search.FollowAsync(watching.Token),
+                FollowGroupsAsync(watching.Token),
+                Operator.FollowZonesAsync(watching.Token));
             using InputFeeder feeder = _service.Input.Topic is null
                 ? new RequestFeeder(_service, _containers.InputAddresses(), _ledger, _recorder)
                 : new RecordFeeder(_service.Input, _cluster.Access, _ledger, _recorder);
             await feeder.RunAsync(stop, abort);
-            await WaitAsync("its last outputs and commits", _worksAgain ? _service.PauseLimit : InFlightTimeout, IsDrained, abort);
+            await WaitAsync(
+                "its last outputs and commits", _worksAgain ? _service.PauseLimit : InFlightTimeout, IsDrained, abort);
         }
         finally
         {
@@ -116,7 +125,8 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
     private long? CommittedOn(int partition) => _groups.OffsetOf(_service.Group, _service.Input.Topic!, partition);
 
     /// <returns>False if the time ran out, or the service has ended for good. The checks judge both.</returns>
-    private async Task<bool> WaitAsync(string what, TimeSpan timeout, Func<bool> isDone, CancellationToken cancellationToken)
+    private async Task<bool> WaitAsync(
+        string what, TimeSpan timeout, Func<bool> isDone, CancellationToken cancellationToken)
     {
         var holds = false;
         var waiting = Wait.UntilAsync($"{_service.Name} to finish {what}", timeout, PollAsync, cancellationToken);
@@ -126,7 +136,8 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
         async Task<Look> PollAsync(CancellationToken cancelled)
         {
             holds = isDone();
-            var alive = await Task.WhenAll(_service.InstanceNames.Select(name => _containers.IsAliveAsync(name, cancelled)));
+            var alive =
+                await Task.WhenAll(_service.InstanceNames.Select(name => _containers.IsAliveAsync(name, cancelled)));
             var (accepted, arrived) = _ledger.Count();
             return new Look(holds || !alive.Contains(true), $"{arrived} of {accepted} inputs have arrived");
         }
@@ -144,7 +155,9 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
             accepted < _ledger.Sent / 2 && _ledger.LastRefusal is { } refusal ? $"The last answer was: {refusal}." : null,
             _search.Describe(),
             isAlive ? null : "The service has ended.",
-            await _containers.LastLineAsync(_service.Name, cancellationToken) is { } line ? $"Its log ends with: {line}" : null,
+            await _containers.LastLineAsync(_service.Name, cancellationToken) is { } line
+                ? $"Its log ends with: {line}"
+                : null,
         ];
         var remedy = arrived > 0
             ? "name all of its outputs, and use a template that none of its filters drops"

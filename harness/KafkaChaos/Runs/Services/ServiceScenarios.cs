@@ -30,7 +30,8 @@ internal sealed class ServiceScenarios
         var service = new ServiceReader().Read(section, "", reading)?.Value;
         (_layout, _section, _topology) = (layout, section, layout.Read() with { Exists = false });
         _service = reading.Problems.HasErrors
-            ? throw new ScenarioException([.. reading.Problems.InOrder().Select(problem => problem with { File = reading.File })])
+            ? throw new ScenarioException(
+                [.. reading.Problems.InOrder().Select(problem => problem with { File = reading.File })])
             : service!;
         if (!_topology.Brokers.Any())
         {
@@ -39,7 +40,8 @@ internal sealed class ServiceScenarios
     }
 
     /// <summary>The section of a service that reads one topic.</summary>
-    public static YamlMap Section(string composeFile, string service, string input, IEnumerable<string> outputs) => Parse(YamlText.Map(
+    public static YamlMap Section(string composeFile, string service, string input, IEnumerable<string> outputs) =>
+        Parse(YamlText.Map(
     [
         ("name", YamlText.Word(service)),
         (ServiceReader.ComposeKey, YamlText.Word(composeFile)),
@@ -60,6 +62,9 @@ internal sealed class ServiceScenarios
         var name = YamlText.Word(_service.Name);
         var leader = $"leader-of: {YamlText.Word($"{_service.OutputTopics.Append(Topics[0].Name).First()}/0")}";
         var hasGroup = _service.Input.Topic is not null || _service.Topics.Count == 0;
+        var (whose, role, dying, cutOff) = hasGroup
+            ? ("its group's", "coordinator", $"group-coordinator: {name}", $"not-group-coordinator: {name}")
+            : ("a partition's", "leader", leader, leader);
         var brokers = YamlText.List(_topology.Brokers.Select(broker => broker.Name));
         return
         [
@@ -67,13 +72,13 @@ internal sealed class ServiceScenarios
                 - { after: 3s, as: outage, power-off: { zone-of: { {{leader}} } } }
                 - { after: {{Outage(isSilent: true)}}, power-on: { same-as: outage } }
                 """),
-            Scenario(hasGroup ? "coordinator-dies" : "leader-dies", hasGroup ? "its group's coordinator dies" : "a leader dies", $$"""
-                - { after: 3s, as: outage, kill: { {{(hasGroup ? $"group-coordinator: {name}" : leader)}} } }
+            Scenario($"{role}-dies", $"{whose} {role} dies", $$"""
+                - { after: 3s, as: outage, kill: { {{dying}} } }
                 - { after: {{Outage(isSilent: false)}}, start: { same-as: outage } }
                 """),
             Scenario("killed-in-outage", "it is killed while it can't write", $$"""
                 # No failover ends this outage. The service still gets inputs, and can commit them, but some writes wait.
-                - { after: 3s, as: outage, isolate: { {{(hasGroup ? $"not-group-coordinator: {name}" : leader)}}, from: clients } }
+                - { after: 3s, as: outage, isolate: { {{cutOff}}, from: clients } }
                 - { after: 12s, kill: { service: {{name}} } }
                 - { after: 0s, heal: { same-as: outage } }
                 - { after: 0s, start: { service: {{name}} } }
@@ -94,7 +99,8 @@ internal sealed class ServiceScenarios
         {
             var brokers = _topology.Brokers.Count();
             var replicas = Math.Min(brokers, MaxReplicas);
-            var usual = _topology.Topics.MaxBy(topic => topic.Replication) ?? new("", 1, replicas, Math.Max(1, replicas - 1));
+            var usual = _topology.Topics.MaxBy(topic => topic.Replication)
+                ?? new("", 1, replicas, Math.Max(1, replicas - 1));
             return
             [
                 .. from name in _service.Topics.DefaultIfEmpty("kafkachaos")
@@ -115,7 +121,8 @@ internal sealed class ServiceScenarios
         moved = Set(moved, RootReader.StepsKey, steps => StepWaits.Change(Aim(steps!, brokers), waits.Outage, waits.Limit));
         return _topology.Security is null
             ? moved
-            : Set(moved, RootReader.NotCheckedKey, _ => List(own.NotChecked.Union([WithoutSecurity]).Select(YamlEdit.Name)));
+            : Set(moved, RootReader.NotCheckedKey, _ =>
+                List(own.NotChecked.Union([WithoutSecurity]).Select(YamlEdit.Name)));
     }
 
     // A step that lists all brokers takes Kafka down, which it must also do where there are more.
@@ -124,11 +131,13 @@ internal sealed class ServiceScenarios
         YamlList list when brokers.SetEquals(list.Items.Select(item => (item as YamlScalar)?.Value ?? "")) =>
             List(_topology.Brokers.Select(broker => YamlScalar.Of(broker.Name))),
         YamlList list => List(list.Items.Select(item => Aim(item, brokers))),
-        YamlMap map => map with { Entries = [.. map.Entries.Select(entry => entry with { Value = Aim(entry.Value, brokers) })] },
+        YamlMap map =>
+            map with { Entries = [.. map.Entries.Select(entry => entry with { Value = Aim(entry.Value, brokers) })] },
         _ => node,
     };
 
-    private string Outage(bool isSilent) => StepWaits.Text(LayoutWaits.Failover(_topology, isSilent, hasBrokers: true) + AfterFailover).Value;
+    private string Outage(bool isSilent) =>
+        StepWaits.Text(LayoutWaits.Failover(_topology, isSilent, hasBrokers: true) + AfterFailover).Value;
 
     private (string File, string Text) Scenario(string name, string failure, string steps)
     {
@@ -151,7 +160,8 @@ internal sealed class ServiceScenarios
         var kafka = Set(Map(ValueOf(_layout.Topology, "kafka")), "settings", settings =>
         {
             var creating = Set(Map(settings), "auto.create.topics.enable", _ => YamlScalar.Of("true"));
-            return Set(creating, "default.replication.factor", own => own ?? YamlScalar.Of($"{Topics.Max(topic => topic.Replication)}"));
+            return Set(creating, "default.replication.factor", own =>
+                own ?? YamlScalar.Of($"{Topics.Max(topic => topic.Replication)}"));
         });
         return Set(Set(Without(_layout.Topology, "security", "hosts"), "kafka", _ => kafka), "topics", _ => topics);
     }
@@ -161,6 +171,7 @@ internal sealed class ServiceScenarios
     {
         YamlMap own when topic.Placement is not null => own,
         YamlMap own => Set(own, "partitions", _ => YamlScalar.Of($"{topic.Partitions}")),
-        _ => Parse($"{{ partitions: {topic.Partitions}, replication: {topic.Replication}, min.insync.replicas: {topic.MinInsyncReplicas} }}"),
+        _ => Parse($"{{ partitions: {topic.Partitions}, replication: {topic.Replication}, "
+            + $"min.insync.replicas: {topic.MinInsyncReplicas} }}"),
     };
 }

@@ -21,7 +21,8 @@ internal sealed partial class ServiceFeedReader : SectionReader<ServiceFeed>
         Words.Choice(("POST", "POST"), ("PUT", "PUT"), ("PATCH", "PATCH"), ("GET", "GET")),
         "Of the requests; POST by default.");
 
-    private static readonly Field<string> Key = new("key", Words.Text("a template in quotes"), "Of a record; {id} by default.");
+    private static readonly Field<string> Key =
+        new("key", Words.Text("a template in quotes"), "Of a record; {id} by default.");
 
     private static readonly Field<string> Value = new(
         "value", Words.Text("a template in quotes"), "The value or body, with {id} or {uuid}; a small JSON object by default.");

@@ -11,9 +11,11 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
 
     private const int MaxInstances = 12;
 
-    private static readonly Reader<string> ServiceName = Words.Matching("the name of a service, such as billing", NamePattern());
+    private static readonly Reader<string> ServiceName =
+        Words.Matching("the name of a service, such as billing", NamePattern());
 
-    private static readonly Field<string> Name = new("name", ServiceName, "As its Compose file and steps call it.", Required: true);
+    private static readonly Field<string> Name =
+        new("name", ServiceName, "As its Compose file and steps call it.", Required: true);
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Compose = new(
         ComposeKey, new NamesReader("a file or a list of files"), "Its Compose file, by the path from this file.");
@@ -21,7 +23,8 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
     private static readonly Field<IReadOnlyList<Placed<string>>> With = new(
         "with", new NamesReader("a service or a list of services", ServiceName), "More services of that file to start.");
 
-    private static readonly Field<string> Image = new("image", Words.Text("an image"), "Its image, in place of a Compose file.");
+    private static readonly Field<string> Image =
+        new("image", Words.Text("an image"), "Its image, in place of a Compose file.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Command = new(
         "command", new ListReader<string>("words", Words.Text("a word")), "With image, what replaces the image's command.");
@@ -33,18 +36,21 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Brokers = new(
         "brokers",
-        new NamesReader("an address or a list of addresses", Words.Matching("a name and port such as kafka:9092", AddressPattern())),
+        new NamesReader(
+            "an address or a list of addresses", Words.Matching("a name and port such as kafka:9092", AddressPattern())),
         "Where it expects Kafka, if neither its Compose file nor its environment shows that.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Zone = new(
         "zone", new NamesReader("a zone or a list of zones"), "The zones that its instances take in turn; none by default.");
 
-    private static readonly Field<int> Instances = new("instances", Units.Count(1, MaxInstances), "How many run; 1 by default.");
+    private static readonly Field<int> Instances =
+        new("instances", Units.Count(1, MaxInstances), "How many run; 1 by default.");
 
     private static readonly Field<string> Group = new(
         "group", Words.Text("a group id"), "Its consumer group; by default, the first that commits offsets of its input.");
 
-    private static readonly Field<ServiceFeed> Input = new("input", new ServiceFeedReader(), "What it is fed.", Required: true);
+    private static readonly Field<ServiceFeed> Input =
+        new("input", new ServiceFeedReader(), "What it is fed.", Required: true);
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Output = new(
         "output", new NamesReader("a topic or a list of topics", Words.TopicName), "Its output topics, with dead letters.");
@@ -56,7 +62,8 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
         "output-container", ServiceName, "The service in whose container that command runs; this one by default.");
 
     private static readonly Field<bool> ExactlyOnce = new("exactly-once", Words.YesNo, "Whether a duplicate is a failure.");
-    private static readonly Field<bool> MayExit = new("may-exit", Words.YesNo, "Whether it may end by itself, to be restarted.");
+    private static readonly Field<bool> MayExit =
+        new("may-exit", Words.YesNo, "Whether it may end by itself, to be restarted.");
 
     private static readonly Field<TimeSpan> PauseLimit = new(
         "pause-at-most", Units.Duration, "How long an input may wait beyond the cluster's outage; 90s by default.");
@@ -112,7 +119,8 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
         return name is null || input is null ? null : service;
     }
 
-    private static List<T> Values<T>(Placed<IReadOnlyList<Placed<T>>>? list) => [.. (list?.Value ?? []).Select(item => item.Value)];
+    private static List<T> Values<T>(Placed<IReadOnlyList<Placed<T>>>? list) =>
+        [.. (list?.Value ?? []).Select(item => item.Value)];
 
     private static void CheckKeys(Section section)
     {
@@ -139,7 +147,8 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
         var known = section.Reading.Topics?.Select(topic => topic.Name).ToList();
         foreach (var topic in known is null ? [] : service.Topics.Except(known))
         {
-            section.Error(topic == service.Input.Topic ? Input : Output, $"the topology has no topic {topic}; add it", known);
+            section.Error(
+                topic == service.Input.Topic ? Input : Output, $"the topology has no topic {topic}; add it", known);
         }
     }
 
@@ -152,7 +161,8 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
 
         var obstacle = section.Reading.Running is not null ? "only with a cluster that KafkaChaos launches"
             : !topology.Brokers.Any() ? "needs a topology with brokers"
-            : topology.Security is not null ? "an unchanged service lacks the run's certificates and users; leave security out"
+            : topology.Security is not null
+                ? "an unchanged service lacks the run's certificates and users; leave security out"
             : topology.Hosts.Count > 1 ? "only with a cluster on this machine; leave hosts out"
             : null;
         if (obstacle is not null)

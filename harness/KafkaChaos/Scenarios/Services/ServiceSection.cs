@@ -14,7 +14,8 @@ internal static class ServiceSection
             return root;
         }
 
-        return Set(Map(root), ServiceReader.Key, service => Set(Map(service), ServiceReader.ComposeKey, _ => Change(files, "", FullPath)));
+        return Set(Map(root), ServiceReader.Key, service =>
+            Set(Map(service), ServiceReader.ComposeKey, _ => Change(files, "", FullPath)));
 
         string FullPath(string key, string path)
         {
@@ -27,7 +28,8 @@ internal static class ServiceSection
             var full = Path.GetFullPath(Path.Combine(Path.GetDirectoryName(reading.File) ?? "", path));
             if (!File.Exists(full))
             {
-                reading.Problems.Error(files.At, $"{ServiceReader.Key}.{ServiceReader.ComposeKey}", $"there is no file {full}");
+                reading.Problems.Error(
+                    files.At, $"{ServiceReader.Key}.{ServiceReader.ComposeKey}", $"there is no file {full}");
             }
 
             return full;

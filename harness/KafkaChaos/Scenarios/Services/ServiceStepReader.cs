@@ -20,7 +20,8 @@ internal sealed class ServiceStepReader : SectionReader<ServiceStep>
 
     internal override IReadOnlyList<IReadOnlyList<Field>> Choices => [[StepReader.After, StepReader.When], ExactlyOneOf];
 
-    internal override IReadOnlyList<Field> Fields => [StepReader.After, StepReader.When, StepReader.Within, .. ExactlyOneOf];
+    internal override IReadOnlyList<Field> Fields =>
+        [StepReader.After, StepReader.When, StepReader.Within, .. ExactlyOneOf];
 
     internal static bool IsMeant(YamlNode step) =>
         YamlEdit.Map(step).Entries.Any(entry => YamlEdit.ValueOf(entry.Value, ServiceReader.Key) is not null);
@@ -35,7 +36,7 @@ internal sealed class ServiceStepReader : SectionReader<ServiceStep>
         }
 
         var steps = section.Reading.Steps;
-        if (instances.Select(instance => Objection(steps, fault, instance)).FirstOrDefault(text => text is not null) is { } objection)
+        foreach (var objection in instances.Select(instance => Objection(steps, fault, instance)).OfType<string>())
         {
             section.Error(field, objection + steps.InRound);
         }
@@ -52,7 +53,8 @@ internal sealed class ServiceStepReader : SectionReader<ServiceStep>
         var last = steps.OfService.FindLast(step => step.Instances.Contains(instance));
         var due = last is null ? null : FaultKind.Of(last.Fault).Undo;
         return steps.OfService.Count >= StepsSoFar.Most ? StepsSoFar.TooMany
-            : due is { } undo && fault != undo ? $"{instance} is down since an earlier step; {FaultKind.Of(undo).Key} it first"
+            : due is { } undo && fault != undo
+                ? $"{instance} is down since an earlier step; {FaultKind.Of(undo).Key} it first"
             : due is null && fault.IsUndo() ? $"{instance} runs at that time, so there is nothing to undo"
             : null;
     }
@@ -62,7 +64,8 @@ internal sealed class ServiceStepReader : SectionReader<ServiceStep>
         private static readonly Field<string> Service = new(
             ServiceReader.Key, Words.Text("the service's name"), "The scenario's service.", Required: true);
 
-        private static readonly Field<int> Instance = new("instance", Units.Count(1, 99), "One of its instances; all by default.");
+        private static readonly Field<int> Instance =
+            new("instance", Units.Count(1, 99), "One of its instances; all by default.");
 
         internal override IReadOnlyList<Field> Fields { get; } = [Service, Instance];
 

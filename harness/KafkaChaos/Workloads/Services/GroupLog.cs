@@ -23,7 +23,9 @@ internal sealed class GroupLog(IReadOnlyCollection<string> ownGroups, Recorder r
 
     /// <param name="group">Null for the first that has committed an offset of the topic.</param>
     public long? OffsetOf(string? group, string topic, int partition) =>
-        _offsets.TryGetValue((group ?? _firstGroups.GetValueOrDefault(topic, ""), topic, partition), out var offset) ? offset : null;
+        _offsets.TryGetValue((group ?? _firstGroups.GetValueOrDefault(topic, ""), topic, partition), out var offset)
+            ? offset
+            : null;
 
     /// <param name="key">Begins with the record's type.</param>
     /// <param name="value">Null if the key was deleted.</param>

@@ -20,7 +20,8 @@ internal sealed class RecordFeeder(ServiceFeed feed, ClusterAccess access, Servi
         {
             Key = Ledger.Ids.Fill(Feed.Key, unanswered.Number),
             Value = Ledger.Ids.Fill(Feed.Value, unanswered.Number),
-            Headers = [.. HeadersOf(unanswered.Number).Select(header => new Header(header.Name, Encoding.UTF8.GetBytes(header.Value)))],
+            Headers = [.. HeadersOf(unanswered.Number)
+                .Select(header => new Header(header.Name, Encoding.UTF8.GetBytes(header.Value)))],
         };
         var report = await _producer.ProduceAsync(Feed.Topic, message, cancellationToken);
         return report.Status != PersistenceStatus.Persisted ? unanswered : unanswered with

@@ -5,7 +5,8 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Workloads;
 
 /// <summary>Sends the inputs of a service as HTTP requests, to its instances in turn.</summary>
-internal sealed class RequestFeeder(TeamService service, IReadOnlyList<string> addresses, ServiceLedger ledger, Recorder recorder)
+internal sealed class RequestFeeder(
+    TeamService service, IReadOnlyList<string> addresses, ServiceLedger ledger, Recorder recorder)
     : InputFeeder(service.Input, ledger, recorder)
 {
     // This tells an answer that is late from none at all.
@@ -33,7 +34,8 @@ internal sealed class RequestFeeder(TeamService service, IReadOnlyList<string> a
             Ledger.LastRefusal = $"HTTP {(int)answer.StatusCode}";
         }
 
-        return unanswered with { Outcome = answer.IsSuccessStatusCode ? Outcome.Ok : Outcome.Unknown, Status = (int)answer.StatusCode };
+        var outcome = answer.IsSuccessStatusCode ? Outcome.Ok : Outcome.Unknown;
+        return unanswered with { Outcome = outcome, Status = (int)answer.StatusCode };
     }
 
     private HttpRequestMessage RequestOf(int number)
@@ -43,7 +45,8 @@ internal sealed class RequestFeeder(TeamService service, IReadOnlyList<string> a
         var request = new HttpRequestMessage(new HttpMethod(Feed.Method), address.Uri);
         if (request.Method != HttpMethod.Get)
         {
-            request.Content = new StringContent(Ledger.Ids.Fill(Feed.Value, number), new MediaTypeHeaderValue("application/json"));
+            request.Content =
+                new StringContent(Ledger.Ids.Fill(Feed.Value, number), new MediaTypeHeaderValue("application/json"));
         }
 
         foreach (var (name, value) in HeadersOf(number))

@@ -7,7 +7,8 @@ namespace KafkaChaos.Workloads;
 /// <summary>Records the inputs and outputs of a service, and knows which are open, so that a run can wait for them.</summary>
 internal sealed class ServiceLedger(TeamService service, InputIds ids, Recorder recorder)
 {
-    private readonly Dictionary<string, List<bool>> _seen = service.Outputs.ToDictionary(output => output, _ => new List<bool>());
+    private readonly Dictionary<string, List<bool>> _seen =
+        service.Outputs.ToDictionary(output => output, _ => new List<bool>());
     private readonly List<bool> _accepted = [];
     private readonly ConcurrentDictionary<int, long> _lastOffsets = [];
     private readonly Lock _lock = new();
@@ -105,7 +106,8 @@ internal sealed class ServiceLedger(TeamService service, InputIds ids, Recorder 
     {
         lock (_lock)
         {
-            (_first, _rule) = (_sample!.First, new OutputRule(service.Outputs, _sample, (output, number) => _seen[output][number]));
+            (_first, _rule) =
+                (_sample!.First, new OutputRule(service.Outputs, _sample, (output, number) => _seen[output][number]));
         }
     }
 

@@ -43,8 +43,10 @@ internal sealed class TopicTail(ClusterAccess access, string topic, int partitio
             IsolationLevel = IsolationLevel.ReadCommitted,
             FetchWaitMaxMs = 250,
         };
-        using var consumer = new ConsumerBuilder<byte[]?, byte[]?>(Prompt(settings, access)).SetLogHandler((_, _) => { }).Build();
-        consumer.Assign(Enumerable.Range(0, partitions).Select(partition => new TopicPartitionOffset(topic, partition, Offset.Beginning)));
+        using var consumer =
+            new ConsumerBuilder<byte[]?, byte[]?>(Prompt(settings, access)).SetLogHandler((_, _) => { }).Build();
+        consumer.Assign(Enumerable.Range(0, partitions)
+            .Select(partition => new TopicPartitionOffset(topic, partition, Offset.Beginning)));
         while (!stop.IsCancellationRequested)
         {
             switch (Poll(consumer))

@@ -30,7 +30,8 @@ internal sealed class InputLossReasons(Trial trial, InputFates fates)
             Link.Output => OfOutput(part.First()),
             _ => OfService(part.First(), part.Last()),
         });
-        var causes = parts.Zip(reasons, (part, reason) => parts.Count == 1 ? reason.Cause : $"{Count(part.Count(), "input")}: {reason.Cause}");
+        var causes = parts.Zip(reasons, (part, reason) =>
+            parts.Count == 1 ? reason.Cause : $"{Count(part.Count(), "input")}: {reason.Cause}");
         return new(string.Join(' ', causes), reasons[0].Remedy);
     }
 
@@ -43,9 +44,11 @@ internal sealed class InputLossReasons(Trial trial, InputFates fates)
         outputs.Where(output => fates.Outputs.Times(output, input.Number) == 0);
 
     private string? GoneFrom(ServiceInput input) =>
-        Lacking(_states.Service.Outputs, input).FirstOrDefault(output => fates.Outputs.FirstSeen(output, input.Number) is not null);
+        Lacking(_states.Service.Outputs, input).FirstOrDefault(output =>
+            fates.Outputs.FirstSeen(output, input.Number) is not null);
 
-    private string When(TimeSpan at) => FaultSpan.At(FaultSpan.All(trial.History), at) is { } fault ? $"{Seconds(at)}, {fault}" : Seconds(at);
+    private string When(TimeSpan at) =>
+        FaultSpan.At(FaultSpan.All(trial.History), at) is { } fault ? $"{Seconds(at)}, {fault}" : Seconds(at);
 
     private Reason OfInputTopic(ServiceInput input) => new(
         $"Kafka lost input {fates.Ids.Of(input.Number)} from {_states.Service.Input.Topic}/{input.Partition}. "
@@ -82,6 +85,7 @@ internal sealed class InputLossReasons(Trial trial, InputFates fates)
         };
         var outage = ServicePauses.Of(trial).Meanwhile(new(input.Invoked, input.At + Shortly));
         var end = _states.FirstEnd(new(commit?.At ?? input.At, Span.Later(last.At, commit?.At ?? last.At) + (3 * Shortly)));
-        return new(deed + outage + (end is null ? "" : $" The process of {end.Instance} ended at {Seconds(end.At)}."), remedy);
+        return new(
+            deed + outage + (end is null ? "" : $" The process of {end.Instance} ended at {Seconds(end.At)}."), remedy);
     }
 }

@@ -25,7 +25,8 @@ internal sealed class ServiceLink(Trial trial)
             .Select(instance => $"{instance} was {_states.HeldDown(instance, at)}")
             .ToList();
         return down.Count == 0 ? null
-            : down.Count == instances.Count ? Blocker.Of(new Reason($"{Names.And(down)}.", "Keep another instance running in another zone."))
+            : down.Count == instances.Count
+                ? Blocker.Of(new Reason($"{Names.And(down)}.", "Keep another instance running in another zone."))
             : Own($"{Names.And(down)}, and no other instance had taken over.", "Lower its consumer's session.timeout.ms.");
     }
 
@@ -60,7 +61,8 @@ internal sealed class ServiceLink(Trial trial)
                 "Read its log in logs/services. Let it replace a consumer or producer that has failed for good.");
         }
 
-        var hasRestarted = _states.Service.InstanceNames.Any(instance => _states.Last(instance, at, ServiceChange.Started)?.At > since);
+        var hasRestarted =
+            _states.Service.InstanceNames.Any(instance => _states.Last(instance, at, ServiceChange.Started)?.At > since);
         return hasRestarted
             ? Own(
                 $"{Name} had been started again, and had not caught up.",

@@ -12,11 +12,11 @@ internal sealed class ServicePauses
         var (fates, service) = (InputFates.Of(trial)!, trial.Scenario.Service!);
         var whole = Stall.Of(service, new Span(fates.Inputs[0].Invoked, fates.End));
         _outages = [.. StallExplainer.Of(trial).Explain(whole).Pieces.Where(piece => piece.Blocker.Kind != BlockerKind.Client)];
-        // Until Kafka has acknowledged a record, the service can't have it.
         var waits = fates.Waits.Where(wait => service.Input.Topic is null || wait.Input.Outcome == Outcome.Ok)
-            .Select(wait => (Wait: wait, Own: OwnPartOf(service.Input.Topic is null ? wait.Span : wait.Span with { From = wait.Input.At })));
+            .Select(wait => (Wait: wait, Own: OwnPartOf(wait.WithService)));
         (Worst, Longest) = waits.DefaultIfEmpty().MaxBy(entry => entry.Own);
-        Late = waits.Count(entry => entry is { Wait: { IsOpen: false, Input.Outcome: Outcome.Ok } } && entry.Own > service.PauseLimit);
+        Late = waits.Count(entry =>
+            entry is { Wait: { IsOpen: false, Input.Outcome: Outcome.Ok } } && entry.Own > service.PauseLimit);
         AtEnd = _outages.Find(outage => outage.Span.To >= fates.End)?.Blocker;
     }
 

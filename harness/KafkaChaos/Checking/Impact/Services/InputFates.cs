@@ -4,7 +4,11 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Checking;
 
 /// <summary>How long an input waited. One that was refused waited until a later one arrived.</summary>
-internal readonly record struct InputWait(ServiceInput Input, Span Span, bool IsOpen);
+internal readonly record struct InputWait(ServiceInput Input, Span Span, bool IsOpen)
+{
+    /// <summary>The part in which the service could have it. It can't have a record before Kafka has acknowledged it.</summary>
+    public Span WithService => Input.Partition is null ? Span : Span with { From = Input.At };
+}
 
 /// <summary>What became of each input of a service. It says nothing of faults or limits.</summary>
 internal sealed class InputFates
@@ -21,7 +25,8 @@ internal sealed class InputFates
         (_service, _sample, Ids) = (trial.Scenario.Service!, sample, new(sample.IdPrefix));
         Inputs = [.. history.Of<ServiceInput>().Where(input => input.Number >= sample.First).OrderBy(input => input.Number)];
         Outputs = new(history, _service.Outputs, Inputs[^1].Number + 1);
-        Rule = new(_service.Outputs, sample, (output, number) => (Outputs.FirstSeen(output, number) ?? Outputs.Arrival(output, number)) is not null);
+        Rule = new(_service.Outputs, sample, (output, number) =>
+            (Outputs.FirstSeen(output, number) ?? Outputs.Arrival(output, number)) is not null);
         WorksAgain = history.Of<ServiceWorked>().Count() > 1;
         End = history.Began(Phase.FinalRead) ?? history.Of<RunEnded>().LastOrDefault()?.At ?? history.Latest;
         Follow(ServiceStates.Of(trial), history.Began(Phase.Load));

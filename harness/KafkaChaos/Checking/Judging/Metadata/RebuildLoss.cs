@@ -27,7 +27,8 @@ internal static class RebuildLoss
     /// <summary>The lost znodes that were created before the last rebuild. It can't have lost later ones.</summary>
     public static List<string> Znodes(History history, ZnodesCompared? compared) =>
         compared is not null && history.Of<QuorumRebuilt>().LastOrDefault() is { } rebuilt
-            ? [.. compared.Lost.Where((_, index) => !(compared.LostCreated?.ElementAtOrDefault(index) > BeginOf(history, rebuilt)))]
+            ? [.. compared.Lost.Where((_, index) =>
+                !(compared.LostCreated?.ElementAtOrDefault(index) > BeginOf(history, rebuilt)))]
             : [];
 
     /// <summary>When the step began.</summary>

@@ -40,11 +40,13 @@ internal sealed class ServiceAnswers : IChecker
         Figure[] figures = [Figure("slowest-answer", took), new("slow", slow, "requests")];
         if (slow == 0)
         {
-            return Passed(Property, $"The slowest answer of {name} took {Limited(took, limit)}.", figures).Against(took, limit);
+            return Passed(Property, $"The slowest answer of {name} took {Limited(took, limit)}.", figures).Against(
+                took, limit);
         }
 
         var fate = worst.Status is null ? "had no answer after" : "took";
-        var finding = Failed(Property, $"{name} let {Count(slow, "request")} hang. The slowest {fate} {Limited(took, limit)}.", figures)
+        var finding = Failed(
+            Property, $"{name} let {Count(slow, "request")} hang. The slowest {fate} {Limited(took, limit)}.", figures)
             .Against(took, limit);
         return ServicePauses.Of(trial).ClusterOutage(new(worst.Invoked, worst.At)) is { } outage
             ? finding.For(new(

@@ -9,7 +9,8 @@ internal sealed class ServiceCommits : IChecker
     public const string Property = "service-commits";
 
     public IEnumerable<Finding> Check(Trial trial) =>
-        InputFates.Of(trial) is { WorksAgain: true, IsProven: true, Stuck.Count: 0 } fates && ServiceStates.Of(trial).Commits.Count > 0
+        InputFates.Of(trial) is { WorksAgain: true, IsProven: true, Stuck.Count: 0 } fates
+            && ServiceStates.Of(trial).Commits.Count > 0
             ? [Judge(trial, fates, ServiceStates.Of(trial))]
             : [];
 
@@ -27,13 +28,15 @@ internal sealed class ServiceCommits : IChecker
         }
 
         var repeated = standing.Sum(commit => inputs[commit.Partition].Count(input => input.Offset >= commit.Offset));
-        var statement = $"{name} went on working, but stopped committing. A restart would repeat {Count(repeated, "input")}.";
+        var statement =
+            $"{name} went on working, but stopped committing. A restart would repeat {Count(repeated, "input")}.";
         if (ServicePauses.Of(trial).AtEnd is { } outage)
         {
             return Inconclusive(Property, statement).For(outage.Reason);
         }
 
-        var cause = $"Group {states.Group} has stood at offset {last.Offset} of {topic}/{last.Partition} since {Seconds(last.At)}.";
+        var cause =
+            $"Group {states.Group} has stood at offset {last.Offset} of {topic}/{last.Partition} since {Seconds(last.At)}.";
         return Failed(Property, statement, [new("uncommitted", repeated, "inputs")]).For(new(
             cause + CoordinatorMove(trial, last),
             "Let it retry a commit that fails, and upgrade its client library if that doesn't find the new coordinator."));
@@ -42,13 +45,17 @@ internal sealed class ServiceCommits : IChecker
     private static string CoordinatorMove(Trial trial, OffsetCommitted last)
     {
         var timeline = Timeline.Of(trial);
-        if (Coordinators.OfGroup(trial, last.Group) is not { } offsets || timeline.StateAt(offsets, timeline.Began!.Value) is not { } first)
+        if (Coordinators.OfGroup(trial, last.Group) is not { } offsets
+            || timeline.StateAt(offsets, timeline.Began!.Value) is not { } first)
         {
             return "";
         }
 
-        return timeline.StatesAfter(offsets, first.At).FirstOrDefault(state => state.Leader >= 0 && state.Leader != first.Leader) is { } next
-            ? $" Its coordinator moved from {timeline.NameOf(first.Leader)} to {timeline.NameOf(next.Leader)} at {Seconds(next.At)}."
-            : "";
+        var moves =
+            from next in timeline.StatesAfter(offsets, first.At)
+            where next.Leader >= 0 && next.Leader != first.Leader
+            let way = $"from {timeline.NameOf(first.Leader)} to {timeline.NameOf(next.Leader)}"
+            select $" Its coordinator moved {way} at {Seconds(next.At)}.";
+        return moves.FirstOrDefault("");
     }
 }

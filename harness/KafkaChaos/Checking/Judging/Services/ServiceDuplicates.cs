@@ -19,7 +19,8 @@ internal sealed class ServiceDuplicates : IChecker
         if (service.IsExactlyOnce && count > 0)
         {
             var remedy = "Write outputs and offsets in one transaction, or let the write ignore an id that it has already.";
-            return Failed(Property, $"{statement}, but claims exactly-once.", figures).For(new(Cause(trial, fates), remedy));
+            return Failed(Property, $"{statement}, but claims exactly-once.", figures).For(
+                new(Cause(trial, fates), remedy));
         }
 
         var multiples = service.Outputs.Where(output => fates.UsualTimes(output) > 1)
@@ -33,15 +34,17 @@ internal sealed class ServiceDuplicates : IChecker
         var (states, input) = (ServiceStates.Of(trial), fates.Duplicated[0]);
         var commits = states.Commits[input.Partition].ToList();
         var partition = $"{states.Service.Input.Topic}/{input.Partition}";
-        if (commits.Zip(commits.Skip(1)).FirstOrDefault(pair => pair.Second.Offset < pair.First.Offset) is ({ } before, { } after))
+        var resets = commits.Zip(commits.Skip(1)).Where(pair => pair.Second.Offset < pair.First.Offset);
+        if (resets.FirstOrDefault() is ({ } before, { } after))
         {
             return $"Its offset of {partition} went back from {before.Offset} to {after.Offset} at {Seconds(after.At)}.";
         }
 
+        var id = fates.Ids.Of(input.Number);
         var uncommitted = new Span(input.Invoked, commits.Find(commit => commit.Offset > input.Offset)?.At ?? input.At);
         return states.FirstEnd(uncommitted) is { } end
-            ? $"The process of {end.Instance} ended at {Seconds(end.At)}, before it had committed input {fates.Ids.Of(input.Number)}."
-            : $"The first was input {fates.Ids.Of(input.Number)} at {Seconds(input.At)}. The history doesn't show whether it was "
+            ? $"The process of {end.Instance} ended at {Seconds(end.At)}, before it had committed input {id}."
+            : $"The first was input {id} at {Seconds(input.At)}. The history doesn't show whether it was "
                 + $"read twice or sent twice.{ServicePauses.Of(trial).Meanwhile(uncommitted)}";
     }
 }

@@ -13,7 +13,8 @@ internal sealed class ServiceExits : IChecker
     // A process gives up some time after the error that ends it.
     private static readonly TimeSpan Recently = TimeSpan.FromSeconds(10);
 
-    public IEnumerable<Finding> Check(Trial trial) => InputFates.Of(trial) is null ? [] : [Judge(trial, ServiceStates.Of(trial))];
+    public IEnumerable<Finding> Check(Trial trial) =>
+        InputFates.Of(trial) is null ? [] : [Judge(trial, ServiceStates.Of(trial))];
 
     private static Finding Judge(Trial trial, ServiceStates states)
     {
@@ -24,7 +25,8 @@ internal sealed class ServiceExits : IChecker
         }
 
         var who = Planning.Names.And(states.Exits.Select(exit => exit.Instance).Distinct());
-        var statement = $"{who} had {Count(states.Exits.Count, "exit")} that no step asked for, and {Count(states.Restarts, "restart")}";
+        var statement = $"{who} had {Count(states.Exits.Count, "exit")} that no step asked for, "
+            + $"and {Count(states.Restarts, "restart")}";
         var evidence = states.Exits.Select(exit =>
             new Evidence(exit.At, exit.Instance, $"exit code {exit.ExitCode}: {exit.LastLine}") { On = [exit] });
         return states.Service.MayExit
@@ -41,7 +43,8 @@ internal sealed class ServiceExits : IChecker
         var ended = $"with code {exit.ExitCode} at {Seconds(exit.At)}";
         return !hasWorked && pauses.ClusterOutage(life) is not null
             ? new(
-                $"{exit.Instance} can't start during an outage. It started at {Seconds(life.From)}, and exited {ended}.{pauses.Meanwhile(life)}{log}",
+                $"{exit.Instance} can't start during an outage. It started at {Seconds(life.From)}, "
+                    + $"and exited {ended}.{pauses.Meanwhile(life)}{log}",
                 $"Let it start without Kafka, and connect in the background. {IfMeant}")
             : new(
                 $"{exit.Instance} exited {ended}.{pauses.Meanwhile(life with { From = exit.At - Recently })}{log}",

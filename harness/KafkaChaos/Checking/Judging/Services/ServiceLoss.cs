@@ -15,11 +15,13 @@ internal sealed class ServiceLoss : IChecker
     {
         if (trial.History.Of<ServiceRead>().FirstOrDefault(read => read.Error is not null) is { } failed && !fates.IsProven)
         {
-            return new($"The final read of {failed.Source} failed: {failed.Error!.TrimEnd('.')}.", "Read the logs in the run folder.");
+            return new(
+                $"The final read of {failed.Source} failed: {failed.Error!.TrimEnd('.')}.", "Read the logs in the run folder.");
         }
 
         // The service may still hold what it could not write yet.
-        return !fates.IsProven ? RunCauses.Of(trial.History) ?? new("The history has no final read of the outputs.", Reason.Again)
+        return !fates.IsProven
+            ? RunCauses.Of(trial.History) ?? new("The history has no final read of the outputs.", Reason.Again)
             : fates.Lost.Count > 0 ? ServicePauses.Of(trial).AtEnd?.After("The cluster had not recovered.").Reason
             : null;
     }
@@ -33,10 +35,12 @@ internal sealed class ServiceLoss : IChecker
         }
 
         Figure[] figures = [new("lost", fates.Lost.Count, "inputs"), new("accepted", fates.Accepted, "inputs")];
-        var examples = fates.Lost.Select(input => new Evidence(input.At, name, $"input {fates.Ids.Of(input.Number)} was accepted") { On = [input] });
+        var examples = fates.Lost.Select(input =>
+            new Evidence(input.At, name, $"input {fates.Ids.Of(input.Number)} was accepted") { On = [input] });
+        var loss = $"{Count(fates.Lost.Count)} of {accepted} of {name} {(fates.Lost.Count == 1 ? "is" : "are")} lost.";
         return fates.Lost.Count == 0
             ? Passed(Property, $"{name} lost none of {accepted}.", figures)
-            : Failed(Property, $"{Count(fates.Lost.Count)} of {accepted} of {name} {(fates.Lost.Count == 1 ? "is" : "are")} lost.", figures, examples)
+            : Failed(Property, loss, figures, examples)
                 .For(new InputLossReasons(trial, fates).Explain());
     }
 }

@@ -13,13 +13,19 @@ internal sealed class ServiceProgress : IChecker
 
     private static Finding Judge(Trial trial, TeamService service, InputFates fates, ServicePauses pauses)
     {
-        Figure[] figures = [Figure("own-pause", pauses.Longest), new("late", pauses.Late, "inputs"), new("stuck", fates.Stuck.Count, "inputs")];
+        Figure[] figures =
+        [
+            Figure("own-pause", pauses.Longest),
+            new("late", pauses.Late, "inputs"),
+            new("stuck", fates.Stuck.Count, "inputs"),
+        ];
         if (fates.Stuck.Count > 0 || !fates.WorksAgain)
         {
             return Unfinished(trial, service, fates, pauses) with { Figures = figures };
         }
 
-        var statement = $"{service.Name} paused for up to {Limited(pauses.Longest, service.PauseLimit)} beyond the outages.";
+        var statement =
+            $"{service.Name} paused for up to {Limited(pauses.Longest, service.PauseLimit)} beyond the outages.";
         if (pauses.Longest <= service.PauseLimit)
         {
             return Passed(Property, statement, figures).Against(pauses.Longest, service.PauseLimit);
@@ -36,7 +42,8 @@ internal sealed class ServiceProgress : IChecker
     private static Finding Unfinished(Trial trial, TeamService service, InputFates fates, ServicePauses pauses)
     {
         var statement = fates.Stuck is [var first, ..]
-            ? $"{service.Name} is stuck with {Count(fates.Stuck.Count, "input")}. The first has waited for {Seconds(fates.End - first.Invoked)}."
+            ? $"{service.Name} is stuck with {Count(fates.Stuck.Count, "input")}. "
+                + $"The first has waited for {Seconds(fates.End - first.Invoked)}."
             : $"After the faults, {service.Name} went on refusing or losing new inputs.";
         if ((RunCauses.Of(trial.History) ?? pauses.AtEnd?.After("The cluster had not recovered.").Reason) is { } doubt)
         {

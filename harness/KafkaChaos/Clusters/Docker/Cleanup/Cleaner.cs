@@ -166,11 +166,13 @@ public sealed class Cleaner(DockerEngine engine)
             from tag in image.RepoTags ?? []
             let owner = tag.Split(':')[^1]
             where tag.StartsWith($"{IsolatedProject.Repository}/", StringComparison.Ordinal) && owner == (run ?? owner)
-            select new Thing(Kind.Other, owner, $"image {tag}", null, null, null, cancelled => images.DeleteImageAsync(tag, new(), cancelled));
+            select new Thing(Kind.Other, owner, $"image {tag}", null, null, null, cancelled =>
+                images.DeleteImageAsync(tag, new(), cancelled));
     }
 
     private static Kind KindOf(ContainerListResponse container) =>
-        container.Labels.ContainsKey(RunIdentity.NodeLabel) || container.HostConfig?.NetworkMode?.StartsWith("container:", StringComparison.Ordinal) == true
+        container.Labels.ContainsKey(RunIdentity.NodeLabel)
+            || container.HostConfig?.NetworkMode?.StartsWith("container:", StringComparison.Ordinal) == true
             ? Kind.Process
             : Kind.Container;
 

@@ -38,7 +38,8 @@ internal sealed class ClientContainers(
     /// <exception cref="EnvironmentException">The engine refused a sandbox, or the network is full.</exception>
     public Task LinkAsync(RunNetwork network, IReadOnlyList<ClusterNode> nodes, CancellationToken cancellationToken)
     {
-        var places = (scenario.Load?.Programs ?? []).Select(client => new ClientPlace(HostName(client.Name), client.Program.Zone));
+        var places =
+            (scenario.Load?.Programs ?? []).Select(client => new ClientPlace(HostName(client.Name), client.Program.Zone));
         return AddAsync([.. places], network, nodes, [], cancellationToken);
     }
 
@@ -63,7 +64,8 @@ internal sealed class ClientContainers(
         }
 
         var hosts = places
-            .SelectMany((place, index) => place.Aliases.Prepend(place.Host).Select(name => (Name: name, Address: network.Address(taken + index))))
+            .SelectMany((place, index) =>
+                place.Aliases.Prepend(place.Host).Select(name => (Name: name, Address: network.Address(taken + index))))
             .Concat(otherHosts)
             .Concat(nodes.Select(node => (node.Name, node.Address)))
             .DistinctBy(host => host.Name)
@@ -74,7 +76,8 @@ internal sealed class ClientContainers(
         {
             var node = new Node(place.Host, NodeKind.Kafka, 0, place.Zone ?? "");
             var id = (await sandboxes.StartAsync(node, nodes[0].Image, run.Labels(held), cancellationToken)).Id;
-            return new ClientSandbox(id, place.Zone, hosts[place.Host], ControlGroups.OfContainer(parent, id, engine.SystemdDriver));
+            return new ClientSandbox(
+                id, place.Zone, hosts[place.Host], ControlGroups.OfContainer(parent, id, engine.SystemdDriver));
         }));
         foreach (var (place, sandbox) in places.Zip(linked))
         {

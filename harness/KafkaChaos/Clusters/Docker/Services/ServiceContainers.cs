@@ -37,7 +37,8 @@ internal sealed class ServiceContainers : IServiceContainers
            select _launch.Network.Places[container.Entry.NetworkOwner ?? container.Name].Address,
     ];
 
-    public Task ApplyAsync(string instance, Fault fault, CancellationToken cancellationToken) => EngineFailure.ReportAsync(async () =>
+    public Task ApplyAsync(string instance, Fault fault, CancellationToken cancellationToken) =>
+        EngineFailure.ReportAsync(async () =>
     {
         var (containers, name) = (_engine.Client.Containers, _launch.Isolated.ContainerOf(instance));
         var state = (await _engine.InspectAsync(name, cancellationToken))?.State;
@@ -59,16 +60,20 @@ internal sealed class ServiceContainers : IServiceContainers
         });
     });
 
-    public Task<bool> IsAliveAsync(string instance, CancellationToken cancellationToken) => EngineFailure.ReportAsync(async () =>
+    public Task<bool> IsAliveAsync(string instance, CancellationToken cancellationToken) =>
+        EngineFailure.ReportAsync(async () =>
         (await _engine.InspectAsync(_launch.Isolated.ContainerOf(instance), cancellationToken))?.State?.Running == true);
 
-    public async Task<string?> RunAsync(string container, string command, Action<string> onLine, CancellationToken cancellationToken)
+    public async Task<string?> RunAsync(
+        string container, string command, Action<string> onLine, CancellationToken cancellationToken)
     {
         var exec = _engine.Client.Exec;
-        var parameters = new ContainerExecCreateParameters { Cmd = ["sh", "-c", command], AttachStdout = true, AttachStderr = true };
+        var parameters =
+            new ContainerExecCreateParameters { Cmd = ["sh", "-c", command], AttachStdout = true, AttachStderr = true };
         try
         {
-            var id = (await exec.CreateContainerExecAsync(_launch.Isolated.ContainerOf(container), parameters, cancellationToken)).ID;
+            var name = _launch.Isolated.ContainerOf(container);
+            var id = (await exec.CreateContainerExecAsync(name, parameters, cancellationToken)).ID;
             using var output = await exec.StartContainerExecAsync(id, new(), cancellationToken);
             string? firstError = null;
             await foreach (var (text, isError) in output.LinesAsync(cancellationToken))

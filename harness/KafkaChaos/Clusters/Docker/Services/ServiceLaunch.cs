@@ -24,7 +24,8 @@ internal sealed class ServiceLaunch(DockerEngine engine, ServiceProject project,
         var pulled = project.Started.Where(entry => Isolated.BuilderOf(entry) is null).ToList();
         foreach (var entry in pulled)
         {
-            _images[entry.Image!] = await images.PullAsync(WithTag(entry.Image!), $"service {entry.Name}", say, cancellationToken);
+            _images[entry.Image!] =
+                await images.PullAsync(WithTag(entry.Image!), $"service {entry.Name}", say, cancellationToken);
         }
 
         if (pulled.Count < project.Started.Count)
@@ -51,7 +52,8 @@ internal sealed class ServiceLaunch(DockerEngine engine, ServiceProject project,
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw Failure("start", $"after {StartTimeout.TotalMinutes} minutes, Compose still waited for a service in depends_on");
+            throw Failure(
+                "start", $"after {StartTimeout.TotalMinutes} minutes, Compose still waited for a service in depends_on");
         }
     }
 

@@ -17,7 +17,8 @@ internal sealed class ServiceLogs(DockerEngine engine, ServiceLaunch launch)
         using var log = await OpenAsync(container, new() { Tail = TailLines, Until = seconds }, cancellationToken);
         // Stack frames are indented.
         var last = await log.LinesAsync(cancellationToken)
-            .LastOrDefaultAsync(line => line.Text.Any(char.IsLetter) && !char.IsWhiteSpace(line.Text[0]), cancellationToken);
+            .LastOrDefaultAsync(line =>
+                line.Text.Any(char.IsLetter) && !char.IsWhiteSpace(line.Text[0]), cancellationToken);
         return last.Text is null ? null : launch.Project.Secrets.Excerpt(last.Text);
     }
 
@@ -41,9 +42,11 @@ internal sealed class ServiceLogs(DockerEngine engine, ServiceLaunch launch)
         }
     }
 
-    private Task<MultiplexedStream> OpenAsync(string container, ContainerLogsParameters part, CancellationToken cancellationToken)
+    private Task<MultiplexedStream> OpenAsync(
+        string container, ContainerLogsParameters part, CancellationToken cancellationToken)
     {
         (part.ShowStdout, part.ShowStderr) = (true, true);
-        return engine.Client.Containers.GetContainerLogsAsync(launch.Isolated.ContainerOf(container), part, cancellationToken);
+        return engine.Client.Containers.GetContainerLogsAsync(
+            launch.Isolated.ContainerOf(container), part, cancellationToken);
     }
 }

@@ -14,14 +14,19 @@ internal sealed class ServiceNetwork(DockerEngine engine, ServiceProject project
     private readonly ExpectedAddresses _expected = new(project);
 
     /// <summary>By the name of the container that each is for.</summary>
-    public IReadOnlyDictionary<string, ClientSandbox> Places { get; private set; } = new Dictionary<string, ClientSandbox>();
+    public IReadOnlyDictionary<string, ClientSandbox> Places { get; private set; } =
+        new Dictionary<string, ClientSandbox>();
 
     public async Task LinkAsync(Cluster cluster, RunNetwork network, CancellationToken cancellationToken)
     {
-        var owners = project.Containers.Select(container => container.Entry.NetworkOwner ?? container.Name).Distinct().ToList();
+        var owners = project.Containers
+            .Select(container => container.Entry.NetworkOwner ?? container.Name)
+            .Distinct()
+            .ToList();
         var places = owners.ConvertAll(owner => new ClientPlace($"{owner}.service", project.Service.ZoneOf(owner))
         {
-            Aliases = [.. project.Started.Where(entry => (entry.NetworkOwner ?? entry.Name) == owner).SelectMany(project.HostNamesOf)],
+            Aliases = [.. project.Started.Where(entry => (entry.NetworkOwner ?? entry.Name) == owner)
+                .SelectMany(project.HostNamesOf)],
         });
         var isOpen = project.Service.Allowed.Contains(ServiceConsent.Network);
         var names = _expected.Hosts.Select(host => (host, Loopback)).Concat(isOpen ? ExtraHosts() : []);

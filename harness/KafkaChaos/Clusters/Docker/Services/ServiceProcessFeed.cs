@@ -59,7 +59,8 @@ internal sealed class ServiceProcessFeed(DockerEngine engine, RunIdentity run, S
         ServiceChange? change = message.Action switch
         {
             "start" => ServiceChange.Started,
-            "die" when _orders.LastOrDefault(order => order.Container == container && order.At <= at).IsDue => ServiceChange.Ended,
+            "die" when _orders.LastOrDefault(order => order.Container == container && order.At <= at).IsDue =>
+                ServiceChange.Ended,
             "die" => ServiceChange.Exited,
             "health_status: healthy" => ServiceChange.Healthy,
             "health_status: unhealthy" => ServiceChange.Unhealthy,
@@ -73,8 +74,12 @@ internal sealed class ServiceProcessFeed(DockerEngine engine, RunIdentity run, S
         recorder.Record(new ServiceProcess(container, change.Value)
         {
             At = recorder.Now,
-            ExitCode = attributes.TryGetValue("exitCode", out var code) ? long.Parse(code, CultureInfo.InvariantCulture) : null,
-            LastLine = change == ServiceChange.Exited ? await logs.LastLineAsync(container, at, CancellationToken.None) : null,
+            ExitCode = attributes.TryGetValue("exitCode", out var code)
+                ? long.Parse(code, CultureInfo.InvariantCulture)
+                : null,
+            LastLine = change == ServiceChange.Exited
+                ? await logs.LastLineAsync(container, at, CancellationToken.None)
+                : null,
         });
     }
 }

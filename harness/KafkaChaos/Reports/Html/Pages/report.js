@@ -106,8 +106,10 @@ function build() {
   row('', faults, () => ['']);
   const { series } = data, per = n => count(Math.round(n * 1000 / series.width));
   const rateAt = i => series.acked[i] == null ? '' : per(series.acked[i]) + (series.lost[i] ? `, ${series.lost[i] === series.acked[i] ? 'all' : per(series.lost[i])} lost later` : '');
-  row('Records per second', acknowledged, t => [rateAt(bucket(t))], 'chart');
-  row('Writing stopped', track => {
+  // A service has a chart of its own, and needs no other load.
+  const loadRow = document.getElementById('service') && !series.acked.some(Boolean) ? () => {} : row;
+  loadRow('Records per second', acknowledged, t => [rateAt(bucket(t))], 'chart');
+  loadRow('Writing stopped', track => {
     for (const partition of data.partitions) for (const one of partition.stalled) bar(track, one.from, one.to, 'some', '', partition.name);
     for (const one of data.silent) bar(track, one.from, one.to, 'gone', `${seconds(one.to - one.from)} s`);
   }, t => {
@@ -138,7 +140,7 @@ function build() {
     return alive.length && leader === null ? ['no leader', true] : [`${alive.length} of ${partition.replicas.length}`, !alive.length];
   });
   const waitAt = i => series.p50[i] == null ? '' : `half within ${span(series.p50[i])},\n99% within ${span(series.p99[i])}`;
-  row('Time to acknowledge', (picture, track) => lines(picture, track, TALL, series.p99, series.p50), t => [waitAt(bucket(t))], series.p99.some(Boolean) ? 'chart' : '');
+  loadRow('Time to acknowledge', (picture, track) => lines(picture, track, TALL, series.p99, series.p50), t => [waitAt(bucket(t))], series.p99.some(Boolean) ? 'chart' : '');
   if (data.transactions) {
     const ends = Object.entries(data.transactions), all = series.acked.map((_, i) => ends.reduce((sum, [, n]) => sum + n[i], 0)), high = n => 18 * Math.min(1, n / 1.3 / usual(all));
     row('Transactions', track => track.append(canvas(18, bars(all, 18, high, 'open'), bars(data.transactions.committed, 18, high, 'kept'))),

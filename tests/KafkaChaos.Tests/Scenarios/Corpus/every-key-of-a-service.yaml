@@ -1,0 +1,27 @@
+# yaml-language-server: $schema=../../../../scenarios/schema/scenario.schema.json
+question: Is every key of a service that reads a topic read?
+service:
+  name: billing
+  compose: /srv/billing/compose.yml
+  with: mailer
+  brokers: queue:19092
+  zone: [a, b]
+  instances: 2
+  group: billers
+  input: { topic: orders, key: "{id}", value: "order {uuid}", rate: 5/s }
+  output: invoices
+  output-command: cat /invoices
+  output-container: db
+  exactly-once: true
+  may-exit: true
+  pause-at-most: 30s
+  allow: [host-folders]
+steps:
+  - { after: 1s, kill: { not-group-coordinator: billing } }
+  - { after: 1s, pause: { service: billing, instance: 2 } }
+topology:
+  zones: { a: { combined: 1 }, b: { combined: 1 }, c: { combined: 1 } }
+  kafka: { version: 4.3.1, metadata: kraft }
+  topics:
+    orders: { partitions: 3, replication: 3, min.insync.replicas: 2 }
+    invoices: { partitions: 3, replication: 3, min.insync.replicas: 2 }
