@@ -49,7 +49,7 @@ internal static class ValidateVerb
         // What a running cluster bears, only itself can tell, and it is asked before anything is done to it.
         scenarios = [.. scenarios.Where(result => result.Running is null)];
         problems.AddRange(scenarios.SelectMany(ForeseenOf).DistinctBy(problem => problem.ToString()));
-        problems.AddRange(scenarios.SelectMany(RefusedSettingsOf));
+        problems.AddRange(read.Files.SelectMany(RefusedSettingsOf).DistinctBy(problem => problem.ToString()));
         Show(problems);
         foreach (var problem in scenarios.SelectMany(result => NotYet.Of(result.Scenario!)))
         {
@@ -115,9 +115,10 @@ internal static class ValidateVerb
         Console.Out.WriteLine(SafeText.Line($"{source}{due} of {items.Count} scenarios will run"));
     }
 
-    // These are only warnings, because released versions call such a file valid, and pipelines rely on the exit code.
-    private static IEnumerable<Problem> RefusedSettingsOf(ReadResult result) => Run.Unsettable(result.Required)
-        .Select(problem => problem with { Message = $"run will refuse this: {problem.Message}", Severity = Severity.Warning });
+    private static IEnumerable<Problem> RefusedSettingsOf(ScenarioFile file) =>
+        file.Scenario is { Scenario: { } scenario, Running: null }
+            ? Run.Unsettable(scenario).Select(problem => problem with { File = file.Path })
+            : [];
 
     // The rounds of a repetition are several steps at one place, and so are the steps of both metadata modes.
     private static IEnumerable<Problem> ForeseenOf(ReadResult result) => Foresight.Of(result.Scenario!)

@@ -122,15 +122,15 @@ public sealed class VerbTests
     }
 
     [Test]
-    public async Task Validate_SettingThatTheClientRefuses_Warns()
+    public async Task Validate_SettingThatTheClientRefuses_IsAnError()
     {
         const string Scenario = "{ question: Q, topology: three-zones, steps: [{ after: 1s, kill: { zone: a } }], "
             + "load: { rate: 60/s, settings: { linger.ms: 800000 } } }";
 
         var (code, output) = await _folder.TypeAsync($"echo '{Scenario}' > refused.yaml && ./kafkachaos validate refused.yaml");
 
-        Assert.That(code, Is.Zero, output);
-        Assert.That(output, Does.Contain("run will refuse this"));
+        Assert.That(code, Is.EqualTo(64), output);
+        Assert.That(output, Does.Contain("does not take its settings").And.Contain("0 of 1 files"));
     }
 
     [TestCase("--top 0")]

@@ -156,7 +156,7 @@ internal sealed class ServiceScenarios
     // The service may use more topics than its inputs and outputs, as it does with the broker of its Compose file.
     private YamlMap WrittenTopology()
     {
-        var topics = Topics.Aggregate(Map(null), (all, topic) => Set(all, topic.Name, _ => Written(topic)));
+        var topics = Topics.Aggregate(Map(null), (all, topic) => Set(all, topic.Name, _ => Without(Written(topic), "prefill")));
         var kafka = Set(Map(ValueOf(_layout.Topology, "kafka")), "settings", settings =>
         {
             var creating = Set(Map(settings), "auto.create.topics.enable", _ => YamlScalar.Of("true"));
