@@ -13,8 +13,6 @@ internal static class CheckTitles
         ["software"] = "software versions",
         ["distance"] = "site latency",
         ["recording"] = "complete history",
-        ["service"] = "service works",
-        ["service-lost"] = "lost inputs",
         ["quorum-windows"] = "quorum write pauses",
         ["quorum-leadership"] = "one quorum leader",
         ["rebuild"] = "quorum rebuild",
