@@ -12,7 +12,7 @@ namespace KafkaChaos.Tests.Checking;
 public sealed partial class ChecksPageTests
 {
     // Real runs, for the checks that no history builder reaches.
-    private static readonly string[] StoredRuns = ["Services/correct", "Services/blocks"];
+    private static readonly string[] StoredRuns = ["Services/correct", "Services/blocks", "Outages/load-outgrows-the-heap"];
 
     private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "contributing", "checks.md"));
 
@@ -28,6 +28,7 @@ public sealed partial class ChecksPageTests
         var rebuilt = new Story();
         rebuilt.Scenario = rebuilt.Scenario with { Expect = new() { SplitBrain = true } };
         rebuilt.Add(new QuorumRebuilt(1, null) { At = TimeSpan.FromSeconds(41) });
+        rebuilt.Add(new TopicPrefilled(Story.Topic, TimeSpan.Zero, 0, 1) { At = TimeSpan.FromSeconds(9) });
         Story[] stories = [story, KRaftStory.Of(), WatchedStory.Of(), rebuilt];
         var runs = await Task.WhenAll(StoredRuns.Select(folder =>
             StoredOutages.ReadFileAsync(Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", folder, "history.jsonl.gz"))));
