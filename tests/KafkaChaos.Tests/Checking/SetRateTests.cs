@@ -23,7 +23,8 @@ internal sealed class SetRateTests
     private static Story SetTo(double rate)
     {
         var story = new Story();
-        var step = new Step(null, S(0), Fault.SetRate, Target.Node()) { Options = new FaultOptions.NewRate("producer", rate, null) };
+        var options = new FaultOptions.NewRate("producer", rate, null);
+        var step = new Step(null, S(0), Fault.SetRate, Target.Node()) { Options = options };
         story.Scenario = story.Scenario with { Steps = [.. story.Scenario.Steps, step] };
         story.Add(new RateChanged(2, "producer", rate) { At = S(45) });
         return story;

@@ -14,9 +14,10 @@ internal sealed class LoadGrowth(Topology topology)
         .ToLookup(replicas => replicas[0]);
 
     // Brokers count as equally large unless each states its CPU.
-    private readonly Dictionary<string, double> _cpus = topology.Brokers.All(broker => topology.HardwareOf(broker).Cpu is not null)
-        ? topology.Brokers.ToDictionary(broker => broker.Name, broker => topology.HardwareOf(broker).Cpu!.Value)
-        : [];
+    private readonly Dictionary<string, double> _cpus =
+        topology.Brokers.All(broker => topology.HardwareOf(broker).Cpu is not null)
+            ? topology.Brokers.ToDictionary(broker => broker.Name, broker => topology.HardwareOf(broker).Cpu!.Value)
+            : [];
 
     /// <returns>Null if no loss takes a broker and leaves one.</returns>
     public string? Describe(IEnumerable<PlanRow> losses)

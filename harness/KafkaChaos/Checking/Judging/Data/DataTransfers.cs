@@ -33,7 +33,8 @@ internal sealed class DataTransfers(Trial trial)
         group Copy(partition, broker, new Span(change.Second.At, _timeline.End), 0) by (broker, step?.Step) into copies
         select Sum([.. copies])).OfType<DataTransfer>();
 
-    private IEnumerable<PartitionName> Partitions => _timeline.Partitions.Where(partition => _fills.ContainsKey(partition.Topic));
+    private IEnumerable<PartitionName> Partitions =>
+        _timeline.Partitions.Where(partition => _fills.ContainsKey(partition.Topic));
 
     private DataTransfer? CatchUp(LogsLoaded start)
     {
@@ -58,7 +59,8 @@ internal sealed class DataTransfers(Trial trial)
 
         var sessions = Ledger.Of(trial.History).Log(partition)?.Sessions;
         var written = sessions?.Sum(session => session.Acknowledgements.Between(TimeSpan.Zero, joined.At).Count) ?? 0;
-        var bytes = BytesBelow(partition.Topic, _fills[partition.Topic].Records + written) - BytesBelow(partition.Topic, firstOffset);
+        var end = _fills[partition.Topic].Records + written;
+        var bytes = BytesBelow(partition.Topic, end) - BytesBelow(partition.Topic, firstOffset);
         return new(_timeline.NameOf(broker), within with { To = joined.At }, Math.Max(0, bytes));
     }
 

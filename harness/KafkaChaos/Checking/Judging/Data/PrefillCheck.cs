@@ -19,16 +19,19 @@ internal sealed class PrefillCheck : IChecker
     private static Finding Judge(Trial trial, TopicPrefilled fill)
     {
         var partitions = trial.Scenario.Topology.Topics.First(topic => topic.Name == fill.Topic).Partitions;
+        var records = partitions * fill.Records;
         var reads = ProvenReads(trial, fill);
-        var transfer = new DataTransfer(fill.Topic, new Span(fill.Began, fill.At), partitions * fill.Records * fill.RecordBytes);
+        var transfer = new DataTransfer(fill.Topic, new Span(fill.Began, fill.At), records * fill.RecordBytes);
         var filled = $"{fill.Topic} was filled with {transfer}.";
         if (Missing(fill, reads) is > 0 and var missing)
         {
             var stated = trial.Scenario.Expect.Lost;
             var isAllowed = stated is null ? WipedRecords.Of(trial) is not null : stated.Allows(missing);
-            var statement = $"{fill.Topic} lost {Count(missing)} of its {Count(partitions * fill.Records)} prefilled records.";
-            var evidence = reads.Select(read =>
-                new Evidence(read.At, "final read", $"{read.Topic}/{read.Partition} has {read.Prefilled ?? 0}") { On = [read] });
+            var statement = $"{fill.Topic} lost {Count(missing)} of its {Count(records)} prefilled records.";
+            var evidence =
+                from read in reads
+                let text = $"{read.Topic}/{read.Partition} has {read.Prefilled ?? 0}"
+                select new Evidence(read.At, "final read", text) { On = [read] };
             return Found(isAllowed ? Verdict.Passed : Verdict.Failed, Property, statement, evidence: evidence)
                 .WhereFailed(() => LossReasons.OfLost(trial).Reason);
         }

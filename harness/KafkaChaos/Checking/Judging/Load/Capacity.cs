@@ -74,8 +74,9 @@ internal sealed class Capacity : IChecker
             .OrderByDescending(mean => mean.Percent)
             .ToList();
         var figures = means.Select(mean => new Figure($"{mean.Node} mean CPU", mean.Percent, "%"));
-        var statement = "No node was overloaded."
-            + (means is [var busiest, ..] ? $" The busiest, {busiest.Node}, used {busiest.Percent}% of its CPU on average." : "");
+        var statement = means is [var busiest, ..]
+            ? $"No node was overloaded. The busiest, {busiest.Node}, used {busiest.Percent}% of its CPU on average."
+            : "No node ran out of its memory or heap.";
         return (Backlog(trial) ?? NotAsExpected(trial)) is { } doubt
             ? Inconclusive(Property, "No overload was proven.", figures).For(doubt)
             : Passed(Property, statement, figures);
@@ -85,7 +86,9 @@ internal sealed class Capacity : IChecker
     private static Reason? Backlog(Trial trial)
     {
         var hasCpuLimits = trial.History.Of<NodeUsage>().Any(usage => usage.Cpu is not null);
-        var late = StallExplainer.Of(trial).All.Where(stall => hasCpuLimits && stall.Stall.Kind == StallKind.SlowWrite).ToList();
+        var late = StallExplainer.Of(trial).All
+            .Where(stall => hasCpuLimits && stall.Stall.Kind == StallKind.SlowWrite)
+            .ToList();
         return Explain(late.Find(stall => stall.Unexplained > stall.Length / 2), Reason.Quieter)
             ?? Explain(late.Find(WaitedForCpu), "Hold that load for longer, or give the nodes more CPU.");
 

@@ -61,7 +61,9 @@ internal static class Overloads
             $"{reached.Node} {reached.Trouble.Words}, which the scenario states.",
             led > ledAtFirst ? $"It led {Count(led, "partition")}, up from {ledAtFirst}." : null,
             down.Count > 0 ? $"Down: {health.Describe(down, at)}." : null,
-            change is null ? null : FormattableString.Invariant($"Step {change.Step + 1} had set {change.Producer} to {change.Rate}/s."),
+            change is null
+                ? null
+                : FormattableString.Invariant($"Step {change.Step + 1} had set {change.Producer} to {change.Rate}/s."),
         ];
         return new(string.Join(' ', sentences.OfType<string>()), reached.Trouble.Remedy);
 
