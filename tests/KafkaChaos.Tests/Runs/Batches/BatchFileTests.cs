@@ -107,7 +107,7 @@ public sealed class BatchFileTests
     {
         Directory.CreateDirectory(Path.Combine(_folder, "deploy"));
         File.WriteAllText(Path.Combine(_folder, "deploy", "docker-compose.yml"), $"services:\n{string.Concat(Enumerable.Range(1, 3).Select(number => $"  kafka{number}: {{ image: 'apache/kafka:4.1.0', environment: {{ KAFKA_PROCESS_ROLES: 'broker,controller', KAFKA_NODE_ID: {number}, KAFKA_CONTROLLER_QUORUM_VOTERS: '1@kafka1:9093,2@kafka2:9093,3@kafka3:9093' }} }}\n"))}");
-        var manual = File.ReadAllText(Path.Combine(Repository.Root, "docs", "nightly.md"));
+        var manual = File.ReadAllText(Path.Combine(Repository.Root, "docs", "suites.md"));
         var from = manual.LastIndexOf("scenarios: [", StringComparison.Ordinal);
         var (input, file) = Read(manual[from..manual.IndexOf("```", from, StringComparison.Ordinal)]);
         Assert.That(input.HasErrors, Is.False, string.Join('\n', input.Problems));
