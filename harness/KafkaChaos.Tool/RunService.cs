@@ -47,19 +47,44 @@ internal sealed class RunService : RunSubcommand
         var input =
             BatchInput.Of([.. files.Select(file => (file.Path, ScenarioReader.ReadText(file.Text, file.Path)))], []);
         var plan = run.PlanLaidOut(Name, input);
+        // What Compose or a missing consent refuses, all four runs would.
+        var service = input.Items[0].Read.Required.Service!;
+        await ServiceProject.ReadAsync(service, token);
+        foreach (var warning in Warnings(service))
+        {
+            await Console.Error.WriteLineAsync($"warning: {Printable.Line(warning)}");
+        }
+
         if (given is not null)
         {
             return WriteOnly(files, given);
         }
 
-        // What Compose or a missing consent refuses, all four runs would.
-        await ServiceProject.ReadAsync(input.Items[0].Read.Required.Service!, token);
         InputCheck.StopHere(needsDocker: true);
-        Write(files, folder);
+        Write([.. files.Zip(input.Items, (file, item) => file with { Text = ServiceSection.WithoutSecrets(item.Read) })], folder);
         var code = await run.RunAsync(plan with { EndsAfter = NeverWorked }, token);
         await Console.Error.WriteLineAsync(
             $"Scenarios: {Printable.Line(folder)} (--write FOLDER puts them into your repository)");
         return code;
+    }
+
+    private static IEnumerable<string> Warnings(TeamService service)
+    {
+        if (service.ComposeFiles is [var only]
+            && Path.ChangeExtension(only, $".override{Path.GetExtension(only)}") is var beside && File.Exists(beside))
+        {
+            yield return $"{beside} is left out; to use it, name it after the first file";
+        }
+
+        if (!InputIds.AreIn(service.Input.Value))
+        {
+            yield return "the template has neither {id} nor {uuid}, so the service must copy the id from elsewhere";
+        }
+
+        if (ServiceSecrets.AreIn("", $"{service.Input.Url} {service.Input.Value} {service.OutputCommand}"))
+        {
+            yield return "the input or the output command has a secret; results hide it, but --write saves it";
+        }
     }
 
     private static bool NeverWorked(BatchRun run) => run.Judgement is null or { Impact.Service.Accepted: 0 };

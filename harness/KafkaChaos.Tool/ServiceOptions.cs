@@ -17,7 +17,7 @@ internal sealed class ServiceOptions
 
     private readonly Option<string?> _name = One("--service", "name", "The service in that file.");
     private readonly Option<string?> _input = One("--input", "topic|url", "The topic that it reads, or its URL.");
-    private readonly Option<string[]> _output = Many("--output", "topics", "The topics that it writes, with dead letters.");
+    private readonly Option<string[]> _output = Many("--output", "topics", "The topics that it writes: the main one, then dead letters.");
     private readonly Option<string?> _template = One("--template", "text|file", "An input, with {id} or {uuid} in it.");
     private readonly Option<string[]> _headers = Many("--header", "name=value", "A header of each input.");
     private readonly Option<string[]> _variables =
@@ -119,9 +119,7 @@ internal sealed class ServiceOptions
     // The scenarios are meant to be committed, so a secret reaches them through the environment.
     private static string WithoutSecret(string name, string value)
     {
-        var secrets = new ServiceSecrets();
-        secrets.AddSetting(name, value);
-        if (secrets.Hide(value) == value)
+        if (!ServiceSecrets.AreIn(name, value))
         {
             return value;
         }

@@ -57,6 +57,7 @@ internal static class VerdictSchema
         ["ServiceResult.stuck"] = "Accepted inputs that it had not got to at the end.",
         ["ServiceResult.late"] = "Inputs that arrived after too long a pause of its own.",
         ["ServiceResult.duplicated"] = "Inputs that it passed on more than once; absent if unknown.",
+        ["ServiceResult.diverted"] = "Inputs that reached another output than the usual ones, such as dead letters.",
         ["ServiceResult.longestWait"] = "The longest time from an input to its output, in nanoseconds.",
         ["ServiceResult.ownPause"] = "The longest wait beyond the outages, in nanoseconds.",
         ["ServiceResult.exits"] = "How often it ended by itself.",

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using KafkaChaos.Agents;
+using KafkaChaos.Clusters;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Services;
@@ -9,7 +10,7 @@ internal sealed class PortForwarderTests
 {
     [Test]
     [CancelAfter(60_000)]
-    public async Task Client_WhileOneServerIsDown_AlwaysReachesTheOther(CancellationToken cancellationToken)
+    public async Task Client_ReachesTheServerThatIsLeft_AndIsRefusedWithoutOne(CancellationToken cancellationToken)
     {
         using var front = new TcpListener(IPAddress.Loopback, 0);
         using var live = new TcpListener(IPAddress.Loopback, 0);
@@ -20,6 +21,7 @@ internal sealed class PortForwarderTests
         _ = new PortForwarder(front, [(IPEndPoint)dead.LocalEndPoint!, (IPEndPoint)live.LocalEndpoint]).RunAsync(
             cancellationToken);
 
+        using var witness = await live.AcceptTcpClientAsync(cancellationToken);
         foreach (var sent in "ab"u8.ToArray())
         {
             using var client = new TcpClient();
@@ -32,5 +34,11 @@ internal sealed class PortForwarderTests
 
             Assert.That(received[0], Is.EqualTo(sent));
         }
+
+        var socket = front.Server.SafeHandle;
+        live.Stop();
+        witness.Close();
+        await Wait.UntilAsync(
+            "the port to close", TimeSpan.FromMinutes(1), _ => Task.FromResult(new Look(socket.IsClosed, "")), cancellationToken);
     }
 }

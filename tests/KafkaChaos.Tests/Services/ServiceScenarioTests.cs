@@ -57,7 +57,7 @@ internal sealed class ServiceScenarioTests
     public void StoredScenario_WithSecrets_LacksThemAndOpens()
     {
         var keys = "input: { url: 'http://app/?token=sesame', headers: { Authorization: Bearer sesame } }, output: out, "
-            + "env: { DB_PASSWORD: sesame, DB: 'postgres://app:sesame@db/x' }";
+            + "env: { DB_PASSWORD: sesame, JSON: '{\"password\": \"sesame\"}', DB: 'postgres://app:sesame@db/x' }";
 
         var stored = ServiceSection.WithoutSecrets(Read(keys, ""));
 

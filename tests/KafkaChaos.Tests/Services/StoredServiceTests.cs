@@ -17,6 +17,8 @@ internal sealed class StoredServiceTests
     [TestCase("rsyslog", "committed offset 27 of parcels/1 at 21.6 s, before the input at offset 26 had reached shipped")]
     [TestCase("answers-early", "answered 202 to input 650620000080")]
     [TestCase("commits-stop", "Its coordinator moved from kafka-c-1 to kafka-a-1")]
+    [TestCase("answers-errors", "with 500")]
+    [TestCase("rejects-everything", "may have rejected all")]
     [TestCase("blocks", "held its answer while Kafka was unavailable")]
     [TestCase("needs-kafka", "can't start during an outage")]
     public async Task UsualBug_AsItWasRecorded_HasItsOwnWhy(string name, string why)
@@ -85,6 +87,7 @@ internal sealed class StoredServiceTests
             service => service with { OutputTopics = ["invoices", "second"] });
 
         Assert.That(judgement.Impact!.Service!.Lost, Is.EqualTo(lost));
+        Assert.That(judgement.Impact.Service.Diverted, Is.EqualTo(1 - lost));
     }
 
     [TestCase(typeof(ServiceRead))]

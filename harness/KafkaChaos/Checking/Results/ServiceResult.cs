@@ -24,6 +24,9 @@ public sealed record ServiceResult(string Name)
     /// <summary>Inputs that it passed on more than once; null if that is unknown.</summary>
     public long? Duplicated { get; init; }
 
+    /// <summary>Inputs that reached another output than the usual ones, such as a dead letter topic.</summary>
+    public long Diverted { get; init; }
+
     /// <summary>The longest time from the sending of an input to its output.</summary>
     public TimeSpan LongestWait { get; init; }
 
@@ -44,7 +47,10 @@ public sealed record ServiceResult(string Name)
     {
         var lost = Lost is { } count ? $"{Count(count)} of {Count(Accepted)}" : "unknown";
         (string Word, long? Inputs)[] others =
-            [("stuck", Stuck), ("late", Late), ("duplicated", Duplicated), ("refused", Refused)];
+        [
+            ("stuck", Stuck), ("late", Late), ("duplicated", Duplicated), ("refused", Refused),
+            ("only in other outputs", Diverted),
+        ];
         var rest = string.Concat(
             others.Where(other => other.Inputs > 0).Select(other => $", {other.Word}: {Count(other.Inputs!.Value)}"));
         var wait = $" Longest wait: {Seconds(LongestWait)}. Own pause: {Seconds(OwnPause)}.";
@@ -67,6 +73,7 @@ public sealed record ServiceResult(string Name)
             Lost = ServiceLoss.Doubt(trial, fates) is null ? fates.Lost.Count : null,
             Stuck = fates.Stuck.Count,
             Late = pauses.Late,
+            Diverted = fates.Diverted,
             Duplicated = fates.IsProven ? fates.Duplicated.Count : null,
             LongestWait = fates.Waits.Select(wait => wait.Span.Length).DefaultIfEmpty().Max(),
             OwnPause = pauses.Longest,

@@ -35,8 +35,9 @@ internal sealed partial record ComposeEntry(string Name, JsonObject Definition)
     public string? NetworkOwner => Text("network_mode")?.Split(':', 2) is ["service", var owner] ? owner : null;
 
     /// <summary>Also true of a job that creates topics with Kafka's image. The run's topology has the topics.</summary>
-    public bool IsBroker => Variables.Any(variable => BrokerVariable().IsMatch(variable.Name))
-        || (BrokerImage().IsMatch(Image ?? "") && !IsZooKeeper);
+    public bool IsBroker => HasBrokerSettings || (BrokerImage().IsMatch(Image ?? "") && !IsZooKeeper);
+
+    public bool HasBrokerSettings => Variables.Any(variable => BrokerVariable().IsMatch(variable.Name));
 
     public bool IsZooKeeper => ZooKeeperImage().IsMatch(Image ?? "")
         || Texts("command").Any(word => word.Contains("zookeeper-server-start", StringComparison.Ordinal));

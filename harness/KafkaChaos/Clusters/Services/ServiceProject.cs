@@ -16,6 +16,11 @@ internal sealed class ServiceProject
         (Service, Model) = (service, model);
         _all = [.. (model["services"] as JsonObject ?? []).Select(entry => new ComposeEntry(entry.Key, entry.Value!.AsObject()))];
         Main = Named(service.Name);
+        if (Main.HasBrokerSettings)
+        {
+            throw Refusal($"{Main.Name} is a broker, which the run's cluster replaces.", "name the service that uses it");
+        }
+
         foreach (var (name, value) in service.Environment)
         {
             (Main.Definition["environment"] ??= new JsonObject())[name] = ComposeEntry.Escape(ServiceSecrets.Expand(value));
@@ -35,6 +40,7 @@ internal sealed class ServiceProject
             AddSecrets(entry);
         }
 
+        Secrets.AddSetting("", $"{service.Input.Url} {service.Input.Value} {service.OutputCommand}");
         foreach (var (name, value) in service.Input.Headers)
         {
             Secrets.AddSetting(name, ServiceSecrets.Expand(value));
@@ -125,6 +131,8 @@ internal sealed class ServiceProject
         _all.Find(entry => entry.HostNames.Contains(host, StringComparer.OrdinalIgnoreCase))
         ?? throw Unknown(host, "use a service's name as the host of the input's URL, because requests stay within the run");
 
-    private EnvironmentException Unknown(string name, string remedy) => new(
-        $"There is no service {name}.", Source, string.Join(", ", _all.Select(entry => entry.Name)), "one of these", remedy);
+    private EnvironmentException Unknown(string name, string remedy) => Refusal($"There is no service {name}.", remedy);
+
+    private EnvironmentException Refusal(string what, string remedy) => new(
+        what, Source, string.Join(", ", _all.Select(entry => entry.Name)), "one of these", remedy);
 }

@@ -32,7 +32,7 @@ internal sealed class InputIds(int prefix)
         .Replace(UuidPlaceholder, $"00000000-0000-4000-8000-{Of(number)}", StringComparison.Ordinal);
 
     /// <summary>Adds the number of each id in the text.</summary>
-    public void Find(ReadOnlySpan<byte> text, HashSet<int> numbers)
+    public void Find(ReadOnlySpan<byte> text, ICollection<int> numbers)
     {
         for (int start; (start = text.IndexOf(_prefix)) >= 0; text = text[(start + 1)..])
         {

@@ -17,6 +17,13 @@ internal sealed partial class ServiceSecrets
     public static string Expand(string text) =>
         Variable().Replace(text, found => Environment.GetEnvironmentVariable(found.Groups[1].Value) ?? found.Value);
 
+    public static bool AreIn(string name, string value)
+    {
+        var secrets = new ServiceSecrets();
+        secrets.AddSetting(name, value);
+        return secrets._values.Count > 0;
+    }
+
     /// <summary>Takes note of a variable, an argument or a header, if it is a secret or has one in it.</summary>
     public void AddSetting(string name, string value)
     {
@@ -55,7 +62,8 @@ internal sealed partial class ServiceSecrets
     private static partial Regex SecretName();
 
     [GeneratedRegex(
-        """://[^/:@\s]*:(?<secret>[^/\s]+)@|((pass(word)?|pwd|secret|token|key)=["']?|bearer )(?<secret>[^"';&\s]+)""",
+        """://[^/:@\s]*:(?<secret>[^/\s]+)@|((pass(word)?|pwd|secret|token|api.?key)(=|"\s?:\s?|: )|key=|bearer )"""
+            + """["']?(?<secret>[^"';&\s${][^"';&\s]*)""",
         RegexOptions.IgnoreCase)]
     private static partial Regex Embedded();
 }

@@ -22,6 +22,8 @@ internal sealed record TeamService(string Name, ServiceFeed Input)
 
     public static readonly TimeSpan DefaultAnswerLimit = TimeSpan.FromSeconds(10);
 
+    private static readonly string[] DeadLetterWords = ["dlt", "dlq", "dead", "error", "fail", "reject", "retry"];
+
     public static IReadOnlyList<(string Word, ServiceConsent Consent)> ConsentWords { get; } =
     [
         ("network", ServiceConsent.Network),
@@ -76,6 +78,10 @@ internal sealed record TeamService(string Name, ServiceFeed Input)
     public IReadOnlyList<ServiceStep> Steps { get; init; } = [];
 
     public IReadOnlyList<string> Outputs => OutputCommand is null ? OutputTopics : [.. OutputTopics, CommandOutput];
+
+    /// <summary>The first output that isn't named like dead letters. A service that writes none there doesn't work.</summary>
+    public string MainOutput => Outputs.FirstOrDefault(
+        output => !DeadLetterWords.Any(word => output.Contains(word, StringComparison.OrdinalIgnoreCase)), Outputs[0]);
 
     public IReadOnlyList<string> Topics => Input.Topic is { } topic ? [topic, .. OutputTopics] : OutputTopics;
 

@@ -147,20 +147,21 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
     {
         var (feed, (accepted, arrived)) = (_service.Input, _ledger.Count());
         var example = _containers.Secrets.Excerpt(_ledger.Ids.Fill(feed.Value, 0));
-        var isAlive = await _containers.IsAliveAsync(_service.Name, cancellationToken);
+        var exits = _recorder.Snapshot().Of<ServiceProcess>()
+            .Count(process => process.Change == ServiceChange.Exited && process.Instance == _service.Name);
         string?[] seen =
         [
             $"KafkaChaos sent {_ledger.Sent} inputs such as {example} to {feed.Topic ?? feed.Url!.Split('?')[0]}.",
             $"{accepted} were accepted, and {arrived} arrived.",
             accepted < _ledger.Sent / 2 && _ledger.LastRefusal is { } refusal ? $"The last answer was: {refusal}." : null,
             _search.Describe(),
-            isAlive ? null : "The service has ended.",
+            exits == 0 ? null : $"The service had {Checking.FindingText.Count(exits, "exit")}.",
             await _containers.LastLineAsync(_service.Name, cancellationToken) is { } line
                 ? $"Its log ends with: {line}"
                 : null,
         ];
         var remedy = arrived > 0
-            ? "name all of its outputs, and use a template that none of its filters drops"
+            ? "use a template that it neither rejects nor filters, and name all of its outputs, the main one first"
             : "read logs/services in the run folder; then check the template, the outputs, and the address of its brokers";
         return new(
             $"{_service.Name} did not pass on its inputs even without a fault, so nothing was judged.",

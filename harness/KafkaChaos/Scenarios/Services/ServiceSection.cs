@@ -51,7 +51,7 @@ internal static class ServiceSection
         {
             var secrets = new ServiceSecrets();
             // A record's key is no secret.
-            secrets.AddSetting(key == "key" ? "" : key, value);
+            secrets.AddSetting(key, key == "key" ? "" : value);
             var hidden = secrets.Hide(value);
             return InputIds.AreIn(value) && !InputIds.AreIn(hidden) ? hidden + InputIds.Placeholder : hidden;
         }

@@ -61,7 +61,7 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
             : TailOf(source).ReadAllAsync(record => Count(Find(source, record)), ReadTimeout, cancellationToken));
         recorder.Record(new ServiceRead(source, Ranges(times), error) { At = recorder.Now });
 
-        void Count(HashSet<int> numbers)
+        void Count(ICollection<int> numbers)
         {
             foreach (var number in numbers.Where(number => number < times.Length))
             {
@@ -81,7 +81,7 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         }
     }
 
-    private async Task<string?> RunCommandAsync(Action<HashSet<int>> take, CancellationToken cancellationToken)
+    private async Task<string?> RunCommandAsync(Action<ICollection<int>> take, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(ReadTimeout);
@@ -99,7 +99,7 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         }
     }
 
-    private void Arrive(string source, HashSet<int> numbers)
+    private void Arrive(string source, ICollection<int> numbers)
     {
         foreach (var number in numbers)
         {
@@ -107,12 +107,13 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         }
     }
 
-    private HashSet<int> Find(string source, Message<byte[]?, byte[]?> record) =>
+    private ICollection<int> Find(string source, Message<byte[]?, byte[]?> record) =>
         Find(source, [record.Key, .. record.Headers.Select(header => header.GetValueBytes()), record.Value]);
 
-    private HashSet<int> Find(string source, IEnumerable<byte[]?> parts)
+    private ICollection<int> Find(string source, IEnumerable<byte[]?> parts)
     {
-        var numbers = new HashSet<int>();
+        // A record counts once. A command may print all of its rows in one line.
+        ICollection<int> numbers = source == TeamService.CommandOutput ? new List<int>() : new HashSet<int>();
         foreach (var part in parts.OfType<byte[]>().Where(part => part.Length > 0))
         {
             ledger.Ids.Find(part, numbers);

@@ -80,15 +80,16 @@ internal sealed class ServiceLedger(TeamService service, InputIds ids, Recorder 
         }
     }
 
-    /// <summary>Records that so many inputs in a row have arrived, if they have.</summary>
+    /// <summary>Records that so many inputs in a row have arrived, and some in the main output, if they have.</summary>
     public bool RecordIfWorking(int from, int count)
     {
         lock (_lock)
         {
+            var main = _seen[service.MainOutput];
             for (var (number, row) = (from, 0); number < Sent; number++)
             {
                 row = _accepted[number] && HasArrived(number) ? row + 1 : 0;
-                if (row == count)
+                if (row >= count && main.IndexOf(true, number - count + 1, count) >= 0)
                 {
                     var worked = new ServiceWorked(ids.Prefix, number - count + 1, count) { At = recorder.Now };
                     _sample ??= worked;

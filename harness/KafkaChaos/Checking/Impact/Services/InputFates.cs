@@ -58,6 +58,10 @@ internal sealed class InputFates
     /// <summary>Accepted inputs that did not arrive, and that it may still get to.</summary>
     public IReadOnlyList<ServiceInput> Stuck => _stuck;
 
+    /// <summary>How many inputs missed a usual output, and reached another one instead.</summary>
+    public int Diverted => Inputs.Count(input => Rule.Usual.Any(output => Outputs.Arrival(output, input.Number) is null)
+        && Rule.Arrival(output => Outputs.Arrival(output, input.Number)) is not null);
+
     public IReadOnlyList<InputWait> Waits => _waits;
 
     /// <summary>Inputs that are in an output more often than those before the first fault.</summary>

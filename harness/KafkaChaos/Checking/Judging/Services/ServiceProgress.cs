@@ -1,3 +1,4 @@
+using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using static KafkaChaos.Checking.FindingText;
 
@@ -44,16 +45,34 @@ internal sealed class ServiceProgress : IChecker
         var statement = fates.Stuck is [var first, ..]
             ? $"{service.Name} is stuck with {Count(fates.Stuck.Count, "input")}. "
                 + $"The first has waited for {Seconds(fates.End - first.Invoked)}."
-            : $"After the faults, {service.Name} went on refusing or losing new inputs.";
+            : $"After the faults, {service.Name} went on refusing, losing or diverting new inputs.";
         if ((RunCauses.Of(trial.History) ?? pauses.AtEnd?.After("The cluster had not recovered.").Reason) is { } doubt)
         {
             return Inconclusive(Property, $"The run ended before {service.Name} could finish its inputs.").For(doubt);
         }
 
         // Its last state tells more than all that it went through. One that still writes is only behind.
-        var lastOutput = trial.History.Of<Histories.ServiceOutput>().Last().At;
+        var lastOutput = trial.History.Of<ServiceOutput>().Last().At;
         var at = fates.End - lastOutput < 2 * LongWaits.Notable ? lastOutput - Timeline.ClockTolerance : fates.End;
-        return Failed(Property, statement).For(new ServiceLink(trial).At(at, at).Reason);
+        return Failed(Property, statement).For(Rejections(trial, service, fates) ?? new ServiceLink(trial).At(at, at).Reason);
+    }
+
+    /// <returns>Null unless it still takes inputs, and has none waiting.</returns>
+    private static Reason? Rejections(Trial trial, TeamService service, InputFates fates)
+    {
+        const string Remedy = "Read its errors in logs/services. Let it replace a client that has failed for good.";
+        var later = fates.Inputs.Where(input => input.Invoked > Timeline.Of(trial).Recovering).ToList();
+        if (fates.Stuck.Count > 0 || later is not [.., { Status: not null } or { Outcome: Outcome.Ok }])
+        {
+            return null;
+        }
+
+        var errors = later.Where(input => input is { Outcome: not Outcome.Ok, Status: not null })
+            .CountBy(input => input.Status!.Value)
+            .Select(error => $" It answered {Count(error.Value)} with {error.Key}.");
+        var arrived = later.Count(input => fates.Outputs.Arrival(service.MainOutput, input.Number) is not null);
+        var share = $"{Count(arrived)} of {Count(later.Count, "input")} after the last step reached {service.MainOutput}.";
+        return new(share + string.Concat(errors), Remedy);
     }
 
     private static Reason OwnReason(Trial trial, TeamService service, Span wait)

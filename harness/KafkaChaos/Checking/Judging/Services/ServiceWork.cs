@@ -18,6 +18,12 @@ internal sealed class ServiceWork : IChecker
             return Inconclusive(Property, $"{service.Name} was not seen to work before the first fault.");
         }
 
+        if (fates.Inputs.All(input => fates.Outputs.FirstSeen(service.MainOutput, input.Number) is null))
+        {
+            return Inconclusive(Property, $"No input of {service.Name} reached {service.MainOutput}.").For(new(
+                "It may have rejected all of them.", "Use a template that it accepts, and name its main output first."));
+        }
+
         var states = ServiceStates.Of(trial);
         var groups = trial.History.Of<OffsetCommitted>().Select(commit => commit.Group)
             .Union(trial.History.Of<GroupChanged>().Select(change => change.Group))
