@@ -93,7 +93,7 @@ public sealed class CommandLineTests
     [TestCase("run upgrade --p", "--platform")]
     [TestCase("run --only upgrade --p", "")]
     [TestCase("run sp", "spread")]
-    [TestCase("run lose-the-c", "lose-the-controller")]
+    [TestCase("run lose-the-cont", "lose-the-controller")]
     [TestCase("run --topology five", "five-voters five-voters-kraft")]
     [TestCase("run --alerts READ", "README.md")]
     [TestCase("run --repeat READ", "")]

@@ -20,7 +20,7 @@ public sealed class NodeProblemTests
     [TestCase("snapCount: 1000", "§peerType: observer", "topology.zones.c.nodes.witness.settings.peerType", "it follows from what a node is")]
     [TestCase("settings: { tickTime: 500 }", "settings: { §group.1: '1:2' }", "topology.zookeeper.settings.group.1", "it follows from groups under zookeeper")]
     [TestCase("settings: { tickTime: 500 }", "settings: { §weight.1: 2 }", "topology.zookeeper.settings.weight.1", "it follows from weights under zookeeper")]
-    [TestCase("memory: 2GiB", "settings: { unclean.leader.election.enable: §True }", "topology.kafka.settings.unclean.leader.election.enable", "one word", "allowed: true, false")]
+    [TestCase("memory: 2GiB", "settings: { unclean.leader.election.enable: §yes }", "topology.kafka.settings.unclean.leader.election.enable", "one word", "allowed: true, false")]
     [TestCase("memory: 2GiB", "settings: { replica.lag.time.max.ms: §10s }", "topology.kafka.settings.replica.lag.time.max.ms", "a whole number above 0")]
     [TestCase("image: built", "image: §debian", "topology.zookeeper.image", "allowed: official, built, confluent")]
     [TestCase("memory: 2GiB", "memory: §2", "topology.kafka.memory", "has no unit; one of MB, MiB, GB, GiB")]
