@@ -24,12 +24,22 @@ inputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-dotnet@v5
+    - id: release
+      shell: bash
+      env:
+        KAFKACHAOS_REPOSITORY: ${{ github.server_url }}/${{ github.action_repository }}
+        KAFKACHAOS_REF: ${{ github.action_ref }}
+      run: |
+        program=$(bash "$GITHUB_ACTION_PATH/.ci/get-release")
+        echo "program=$program" >>"$GITHUB_OUTPUT"
+    - if: steps.release.outputs.program == ''
+      uses: actions/setup-dotnet@v5
       with:
         dotnet-version: 10.0.x
     # Inputs are passed as variables, so that no shell reads them as code.
     - shell: bash
       env:
+        KAFKACHAOS_PROGRAM: ${{ steps.release.outputs.program }}
         KAFKACHAOS_SCENARIOS: ${{ inputs.scenarios }}
         KAFKACHAOS_TOPOLOGY: ${{ inputs.topology }}
         KAFKACHAOS_SHARD: ${{ inputs.shard }}

@@ -114,7 +114,7 @@ internal sealed class BatchOptions
         _versions.Validators.Add(given =>
         {
             var words = Split(given.GetValueOrDefault<string[]>());
-            foreach (var word in words.Where(word => !Scenarios.Words.IsVersion(VersionWord.Read(word).Version)))
+            foreach (var word in words.Where(word => !Scenarios.Words.IsVersion(VersionWord.Read(word).QualifiedVersion)))
             {
                 given.AddError($"{_versions.Name}: {word} is no version; give one such as 3.9.2 or zookeeper:3.9.4");
             }

@@ -18,7 +18,7 @@ Options:
   --filter <expression>  Only some tests, of either tier, such as FullyQualifiedName~Planning.
   -?, -h, --help         Show help and usage information
 
-The last line is the sum, such as "812 passed, 0 failed". Failed tests are named above it.
+The last line is the sum, such as "812 passed, 0 failed". Skipped and failed tests are named above it.
 The exit code is 0 if every test passed.
 KAFKACHAOS_TESTS_AT_ONCE says how many cluster tests run at a time: 2 if it is not set.
 END
@@ -35,7 +35,7 @@ END
 
 results=$state/test-results
 passed=0 failed=0 skipped=0
-failures=
+failures='' skips=''
 
 run_tests() {
   local tier=first cluster=yes filtered='' engine='' argument
@@ -99,7 +99,7 @@ sum() {
   if [ "$1" != 0 ] && [ "$failed" = 0 ]; then count_failure 'the tests did not come to their end'; fi
   # Once more, for a log of which only the end is read.
   list_repeats
-  printf '%s' "$failures"
+  printf '%s' "$skips$failures"
   echo "$passed passed, $failed failed$([ "$skipped" = 0 ] || echo ", $skipped skipped")"
   exit "$1"
 }
@@ -142,15 +142,18 @@ read_counts() {
   passed=$((passed + ok))
   failed=$((failed + executed - ok))
   skipped=$((skipped + total - executed))
-  named=$(failed_in "$1") || true
+  named=$(results_in "$1" skipped ' outcome="NotExecuted"') || true
+  [ -z "$named" ] || skips=$skips$named$'\n'
+  named=$(results_in "$1" failed -Ev ' outcome="(Passed|NotExecuted)"') || true
   [ -z "$named" ] || failures=$failures$named$'\n'
 }
 
+# results_in <TRX file> <label> <arguments of grep that choose the results>...
 # Each name, and below it the end of its message: there a run has its verdict.
-failed_in() {
+results_in() {
   local result at
-  grep -n '<UnitTestResult ' "$1" | grep -Ev ' outcome="(Passed|NotExecuted)"' | while IFS=: read -r at result; do
-    sed -E 's/.* testName="([^"]*)".*/failed: \1/' <<<"$result"
+  grep -n '<UnitTestResult ' "$1" | grep "${@:3}" | while IFS=: read -r at result; do
+    sed -E 's/.* testName="([^"]*)".*/'"$2"': \1/' <<<"$result"
     sed -n "1,${at}d"'; /<UnitTestResult /q; /^ *<Message>/,$p; /<\/Message>/q' "$1" | sed -E 's/^ *<Message>|<\/Message>//g; /^[[:space:]]*$/d; s/^/    /' | tail -n 12
   done | sed 's/&quot;/"/g; s/&lt;/</g; s/&gt;/>/g; s/&amp;/\&/g'
 }

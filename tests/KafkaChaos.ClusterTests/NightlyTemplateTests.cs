@@ -17,7 +17,9 @@ internal sealed class NightlyTemplateTests : ClusterTest
     private static readonly YamlNode GitHubAction = Load("action.yml");
     private static readonly YamlNode GitLabTemplate = Load(".ci/nightly.gitlab-ci.yml");
 
-    private static YamlNode ActionStep => GitHubAction["runs"]["steps"][1];
+    private static YamlNode ReleaseStep => GitHubAction["runs"]["steps"][0];
+
+    private static YamlNode ActionStep => GitHubAction["runs"]["steps"][2];
 
     private string Team => Path.Combine(Runs, "team");
 
@@ -39,12 +41,13 @@ internal sealed class NightlyTemplateTests : ClusterTest
             actionlint
             shellcheck --shell bash - <<<"$steps"
             cd "$home"
-            shellcheck --external-sources --check-sourced kafkachaos .ci/run .ci/nightly
+            shellcheck --external-sources --check-sourced kafkachaos .ci/run .ci/nightly .ci/release .ci/get-release
             """,
             ("PATH", await CondaPrograms.FindAsync("actionlint", ["actionlint"], ["actionlint=1.7"])),
             ("home", ToolProcess.Home),
             ("example", example.Replace("OWNER/kafkachaos@COMMIT", "./", StringComparison.Ordinal)),
-            ("steps", $"{GitLabScript("kafkachaos")}\n{GitLabScript("kafkachaos-report")}\n{ActionStep["run"]}"));
+            ("steps", string.Join(
+                '\n', GitLabScript("kafkachaos"), GitLabScript("kafkachaos-report"), ReleaseStep["run"], ActionStep["run"])));
     }
 
     // One suite goes through both systems. That also shows that an archive and a shallow clone are the same build.
@@ -83,6 +86,7 @@ internal sealed class NightlyTemplateTests : ClusterTest
     {
         var variables =
             from variable in (YamlMappingNode)ActionStep["env"]
+            where $"{variable.Value}".Contains("inputs.", StringComparison.Ordinal)
             let input = $"{variable.Value}".Split(' ')[1]["inputs.".Length..]
             select ($"{variable.Key}", inputs.GetValueOrDefault(input, $"{GitHubAction["inputs"][input]["default"]}"));
         return Bash.TryAsync(Team, $"{ActionStep["run"]}",

@@ -23,13 +23,13 @@ internal sealed class InitWorkflow
 
     private readonly Option<string?> _repository = new("--tool-repository")
     {
-        Description = "Where CI gets KafkaChaos. [default: where you cloned it from]",
+        Description = "Where CI gets KafkaChaos. [default: where you got it]",
         HelpName = "url",
     };
 
     private readonly Option<string?> _revision = new("--tool-ref")
     {
-        Description = "Its tag or full commit id. [default: the commit of this build]",
+        Description = "Its tag or full commit id. [default: that of this build]",
         HelpName = "ref",
     };
 
@@ -40,8 +40,9 @@ internal sealed class InitWorkflow
         verb.Add(_revision);
     }
 
-    private static string? BuiltCommit => typeof(InitWorkflow).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
-        .FirstOrDefault(metadata => metadata.Key == "Commit")?.Value;
+    private static string? OfThisBuild(string key) =>
+        typeof(InitWorkflow).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
+            .FirstOrDefault(metadata => metadata.Key == key)?.Value;
 
     public async Task AddAsync(ParseResult parsed, InitDraft draft, CancellationToken token)
     {
@@ -104,6 +105,7 @@ internal sealed class InitWorkflow
     {
         var address = parsed.GetValue(_repository)
             ?? (await GitRemote.OriginAsync(Home.Path, token))?.AbsoluteUri
+            ?? OfThisBuild("RepositoryUrl")
             ?? Prompt.Ask("From which Git address can CI get KafkaChaos?", "set it later");
         return address is null
             ? null
@@ -113,7 +115,7 @@ internal sealed class InitWorkflow
 
     private string? Revision(ParseResult parsed)
     {
-        var revision = parsed.GetValue(_revision) ?? BuiltCommit;
+        var revision = parsed.GetValue(_revision) ?? OfThisBuild("Tag") ?? OfThisBuild("Commit");
         return revision is null || (BuiltIns.IsPlain(revision) && !revision.Contains(':'))
             ? revision
             : throw Refusal.Of(_revision.Name, "expected a tag or a full commit id", revision);

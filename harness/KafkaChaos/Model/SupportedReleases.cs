@@ -38,7 +38,7 @@ internal sealed record SupportedReleases(string Name, Version Oldest, Version Ne
     /// <summary>The row of a release that nodes of a topology run, at their launch or later.</summary>
     public static SupportedReleases RowOf(Release release, Topology topology) =>
         release.Kind == NodeKind.ZooKeeper ? ZooKeeper
-        : topology.IsKRaft || VersionRule.NoZooKeeper.Holds(release.Version) ? KafkaOnKRaft
+        : topology.IsKRaft || VersionRule.NoZooKeeper.Holds(release.QualifiedVersion) ? KafkaOnKRaft
         : KafkaOnZooKeeper;
 
     public static ReleaseSupport Of(Release release, Topology topology) => RowOf(release, topology).SupportOf(release);
@@ -49,8 +49,8 @@ internal sealed record SupportedReleases(string Name, Version Oldest, Version Ne
 
     public ReleaseSupport SupportOf(Release release)
     {
-        var version = ProjectVersion.Of(release.Kind, release.Version);
-        return Tested.Contains(release.Version) ? ReleaseSupport.Tested
+        var version = ProjectVersion.Of(release.Kind, release.QualifiedVersion);
+        return Tested.Contains(release.QualifiedVersion) ? ReleaseSupport.Tested
             : version < Oldest ? ReleaseSupport.Refused
             : new Version(version.Major, version.Minor) > NewestLine ? ReleaseSupport.Newer
             : ReleaseSupport.Expected;
@@ -60,7 +60,7 @@ internal sealed record SupportedReleases(string Name, Version Oldest, Version Ne
     public static string? Caveat(Release release, Topology topology)
     {
         var row = RowOf(release, topology);
-        var name = ProjectVersion.Name(release.Kind, release.Version);
+        var name = ProjectVersion.Name(release.Kind, release.QualifiedVersion);
         return row.SupportOf(release) switch
         {
             ReleaseSupport.Expected => $"{name} is expected to work with KafkaChaos, but not tested",

@@ -22,7 +22,7 @@ internal sealed record TeamImage(string Name)
     public static TeamImage? Of(Topology topology, Release release)
     {
         var named = release.Kind == NodeKind.ZooKeeper ? topology.ZooKeeper?.TeamImage : topology.Kafka?.TeamImage;
-        var tag = ProjectVersion.Numbers(release.Version);
+        var tag = release.Version;
         if (named is not null && named.Name.Contains(VersionMark, StringComparison.Ordinal))
         {
             return named with { Name = named.Name.Replace(VersionMark, tag, StringComparison.Ordinal) };
@@ -30,7 +30,7 @@ internal sealed record TeamImage(string Name)
 
         // A fixed name holds only the release that stands beside it.
         var own = release.Kind == NodeKind.ZooKeeper ? topology.ZooKeeper?.Version : topology.Kafka?.QualifiedVersion;
-        if (named is not null && release.Version == own)
+        if (named is not null && release.QualifiedVersion == own)
         {
             return named;
         }
@@ -38,7 +38,7 @@ internal sealed record TeamImage(string Name)
         // Nobody else publishes a release under the numbers of Confluent Platform.
         var mayBeConfluent = topology.FlavourOf(release.Kind) is ImageFlavour.Any or ImageFlavour.Confluent;
         var software = release.Kind == NodeKind.Kafka ? "kafka" : "zookeeper";
-        return mayBeConfluent && ProjectVersion.IsConfluent(release.Kind, release.Version)
+        return mayBeConfluent && ProjectVersion.IsConfluent(release.Kind, release.QualifiedVersion)
             ? new($"confluentinc/cp-{software}:{tag}")
             : null;
     }

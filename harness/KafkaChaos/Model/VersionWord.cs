@@ -5,7 +5,7 @@ internal static class VersionWord
 {
     private const string ZooKeeper = "zookeeper:";
 
-    public static string Of(Release release) => release.Kind == NodeKind.ZooKeeper ? ZooKeeper + release.Version : release.Version;
+    public static string Of(Release release) => release.Kind == NodeKind.ZooKeeper ? ZooKeeper + release.QualifiedVersion : release.QualifiedVersion;
 
     /// <summary>The release that a word names. Its version is not checked.</summary>
     public static Release Read(string word) => word.StartsWith(ZooKeeper, StringComparison.OrdinalIgnoreCase)

@@ -33,7 +33,7 @@ public static class NotYet
         let software = release.Kind == NodeKind.Kafka ? "kafka" : "zookeeper"
         select new Missing(
             scenario.Topology.Releases.Contains(release) ? $"topology.{software}.version" : "steps",
-            ProjectVersion.Name(release.Kind, release.Version),
+            ProjectVersion.Name(release.Kind, release.QualifiedVersion),
             $"releases from {row.Oldest} can");
 
     private static IEnumerable<Missing> Topology(Topology topology)
@@ -65,7 +65,7 @@ public static class NotYet
             {
                 var key = release.Kind == NodeKind.Kafka ? "topology.kafka.image" : "topology.zookeeper.image";
                 var can = "one with a version of Confluent Platform, such as 7.9.0, can, and so can an image's full name";
-                yield return new(key, $"Confluent's image by Apache's version {release.Version}", can);
+                yield return new(key, $"Confluent's image by Apache's version {release.QualifiedVersion}", can);
             }
         }
     }

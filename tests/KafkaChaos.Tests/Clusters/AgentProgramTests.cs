@@ -25,7 +25,7 @@ public sealed class AgentProgramTests
                 File.SetUnixFileMode(Path.Combine(root, path), UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
             }
 
-            var command = AgentProgram.Command.Select(part => root + part).ToList();
+            var command = AgentProgram.Here.Command.Select(part => root + part).ToList();
             var start = new ProcessStartInfo(command[0], command.Skip(1)) { RedirectStandardError = true };
             start.Environment.Clear();
             start.Environment["DOTNET_SYSTEM_GLOBALIZATION_INVARIANT"] = "1";

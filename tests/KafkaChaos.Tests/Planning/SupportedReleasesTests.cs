@@ -108,7 +108,8 @@ internal sealed class SupportedReleasesTests
 
         var kafka = topology.Releases.Single(release => release.Kind == NodeKind.Kafka);
 
-        Assert.That(ProjectVersion.Name(NodeKind.Kafka, kafka.Version), Is.EqualTo(name));
+        Assert.That(ProjectVersion.Name(NodeKind.Kafka, kafka.QualifiedVersion), Is.EqualTo(name));
+        Assert.That(kafka.Version, Is.EqualTo(version.Split('-')[0]));
         Assert.That(TeamImage.Of(topology, kafka)?.Name, Is.EqualTo(image));
     }
 

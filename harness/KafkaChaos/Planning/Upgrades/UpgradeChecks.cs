@@ -37,7 +37,13 @@ internal static class UpgradeChecks
             }
             else if (topic.MinInsyncReplicas >= topic.Replication)
             {
-                yield return new(UpgradeUrgency.MustChange, $"{Names.Some(topic.Topics)}: while a broker restarts, acks=all can't write.", $"Set min.insync.replicas to {topic.Replication - 1} or less until the upgrade is over.", "every replica must be in sync");
+                var lowered = $"set min.insync.replicas to {topic.Replication - 1} until the upgrade is over";
+                var risk = topic.Replication == 2 ? " With 1, the loss of one broker can lose acknowledged records." : "";
+                yield return new(
+                    UpgradeUrgency.MustChange,
+                    $"{Names.Some(topic.Topics)}: while a broker restarts, acks=all can't write.",
+                    $"Give each partition {topic.MinInsyncReplicas + 1} replicas, or {lowered}.{risk}",
+                    "every replica must be in sync");
             }
         }
     }

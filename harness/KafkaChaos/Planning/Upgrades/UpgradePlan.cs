@@ -42,7 +42,12 @@ internal sealed record UpgradePlan(
     {
         var migrated = stages.Find(stage => stage.Work == UpgradeWork.End)?.To ?? kafka.QualifiedVersion;
         var through = UpgradeRoute.LeavesZooKeeper(kafka, to) ? $", through {(migrated != kafka.QualifiedVersion ? $"{ProjectVersion.Name(NodeKind.Kafka, migrated)} and " : "")}KRaft" : "";
-        yield return $"{ProjectVersion.Name(NodeKind.Kafka, kafka.QualifiedVersion)} can go to {to} in {stages.Count} stage{(stages.Count == 1 ? "" : "s")}{through}.{(first == 0 ? "" : $" {first} thing{(first == 1 ? " stands" : "s stand")} in the way.")}";
+        var today = ProjectVersion.Name(NodeKind.Kafka, kafka.QualifiedVersion);
+        var route = $"{stages.Count} stage{(stages.Count == 1 ? "" : "s")}{through}";
+        var obstacles = first == 1 ? "1 thing stands" : $"{first} things stand";
+        yield return first == 0
+            ? $"{today} can go to {to} in {route}."
+            : $"{today} isn't ready for {to}: {obstacles} in the way. The upgrade then has {route}.";
         var final = stages.Index().Where(one => one.Item.Back is null).Select(one => $"{one.Index + 1}").ToList();
         var unproven = stages.Index().Where(one => one.Item.IsBackUnproven).Select(one => $"{one.Index + 1}").ToList();
         if (final.Count > 0)

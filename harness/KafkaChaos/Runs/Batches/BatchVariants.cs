@@ -47,7 +47,7 @@ internal static class BatchVariants
             return item with { Name = $"{item.Name}, {release}", Skipped = item.Skipped ?? $"Its topology has no {release.Kind}." };
         }
 
-        if (release.Version == own)
+        if (release.QualifiedVersion == own)
         {
             return item with { Name = $"{item.Name}, {release}" };
         }

@@ -13,7 +13,7 @@ internal static class ScenarioVariant
         var key = release.Kind == NodeKind.Kafka ? "kafka" : "zookeeper";
         return Read(read, instead, root => Put(root, "topology", topology => Put(topology, key, WithVersion)));
 
-        YamlNode WithVersion(YamlNode software) => Put(software, "version", _ => YamlScalar.Of(release.Version));
+        YamlNode WithVersion(YamlNode software) => Put(software, "version", _ => YamlScalar.Of(release.QualifiedVersion));
     }
 
     /// <summary>On a smaller copy of its layout, which every result of it says.</summary>

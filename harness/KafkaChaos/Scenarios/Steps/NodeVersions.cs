@@ -38,7 +38,7 @@ internal sealed class NodeVersions
             launched[NodeKind.Kafka] = kafka.QualifiedVersion;
             foreach (var controller in topology.Controllers)
             {
-                replaced[controller.Name] = topology.ReleaseOf(controller).Version;
+                replaced[controller.Name] = topology.ReleaseOf(controller).QualifiedVersion;
             }
 
             metadata = kafka.Metadata;

@@ -45,7 +45,7 @@ internal sealed class ReplacementReader(FaultKind kind) : FaultReader([.. kind.F
         var replacement = (FaultOptions.Replacement)options;
         if (replacement.To is { } release)
         {
-            yield return (To.Name, release.Version);
+            yield return (To.Name, release.QualifiedVersion);
         }
 
         yield return Written(replacement.Rolling);

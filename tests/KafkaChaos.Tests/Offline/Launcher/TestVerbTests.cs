@@ -71,6 +71,8 @@ internal sealed class TestVerbTests
         var ended = await _machine.RunAsync("test");
         Assert.That(ended.Output, Does.EndWith("""
             on cluster tests
+            skipped: Skipped
+            skipped: Skipped
             failed: Bad("fast <&lt;> *")
             failed: Bad("cluster <&lt;> *")
             12 passed, 2 failed, 2 skipped
@@ -90,7 +92,7 @@ internal sealed class TestVerbTests
             </Message>
                   <StackTrace>nor this</StackTrace>
                 <UnitTestResult testId="2" testName="Skipped" computerName="c" outcome="NotExecuted">
-                  <Message>nor why it was skipped</Message>
+                  <Message>needs root</Message>
                 <UnitTestResult testId="3" testName="Short" computerName="c" outcome="Failed">
                   <Message>1 &lt; 2</Message>
             END
@@ -98,6 +100,8 @@ internal sealed class TestVerbTests
         var ended = await _machine.RunAsync("test", "--fast");
         Assert.That(ended.Output, Does.EndWith($"""
             on fast tests
+            skipped: Skipped
+                needs root
             failed: Long
             {string.Join('\n', Enumerable.Range(19, 12).Select(line => $"    {line}"))}
             failed: Short

@@ -63,7 +63,18 @@ public sealed class UpgradePlanTests
             "strict: while a broker restarts, acks=all can't write.",
             "single: while the broker of a partition restarts, nobody can read or write it.",
         ]));
-        Assert.That(plan.Answer[0], Is.EqualTo("Kafka 3.9.2 can go to 4.3.1 in 2 stages. 2 things stand in the way."));
+        Assert.That(plan.Answer[0], Is.EqualTo("Kafka 3.9.2 isn't ready for 4.3.1: 2 things stand in the way. The upgrade then has 2 stages."));
+    }
+
+    [Test]
+    public void Advice_TwoReplicasThatMustBothBeInSync_WarnsOfLoweringTheMinimum()
+    {
+        const string Topics = "topics: { pair: { partitions: 1, replication: 2, min.insync.replicas: 2 } }";
+
+        var (_, _, advice, _) = Of("kraft", "3.9.2", "", "4.3.1", topics: Topics).Obstacles
+            .Single(obstacle => obstacle.Urgency == UpgradeUrgency.MustChange);
+
+        Assert.That(advice, Does.StartWith("Give each partition 3 replicas").And.Contain("can lose acknowledged records"));
     }
 
     [TestCase("3.5.1", "3.9.2", "KAFKA-15353")]

@@ -113,14 +113,14 @@ internal sealed class BiteEvidence(Trial trial, Timeline timeline)
             .Where(line => line.Node == one.Node && line.Sign == LogSign.Release && line.At >= one.Sent - Timeline.ClockTolerance)
             .ToList();
         var said = lines.FindLast(line => line.At <= one.Seen + Timeline.ClockTolerance);
-        if (said is null && to.Kind == NodeKind.ZooKeeper && !VersionRule.VersionLoggedAtStart.Holds(to.Version))
+        if (said is null && to.Kind == NodeKind.ZooKeeper && !VersionRule.VersionLoggedAtStart.Holds(to.QualifiedVersion))
         {
             // Without a quorum, its first election comes only after the step.
             said = lines.FirstOrDefault();
         }
 
         return said is null ? $"{one.Node} did not log its version"
-            : FoundVersion.Matches(to.Kind, Software.VersionIn(said), to.Version) ? null
+            : FoundVersion.Matches(to.Kind, Software.VersionIn(said), to.QualifiedVersion) ? null
             : $"{one.Node} does not run {to}: {said.Text}";
     }
 

@@ -102,7 +102,7 @@ internal sealed partial class Software : IChecker
         var image = described.Software.GetValueOrDefault(node.Name);
 
         // A recording names Confluent Platform 5 and 6 as its scenario does, without the suffix.
-        image = image == $"{asked.Kind} {ProjectVersion.Numbers(asked.Version)}" ? asked.ToString() : image;
+        image = image == $"{asked.Kind} {asked.Version}" ? asked.ToString() : image;
 
         // The proof of an upgrade checks the version from then on.
         var replaced = trial.History.Of<FaultRequested>()

@@ -26,23 +26,28 @@ internal sealed class AgentImage(DockerEngine engine, string? home, Action<strin
 
     private const string Libraries = "/opt/libraries";
 
+    private static readonly AgentProgram Content = AgentProgram.Here;
+
     // A runtime that a distribution built itself may need libunwind, musl or a newer glibc. Then it is started by this
     // machine's loader with this machine's libraries, and the programs that the agent runs keep Debian's. The runtime
     // looks for its files beside the running program and demands that it is called dotnet, so the loader takes that
     // place. Debian's libraries are tried first because a glibc before 2.33 lacks calls that the agent makes.
+    private static readonly string UseOwnLibraries = $"""
+        mv /opt/dotnet/dotnet {Libraries}/; \
+        mv {Libraries}/{SystemLibraries.Loader} /opt/dotnet/dotnet; \
+        ln -s /opt/dotnet/host /opt/dotnet/shared {Libraries}/; \
+        start='/opt/dotnet/dotnet --library-path {Libraries} {Libraries}/dotnet {Content.Command[^1]}'; \
+        $start
+        """;
+
+    // An archive has Microsoft's portable runtime, which needs nothing that Debian lacks.
     private static readonly string Program = $"""
         COPY opt /opt
         ENV DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=1 DOTNET_EnableDiagnostics=0 DOTNET_TieredPGO=0
         ENTRYPOINT ["/bin/sh", "/opt/agent/start"]
         RUN set -e; \
-            start='{string.Join(' ', AgentProgram.Command)}'; \
-            if ! $start; then \
-              mv /opt/dotnet/dotnet {Libraries}/; \
-              mv {Libraries}/{SystemLibraries.Loader} /opt/dotnet/dotnet; \
-              ln -s /opt/dotnet/host /opt/dotnet/shared {Libraries}/; \
-              start='/opt/dotnet/dotnet --library-path {Libraries} {Libraries}/dotnet {AgentProgram.Command[^1]}'; \
-              $start; \
-            fi; \
+            start='{string.Join(' ', Content.Command)}'; \
+            if ! $start; then {(Content.IsSelfContained ? "exit 1" : UseOwnLibraries)}; fi; \
             printf 'exec %s "$@"' "$start" > /opt/agent/start
 
         """;
@@ -58,9 +63,6 @@ internal sealed class AgentImage(DockerEngine engine, string? home, Action<strin
 
     /// <summary>What it is called.</summary>
     internal string Reference { get; init; } = Name;
-
-    /// <summary>What goes into it.</summary>
-    internal AgentProgram Content { get; init; } = AgentProgram.Here;
 
     /// <returns>The image's name.</returns>
     /// <exception cref="EnvironmentException">It can be made in no way.</exception>
@@ -93,7 +95,9 @@ internal sealed class AgentImage(DockerEngine engine, string? home, Action<strin
             throw Refused([missing], "run KafkaChaos on an installed .NET runtime (dotnet --list-runtimes)");
         }
 
-        var libraries = await SystemLibraries.FindAsync(Content.Binaries, token);
+        var libraries = Content.IsSelfContained
+            ? new Dictionary<string, string>()
+            : await SystemLibraries.FindAsync(Content.Binaries, token);
         var recipe = new ImageRecipe(
             Reference, Pulled, Packages + Program, Program, Kind, context => WriteFiles(context, libraries));
         if (await new OwnImage(engine, home, say) { Mirror = Mirror }.MakeAsync(recipe, token) is { } refusals)
@@ -102,7 +106,7 @@ internal sealed class AgentImage(DockerEngine engine, string? home, Action<strin
         }
     }
 
-    private void WriteFiles(TarWriter context, IReadOnlyDictionary<string, string> libraries)
+    private static void WriteFiles(TarWriter context, IReadOnlyDictionary<string, string> libraries)
     {
         foreach (var (name, path) in libraries)
         {

@@ -13,7 +13,13 @@ namespace KafkaChaos.Clusters;
 internal sealed record AgentProgram(string Assembly, string Framework)
 {
     /// <summary>What starts it in its container, if the runtime works with Debian's libraries.</summary>
-    public static IReadOnlyList<string> Command { get; } = ["/opt/dotnet/dotnet", "/opt/agent/KafkaChaos.Agent.dll"];
+    public IReadOnlyList<string> Command =>
+        IsSelfContained ? [$"/opt/agent/{Name}"] : ["/opt/dotnet/dotnet", $"/opt/agent/{Name}.dll"];
+
+    /// <summary>Whether the runtime and a native starter lie beside the agent, as in a release archive.</summary>
+    public bool IsSelfContained => File.Exists(Path.Combine(Framework, Name));
+
+    private const string Name = "KafkaChaos.Agent";
 
     private const string FrameworkName = "Microsoft.NETCore.App";
 
@@ -32,15 +38,26 @@ internal sealed record AgentProgram(string Assembly, string Framework)
     /// <summary>Why it cannot be put into a container; null where it can.</summary>
     public string? Missing =>
         !File.Exists(Assembly) ? "KafkaChaos.Agent.dll is not beside this program"
+        : IsSelfContained ? null
         : !File.Exists(Path.Combine(Root, "dotnet")) || Resolver() is null ? $"this program does not run on an installed .NET runtime, but on files of its own in {Framework}"
         : null;
 
-    /// <summary>Its native files on this machine.</summary>
+    /// <summary>The native files of an installed runtime.</summary>
     public IReadOnlyList<string> Binaries =>
         [Path.Combine(Root, "dotnet"), Resolver()!, .. NativeParts.Select(file => Path.Combine(Framework, file))];
 
     /// <summary>Every file by its path in the container.</summary>
-    public IReadOnlyDictionary<string, byte[]> Files()
+    public IReadOnlyDictionary<string, byte[]> Files() => IsSelfContained ? SelfContainedFiles() : InstalledFiles();
+
+    // Without a deps.json, the host takes whatever assemblies it finds in the folder.
+    private Dictionary<string, byte[]> SelfContainedFiles()
+    {
+        string[] names =
+            [Name, $"{Name}.dll", $"{Name}.runtimeconfig.json", "libhostfxr.so", .. NativeParts, .. References()];
+        return names.ToDictionary(name => $"opt/agent/{name}", name => File.ReadAllBytes(Path.Combine(Framework, name)));
+    }
+
+    private Dictionary<string, byte[]> InstalledFiles()
     {
         var shared = $"opt/dotnet/shared/{FrameworkName}/{Version}";
         var assemblies = References().ToList();

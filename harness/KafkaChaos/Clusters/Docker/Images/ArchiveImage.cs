@@ -30,7 +30,7 @@ internal sealed class ArchiveImage(DockerEngine engine, string? home, Action<str
     /// <returns>Why there is no archive, or why no image could be made of it; both null where there is one now.</returns>
     public async Task<(string? Missing, string? Refusal)> MakeAsync(Release release, ArchiveSource source, CancellationToken token)
     {
-        var image = NodeImage.OfArchive(release.Kind, release.Version);
+        var image = NodeImage.OfArchive(release.Kind, release.QualifiedVersion);
         await Turn.WaitAsync(token);
         try
         {
@@ -47,7 +47,7 @@ internal sealed class ArchiveImage(DockerEngine engine, string? home, Action<str
 
             await using (archive)
             {
-                var java = JavaVersion.Of(release.Kind, release.Version);
+                var java = JavaVersion.Of(release.Kind, release.QualifiedVersion);
                 const string copy = $"COPY jars {Folder}\n";
                 var recipe = new ImageRecipe(image.Reference, $"eclipse-temurin:{java}-jre", copy, java == OwnImage.OfflineJava ? copy : null, Kind, context => WriteJars(archive, context));
                 return (null, await new OwnImage(engine, home, say) { Mirror = Mirror }.MakeAsync(recipe, token) is { } refusals ? string.Join('\n', refusals) : null);

@@ -50,7 +50,7 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
             var flavour = topology.FlavourOf(release.Kind);
             images[release] = TeamImage.Of(topology, release) is { } named
                 ? await new TeamImageSource(engine, source.Mirror, say).GetAsync(release, named, token)
-                : await source.GetAsync(release.Kind, release.Version, flavour, token);
+                : await source.GetAsync(release.Kind, release.QualifiedVersion, flavour, token);
         }
 
         return images;

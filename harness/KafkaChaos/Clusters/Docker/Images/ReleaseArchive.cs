@@ -11,15 +11,15 @@ internal sealed record ReleaseArchive(Release Release)
     /// <summary>What the name of the checksum's file ends in.</summary>
     public const string SumEnding = ".sha512";
 
-    private Version Version => ProjectVersion.Of(Release.Kind, Release.Version);
+    private Version Version => ProjectVersion.Of(Release.Kind, Release.QualifiedVersion);
 
     public string Name =>
-        Release.Kind == NodeKind.Kafka ? $"kafka_{Scala}-{Release.Version}.tgz"
-        : Version >= new Version(3, 5, 5) ? $"apache-zookeeper-{Release.Version}-bin.tar.gz"
-        : $"zookeeper-{Release.Version}.tar.gz";
+        Release.Kind == NodeKind.Kafka ? $"kafka_{Scala}-{Release.QualifiedVersion}.tgz"
+        : Version >= new Version(3, 5, 5) ? $"apache-zookeeper-{Release.QualifiedVersion}-bin.tar.gz"
+        : $"zookeeper-{Release.QualifiedVersion}.tar.gz";
 
     /// <summary>Where it is below the folder of all that Apache publishes.</summary>
-    public string Path => Release.Kind == NodeKind.Kafka ? $"kafka/{Release.Version}/{Name}" : $"zookeeper/zookeeper-{Release.Version}/{Name}";
+    public string Path => Release.Kind == NodeKind.Kafka ? $"kafka/{Release.QualifiedVersion}/{Name}" : $"zookeeper/zookeeper-{Release.QualifiedVersion}/{Name}";
 
     // Of the builds of one release the one for the newest Scala.
     private string Scala => Version >= new Version(2, 4) ? "2.13" : Version >= new Version(1, 0) ? "2.12" : "2.11";

@@ -66,9 +66,9 @@ internal sealed class TeamImageSource(DockerEngine engine, ImageMirror mirror, A
         }
 
         // Plans and limits follow from the version, so a run with another one would answer another question.
-        if (!FoundVersion.Matches(release.Kind, contents.Version, release.Version))
+        if (!FoundVersion.Matches(release.Kind, contents.Version, release.QualifiedVersion))
         {
-            var remedy = $"set the version to {contents.Version}, or name the image of {release.Version}. "
+            var remedy = $"set the version to {contents.Version}, or name the image of {release.QualifiedVersion}. "
                 + $"For an upgrade, write {TeamImage.VersionMark} in the image's tag";
             throw Unusable(release, image, jar, release.ToString(), remedy);
         }
@@ -78,7 +78,7 @@ internal sealed class TeamImageSource(DockerEngine engine, ImageMirror mirror, A
         {
             ["PATH"] = $"{FolderOf(java)}:{contents.SearchPath}",
         };
-        return NodeImage.Official(release.Kind, release.Version) with
+        return NodeImage.Official(release.Kind, release.QualifiedVersion) with
         {
             Reference = image.Name,
             ClassPath = ["-cp", classPath],

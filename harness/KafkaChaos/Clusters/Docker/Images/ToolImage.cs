@@ -1,3 +1,4 @@
+using System.Formats.Tar;
 using System.Reflection;
 using System.Runtime.InteropServices;
 using CliWrap;
@@ -6,10 +7,11 @@ using Docker.DotNet.Models;
 
 namespace KafkaChaos.Clusters;
 
-/// <summary>The image of this very program, which the .NET SDK makes of its files and an engine gets, wherever that runs.</summary>
+/// <summary>The image of this very program, for an engine on another machine.</summary>
 internal static class ToolImage
 {
     private const string Kind = "kafkachaos.kind=tool";
+    private const string CannotBeMade = "The image of KafkaChaos cannot be made.";
 
     private static readonly string Project = Path.Combine(AppContext.BaseDirectory, "image", "Tool.proj");
 
@@ -28,6 +30,57 @@ internal static class ToolImage
             return Reference;
         }
 
+        await (AgentProgram.Here.IsSelfContained ? BuildOnDebianAsync(engine, say, token) : BuildWithSdkAsync(engine, say, token));
+        await OwnImage.RemoveOldAsync(engine, Kind, Reference, token);
+        return Reference;
+    }
+
+    // A release archive has no SDK, but it brings its runtime.
+    private static async Task BuildOnDebianAsync(DockerEngine engine, Action<string> say, CancellationToken token)
+    {
+        var needed = RuntimeOf(engine.Info.Architecture);
+        if (needed != RuntimeInformation.RuntimeIdentifier)
+        {
+            throw new EnvironmentException(
+                CannotBeMade,
+                engine.Info.Name,
+                $"Docker runs on {needed}, and this archive is for {RuntimeInformation.RuntimeIdentifier}",
+                "the same kind of processor on both machines",
+                $"run the archive for {needed} on Docker's machine, or run KafkaChaos from a clone");
+        }
+
+        const string Program = """
+            COPY app /app
+            ENV KAFKACHAOS_IMAGE=1
+            ENTRYPOINT ["/app/KafkaChaos.Tool"]
+
+            """;
+        var withTls = OwnImage.Install("ca-certificates") + Program;
+        var recipe = new ImageRecipe(Reference, AgentImage.Pulled, withTls, Program, Kind, WriteOwnFiles);
+        if (await new OwnImage(engine, AppContext.BaseDirectory, say).MakeAsync(recipe, token) is { } refusals)
+        {
+            throw new EnvironmentException(
+                CannotBeMade,
+                Reference,
+                string.Join('\n', refusals),
+                $"the image {AgentImage.Pulled}, and Debian's packages",
+                $"make them reachable, or name mirrors in {ImageMirror.Variable} and {OwnImage.DebianMirror}");
+        }
+    }
+
+    private static void WriteOwnFiles(TarWriter context)
+    {
+        foreach (var path in Directory.EnumerateFiles(AppContext.BaseDirectory, "*", SearchOption.AllDirectories))
+        {
+            using var file = File.OpenRead(path);
+            OwnImage.Write(context, $"app/{Path.GetRelativePath(AppContext.BaseDirectory, path)}", file);
+        }
+    }
+
+    private static string RuntimeOf(string? architecture) => architecture is "aarch64" or "arm64" ? "linux-arm64" : "linux-x64";
+
+    private static async Task BuildWithSdkAsync(DockerEngine engine, Action<string> say, CancellationToken token)
+    {
         say($"image {Reference}: building");
         var archive = Path.Combine(Path.GetTempPath(), $"kafkachaos-{Guid.NewGuid():N}.tar");
         try
@@ -40,9 +93,6 @@ internal static class ToolImage
         {
             File.Delete(archive);
         }
-
-        await OwnImage.RemoveOldAsync(engine, Kind, Reference, token);
-        return Reference;
     }
 
     private static async Task PublishAsync(string archive, string? architecture, CancellationToken token)
@@ -55,14 +105,14 @@ internal static class ToolImage
                 "msbuild", Project, "-t:PublishContainer", "-nodeReuse:false", "-verbosity:minimal",
                 $"-p:ContainerArchiveOutputPath={archive}",
                 $"-p:ContainerImageTag={Reference.Split(':')[1]}",
-                $"-p:ContainerRuntimeIdentifier=linux-{(architecture is "aarch64" or "arm64" ? "arm64" : "x64")}",
+                $"-p:ContainerRuntimeIdentifier={RuntimeOf(architecture)}",
             ])
             .ExecuteBufferedAsync(token);
         if (!ended.IsSuccess)
         {
             var errors = $"{ended.StandardOutput}\n{ended.StandardError}".Split('\n').Where(line => line.Contains("error", StringComparison.OrdinalIgnoreCase)).Select(line => line.Trim()).Distinct().Take(3);
             throw new EnvironmentException(
-                "The image of KafkaChaos cannot be made.",
+                CannotBeMade,
                 $"{dotnet} msbuild {Project} -t:PublishContainer",
                 string.Join("\n            ", errors),
                 "the .NET SDK, and Microsoft's image of the .NET runtime",

@@ -17,7 +17,7 @@ internal static class ImageFacts
             var named = scenario.NodeReleases.Contains(release) ? TeamImage.Of(scenario.Topology, release) : null;
             var flavour = scenario.Topology.FlavourOf(release.Kind);
             facts.Add(named is null
-                ? await LookAsync(release.Kind, release.Version, flavour, home, engine, token)
+                ? await LookAsync(release.Kind, release.QualifiedVersion, flavour, home, engine, token)
                 : await LookIntoAsync(release, named, engine, token));
         }
 

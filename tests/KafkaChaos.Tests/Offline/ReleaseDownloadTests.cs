@@ -1,0 +1,71 @@
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Offline;
+
+/// <summary>How a nightly job chooses between the archive of its tag and the source.</summary>
+[Platform("Linux")]
+internal sealed class ReleaseDownloadTests
+{
+    // The archive's program only prints its arguments, and the source can't be built.
+    private const string MakeRelease = """
+        mkdir -p checkout/offline bin kafkachaos "$release"
+        cp -R "$home/.ci" "$home/kafkachaos" "$home/global.json" checkout
+        cp -R "$home/offline/launcher" checkout/offline
+        printf '#!/bin/sh\necho "released program: $*"\n' >kafkachaos/kafkachaos
+        printf '#!/bin/sh\nexit 1\n' >bin/dotnet
+        chmod +x kafkachaos/kafkachaos bin/dotnet
+        for runtime in x64 arm64; do tar -czf "$release/kafkachaos-linux-$runtime.tar.gz" kafkachaos; done
+        (cd "$release" && sha256sum -- *.tar.gz >SHA256SUMS)
+        """;
+
+    private const string NeedsSdk = "no .NET SDK that builds this";
+
+    private string _folder = null!;
+
+    [SetUp]
+    public void MakeFolder() => _folder = Directory.CreateTempSubdirectory("kafkachaos-release-").FullName;
+
+    [TearDown]
+    public void RemoveFolder() => Directory.Delete(_folder, recursive: true);
+
+    [TestCase("")]
+    [TestCase("KAFKACHAOS_REF=refs/tags/v1.2")]
+    [TestCase("mv origin/releases/download mirror; export KAFKACHAOS_RELEASES=file://$PWD/mirror")]
+    [TestCase(@"sed -i 's/  / */; s/$/\r/' $release/SHA256SUMS")]
+    public async Task Nightly_TagWithAnArchive_NeedsNoSdk(string change)
+    {
+        var (code, output) = await NightlyAsync(change);
+
+        Assert.That(code, Is.Zero, output);
+        Assert.That(output, Does.Contain("released program: check --shards runs"));
+    }
+
+    [TestCase("KAFKACHAOS_REF=v1.3", "No release v1.3")]
+    [TestCase("KAFKACHAOS_REF=0123456789012345678901234567890123456789", NeedsSdk)]
+    [TestCase("echo '<html>Sign in' >$release/SHA256SUMS", "lists no kafkachaos-linux-")]
+    [TestCase("rm $release/*.tar.gz", "could not be downloaded")]
+    public async Task Nightly_WithoutAnArchive_TurnsToTheSource(string change, string why)
+    {
+        var (_, output) = await NightlyAsync(change);
+
+        Assert.That(output, Does.Contain(why).And.Contain(NeedsSdk).And.Not.Contain("released program"));
+    }
+
+    [Test]
+    public async Task Nightly_WrongChecksum_RunsNothing()
+    {
+        var (code, output) = await NightlyAsync("truncate --size +512 $release/*.tar.gz");
+
+        Assert.That(code, Is.EqualTo(3), output);
+        Assert.That(output, Does.Contain("wrong checksum").And.Not.Contain("released program").And.Not.Contain(NeedsSdk));
+    }
+
+    private Task<(int Code, string Output)> NightlyAsync(string change) => Bash.TryAsync(
+        _folder,
+        $"{MakeRelease}\n{change}\nPATH=$PWD/bin:$PATH bash checkout/.ci/nightly",
+        ("home", Repository.Root),
+        ("release", "origin/releases/download/v1.2"),
+        ("KAFKACHAOS_REPOSITORY", $"file://{_folder}/origin.git"),
+        ("KAFKACHAOS_REF", "v1.2"),
+        ("KAFKACHAOS_MERGE", "true"));
+}
