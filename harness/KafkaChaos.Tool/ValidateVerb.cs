@@ -20,7 +20,7 @@ internal static class ValidateVerb
         };
         var here = new Option<bool>("--here")
         {
-            Description = "Also show which faults this machine's kernel or Docker can't apply.",
+            Description = "Also check this machine: its kernel, Docker, memory and disk.",
         };
         var verb = new Verb(
             "validate",
@@ -58,7 +58,8 @@ internal static class ValidateVerb
 
         try
         {
-            var obstacles = here ? await ObstaclesAsync(scenarios, token) : [];
+            List<Problem> obstacles =
+                here ? [.. await ObstaclesAsync(scenarios, token), .. await ShortagesAsync(read.Files, token)] : [];
             Show(obstacles);
             problems.AddRange(obstacles);
         }
@@ -135,6 +136,22 @@ internal static class ValidateVerb
 
         // The rounds of a repetition are several steps at one place.
         return [.. problems.DistinctBy(problem => problem.ToString())];
+    }
+
+    // Several hosts share the work, and only a run asks them.
+    private static async Task<IReadOnlyList<Problem>> ShortagesAsync(IEnumerable<ScenarioFile> files, CancellationToken token)
+    {
+        using var engine = await EngineSupport.ConnectAsync(token);
+        return
+        [
+            .. from file in files
+               where file.Scenario is { Running: null, Scenario.Topology.Hosts.Count: 0 }
+               let need = ResourceNeed.Of(file.Scenario!.Required.Topology)
+               from fact in SpaceFacts.Look(need, engine.Info.DockerRootDir, Path.GetTempPath())
+               where fact.State == FactState.Missing
+               let message = $"{fact.Seen}, and a run needs {fact.Needed}; {fact.Remedy}"
+               select new Problem(file.Path, 0, 0, fact.Subject, message, null, []),
+        ];
     }
 
     private static void Show(IEnumerable<Problem> problems)

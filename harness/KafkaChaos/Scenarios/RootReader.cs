@@ -58,6 +58,11 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
             section.Error(TopologyField, error);
         }
 
+        foreach (var warning in topology is null ? [] : PrefillRules.Warnings(topology))
+        {
+            section.Warn(TopologyField, warning);
+        }
+
         Declare(section, topology);
         var service = section.Reading.Service = section.Get(Service)?.Value;
         topology = WithIdleTopics(topology, service);

@@ -1,5 +1,6 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
+using KafkaChaos.Tests.Outages;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.Moment;
 
@@ -43,6 +44,18 @@ internal sealed class PrefillTests
             Does.Contain("Log recovery on kafka-b-1: 130 MiB in 2 s (65 MiB/s).")
                 .And.Contain("Catch-up on kafka-b-1: 130 MiB in 3 s (43.3 MiB/s).")
                 .And.Contain("For 26 s of the load, the cluster could not have taken a second loss."));
+    }
+
+    [TestCase("prefill-segment-missing", 150, Verdict.Failed)]
+    [TestCase("prefill-wiped", 480, Verdict.Passed)]
+    public async Task Prefill_LostInARealRun_CountsAsLostRecordsWithTheirCause(string run, int lost, Verdict verdict)
+    {
+        var judgement = await StoredOutages.JudgeAsync($"others/{run}");
+
+        var finding = judgement.Findings.Single(found => found.Statement.StartsWith("archive lost", StringComparison.Ordinal));
+        Assert.That(finding.Verdict, Is.EqualTo(verdict));
+        Assert.That(judgement.Impact!.LostRecords, Is.EqualTo(lost));
+        Assert.That(judgement.Impact.LossCause, Does.StartWith("The only copy of archive/0"));
     }
 
     private static Story Prefilled(int found)

@@ -40,5 +40,10 @@ internal sealed class BuiltInRunTests
         (await ReadAsync("data")).Judge().Findings.Single(finding => finding.Property == "data-recovery").Statement,
         Does.Contain(transfer));
 
+    [Test]
+    public async Task Stall_ThatOutlastsTheUndoOfAnotherFault_IsNotSaidToEndWithIt() => Assert.That(
+        (await StoredOutages.JudgeAsync("others/unrelated-undo")).Outage,
+        Does.Contain("All writing stopped for 46.7 s").And.Contain("Reading by near.1 stopped until the undo"));
+
     private static Task<RecordedRun> ReadAsync(string name) => StoredOutages.ReadAsync(Path.Combine("built-in", name));
 }

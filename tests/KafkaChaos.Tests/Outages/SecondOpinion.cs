@@ -11,7 +11,10 @@ internal sealed class SecondOpinion
     private const long Millisecond = 1_000_000;
 
     private static readonly string[] Needed =
-        ["phase", "client", "send", "read", "read-ended", "consumed", "transaction-ended", "replica-assignment", "quorum-write"];
+    [
+        "prefill", "phase", "client", "send", "read", "read-ended", "consumed", "transaction-ended", "replica-assignment",
+        "quorum-write",
+    ];
 
     private readonly ILookup<string, Line> _lines;
     private readonly long? _began;
@@ -32,7 +35,10 @@ internal sealed class SecondOpinion
         _found = [.. _lines["read"].Where(read => !IsRemoved(read)).Select(read => read.Id)];
     }
 
-    public long Missing => _lines["send"].Count(send => ConfirmedAt(send) is not null && !_found.Contains(send.Id));
+    public long Missing => _lines["send"].Count(send => ConfirmedAt(send) is not null && !_found.Contains(send.Id))
+        + _lines["prefill"].Sum(fill => _lines["read-ended"]
+            .Where(end => end.Topic == fill.Topic && end.StartOffset == 0)
+            .Sum(end => (fill.Records - (end.Prefilled ?? 0)) ?? 0));
 
     public long? WriteStall => _lines["send"].Where(send => _began is not null && AsksForAnswers(send.Producer))
         .GroupBy(send => (send.Producer!.Split('.')[0], send.Topic, send.Partition))
@@ -156,6 +162,9 @@ internal sealed class SecondOpinion
         long? Transaction = null,
         string? Outcome = null,
         string? End = null,
+        long? Records = null,
+        long? Prefilled = null,
+        long? StartOffset = null,
         List<int>? Replicas = null)
     {
         public RecordId Id => new(Topic, Partition, Producer, Sequence);

@@ -33,6 +33,9 @@ internal sealed class LoadAndDataTests
     [TestCase(": consumer }", ": consumer, session.timeout.ms: 9000 }", "set the brokers' group.consumer.session.timeout.ms")]
     [TestCase("group.protocol: consumer", "client.rack: c", "the brokers have no replica.selector.class")]
     [TestCase("coordinator: billing", "coordinator: biling", "the load has no group biling, only billing")]
+    [TestCase("500m", "1, settings: { group.coordinator.rebalance.protocols: classic }", "the brokers refuse group.protocol")]
+    [TestCase("500m", "1, settings: { log.retention.ms: 5000 }", "can delete the prefill of orders")]
+    [TestCase("3GiB", "3GiB, settings: { retention.bytes: 20000000 }", "can delete the prefill of orders")]
     [TestCase("500m", "50m", "from 0.1 to 1024")]
     [TestCase("500m", "half", "such as 2, 0.5 or 500m")]
     [TestCase(", cpu: 500m", "", "no node has a limit")]
@@ -88,7 +91,7 @@ internal sealed class LoadAndDataTests
     [TestCase(
         Placement,
         "placement: [[kafka-a-1, kafka-b-1], [kafka-b-1, kafka-c-1]]",
-        "the busiest broker grows by 100% without zone a; by 0% without zone b or zone c.")]
+        "any broker has grows by 100% without zone a; by 0% without zone b or zone c.")]
     [TestCase(Placement, Placement, "can lead with every acknowledged record, unless it crashed, too. They")]
     [TestCase("replicas: 2", "replicas: 1", "That doesn't hold for orders")]
     [TestCase("500m", "1, eligible-leader-replicas: false", "records that were not on its disk are lost")]

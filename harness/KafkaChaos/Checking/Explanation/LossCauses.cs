@@ -31,13 +31,15 @@ internal sealed class LossCauses
     private readonly Dictionary<string, int> _ids;
     private readonly List<FaultApplied> _dataLosses;
     private readonly HashSet<string> _flushedTopics;
-    private readonly Dictionary<(string Partition, bool ByAll, int States, int Losses), LossCause?> _known = [];
+    private readonly Dictionary<string, TimeSpan> _prefilledAt;
+    private readonly Dictionary<(string Partition, bool ByAll, bool OnDisk, int States, int Losses), LossCause?> _known = [];
 
     public LossCauses(Trial trial, Timeline timeline)
     {
         (_timeline, _faults) = (timeline, NodeFaults.Of(trial));
         _spans = FaultSpan.All(trial.History).ToDictionary(span => span.Step);
         _ids = trial.Scenario.Topology.Brokers.ToDictionary(broker => broker.Name, broker => broker.Id);
+        _prefilledAt = trial.History.Of<TopicPrefilled>().ToDictionary(fill => fill.Topic, fill => fill.At);
         var settings = trial.Settings;
         _flushedTopics = [.. trial.Scenario.Topology.Topics.Where(topic => settings.FlushesEachRecordWith(topic.FlushesEachRecord)).Select(topic => topic.Name)];
         _dataLosses =
@@ -62,12 +64,13 @@ internal sealed class LossCauses
             return null;
         }
 
+        var isOnDisk = _flushedTopics.Contains(log.Topic) || at <= _prefilledAt.GetValueOrDefault(log.Topic, TimeSpan.MinValue);
+
         // An answer may be under way when its broker falls.
-        var isOnDisk = _flushedTopics.Contains(log.Topic);
         var losses = _dataLosses.FindAll(loss => loss.Effect > at - Timeline.ClockTolerance && (loss.Fault.Harm() != DataHarm.Unsynced || !isOnDisk));
         var later = _timeline.StatesAfter(partition, at).ToList();
         var replicated = Follow(inSync: true);
-                if (byAll)
+        if (byAll)
         {
             return replicated;
         }
@@ -83,7 +86,7 @@ internal sealed class LossCauses
 
         LossCause? Follow(bool inSync)
         {
-            var key = (log.Name, inSync, later.Count, losses.Count);
+            var key = (log.Name, inSync, isOnDisk, later.Count, losses.Count);
             if (!_known.TryGetValue(key, out var cause))
             {
                 cause = Find(partition, state.Leader, inSync ? state.InSync : [state.Leader], later, losses);
@@ -94,7 +97,7 @@ internal sealed class LossCauses
         }
     }
 
-        // A leader that is cut off from the cluster doesn't hear of its successor, and goes on acknowledging with acks=1.
+    // A leader that is cut off from the cluster doesn't hear of its successor, and goes on acknowledging with acks=1.
     private LossCause? OfDeposedLeader(PartitionName partition, int leader, TimeSpan at)
     {
         var former = _timeline.StatesAfter(partition, TimeSpan.MinValue)

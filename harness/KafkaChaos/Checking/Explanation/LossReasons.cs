@@ -47,14 +47,23 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
     public static Reason? Of(Trial trial, IEnumerable<(PartitionLog Log, TimeSpan At, bool ByAll)> gone) =>
         Collect(trial, gone).Reason;
 
-    /// <summary>Of the acknowledged records that are proven to be lost.</summary>
-    public static LossReasons OfLost(Trial trial) => RunAnalysis.PartOf(trial, run => Collect(
-        run,
-        from lost in LostRecords.Proven(run)
-        select (lost.Log, lost.Record.At, run.Scenario.Load?.AcksOf(lost.Session.Producer) == Acks.All)));
+    /// <summary>Of the load's acknowledged records that are proven to be lost.</summary>
+    public static LossReasons OfLost(Trial trial) => RunAnalysis.PartOf(trial, run => Collect(run, LostOfLoad(run)));
+
+    /// <summary>Of those, and of the prefilled ones.</summary>
+    public static LossReasons OfAll(Trial trial)
+    {
+        var prefilled = PrefilledRecords.Of(trial)
+            .SelectMany(partition => Enumerable.Repeat((partition.Log!, partition.Fill.At, true), (int)partition.Lost));
+        return prefilled.Any() ? Collect(trial, LostOfLoad(trial).Concat(prefilled)) : OfLost(trial);
+    }
 
     /// <summary>How many records the fault of a step took.</summary>
     public long TakenBy(int step) => _groups.Where(group => group.Key.Step == step).Sum(group => group.Value.Records);
+
+    private static IEnumerable<(PartitionLog Log, TimeSpan At, bool ByAll)> LostOfLoad(Trial trial) =>
+        from lost in LostRecords.Proven(trial)
+        select (lost.Log, lost.Record.At, trial.Scenario.Load?.AcksOf(lost.Session.Producer) == Acks.All);
 
     private static LossReasons Collect(Trial trial, IEnumerable<(PartitionLog Log, TimeSpan At, bool ByAll)> gone)
     {
@@ -192,7 +201,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
 
         // If the minimum is high enough already, only a producer that doesn't wait for it can have written.
         var remedy = minimum < needed ? (isPossible ? Remedies.SetReplicas(null, needed) : null)
-            : trial.Scenario.Load!.Acks == Acks.All ? null
+            : trial.Scenario.Load?.Acks is null or Acks.All ? null
             : Remedies.UseAcksAll;
         return new($"Only {NodesOf(losses)} had them when {they} {LostWhat(losses)}. The other replicas were out of sync.", remedy);
     }

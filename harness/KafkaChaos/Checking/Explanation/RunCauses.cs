@@ -30,11 +30,13 @@ internal static class RunCauses
         }
 
         var (partition, why) = doubts.First();
+        var remedy = FinalReads.Compacts(history) ? "Leave log.cleanup.policy out of the Kafka settings."
+            : PrefilledRecords.Of(trial).Count > 0 && history.Of<ReadEnded>().Any(read => read.StartOffset > 0)
+                ? "Raise the retention, so that it keeps the prefill."
+                : Reason.Again;
         return Of(history)
             ?? Casualties.Of(trial).Of(history.Began(Phase.FinalRead) ?? TimeSpan.MaxValue, TimeSpan.MaxValue)
-            ?? new(
-                $"The final read of {FindingText.Count(doubts.Count, "partition")} proves nothing ({partition}: {why}).",
-                FinalReads.Compacts(history) ? "Leave log.cleanup.policy out of the Kafka settings." : Reason.Again);
+            ?? new($"The final read of {FindingText.Count(doubts.Count, "partition")} proves nothing ({partition}: {why}).", remedy);
     }
 
     /// <summary>Of a message with several parts the first, which says what happened.</summary>

@@ -55,15 +55,28 @@ internal sealed class Standstills
     public static Standstills Of(Trial trial) => RunAnalysis.PartOf(trial, key => new Standstills(key));
 
     /// <summary>Whether a wait began well before an undo, and ended only when that undo could have helped.</summary>
-    public bool NeededUndo(TimeSpan from, TimeSpan to) => UndoWithin(new Span(from, to), MinWait) is not null;
+    public bool NeededUndo(TimeSpan from, TimeSpan to) => UndosWithin(new Span(from, to), MinWait).Any();
 
     /// <summary>Whether a producer's pause lasted until an undo could have helped.</summary>
     public bool Includes(PartitionWriter writer, ProducerPause pause) => Producers.Any(standstill =>
         standstill.Client == writer.Load.Name && standstill.Partition == writer.Partition
             && standstill.Pause.From == pause.From);
 
-    private Undoing? UndoWithin(Span pause, TimeSpan minWait) =>
-        _undos.Find(undo => undo.Requested - pause.From >= minWait && pause.To > undo.Requested && pause.To > undo.Helps);
+    private IEnumerable<Undoing> UndosWithin(Span pause, TimeSpan minWait) =>
+        _undos.Where(undo => undo.Requested - pause.From >= minWait && pause.To > undo.Requested && pause.To > undo.Helps);
+
+    private Undoing? UndoOf(Stall stall, TimeSpan minWait) =>
+        UndosWithin(stall.Span, minWait).FirstOrDefault(undo => !IsUnrelated(undo, stall));
+
+    // The undo of another fault leaves the same thing in the way, and the stall later ends for another reason.
+    private bool IsUnrelated(Undoing undo, Stall stall)
+    {
+        var (path, later) = (new RequestPath(_trial, stall), undo.Helps + _trial.Settings.Session);
+        return !stall.IsOpen
+            && later < stall.Span.To
+            && path.At(JustBefore(undo)) is { Kind: not BlockerKind.Unexplained } before
+            && path.At(later)?.Text == before.Text;
+    }
 
     private bool LostQuorum(NodeLoss loss)
     {
@@ -90,7 +103,7 @@ internal sealed class Standstills
             foreach (var stall in sinceFirst.Where(pause => pause.Length > minWait)
                 .Select(pause => Stall.Of(_trial, pauses.Writer, pause)))
             {
-                if (UndoWithin(stall.Span, minWait) is { } undo)
+                if (UndoOf(stall, minWait) is { } undo)
                 {
                     yield return StandstillOf(stall, undo);
                 }
@@ -102,7 +115,7 @@ internal sealed class Standstills
     private IEnumerable<Standstill> OfConsumers() =>
         from stall in ClientImpact.Of(_trial).Stalls
         where stall.Kind == StallKind.Read
-        let undo = UndoWithin(stall.Span, MinWait)
+        let undo = UndoOf(stall, MinWait)
         where undo is not null
         let standstill = StandstillOf(stall, undo)
         where standstill.IsLasting || undo.Requested - stall.Span.From > 2 * FailoverTime

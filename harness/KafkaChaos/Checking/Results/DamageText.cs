@@ -40,16 +40,18 @@ internal sealed class DamageText(Trial trial)
     {
         get
         {
-            var (clients, stalls, losses) = (ClientImpact.Of(trial), StallExplainer.Of(trial).All, LossReasons.OfLost(trial));
+            var (clients, stalls, losses) = (ClientImpact.Of(trial), StallExplainer.Of(trial).All, LossReasons.OfAll(trial));
             var (ledger, reads) = (Ledger.Of(trial.History), FinalReads.Of(trial));
-            var isUnknown = losses.Records == 0 && ledger.Logs.Any(log => LostRecords.Unseen(reads, log).Any());
+            var prefilled = PrefilledRecords.Of(trial);
+            var hasUnseen = ledger.Logs.Any(log => LostRecords.Unseen(reads, log).Any())
+                || prefilled.Any(partition => partition.Log is null);
 
             // However many there are, the longest of each kind is among those that are kept.
             var kept = stalls.DistinctBy(explained => explained.Stall.Kind).Union(stalls).Take(RunImpact.MostStalls);
             return new RunImpact
             {
-                AcknowledgedRecords = ledger.Acknowledged,
-                LostRecords = isUnknown ? null : losses.Records,
+                AcknowledgedRecords = ledger.Acknowledged + prefilled.Sum(partition => partition.Fill.Records),
+                LostRecords = losses.Records == 0 && hasUnseen ? null : losses.Records,
                 LongestWriteStall = clients.LongestWriteStall,
                 LongestReadStall = clients.LongestReadStall,
                 StalledTime = Span.Total(stalls.Select(explained => explained.Length)),

@@ -20,7 +20,7 @@ internal sealed class FaultText(Trial trial)
 
     private FaultResult Of(FaultSpan fault)
     {
-        var lost = LossReasons.OfLost(trial).TakenBy(fault.Step);
+        var lost = LossReasons.OfAll(trial).TakenBy(fault.Step);
         var leaders = _elections[fault.Step]
             .SelectMany(elections => elections.Failovers)
             .DistinctBy(failover => failover.Partition)

@@ -12,13 +12,13 @@ public sealed class RecordsResult
     {
         _scope = scope;
         _ = scope.Trial.Scenario.Load ?? throw scope.NotMeasured(Subject, "The scenario has no load.");
-        scope.RequireConclusive(Subject, "lost", "unseen", "lost-on-disk", "duplicated");
+        scope.RequireConclusive(Subject, "lost", "unseen", "lost-on-disk", "duplicated", PrefillCheck.Property);
         _ledger = Ledger.Of(scope.Trial.History);
     }
 
     /// <summary>How many Kafka acknowledged.</summary>
     public long Acknowledged => _scope.Step is null
-        ? _ledger.Acknowledged
+        ? _ledger.Acknowledged + PrefilledRecords.Of(_scope.Trial).Sum(partition => partition.Fill.Records)
         : Sessions.Sum(session => session.Records.LongCount(record =>
             record.Outcome == Histories.Outcome.Ok && _scope.Includes(record.At)));
 
@@ -27,7 +27,7 @@ public sealed class RecordsResult
     {
         get
         {
-            var losses = LossReasons.OfLost(_scope.Trial);
+            var losses = LossReasons.OfAll(_scope.Trial);
             return _scope.Step is not { } step ? losses.Records
                 : losses.AreAllByFaults ? losses.TakenBy(step)
                 : throw _scope.NotMeasured("the lost records", "The history doesn't show which fault took them.");

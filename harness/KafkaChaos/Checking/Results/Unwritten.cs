@@ -8,11 +8,13 @@ internal static class Unwritten
     /// <returns>A sentence; none where every topic is written to.</returns>
     public static IReadOnlyList<string> Of(Scenario scenario)
     {
-        var topics = scenario.Topology.Topics.Select(topic => topic.Name)
-            .Except(scenario.Service?.Topics ?? [])
-            .Where(topic => scenario.Load?.Producers.Any(producer => producer.Writes(topic)) != true)
-            .ToList();
-        return topics.Count == 0 ? [] :
-            [$"KafkaChaos wrote nothing to {FindingText.List(topics)}, so the verdict says nothing about lost records or outages there."];
+        var idle = scenario.Topology.Topics.ExceptBy(scenario.Service?.Topics ?? [], topic => topic.Name)
+            .Where(topic => scenario.Load?.Producers.Any(producer => producer.Writes(topic.Name)) != true)
+            .GroupBy(topic => topic.PrefillBytes > 0, topic => topic.Name);
+        return [.. idle.Select(topics => Describe(FindingText.List(topics), arePrefilled: topics.Key))];
     }
+
+    private static string Describe(string topics, bool arePrefilled) => arePrefilled
+        ? $"KafkaChaos only prefilled {topics}, so the verdict says nothing about outages there."
+        : $"KafkaChaos wrote nothing to {topics}, so the verdict says nothing about lost records or outages there.";
 }

@@ -34,8 +34,10 @@ internal sealed class LoadGrowth(Topology topology)
             .OrderByDescending(alike => alike.Key)
             .Select(alike => $"{alike.Key}% without {Names.Or(Names.Few([.. alike]))}")
             .ToList();
-        var subject = _partitions.Count > 0 ? "the busiest broker grows" : "the remaining brokers grows on average";
-        return growths.Count == 0 ? null : $"Client load on {subject} by {string.Join("; by ", growths)}.";
+        var subject = _partitions.Count > 0
+            ? "The highest client load that any broker has grows"
+            : "Client load on the remaining brokers grows on average";
+        return growths.Count == 0 ? null : $"{subject} by {string.Join("; by ", growths)}.";
     }
 
     private double SizeOf(string broker) => _cpus.GetValueOrDefault(broker, 1);

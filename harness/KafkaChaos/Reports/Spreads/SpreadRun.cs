@@ -40,7 +40,7 @@ internal sealed record SpreadRun(IReadOnlyList<string> Down, long Acknowledged, 
         return new SpreadRun(
             loss.Nodes,
             Ledger.Of(run.History).Acknowledged,
-            LossReasons.OfLost(trial).Records,
+            LossReasons.OfAll(trial).Records,
             pauses.Select(pause => pause.Length).DefaultIfEmpty().Max(),
             Waits: atUndo.Contains(StallKind.Write),
             KeepsQuorum: !atUndo.Contains(StallKind.Quorum))

@@ -5,6 +5,7 @@ namespace KafkaChaos.Scenarios;
 /// <summary>What a consumer's settings need of each other, and of the brokers.</summary>
 internal static class ConsumerRules
 {
+    private const string Protocols = "group.coordinator.rebalance.protocols";
     private const string Selector = "replica.selector.class";
     private const string ByRack = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
@@ -31,8 +32,13 @@ internal static class ConsumerRules
         }
 
         // Releases from 3.7 on have a preview, which this setting turns on.
-        var hasPreview = kafka?.Settings.ContainsKey("group.coordinator.rebalance.protocols") == true;
-        if (kafka is not null && !hasPreview && !VersionRule.ConsumerProtocol.Holds(kafka.QualifiedVersion))
+        var enabled = kafka?.Settings.GetValueOrDefault(Protocols);
+        if (enabled?.Contains("consumer", StringComparison.OrdinalIgnoreCase) == false)
+        {
+            yield return $"the brokers refuse {GroupProtocol.Key}=consumer; add consumer to their {Protocols}";
+        }
+
+        if (kafka is not null && enabled is null && !VersionRule.ConsumerProtocol.Holds(kafka.QualifiedVersion))
         {
             yield return $"{GroupProtocol.Key}=consumer needs brokers of Kafka 4.0 or later, and these run {kafka.Version}";
         }

@@ -33,4 +33,23 @@ internal static class PrefillRules
             }
         }
     }
+
+    public static IEnumerable<string> Warnings(Topology topology) =>
+        from topic in topology.Topics
+        where topic.PrefillBytes > 0
+        from setting in ShortRetention(topic, topology.Kafka)
+        select $"{setting} can delete the prefill of {topic.Name}, which makes the run inconclusive; raise it";
+
+    private static IEnumerable<string> ShortRetention(TopicLayout topic, KafkaSoftware? kafka)
+    {
+        (string Name, double Least)[] limits =
+        [
+            ("retention.bytes", Prefill.RecordsPerPartition(topic) * Prefill.RecordBytes / UsableShare),
+            ("retention.ms", TimeSpan.MillisecondsPerHour),
+        ];
+        return from limit in limits
+               let given = topic.Settings.GetValueOrDefault(limit.Name) ?? kafka?.Settings.GetValueOrDefault($"log.{limit.Name}")
+               where long.TryParse(given, CultureInfo.InvariantCulture, out var value) && value >= 0 && value < limit.Least
+               select $"{limit.Name}={given}";
+    }
 }

@@ -29,7 +29,7 @@ internal sealed class DataRecovery : IChecker
         var figures = kinds.SelectMany(kind => kind.All.SelectMany(transfer => transfer.Figures(kind.Name))).ToList();
         if (sentences.Count > 0)
         {
-            sentences.Add("These are this machine's rates, with its disk and page cache.");
+            sentences.Add("These are this machine's rates, with its page cache. Copying includes the wait to join the ISR.");
         }
 
         if (new SecondLoss(trial).Exposure(new Span(began, timeline.Ended)) is { } exposure)

@@ -48,20 +48,24 @@ internal sealed class DataTransfers(Trial trial)
         return Sum([.. copies]);
     }
 
-    /// <returns>Null if the broker did not join the ISR within that time.</returns>
+    /// <returns>Null if the broker did not join the ISR within that time, or if retention left the size unknown.</returns>
     private DataTransfer? Copy(PartitionName partition, int broker, Span within, long firstOffset)
     {
         var joined = _timeline.StatesAfter(partition, within.From).FirstOrDefault(state => state.InSync.Contains(broker));
-        if (joined is null || joined.At > within.To)
+        var log = Ledger.Of(trial.History).Log(partition);
+        if (joined is null || joined.At > within.To || log?.End?.StartOffset > 0)
         {
             return null;
         }
 
-        var sessions = Ledger.Of(trial.History).Log(partition)?.Sessions;
-        var written = sessions?.Sum(session => session.Acknowledgements.Between(TimeSpan.Zero, joined.At).Count) ?? 0;
+        // Nobody can copy from a partition without a leader.
+        var from = _timeline.StateAt(partition, within.From) is { Leader: < 0 }
+            ? _timeline.StatesAfter(partition, within.From).First(state => state.Leader >= 0 || state == joined).At
+            : within.From;
+        var written = log?.Sessions.Sum(session => session.Acknowledgements.Between(TimeSpan.Zero, joined.At).Count) ?? 0;
         var end = _fills[partition.Topic].Records + written;
         var bytes = BytesBelow(partition.Topic, end) - BytesBelow(partition.Topic, firstOffset);
-        return new(_timeline.NameOf(broker), within with { To = joined.At }, Math.Max(0, bytes));
+        return new(_timeline.NameOf(broker), new Span(from, joined.At), Math.Max(0, bytes));
     }
 
     // Copying that never finished has no rate.

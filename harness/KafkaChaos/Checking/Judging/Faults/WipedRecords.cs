@@ -40,6 +40,9 @@ internal static class WipedRecords
             $"{FindingText.Count(records, "acknowledged record")} may be lost: the wipe of step {string.Join(", ", steps.Select(step => step + 1))} took every in-sync replica of {FindingText.List(partitions)}"));
     }
 
+    public static bool WasWiped(Trial trial, PartitionName partition) => trial.History.Of<FaultRequested>()
+        .Any(request => request.Fault.Harm() == DataHarm.All && TookAll(trial, Timeline.Of(trial), partition, request));
+
     /// <summary>Whether every replica that was in sync lost its disk, from the request until the last of them had stopped.</summary>
     private static bool TookAll(Trial trial, Timeline timeline, PartitionName partition, FaultRequested wipe)
     {

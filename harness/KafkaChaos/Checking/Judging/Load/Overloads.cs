@@ -55,7 +55,7 @@ internal static class Overloads
         var (timeline, health) = (Timeline.Of(trial), NodeHealth.Of(trial));
         var (led, ledAtFirst) = (PartitionsLed(at), PartitionsLed(timeline.Began ?? at));
         var down = health.Down(at).FindAll(node => node != reached.Node);
-        var change = trial.History.Of<RateChanged>().LastOrDefault(changed => changed.At <= at);
+        var change = trial.History.Of<RateChanged>().Where(changed => changed.At <= at).MaxBy(changed => changed.Rate);
         string?[] sentences =
         [
             $"{reached.Node} {reached.Trouble.Words}, which the scenario states.",

@@ -52,8 +52,7 @@ internal sealed record AgentProgram(string Assembly, string Framework)
     // Without a deps.json, the host takes whatever assemblies it finds in the folder.
     private Dictionary<string, byte[]> SelfContainedFiles()
     {
-        string[] names =
-            [Name, $"{Name}.dll", $"{Name}.runtimeconfig.json", "libhostfxr.so", .. NativeParts, .. References()];
+        string[] names = [Name, $"{Name}.dll", "libhostfxr.so", .. NativeParts, .. References()];
         return names.ToDictionary(name => $"opt/agent/{name}", name => File.ReadAllBytes(Path.Combine(Framework, name)));
     }
 

@@ -49,7 +49,8 @@ internal static class SpaceFacts
 
     private static string Way(IEnumerable<DiskPlace> places) => string.Join("; ", places.Select(place => place.Purpose switch
     {
-        "containers" => "docker system df shows what uses it, and docker system prune removes what is unused (but never during a run)",
+        "containers" => "docker system df shows what uses it, and docker system prune removes what is unused (but never during a run)"
+            + "; a prefill needs its size for each replica",
         "run folder" => "remove old run folders, or choose another place with --runs",
         _ => "remove old files, or choose another place with TMPDIR",
     }));
