@@ -62,7 +62,7 @@ public sealed class RoomTests
         var facts = SpaceFacts.Disks(places).ToList();
         Assert.That(facts.Select(fact => fact.State), Is.EqualTo(new[] { FactState.Missing, FactState.Good }));
         Assert.That(facts[0], Is.EqualTo(new MachineFact("disk for containers, run folder", FactState.Missing, "700 MiB free in /var/lib/docker, /srv/runs", "756 MiB free",
-            "free some space: docker system df shows what uses it, and docker system prune removes what is unused (but never during a run); remove old run folders, or choose another place with --runs")));
+            "free some space: docker system df shows what uses it, and docker system prune removes what is unused (but never during a run); a prefill needs its size for each replica; remove old run folders, or choose another place with --runs")));
         Assert.That(Refusal(facts), Does.Contain("700 MiB free in /var/lib/docker, /srv/runs"));
     }
 

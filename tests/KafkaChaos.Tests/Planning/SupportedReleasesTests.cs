@@ -146,7 +146,7 @@ internal sealed class SupportedReleasesTests
 
         var release = ((FaultOptions.Replacement)step.Options!).To!;
 
-        Assert.That(ProjectVersion.Of(NodeKind.Kafka, release.Version).ToString(), Is.EqualTo(meant));
+        Assert.That(ProjectVersion.Of(NodeKind.Kafka, release.QualifiedVersion).ToString(), Is.EqualTo(meant));
     }
 
     [TestCase("zookeeper", "3.9.2", "5.0.0", "5.0.0")]
