@@ -28,6 +28,7 @@ public sealed class ApiTests
     // Compiled programs contain the numbers of enum members, so those are part of each line.
     [TestCase("c0600d3", 4)]
     [TestCase("1cc10792", 8)]
+    [TestCase("611f2048", 10)]
     public void Api_OfAnEarlierCommit_IsStillThereWithItsEnumValues(string commit, int itsFormat)
     {
         var promised = File.ReadAllLines(Path.Combine(FirstVersion.Folder, "..", commit, "api.txt"));
