@@ -7,4 +7,5 @@ topology:
   zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
 steps:
   - { after: 3s, as: cut, isolate: { role: zookeeper-leader, from: all } }
-  - { after: 16s, heal: { same-as: cut } }
+  # TCP sends the lost votes again about 16 s after the cut, and then not before 29 s.
+  - { after: 14s, heal: { same-as: cut } }

@@ -42,7 +42,14 @@ internal sealed class MetadataModes
     public IEnumerable<MemberRole> RolesOf(History history)
     {
         var all = history.Of<MemberRole>();
-        return _all.Count == 1 ? all : _all.SelectMany((mode, place) =>
+        if (_all is [var (_, only)])
+        {
+            // Controllers that wait for a migration elect a leader of their own, but keep no metadata.
+            var waiting = only.Nodes.Where(node => node.IsController && !only.IsKRaft).Select(node => node.Name).ToHashSet();
+            return all.Where(role => !waiting.Contains(role.Node));
+        }
+
+        return _all.SelectMany((mode, place) =>
         {
             var (members, until) = (mode.Topology.Members.Select(node => node.Name).ToHashSet(), place + 1 < _all.Count ? _all[place + 1].Since : TimeSpan.MaxValue);
             var own = all.Where(role => members.Contains(role.Node) && role.At < until).ToList();

@@ -12,6 +12,9 @@ namespace KafkaChaos.Nemeses;
 /// <param name="recorder">Gets that it was too late.</param>
 internal sealed class CopyCrash(ICluster cluster, KRaftMetadata controllers, RollingStep rolling, Recorder recorder)
 {
+    public const string LostUnfencing =
+        "Kafka can leave a broker fenced for good if it was unfenced during the aborted copy (see docs/migration.md)";
+
     // The copy takes a quarter of a second.
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(2);
 

@@ -78,17 +78,21 @@ internal sealed class MigrationStep(ICluster cluster, MigrationMeans means, Roll
         await (how.TakesOverInSync
             ? _takeover.RestartInSafeOrderAsync(step, round, nodes, token)
             : rolling.RoundAsync(step, Fault.Migrate, round, nodes, token));
+        MetadataImage? last = null;
         try
         {
             await Wait.UntilAsync(
                 Awaited(how.To),
                 patience(),
-                async cancelled => Confirmed(how.To, await means.Metadata.Controllers.ImageAsync(cancelled)),
+                async cancelled => Confirmed(how.To, last = await means.Metadata.Controllers.ImageAsync(cancelled)),
                 token);
         }
         catch (WaitException never)
         {
-            throw new StalledException(never.Message);
+            var staysFenced = how.CrashesController
+                && last is { Migration: MigrationProgress.Copied }
+                && last.Brokers.Any(broker => broker.Value.Fenced);
+            throw new StalledException(staysFenced ? $"{never.Message}. {CopyCrash.LostUnfencing}" : never.Message);
         }
     }
 

@@ -33,7 +33,8 @@ public sealed class MetadataProbe(ICluster cluster, KRaftMetadata metadata, Time
         using var timer = new PeriodicTimer(interval);
         try
         {
-            for (var sequence = 0L; await timer.WaitForNextTickAsync(stop); sequence++)
+            // The first write is not put off, because a migration can be rolled back within one interval.
+            for (var sequence = 0L; sequence == 0 || await timer.WaitForNextTickAsync(stop); sequence++)
             {
                 var invoked = recorder.Now;
                 // One that is stopped in the middle has an outcome, too.

@@ -16,7 +16,7 @@ public sealed class UpgradeReportTests
         var lines = Shown(platform, ReportFormat.Table, reasons: false).Split('\n');
         Assert.That(lines[0], Does.StartWith("Kafka 3.6.0 isn't ready for 4.3.1: "));
         Assert.That(string.Join(' ', lines.Take(2)), Does.Contain("KRaft"));
-        Assert.That(lines[1], Does.StartWith("There is no rollback from"));
+        Assert.That(lines[2], Does.StartWith("There is no rollback from"));
         Assert.That(lines, Has.All.Length.LessThanOrEqualTo(100));
         Assert.That(lines, Has.None.Contains("KIP-896").And.Some.StartsWith("--reasons"));
     }

@@ -97,11 +97,13 @@ internal sealed class Timeline
     public IReadOnlyList<PartitionName> Partitions { get; }
 
     /// <summary>Those of Kafka's internal topics that a poll saw. Histories have them from format 9 on.</summary>
+    /// <remarks>The final read can make Kafka create the offsets topic, which then has been through no fault.</remarks>
     public IReadOnlyList<PartitionName> InternalPartitions => field ??=
     [
         .. from states in _states
            let first = states.First()
-           where TopicClass.IsInternal(first.Topic)
+           where TopicClass.IsInternal(first.Topic) && first.At <= Ended
+
            let replicas = Replicas.Last(first.Topic, first.Partition)
            select new PartitionName(first.Topic, first.Partition, replicas?.Count ?? first.InSync.Count, replicas),
     ];

@@ -161,6 +161,7 @@ internal sealed class Sentences(NotableChange story)
         var reason = ended.Reason is { } text ? $": {Printable.Line(text.ReplaceLineEndings("\n").Split('\n')[0])}" : "";
         return ended.How switch
         {
+            RunEnd.Completed when ended.Reason is not null && !story.Scenario.Topology.Exists => $"steps were left out{reason}",
             RunEnd.Completed => $"{(story.Scenario.Topology.Exists ? "all was read" : "every step was taken")}{reason}",
             RunEnd.Cancelled => $"CANCELLED{reason}",
             RunEnd.Disturbed => $"DISTURBED{reason}",

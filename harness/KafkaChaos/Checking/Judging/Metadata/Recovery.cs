@@ -224,6 +224,7 @@ internal sealed class Recovery : IChecker
             var finding = Found(verdict, Property, statement, figures, [last, .. ProcessEvents()])
                 .Against(took.Most, _limit)
                 .WhereFailed(() => Hindered(undone + _limit)
+                    ?? RetransmissionWait.Of(trial, undo, lastChanges.OfType<MemberRole>().FirstOrDefault())
                     ?? LimitCauses.Of(trial, "expect.recovered-within", expect => expect.RecoveredWithin, took.Most))
                 .WhereInDoubt(aborted ?? PollReasons.JustInTime("the last node"));
             return Excuse.Weigh(finding, timeline.Starvation.ExcuseOf(undone, took, _limit));

@@ -1,0 +1,38 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Outages;
+
+/// <summary>Real runs of built-in scenarios that took a rare course.</summary>
+internal sealed class SuiteRunTests
+{
+    [Test]
+    public async Task Leadership_OfControllersThatNeverTookOver_IsNoClashWithZooKeepers()
+    {
+        var judgement = await StoredOutages.JudgeAsync("others/fenced-after-aborted-copy");
+
+        Assert.That(Find(judgement, "quorum-leadership").Verdict, Is.EqualTo(Verdict.Passed));
+    }
+
+    [Test]
+    public async Task Recovery_VoterRejoinsLongAfterAHeal_NamesTcpsRetransmissions()
+    {
+        var run = await StoredOutages.ReadAsync("others/late-retransmission");
+        var onIdleMachine = run with { History = new History([.. run.History.Events.Where(line => line is not MachinePressure)]) };
+
+        Assert.That(Find(onIdleMachine.Judge(), "recovery").Cause, Does.StartWith("zookeeper-c-1 was cut off for 16.1 s."));
+    }
+
+        [Test]
+    public async Task Recovery_TheFinalReadCreatesTheOffsetsTopic_DoesNotCountThatTime()
+    {
+        var judgement = await StoredOutages.JudgeAsync("others/offsets-topic-made-by-the-final-read");
+
+        Assert.That(Find(judgement, "recovery").Verdict, Is.EqualTo(Verdict.Passed));
+        Assert.That(Find(judgement, "recovery").Figures.Select(figure => figure.Value), Is.All.Zero);
+    }
+
+    private static Finding Find(Judgement judgement, string check) =>
+        judgement.Findings.Single(finding => finding.Property == check);
+}
