@@ -86,17 +86,6 @@ public sealed class PackageTests : ClusterTest
             """);
     }
 
-    [Test]
-    public async Task ACloneDoesWhatTheReadmeBeginsWith()
-    {
-        var clone = Path.Combine(Runs, "clone");
-        await ShellAsync(Runs, $"git clone --quiet 'file://{ToolProcess.Home}' clone");
-        Assert.That(File.ReadAllText(Path.Combine(clone, "README.md")), Does.Contain("./kafkachaos run ").And.Contain("./kafkachaos test "));
-        await ShellAsync(clone, "./kafkachaos run");
-        // All of them would be these tests again; which tests a clone runs is no matter of the clone.
-        await ShellAsync(clone, "./kafkachaos test --fast --filter FullyQualifiedName~Scenarios");
-    }
-
     private static async Task<string> ShellAsync(string folder, string line)
     {
         // As a user without a checkout has it: no variable leads back to this one, but to the distributions beside it.

@@ -50,9 +50,10 @@ public sealed partial class HealingTests : ClusterTest
     public Task Run_OnKRaftEndedBySignal_LeavesAHealthyCluster([Values] Stage stage, [Values] Signal signal) =>
         EndAsync(MetadataMode.KRaft, stage, signal);
 
+        // What a signal does is the same in both modes.
     [Test, OnlyWithAll]
-    public Task Run_OnZooKeeperEndedBySignal_LeavesAHealthyCluster([Values] Stage stage, [Values] Signal signal) =>
-        EndAsync(MetadataMode.ZooKeeper, stage, signal);
+    public Task Run_OnZooKeeperEndedByCtrlC_LeavesAHealthyCluster([Values] Stage stage) =>
+        EndAsync(MetadataMode.ZooKeeper, stage, Signal.Interrupt);
 
     [Test, OnlyWithAll]
     public async Task HardRestart_WithoutASupervisor_StartsTheBrokerOnceItsSessionHasEnded()

@@ -19,7 +19,9 @@ internal sealed class SuiteRunTests
     public async Task Recovery_VoterRejoinsLongAfterAHeal_NamesTcpsRetransmissions()
     {
         var run = await StoredOutages.ReadAsync("others/late-retransmission");
-        var onIdleMachine = run with { History = new History([.. run.History.Events.Where(line => line is not MachinePressure)]) };
+                var lines = run.History.Events
+            .Select(line => line is MachinePressure busy ? busy with { Cpu = TimeSpan.Zero, Io = TimeSpan.Zero } : line);
+        var onIdleMachine = run with { History = new History([.. lines]) };
 
         Assert.That(Find(onIdleMachine.Judge(), "recovery").Cause, Does.StartWith("zookeeper-c-1 was cut off for 16.1 s."));
     }
