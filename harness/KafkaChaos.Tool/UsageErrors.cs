@@ -17,6 +17,12 @@ internal static class UsageErrors
             return [word.StartsWith('-') ? UnknownOption(command, word) : UnknownCommand(command, word)];
         }
 
+                // The parser skips a first word that it doesn't know, and takes the second for the command.
+        if (parsed.Errors.Count > 0 && parsed.UnmatchedTokens is [var first and not ['-', ..], ..] && IsFirst(first, parsed))
+        {
+            return [UnknownCommand(parsed.RootCommandResult.Command, first)];
+        }
+
         // An unknown option makes its value a stray argument, so the parser's own errors would mislead.
         var isChecked = !command.Hidden && parsed.Action is not { ClearsParseErrors: true };
         return isChecked && UnknownOptions(parsed) is { Count: > 0 } unknown
@@ -39,6 +45,11 @@ internal static class UsageErrors
 
     public static string UnknownCommand(Command parent, string word)
     {
+                if (parent is RootCommand && word is "test" or "bench")
+        {
+            return $"{word} needs a clone of KafkaChaos. There, type ./kafkachaos {word}.";
+        }
+
         var commands = parent.Subcommands.SelectMany(CommandTree.Visible).ToList();
         var name = Nearest(word, commands.ConvertAll(command => command.Name));
         var meant = commands.Find(command => command.Name == name) is { } found ? NameOf(found)
@@ -46,6 +57,9 @@ internal static class UsageErrors
             : parent.Options.FirstOrDefault(option => option.Name == $"--{word}")?.Name;
         return $"{NameOf(parent)} has no command {word}.{Suggest(meant)}";
     }
+
+        private static bool IsFirst(string word, ParseResult parsed) =>
+        parsed.Tokens is [{ Type: TokenType.Argument } token, ..] && token.Value == word;
 
     private static void Guard<T>(List<Action<T>> validators)
         where T : SymbolResult

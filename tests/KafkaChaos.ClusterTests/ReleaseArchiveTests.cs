@@ -97,6 +97,10 @@ internal sealed class ReleaseArchiveTests : ClusterTest
         Assert.That(assembly.PEHeaders.CorHeader!.ManagedNativeHeaderDirectory.Size, Is.Positive);
     }
 
+        [Test]
+    public async Task Version_OfTheArchive_EndsWithItsTag() =>
+        Assert.That((await Bash.RunAsync(Runs, "\"$program\" --version", ("program", Program))).Trim(), Does.EndWith(".v1.2"));
+
     [Test]
     public async Task Init_FromTheArchive_WritesAWorkflowWithItsTag()
     {

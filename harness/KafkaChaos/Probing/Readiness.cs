@@ -117,7 +117,7 @@ public sealed class Readiness(ICluster cluster, IMetadata metadata)
         try
         {
             var metadata = admin.GetMetadata(MetadataTimeout);
-            return new(metadata.Brokers.Any(broker => broker.BrokerId == node.Node.Id), $"registered; its metadata names {metadata.Brokers.Count} brokers");
+            return new(metadata.Brokers.Any(broker => broker.BrokerId == node.Node.Id), $"registered; its metadata names {metadata.Brokers.Count} broker{(metadata.Brokers.Count == 1 ? "" : "s")}");
         }
         catch (KafkaException silent)
         {

@@ -97,7 +97,7 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
             .Where(fault => fault.CausedDamage)
             .Select(fault => $"the {fault.Fault}");
         return faults.ToList() is [_, ..] all
-            ? $"Prevent {Names.Some(all)}. KafkaChaos knows no change of the cluster that gets over that."
+            ? $"Prevent {Names.Some(all)}. KafkaChaos knows no change of the cluster that would tolerate it."
             : null;
     }
 

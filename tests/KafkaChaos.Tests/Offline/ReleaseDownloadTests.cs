@@ -31,6 +31,7 @@ internal sealed class ReleaseDownloadTests
     [TestCase("")]
     [TestCase("KAFKACHAOS_REF=refs/tags/v1.2")]
     [TestCase("mv origin/releases/download mirror; export KAFKACHAOS_RELEASES=file://$PWD/mirror")]
+        [TestCase("mv origin/releases/download 'our mirror'; export KAFKACHAOS_RELEASES=$PWD/'our mirror'")]
     [TestCase(@"sed -i 's/  / */; s/$/\r/' $release/SHA256SUMS")]
     public async Task Nightly_TagWithAnArchive_NeedsNoSdk(string change)
     {
@@ -51,13 +52,14 @@ internal sealed class ReleaseDownloadTests
         Assert.That(output, Does.Contain(why).And.Contain(NeedsSdk).And.Not.Contain("released program"));
     }
 
-    [Test]
-    public async Task Nightly_WrongChecksum_RunsNothing()
+        [TestCase("truncate --size +512 $release/*.tar.gz", "wrong checksum")]
+    [TestCase("(cd $release; truncate --size 40 *.tar.gz; sha256sum *.tar.gz >SHA256SUMS)", "could not be unpacked")]
+    public async Task Nightly_DamagedArchive_RunsNothing(string damage, string why)
     {
-        var (code, output) = await NightlyAsync("truncate --size +512 $release/*.tar.gz");
+        var (code, output) = await NightlyAsync(damage);
 
         Assert.That(code, Is.EqualTo(3), output);
-        Assert.That(output, Does.Contain("wrong checksum").And.Not.Contain("released program").And.Not.Contain(NeedsSdk));
+        Assert.That(output, Does.Contain(why).And.Not.Contain("released program").And.Not.Contain(NeedsSdk));
     }
 
     private Task<(int Code, string Output)> NightlyAsync(string change) => Bash.TryAsync(
