@@ -91,7 +91,7 @@ public sealed class StarvationTests
     {
         var samples = Enumerable.Range(10, 20).Select(at => (HistoryEvent)Waited(at, at * 0.9, 0)).ToList();
         Assert.That(new Starvation(new History(samples)).ExcuseOf(S(10), S(22), S(3))!.Starved, Is.EqualTo(S(10.8)).Within(TimeSpan.FromMicroseconds(1)));
-        var undone = new Starvation(new History(samples), new Undoing(S(20), S(20)));
+        var undone = new Starvation(new History(samples), new Undoing(S(20), S(20), S(20)));
         Assert.That(undone.ExcuseOf(S(10), S(22), S(3)), Is.Null);
         Assert.That(undone.ExcuseOf(S(20), S(22), S(1))!.Starved, Is.EqualTo(S(1.8)).Within(TimeSpan.FromMicroseconds(1)));
     }

@@ -193,6 +193,13 @@ internal static class OutageAnswers
     {
         var summary = SummaryOf(run.Judge(), Verdict.Passed);
 
+                // It is a race. If the second broker rejoins the ISRs before the third stops, no write has to wait for it.
+        if (run.History.Of<SendOperation>().All(send => send.At - send.Invoked < TimeSpan.FromSeconds(10)))
+        {
+            Assert.That(run.Judge().ExpectedDamage, Is.Null);
+            return;
+        }
+
         Assert.That(run.Judge().ExpectedDamage, Does.Match(@"riting .*stopped for \d\d(\.\d)? s"));
         Assert.That(
             summary.Why,

@@ -4,7 +4,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Outages;
 
-/// <summary>Real runs of built-in scenarios that took a rare course.</summary>
+/// <summary>Real runs of the suites that took a rare course.</summary>
 internal sealed class SuiteRunTests
 {
     [Test]
@@ -34,6 +34,18 @@ internal sealed class SuiteRunTests
         Assert.That(Find(judgement, "recovery").Verdict, Is.EqualTo(Verdict.Passed));
         Assert.That(Find(judgement, "recovery").Figures.Select(figure => figure.Value), Is.All.Zero);
     }
+
+        [Test]
+    public async Task Stall_BrokersTakeLongerThanASessionToStart_NeededTheirStart()
+    {
+        var judgement = await StoredOutages.JudgeAsync("others/slow-start-in-a-running-cluster");
+
+        Assert.That(judgement.Outage, Does.Contain("All writing stopped until the undo"));
+    }
+
+        [Test]
+    public async Task Summary_EmptyEnsembleLacksTheProbesZnodes_StillNamesKafkasMetadata() => OutageAnswers.AssertRight(
+        "zookeeper-comes-back-empty", await StoredOutages.ReadAsync("others/empty-ensemble-without-its-znodes"));
 
     private static Finding Find(Judgement judgement, string check) =>
         judgement.Findings.Single(finding => finding.Property == check);

@@ -72,7 +72,7 @@ public sealed class ContainerClientTests
     [Test]
     public async Task Producer_ThatFloods_IsKilledAndItsLogIsBounded()
     {
-        var clients = new FakeClients(_ => Enumerable.Repeat(new string('x', 100_000), int.MaxValue));
+        var clients = new FakeClients(_ => Enumerable.Repeat(new string('x', 100_000), 10_000));
 
         var history = await ProduceAsync(Own, clients, untilFailure: true);
 

@@ -24,8 +24,21 @@ internal sealed class FakeClients(Func<ClientLaunch, IEnumerable<string>> lines)
     private sealed class Container(FakeClients owner, IEnumerator<string> first) : IClientContainer
     {
         private readonly Channel<string> _last = Channel.CreateUnbounded<string>();
+        private readonly TaskCompletionSource _allRead = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public async ValueTask<string?> ReadLineAsync(CancellationToken cancellationToken) =>
+        public async ValueTask<string?> ReadLineAsync(CancellationToken cancellationToken)
+        {
+            var line = await NextLineAsync(cancellationToken);
+            if (line is null)
+            {
+                _allRead.TrySetResult();
+            }
+
+            return line;
+        }
+
+        private async ValueTask<string?> NextLineAsync(CancellationToken cancellationToken) =>
+
             first.MoveNext() ? first.Current
             : owner.LastLines is not null && await _last.Reader.WaitToReadAsync(cancellationToken) ? await _last.Reader.ReadAsync(cancellationToken)
             : null;
@@ -43,7 +56,8 @@ internal sealed class FakeClients(Func<ClientLaunch, IEnumerable<string>> lines)
                 _last.Writer.TryComplete();
             }
 
-            return Task.CompletedTask;
+                        // As with Docker, a kill waits until the output is read.
+            return signal == ClientSignal.Kill ? _allRead.Task.WaitAsync(TimeSpan.FromMinutes(1)) : Task.CompletedTask;
         }
 
         public Task<long?> ExitCodeAsync() => Task.FromResult<long?>(1);

@@ -29,7 +29,8 @@ internal static class MemberLosses
         if (!Planning.Quorum.Survives(topology, wiped))
         {
             var cures = new RemedyFinder(trial, fatal.Max(loss => loss.Effect)).Cures(topology, Acks.All, wiped);
-            return new($"{Names.And(wiped)} lost their disks, which is a majority.", cures.OfQuorum());
+                        var cause = EmptyEnsemble.Of(trial)?.Reason.Cause ?? $"{Names.And(wiped)} lost their disks, which is a majority.";
+            return new(cause, cures.OfQuorum());
         }
 
         if (NodesOf(fatal.Where(loss => loss.Fault.Harm() != DataHarm.Unsynced)) is var damaged && !Planning.Quorum.Survives(topology, damaged))

@@ -71,7 +71,7 @@ internal sealed class Standstills
     // The undo of another fault leaves the same thing in the way, and the stall later ends for another reason.
     private bool IsUnrelated(Undoing undo, Stall stall)
     {
-        var (path, later) = (new RequestPath(_trial, stall), undo.Helps + _trial.Settings.Session);
+        var (path, later) = (new RequestPath(_trial, stall), undo.Done + _trial.Settings.Session);
         return !stall.IsOpen
             && later < stall.Span.To
             && path.At(JustBefore(undo)) is { Kind: not BlockerKind.Unexplained } before

@@ -6,19 +6,27 @@ namespace KafkaChaos.Checking;
 /// <summary>An undo, and from when it can have helped.</summary>
 /// <param name="Requested">When it was asked for.</param>
 /// <param name="Helps">The earliest moment at which one of its nodes may have taken part again.</param>
-internal sealed record Undoing(TimeSpan Requested, TimeSpan Helps)
+/// <param name="Done">When the last of its nodes was seen to be back, and no earlier than it helps.</param>
+internal sealed record Undoing(TimeSpan Requested, TimeSpan Helps, TimeSpan Done)
 {
     public static IReadOnlyList<Undoing> All(History history, Topology topology) =>
-    [
-        .. history.Of<FaultRequested>().Where(one => one.Fault.IsUndo()).Select(undo => new Undoing(
-            undo.At,
-            topology.Nodes.Where(node => undo.Nodes.Contains(node.Name)).Select(node => Booted(history, undo, node) ?? undo.At).DefaultIfEmpty(undo.At).Min())),
-    ];
+        [.. history.Of<FaultRequested>().Where(request => request.Fault.IsUndo()).Select(undo => Of(history, topology, undo))];
+
+    private static Undoing Of(History history, Topology topology, FaultRequested undo)
+    {
+        var nodes = topology.Nodes.Where(node => undo.Nodes.Contains(node.Name)).ToList();
+        var helps = nodes.Select(node => Booted(history, undo, node) ?? undo.At).DefaultIfEmpty(undo.At).Min();
+        var done = nodes.Select(node => Applied(history, undo, node)?.Seen ?? helps).Append(helps).Max();
+        return new(undo.At, helps, done);
+    }
+
+    private static FaultApplied? Applied(History history, FaultRequested undo, Node node) => history.Of<FaultApplied>()
+        .FirstOrDefault(applied => applied.At >= undo.At && applied.Fault == undo.Fault && applied.Node == node.Name);
 
     /// <summary>The last look that still missed a node whose process the undo started; null where it started none, or the node's return was not seen.</summary>
     private static TimeSpan? Booted(History history, FaultRequested undo, Node node)
     {
-        if (history.Of<FaultApplied>().FirstOrDefault(one => one.At >= undo.At && one.Fault == undo.Fault && one.Node == node.Name) is not { } done
+        if (Applied(history, undo, node) is not { } done
             || !history.Of<NodeProcess>().Any(one => one.Node == node.Name && one.Change == ProcessChange.Started && one.At >= undo.At && one.At <= done.Seen))
         {
             return null;

@@ -59,7 +59,7 @@ internal sealed class ClientProcess
         var excess = await ReadLinesAsync();
         if (excess is not null)
         {
-            await _container.SignalAsync(ClientSignal.Kill);
+                        await Task.WhenAll(_container.SignalAsync(ClientSignal.Kill), DiscardOutputAsync());
             Fail(ProducerFailure.Flooded, excess);
         }
         else if (!_isEnding)
@@ -95,6 +95,14 @@ internal sealed class ClientProcess
         }
 
         return null;
+    }
+
+        // Docker doesn't finish a kill while output that nobody reads fills its buffers.
+    private async Task DiscardOutputAsync()
+    {
+        while (await _container.ReadLineAsync(CancellationToken.None) is not null)
+        {
+        }
     }
 
     private void Fail(ProducerFailure failure, string what)
