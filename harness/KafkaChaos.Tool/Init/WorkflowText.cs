@@ -73,8 +73,7 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
     }
 
     private string FetchSteps() => $$"""
-                - uses: actions/setup-dotnet@v5 # Only needed if the revision has no released archive.
-
+        - uses: actions/setup-dotnet@v5 # Only needed if the revision has no released archive.
           with: { dotnet-version: 10.0.x }
         - name: Run the suite
           env:

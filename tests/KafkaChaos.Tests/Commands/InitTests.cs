@@ -4,6 +4,7 @@ using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tool;
 using NUnit.Framework;
+using YamlStream = YamlDotNet.RepresentationModel.YamlStream;
 
 namespace KafkaChaos.Tests.Commands;
 
@@ -38,6 +39,15 @@ public sealed class InitTests
         Assert.That(output, Does.EndWith("\n  kafkachaos run resilience/nightly.yaml"));
         Assert.That(await TypeAsync("kafkachaos validate resilience"), Does.Contain("4 of 4 scenarios will run"));
         Assert.That(TextOf(".github/workflows/kafkachaos.yml"), Does.Contain("resilience/nightly.yaml"));
+    }
+
+    [TestCase("https://github.com/example/kafkachaos")]
+    [TestCase("https://example.com/tools/chaos.git")]
+    public void GitHubWorkflow_WithOrWithoutTheAction_IsYaml(string repository)
+    {
+        var workflow = new WorkflowText("nightly.yaml", new Uri(repository), "v1").ForGitHub();
+
+        Assert.That(() => new YamlStream().Load(new StringReader(workflow)), Throws.Nothing);
     }
 
     [Test]
