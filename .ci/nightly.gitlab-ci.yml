@@ -5,7 +5,7 @@ variables:
 
 .kafkachaos:
   stage: test
-    # The SDK is only needed if the revision has no released archive.
+  # The SDK is only needed if the revision has no released archive.
   image: mcr.microsoft.com/dotnet/sdk:10.0
   before_script:
     # The tool lies outside the project, whose own MSBuild and NuGet files would apply to its build.

@@ -17,7 +17,7 @@ internal static class UsageErrors
             return [word.StartsWith('-') ? UnknownOption(command, word) : UnknownCommand(command, word)];
         }
 
-                // The parser skips a first word that it doesn't know, and takes the second for the command.
+        // The parser skips a first word that it doesn't know, and takes the second for the command.
         if (parsed.Errors.Count > 0 && parsed.UnmatchedTokens is [var first and not ['-', ..], ..] && IsFirst(first, parsed))
         {
             return [UnknownCommand(parsed.RootCommandResult.Command, first)];
@@ -45,7 +45,7 @@ internal static class UsageErrors
 
     public static string UnknownCommand(Command parent, string word)
     {
-                if (parent is RootCommand && word is "test" or "bench")
+        if (parent is RootCommand && word is "test" or "bench")
         {
             return $"{word} needs a clone of KafkaChaos. There, type ./kafkachaos {word}.";
         }
@@ -58,7 +58,7 @@ internal static class UsageErrors
         return $"{NameOf(parent)} has no command {word}.{Suggest(meant)}";
     }
 
-        private static bool IsFirst(string word, ParseResult parsed) =>
+    private static bool IsFirst(string word, ParseResult parsed) =>
         parsed.Tokens is [{ Type: TokenType.Argument } token, ..] && token.Value == word;
 
     private static void Guard<T>(List<Action<T>> validators)

@@ -30,7 +30,7 @@ public sealed class DocumentedCommandTests : ClusterTest
         [_, "run"] or [_, "run", "scenarios"] => false,
         // ServiceTests runs the example, with substitutes for its images.
         [_, "run", "service", ..] => false,
-                // MoveTests and KnownBugTests type the same commands.
+        // MoveTests and KnownBugTests type the same commands.
         [_, "run", "move", ..] or [_, "run", _, "--version", _] => false,
         [_, "run", var scenario] when ScenarioTests.Files.Contains($"{Path.GetFileNameWithoutExtension(scenario)}.yaml") => false,
         _ => OnlyWithAllAttribute.IsAll,

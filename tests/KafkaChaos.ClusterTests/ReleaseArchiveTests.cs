@@ -97,7 +97,7 @@ internal sealed class ReleaseArchiveTests : ClusterTest
         Assert.That(assembly.PEHeaders.CorHeader!.ManagedNativeHeaderDirectory.Size, Is.Positive);
     }
 
-        [Test]
+    [Test]
     public async Task Version_OfTheArchive_EndsWithItsTag() =>
         Assert.That((await Bash.RunAsync(Runs, "\"$program\" --version", ("program", Program))).Trim(), Does.EndWith(".v1.2"));
 

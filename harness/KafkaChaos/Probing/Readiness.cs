@@ -117,7 +117,9 @@ public sealed class Readiness(ICluster cluster, IMetadata metadata)
         try
         {
             var metadata = admin.GetMetadata(MetadataTimeout);
-            return new(metadata.Brokers.Any(broker => broker.BrokerId == node.Node.Id), $"registered; its metadata names {metadata.Brokers.Count} broker{(metadata.Brokers.Count == 1 ? "" : "s")}");
+            var namesItself = metadata.Brokers.Any(broker => broker.BrokerId == node.Node.Id);
+            var brokers = metadata.Brokers.Count == 1 ? "1 broker" : $"{metadata.Brokers.Count} brokers";
+            return new(namesItself, $"registered; its metadata names {brokers}");
         }
         catch (KafkaException silent)
         {

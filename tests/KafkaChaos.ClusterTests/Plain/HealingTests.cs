@@ -50,7 +50,7 @@ public sealed partial class HealingTests : ClusterTest
     public Task Run_OnKRaftEndedBySignal_LeavesAHealthyCluster([Values] Stage stage, [Values] Signal signal) =>
         EndAsync(MetadataMode.KRaft, stage, signal);
 
-        // What a signal does is the same in both modes.
+    // What a signal does is the same in both modes.
     [Test, OnlyWithAll]
     public Task Run_OnZooKeeperEndedByCtrlC_LeavesAHealthyCluster([Values] Stage stage) =>
         EndAsync(MetadataMode.ZooKeeper, stage, Signal.Interrupt);

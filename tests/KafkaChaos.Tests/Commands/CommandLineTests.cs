@@ -46,7 +46,7 @@ public sealed class CommandLineTests
     [TestCase("run --repeat twice", "--repeat: expected a whole number; given twice")]
     [TestCase("paln three-zones", "has no command paln. Did you mean plan?")]
     [TestCase("upgrade --to 4.3.1", "has no command upgrade. Did you mean run upgrade?")]
-        [TestCase("bench plan", "bench needs a clone of KafkaChaos. There, type ./kafkachaos bench.")]
+    [TestCase("bench plan", "bench needs a clone of KafkaChaos. There, type ./kafkachaos bench.")]
     [TestCase("shwo plan", "has no command shwo. Did you mean show?")]
     [TestCase("version", "has no command version. Did you mean --version?")]
     public void Parse_Typo_GivesOneErrorWithWhatWasMeant(string line, string error) =>

@@ -31,7 +31,7 @@ internal sealed class ReleaseDownloadTests
     [TestCase("")]
     [TestCase("KAFKACHAOS_REF=refs/tags/v1.2")]
     [TestCase("mv origin/releases/download mirror; export KAFKACHAOS_RELEASES=file://$PWD/mirror")]
-        [TestCase("mv origin/releases/download 'our mirror'; export KAFKACHAOS_RELEASES=$PWD/'our mirror'")]
+    [TestCase("mv origin/releases/download 'our mirror'; export KAFKACHAOS_RELEASES=$PWD/'our mirror'")]
     [TestCase(@"sed -i 's/  / */; s/$/\r/' $release/SHA256SUMS")]
     public async Task Nightly_TagWithAnArchive_NeedsNoSdk(string change)
     {
@@ -52,7 +52,7 @@ internal sealed class ReleaseDownloadTests
         Assert.That(output, Does.Contain(why).And.Contain(NeedsSdk).And.Not.Contain("released program"));
     }
 
-        [TestCase("truncate --size +512 $release/*.tar.gz", "wrong checksum")]
+    [TestCase("truncate --size +512 $release/*.tar.gz", "wrong checksum")]
     [TestCase("(cd $release; truncate --size 40 *.tar.gz; sha256sum *.tar.gz >SHA256SUMS)", "could not be unpacked")]
     public async Task Nightly_DamagedArchive_RunsNothing(string damage, string why)
     {

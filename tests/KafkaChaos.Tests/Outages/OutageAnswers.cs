@@ -193,7 +193,7 @@ internal static class OutageAnswers
     {
         var summary = SummaryOf(run.Judge(), Verdict.Passed);
 
-                // It is a race. If the second broker rejoins the ISRs before the third stops, no write has to wait for it.
+        // It is a race. If the second broker rejoins the ISRs before the third stops, no write has to wait for it.
         if (run.History.Of<SendOperation>().All(send => send.At - send.Invoked < TimeSpan.FromSeconds(10)))
         {
             Assert.That(run.Judge().ExpectedDamage, Is.Null);

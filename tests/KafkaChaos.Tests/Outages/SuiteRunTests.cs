@@ -19,14 +19,14 @@ internal sealed class SuiteRunTests
     public async Task Recovery_VoterRejoinsLongAfterAHeal_NamesTcpsRetransmissions()
     {
         var run = await StoredOutages.ReadAsync("others/late-retransmission");
-                var lines = run.History.Events
+        var lines = run.History.Events
             .Select(line => line is MachinePressure busy ? busy with { Cpu = TimeSpan.Zero, Io = TimeSpan.Zero } : line);
         var onIdleMachine = run with { History = new History([.. lines]) };
 
         Assert.That(Find(onIdleMachine.Judge(), "recovery").Cause, Does.StartWith("zookeeper-c-1 was cut off for 16.1 s."));
     }
 
-        [Test]
+    [Test]
     public async Task Recovery_TheFinalReadCreatesTheOffsetsTopic_DoesNotCountThatTime()
     {
         var judgement = await StoredOutages.JudgeAsync("others/offsets-topic-made-by-the-final-read");
@@ -35,7 +35,7 @@ internal sealed class SuiteRunTests
         Assert.That(Find(judgement, "recovery").Figures.Select(figure => figure.Value), Is.All.Zero);
     }
 
-        [Test]
+    [Test]
     public async Task Stall_BrokersTakeLongerThanASessionToStart_NeededTheirStart()
     {
         var judgement = await StoredOutages.JudgeAsync("others/slow-start-in-a-running-cluster");
@@ -43,7 +43,7 @@ internal sealed class SuiteRunTests
         Assert.That(judgement.Outage, Does.Contain("All writing stopped until the undo"));
     }
 
-        [Test]
+    [Test]
     public async Task Summary_EmptyEnsembleLacksTheProbesZnodes_StillNamesKafkasMetadata() => OutageAnswers.AssertRight(
         "zookeeper-comes-back-empty", await StoredOutages.ReadAsync("others/empty-ensemble-without-its-znodes"));
 

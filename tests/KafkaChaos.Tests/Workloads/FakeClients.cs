@@ -38,7 +38,6 @@ internal sealed class FakeClients(Func<ClientLaunch, IEnumerable<string>> lines)
         }
 
         private async ValueTask<string?> NextLineAsync(CancellationToken cancellationToken) =>
-
             first.MoveNext() ? first.Current
             : owner.LastLines is not null && await _last.Reader.WaitToReadAsync(cancellationToken) ? await _last.Reader.ReadAsync(cancellationToken)
             : null;
@@ -56,7 +55,7 @@ internal sealed class FakeClients(Func<ClientLaunch, IEnumerable<string>> lines)
                 _last.Writer.TryComplete();
             }
 
-                        // As with Docker, a kill waits until the output is read.
+            // As with Docker, a kill waits until the output is read.
             return signal == ClientSignal.Kill ? _allRead.Task.WaitAsync(TimeSpan.FromMinutes(1)) : Task.CompletedTask;
         }
 

@@ -29,7 +29,7 @@ internal static class MemberLosses
         if (!Planning.Quorum.Survives(topology, wiped))
         {
             var cures = new RemedyFinder(trial, fatal.Max(loss => loss.Effect)).Cures(topology, Acks.All, wiped);
-                        var cause = EmptyEnsemble.Of(trial)?.Reason.Cause ?? $"{Names.And(wiped)} lost their disks, which is a majority.";
+            var cause = EmptyEnsemble.Of(trial)?.Reason.Cause ?? $"{Names.And(wiped)} lost their disks, which is a majority.";
             return new(cause, cures.OfQuorum());
         }
 

@@ -103,7 +103,6 @@ internal sealed class Timeline
         .. from states in _states
            let first = states.First()
            where TopicClass.IsInternal(first.Topic) && first.At <= Ended
-
            let replicas = Replicas.Last(first.Topic, first.Partition)
            select new PartitionName(first.Topic, first.Partition, replicas?.Count ?? first.InSync.Count, replicas),
     ];

@@ -59,7 +59,7 @@ internal sealed class ClientProcess
         var excess = await ReadLinesAsync();
         if (excess is not null)
         {
-                        await Task.WhenAll(_container.SignalAsync(ClientSignal.Kill), DiscardOutputAsync());
+            await Task.WhenAll(_container.SignalAsync(ClientSignal.Kill), DiscardOutputAsync());
             Fail(ProducerFailure.Flooded, excess);
         }
         else if (!_isEnding)
@@ -97,7 +97,7 @@ internal sealed class ClientProcess
         return null;
     }
 
-        // Docker doesn't finish a kill while output that nobody reads fills its buffers.
+    // Docker doesn't finish a kill while output that nobody reads fills its buffers.
     private async Task DiscardOutputAsync()
     {
         while (await _container.ReadLineAsync(CancellationToken.None) is not null)
