@@ -110,8 +110,12 @@ public sealed partial class TeamTopicTests : ClusterTest
         Assert.That(output, Does.Contain("Zone a has brokers of the racks a and b").And.Contain("All writing stopped until the undo"));
         var findings = await FindingsAsync();
         Assert.That(findings["survival"].Verdict, Is.EqualTo(Verdict.Failed));
-        Assert.That(findings["topic-availability"].Partitions, Is.EqualTo((string[])["orders/0"]));
         Assert.That(findings["topic-offsets"].Verdict, Is.EqualTo(Verdict.Passed));
+
+        // Any consumer that lives long enough makes Kafka create its offsets topic, which then stops, too.
+        var stopped = findings["topic-availability"].Partitions!
+            .Where(partition => !partition.StartsWith(InternalTopics.Offsets, StringComparison.Ordinal));
+        Assert.That(stopped, Is.EqualTo((string[])["orders/0"]));
     }
 
     [Test]
