@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using KafkaChaos.Histories;
 using KafkaChaos.Planning;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
@@ -64,7 +65,11 @@ internal sealed class RehearsedRunbookTests : ClusterTest
         var (code, output) = await RunHereAsync(ScenarioReader.ReadText(wrong, "wrong.yaml"));
 
         Assert.That(code, Is.Not.Zero, output);
-        Assert.That(output, Does.Match(@"lists\s+exactly\s+these\s+voters"));
+
+        // The first check asks the wanted voters for their leader. It objects if the one that should have left leads.
+        var leader = (await HistoryAsync()).Of<MemberRole>().Last(role => role.Mode == MemberMode.Leader).Node;
+        var check = leader == "zookeeper-a-2" ? "One member leads" : "Every member lists exactly these voters";
+        Assert.That(output, Does.Match($"FAILED: waited .* for the check \"{check}"));
     }
 
     private static ReadResult WithRollbacks(string from, string to, string software, string deployment, VoterMethod? method = null)
