@@ -87,7 +87,8 @@ public sealed partial class HealingTests
         var (code, output) = await ToolProcess.RunWithinAsync(withPassword, "run", file, "--yes", "--runs", Runs);
 
         Assert.That(code, Is.EqualTo(3), output);
-        Assert.That(output, Does.Match(@"of-this-test\nk1 is still down\. Heal it with this command: sh \S+ start k1\s+""\$\{PASSWORD\}"""));
+        Assert.That(output, Does.Match(@"of-this-test\nRecords lost: unknown\..*\nk1 is still down\. "
+            + @"Heal it with this command: sh \S+ start k1\s+""\$\{PASSWORD\}"""));
         var written = Directory.GetFiles(RunFolder, "*", SearchOption.AllDirectories).Select(File.ReadAllText).Append(output);
         Assert.That(written, Has.None.Contains("hunter2").And.Some.Contains("refused: start k1 ${PASSWORD}"));
 
