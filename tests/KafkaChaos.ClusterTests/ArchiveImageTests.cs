@@ -27,14 +27,21 @@ public sealed class ArchiveImageTests : ClusterTest
         // The run would prefer an image that was built from the jars. Whoever needs that one builds it again.
         await Command.TryAsync("", "/", "docker", "image", "rm", $"kafkachaos/zookeeper:{Release.Version}");
         using var nobody = new ClosedPort();
-        var environment = new Dictionary<string, string> { [ArchiveSource.Variable] = apache.Address, [Distributions.Variable] = Runs, [ImageMirror.Variable] = nobody.Address };
-        var scenario = Scenario(Topologies.OneMember.Replace("3.9.4", Release.Version, StringComparison.Ordinal) + "steps: [ { after: 1s, restart: { zone: a } } ]\n");
+        var environment = new Dictionary<string, string>
+        {
+            [ArchiveSource.Variable] = apache.Address,
+            [Distributions.Variable] = Runs,
+            [ImageMirror.Variable] = nobody.Address,
+        };
+        var topology = Topologies.OneMember.Replace("3.9.4", Release.Version, StringComparison.Ordinal);
+        var scenario = Scenario(topology + "steps: [ { after: 1s, restart: { zone: a } } ]\n");
         var output = await PassesAsync(async () =>
         {
             using var tool = ToolProcess.Start(environment, "run", scenario, "--runs", Runs);
             return (await tool.ExitAsync(), tool.Output);
         });
-        Assert.That(output, Does.Contain($"ZooKeeper 3.6.4: downloading {apache.Address}/zookeeper/zookeeper-3.6.4/").And.Contain($"image {Image}: building on {OwnImage.Offline}"));
+        Assert.That(output, Does.Contain($"ZooKeeper 3.6.4: downloading {apache.Address}/zookeeper/zookeeper-3.6.4/"));
+        Assert.That(output, Does.Contain($"image {Image}: building on {OwnImage.Offline}"));
         Assert.That(File.ReadAllText(Path.Combine(RunFolder, "environment.json")), Does.Contain(Image));
     }
 
