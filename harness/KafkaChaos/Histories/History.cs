@@ -28,6 +28,9 @@ public sealed class History
     /// <summary>The latest time of an event; zero where there is none.</summary>
     public TimeSpan Latest => _extent.Latest;
 
+    /// <summary>The format in which it was recorded. A check asks only for evidence that this format can have.</summary>
+    internal int Format => Of<RunStarted>().FirstOrDefault()?.Format ?? 1;
+
     /// <summary>The events of one kind, in order.</summary>
     public IEnumerable<T> Of<T>()
         where T : HistoryEvent =>

@@ -27,6 +27,7 @@ public sealed class FormatTests
     [TestCase("format-7")]
     [TestCase("format-8")]
     [TestCase("format-9")]
+    [TestCase("format-10")]
     public async Task Run_OfAnEarlierFormat_KeepsTheVerdictOfEveryFinding(string name)
     {
         var folder = Path.Combine(FirstVersion.Folder, "..", name);

@@ -34,7 +34,7 @@ public sealed class VerdictSchemaTests
 
     [TestCase("\"verdict\": \"passed\"", "\"verdict\": \"perhaps\"")]
     [TestCase("\"statement\"", "\"sentence\"")]
-    [TestCase("\"format\": 10", "\"format\": \"10\"")]
+    [TestCase("\"format\": 11", "\"format\": \"11\"")]
     public async Task AnotherFileDoesNot(string right, string wrong)
     {
         var text = VerdictFile.Of([new Story().Judge()]);

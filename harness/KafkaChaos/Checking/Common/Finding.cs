@@ -98,6 +98,13 @@ public sealed record Finding(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Note { get; init; }
 
+    /// <summary>
+    /// Whether nothing was at risk, so that the check could not have failed. Such a finding is inconclusive if the
+    /// scenario asked for the test. Otherwise it is passed, because it changes no exit code.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NotTested { get; init; }
+
     /// <summary>What alerts did for one fault, or before the first; null for other findings.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [EditorBrowsable(EditorBrowsableState.Never)]

@@ -18,6 +18,16 @@ internal static class FindingText
     public static Finding Found(Checking.Verdict verdict, string property, string statement, IEnumerable<Figure>? figures = null, IEnumerable<Evidence>? evidence = null) =>
         new(property, verdict, statement, [.. figures ?? []], [.. (evidence ?? []).Take(Finding.MostEvidence)]);
 
+    /// <summary>A finding for a check that could not have failed, because nothing was at risk.</summary>
+    /// <param name="property">The check.</param>
+    /// <param name="statement">What did not happen.</param>
+    /// <param name="isRequired">Whether a step, a stated expectation or a service's failure asked for the test.</param>
+    public static Finding NotTested(string property, string statement, bool isRequired)
+    {
+        var finding = isRequired ? Inconclusive(property, statement) : Passed(property, statement);
+        return finding with { NotTested = true };
+    }
+
     /// <summary>The same with its reason where it is in doubt.</summary>
     public static Finding WhereInDoubt(this Finding finding, Reason? reason) => finding.Verdict == Checking.Verdict.Inconclusive ? finding.For(reason) : finding;
 
