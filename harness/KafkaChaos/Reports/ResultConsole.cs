@@ -64,7 +64,7 @@ public static class ResultConsole
             .. judgement.NotChecked.Select(sentence => ("not checked", sentence)),
         ];
         var room = MostLines - Frame - Height(console, summary.Sentence, 0) - reasons.Sum(reason => Height(console, reason.Text, LabelWidth));
-        var others = rest.Take(MostOthers).Select(finding => (Label: finding.Verdict == Verdict.Failed ? "failed" : "inconclusive", Text: finding.Statement.Split('\n')[0])).TakeWhile(other => (room -= Height(console, other.Text, LabelWidth)) >= 0).ToList();
+        var others = rest.Take(MostOthers).Select(finding => (Label: VerdictWords.Word(finding), Text: finding.Statement.Split('\n')[0])).TakeWhile(other => (room -= Height(console, other.Text, LabelWidth)) >= 0).ToList();
         reasons.AddRange(others);
         if (reasons.Count > 0)
         {
@@ -79,6 +79,7 @@ public static class ResultConsole
     // Of several faults the one that came nearest to its limit.
     private static IEnumerable<(string, string)> Longest(Judgement judgement) =>
         from finding in judgement.Findings
+        where !finding.NotTested
         where Times.Contains(finding.Property) || (finding.Property == "lost" && judgement.Outage is not null)
         group finding by finding.Property into all
         let longest = all.MaxBy(finding => finding.Measured is { Limit: > 0 } measured ? measured.Seen / measured.Limit : -1)
@@ -125,8 +126,14 @@ public static class ResultConsole
 
     private static string Rest(Judgement judgement, int untold)
     {
-        var passed = judgement.Findings.Count(finding => finding.Verdict == Verdict.Passed);
-        var more = untold > 0 ? $"{Printable.Count(untold, "more check")} did not pass. " : "";
-        return $"{string.Concat(VerdictWords.Notes(judgement).Select(note => $"{note}. "))}{more}{Printable.Count(passed, judgement.Verdict == Verdict.Passed ? "check" : "other check")} passed.";
+        var passed = judgement.Findings.Count(finding => finding.HasPassed);
+        string?[] sentences =
+        [
+            .. Remarks.Notes(judgement),
+            untold > 0 ? $"{Printable.Count(untold, "more check")} did not pass." : null,
+            $"{Printable.Count(passed, judgement.Verdict == Verdict.Passed ? "check" : "other check")} passed.",
+            Remarks.UntestedCount(judgement),
+        ];
+        return string.Join(' ', sentences.OfType<string>());
     }
 }

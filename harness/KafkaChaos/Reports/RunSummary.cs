@@ -32,6 +32,10 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
             : summary with { Sentence = $"{summary.Sentence} {workaround}" };
     }
 
+    /// <summary>Says that no check has an objection, without a full stop.</summary>
+    public static string AllPassed(Judgement judgement) =>
+        judgement.NotTested.Count == 0 ? "Every check passed" : "Every check that was tested passed";
+
     private static RunSummary OfFindings(Judgement judgement)
     {
         // Whatever the run found, somebody has to heal the cluster first.
@@ -51,9 +55,12 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
             return OfExpectedDamage(judgement, damage);
         }
 
-        return judgement.Findings.FirstOrDefault(finding => finding.Property is "lost" or ServiceLoss.Property) is { } lost
-            ? new RunSummary(lost.Statement, null, null)
-            : new RunSummary(judgement.Findings.Count == 0 ? "Nothing was judged." : "Every check passed.", null, null);
+        if (judgement.Findings.FirstOrDefault(finding => finding.Property is "lost" or ServiceLoss.Property) is { } lost)
+        {
+            return new RunSummary(lost.Statement, null, null);
+        }
+
+        return new RunSummary(judgement.Findings.Count == 0 ? "Nothing was judged." : $"{AllPassed(judgement)}.", null, null);
     }
 
     private static RunSummary OfObjection(Judgement judgement, Finding worst)
@@ -74,7 +81,8 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
         // The times of a run that broke off are not those that its scenario asks about.
         var brokeOff =
             judgement.Findings.FirstOrDefault(finding => finding is { Property: "completed", Verdict: not Verdict.Passed });
-        var sentence = Joined(brokeOff == worst ? null : brokeOff?.Statement, WithOutage(worst.Statement, judgement.Outage))!;
+        var statement = WithOutage(VerdictWords.Statement(worst), judgement.Outage);
+        var sentence = Joined(brokeOff == worst ? null : brokeOff?.Statement, statement)!;
         return new RunSummary(sentence, why, remedy ?? ReadLogs)
         {
             Finding = worst,

@@ -63,7 +63,7 @@ public static class VerdictConsole
         if (bad.Count > 0)
         {
             // One cause is one line, whatever it leaves in doubt.
-            console.Write(List(bad.GroupBy(finding => finding.Cause is null ? finding : (object)finding.Cause).Select(same => ((IRenderable)VerdictWords.Of(same.First().Verdict), Line([.. same]))), Style.Plain));
+            console.Write(List(bad.GroupBy(finding => finding.Cause is null ? finding : (object)finding.Cause).Select(same => ((IRenderable)VerdictWords.Of(same.First()), Line([.. same]))), Style.Plain));
             console.WriteLine();
         }
 
@@ -82,7 +82,7 @@ public static class VerdictConsole
         {
             table.AddRow(
                 new Text(Printable.Line(CheckTitles.Of(finding.Property))),
-                VerdictWords.Of(finding.Verdict),
+                VerdictWords.Of(finding),
                 Seen(finding));
         }
 
@@ -91,7 +91,7 @@ public static class VerdictConsole
 
     private static Rows Stacked(IEnumerable<Finding> findings) => new(findings.SelectMany(finding => new IRenderable[]
     {
-        new Columns(VerdictWords.Of(finding.Verdict), new Text(Printable.Line(CheckTitles.Of(finding.Property)))) { Expand = false },
+        new Columns(VerdictWords.Of(finding), new Text(Printable.Line(CheckTitles.Of(finding.Property)))) { Expand = false },
         new Padder(Seen(finding), new Padding(2, 0, 0, 0)),
     }));
 

@@ -81,6 +81,7 @@ internal static class VerdictSchema
         ["Finding.cause"] = "Why it is so. Absent if the cause is not known.",
         ["Finding.remedy"] = "What to do about it.",
         ["Finding.note"] = "What a person must be told even if it passed.",
+        ["Finding.notTested"] = "True if nothing was at risk. The verdict is then inconclusive if the scenario asked for the test, and else passed.",
         ["Finding.alerts"] = "What Prometheus' alerts did for one fault, or before the first.",
         ["Finding.figures"] = "Numbers, for programs.",
         ["Finding.evidence"] = "Up to 32 examples.",

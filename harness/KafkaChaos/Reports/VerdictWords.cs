@@ -9,6 +9,9 @@ internal static class VerdictWords
     /// <summary>Follows "passed" if the run lost records or had an outage.</summary>
     public const string WithDamage = " with expected damage";
 
+    /// <summary>Stands in place of the verdict of a check that could not have failed.</summary>
+    public const string NotTested = "not tested";
+
     /// <summary>What follows the verdict's word; empty for most runs.</summary>
     public static string Qualifier(Judgement judgement) => judgement.ExpectedDamage is null ? "" : WithDamage;
 
@@ -25,6 +28,19 @@ internal static class VerdictWords
         _ => new Text("INCONCLUSIVE", Doubtful),
     };
 
+    public static Text Of(Finding finding) => finding switch
+    {
+        { IsSkipped: true } => new Text(NotTested, new Style(Color.Grey)),
+        { NotTested: true } => new Text(NotTested.ToUpperInvariant(), Doubtful),
+        _ => Of(finding.Verdict),
+    };
+
+    /// <summary>A finding's verdict in lower case.</summary>
+    public static string Word(Finding finding) => finding.NotTested ? NotTested : finding.Verdict.ToString().ToLowerInvariant();
+
+    /// <summary>A finding's statement for a place that doesn't show <see cref="Word"/>.</summary>
+    public static string Statement(Finding finding) => finding.NotTested ? $"Not tested. {finding.Statement}" : finding.Statement;
+
     public static Style StyleOf(Verdict verdict) => verdict switch
     {
         Verdict.Passed => new Style(Color.Green, decoration: Decoration.Bold),
@@ -35,24 +51,15 @@ internal static class VerdictWords
     /// <summary>Such as <c>FAILED  2 checks failed, 1 inconclusive, 15 passed  (exit code 1)</c>, with what must be told even where all hold.</summary>
     public static string Last(Judgement judgement, int exitCode)
     {
-        var (failed, doubtful, held) = (Number(judgement, Verdict.Failed), Number(judgement, Verdict.Inconclusive), Number(judgement, Verdict.Passed));
-        var parts = new List<string>();
-        if (failed > 0)
-        {
-            parts.Add($"{Checks(failed)} failed");
-        }
-
-        if (doubtful > 0)
-        {
-            parts.Add($"{(failed > 0 ? Printable.Count(doubtful) : Checks(doubtful))} inconclusive");
-        }
-
-        if (held > 0)
-        {
-            parts.Add($"{(parts.Count > 0 ? Printable.Count(held) : Checks(held))} passed");
-        }
-
-        return $"{judgement.Verdict.ToString().ToUpperInvariant()}{Qualifier(judgement)}  {(parts.Count == 0 ? "nothing was judged" : string.Join(", ", parts))}{string.Concat(Notes(judgement).Select(note => $"; {note}"))}  (exit code {exitCode})";
+        var counts = judgement.Findings
+            .OrderByDescending(finding => finding.Verdict)
+            .ThenBy(finding => finding.NotTested)
+            .GroupBy(finding => finding.IsSkipped ? NotTested : finding.Verdict.ToString().ToLowerInvariant())
+            .Select((same, place) => $"{(place == 0 ? Checks(same.Count()) : Printable.Count(same.Count()))} {same.Key}")
+            .DefaultIfEmpty("nothing was judged");
+        var word = judgement.Verdict.ToString().ToUpperInvariant() + Qualifier(judgement);
+        var notes = string.Concat(Notes(judgement).Select(note => $"; {note}"));
+        return $"{word}  {string.Join(", ", counts)}{notes}  (exit code {exitCode})";
     }
 
     /// <summary>What a person must be told even of checks that passed.</summary>
@@ -62,8 +69,6 @@ internal static class VerdictWords
     private static Style Failed { get; } = new(Color.Red, decoration: Decoration.Bold);
 
     private static Style Doubtful { get; } = new(Color.Yellow, decoration: Decoration.Bold);
-
-    private static int Number(Judgement judgement, Verdict verdict) => judgement.Findings.Count(finding => finding.Verdict == verdict);
 
     private static string Checks(int number) => Printable.Count(number, "check");
 }

@@ -105,6 +105,12 @@ public sealed record Finding(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool NotTested { get; init; }
 
+    /// <summary>Whether it was not tested, and nobody asked for the test.</summary>
+    internal bool IsSkipped => NotTested && Verdict == Verdict.Passed;
+
+    /// <summary>Whether it was tested, and passed.</summary>
+    internal bool HasPassed => !NotTested && Verdict == Verdict.Passed;
+
     /// <summary>What alerts did for one fault, or before the first; null for other findings.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [EditorBrowsable(EditorBrowsableState.Never)]

@@ -22,6 +22,11 @@ public sealed record Judgement(
     /// <summary>What the verdict says nothing about, a sentence each; empty where the run's own clients used every topic.</summary>
     public IReadOnlyList<string> NotChecked { get; init; } = [];
 
+    /// <summary>The findings of checks that could not have failed, because nothing was at risk.</summary>
+    /// <remarks>Those that a step, a stated expectation or a service's failure asked for are inconclusive.</remarks>
+    [JsonIgnore]
+    public IReadOnlyList<Finding> NotTested => [.. Findings.Where(finding => finding.NotTested)];
+
     /// <summary>What makes the run's times shorter than with stock settings, such as a tuned client; null if nothing does.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? RestsOn { get; init; }
@@ -133,7 +138,7 @@ public sealed record Judgement(
     /// <exception cref="ArgumentException">No step has that name.</exception>
     public Measurements Step(string name) => Step(Scope.NumberOf(name));
 
-    /// <summary>The verdict with every finding that did not pass, what was not checked, and the run's folder: the message of a test that fails.</summary>
+    /// <summary>The verdict with every finding that did not pass, what was not tested or checked, and the run's folder: the message of a test that fails.</summary>
     public override string ToString()
     {
         var text = new StringBuilder($"{Verdict}: {Question}");
@@ -152,9 +157,10 @@ public sealed record Judgement(
             text.Append($"\n  {Workaround}");
         }
 
-        foreach (var finding in Findings.Where(finding => finding.Verdict != Verdict.Passed).OrderByDescending(finding => finding.Verdict))
+        foreach (var finding in Findings.Where(finding => !finding.HasPassed).OrderByDescending(finding => finding.Verdict))
         {
-            text.Append($"\n  {finding.Property} {finding.Verdict}: {finding.Statement}");
+            var word = finding.NotTested ? "not tested" : finding.Verdict.ToString();
+            text.Append($"\n  {finding.Property} {word}: {finding.Statement}");
         }
 
         foreach (var sentence in NotChecked)

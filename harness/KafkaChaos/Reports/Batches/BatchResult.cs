@@ -28,9 +28,12 @@ internal sealed record BatchEntry(string Name, IReadOnlyList<BatchRun> Runs)
         : Outcome == BatchOutcome.Passed ? [.. new[] { Decisive.Judgement?.Workaround, summary.Remedy }.OfType<string>()]
         : [.. new[] { summary.Sentence, summary.Why, summary.Remedy }.OfType<string>()];
 
-    /// <summary>The three numbers, where it has a verdict, and then the reasons.</summary>
+    /// <summary>The notes of its checks, and what was not tested; null if there is neither.</summary>
+    public string? Remark => Decisive?.Judgement is { } judgement ? Remarks.Line(judgement) : null;
+
+    /// <summary>The three numbers, where it has a verdict, then the reasons, and then the remark.</summary>
     public IEnumerable<string> Lines =>
-        Decisive?.Judgement?.Impact is { } impact ? Reasons.Prepend(impact.ToString()) : Reasons;
+        Reasons.Prepend(Decisive?.Judgement?.Impact?.ToString()).Append(Remark).OfType<string>();
 
     /// <summary>Every run in a word, such as <c>inconclusive, passed</c>; null where there is only one.</summary>
     public string? Tries => Runs.Count > 1 ? string.Join(", ", Runs.Select(run => BatchOutcomes.Word(run.Outcome))) : null;

@@ -13,6 +13,9 @@ internal sealed record NightRun(string Name, BatchOutcome Outcome, TimeSpan Took
 {
     /// <summary>Its lost records and longest stalls, in one line; null without a verdict, and in older files.</summary>
     public string? Impact { get; init; }
+
+    /// <summary>The notes of its checks, and what was not tested; null if there is neither, and in older files.</summary>
+    public string? Remark { get; init; }
 }
 
 /// <summary>What one batch came to.</summary>
@@ -39,6 +42,7 @@ internal sealed record Night(string Suite, DateTimeOffset Started, IReadOnlyList
         return new(entry.Name, entry.Outcome, entry.Decisive?.Took ?? TimeSpan.Zero, reason, page)
         {
             Impact = entry.Decisive?.Judgement?.Impact?.ToString(),
+            Remark = entry.Remark,
         };
     }
 }

@@ -32,7 +32,7 @@ internal static class GitHubReport
     public static IEnumerable<string> Annotations(Judgement judgement) =>
         from finding in judgement.Findings
         where finding.Verdict != Verdict.Passed
-        select Annotation(finding.Verdict == Verdict.Failed, $"{judgement.Scenario}: {CheckTitles.WithId(finding.Property)}", new[] { finding.Statement, finding.Cause, finding.Remedy }.OfType<string>());
+        select Annotation(finding.Verdict == Verdict.Failed, $"{judgement.Scenario}: {CheckTitles.WithId(finding.Property)}", new[] { VerdictWords.Statement(finding), finding.Cause, finding.Remedy }.OfType<string>());
 
     /// <summary>One annotation for each scenario that may need somebody, the worst first: the runner shows only the first ten.</summary>
     public static IEnumerable<string> Annotations(BatchResult batch) =>
@@ -43,7 +43,7 @@ internal static class GitHubReport
     private static string Annotation(bool isError, string title, IEnumerable<string> lines) =>
         $"::{(isError ? "error" : "warning")} title={Property(title)}::{Message(string.Join('\n', lines))}";
 
-    /// <summary>A run in Markdown: the answer, and a row for each check that did not pass.</summary>
+    /// <summary>A run in Markdown: the answer, and a row for each check that did not pass or was not tested.</summary>
     public static string Summary(Judgement judgement)
     {
         var summary = RunSummary.Of(judgement);
@@ -55,14 +55,16 @@ internal static class GitHubReport
             text.Append(said is null ? "" : $"\n**{label}:** {Markdown.Text(said)}\n");
         }
 
-        var open = judgement.Findings.Where(finding => finding.Verdict != Verdict.Passed).ToList();
+        var open = judgement.Findings.Where(finding => !finding.HasPassed).OrderBy(finding => finding.IsSkipped).ToList();
         if (open.Count > 0)
         {
             text.Append("\n| Check | Verdict | What was seen |\n|---|---|---|\n");
-            open.ForEach(finding => text.Append($"| {Markdown.Text(CheckTitles.WithId(finding.Property))} | {Html.Class(finding.Verdict)} | {Markdown.Text(finding.Statement)} |\n"));
+            open.ForEach(finding => text.Append($"| {Markdown.Text(CheckTitles.WithId(finding.Property))} | {VerdictWords.Word(finding)} | {Markdown.Text(finding.Statement)} |\n"));
         }
 
-        return text.Append($"\n{Printable.Count(judgement.Findings.Count - open.Count, "check")} passed.\n").ToString();
+        var passed = $"{Printable.Count(judgement.Findings.Count - open.Count, "check")} passed.";
+        var last = string.Join(' ', Remarks.Notes(judgement).Select(Markdown.Text).Append(passed));
+        return text.Append($"\n{last}\n").ToString();
     }
 
     private static string Message(string text) => Printable.Lines(text).Replace("%", "%25", StringComparison.Ordinal).Replace("\n", "%0A", StringComparison.Ordinal);

@@ -56,12 +56,22 @@ internal static class JUnitReport
         return [new("damage", Skipped, "damage", damage, Lines(damage, why, summary.Remedy))];
     }
 
-    private static Case Of(string name, Finding finding) => new(
-        name,
-        finding.Verdict switch { Verdict.Passed => null, Verdict.Failed => Failure, _ => Error },
-        finding.Verdict.ToString().ToLowerInvariant(),
-        finding.Statement,
-        string.Join('\n', [Lines(finding.Statement, finding.Cause, finding.Remedy), .. finding.Evidence.Select(one => $"{(one.At is { } at ? Printable.Moment(at) + "  " : "")}{one.Source}: {one.Text}")]));
+    private static Case Of(string name, Finding finding)
+    {
+        var element = finding switch
+        {
+            { IsSkipped: true } => Skipped,
+            { Verdict: Verdict.Passed } => null,
+            { Verdict: Verdict.Failed } => Failure,
+            _ => Error,
+        };
+        var statement = VerdictWords.Statement(finding);
+        var text = string.Join('\n', finding.Evidence.Select(Line).Prepend(Lines(statement, finding.Cause, finding.Remedy)));
+        return new(name, element, VerdictWords.Word(finding), statement, text) { Output = finding.Note };
+    }
+
+    private static string Line(Evidence evidence) =>
+        $"{(evidence.At is { } at ? Printable.Moment(at) + "  " : "")}{evidence.Source}: {evidence.Text}";
 
     private static string Lines(string sentence, string? why, string? remedy) =>
         string.Join('\n', new[] { sentence, why is null ? null : $"Why: {why}", remedy is null ? null : $"Do: {remedy}" }.OfType<string>());
@@ -108,6 +118,11 @@ internal static class JUnitReport
             Attribute(xml, "message", one.Message);
             xml.WriteString(Clean(one.Text));
             xml.WriteEndElement();
+        }
+
+        if (one.Output is { } output)
+        {
+            xml.WriteElementString("system-out", Clean(output));
         }
 
         xml.WriteEndElement();
@@ -159,5 +174,9 @@ internal static class JUnitReport
     private sealed record Suite(string Name, TimeSpan Took, IReadOnlyList<Case> Cases, RunImpact? Impact);
 
     /// <param name="Element">What stands in a case that did not pass; null for one that did.</param>
-    private sealed record Case(string Name, string? Element, string Type, string Message, string Text);
+    private sealed record Case(string Name, string? Element, string Type, string Message, string Text)
+    {
+        /// <summary>What CI systems show also of a case that passed.</summary>
+        public string? Output { get; init; }
+    }
 }

@@ -24,15 +24,30 @@ internal static class FindingHtml
             + (rest.Count == 0 ? "" : $"<details><summary>{Printable.Count(rest.Count, "more inconclusive check")}</summary>{string.Concat(rest.Select(finding => Open(finding, told, isPrinted: false)))}</details>");
     }
 
-    public static string Held(Finding finding) =>
-        $"""<li>{Html.Mark(finding.Verdict)}<span><b>{Html.Text(MeaningOf(finding))}</b> <span class="soft">{Html.Text(finding.Statement)}</span></span></li>""";
+    public static string Held(Finding finding) => Line(Html.Mark(finding.Verdict), MeaningOf(finding), finding);
+
+    /// <summary>The untested checks that the scenario didn't ask for; empty if there are none.</summary>
+    public static string Skipped(Judgement judgement)
+    {
+        var lines = judgement.Findings
+            .Where(finding => finding.IsSkipped)
+            .Select(finding => Line(Html.UntestedMark, $"{CheckTitles.Of(finding.Property)}:", finding))
+            .ToList();
+        var summary = $"{Printable.Count(lines.Count, "check")} {VerdictWords.NotTested}";
+        return lines.Count == 0
+            ? ""
+            : $"""<details open><summary>{summary}</summary><ul class="held">{string.Concat(lines)}</ul></details>""";
+    }
+
+    private static string Line(string mark, string title, Finding finding) =>
+        $"""<li>{mark}<span><b>{Html.Text(title)}</b> <span class="soft">{Html.Text(finding.Statement)}</span></span></li>""";
 
     private static string Open(Finding finding, string? told, bool isPrinted)
     {
         var unseen = finding.Evidence.Count - MostEvidence;
         var reason = finding.Cause is { } cause && cause != told ? $"<p>{Html.Sentence($"{cause} {finding.Remedy}".TrimEnd())}</p>" : "";
         return $"""
-            <article class="finding {Html.Class(finding.Verdict)}{(isPrinted ? "" : " screen")}"><h3>{Html.Mark(finding.Verdict)} {Html.Sentence(finding.Statement)}</h3>
+            <article class="finding {Html.Class(finding.Verdict)}{(isPrinted ? "" : " screen")}"><h3>{Html.Mark(finding.Verdict)} {Html.Sentence(VerdictWords.Statement(finding))}</h3>
             <p class="small soft">Expected: {Html.Text(MeaningOf(finding))} <code>{Html.Text(finding.Property)}</code></p>{reason}<ul class="evidence">{string.Concat(finding.Evidence.Take(MostEvidence).Select(Evidence))}</ul>{(unseen > 0 ? $"""<p class="small soft">{unseen} more in verdict.json</p>""" : "")}</article>
 
             """;

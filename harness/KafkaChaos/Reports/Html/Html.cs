@@ -38,6 +38,10 @@ internal static partial class Html
     public static string DamageMark { get; } =
         Mark(Verdict.Passed, $"passed{VerdictWords.WithDamage}", Class(Verdict.Inconclusive));
 
+    /// <summary>A dash, for a check that was not tested and that nobody asked for.</summary>
+    public static string UntestedMark =>
+        $"""<svg class="mark untested" viewBox="0 0 24 24" role="img" aria-label="{VerdictWords.NotTested}"><path d="M5 12h14"/></svg>""";
+
     private static string Mark(Verdict verdict, string label, string? style = null)
     {
         var sign = verdict switch

@@ -58,12 +58,13 @@ internal static class PredictionTable
                 """;
         }
 
-        var seen = findings.SelectMany(finding => finding.Figures)
+        var seen = findings.Where(finding => !finding.NotTested)
+            .SelectMany(finding => finding.Figures)
             .Where(figure => figure.Id == figureId && double.IsFinite(figure.Value))
             .Max(figure => (double?)figure.Value);
         var share = seen is { } value ? Math.Clamp(100 * value / allowed.TotalSeconds, 0, 100) : 0;
         return string.Create(CultureInfo.InvariantCulture, $"""
-            <tr><th scope="row">{title}</th><td>{allowed.TotalSeconds:0.#} s</td><td class="value">{(seen is { } told ? $"{Html.Mark(verdict)}{told.ToString("0.0", CultureInfo.InvariantCulture)} s" : "not tried")}</td><td class="room"><span class="{Html.Class(verdict)}" style="width:{share:0}%"></span></td></tr>
+            <tr><th scope="row">{title}</th><td>{allowed.TotalSeconds:0.#} s</td><td class="value">{(seen is { } told ? $"{Html.Mark(verdict)}{told.ToString("0.0", CultureInfo.InvariantCulture)} s" : VerdictWords.NotTested)}</td><td class="room"><span class="{Html.Class(verdict)}" style="width:{share:0}%"></span></td></tr>
             """);
     }
 

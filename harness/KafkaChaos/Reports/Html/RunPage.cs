@@ -23,7 +23,7 @@ internal static class RunPage
         var summary = RunSummary.Of(judgement);
         var started = trial.History.Of<RunStarted>().FirstOrDefault();
         var open = judgement.Findings.Where(finding => finding.Verdict != Verdict.Passed).OrderByDescending(finding => finding.Verdict).ToList();
-        var passed = judgement.Findings.Where(finding => finding.Verdict == Verdict.Passed).ToList();
+        var passed = judgement.Findings.Where(finding => finding.HasPassed).ToList();
         return PageTemplate.Fill("report", new Dictionary<string, string>
         {
             ["title"] = Html.Text($"{Html.Word(judgement)}: {judgement.Scenario}"),
@@ -36,8 +36,10 @@ internal static class RunPage
             ["unknown"] = string.Concat(UnknownPlaces.Of(run.Scenario.Topology).Select(sentence => $"<p>{Html.Text(sentence)}</p>")),
             ["why"] = summary.Why is { } why ? $"<section><h2>Why</h2><p>{Html.Sentence(why)}</p></section>" : "",
             ["advice"] = summary.Remedy is { } remedy ? $"<section><h2>What to do</h2><p>{Html.Sentence(remedy)}</p></section>" : "",
-            ["findings-title"] = open.Count > 0 ? $"{open.Count} of {judgement.Findings.Count} checks did not pass" : "Every check passed",
+            ["findings-title"] = open.Count > 0 ? $"{open.Count} of {judgement.Findings.Count} checks did not pass" : RunSummary.AllPassed(judgement),
             ["open-findings"] = FindingHtml.Open(open, summary.Finding?.Cause),
+            ["skipped-findings"] = FindingHtml.Skipped(judgement),
+            ["notes"] = string.Concat(Remarks.Notes(judgement).Select(note => $"<p>{Html.Text(note)}</p>")),
             ["passed-summary"] = $"{passed.Count} {(passed.Count == 1 ? "check" : "checks")} passed",
             ["passed-findings"] = string.Concat(passed.Select(FindingHtml.Held)),
             ["numbers"] = judgement.Impact is { } impact ? $"<p>{Html.Text(impact.ToString())}</p>" : "",

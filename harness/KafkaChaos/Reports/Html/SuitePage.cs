@@ -39,6 +39,7 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
             ["sums"] = string.Concat(nights.Select(night => night.Runs.Count(run => run.Outcome == BatchOutcome.Failed)).Select(failed => $"<td><b>{(failed > 0 ? Number(failed) : "")}</b></td>")),
             ["against"] = rows.Any(row => row.Median is not null) ? "against the median" : "",
             ["rows"] = string.Concat(rows.Select(RowOf)),
+            ["remarks"] = RemarksOfLastNight(),
             ["footer"] = Html.Text($"{Printable.Count(Last.Runs.Count, "scenario")} in {Math.Ceiling(Last.Runs.Sum(run => run.Took.TotalMinutes)):0} min, from {Text(Last.Started, "yyyy-MM-dd HH:mm")} UTC{string.Concat(Last.NotChecked.Select(sentence => $". Not checked: {sentence.TrimEnd('.')}"))}"),
         });
     }
@@ -47,6 +48,15 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
         <article class="{Class(row.Outcome)}"><h2>{Mark(row.Outcome)}{Link(row.Last!, Html.Text(row.Name))}</h2><p>{Html.Text(row.Told)}</p><span class="small soft">{row.Streak}</span></article>
 
         """;
+
+    private string RemarksOfLastNight()
+    {
+        var items = string.Concat(
+            from run in Last.Runs
+            where run.Remark is not null
+            select $"<dt>{Link(run, Html.Text(run.Name))}</dt><dd>{Html.Text(run.Remark!)}</dd>");
+        return items.Length == 0 ? "" : $"""<section class="remarks"><h2>Notes on last night</h2><dl>{items}</dl></section>""";
+    }
 
     private string RowOf(Row row)
     {

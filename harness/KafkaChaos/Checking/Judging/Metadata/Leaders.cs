@@ -160,7 +160,7 @@ internal sealed class Leaders : IChecker
             var reason = new Reason(
                 $"Every partition was led by another broker: {List(leaders)}.",
                 $"Aim the step at a leader: leader-of: {elections.Before[0].Partition}.");
-            return Inconclusive(Property, statement, [Kept], evidence.Prepend(_loss.Shown)).For(reason);
+            return Inconclusive(Property, statement, [Kept], evidence.Prepend(_loss.Shown)).For(reason) with { NotTested = true };
         }
 
         private string InTime()
