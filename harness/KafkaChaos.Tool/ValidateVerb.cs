@@ -45,6 +45,7 @@ internal static class ValidateVerb
         var problems = given.Where(path => BuiltIns.Look(path) is null).Select(BuiltIns.Unknown).Concat(read.Problems)
             .Concat(read.Files.SelectMany(file => file.Batch is { } batch ? BatchFile.Read(batch, BuiltIns.Named).Input.Problems : file.Problems)).DistinctBy(problem => problem.ToString()).ToList();
         var scenarios = read.Files.Select(file => file.Scenario).OfType<ReadResult>().Where(result => result.Scenario is not null).ToList();
+        problems.AddRange(read.Files.SelectMany(UntestableOf).DistinctBy(problem => problem.ToString()));
 
         // What a running cluster bears, only itself can tell, and it is asked before anything is done to it.
         scenarios = [.. scenarios.Where(result => result.Running is null)];
@@ -120,6 +121,18 @@ internal static class ValidateVerb
         file.Scenario is { Scenario: { } scenario, Running: null }
             ? Run.Unsettable(scenario).Select(problem => problem with { File = file.Path })
             : [];
+
+    private static IEnumerable<Problem> UntestableOf(ScenarioFile file)
+    {
+        if (file.Scenario is not { Scenario: { } scenario } read)
+        {
+            return [];
+        }
+
+        return from untestable in UntestableExpectations.Of(scenario, isRunning: read.Running is not null)
+               let message = $"{untestable.Reason}, so the run will be inconclusive; change the scenario, or leave this out"
+               select new Problem(file.Path, 0, 0, $"expect.{untestable.Key}", message, null, [], Severity.Warning);
+    }
 
     // The rounds of a repetition are several steps at one place, and so are the steps of both metadata modes.
     private static IEnumerable<Problem> ForeseenOf(ReadResult result) => Foresight.Of(result.Scenario!)

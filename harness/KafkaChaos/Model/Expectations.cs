@@ -47,6 +47,9 @@ public sealed record Expectations(
     /// <summary>Whether new voters must form a second ensemble, as in a negative control.</summary>
     internal bool SplitBrain { get; init; }
 
+    /// <summary>Whether the scenario states that they must not, which holds by default, too.</summary>
+    internal bool ForbidsSplitBrain { get; init; }
+
     /// <summary>Whether a node must run out of the CPU, memory or heap that the scenario gives it.</summary>
     internal bool ExceedsCapacity { get; init; }
 

@@ -28,6 +28,9 @@ public sealed record Scenario(
     /// <summary>Whether it has steps, and none of them does anything to a node.</summary>
     internal bool ChangesOnlyLoad => Steps.Count > 0 && Steps.All(step => step.Fault == Fault.SetRate);
 
+    /// <summary>Whether a step does something to a node.</summary>
+    internal bool BreaksCluster => Steps.Count > 0 && !ChangesOnlyLoad;
+
     /// <summary>Words by which a batch chooses it; empty where it has none.</summary>
     public IReadOnlyList<string> Tags { get; init; } = [];
 

@@ -5,6 +5,8 @@ namespace KafkaChaos.Reports;
 /// <summary>What every report adds to a verdict: the notes of checks that passed, and what was not tested.</summary>
 internal static class Remarks
 {
+    private const int MaxTitles = 3;
+
     /// <summary>The notes, a sentence each.</summary>
     public static IEnumerable<string> Notes(Judgement judgement) => VerdictWords.Notes(judgement).Select(note => $"{note}.");
 
@@ -20,10 +22,15 @@ internal static class Remarks
     public static string? Line(Judgement judgement)
     {
         var sentences = Notes(judgement).ToList();
-        var titles = judgement.NotTested.Select(finding => CheckTitles.Of(finding.Property)).Distinct().ToList();
+        var titles = judgement.NotTested
+            .OrderBy(finding => finding.IsSkipped)
+            .Select(finding => CheckTitles.Of(finding.Property))
+            .Distinct()
+            .ToList();
         if (titles.Count > 0)
         {
-            sentences.Add($"Not tested: {FindingText.List(titles)}.");
+            var more = titles.Count > MaxTitles ? $" and {titles.Count - MaxTitles} more" : "";
+            sentences.Add($"Not tested: {FindingText.List(titles.Take(MaxTitles))}{more}.");
         }
 
         return sentences.Count == 0 ? null : string.Join(' ', sentences);

@@ -115,6 +115,7 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
             StaleLeaderAtMost = section.Get(StaleLeader)?.Value,
             ElectionsAtMost = section.Get(Elections)?.Value,
             SplitBrain = section.Get(SplitBrain)?.Value ?? false,
+            ForbidsSplitBrain = section.Get(SplitBrain)?.Value == false,
             ExceedsCapacity = exceedsCapacity,
             MayStop = (mayStop?.Value ?? []).Select(topic => topic.Value).ToArray(),
             Alerts = (alerts?.Value ?? []).Where(alert => alert.Value is not null).ToImmutableDictionary(alert => alert.Name.Value, alert => alert.Value!.Value),

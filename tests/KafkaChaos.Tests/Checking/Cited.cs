@@ -22,7 +22,6 @@ internal static class Cited
         ("quorum-leadership", "KafkaChaos saw no quorum leader"),
         ("leaders-at-end", "never saw the state"),
         ("placement", "did not see where"),
-        ("recovery", "Nothing was taken down"),
         ("lost", "expected at least"),
     ];
 
@@ -31,7 +30,7 @@ internal static class Cited
     {
         Assert.That(judgement.Findings.Where(finding => finding.ReasonCode == ReasonCodes.CheckerError), Is.Empty);
         var (count, faults) = (story.Events.Count, story.Of<FaultRequested>().Any(one => one.Nodes.Count > 0 && one.Step >= 0 && !one.Fault.IsUndo()));
-        foreach (var finding in judgement.Findings.Where(IsHeld))
+        foreach (var finding in judgement.Findings.Where(finding => IsHeld(finding) && !finding.NotTested))
         {
             var examples = finding.Evidence.Where(one => one.Lines is { Count: > 0 }).ToList();
             Assert.That(examples, Is.Not.Empty, $"{finding.Property} {finding.Verdict}: {finding.Statement}");

@@ -27,6 +27,18 @@ public sealed class PropertyTests
     }
 
     [Test]
+    public void Document_EveryCheck_SaysOnceWhatItsPassNeeds()
+    {
+        var checks = File.ReadLines(Path.Combine(Repository.Root, "docs", "contributing", "checks.md"))
+            .SkipWhile(line => line != "| Check | Its pass needs |")
+            .TakeWhile(line => line.StartsWith('|'))
+            .Skip(2)
+            .SelectMany(row => row.Split('|')[1].Split(','))
+            .Select(name => name.Trim(' ', '`'));
+        Assert.That(checks, Is.EquivalentTo(Property.All.Select(property => property.Name)));
+    }
+
+    [Test]
     public void EveryKeyOfWhatIsExpectedIsOfOneRow()
     {
         var keys = Keys(new ExpectationReader(), "").ToList();

@@ -107,6 +107,14 @@ internal sealed class Story
         return this;
     }
 
+    /// <summary>Makes it a history of the current format, which must prove its passes.</summary>
+    /// <returns>The story.</returns>
+    internal Story InCurrentFormat()
+    {
+        Change<RunStarted>(_ => true, started => started with { Format = HistoryFormat.Version });
+        return LogVersions();
+    }
+
     internal ReadRecord Read(int partition, long sequence) => Of<ReadRecord>().First(one => one.Partition == partition && one.Sequence == sequence);
 
     internal SendOperation Sent(int partition, long sequence) => Of<SendOperation>().First(one => one.Partition == partition && one.Sequence == sequence);

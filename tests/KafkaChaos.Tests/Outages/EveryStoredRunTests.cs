@@ -45,6 +45,19 @@ internal sealed class EveryStoredRunTests
             Is.EqualTo(reviewed.SingleOrDefault(line => line.StartsWith(run, StringComparison.Ordinal))));
     }
 
+    [TestCaseSource(nameof(Histories))]
+    public async Task StatedExpectations_IfTheRunHadToProveThem_WereTested(string history)
+    {
+        var judgement = await JudgeAsync(history);
+        var missed =
+            from check in Property.All
+            let found = judgement.Findings.Where(finding => finding.Property == check.Name).ToList()
+            from finding in Untested.Mark(judgement.Trial!, check, found).Except(found)
+            where finding.Verdict != Verdict.Passed
+            select $"{finding.Property}: {finding.Statement}";
+        Assert.That(missed, Is.Empty);
+    }
+
     private static async Task<Judgement> JudgeAsync(string history) =>
         (await StoredOutages.ReadFileAsync(Path.Combine(Folder, history))).Judge();
 }

@@ -61,6 +61,31 @@ public sealed class ForesightTests
     [TestCaseSource(nameof(Shipped))]
     public void NothingIsToldOfAScenarioThatIsShipped(string path) => Assert.That(Told(ScenarioReader.Read(path).Scenario!), Is.Empty);
 
+    [TestCase("kill: { node: kafka-a-1 }", "quorum: { elected-within: 5s }", "no step hits a voter")]
+    [TestCase("kill: { node: kafka-a-1 }", "quorum: lost", "no step hits a voter")]
+    [TestCase("kill: { node: kafka-a-1 }", "quorum: survives", null)]
+    [TestCase("kill: { zone: a }", "quorum: { elected-within: 5s }", null)]
+    [TestCase("kill: { role: controller }", "leaders: { elected-within: 9s }", "no step takes a broker out of the cluster")]
+    [TestCase("slow: { zone: a, delay: 9ms }", "leaders: { elected-within: 9s }", "no step takes a broker out of the cluster")]
+    [TestCase("kill: { random: node }", "leaders: { elected-within: 9s }", null)]
+    [TestCase("kill: { role: controller }", "stale-leader-at-most: 5s", "a leader that is killed or powered off claims nothing")]
+    [TestCase("pause: { role: controller }", "stale-leader-at-most: 5s", null)]
+    [TestCase("kill: { zone: a }", "consumer: { delivered-within: 9s }", "the load has no consumer")]
+    [TestCase("kill: { zone: a }", "restarts: harmless", "no step restarts a broker")]
+    [TestCase("restart: { zone: a }", "restarts: harmless", null)]
+    [TestCase("kill: { zone: a }", "split-brain: false", "no step adds a voter")]
+    [TestCase("set-rate: { rate: 9/s }", "recovered-within: 9s", "no step breaks the cluster")]
+    [TestCase("set-rate: { rate: 9/s }", "producer: { lost: 0 }", null)]
+    public void Expectation_ThatNoRunCanTest_IsFound(string step, string expect, string? reason)
+    {
+        var found = UntestableExpectations.Of(Of($"{{ after: 5s, {step} }}", $"expect: {{ {expect} }}"), isRunning: false);
+        Assert.That(found.Select(untestable => untestable.Reason).SingleOrDefault(), Is.EqualTo(reason));
+    }
+
+    [TestCaseSource(nameof(Shipped))]
+    public void Expectations_OfABuiltIn_CanBeTested(string file) =>
+        Assert.That(UntestableExpectations.Of(ScenarioReader.Read(file).Required, isRunning: false), Is.Empty);
+
     private static string[] Shipped() => Directory.GetFiles(Path.Combine(Repository.Root, "scenarios"), "*.yaml");
 
     private static string Told(Scenario scenario) => string.Join('\n', Foresight.Of(scenario).Select(one => $"{one.Step}: {one.Message}"));

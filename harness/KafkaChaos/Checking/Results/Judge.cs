@@ -15,7 +15,8 @@ public static class Judge
     {
         var disturbed = trial.History.Of<RunEnded>().LastOrDefault() is { How: RunEnd.Disturbed };
         var why = disturbed ? "the run was disturbed" : DeclaredGaps.Of(trial.History).Count > 0 ? "the history is incomplete" : null;
-        var findings = PredictedLoss.Mark(trial, [.. checkers.SelectMany(checker => Try(checker, trial))], Try).Select(finding => why is null ? finding : InDoubt(finding, why)).ToList();
+        var found = PredictedLoss.Mark(trial, Check(trial, [.. checkers]), Try);
+        var findings = found.Select(finding => why is null ? finding : InDoubt(finding, why)).ToList();
         var (outage, outageCause, impact) = DescribeOutage(trial, findings);
         var run = trial.History.Of<RunStarted>().FirstOrDefault()?.Run ?? "unknown";
         var verdict = findings.Count == 0 ? Verdict.Inconclusive : findings.Max(finding => finding.Verdict);
@@ -28,6 +29,37 @@ public static class Judge
             Workaround = StuckLeader.Restarted(trial.History),
             Trial = trial,
         };
+    }
+
+    private static List<Finding> Check(Trial trial, List<IChecker> checkers)
+    {
+        var findings = checkers.SelectMany(checker => Try(checker, trial)).ToList();
+        if (!Untested.AppliesTo(trial.History))
+        {
+            return findings;
+        }
+
+        // A check that can't judge this kind of history may still have a stated expectation.
+        var byCheck = findings.ToLookup(finding => finding.Property);
+        var leftOut = Property.Of(trial).Where(property => !checkers.Contains(property.Checker));
+        var properties = Property.All.Except(leftOut).ToList();
+        return
+        [
+            .. properties.SelectMany(property => TryToMark(trial, property, [.. byCheck[property.Name]])),
+            .. findings.Where(finding => !properties.Exists(property => property.Name == finding.Property)),
+        ];
+    }
+
+    private static IReadOnlyList<Finding> TryToMark(Trial trial, Property property, IReadOnlyList<Finding> findings)
+    {
+        try
+        {
+            return Untested.Mark(trial, property, findings);
+        }
+        catch (Exception broken)
+        {
+            return [Crashed(property.Name, broken)];
+        }
     }
 
     private static (string? Outage, string? Cause, RunImpact? Impact) DescribeOutage(Trial trial, List<Finding> findings)

@@ -77,7 +77,9 @@ internal sealed class LayoutVariant(Layout layout, Topology topology)
     // What the scenario expects stays, because its question may be about that.
     private YamlMap Demand(YamlMap expect, Scenario own)
     {
-        var demanded = Set(expect, "recovers-by-itself", _ => YamlScalar.Of(MustRecover ? "true" : "false"));
+        // A stated expectation must be tested, and without a fault there is nothing to recover from.
+        var mustRecover = MustRecover && own.BreaksCluster;
+        var demanded = Set(expect, "recovers-by-itself", _ => YamlScalar.Of(mustRecover ? "true" : "false"));
         var allowsLossOfWeakAcks = own.Expect.Lost is not null && own.Load?.Acks != Acks.All;
         return allowsLossOfWeakAcks || !topology.Brokers.Any()
             ? demanded

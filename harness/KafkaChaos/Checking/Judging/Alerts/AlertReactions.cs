@@ -16,7 +16,7 @@ internal sealed class AlertReactions : IChecker
         var history = trial.History;
         if (history.Of<AlertsEvaluated>().LastOrDefault() is not { } evaluated)
         {
-            return trial.Expect.Alerts.Count == 0 ? [] : [FindingText.Inconclusive(Property, $"Nobody knows whether {FindingText.List(trial.Expect.Alerts.Keys)} fired.")
+            return trial.Expect.Alerts.Count == 0 ? [] : [FindingText.NotTested(Property, $"Nobody knows whether {FindingText.List(trial.Expect.Alerts.Keys)} fired.", isRequired: true)
                 .For(history.Of<AlertsMissing>().LastOrDefault() is { Reason: var reason } ? new(RunCauses.What(reason), Reason.Again) : new("The history has no alerts.", "Run the scenario with --observe."))];
         }
 
@@ -73,28 +73,31 @@ internal sealed class AlertReactions : IChecker
         var began = timeline.Began ?? TimeSpan.Zero;
         var fired = raised.Where(one => one.Fired is not null && !(one.Until < began)).ToList();
         var rule = evaluated.Rules.FirstOrDefault(rule => rule.Alert == alert);
-        var blind = rule is null ? new Reason("No rule raises it.", "Name the rules with --alerts.")
-            : (rule.Dead ?? rule.NotJudged) is { } why ? new Reason(why)
-            : evaluated.Interval > LongestGap ? Reason.Overloaded($"Prometheus evaluated no alert for {FindingText.Seconds(evaluated.Interval)}.")
-            : null;
+        var blind = WhyBlind(evaluated, rule);
         if (within is not { } limit)
         {
-            blind ??= NotEvaluatedThroughout(timeline, evaluated);
-            return fired.Count > 0 ? FindingText.Failed(Property, $"{alert} fired at {FindingText.Seconds(fired[0].Fired!.Value)}, expected it to stay silent.", evidence: fired.Select(Shown))
-                : blind is null ? FindingText.Passed(Property, $"{alert} stayed silent.")
-                : FindingText.Inconclusive(Property, $"{alert} was not seen to fire.").For(blind);
+            if (fired.Count > 0)
+            {
+                var failure = $"{alert} fired at {FindingText.Seconds(fired[0].Fired!.Value)}, expected it to stay silent.";
+                return FindingText.Failed(Property, failure, evidence: fired.Select(Shown));
+            }
+
+            blind ??= NotEvaluatedThroughout(timeline, evaluated) ?? HadNoChance(trial, evaluated, rule!, raised);
+            return blind is null
+                ? FindingText.Passed(Property, $"{alert} stayed silent.")
+                : FindingText.NotTested(Property, $"{alert} was not seen to fire.", isRequired: true).For(blind);
         }
 
         if (faults.Count == 0)
         {
-            return FindingText.Inconclusive(Property, $"No fault took effect for which {alert} could fire.").For(RunCauses.Of(trial.History));
+            return FindingText.NotTested(Property, $"No fault took effect for which {alert} could fire.", isRequired: true).For(RunCauses.Of(trial.History));
         }
 
         // An alert that was pending long before any fault would have fired without one.
         if (fired.Count > 0 && fired.TrueForAll(one => one.Fired >= faults[0].From && WasPendingBeforeFaults(timeline, one)))
         {
             var statement = $"{alert} fired, but its condition had held since {FindingText.Seconds(fired[0].At)}, before any fault.";
-            return FindingText.Inconclusive(Property, statement, evidence: fired.Select(Shown))
+            return FindingText.Inconclusive(Property, statement, evidence: fired.Select(Shown)).AsNotTested()
                 .For(new("Its condition holds in a healthy cluster, so it says nothing about the fault."));
         }
 
@@ -109,7 +112,53 @@ internal sealed class AlertReactions : IChecker
 
         blind ??= timeline.HadTime(faults[0].From, limit) && evaluated.To >= faults[0].From + limit ? null : RunCauses.Of(trial.History) ?? new("The run ended before it had to.", "Wait longer after the fault.");
         var pending = raised.Count > 0 ? $" Its condition held from {FindingText.Seconds(raised[0].At)}{(raised[0].Until is { } until ? $" to {FindingText.Seconds(until)}" : "")}." : "";
-        return FindingText.Found(blind is null ? Verdict.Failed : Verdict.Inconclusive, Property, $"{alert} did not fire (limit {FindingText.Seconds(limit)}).{pending}", evidence: raised.Select(Shown)).For(blind);
+        return FindingText.Found(blind is null ? Verdict.Failed : Verdict.Inconclusive, Property, $"{alert} did not fire (limit {FindingText.Seconds(limit)}).{pending}", evidence: raised.Select(Shown))
+            .For(blind) with { NotTested = blind is not null };
+    }
+
+    /// <returns>Why the alert could not have been seen to fire; null if it could.</returns>
+    private static Reason? WhyBlind(AlertsEvaluated evaluated, EvaluatedRule? rule)
+    {
+        if (rule is null)
+        {
+            return new("No rule raises it.", "Name the rules with --alerts.");
+        }
+
+        if ((rule.Dead ?? rule.NotJudged) is { } why)
+        {
+            return new(why);
+        }
+
+        return evaluated.Interval > LongestGap
+            ? Reason.Overloaded($"Prometheus evaluated no alert for {FindingText.Seconds(evaluated.Interval)}.")
+            : null;
+    }
+
+    /// <returns>Why a working alert could not have fired in this run; null if it could.</returns>
+    private static Reason? HadNoChance(Trial trial, AlertsEvaluated evaluated, EvaluatedRule rule, IReadOnlyList<AlertRaised> raised)
+    {
+        const string WaitLonger = "Let the run last longer, or shorten the rule's for.";
+        if (!Untested.AppliesTo(trial.History))
+        {
+            return null;
+        }
+
+        if (!Need.Stress.IsMet(trial))
+        {
+            return new($"{Need.Stress.Missing}.", $"{Need.Stress.Remedy}.");
+        }
+
+        var timeline = Timeline.Of(trial);
+        var observed = evaluated.To - (timeline.FirstFault ?? timeline.Began ?? evaluated.From);
+        var wait = $"It fires only after {FindingText.Seconds(rule.For)}";
+        if (observed < rule.For)
+        {
+            return new($"{wait}, and was evaluated for {FindingText.Seconds(observed)} after the first step.", WaitLonger);
+        }
+
+        return raised.Any(alert => alert is { Fired: null, Until: null })
+            ? new($"{wait}, and its condition still held when the run ended.", WaitLonger)
+            : null;
     }
 
     /// <returns>Why silence proves nothing; null if the rules were evaluated from the first fault to the last undo.</returns>

@@ -30,9 +30,9 @@ internal sealed class Consumer : IChecker
         return [gone.Count > 0
             ? FindingText.Failed(Property, $"{gone[0].Consumer} {Producer.Words(gone[0].Failure ?? ProducerFailure.Fatal)} at {FindingText.Seconds(gone[0].At)}: {gone[0].Reason.TrimEnd('.')}.", figures, evidence).For(Producer.OfContainer(gone[0].Failure)) with { Clients = [.. gone.Select(one => one.Consumer)] }
             : idle.Count > 0
-                ? FindingText.Inconclusive(Property, $"{FindingText.List(idle)} received nothing.", figures, evidence).For(new($"The run says nothing about what {FindingText.List(idle)} would have missed.", "Let the load run longer, or raise the rate.")) with { Clients = idle }
+                ? FindingText.Inconclusive(Property, $"{FindingText.List(idle)} received nothing.", figures, evidence).For(new($"The run says nothing about what {FindingText.List(idle)} would have missed.", "Let the load run longer, or raise the rate.")) with { Clients = idle, NotTested = true }
             : without.Count > 0
-                ? FindingText.Inconclusive(Property, $"{FindingText.List(without.Select(one => $"{one.Members - one.Had} of {one.Members} members of {one.Name}"))} never had a partition, although there are enough.", figures, evidence).For(new("The group never gave them one, so the run does not test them.", "Let the load run longer, so that the group can settle."))
+                ? FindingText.Inconclusive(Property, $"{FindingText.List(without.Select(one => $"{one.Members - one.Had} of {one.Members} members of {one.Name}"))} never had a partition, although there are enough.", figures, evidence).For(new("The group never gave them one, so the run does not test them.", "Let the load run longer, so that the group can settle.")).AsNotTested()
                 : FindingText.Passed(Property, $"Every consumer kept going: {FindingText.List(load.Consumers.Select(consumer => $"{consumer.Name} received {FindingText.Count(handed[consumer.Name], "record")}"))}.", figures, evidence)];
     }
 

@@ -19,7 +19,7 @@ internal sealed class ConsumerDelay : IChecker
         {
             var reason = RunCauses.Of(trial.History)
                 ?? new("Without one, there is no delay to judge.", "Let the load run longer.");
-            return [Inconclusive(Property, "No consumer received an acknowledged record.").For(reason)];
+            return [NotTested(Property, "No consumer received an acknowledged record.", isRequired: true).For(reason)];
         }
 
         var figures = all.GroupBy(delays => delays.Reader.Name).SelectMany(reader => new[]

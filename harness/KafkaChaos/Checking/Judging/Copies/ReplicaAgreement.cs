@@ -42,7 +42,8 @@ internal sealed class ReplicaAgreement : IChecker
         var cause = trial.History.Of<ReplicaComparisonBegan>().Any()
             ? "No partition of the load has records, a final read and two in-sync replicas, and is not compacted."
             : "The history has no comparison of replicas.";
-        return FindingText.Inconclusive(Property, "No replicas were compared.").For(RunCauses.Of(trial.History) ?? new(cause));
+        return FindingText.NotTested(Property, "No replicas were compared.", isRequired: true)
+            .For(RunCauses.Of(trial.History) ?? new(cause));
     }
 
     private static Finding Unread(Trial trial, List<ReplicaComparison> incomplete, Figure[] figures, bool isOnlyCounted)

@@ -32,7 +32,7 @@ internal sealed class Restarts : IChecker
 
         if (absences.Count == 0)
         {
-            return [FindingText.Inconclusive(Property, "No broker left the cluster, so this run says nothing about restarts.").For(RunCauses.Of(trial.History) ?? (steps is null
+            return [FindingText.NotTested(Property, "No broker left the cluster, so this run says nothing about restarts.", isRequired: true).For(RunCauses.Of(trial.History) ?? (steps is null
                 ? new("The change restarted no broker, or only before or after KafkaChaos watched.", "Start to watch before the change, and end after it.")
                 : new("No step restarts a broker.", "Add a restart or an upgrade, or leave out expect.restarts.")))];
         }

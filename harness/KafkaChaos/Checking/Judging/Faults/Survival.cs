@@ -61,7 +61,8 @@ internal sealed class Survival : IChecker
         var undo = trial.History.Of<FaultRequested>().First(request => request.At == worst.Undo.Requested);
         var text = $"{worst.Client} had waited for {worst.Partition} since {FindingText.Seconds(worst.Pause.From)}";
         var evidence = new Evidence(undo.At, "nemesis", text) { On = [undo] };
-        return [FindingText.Found(verdict, Property, statement, evidence: [evidence]).For(reason)];
+        var finding = FindingText.Found(verdict, Property, statement, evidence: [evidence]).For(reason);
+        return [finding with { NotTested = !worst.IsLasting && hostCausedExit is null }];
     }
 
     private static Finding Of(Trial trial, NodeLoss kill, List<SurvivalCell> cells)

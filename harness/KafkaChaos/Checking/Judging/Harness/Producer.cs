@@ -38,9 +38,9 @@ internal sealed class Producer : IChecker
         return [unexpected.Count > 0
             ? FindingText.Failed(Property, $"{unexpected[0].Producer} {Words(unexpected[0].Failure)} at {FindingText.Seconds(unexpected[0].At)}: {unexpected[0].Reason.TrimEnd('.')}.", figures, evidence).For(Why(trial, unexpected[0])) with { Clients = [.. unexpected.Select(one => one.Producer)] }
             : sent == 0
-            ? FindingText.Inconclusive(Property, "No producer sent anything.", figures).For(RunCauses.Of(trial.History) ?? NothingDue)
+            ? FindingText.Inconclusive(Property, "No producer sent anything.", figures).For(RunCauses.Of(trial.History) ?? NothingDue).AsNotTested()
             : idle.Count > 0
-            ? FindingText.Inconclusive(Property, $"No record of {FindingText.List(idle)} was acknowledged.", figures, evidence).For(new($"The run says nothing about records of {FindingText.List(idle)}.", "Wait longer before the first step, or raise the rate.")) with { Clients = idle }
+            ? FindingText.Inconclusive(Property, $"No record of {FindingText.List(idle)} was acknowledged.", figures, evidence).For(new($"The run says nothing about records of {FindingText.List(idle)}.", "Wait longer before the first step, or raise the rate.")) with { Clients = idle, NotTested = true }
             : gone.Count > 0
             ? FindingText.Passed(Property, $"{FindingText.List(gone.Select(one => one.Producer))} stopped after the brokers lost records (OutOfOrderSequenceNumber), which this scenario allows.", figures, evidence)
             : FindingText.Passed(Property, $"Every producer kept going.", figures, evidence)];

@@ -33,7 +33,7 @@ internal static class HealthLimit
         }
 
         return Standstills.Of(trial).NeededUndo(span.From, seenOver)
-            ? (finding with { Verdict = Verdict.Inconclusive }).For(new(
+            ? (finding with { Verdict = Verdict.Inconclusive, NotTested = true }).For(new(
                 "It lasted until the undo, which came before the limit had passed.",
                 "Let the fault last longer than the limit."))
             : finding;

@@ -77,9 +77,13 @@ internal sealed class Capacity : IChecker
         var statement = means is [var busiest, ..]
             ? $"No node was overloaded. The busiest, {busiest.Node}, used {busiest.Percent}% of its CPU on average."
             : "No node ran out of its memory or heap.";
-        return (Backlog(trial) ?? NotAsExpected(trial)) is { } doubt
-            ? Inconclusive(Property, "No overload was proven.", figures).For(doubt)
-            : Passed(Property, statement, figures);
+        var unproven = Inconclusive(Property, "No overload was proven.", figures);
+        if (Backlog(trial) is { } backlog)
+        {
+            return unproven.For(backlog);
+        }
+
+        return NotAsExpected(trial) is { } missed ? unproven.For(missed).AsNotTested() : Passed(Property, statement, figures);
     }
 
     // A busy machine may keep a node from its limit, and a load may end before an overload is proven.

@@ -32,7 +32,7 @@ internal sealed class LockSafety : IChecker
             var reason = RunCauses.Of(trial.History)
                 ?? EmptyEnsemble.Of(trial)?.Reason
                 ?? new("Without that, a violation would not show.", Reason.Again);
-            return [FindingText.Inconclusive(Property, missing, figures).For(reason)];
+            return [FindingText.Inconclusive(Property, missing, figures).For(reason).AsNotTested()];
         }
 
         var expired = locks.Done(LockAction.Expire).Count();

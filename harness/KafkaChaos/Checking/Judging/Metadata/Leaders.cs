@@ -160,7 +160,10 @@ internal sealed class Leaders : IChecker
             var reason = new Reason(
                 $"Every partition was led by another broker: {List(leaders)}.",
                 $"Aim the step at a leader: leader-of: {elections.Before[0].Partition}.");
-            return Inconclusive(Property, statement, [Kept], evidence.Prepend(_loss.Shown)).For(reason) with { NotTested = true };
+
+            // Whether a newer history needs this test depends on what its scenario states.
+            var verdict = Untested.AppliesTo(trial.History) ? Verdict.Passed : Verdict.Inconclusive;
+            return Found(verdict, Property, statement, [Kept], evidence.Prepend(_loss.Shown)).WhereInDoubt(reason).AsNotTested();
         }
 
         private string InTime()

@@ -17,7 +17,7 @@ internal sealed class MetadataLoss : IChecker
         var written = tried.Where(write => write.Outcome == Outcome.Ok).ToList();
         if (written.Count == 0)
         {
-            return FindingText.Inconclusive(Property, "No metadata write was acknowledged, so this run proves nothing.").For(RunCauses.Of(history) ?? new("What was never there cannot be missed.", Reason.Again));
+            return FindingText.NotTested(Property, "No metadata write was acknowledged, so this run proves nothing.", isRequired: true).For(RunCauses.Of(history) ?? new("What was never there cannot be missed.", Reason.Again));
         }
 
         var sequence = written.Max(write => write.Sequence);

@@ -22,7 +22,7 @@ internal sealed class Recovery : IChecker
 
         if (timeline.FirstFault is not { } fault)
         {
-            var untested = Inconclusive(Property, "Nothing was taken down, so this run did not test recovery.");
+            var untested = NotTested(Property, "Nothing was taken down, so this run did not test recovery.", isRequired: true);
             return trial.IsChangedByOthers || trial.Scenario.BreaksOnlyService || trial.Scenario.ChangesOnlyLoad
                 ? []
                 : [untested.For(aborted ?? QuorumReasons.Untouched)];

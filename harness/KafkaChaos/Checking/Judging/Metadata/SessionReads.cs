@@ -29,7 +29,7 @@ internal sealed class SessionReads : IChecker
         return flaws.Count > 0
             ? FindingText.Failed(Property, $"{FindingText.Count(flaws.Count)} of {FindingText.Count(count, "read")} showed less than the same session had written or read before: {flaws[0].Text}.", figures, Examples.Of(trial.History, "quorum probe", [.. flaws.Take(Finding.MostEvidence)]))
             : !reads[null].Any()
-            ? FindingText.Inconclusive(Property, "No ZooKeeper session read anything during the load.", figures).For(RunCauses.Of(trial.History) ?? new("The history has no read of the quorum probe.", Reason.Again))
+            ? FindingText.Inconclusive(Property, "No ZooKeeper session read anything during the load.", figures).For(RunCauses.Of(trial.History) ?? new("The history has no read of the quorum probe.", Reason.Again)).AsNotTested()
             : FindingText.Passed(Property, $"All {FindingText.Count(count, "read")} showed what the same session had written and read before.", figures);
     }
 

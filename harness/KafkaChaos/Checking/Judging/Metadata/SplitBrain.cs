@@ -27,7 +27,7 @@ internal sealed class SplitBrain : IChecker
         var added = trial.History.Of<FaultApplied>().Where(applied => applied.Fault == Model.Fault.AddVoter).ToList();
         if (added.Count == 0)
         {
-            var untested = Inconclusive(Property, "No voter was added, so none could form a second ensemble.");
+            var untested = NotTested(Property, "No voter was added, so none could form a second ensemble.", isRequired: true);
             return isExpected
                 ? [untested.For(RunCauses.Of(trial.History) ?? new("No step added one.", "Add a step add-voter."))]
                 : [];

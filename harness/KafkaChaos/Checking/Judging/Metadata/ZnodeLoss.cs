@@ -35,7 +35,7 @@ internal sealed class ZnodeLoss : IChecker
             .ToList();
         return written.Exists(session => session is { Key: null, Done.Count: > 0 })
             ? written.OrderBy(session => session.Key, StringComparer.Ordinal).Select(session => Check(trial, term, session.Key, session.Done))
-            : [FindingText.Inconclusive(Property, "No quorum write was acknowledged, so this run proves nothing.").For(Unproven(trial))];
+            : [FindingText.NotTested(Property, "No quorum write was acknowledged, so this run proves nothing.", isRequired: true).For(Unproven(trial))];
     }
 
     /// <summary>Each session has a znode of its own.</summary>

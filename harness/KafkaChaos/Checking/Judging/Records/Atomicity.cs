@@ -30,10 +30,11 @@ internal sealed class Atomicity : IChecker
         var committed = all.Where(one => one.Fate == TransactionFate.Committed).Select(one => one.Producer).ToHashSet();
         var idle = load.Producers.Where(producer => producer.TransactionRecords > 0 && !committed.Any(session => load.IsOf(producer, session))).Select(producer => producer.Name).ToList();
         var verdict = aborted.Count > 0 ? Verdict.Failed : FindingText.Verdict(allowed, torn.Count - counted, inDoubt: doubts > 0 || idle.Count > 0 || committed.Count == 0);
-        return [FindingText.Found(verdict, Property,
+        var finding = FindingText.Found(verdict, Property,
             $"{FindingText.Count(torn.Count)} of {FindingText.Count(all.Count, "transaction")} {(torn.Count == 1 ? "is" : "are")} there only in part ({FindingText.Allowed(allowed)}).{FindingText.Beside(counted)}{(aborted.Count > 0 ? $" {FindingText.Count(aborted.Count, "record")} of aborted transactions or failed sends {(aborted.Count == 1 ? "was" : "were")} seen (limit 0)." : "")}{(doubts > 0 ? $" The final read of {FindingText.Count(doubts, "partition")} was incomplete." : "")}{(idle.Count > 0 ? $" {FindingText.List(idle)} committed nothing." : "")}",
             [new("committed", count[TransactionFate.Committed], "transactions"), new("aborted", count[TransactionFate.Aborted], "transactions"), new("unknown", count[TransactionFate.Unknown], "transactions"), new("in part", torn.Count, "transactions"), new("aborted and seen", aborted.Count, "records")],
-            Examples.Of(trial.History, "final read", [.. torn.Concat(aborted).Take(Finding.MostEvidence)])).Against(torn.Count - counted, allowed).WhereInDoubt(RunCauses.OfFinalRead(trial) ?? new($"{(idle.Count > 0 ? FindingText.List(idle) : "No producer")} committed {(idle.Count > 0 ? "nothing" : "anything")}, so the run does not test transactions.", "Let the load run longer."))];
+            Examples.Of(trial.History, "final read", [.. torn.Concat(aborted).Take(Finding.MostEvidence)])).Against(torn.Count - counted, allowed).WhereInDoubt(RunCauses.OfFinalRead(trial) ?? new($"{(idle.Count > 0 ? FindingText.List(idle) : "No producer")} committed {(idle.Count > 0 ? "nothing" : "anything")}, so the run does not test transactions.", "Let the load run longer."));
+        return [finding with { NotTested = verdict == Verdict.Inconclusive && doubts == 0 }];
     }
 
     private static IEnumerable<Flaw> Handed(Trial trial) =>

@@ -31,7 +31,7 @@ internal sealed class Availability : IChecker
         if (partitions.Count == 0)
         {
             var reason = new Reason("With acks=0, nobody answers, so an outage does not show.", "Use acks=1 or acks=all.");
-            return [Inconclusive(Property, "No producer asks for acknowledgements.").For(reason)];
+            return [NotTested(Property, "No producer asks for acknowledgements.", isRequired: true).For(reason)];
         }
 
         var measured = ProducerPauses.Of(trial, out _);

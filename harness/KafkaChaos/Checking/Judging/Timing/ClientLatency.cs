@@ -67,7 +67,7 @@ internal sealed class ClientLatency
     {
         if (_windows.MaxBy(window => P99Of(window) ?? TimeSpan.MaxValue) is not { } worst)
         {
-            return Inconclusive(Property, $"{_producer} sent nothing, so it has no latency.")
+            return NotTested(Property, $"{_producer} sent nothing, so it has no latency.", isRequired: true)
                 .For(RunCauses.Of(_trial.History) ?? Producer.NothingDue);
         }
 

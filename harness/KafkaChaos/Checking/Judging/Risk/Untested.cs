@@ -1,0 +1,97 @@
+using KafkaChaos.Histories;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Turns a pass for which nothing was at risk into "not tested".</summary>
+internal static class Untested
+{
+    private const int FirstFormat = 11;
+
+    // The other checks prove by themselves what they need, or judge the test and not the cluster.
+    private static readonly Dictionary<string, Need> NeedsByCheck = ByCheck(
+        (Need.ClusterFault, ["leaders-at-end", "double-leadership"]),
+        (Need.Stress,
+        [
+            "quorum-windows", ElectionCount.Property, "lost", "moved", "inconsistent-offsets", "phantom",
+            ReplicaAgreement.Property, PrefillCheck.Property,
+        ]),
+        (Need.VoterFault, ["quorum-leadership", "session-reads"]),
+        (Need.WriteBeforeVoterFault, ["znode-loss", "metadata-loss", ZnodeAgreement.Property]),
+        (Need.DeposedLeader, [StaleLeader.Property]),
+        (Need.Contention, [LockSafety.Property]),
+        (Need.ControllerFailover, ["controller"]),
+        (Need.LeaderFailover, ["leaders"]),
+        (Need.Lapse, ["recovery"]),
+        (Need.ChanceOfFalseHealth, [FalseHealth.Property]),
+        (Need.Sends, ["producer", "failed-sends", "availability", "duplicated", "reordered", "aborted-read"]),
+        (Need.OpenTransaction, ["transaction-atomicity"]),
+        (Need.Deliveries,
+        [
+            "consumer", "consumer-delay", "undelivered", "poll-skip", "backward-read", "consumed-lost",
+            "consumed-reordered", "consumed-moved", "consumed-aborted", "consumed-phantom",
+        ]));
+
+    private static readonly Need Seen = new(
+        "KafkaChaos can't see this in a running cluster", "Run the scenario on containers", _ => false);
+
+    private static readonly Need Judged = new(
+        "Nothing happened that this check judges", "Add a step or a client that it applies to", _ => false);
+
+    /// <summary>Whether a history must prove its passes. Older ones, and other tools' recordings, keep their verdicts.</summary>
+    public static bool AppliesTo(History history) => history.Format >= FirstFormat && history.Lacks is null;
+
+    /// <param name="trial">The run.</param>
+    /// <param name="check">One of <see cref="Property.All"/>.</param>
+    /// <param name="findings">All that the check found.</param>
+    /// <returns>What stands in their place.</returns>
+    public static IReadOnlyList<Finding> Mark(Trial trial, Property check, IReadOnlyList<Finding> findings)
+    {
+        // What failed was tested, and what is inconclusive claims nothing.
+        if (findings.Any(finding => finding.Verdict != Verdict.Passed))
+        {
+            return findings;
+        }
+
+        var missed = RunAnalysis.PartOf(trial, run => RequiredTest.Of(run.Scenario).ToLookup(test => test.Check))[check.Name]
+            .Select(test => Missed(trial, check, test, isSilent: findings.Count == 0))
+            .OfType<Finding>()
+            .ToList();
+        if (findings.Count == 0 || NeedsByCheck.GetValueOrDefault(check.Name) is not { } need || need.IsMet(trial))
+        {
+            return [.. findings, .. missed];
+        }
+
+        return missed.Count > 0 ? missed : [.. findings.Select(finding => Skipped(finding, need))];
+    }
+
+    /// <returns>Null if the test took place.</returns>
+    private static Finding? Missed(Trial trial, Property check, RequiredTest test, bool isSilent)
+    {
+        if (Unmet(trial, check, test, isSilent) is not { } need)
+        {
+            return null;
+        }
+
+        var consequence = test.Key is null ? "" : $" So the run says nothing about expect.{test.Key}.";
+        var otherwise = test.Key is null ? "" : $" Or leave out expect.{test.Key}.";
+        var reason = RunCauses.Of(trial.History) ?? new($"{need.Missing}.", $"{need.Remedy}.{otherwise}");
+        return FindingText.NotTested(check.Name, $"{need.Missing}.{consequence}", isRequired: true).For(reason);
+    }
+
+    private static Need? Unmet(Trial trial, Property check, RequiredTest test, bool isSilent)
+    {
+        if (!Property.Of(trial).Contains(check))
+        {
+            return trial.History.IsWatched && test.Key is not null ? Seen : null;
+        }
+
+        return test.Needs.FirstOrDefault(need => !need.IsMet(trial)) ?? (isSilent && !test.MayBeSilent ? Judged : null);
+    }
+
+    private static Finding Skipped(Finding passed, Need need) => passed.NotTested
+        ? passed
+        : passed with { NotTested = true, Statement = $"{need.Missing}. {passed.Statement}" };
+
+    private static Dictionary<string, Need> ByCheck(params (Need Need, string[] Checks)[] rows) =>
+        rows.SelectMany(row => row.Checks, (row, check) => KeyValuePair.Create(check, row.Need)).ToDictionary();
+}
