@@ -6,7 +6,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
 
-/// <summary>Takes a run once more, alone, if all that is wrong with it is a busy machine or a known defect.</summary>
+/// <summary>Takes a run once more, alone, if all that is wrong with it is a busy machine or a known defect of Kafka.</summary>
 internal static partial class OnceMore
 {
     // A run that a busy machine left in doubt can meet Kafka's hang the next time.
@@ -41,7 +41,10 @@ internal static partial class OnceMore
     // Any other objection may be our own bug, which a second try would hide.
     internal static bool MayRepeat(IReadOnlyList<Finding> objections) =>
         objections.Count > 0
-        && objections.All(finding => finding.ReasonCode is ReasonCodes.HostOverloaded or ReasonCodes.KnownDefect);
+        && objections.All(finding => finding.ReasonCode == ReasonCodes.HostOverloaded || IsKafkasDefect(finding));
+
+    // A duplicate's known defect is librdkafka's, and users can't repeat their runs for it either.
+    private static bool IsKafkasDefect(Finding finding) => finding is { ReasonCode: ReasonCodes.KnownDefect, Property: not "duplicated" };
 
     private static async Task<List<Finding>> ObjectionsAsync(string output)
     {

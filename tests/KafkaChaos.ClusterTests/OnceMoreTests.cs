@@ -16,4 +16,12 @@ internal sealed class OnceMoreTests
 
         Assert.That(OnceMore.MayRepeat([.. objections]), Is.EqualTo(isRepeated));
     }
+
+    [Test]
+    public void Run_WithDuplicatesOfLibrdkafka_IsNotRepeated()
+    {
+        var duplicated = new Finding("duplicated", Verdict.Failed, "", [], []) { ReasonCode = ReasonCodes.KnownDefect };
+
+        Assert.That(OnceMore.MayRepeat([duplicated]), Is.False);
+    }
 }

@@ -21,6 +21,7 @@ namespace KafkaChaos.Histories;
 [JsonDerivedType(typeof(ConsumerFailed), "consumer-failed")]
 [JsonDerivedType(typeof(ReadRecord), "read")]
 [JsonDerivedType(typeof(ReadEnded), "read-ended")]
+[JsonDerivedType(typeof(BatchRead), "batch-read")]
 [JsonDerivedType(typeof(QuorumWrite), "quorum-write")]
 [JsonDerivedType(typeof(QuorumRead), "quorum-read")]
 [JsonDerivedType(typeof(SessionRead), "session-read")]

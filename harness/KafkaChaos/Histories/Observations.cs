@@ -113,6 +113,9 @@ public enum LogSign
 
     /// <summary>Either: at its start, it cut or dropped a corrupt part of a data, metadata or transaction log.</summary>
     LogCut,
+
+    /// <summary>Either: the error with which it exited. The text is only that error, and the time is the exit's.</summary>
+    ExitError,
 }
 
 /// <summary>A line of a node's log that shows an event. <see cref="HistoryEvent.At"/> is when the engine read it.</summary>

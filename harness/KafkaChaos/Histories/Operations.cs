@@ -36,6 +36,9 @@ public sealed record SendOperation(
     long? Offset,
     string? Error) : HistoryEvent
 {
+    /// <summary>The error of a send that was still waiting for its answer when the run ended.</summary>
+    internal const string Unanswered = "no delivery report by the end of the run";
+
     /// <summary>The number of its transaction in the producer session; null outside of transactions. What it comes to is the transaction's end's to say.</summary>
     public long? Transaction { get; init; }
 }

@@ -162,7 +162,8 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
                     long? last = own && cause == ExitCause.OwnError ? code : null;
                     if (!excusable && ends + 1 == most)
                     {
-                        throw await NotServingAsync(node, $"its process exited with {code}", most < MostEnds ? null : last, null, cancelled);
+                        var error = ExitError.In(log, cluster.Topology) is { } logged ? $" ({logged})" : "";
+                        throw await NotServingAsync(node, $"its process exited with {code}{error}", most < MostEnds ? null : last, null, cancelled);
                     }
 
                     // Where the engine refuses, the same end is looked at again.

@@ -39,6 +39,7 @@ public sealed partial class NodeLogs
         foreach (var node in _topology.Nodes.Where(node => File.Exists(PathOf(folder, node.Name))))
         {
             var hostErrors = new LastHostErrors(node.Name, faults, _recorder.OnClock);
+            var exitErrors = new LastErrors(node.Name, faults, _topology, _recorder.OnClock);
             var errors = new NodeErrors(node.Name, _recorder.OnClock);
             var loads = new LogLoading(node.Name, _topology, _recorder.OnClock);
             LogSign? previous = null;
@@ -47,6 +48,7 @@ public sealed partial class NodeLogs
                 summary.Add(node.Name, line);
                 forecast.Add(node.Name, line);
                 hostErrors.Add(line);
+                exitErrors.Add(line);
                 errors.Add(line);
                 loads.Add(line);
                 if (LogSigns.Read(node.Kind, line) is not var (at, sign, text))
@@ -64,7 +66,7 @@ public sealed partial class NodeLogs
             }
 
             loads.All.ForEach(_recorder.Record);
-            foreach (var error in hostErrors.Lines.Concat(errors.Complete()))
+            foreach (var error in hostErrors.Lines.Concat(exitErrors.Lines).Concat(errors.Complete()))
             {
                 _recorder.Record(error);
             }

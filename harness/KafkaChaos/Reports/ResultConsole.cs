@@ -12,6 +12,7 @@ public static class ResultConsole
     private const int MostOthers = 4;
     private const int MostLines = 24;
     private const int MostFaults = 6;
+    private const int MostUnasked = 2;
 
     // Its head, what passed, where the report is, and the blank lines between them.
     private const int Frame = 6;
@@ -57,6 +58,7 @@ public static class ResultConsole
             .. summary.Why is { } why ? [("why", why)] : summary.Example is { } example ? [("example", example)] : Array.Empty<(string, string)>(),
             .. summary.Remedy is { } remedy ? [("do", remedy)] : Array.Empty<(string, string)>(),
             .. Faults(judgement),
+            .. Unasked(judgement),
             .. Stalls(judgement, summary),
             .. judgement.Verdict == Verdict.Passed ? Longest(judgement) : [],
             .. judgement.Findings.Where(finding => finding.Alerts is not null && finding != summary.Finding).OrderBy(finding => finding.Alerts!.Any(alert => alert.Fault is null)).Take(1).Select(finding => (finding.Property, finding.Statement)),
@@ -93,6 +95,14 @@ public static class ResultConsole
             .Select(fault => ($"step {fault.Step}", $"{Planning.Names.Sentence(fault.Fault)} {fault.Outcome}"));
         return all.Count <= MostFaults ? rows : rows.Append(("", $"The report has all {all.Count} faults."));
     }
+
+    // The sentence at the top has told the workarounds.
+    private static IEnumerable<(string, string)> Unasked(Judgement judgement) =>
+        from done in judgement.Impact?.Interventions ?? []
+        where !done.IsWorkaround
+        group done.Text by done.Kind into texts
+        let more = texts.Count() > MostUnasked ? $" The report has all {texts.Count()}." : ""
+        select ("no step", string.Join(' ', texts.Take(MostUnasked)) + more);
 
     // The causes of the two stalls in the second line, unless `why` has told them.
     private static IEnumerable<(string, string)> Stalls(Judgement judgement, RunSummary summary) =>

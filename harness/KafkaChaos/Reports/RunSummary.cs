@@ -27,9 +27,13 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
     public static RunSummary Of(Judgement judgement)
     {
         var summary = OfFindings(judgement);
-        return judgement.Workaround is not { } workaround ? summary
-            : summary.Finding is null ? summary with { Sentence = $"{workaround} {summary.Sentence}" }
-            : summary with { Sentence = $"{summary.Sentence} {workaround}" };
+        if (judgement.Workaround is not { } workaround)
+        {
+            return summary;
+        }
+
+        var isAllElseWell = summary.Finding is null && judgement.ExpectedDamage is null;
+        return summary with { Sentence = isAllElseWell ? $"{workaround} {summary.Sentence}" : $"{summary.Sentence} {workaround}" };
     }
 
     /// <summary>Says that no check has an objection, without a full stop.</summary>

@@ -13,11 +13,16 @@ internal static class VerdictWords
     public const string NotTested = "not tested";
 
     /// <summary>What follows the verdict's word; empty for most runs.</summary>
-    public static string Qualifier(Judgement judgement) => judgement.ExpectedDamage is null ? "" : WithDamage;
+    public static string Qualifier(Judgement judgement) => judgement switch
+    {
+        { ExpectedDamage: not null } => WithDamage,
+        { Verdict: Verdict.Passed, Workaround: not null } => " with a workaround",
+        _ => "",
+    };
 
-    /// <summary>The verdict whose color a result has. Damage is never green, even if it was expected.</summary>
+    /// <summary>The verdict whose color a result has. A workaround is never green, nor is damage, even if it was expected.</summary>
     public static Verdict Tone(Judgement judgement) =>
-        judgement.ExpectedDamage is null ? judgement.Verdict : Verdict.Inconclusive;
+        Qualifier(judgement).Length == 0 ? judgement.Verdict : Verdict.Inconclusive;
 
     public static Text Damaged => new($"passed{WithDamage}", new Style(Color.Yellow));
 

@@ -51,6 +51,7 @@ public static class Run
             var cluster = await platform.OpenAsync(asked, new PlatformFiles(folder.Configuration, folder.WatcherLog), recorder, going.Token);
             monitor = options.Monitoring is { } how ? await RunMonitor.StartAsync(how, platform, cluster, scenario.Load, recorder, view.Say, going.Token) : null;
             await platform.WhileItStandsAsync(new RunPhases(plan, cluster, recorder, folder) { LogLevels = options.LogLevels }.FollowAsync, going.Token);
+            await DuplicateLook.TakeAsync(scenario, cluster, recorder, going.Token);
             await DiskLook.TakeAsync(scenario, cluster, recorder, folder, view.Say, going.Token);
             recorder.Record(new RunEnded(RunEnd.Completed, plan.Reservation()) { At = recorder.Now });
         }

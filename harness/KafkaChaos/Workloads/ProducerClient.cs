@@ -162,7 +162,7 @@ internal sealed class ProducerClient : IDisposable
         _producer.Dispose();
         foreach (var sent in _sent)
         {
-            sent.Complete(Outcome.Unknown, _gaveUp ? "its client gave up before it had a delivery report" : "no delivery report by the end of the run");
+            sent.Complete(Outcome.Unknown, _gaveUp ? "its client gave up before it had a delivery report" : SendOperation.Unanswered);
         }
     }
 

@@ -36,6 +36,24 @@ public sealed class RemovedPartitionTests
         Assert.That(story.Find("lost").Verdict, Is.EqualTo(Verdict.Passed));
     }
 
+    [TestCase(true, 0L, Description = "its brokers still serve it")]
+    [TestCase(false, null)]
+    public void Partition_GoneWithTheVotersData_FailsTheRecoveryButIsNotLost(bool isServed, long? lost)
+    {
+        var story = Removed();
+        story.Add(new FaultApplied(0, Fault.Damage, "zookeeper-b-1", S(25), S(25), S(25), "its log is missing") { At = S(25) });
+        if (!isServed)
+        {
+            story.Remove<ReadRecord>(read => read.Partition == 1);
+            story.Change<ReadEnded>(end => end.Partition == 1, end => end with { EndOffset = 0, Position = 0, EndAfter = 0 });
+        }
+
+        var impact = story.Judge().Impact!;
+
+        Assert.That((impact.LostRecords, impact.UnreadRecords), Is.EqualTo((lost, isServed ? 0 : 74)));
+        Assert.That(story.Find("recovery").Verdict, Is.EqualTo(Verdict.Failed));
+    }
+
     private static Story Removed()
     {
         var story = new Story();

@@ -10,7 +10,7 @@ namespace KafkaChaos.Tests.Checking;
 public sealed class ResentBatchTests
 {
     [Test]
-    public void ARefusalWhileTheRecordWasInFlightIsItsCauseAndTheRunStillFails()
+    public void Duplicate_WithARefusalButNoBatchHeaders_FailsWithThatCause()
     {
         var finding = Copied(refusedAfter: 0).OnlyObjects("duplicated");
         Assert.That(finding.Cause, Does.StartWith("kafka-a-1 refused a batch as out of sequence meanwhile. librdkafka"));
@@ -38,10 +38,58 @@ public sealed class ResentBatchTests
     [Test]
     public void KafkasOwnClientIsNotBlamed() => Assert.That(CauseWith(producer => producer with { Program = new(ClientLibrary.Java) { JavaRelease = "3.9.2", IsTuned = true } }), Is.Null);
 
+    [Test]
+    public void Duplicate_ProvenToBeOfOurOwnProducer_IsToldAndPasses()
+    {
+        var story = Proven();
+
+        story.Passes();
+        Assert.That(story.Find("duplicated").Note, Does.StartWith("KafkaChaos's own producer duplicated 1 record"));
+        Assert.That(story.Judge().Records.Duplicated, Is.Zero);
+    }
+
+    [TestCaseSource(nameof(Gaps))]
+    public void Duplicate_WithAGapInTheProof_Fails(string gap)
+    {
+        var story = Proven();
+        Spoilers[gap](story);
+
+        Assert.That(story.Find("duplicated").Verdict, Is.EqualTo(Verdict.Failed));
+    }
+
+    private static IEnumerable<string> Gaps => Spoilers.Keys;
+
+    private static Dictionary<string, Action<Story>> Spoilers => new()
+    {
+        ["both copies in one epoch"] = story => story.Change<BatchRead>(_ => true, batch => batch with { ProducerEpoch = 0 }),
+        ["two producer ids"] = story => story.Change<BatchRead>(batch => batch.ProducerEpoch == 1, batch => batch with { ProducerId = 8 }),
+        ["one batch was not read"] = story => story.Remove<BatchRead>(batch => batch.ProducerEpoch == 1),
+        ["another producer was refused"] = story => story.Change<BatchRead>(_ => true, batch => batch with { ProducerId = 8 }),
+        ["the refusal came later"] = story => story.Change<LogLine>(line => line.Sign == LogSign.OutOfSequence, line => line with { At = S(30) }),
+        ["a third copy in the same epoch"] = story => story.Add(story.Read(0, 5) with { Offset = 901 }),
+        ["another duplicate beside it"] = story => story.Add(story.Read(1, 12) with { Offset = 900 }),
+        ["the team's settings"] = story =>
+            ChangeProducer(story, producer => producer with { Settings = new Dictionary<string, string> { ["linger.ms"] = "20" } }),
+        ["the team's library"] = story => ChangeProducer(story, producer => producer with { Program = new(ClientLibrary.Librdkafka) }),
+    };
+
+    private static Story Proven()
+    {
+        const string Refusal = "OutOfOrderSequenceException: Out of order sequence number for producer 7 at offset 9 in partition orders-1";
+        var story = Copied(refusedAfter: 0);
+        story.Change<LogLine>(line => line.Sign == LogSign.OutOfSequence, line => line with { Text = Refusal });
+        story.Add(new BatchRead(Story.Topic, 0, 4, 5, 7, 0) { At = S(51.5) });
+        story.Add(new BatchRead(Story.Topic, 0, 900, 901, 7, 1) { At = S(51.5) });
+        return story;
+    }
+
+    private static void ChangeProducer(Story story, Func<ProducerLoad, ProducerLoad> change) =>
+        story.Scenario = story.Scenario with { Load = new Load(change(story.Scenario.Load!.Producers[0])) };
+
     private static string? CauseWith(Func<ProducerLoad, ProducerLoad> change)
     {
         var story = Copied(refusedAfter: 0);
-        story.Scenario = story.Scenario with { Load = new Load(change(story.Scenario.Load!.Producers[0])) };
+        ChangeProducer(story, change);
         var finding = story.Find("duplicated");
         Assert.That(finding.Verdict, Is.EqualTo(Verdict.Failed));
         return finding.Cause;

@@ -127,7 +127,7 @@ internal sealed class UntestedTests
         var story = Calm().Do(20, Fault.Pause, FaultStory.A).Do(22, Fault.Resume, FaultStory.A);
         Assert.That(
             story.Judge().Findings.Where(finding => finding.IsSkipped).Select(finding => finding.Property),
-            Is.EqualTo((string[])["quorum-leadership", "znode-loss", "session-reads", "controller", "leaders"]));
+            Is.EqualTo((string[])["unexpected-exits", "quorum-leadership", "znode-loss", "session-reads", "controller", "leaders"]));
     }
 
     [Test]

@@ -41,6 +41,11 @@ internal static class OutageAnswers
         ["clients-miss-the-coordinator"] = NamesTheCoordinator,
         ["load-outgrows-the-heap"] = FailsForTheHeapAfterEachRestart,
         ["killed-at-the-end-of-the-grace-period"] = MeasuresTheLogRecovery,
+        ["broker-stops-after-zookeeper"] = SaysThatTheBrokerNeededRestarts,
+        ["broker-stops-before-zookeeper"] = NeedsNoRestart,
+        ["names-vanish-with-the-kill"] = TestsTheQuorumThatBothFaultsKeptAway,
+        ["names-vanish-after-the-kill"] = TestsTheQuorumThatBothFaultsKeptAway,
+        ["zookeeper-keeps-only-snapshots"] = FailsWithoutCallingTheRecordsLost,
     };
 
     public static IEnumerable<string> Names => Answers.Keys;
@@ -306,6 +311,65 @@ internal static class OutageAnswers
 
         Assert.That(FindingOf(run, "data-recovery").Statement, Does.StartWith("Log recovery on kafka-c-1: 1,900 MiB in "));
         Assert.That(causes, Has.Some.Contains("kafka-c-1 was recovering its logs after an unclean shutdown"));
+    }
+
+    private static void SaysThatTheBrokerNeededRestarts(RecordedRun run)
+    {
+        const string Error = "NodeExistsException: KeeperErrorCode = NodeExists";
+        var restart = run.Judge().Impact!.Interventions.Single();
+
+        Assert.That(restart.Exits, Is.Not.Empty.And.All.Property(nameof(NodeExit.Error)).EqualTo(Error));
+        Assert.That(RunSummary.Of(run.Judge()).Sentence, Does.Contain("kafka-lab-1 exited").And.Contain(Error));
+        Assert.That(RunPage.Of(run, run.Judge()), Does.Contain(Error).And.Contain("KafkaChaos started it again"));
+        AssertQuorumLostIn(run, "shutdown of zookeeper-lab-1");
+        AssertPassesUnlessTheTopicWasUnknown(run);
+    }
+
+    private static void NeedsNoRestart(RecordedRun run)
+    {
+        Assert.That(run.Judge().Impact!.Interventions, Is.Empty);
+        AssertQuorumLostIn(run, "shutdown of zookeeper-lab-1");
+        AssertPassesUnlessTheTopicWasUnknown(run);
+    }
+
+    // It is a race. A lone broker that answers before it has its metadata makes librdkafka refuse the topic for 30 s.
+    private static void AssertPassesUnlessTheTopicWasUnknown(RecordedRun run)
+    {
+        var wasUnknown = run.History.Of<SendOperation>().Any(send => send.Error == "Local_UnknownTopic");
+        SummaryOf(run.Judge(), wasUnknown ? Verdict.Failed : Verdict.Passed);
+    }
+
+    private static void TestsTheQuorumThatBothFaultsKeptAway(RecordedRun run)
+    {
+        var summary = SummaryOf(run.Judge(), Verdict.Passed);
+
+        Assert.That(summary.Sentence, Does.StartWith("The quorum was lost").And.Contain("All writing stopped until the undo"));
+        Assert.That(run.Judge().Impact!.LongestWriteStall, Is.GreaterThan(TimeSpan.FromSeconds(25)));
+        AssertQuorumLostIn(run, "kill of combined-a-1");
+    }
+
+    private static void AssertQuorumLostIn(RecordedRun run, string fault)
+    {
+        var last = run.Judge().Findings.Last(finding => finding.Property == "quorum");
+
+        Assert.That(last.Verdict, Is.EqualTo(Verdict.Passed));
+        Assert.That(last.Statement, Does.StartWith($"The quorum was lost in the {fault}"));
+    }
+
+    private static void FailsWithoutCallingTheRecordsLost(RecordedRun run)
+    {
+        var (summary, impact) = (SummaryOf(run.Judge(), Verdict.Failed), run.Judge().Impact!);
+
+        Assert.That((impact.LostRecords, impact.UnreadRecords), Is.EqualTo(((long?)null, impact.AcknowledgedRecords)));
+        Assert.That(impact.ToString(), Does.Match(@"^Records lost: unknown\. (\d+) of \1 could not be read\."));
+        Assert.That(
+            summary.Sentence,
+            Does.Contain("without the metadata of payments").And.Contain("Invalid cluster.id")
+                .And.Contain("All writing stopped, and was not back"));
+        Assert.That(summary.Why, Does.StartWith("After the file damage of zookeeper-a-1"));
+        Assert.That(
+            RunPage.Of(run, run.Judge()),
+            Does.Not.Contain("Kafka removed").And.Not.Contain("stopped until the undo").And.Not.Contain("sends failed ("));
     }
 
     private static RunSummary SummaryOf(Judgement judgement, Verdict expected)

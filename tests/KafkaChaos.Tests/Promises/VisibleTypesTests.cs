@@ -15,6 +15,7 @@ public sealed class VisibleTypesTests
         "Judgement", "Verdict", "Finding", "Evidence", "Figure", "Measure", "RecordedRun",
         "Measurements", "QuorumResult", "ControllerResult", "PartitionsResult", "ClientResult", "RecordsResult",
         "LeadershipChange", "HealthResult", "RunImpact", "StallResult", "StallCause", "StallKind", "FaultResult",
+        "Intervention", "InterventionKind", "NodeExit",
         "ServiceResult",
         "Problem", "ScenarioException", "EnvironmentException",
     ];

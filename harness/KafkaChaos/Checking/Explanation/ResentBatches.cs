@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
@@ -9,37 +11,120 @@ namespace KafkaChaos.Checking;
 /// A broker that begins to take writes between two requests in flight refuses the later one as out of sequence. librdkafka
 /// then raises its producer epoch, under which no broker recognizes what it had written already.
 /// </remarks>
-internal static class ResentBatches
+internal sealed partial class ResentBatches
 {
     private static readonly string[] InFlight = ["max.in.flight", "max.in.flight.requests.per.connection"];
 
-    /// <returns>Null unless every copy that idempotence should have prevented was in flight during such a refusal.</returns>
-    public static Reason? Of(Trial trial)
+    private readonly Trial _trial;
+
+    // The refusals that brokers logged while each duplicated record of an idempotent producer was in flight.
+    private readonly Dictionary<RecordId, List<LogLine>> _refusals = [];
+
+    private readonly HashSet<RecordId> _own = [];
+
+    private ResentBatches(Trial trial)
     {
-        var load = trial.Scenario.Load!;
-        var refusals = trial.History.Of<LogLine>().Where(line => line.Sign == LogSign.OutOfSequence).ToList();
-        var copied = (from log in Ledger.Of(trial.History).Logs
-                      from session in log.Sessions
-                      where load.IsIdempotent(session.Producer)
-                      from record in session.Odd
-                      where record.Copies > 1
-                      select (session.Producer, log.Topic, log.Partition, record.Sequence)).ToHashSet();
-        if (refusals.Count == 0 || copied.Count == 0 || !copied.All(one => load.Producers.Any(producer => load.IsOf(producer, one.Producer) && CanResend(producer))))
+        _trial = trial;
+        var history = trial.History;
+        var duplicated = Duplicates(history, session => trial.Scenario.Load?.IsIdempotent(session) == true);
+        if (duplicated.Count == 0)
         {
-            return null;
+            return;
         }
 
         // The epoch is the producer's, so a refusal for any partition counts.
-        var met = trial.History.Of<SendOperation>().Where(send => copied.Contains((send.Producer, send.Topic, send.Partition, send.Sequence)))
-            .Select(send => refusals.Find(line => line.At >= send.Invoked && line.At <= send.At + Timeline.ClockTolerance)).ToList();
-        return met.Contains(null) ? null : new(
-            $"{FindingText.List([.. met.Select(line => line!.Node).Distinct()])} refused a batch as out of sequence meanwhile. librdkafka then sends what is in flight again under a new epoch, which idempotence doesn't cover.",
-            Remedies.OneRequestInFlight,
-            ReasonCodes.KnownDefect);
+        var refusals = history.Of<LogLine>().Where(line => line.Sign == LogSign.OutOfSequence).ToList();
+        foreach (var send in history.Of<SendOperation>().Where(send => duplicated.Contains(IdOf(send))))
+        {
+            _refusals[IdOf(send)] = refusals.FindAll(line => line.At >= send.Invoked && line.At <= send.At + Timeline.ClockTolerance);
+        }
+
+        var batches = history.Of<BatchRead>().ToLookup(batch => (batch.Topic, batch.Partition));
+        var copies = CopiesToProve(trial.Scenario, history).GroupBy(IdOf, copy =>
+            batches[(copy.Topic, copy.Partition)].FirstOrDefault(batch => batch.Has(copy.Topic, copy.Partition, copy.Offset)));
+        _own = [.. copies.Where(IsProven).Select(record => record.Key)];
+    }
+
+    /// <summary>How many records KafkaChaos's own producer is proven to have duplicated in this way.</summary>
+    public int OwnCount => _own.Count;
+
+    /// <summary>Null unless each of the other duplicates was in flight in librdkafka during such a refusal.</summary>
+    public Reason? ReasonOfOthers
+    {
+        get
+        {
+            var others = _refusals.Where(record => !_own.Contains(record.Key)).ToList();
+            if (others.Count == 0 || others.Exists(record => record.Value.Count == 0 || !CanResend(record.Key.Producer)))
+            {
+                return null;
+            }
+
+            var brokers = FindingText.List(others.Select(record => record.Value[0].Node).Distinct());
+            return new(
+                $"{brokers} refused a batch as out of sequence meanwhile. "
+                    + "librdkafka then sends what is in flight again under a new epoch, which idempotence doesn't cover.",
+                Remedies.OneRequestInFlight,
+                ReasonCodes.KnownDefect);
+        }
+    }
+
+    public static ResentBatches Of(Trial trial) => RunAnalysis.PartOf(trial, run => new ResentBatches(run));
+
+    /// <summary>Every copy of the duplicated records of KafkaChaos's own idempotent producers.</summary>
+    public static List<ReadRecord> CopiesToProve(Scenario scenario, History history)
+    {
+        if (scenario.Load is not { } load || !load.Producers.Any(IsOwn))
+        {
+            return [];
+        }
+
+        var duplicated = Duplicates(history, session => load.Producers.Any(producer => load.IsOf(producer, session) && IsOwn(producer)));
+        return duplicated.Count == 0 ? [] : [.. history.Of<ReadRecord>().Where(read => duplicated.Contains(IdOf(read)))];
+    }
+
+    /// <summary>Whether KafkaChaos's own producer is proven to have duplicated a record in this way.</summary>
+    public bool IsOwn(PartitionLog log, ProducerSession session, SentRecord record) =>
+        _own.Contains(new(session.Producer, log.Topic, log.Partition, record.Sequence));
+
+    // A client in a container, or one with settings, stands for the team's application, which would have the defect, too.
+    private static bool IsOwn(ProducerLoad producer) =>
+        producer is { Program: null, Settings.Count: 0, Idempotence: true, TransactionRecords: 0 };
+
+    // Two copies in one epoch are the broker's failure, whatever else happened.
+    private bool IsProven(IGrouping<RecordId, BatchRead?> copies)
+    {
+        var batches = copies.OfType<BatchRead>().ToList();
+        return batches.DistinctBy(batch => batch.ProducerEpoch).Count() == copies.Count()
+            && batches.Select(batch => batch.ProducerId).Distinct().ToList() is [var producerId]
+            && _refusals.GetValueOrDefault(copies.Key, []).Exists(refusal => ProducerIdIn(refusal) == producerId);
     }
 
     // A transaction is aborted instead, and Kafka's own client keeps its epoch.
-    private static bool CanResend(ProducerLoad producer) =>
-        producer is { Program: null or { Library.Name: "librdkafka" }, TransactionRecords: 0 }
-        && !InFlight.Any(name => producer.Settings.GetValueOrDefault(name) == "1");
+    private bool CanResend(string? session) => _trial.Scenario.Load!.Producers.Any(producer =>
+        _trial.Scenario.Load.IsOf(producer, session!)
+        && producer is { Program: null or { Library.Name: "librdkafka" }, TransactionRecords: 0 }
+        && !InFlight.Any(name => producer.Settings.GetValueOrDefault(name) == "1"));
+
+    private static HashSet<RecordId> Duplicates(History history, Func<string, bool> isOfSession) =>
+    [
+        .. from log in Ledger.Of(history).Logs
+           from session in log.Sessions
+           where isOfSession(session.Producer)
+           from record in session.Odd
+           where record.Copies > 1
+           select new RecordId(session.Producer, log.Topic, log.Partition, record.Sequence),
+    ];
+
+    private static long? ProducerIdIn(LogLine refusal) => RefusedProducer().Match(refusal.Text) is { Success: true } match
+        ? long.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture)
+        : null;
+
+    private static RecordId IdOf(SendOperation send) => new(send.Producer, send.Topic, send.Partition, send.Sequence);
+
+    private static RecordId IdOf(ReadRecord read) => new(read.Producer, read.Topic, read.Partition, read.Sequence);
+
+    [GeneratedRegex(@"Out of order sequence number for producer(?:Id)? (\d{1,18})\b")]
+    private static partial Regex RefusedProducer();
+
+    private readonly record struct RecordId(string? Producer, string Topic, int Partition, long? Sequence);
 }

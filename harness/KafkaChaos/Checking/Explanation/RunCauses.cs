@@ -34,7 +34,8 @@ internal static class RunCauses
             : PrefilledRecords.Of(trial).Count > 0 && history.Of<ReadEnded>().Any(read => read.StartOffset > 0)
                 ? "Raise the retention, so that it keeps the prefill."
                 : Reason.Again;
-        return Of(history)
+        return RemovedPartitions.Of(history).WhyVanished
+            ?? Of(history)
             ?? Casualties.Of(trial).Of(history.Began(Phase.FinalRead) ?? TimeSpan.MaxValue, TimeSpan.MaxValue)
             ?? new($"The final read of {FindingText.Count(doubts.Count, "partition")} proves nothing ({partition}: {why}).", remedy);
     }

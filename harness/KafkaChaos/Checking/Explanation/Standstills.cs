@@ -4,7 +4,7 @@ using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>A time in which a client got nothing from a partition, and which lasted until an undo.</summary>
+/// <summary>A time in which a client got nothing from a partition, and which lasted at least until an undo.</summary>
 /// <param name="Stall">Who waited where.</param>
 /// <param name="Undo">The undo within that time.</param>
 /// <param name="IsLasting">Whether the history shows that more time would not have helped.</param>
@@ -57,8 +57,8 @@ internal sealed class Standstills
     /// <summary>Whether a wait began well before an undo, and ended only when that undo could have helped.</summary>
     public bool NeededUndo(TimeSpan from, TimeSpan to) => UndosWithin(new Span(from, to), MinWait).Any();
 
-    /// <summary>Whether a producer's pause lasted until an undo could have helped.</summary>
-    public bool Includes(PartitionWriter writer, ProducerPause pause) => Producers.Any(standstill =>
+    /// <summary>Whether a producer's pause lasted until an undo could have helped, and then ended.</summary>
+    public bool Includes(PartitionWriter writer, ProducerPause pause) => !pause.IsOpen && Producers.Any(standstill =>
         standstill.Client == writer.Load.Name && standstill.Partition == writer.Partition
             && standstill.Pause.From == pause.From);
 

@@ -48,15 +48,6 @@ internal sealed record StuckLeader(int Id, IReadOnlyList<PartitionName> Lacking,
             : null;
     }
 
-    /// <returns>A sentence on the brokers that were restarted for the known hang; null if none was.</returns>
-    public static string? Restarted(History history)
-    {
-        var brokers = history.Of<BrokerHung>().Select(hung => hung.Node).Distinct().ToList();
-        return brokers.Count == 0
-            ? null
-            : $"{Names.And(brokers)} hung when KRaft took over from ZooKeeper, a known defect of Kafka, and had to be restarted.";
-    }
-
     private static StuckLeader? Find(Timeline timeline)
     {
         var states = (

@@ -43,15 +43,16 @@ internal sealed class DamageText(Trial trial)
             var (clients, stalls, losses) = (ClientImpact.Of(trial), StallExplainer.Of(trial).All, LossReasons.OfAll(trial));
             var (ledger, reads) = (Ledger.Of(trial.History), FinalReads.Of(trial));
             var prefilled = PrefilledRecords.Of(trial);
-            var hasUnseen = ledger.Logs.Any(log => LostRecords.Unseen(reads, log).Any())
-                || prefilled.Any(partition => partition.Log is null);
+            var unread = ledger.Logs.Sum(log => LostRecords.Unseen(reads, log).LongCount())
+                + prefilled.Where(partition => partition.Log is null).Sum(partition => partition.Fill.Records);
 
             // However many there are, the longest of each kind is among those that are kept.
             var kept = stalls.DistinctBy(explained => explained.Stall.Kind).Union(stalls).Take(RunImpact.MostStalls);
             return new RunImpact
             {
                 AcknowledgedRecords = ledger.Acknowledged + prefilled.Sum(partition => partition.Fill.Records),
-                LostRecords = losses.Records == 0 && hasUnseen ? null : losses.Records,
+                LostRecords = losses.Records == 0 && unread > 0 ? null : losses.Records,
+                UnreadRecords = unread,
                 LongestWriteStall = clients.LongestWriteStall,
                 LongestReadStall = clients.LongestReadStall,
                 StalledTime = Span.Total(stalls.Select(explained => explained.Length)),
@@ -61,6 +62,7 @@ internal sealed class DamageText(Trial trial)
                 Remedy = losses.Records > 0 ? losses.Reason?.Remedy : OutageReason?.Remedy,
                 Stalls = [.. kept.OrderByDescending(explained => explained.Length).Select(ResultOf)],
                 Faults = new FaultText(trial).All(),
+                Interventions = new Interventions(trial).All,
                 Service = ServiceResult.Of(trial),
             };
         }

@@ -26,7 +26,7 @@ public static class Judge
             Outage = outage,
             OutageCause = outageCause,
             Impact = impact,
-            Workaround = StuckLeader.Restarted(trial.History),
+            Workaround = impact is null ? null : new Interventions(trial).Workaround,
             Trial = trial,
         };
     }

@@ -48,7 +48,8 @@ public sealed record Judgement(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? OutageCause { get; init; }
 
-    /// <summary>Says that the run had to restart a broker that met a known defect of Kafka; null if it didn't.</summary>
+    /// <summary>Says which nodes KafkaChaos had to restart because they exited or hung; null if it restarted none.</summary>
+    /// <remarks><see cref="RunImpact.Interventions"/> has the same for programs.</remarks>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Workaround { get; init; }
 

@@ -35,8 +35,14 @@ public sealed class RecordsResult
     }
 
     /// <summary>How many are in the log more than once, even if their producer has no idempotence.</summary>
-    public long Duplicated => Sessions.Sum(session => session.Odd.LongCount(record =>
-        record.Copies > 1 && (_scope.Step is null || _scope.Includes(record.At))));
+    /// <remarks>Those that KafkaChaos's own producer duplicated by librdkafka's known defect don't count.</remarks>
+    public long Duplicated => (
+        from log in _ledger.Logs
+        from session in log.Sessions
+        from record in session.Odd
+        where record.Copies > 1 && (_scope.Step is null || _scope.Includes(record.At))
+        where !ResentBatches.Of(_scope.Trial).IsOwn(log, session, record)
+        select record).LongCount();
 
     private IEnumerable<ProducerSession> Sessions => _ledger.Logs.SelectMany(log => log.Sessions);
 }

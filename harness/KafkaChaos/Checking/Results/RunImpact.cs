@@ -12,6 +12,9 @@ public sealed record RunImpact
     /// <summary>How many of them are proven to be gone; null if none is, but some could not be looked for.</summary>
     public long? LostRecords { get; init; }
 
+    /// <summary>How many of them could not be read, although nothing shows that they are gone.</summary>
+    public long UnreadRecords { get; init; }
+
     /// <summary>The longest time in which a producer got no acknowledgement from a partition; null without one.</summary>
     public TimeSpan? LongestWriteStall { get; init; }
 
@@ -39,6 +42,9 @@ public sealed record RunImpact
     /// <summary>What became of each fault, in order.</summary>
     public IReadOnlyList<FaultResult> Faults { get; init; } = [];
 
+    /// <summary>What KafkaChaos did although no step asked for it, in order.</summary>
+    public IReadOnlyList<Intervention> Interventions { get; init; } = [];
+
     /// <summary>What the team's own service did with its inputs; null if the scenario has none.</summary>
     public ServiceResult? Service { get; init; }
 
@@ -46,13 +52,20 @@ public sealed record RunImpact
     public override string ToString() =>
         Service is null ? DescribeLoad() : AcknowledgedRecords == 0 ? $"{Service}" : $"{Service} {DescribeLoad()}";
 
-    private string DescribeLoad()
-    {
-        var lost = LostRecords is { } count
-            ? $"{FindingText.Count(count)} of {FindingText.Count(AcknowledgedRecords)}"
-            : "unknown";
-        return $"Records lost: {lost}. Longest stall: writing {Describe(LongestWriteStall, StallKind.Write)}, "
+    private string DescribeLoad() =>
+        $"Records lost: {DescribeLoss()}. Longest stall: writing {Describe(LongestWriteStall, StallKind.Write)}, "
             + $"reading {Describe(LongestReadStall, StallKind.Read)}.";
+
+    private string DescribeLoss()
+    {
+        var (all, unread) = (FindingText.Count(AcknowledgedRecords), FindingText.Count(UnreadRecords));
+        return (LostRecords, UnreadRecords) switch
+        {
+            (null, 0) => "unknown",
+            (null, _) => $"unknown. {unread} of {all} could not be read",
+            ({ } lost, 0) => $"{FindingText.Count(lost)} of {all}",
+            ({ } lost, _) => $"{FindingText.Count(lost)} of {all}, and {unread} more could not be read",
+        };
     }
 
     private string Describe(TimeSpan? longest, StallKind kind)

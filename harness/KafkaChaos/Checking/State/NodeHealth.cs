@@ -183,8 +183,8 @@ internal sealed partial class NodeHealth
         if (_ownExits.LastOrDefault(exit => exit.Node == node && exit.At <= at) is { } last && !(StartOf(node, at) > last.At))
         {
             var cause = Limits.Behind(last)?.Trouble ?? LoggedError(node, last.At);
-            var error = cause is null ? "" : $", after it {cause.Words}";
-            return $"exited at {Seconds(last.At)}, {last.Detail}{error}";
+            var how = cause is null ? ExitErrors.Describe(_trial, last) : $"{last.Detail}, after it {cause.Words}";
+            return $"exited at {Seconds(last.At)}, {how}";
         }
 
         return FaultsBehindOutage(node, at) is [_, ..] faults ? List(faults.Select(fault => fault.Label).Distinct()) : null;

@@ -4,35 +4,82 @@ using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>Partitions that Kafka took out of its metadata. Brokers may go on serving them until they start again, so what is read of them proves nothing: all of it is lost.</summary>
+/// <summary>Partitions that are no longer in the metadata.</summary>
+/// <remarks>
+/// If Kafka <em>removed</em> one, its brokers delete it, at the latest when they start again. So its records are lost,
+/// even if they can still be read. If it <em>vanished</em> with the voters' data, nothing shows what the brokers have.
+/// </remarks>
 internal sealed class RemovedPartitions
 {
-    private readonly Dictionary<(string Topic, int Partition), TimeSpan> _removed = [];
+    private readonly Dictionary<(string Topic, int Partition), ReplicaAssignment> _missing = [];
+
+    // The faults by which voters had lost data when the first partition was missed.
+    private readonly List<FaultApplied> _dataLosses = [];
 
     private RemovedPartitions(History history)
     {
-        foreach (var one in history.Of<ReplicaAssignment>().Where(one => one.Replicas.Count == 0))
+        foreach (var assigned in history.Of<ReplicaAssignment>().Where(assigned => assigned.Replicas.Count == 0))
         {
-            _removed[(one.Topic, one.Partition)] = one.At;
+            _missing[(assigned.Topic, assigned.Partition)] = assigned;
         }
 
         // Created again, it is another one, whose log shows what is missing.
-        foreach (var state in _removed.Count == 0 ? [] : history.Of<PartitionState>())
+        foreach (var state in _missing.Count == 0 ? [] : history.Of<PartitionState>())
         {
-            if (_removed.TryGetValue((state.Topic, state.Partition), out var at) && state.At > at)
+            if (state.At > _missing.GetValueOrDefault((state.Topic, state.Partition))?.At)
             {
-                _removed.Remove((state.Topic, state.Partition));
+                _missing.Remove((state.Topic, state.Partition));
             }
+        }
+
+        if (_missing.Count > 0)
+        {
+            _dataLosses = DataLossesOfVoters(history, Since);
         }
     }
 
-    public static RemovedPartitions Of(History history) => RunAnalysis.PartOf(history, one => new RemovedPartitions(one));
+    /// <summary>The polls that first missed each partition that vanished with the voters' data.</summary>
+    public IReadOnlyList<ReplicaAssignment> Vanished => _dataLosses.Count > 0 ? [.. _missing.Values] : [];
 
-    /// <summary>When it was seen to be gone; null where it is there.</summary>
-    public TimeSpan? Removed(string topic, int partition) => _removed.TryGetValue((topic, partition), out var at) ? at : null;
+    /// <summary>Null unless partitions vanished.</summary>
+    public Reason? WhyVanished
+    {
+        get
+        {
+            var losses = _dataLosses.GroupBy(loss => loss.Step).Select(step =>
+                $"the {FindingText.Fault(step.First().Fault)} of {Names.And(step.Select(loss => loss.Node).Order(StringComparer.Ordinal))}");
+            return _dataLosses.Count == 0 ? null : new(
+                $"After {Names.And(losses)}, the quorum had no metadata of {Topics} (seen at {FindingText.Seconds(Since)}). "
+                    + "The brokers' disks may still have the records, but serving them takes the voters' old data.");
+        }
+    }
 
-    /// <summary>Why records are lost by it; null where no partition was removed.</summary>
-    public Reason? Why(Scenario scenario) => _removed.Count == 0 ? null : new(
-        $"Kafka removed {FindingText.List(_removed.Keys.Select(one => one.Topic).Distinct())} from its metadata at {FindingText.Seconds(_removed.Values.Min())}.",
+    /// <summary>The topics with a missing partition, for a sentence.</summary>
+    public string Topics => FindingText.List(_missing.Keys.Select(partition => partition.Topic).Distinct());
+
+    private TimeSpan Since => _missing.Values.Min(assigned => assigned.At);
+
+    public static RemovedPartitions Of(History history) => RunAnalysis.PartOf(history, run => new RemovedPartitions(run));
+
+    /// <summary>When Kafka was seen to have removed it; null if it is there, or has vanished.</summary>
+    public TimeSpan? Removed(string topic, int partition) =>
+        _dataLosses.Count == 0 ? _missing.GetValueOrDefault((topic, partition))?.At : null;
+
+    /// <summary>Why records are lost by it; null if Kafka removed no partition.</summary>
+    public Reason? Why(Scenario scenario) => _missing.Count == 0 || _dataLosses.Count > 0 ? null : new(
+        $"Kafka removed {Topics} from its metadata at {FindingText.Seconds(Since)}. Brokers delete the logs of such partitions.",
         scenario.Steps.Any(step => step.Options is FaultOptions.Migration { ForgetsZnode: true }) ? Remedies.DeleteMigrationZnode : null);
+
+    // A migration has Kafka rewrite the metadata, so what the voters lost before it explains nothing.
+    private static List<FaultApplied> DataLossesOfVoters(History history, TimeSpan until)
+    {
+        var voters = history.Of<MemberRole>().Select(role => role.Node).ToHashSet();
+        var migrated = history.Of<FaultRequested>().LastOrDefault(request => request.Fault == Fault.Migrate && request.At < until)?.At;
+        return
+        [
+            .. from fault in history.Of<FaultApplied>()
+               where fault.Fault.DamagesData() && voters.Contains(fault.Node) && fault.Sent < until && !(fault.Sent < migrated)
+               select fault,
+        ];
+    }
 }

@@ -12,27 +12,39 @@ internal static class UnplannedExits
 
     // No step uses the OOM killer, so such an exit is unexpected even while a step stops or starts the node.
     private static bool IsExpected(Trial trial, Timeline timeline, NodeProcess exit) => exit.OomKilled != true
-        && (WasKilled(trial, timeline, exit) || WasStarting(trial, exit) || ExitCauses.Of(trial.History, exit) == ExitCause.Fault);
+        && (WasEndedByStep(trial, timeline, exit)
+            || GaveUpByFault(trial, timeline, exit)
+            || WasStarting(trial, exit)
+            || ExitCauses.Of(trial.History, exit) == ExitCause.Fault);
 
-    /// <summary>The first end after a kill of that node, before the node's next start: a kill ends a process once.</summary>
-    private static bool WasKilled(Trial trial, Timeline timeline, NodeProcess exit)
+    /// <summary>Whether a kill, a shutdown or a power loss hit the process, whatever other steps came around it.</summary>
+    public static bool WasEndedByStep(Trial trial, Timeline timeline, NodeProcess exit) => Requests(trial, exit.Node)
+        .Any(request => request.Fault.EndsProcessesAtOnce() && ExitAfter(trial, timeline, request, exit.Node) == exit
+            && !HasMissed(trial, request, exit));
+
+    public static IEnumerable<NodeProcess> Starts(Trial trial, string node) =>
+        trial.History.Of<NodeProcess>().Where(process => process.Node == node && process.Change == ProcessChange.Started);
+
+    /// <summary>Whether the node's last fault may end a process later, as a full disk does. After another, the log decides.</summary>
+    private static bool GaveUpByFault(Trial trial, Timeline timeline, NodeProcess exit) =>
+        Requests(trial, exit.Node).LastOrDefault(request => !request.Fault.ChangesMembers() && request.At <= exit.At) is { } last
+        && last.Fault.MayExit()
+        && ExitAfter(trial, timeline, last, exit.Node) == exit;
+
+    /// <returns>The exit of the process that ran when the request came; null if none ran, or none was reported.</returns>
+    private static NodeProcess? ExitAfter(Trial trial, Timeline timeline, FaultRequested request, string node)
     {
-        // A change of the members touches no process itself, and may be requested right after a stop.
-        var request = Requests(trial, exit.Node)
-            .LastOrDefault(asked => !asked.Fault.ChangesMembers() && asked.At <= exit.At + Timeline.ClockTolerance);
-        if (request is null || !request.Fault.EndsProcesses())
-        {
-            return false;
-        }
-
-        // A request alone ends nothing: a process that outlived a failed kill exited for another reason.
-        var hasFailed = request.Fault.EndsProcessesAtOnce() && trial.History.Of<FaultFailed>().Any(failed =>
-            (failed.Step, failed.Fault, failed.Node) == (request.Step, request.Fault, exit.Node)
-            && failed.At + Timeline.ClockTolerance < exit.At);
-        var hasExitedBefore = timeline.Exits.Any(other =>
-            other.Node == exit.Node && other.At < exit.At && other.At >= request.At - Timeline.ClockTolerance);
-        return !hasFailed && !hasExitedBefore;
+        var starts = Starts(trial, node).Select(start => start.At).ToList();
+        var since = starts.Where(start => start <= request.At).Append(request.At - Timeline.ClockTolerance).Max();
+        var exit = timeline.Exits.FirstOrDefault(exit => exit.Node == node && exit.At >= since);
+        return starts.Exists(start => start > request.At + Timeline.ClockTolerance && start < exit?.At) ? null : exit;
     }
+
+    // A request alone ends nothing. The process may outlive a failed kill, or may have exited just before it.
+    private static bool HasMissed(Trial trial, FaultRequested request, NodeProcess exit) =>
+        trial.History.Of<FaultFailed>().Any(failed =>
+            (failed.Step, failed.Fault, failed.Node) == (request.Step, request.Fault, exit.Node)
+            && (failed.At + Timeline.ClockTolerance < exit.At || exit.At < request.At));
 
     /// <summary>A supervised start starts a node again that exits because its last session still stands.</summary>
     private static bool WasStarting(Trial trial, NodeProcess exit) =>

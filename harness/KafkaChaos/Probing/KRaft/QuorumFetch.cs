@@ -64,7 +64,7 @@ internal sealed record QuorumFetch(short Error, int? Leader, int Epoch, long Hig
         return partitions;
     }
 
-    private static QuorumFetch Partition(KafkaReader answer)
+    internal static QuorumFetch Partition(KafkaReader answer)
     {
         answer.Skip(4); // partition
         var error = answer.Int16();

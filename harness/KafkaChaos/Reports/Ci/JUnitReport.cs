@@ -38,10 +38,22 @@ internal static class JUnitReport
     private static IReadOnlyList<Case> Cases(Judgement judgement) =>
     [
         .. Damage(judgement),
+        .. Unasked(judgement),
         .. from property in judgement.Findings.GroupBy(finding => finding.Property)
            from numbered in property.Index()
            select Of(numbered.Index == 0 ? property.Key : $"{property.Key} {numbered.Index + 1}", numbered.Item),
     ];
+
+    private static Case[] Unasked(Judgement judgement)
+    {
+        var all = string.Join('\n', (judgement.Impact?.Interventions ?? []).Select(done => done.Text));
+        if (judgement.Workaround is { } workaround)
+        {
+            return [new("interventions", Skipped, "workaround", workaround, all)];
+        }
+
+        return all.Length == 0 ? [] : [new("interventions", null, "passed", all, all) { Output = all }];
+    }
 
     // A skipped case is the only one that CI systems show with its message, and without failing the job.
     private static Case[] Damage(Judgement judgement)

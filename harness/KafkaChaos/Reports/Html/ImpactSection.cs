@@ -8,17 +8,18 @@ internal static class ImpactSection
 {
     public static string Of(RunImpact? impact)
     {
-        if (impact is null || impact.Faults.Count + impact.Stalls.Count == 0)
+        if (impact is null || impact.Faults.Count + impact.Stalls.Count + impact.Interventions.Count == 0)
         {
             return "";
         }
 
         var faults = impact.Faults.Select(fault => Item($"Step {fault.Step}: {fault.Fault}.", fault.Outcome));
         var loss = impact.LossCause is { } cause ? Item("Lost records.", cause) : "";
+        var unasked = impact.Interventions.Select(done => Item("Without a step.", done.Text));
         return $"""
             <section class="predicted screen" aria-labelledby="impact">
               <h2 id="impact">Faults and stalls</h2>
-              <ul class="reasons">{string.Concat(faults)}{loss}</ul>
+              <ul class="reasons">{string.Concat(faults.Concat(unasked))}{loss}</ul>
               {Stalls(impact)}
             </section>
 

@@ -30,7 +30,7 @@ internal static class RunPage
             ["verdict"] = Html.Class(VerdictWords.Tone(judgement)),
             ["scenario"] = Html.Text(judgement.Scenario),
             ["when"] = Html.Text(started is null ? "" : started.Utc.ToString("yyyy-MM-dd HH:mm 'UTC'", System.Globalization.CultureInfo.InvariantCulture)),
-            ["mark"] = judgement.ExpectedDamage is null ? Html.Mark(judgement.Verdict) : Html.DamageMark,
+            ["mark"] = VerdictWords.Tone(judgement) == judgement.Verdict ? Html.Mark(judgement.Verdict) : Html.DamageMark,
             ["verdict-word"] = Html.Word(judgement),
             ["sentence"] = Html.Sentence(summary.Sentence),
             ["unknown"] = string.Concat(UnknownPlaces.Of(run.Scenario.Topology).Select(sentence => $"<p>{Html.Text(sentence)}</p>")),

@@ -85,7 +85,7 @@ internal sealed class ProducerReports : IClientReports
     public void End()
     {
         var sent = Math.Max(_highest + 1, _sent ?? DueBy(_recorder.Now));
-        var error = _sent is null ? "its client's output was cut off" : "no delivery report by the end of the run";
+        var error = _sent is null ? "its client's output was cut off" : SendOperation.Unanswered;
         for (var number = 0L; number < sent; number++)
         {
             if (!_reported.Contains(number))

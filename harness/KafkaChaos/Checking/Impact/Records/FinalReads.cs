@@ -16,6 +16,7 @@ internal sealed class FinalReads
         var timeline = Timeline.Of(trial);
         var began = trial.History.Began(Phase.FinalRead);
         var compacts = Compacts(trial.History);
+        var vanished = RemovedPartitions.Of(trial.History).Vanished.ToDictionary(gone => (gone.Topic, gone.Partition), gone => gone.At);
         foreach (var partition in timeline.Partitions)
         {
             // What only a test's own clients use, nobody has to read.
@@ -40,7 +41,11 @@ internal sealed class FinalReads
                 return;
             }
 
-            if (Useless(timeline, partition, log, began, compacts, ledger.Read) is { } useless)
+            if (!IsServed(log) && vanished.TryGetValue((partition.Topic, partition.Partition), out var since))
+            {
+                _doubts[partition.ToString()] = $"the quorum has had no metadata of it since {FindingText.Seconds(since)}";
+            }
+            else if (Useless(timeline, partition, log, began, compacts, ledger.Read) is { } useless)
             {
                 _doubts[partition.ToString()] = useless;
             }
@@ -69,6 +74,9 @@ internal sealed class FinalReads
     /// <summary>Whether the brokers take out of their logs what has a later record with its key.</summary>
     public static bool Compacts(History history) =>
         history.Of<ClusterDescribed>().Any(cluster => cluster.Kafka.GetValueOrDefault("log.cleanup.policy")?.Contains("compact", StringComparison.Ordinal) ?? false);
+
+    // Brokers may go on serving a partition that the quorum has forgotten, until they start again.
+    private static bool IsServed(PartitionLog? log) => log?.End?.EndOffset > 0;
 
     /// <summary>Why a final read shows of no record that it is gone; null where it may.</summary>
     private static string? Useless(Timeline timeline, PartitionName partition, PartitionLog? log, TimeSpan? phase, bool compacts, long read)

@@ -60,7 +60,8 @@ internal sealed class HeldQuorum
         if (!episode.Stopped)
         {
             var statement = $"The next step came {Seconds(writes.FaultLasted)} after the {name}, so this run did not test the quorum.";
-            return Say(Verdict.Inconclusive, statement).For(new($"An election may take {Seconds(episode.Election)}.", "Wait longer."));
+            var reason = new Reason($"An election may take {Seconds(episode.Election)}.", "Wait longer.");
+            return Say(Verdict.Inconclusive, statement).For(reason) with { NotTested = true };
         }
 
         var none = $"no write succeeded for {Seconds(writes.FaultLasted)}";

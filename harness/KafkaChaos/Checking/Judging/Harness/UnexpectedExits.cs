@@ -24,7 +24,7 @@ internal sealed class UnexpectedExits : IChecker
         var finding = unexpected.Count > 0 ? Unexpected(trial, unexpected)
             : unreported.Count > 0 ? Unreported(unreported)
             : gap is not null ? EndedEarly(trial, gap)
-            : FindingText.Passed(Property, AllExpected(trial, timeline.Exits.Count));
+            : AllExpected(trial, timeline.Exits.Count);
         Figure[] figures = [new("exits", timeline.Exits.Count, "exits"), new("unexpected", unexpected.Count, "exits")];
         return [finding with { Figures = figures }];
     }
@@ -38,7 +38,8 @@ internal sealed class UnexpectedExits : IChecker
     private static Finding Unexpected(Trial trial, List<NodeProcess> exits)
     {
         var count = $"{FindingText.Count(exits.Count, "process exit")} {(exits.Count == 1 ? "was" : "were")}";
-        var named = exits.Take(MostNamed).Select(exit => $"{exit.Node} at {FindingText.Seconds(exit.At)} ({exit.Detail})");
+        var named = exits.Take(MostNamed)
+            .Select(exit => $"{exit.Node} at {FindingText.Seconds(exit.At)} ({ExitErrors.Describe(trial, exit)})");
         var evidence = exits.Select(exit =>
             new Evidence(exit.At, "engine", $"process of {exit.Node} exited: {exit.Detail}") { On = [exit] });
         var reason = Casualties.Of(trial).Of(TimeSpan.Zero, TimeSpan.MaxValue) ?? new(
@@ -70,9 +71,12 @@ internal sealed class UnexpectedExits : IChecker
             .For(Incomplete);
     }
 
-    private static string AllExpected(Trial trial, int exits) => exits switch
+    private static Finding AllExpected(Trial trial, int exits) => trial.History.Of<NodeProcess>().Any()
+        ? FindingText.Passed(Property, DescribeExpected(trial, exits))
+        : FindingText.NotTested(Property, "The history does not say when processes started or exited.", isRequired: false);
+
+    private static string DescribeExpected(Trial trial, int exits) => exits switch
     {
-        _ when !trial.History.Of<NodeProcess>().Any() => "The history does not say when processes started or exited.",
         0 => "No process exited.",
         _ when Timeline.Of(trial).Exits.Any(exit => NodeLimits.Of(trial).Behind(exit) is not null) =>
             "Every process exit was caused by a step, or by a limit that the scenario states.",

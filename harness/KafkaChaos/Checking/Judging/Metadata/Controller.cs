@@ -30,6 +30,11 @@ internal sealed class Controller : IChecker
 
         public Finding Judge()
         {
+            if (outcome.FoundVacancy)
+            {
+                return Passed(Property, $"The {_loss.Name} came while an earlier fault had left no controller, so both are judged together.");
+            }
+
             if (outcome.Before is not { } before)
             {
                 var statement = $"KafkaChaos did not see which {Candidate} was the controller before the {_loss.Name}.";

@@ -47,6 +47,13 @@ internal sealed class ControllerOutcome
 
     public bool WasHit { get; }
 
+    /// <summary>Whether there was no controller, because an earlier fault had taken it. That one's outcome has the successor.</summary>
+    public bool FoundVacancy => _timeline.ControllerAt(Loss.Requested.At) is { Broker: null } vacancy
+        && _timeline.ControllerAt(vacancy.Since)?.Broker is { } last
+        && _timeline.Strikes.Any(earlier => earlier.Requested.At < vacancy.At
+            && _timeline.ControllerAt(earlier.Requested.At)?.Broker == last
+            && _timeline.ControllersOf(earlier).Contains(last));
+
     /// <summary>Whether it was hit, but was back before it had to be replaced.</summary>
     public bool Stayed { get; }
 

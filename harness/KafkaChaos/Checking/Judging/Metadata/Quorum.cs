@@ -1,4 +1,5 @@
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 using static KafkaChaos.Checking.FindingText;
 
 namespace KafkaChaos.Checking;
@@ -22,7 +23,7 @@ internal sealed class Quorum : IChecker
         var timeline = Timeline.Of(trial);
         if (timeline.FirstFault is null)
         {
-            yield return Inconclusive(Property, "Nothing was taken down, so this run did not test the quorum.")
+            yield return NotTested(Property, "Nothing was taken down, so this run did not test the quorum.", isRequired: true)
                 .For(RunCauses.Of(trial.History) ?? QuorumReasons.Untouched);
         }
 
@@ -96,6 +97,7 @@ internal sealed class Quorum : IChecker
 
     private sealed class AfterLoss
     {
+        private readonly History _history;
         private readonly Timeline _timeline;
         private readonly QuorumOutcome _outcome;
         private readonly NodeLoss _loss;
@@ -108,6 +110,7 @@ internal sealed class Quorum : IChecker
         public AfterLoss(Trial trial, QuorumOutcome outcome, bool? mustSurvive)
         {
             (_timeline, _outcome, _loss, _mustSurvive) = (Timeline.Of(trial), outcome, outcome.Loss, mustSurvive);
+            _history = trial.History;
             _limit = trial.Expect.QuorumElectedWithin!.Value;
             _writes = mustSurvive == false ? outcome.SinceMajorityLost : outcome.SinceFault;
             _shown = new QuorumEvidence(trial, outcome, _writes);
@@ -116,11 +119,18 @@ internal sealed class Quorum : IChecker
 
         private string ElectionTime => Seconds(_outcome.ElectionTime);
 
+        private RemovedPartitions Missing => RemovedPartitions.Of(_history);
+
         public Finding Judge()
         {
             if (_emptyEnsemble is { } empty && empty.At <= _loss.Until && _writes.NoneAcceptedFor(empty.At - _writes.From))
             {
                 return CameBackEmpty(empty);
+            }
+
+            if (_writes.FirstAccepted is null && Missing.Vanished.Any(gone => gone.At > _loss.First && gone.At <= _loss.Until))
+            {
+                return CameBackWithoutTopics();
             }
 
             if (_outcome.InterruptedBy(_writes) is { } next)
@@ -136,7 +146,10 @@ internal sealed class Quorum : IChecker
             var accepted = _outcome.AcceptedUnaided(_writes);
             if (EndedTooSoon(accepted))
             {
-                return NotTested();
+                // Another fault may keep the quorum away after this one is undone.
+                return _outcome.LeftMajority && _mustSurvive == true && _writes.Took > _limit
+                    ? TooLate(_writes.Took.Value)
+                    : UndoneTooSoon();
             }
 
             var mustSurvive = _mustSurvive ?? accepted;
@@ -151,6 +164,11 @@ internal sealed class Quorum : IChecker
         // For as long as an election may take, a lost quorum looks like one that still elects.
         private bool EndedTooSoon(bool accepted)
         {
+            if (_outcome.WasLost)
+            {
+                return false;
+            }
+
             // However short the fault was, the quorum had to be back by now.
             if (_writes.NoneAcceptedFor(_limit) && _writes.NoneAcceptedFor(_writes.FaultLasted + _outcome.ElectionTime))
             {
@@ -171,11 +189,11 @@ internal sealed class Quorum : IChecker
             }
 
             var finding = _outcome.HitLeader ? JudgeSuccession(took) : LeaderNotHit(took);
-            if (took <= _limit || finding.Verdict == Verdict.Failed)
-            {
-                return finding.Against(took, _limit);
-            }
+            return took <= _limit || finding.Verdict == Verdict.Failed ? finding.Against(took, _limit) : TooLate(took);
+        }
 
+        private Finding TooLate(TimeSpan took)
+        {
             var statement = $"The quorum took too long to accept writes after the {_loss.Name}: {Limited(took, _limit)}.";
             return ExcuseOverload(Say(Verdict.Failed, statement).Against(took, _limit));
         }
@@ -237,9 +255,18 @@ internal sealed class Quorum : IChecker
                 return ExcuseOverload(DidNotReturn());
             }
 
-            var returned = $", and accepted writes again only after the undo ({Seconds(first.At - undone.Value)} later)";
+            var sinceUndo = first.At - LastUndoOnVoters(undone.Value, first.At);
+            var returned = $", and accepted writes again only after the undo ({Seconds(sinceUndo)} later)";
             return LostAsExpected(Verdict.Passed, returned).Against(took, _limit);
         }
+
+        // With overlapping faults, the quorum may have needed the undo of each.
+        private TimeSpan LastUndoOnVoters(TimeSpan first, TimeSpan accepted) => _history.Of<FaultRequested>()
+            .Where(request => request.Fault.IsUndo() && request.At <= accepted)
+            .Where(request => _loss.Topology.Members.Any(member => request.Nodes.Contains(member.Name)))
+            .Select(request => request.At)
+            .Append(first)
+            .Max();
 
         private Finding JudgeMissingReturn()
         {
@@ -264,10 +291,12 @@ internal sealed class Quorum : IChecker
             $"The {next.Name} came before an election after the {_loss.Name} had to end ({ElectionTime}), "
                 + "so both are judged together.");
 
-        private Finding NotTested() => Say(
-                Verdict.Inconclusive,
-                $"The {_loss.Name} was undone after {Seconds(_writes.FaultLasted)}, so this run did not test the quorum.")
-            .For(new($"An election may take {ElectionTime}.", "Leave the nodes down for longer."));
+        private Finding UndoneTooSoon()
+        {
+            var statement = $"The {_loss.Name} was undone after {Seconds(_writes.FaultLasted)}, so this run did not test the quorum.";
+            var reason = new Reason($"An election may take {ElectionTime}.", "Leave the nodes down for longer.");
+            return Say(Verdict.Inconclusive, statement).For(reason) with { NotTested = true };
+        }
 
         private Finding LeaderNotHit(TimeSpan took) => Say(
             Verdict.Passed,
@@ -281,7 +310,7 @@ internal sealed class Quorum : IChecker
                 : (" until the undo", _writes.FaultLasted);
             return Say(
                 Verdict.Failed,
-                $"The quorum did not survive the {_loss.Name}: no write succeeded{until} ({Seconds(lasted)}). "
+                $"The quorum did not survive the {_outcome.Decisive.Name}: no write succeeded{until} ({Seconds(lasted)}). "
                     + $"An election may take {ElectionTime}.");
         }
 
@@ -299,16 +328,21 @@ internal sealed class Quorum : IChecker
         private Finding CameBackEmpty(EmptyEnsemble empty)
         {
             _shown.Evidence.AddRange(empty.Evidence);
-            return Say(Verdict.Failed, $"ZooKeeper came back empty after the {_loss.Name}, and no write succeeded.")
+            return Say(Verdict.Failed, $"ZooKeeper came back empty after the {_outcome.Decisive.Name}, and no write succeeded.")
                 .For(empty.Reason);
         }
 
+        private Finding CameBackWithoutTopics() => Say(
+                Verdict.Failed,
+                $"The quorum came back without the metadata of {Missing.Topics}, and no write to it succeeded.")
+            .For(Missing.WhyVanished);
+
         private Finding DidNotReturn() => Say(
             Verdict.Failed,
-            $"The quorum did not accept writes again within {Seconds(_limit)} of its expected loss in the {_loss.Name}.");
+            $"The quorum did not accept writes again within {Seconds(_limit)} of its expected loss in the {_outcome.Decisive.Name}.");
 
         private Finding LostAsExpected(Verdict verdict, string more) =>
-            Say(verdict, $"The quorum was lost in the {_loss.Name}, as expected{more}.");
+            Say(verdict, $"The quorum was lost in the {_outcome.Decisive.Name}, as expected{more}.");
 
         private Finding ExcuseOverload(Finding late) =>
             Excuse.Weigh(late, _timeline.Starvation.ExcuseOf(_writes.From, _writes.FirstAccepted!.At, _limit));

@@ -88,6 +88,17 @@ internal sealed class QuorumOutcome
 
     public bool LeftMajority => Planning.Quorum.Survives(Loss.Topology, Loss.Down);
 
+    /// <summary>The loss that took the majority: an earlier one if this one found no quorum, or else this one.</summary>
+    public NodeLoss Decisive => _timeline.Strikes.TakeWhile(other => other != Loss).Append(Loss)
+        .LastOrDefault(other => !other.FoundNoQuorum) ?? Loss;
+
+    /// <summary>Whether the quorum was really lost, however soon the undo came.</summary>
+    /// <remarks>A majority that was frozen or cut off for less than an election takes may not even have noticed it.</remarks>
+    public bool WasLost => !LeftMajority
+        && Loss.Applied.Count > 0
+        && !Writes.AcceptedBeforeUndo
+        && (Loss.Requested.Fault.EndsProcessesAtOnce() || (Writes.Took ?? Writes.Watched) > ElectionTime);
+
     /// <summary>Whether the step starts its nodes again by itself, as a restart does.</summary>
     public bool IsRestart =>
         _trial.Scenario.Steps.ElementAtOrDefault(Loss.Requested.Step)?.Fault is { } fault

@@ -122,7 +122,9 @@ internal sealed class QuorumWindows : IChecker
     }
 
     private static Reason WhyFailed(Trial trial, Window window) =>
-        RefusedByEmptyEnsemble(trial, window) ?? LimitCauses.Of(trial, Stall.OfQuorum(new Span(window.From, window.To)));
+        RefusedByEmptyEnsemble(trial, window)
+        ?? (window.Next is null ? RemovedPartitions.Of(trial.History).WhyVanished : null)
+        ?? LimitCauses.Of(trial, Stall.OfQuorum(new Span(window.From, window.To)));
 
     private static bool Succeeded(QuorumWrite write) => write.Outcome == Outcome.Ok;
 

@@ -76,6 +76,11 @@ internal sealed class Recovery : IChecker
 
         public Finding Judge()
         {
+            if (RemovedPartitions.Of(trial.History) is { Vanished.Count: > 0 } missing)
+            {
+                return TopicsGone(missing);
+            }
+
             if (trial.History.Of<FaultFailed>().Where(IsCrashLoop).ToList() is { Count: > 0 } crashed)
             {
                 return CrashLooping(crashed);
@@ -197,6 +202,14 @@ internal sealed class Recovery : IChecker
         {
             var statement = $"The cluster did not recover: ZooKeeper came back at {Seconds(empty.At)} without Kafka's metadata.";
             return Failed(Property, statement, evidence: WithContext(empty.Evidence)).For(empty.Reason);
+        }
+
+        private Finding TopicsGone(RemovedPartitions missing)
+        {
+            var statement = $"The cluster did not recover: the quorum came back without the metadata of {missing.Topics}.";
+            var evidence = missing.Vanished.Select(gone =>
+                new Evidence(gone.At, "last observation", $"{gone.Topic}/{gone.Partition} is not in the metadata") { On = [gone] });
+            return Failed(Property, statement, evidence: WithContext(evidence)).For(missing.WhyVanished);
         }
 
         private Finding Recovered()

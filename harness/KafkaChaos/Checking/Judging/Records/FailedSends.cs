@@ -1,3 +1,4 @@
+using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 
@@ -18,27 +19,61 @@ internal sealed class FailedSends : IChecker
         var ledger = Ledger.Of(trial.History);
         var sessions = ledger.Logs.SelectMany(log => log.Sessions).Where(session => load.AcksOf(session.Producer) != Acks.None).ToList();
         var sent = sessions.Sum(session => session.Count);
-        var failed = sent - sessions.Sum(session => (long)session.Acknowledgements.Count);
-        var allowed = trial.Expect.Failed ?? Limit.AtMost(long.MaxValue);
-        Figure[] figures = [new("sent", sent, "records"), new("failed", failed, "records"), new("certainly not written", ledger.Failures.Values.Sum(error => error.Count), "records")];
+        var unacknowledged = sent - sessions.Sum(session => (long)session.Acknowledgements.Count);
+        var unanswered = Math.Min(unacknowledged, ledger.Errors.GetValueOrDefault(SendOperation.Unanswered).Count);
+        Figure[] figures =
+        [
+            new("sent", sent, "records"),
+            new("failed", unacknowledged - unanswered, "records"),
+            new("certainly not written", ledger.Failures.Values.Sum(error => error.Count), "records"),
+            new("unanswered", unanswered, "records"),
+        ];
+        var cutOff = RunCauses.Of(trial.History);
         if (sent == 0)
         {
-            return [FindingText.Inconclusive(Property, "Nothing was sent, so whether sends fail was not tried.", figures).For(RunCauses.Of(trial.History) ?? Producer.NothingDue)];
+            var untested = FindingText.NotTested(Property, "Nothing was sent, so whether sends fail was not tried.", isRequired: true);
+            return [untested.For(cutOff ?? Producer.NothingDue) with { Figures = figures }];
         }
 
-        var told = $"{failed} of {FindingText.Count(sent, "send")} failed";
-        var evidence = ledger.Errors.OrderByDescending(error => error.Value.Count).ThenBy(error => error.Key, StringComparer.Ordinal)
-            .Select(error => new Evidence(error.Value.First, "delivery report", $"{error.Key}: {FindingText.Count(error.Value.Count, "record")}"));
-        var shown = from log in ledger.Logs
-                    from session in log.Sessions.Where(sessions.Contains)
-                    from record in session.Odd.Where(record => !record.Reported)
-                    select new Flaw(record.At, $"{log.Name} {session.Producer} #{record.Sequence} failed", log.MarkOf(session, record.Sequence));
-        var verdict = FindingText.Verdict(allowed, failed, inDoubt: false);
-        return [(FindingText.Found(verdict, Property, $"{told} ({FindingText.Allowed(allowed)}).", figures,
-            evidence.Concat(verdict == Verdict.Passed ? [] : Examples.Of(trial.History, "delivery report", [.. shown.Take(Finding.MostEvidence)]))) with
+        // A run that completes gives each send all of its time. In any other, those without an answer may yet have succeeded.
+        var allowed = trial.Expect.Failed ?? Limit.AtMost(long.MaxValue);
+        var certain = cutOff is null ? unacknowledged : unacknowledged - unanswered;
+        var verdict = FindingText.Verdict(allowed, certain, inDoubt: allowed.Allows(certain) != allowed.Allows(unacknowledged));
+
+        var told = Describe(sent, unacknowledged - unanswered, unanswered);
+        var evidence = Errors(ledger).Concat(verdict == Verdict.Passed ? [] : Shown(trial, ledger, sessions));
+        var finding = FindingText.Found(verdict, Property, $"{told} ({FindingText.Allowed(allowed)}).", figures, evidence)
+            .Against(certain, allowed)
+            .WhereInDoubt(cutOff)
+            .WhereFailed(() => Why(ledger));
+        return [finding with { Note = unacknowledged > 0 ? told : null }];
+    }
+
+    private static string Describe(long sent, long failed, long unanswered)
+    {
+        const string NoAnswer = "had no answer yet when the run ended";
+        var all = FindingText.Count(sent, "send");
+        return (failed, unanswered) switch
         {
-            Note = failed > 0 ? told : null,
-        }).Against(failed, allowed).WhereFailed(() => Why(ledger))];
+            (_, 0) => $"{FindingText.Count(failed)} of {all} failed",
+            (0, _) => $"{FindingText.Count(unanswered)} of {all} {NoAnswer}",
+            _ => $"{FindingText.Count(failed)} of {all} failed, and {FindingText.Count(unanswered)} {NoAnswer}",
+        };
+    }
+
+    private static IEnumerable<Evidence> Errors(Ledger ledger) =>
+        from error in ledger.Errors.OrderByDescending(error => error.Value.Count).ThenBy(error => error.Key, StringComparer.Ordinal)
+        select new Evidence(error.Value.First, "delivery report", $"{error.Key}: {FindingText.Count(error.Value.Count, "record")}");
+
+    private static IReadOnlyList<Evidence> Shown(Trial trial, Ledger ledger, List<ProducerSession> sessions)
+    {
+        var flaws =
+            from log in ledger.Logs
+            from session in log.Sessions.Where(sessions.Contains)
+            from record in session.Odd.Where(record => !record.Reported)
+            let text = $"{log.Name} {session.Producer} #{record.Sequence} was not acknowledged"
+            select new Flaw(record.At, text, log.MarkOf(session, record.Sequence));
+        return Examples.Of(trial.History, "delivery report", [.. flaws.Take(Finding.MostEvidence)]);
     }
 
     private static Reason? Why(Ledger ledger)

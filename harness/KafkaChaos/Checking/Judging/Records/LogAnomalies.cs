@@ -20,17 +20,8 @@ internal static class LogAnomalies
             .Select(record => (log, record.At, trial.Scenario.Load!.AcksOf(session.Producer) == Acks.All))))),
     };
 
-    /// <summary>Values at more than one offset of a partition, whatever their sends came to.</summary>
-    public static IChecker Duplicated { get; } = new AnomalyScan("duplicated", "{0} of {1} records {2} at more than one offset", In(log =>
-        from session in log.Sessions
-        from record in session.Odd
-        where record.Copies > 1
-        select new Flaw(record.At, $"{session.Producer} #{record.Sequence} is at {record.Copies} offsets, first at {record.Found}", log.MarkOf(session, record.Sequence)) { Session = session.Producer }))
-    {
-        Why = (trial, producers) => Retries(trial, producers) ?? ResentBatches.Of(trial),
-        Allowed = trial => trial.Expect.Duplicated!,
-        OnlyCounted = trial => Counted.Of(trial, trial.Scenario.Expect.Duplicated),
-    };
+    /// <inheritdoc cref="Duplicates"/>
+    public static IChecker Duplicated { get; } = new Duplicates();
 
     /// <summary>A producer session's later records below an earlier one. A value's place is its lowest offset, so that a copy is a duplicate and no reordering.</summary>
     public static IChecker Reordered { get; } = new AnomalyScan("reordered", "{0} of {1} records {2} out of order", In(log => log.Sessions.SelectMany(session => BelowEarlier(log, session))))

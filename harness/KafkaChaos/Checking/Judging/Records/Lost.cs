@@ -18,11 +18,25 @@ internal sealed class Lost : IChecker
         var ledger = Ledger.Of(trial.History);
         if (ledger.Acknowledged == 0)
         {
-            return [FindingText.Inconclusive(Property, "No record was acknowledged, so this run proves nothing.", [new("acknowledged", 0, "records")])
-                .For(RunCauses.Of(trial.History) ?? (ledger.Errors.Count == 0 ? new("Nothing was sent.", "Give the scenario a load.") : new($"The sends ended with {ledger.Errors.MaxBy(one => one.Value.Count).Key}.", "Check that the topics are writable with these acks.")))];
+            var untested = FindingText.NotTested(Property, "No record was acknowledged, so this run proves nothing.", isRequired: true);
+            return [untested.For(WhyNoneAcknowledged(trial, ledger)) with { Figures = [new("acknowledged", 0, "records")] }];
         }
 
         return [Decide(trial, load, ledger)];
+    }
+
+    private static Reason WhyNoneAcknowledged(Trial trial, Ledger ledger)
+    {
+        if (RunCauses.Of(trial.History) is { } cutOff)
+        {
+            return cutOff;
+        }
+
+        return ledger.Errors.Count == 0
+            ? new("Nothing was sent.", "Give the scenario a load.")
+            : new(
+                $"The sends ended with {ledger.Errors.MaxBy(error => error.Value.Count).Key}.",
+                "Check that the topics are writable with these acks.");
     }
 
     private static Finding Decide(Trial trial, Load load, Ledger ledger)
@@ -35,9 +49,7 @@ internal sealed class Lost : IChecker
         var promised =
             gone.LongCount(record => allowed.Comparison == Comparison.AtMost && load.IsPromisedMore(record.Session.Producer));
         var verdict = promised > 0 ? Verdict.Failed : FindingText.Verdict(allowed, lost, inDoubt: reads.Doubts.Count > 0);
-        var statement = $"{FindingText.Count(lost)} of {FindingText.Count(ledger.Acknowledged)} acknowledged records were lost"
-            + DescribeLimit(trial, lost)
-            + DescribeDoubt(ledger, reads)
+        var statement = Describe(trial, ledger, lost)
             + (load.Acks == Acks.All ? "" : $" With acks={(load.Acks == Acks.Leader ? "1" : "0")}, an acknowledgement doesn't cover the replicas.")
             + (promised > 0 ? $" {FindingText.Count(promised)} of them were acknowledged with acks=all, and none of these may be." : "");
 
@@ -63,6 +75,15 @@ internal sealed class Lost : IChecker
             .WhereFailed(() => LossReasons.OfLost(trial).Reason ?? NothingLost(trial));
     }
 
+    private static string Describe(Trial trial, Ledger ledger, long lost)
+    {
+        var (reads, all) = (FinalReads.Of(trial), $"of {FindingText.Count(ledger.Acknowledged)} acknowledged records");
+        var unseen = ledger.Logs.Sum(log => LostRecords.Unseen(reads, log).LongCount());
+        return lost == 0 && unseen > 0
+            ? $"{FindingText.Count(unseen)} {all} could not be read. Nothing shows whether they are gone."
+            : $"{FindingText.Count(lost)} {all} were lost{DescribeLimit(trial, lost)}{DescribeDoubt(reads, unseen)}";
+    }
+
     // What a wipe may take is counted afterward, so nobody set that as a limit.
     private static string DescribeLimit(Trial trial, long lost) => trial.Expect.Lost! switch
     {
@@ -72,13 +93,12 @@ internal sealed class Lost : IChecker
         var allowed => $" ({FindingText.Allowed(allowed)}).",
     };
 
-    private static string DescribeDoubt(Ledger ledger, FinalReads reads)
+    private static string DescribeDoubt(FinalReads reads, long unseen) => (unseen, reads.Doubts.Count) switch
     {
-        var unseen = ledger.Logs.Sum(log => LostRecords.Unseen(reads, log).LongCount());
-        return unseen > 0 ? $" Another {FindingText.Count(unseen)} could not be checked."
-            : reads.Doubts.Count > 0 ? $" But the final read of {FindingText.Count(reads.Doubts.Count, "partition")} was incomplete."
-            : "";
-    }
+        ( > 0, _) => $" Another {FindingText.Count(unseen)} could not be checked.",
+        (_, > 0 and var partitions) => $" But the final read of {FindingText.Count(partitions, "partition")} was incomplete.",
+        _ => "",
+    };
 
     private static IReadOnlyList<Evidence> Shown(Trial trial, Load load)
     {

@@ -24,7 +24,7 @@ internal sealed class LostOnDisk : IChecker
         {
             // The final read decides, so this is no objection. But nobody should take it for a second count.
             var statement = $"KafkaChaos could not count the records on the disks, so only the final read counted them: {missing}";
-            return missing is null ? [] : [FindingText.Passed(Property, statement) with { Note = "the disks were not read" }];
+            return missing is null ? [] : [FindingText.NotTested(Property, statement, isRequired: false) with { Note = "the disks were not read" }];
         }
 
         var timeline = Timeline.Of(trial);

@@ -34,6 +34,7 @@ internal sealed class Latency : IChecker
     private static string WaitsForUndo(Trial trial, List<LatencyWindow> windows)
     {
         var stalled = Standstills.Of(trial).Producers
+            .Where(standstill => !standstill.Stall.IsOpen)
             .Select(standstill => windows.FindLast(window => window.From < standstill.Undo.Requested))
             .ToHashSet();
         var steps = windows.Where(stalled.Contains).Select(window => window.Fault?.Name).OfType<string>().ToList();

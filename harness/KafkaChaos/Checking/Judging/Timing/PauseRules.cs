@@ -137,7 +137,7 @@ internal sealed class PauseRules
             return;
         }
 
-        var neededUndo = overrun is not null && !pause.IsOpen && Standstills.Of(_trial).Includes(writer, pause);
+        var neededUndo = overrun is not null && Standstills.Of(_trial).Includes(writer, pause);
         var text = neededUndo ? DescribeStandstill(pause, allowed) : Describe(pauses, pause, allowed);
         if (_casualties.Between(pause.From, pause.To) is { } hostCausedExit)
         {

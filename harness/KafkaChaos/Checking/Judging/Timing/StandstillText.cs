@@ -7,13 +7,16 @@ internal static class StandstillText
 {
     public static string? OfProducers(Trial trial)
     {
-        // Of several faults, the one that stopped the most is told.
-        var worst = Standstills.Of(trial).Producers.GroupBy(standstill => standstill.Undo).MaxBy(stopped => stopped.Count());
-        return worst is null ? null : $"{Writing(trial, Who(worst))} {UntilTheUndo(worst)}";
+        // Of several outages, the one that stopped the most is told. Overlapping faults make one outage.
+        var all = Standstills.Of(trial).Producers;
+        var worst = all.Select(standstill => standstill.Undo).Distinct()
+            .Select(undo => all.Where(standstill => standstill.Pause.Contains(undo.Requested)).ToList())
+            .MaxBy(stopped => stopped.Count);
+        var told = all.Where(standstill => standstill.Stall.IsOpen).Union(worst ?? []);
+        return Describe(told, stopped => Writing(trial, stopped));
     }
 
-    public static string? OfConsumers(Trial trial) =>
-        Standstills.Of(trial).Consumers is { Count: > 0 } stopped ? $"{Reading(Who(stopped))} {UntilTheUndo(stopped)}" : null;
+    public static string? OfConsumers(Trial trial) => Describe(Standstills.Of(trial).Consumers, Reading);
 
     /// <summary>Such as <c>All writing</c> or <c>Writing to orders/0</c>.</summary>
     public static string Writing(Trial trial, List<(string Client, PartitionName Partition)> stopped)
@@ -32,6 +35,16 @@ internal static class StandstillText
     private static string Clients(List<(string Client, PartitionName Partition)> stopped) =>
         Names.Some([.. stopped.Select(waiting => waiting.Client).Distinct()]);
 
-    private static string UntilTheUndo(IEnumerable<Standstill> stopped) =>
-        $"stopped until the undo ({FindingText.Seconds(stopped.Max(standstill => standstill.Pause.Length))}).";
+    // What never came back is told first.
+    private static string? Describe(IEnumerable<Standstill> all, Func<List<(string, PartitionName)>, string> subject)
+    {
+        var sentences =
+            from stopped in all.GroupBy(standstill => standstill.Stall.IsOpen)
+            orderby stopped.Key descending
+            let longest = FindingText.Seconds(stopped.Max(standstill => standstill.Pause.Length))
+            select stopped.Key
+                ? $"{subject(Who(stopped))} stopped, and was not back when the run ended ({longest} later)."
+                : $"{subject(Who(stopped))} stopped until the undo ({longest}).";
+        return string.Join(' ', sentences) is { Length: > 0 } text ? text : null;
+    }
 }

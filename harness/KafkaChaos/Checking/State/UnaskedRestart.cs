@@ -1,0 +1,38 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>A node that exited by itself, and that KafkaChaos started again although no step asked for it.</summary>
+/// <param name="Exits">Its own exits since the last start that a step asked for.</param>
+/// <param name="At">When KafkaChaos first started it again.</param>
+/// <param name="StayedDown">Whether KafkaChaos gave it up after the last of these exits.</param>
+internal sealed record UnaskedRestart(IReadOnlyList<NodeProcess> Exits, TimeSpan At, bool StayedDown)
+{
+    public string Node => Exits[0].Node;
+
+    /// <summary>In a cluster that somebody else runs there are none, because its own supervisor starts the nodes.</summary>
+    public static IEnumerable<UnaskedRestart> All(Trial trial)
+    {
+        var timeline = Timeline.Of(trial);
+        var episodes = timeline.Exits
+            .Where(exit => !timeline.IsWatched && !UnplannedExits.WasEndedByStep(trial, timeline, exit))
+            .GroupBy(exit => (exit.Node, AskedStarts(trial, exit.Node).LastOrDefault(start => start.At <= exit.At)));
+        return
+            from exits in episodes
+            let restarts = exits.Select(exit => RestartAfter(trial, exit)).ToList()
+            where restarts.Exists(restart => restart is not null)
+            select new UnaskedRestart([.. exits], restarts.Min()!.Value, StayedDown: restarts[^1] is null);
+    }
+
+    private static TimeSpan? RestartAfter(Trial trial, NodeProcess exit)
+    {
+        var started = UnplannedExits.Starts(trial, exit.Node).FirstOrDefault(start => start.At > exit.At)?.At;
+        var wasAsked = AskedStarts(trial, exit.Node)
+            .Any(start => start.At > exit.At && start.At <= started + Timeline.ClockTolerance);
+        return wasAsked ? null : started;
+    }
+
+    private static IEnumerable<FaultRequested> AskedStarts(Trial trial, string node) =>
+        UnplannedExits.Requests(trial, node).Where(request => request.Fault.StartsProcesses());
+}

@@ -1,0 +1,78 @@
+using System.Text.RegularExpressions;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Histories;
+
+/// <summary>Finds the error with which a node's process exited in its last log lines.</summary>
+internal static partial class ExitError
+{
+    private const int MaxLength = 300;
+
+    /// <param name="log">The last lines of one process, without Docker's time stamps.</param>
+    /// <param name="topology">Its settings may have secrets, which an exception can quote.</param>
+    /// <returns>One line without a full stop; null if the log has no error.</returns>
+    public static string? In(IReadOnlyList<string> log, Topology topology)
+    {
+        var errors = log.Index()
+            .Select(line => (Entry: ErrorEntry().Match(line.Item), line.Index))
+            .Where(line => line.Entry.Success)
+            .Select(line => (Message: line.Entry.Groups["text"].Value, Thrown: ThrownIn(log.Skip(line.Index + 1))))
+            .ToList();
+
+        // A shutdown logs errors of its own, so the fatal ones come first.
+        var fatal = errors.FindAll(error => Fatal().IsMatch(error.Message));
+        var found = fatal.FindLast(error => error.Thrown is not null).Thrown
+            ?? errors.FindLast(error => error.Thrown is not null).Thrown
+            ?? log.Select(line => Uncaught().Match(line)).LastOrDefault(match => match.Success)?.Groups["text"].Value
+            ?? errors.LastOrDefault().Message;
+        return found is null ? null : Excerpt(found, topology);
+    }
+
+    /// <summary>The exception that a single line names, or else its message.</summary>
+    public static string Of(string line, Topology topology) =>
+        In([line], topology) ?? Excerpt(ThrownIn([line]) ?? line, topology);
+
+    private static string? ThrownIn(IEnumerable<string> following)
+    {
+        var chain = following.TakeWhile(line => !line.StartsWith('['))
+            .Select(line => ExceptionLine().Match(line))
+            .Where(match => match.Success)
+            .Select(match => match.Groups["text"].Value)
+            .ToList();
+        return chain switch
+        {
+            [] => null,
+            [var outer, .., var inner] when !outer.Contains(inner, StringComparison.Ordinal) =>
+                $"{outer.TrimEnd('.')}, caused by {inner}",
+            _ => chain[^1],
+        };
+    }
+
+    private static string Excerpt(string error, Topology topology)
+    {
+        var secrets = new ServiceSecrets();
+        secrets.AddSetting("", error);
+        IReadOnlyDictionary<string, string>?[] settings = [topology.Kafka?.Settings, topology.ZooKeeper?.Settings];
+        foreach (var (name, value) in settings.SelectMany(all => all ?? Enumerable.Empty<KeyValuePair<string, string>>()))
+        {
+            secrets.AddSetting(name, value);
+        }
+
+        var text = SafeText.Line(secrets.Hide(error)).TrimEnd('.', ' ');
+        return text.Length > MaxLength ? text[..MaxLength] : text;
+    }
+
+    // By the pattern that every node is given (LogConfiguration), which ends with the logger's name.
+    [GeneratedRegex(@"^\[[^\]]*\] (ERROR|FATAL) \[(?:[^\[\]]|\[[^\]]*\])*\] (?<text>.*?)( \([\w.$]+\))?\s*$")]
+    private static partial Regex ErrorEntry();
+
+    [GeneratedRegex("fatal|exiting|unrecoverable", RegexOptions.IgnoreCase)]
+    private static partial Regex Fatal();
+
+    [GeneratedRegex(@"^(Caused by: )?([a-z]\w*\.)+(\w+\$)?(?<text>\w*(Exception|Error)\b.*?)(: null)?\s*$")]
+    private static partial Regex ExceptionLine();
+
+    // Java itself prints these, past the node's logging.
+    [GeneratedRegex(@"^(Exception in thread ""[^""]*""|Terminating due to) ([a-z]\w*\.)+(?<text>.+)")]
+    private static partial Regex Uncaught();
+}
