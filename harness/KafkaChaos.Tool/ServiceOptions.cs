@@ -29,7 +29,8 @@ internal sealed class ServiceOptions
     [
         One("--key", "text", "The key of each record. [default: {id}]"),
         One("--method", "method", "The method of each request. [default: POST]"),
-        One("--rate", "rate", "How many inputs it gets. [default: 10/s]"),
+        One("--rate", "rate", "How many inputs it gets. [default: 10/s, or what it can follow]"),
+        One("--ready-after", "time", "How long it gets no request after each start."),
     ];
 
     private readonly Option[] _ofService =

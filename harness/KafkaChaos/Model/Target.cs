@@ -37,7 +37,7 @@ public abstract record Target
     public NodeKind? Only { get; init; }
 
     /// <summary>Whether it depends on who holds a role or leads a partition.</summary>
-    public bool IsLookedUp => Innermost is HolderOf or LeaderOf or CoordinatorOf;
+    public bool IsLookedUp => Innermost is HolderOf or LeaderOf or CoordinatorOf or OutputLeader;
 
     /// <summary>What the machine, zone or domain is of; else itself. Not public, for a record shows what is, and would without an end.</summary>
     internal Target Innermost => this switch
@@ -109,6 +109,9 @@ public abstract record Target
 
     /// <summary>The nodes that an earlier, named step went to.</summary>
     public sealed record SameAs(string Step) : Target;
+
+    /// <summary>The leader of a partition that a team's service was seen to write to in the warm-up.</summary>
+    internal sealed record OutputLeader(string Service) : Target;
 
     /// <summary>The leader of the partition of an internal topic to which Kafka hashes an id.</summary>
     /// <param name="Topic">One of <see cref="InternalTopics"/>.</param>

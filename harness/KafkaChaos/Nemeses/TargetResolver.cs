@@ -21,8 +21,8 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
     /// <summary>What faults have left the nodes in; null where there were none.</summary>
     internal NodeStates? States { get; init; }
 
-    /// <summary>The group that a target means by a name, which may be that of the team's service.</summary>
-    internal Func<string, string> GroupOf { get; init; } = name => name;
+    /// <summary>Replaces a target that names the team's service by the partition or group that it stands for.</summary>
+    internal Func<Target, Target> Aim { get; init; } = target => target;
 
     /// <summary>Remembers what a named step went to.</summary>
     internal void Remember(string step, ResolvedTarget resolution) => _named[step] = resolution;
@@ -42,7 +42,7 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
 
     private async Task<ResolvedTarget> FindAsync(int step, Target target, NodeState gone, CancellationToken token)
     {
-        var found = target switch
+        var found = Aim(target) switch
         {
             Target.Nodes named => new ResolvedTarget([.. named.Names.Select(name => cluster.Named(name))], $"node {string.Join(", ", named.Names)}"),
             Target.Machines machines => In(Unit.Machine, machines.Names),
@@ -96,7 +96,6 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
 
     private async Task<ResolvedTarget> CoordinatorAsync(Target.CoordinatorOf client, CancellationToken token)
     {
-        client = client.IsOfGroup ? client with { Id = GroupOf(client.Id) } : client;
         var partitions = (await metadata.AssignmentAsync(client.Topic, token)).Count;
         if (partitions == 0)
         {

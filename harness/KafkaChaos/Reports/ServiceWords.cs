@@ -1,3 +1,4 @@
+using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 
@@ -17,6 +18,8 @@ internal static class ServiceWords
             $"{health.Instance} is {(health.Change == ServiceChange.Healthy ? "healthy" : "unhealthy")}",
         GroupChanged change => Printable.Line($"group {change.Group} has {(change.HasMembers ? "members" : "no member")}"),
         ServiceWorked worked => $"the service works: {worked.Count} inputs in a row have arrived",
+        ServiceLearned learned => $"the service gets inputs at {ServiceFeed.RateText(learned.Rate)}"
+            + (learned.CommitInterval is { } interval ? $", and commits within {FindingText.Seconds(interval)}" : ""),
         _ => null,
     };
 }

@@ -52,6 +52,7 @@ internal static class StepWords
         Target.LeaderOf leader => FormattableString.Invariant($"the leader of {leader.Topic}/{leader.Partition}"),
         Target.CoordinatorOf { IsSpared: true } client => $"a broker that doesn't coordinate {client.Subject}",
         Target.CoordinatorOf client => $"the coordinator of {client.Subject}",
+        Target.OutputLeader output => $"the leader of a partition that {output.Service} writes to",
         Target.Random random => $"a random {random.Unit.Noun()}",
         Target.MachineOf machine => $"the machine of {Of(machine.Inner)}",
         Target.ZoneOf zone => $"the zone of {Of(zone.Inner)}",

@@ -169,7 +169,7 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
         var targets = new TargetResolver(cluster, metadata, scenario.Seed)
         {
             States = faults.States,
-            GroupOf = name => ServiceGroup.Resolve(name, scenario, recorder.Snapshot()),
+            Aim = target => ServiceTargets.Resolve(target, scenario, recorder.Snapshot()),
         };
         return new Nemesis(targets, conditions.LookAsync, faults, RecoveryTimeout, VacancyTimeout, recorder, TimeProvider.System)
         {
@@ -178,7 +178,7 @@ internal sealed class RunPhases(RunPlan plan, ICluster cluster, Recorder recorde
             Membership = new(metadata, [MetadataProbe.Topic]),
             Observed = (step, target) => new Targets(Trials.Prepare(scenario, recorder.Snapshot()).Trial, step, recorder.Now).Of(target),
             IsSeenUp = _state.IsUp,
-            Service = (scenario.Service?.Steps ?? [], (step, token) => service!.Operator.TakeAsync(step, token)),
+            Service = (scenario.Service?.Steps ?? [], (step, token) => service!.TakeAsync(step, token)),
         };
 
         TimeSpan RecoveryTimeout() => Deadlines.Recovery(scenario, cluster, recorder.Snapshot());

@@ -1,44 +1,39 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
-using KafkaChaos.Histories;
+using KafkaChaos.Reports;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
 
-/// <summary>Real services in real outages. Debian's packages stand in for the official images.</summary>
+/// <summary>Real services in real outages.</summary>
 internal sealed class ServiceTests : ClusterTest
 {
-    private const string Image = "kafkachaos/services:bookworm";
-    private const string Records = "--service shipping --input parcels --output shipped --pause-at-most 25s";
-    private const string Requests =
-        "--service shipping --input http://shipping:8080/ --output shipped --env INPUT=http --pause-at-most 25s";
+    private const string Records = $"{PlantedService.Records} --output shipped --pause-at-most 25s";
+    private const string Requests = $"{PlantedService.Requests} --output shipped --pause-at-most 25s";
 
-    private static readonly string Planted =
-        Path.Combine(ToolProcess.Home, "tests/KafkaChaos.ClusterTests/Services/compose.yml");
     private static readonly string Example = Path.Combine(ToolProcess.Home, "docs/examples/billing/docker-compose.yml");
-    private static readonly Lazy<Task<Dictionary<string, string>>> Variables = new(InstallAsync);
 
-    private string Scenarios => Path.Combine(Runs, "scenarios");
-
-    private string Results => Path.Combine(Runs, "results");
+    private PlantedService Service => new(Runs);
 
     [Test]
     public async Task Service_ThatCommitsEarly_LosesInputsAndTouchesNothingOutsideTheRun()
     {
+        await PlantedService.PrepareAsync();
+
         // A database of the team's, on another network of this machine.
         var neighbor = (await Command.DockerAsync(
-            "", "run", "--detach", await ImageAsync(), "python", "-m", "http.server", "5432")).Trim();
+            "", "run", "--detach", PlantedService.Image, "python", "-m", "http.server", "5432")).Trim();
         try
         {
             var address = await Command.DockerAsync(
                 "", "inspect", "--format={{.NetworkSettings.Networks.bridge.IPAddress}}", neighbor);
 
-            var judgement = await JudgeAsync(
-                Planted, $"{Records} --env BUG=commits-early --env NEIGHBOR={address.Trim()}", "killed-in-outage");
+            var judgement = await Service.JudgeAsync(
+                "killed-in-outage", 1, $"{Records} --env BUG=commits-early --env NEIGHBOR={address.Trim()}");
 
             AssertFails(judgement, "service-lost", "committed offset");
             var log = await File.ReadAllTextAsync(
-                Path.Combine(Directory.GetDirectories(Results)[0], "logs/services/shipping.log"));
+                Path.Combine(Directory.GetDirectories(Service.Results)[0], "logs/services/shipping.log"));
             Assert.That(log, Does.Contain("starting with ***").And.Contain("neighbor: Network is unreachable"));
             var stored = Directory.EnumerateFiles(Runs, "*", SearchOption.AllDirectories);
             Assert.That(
@@ -55,13 +50,67 @@ internal sealed class ServiceTests : ClusterTest
     [TestCase($"{Records} --env BUG=consumer-dies", "coordinator-dies", "service-progress", "never came back")]
     [TestCase(
         $"{Requests} --env BUG=answers-early --answers-within 5s", "killed-in-outage", "service-lost", "answered 202")]
+    [TestCase(
+        $"{Records} --env BUG=commits-early --env COMMIT_SECONDS=30", "killed-in-outage", "service-lost", "committed offset")]
+    [TestCase($"{Requests} --env BUG=answers-early --env PARTITION_BY=constant", "killed-in-outage", "service-lost", "answered 202")]
     [TestCase($"{Records} --env BUG=commits-stop", "coordinator-dies", "service-commits", "coordinator moved")]
     [TestCase($"{Requests} --env BUG=blocks", "starts-in-outage", "service-answers", "held its answer")]
     [TestCase($"{Records} --env BUG=needs-kafka", "starts-in-outage", "service-exits", "can't start during an outage")]
     [TestCase("--service rsyslog --input parcels --output shipped --pause-at-most 25s",
         "killed-in-outage", "service-lost", "committed offset")]
     public async Task Service_WithAUsualBug_FailsTheCheckOfThatBug(string options, string scenario, string check, string why) =>
-        AssertFails(await JudgeAsync(Planted, options, scenario), check, why);
+        AssertFails(await Service.JudgeAsync(scenario, 1, options), check, why);
+
+    [Test]
+    [OnlyWithAll]
+    public async Task Service_InItsDatabasesNetworkNamespace_LosesTheWriteThatWasUnderWay()
+    {
+        var judgement = await Service.JudgeAsync(
+            "killed-in-outage",
+            1,
+            $"{PlantedService.Records} --env BUG=commits-early --pause-at-most 25s",
+            [PlantedService.Database[0], PlantedService.PathOf("shared-network.yml"), .. PlantedService.Database.Skip(1)]);
+
+        AssertFails(judgement, "service-lost", "committed offset");
+    }
+
+    // Both partitions have the same leader, so no broker could be cut off from just the output.
+    [OnlyWithAll]
+    [TestCase("3.9.2", "zookeeper", "zookeeper")]
+    [TestCase("4.3.1", "kraft", "controllers")]
+    public async Task Service_WhoseOutputIsWithItsInput_GetsAnotherLeaderAndIsBlocked(string version, string mode, string voters)
+    {
+        var topology = Path.Combine(Runs, "one-leader.yaml");
+        await File.WriteAllTextAsync(topology, $$"""
+            zones: { east: { {{voters}}: 1, kafka: 1 }, west: { kafka: 1 }, north: { kafka: 1 } }
+            {{(mode == "kraft" ? "" : "zookeeper: { version: 3.9.4 }")}}
+            kafka: { version: {{version}}, metadata: {{mode}} }
+            topics:
+              parcels: &topic { min.insync.replicas: 2, placement: [[kafka-west-1, kafka-east-1, kafka-north-1]] }
+              shipped: *topic
+            """);
+
+        var judgement = await Service.JudgeAsync("killed-in-outage", 1, $"{Records} --env BUG=commits-early", "--topology", topology);
+
+        AssertFails(judgement, "service-lost", "committed offset");
+        Assert.That(judgement.Impact!.Interventions.Select(done => done.Kind), Is.EqualTo([InterventionKind.LeaderMove]));
+    }
+
+    [OnlyWithAll]
+    [TestCase($"{Records} --env SECONDS_PER_INPUT=0.5 --rate 10/s", @"can't follow the stated rate.*--rate 0\.[56]/s")]
+    [TestCase($"{Requests} --env BUG=listens-early", @"exited with code 7, [0-9.]+ m?s after its start.*TypeError: there is no")]
+    public async Task WarmUp_ThatFails_IsInconclusiveAndSaysWhy(string options, string pattern)
+    {
+        var summary = RunSummary.Of(await Service.JudgeAsync("starts-in-outage", 2, options));
+
+        Assert.That($"{summary.Sentence} {summary.Why} {summary.Remedy}", Does.Match(pattern));
+    }
+
+    [OnlyWithAll]
+    [TestCase($"{Requests} --env BUG=listens-early --ready-after 5s", "starts-in-outage", "all brokers were down")]
+    [TestCase($"{Records} --env COMMIT_SECONDS=0", "coordinator-dies", "stood in for a coordinator")]
+    public async Task Service_ThatIsUnusualButCorrect_Passes(string options, string failure, string note) =>
+        Assert.That(VerdictWords.Notes(await Service.JudgeAsync(failure, 0, options)), Has.One.Contains(note));
 
     [OnlyWithAll]
     [TestCase("false", 1)]
@@ -69,7 +118,7 @@ internal sealed class ServiceTests : ClusterTest
     public async Task Example_InTheFourFailures_PassesOnlyWithItsFix(string isFixed, int exitCode)
     {
         using var tool =
-            await StartAsync(Example, $"--service billing --input orders --output invoices --env FIXED={isFixed}");
+            await Service.StartAsync(Example, $"--service billing --input orders --output invoices --env FIXED={isFixed}");
 
         Assert.That(await tool.ExitAsync(), Is.EqualTo(exitCode), tool.Output);
     }
@@ -78,7 +127,7 @@ internal sealed class ServiceTests : ClusterTest
     [OnlyWithAll]
     public async Task Run_KilledWithABuiltService_LeavesNoContainerVolumeOrImage()
     {
-        using var tool = await StartAsync(Example, "--service billing --input orders --output invoices");
+        using var tool = await Service.StartAsync(Example, "--service billing --input orders --output invoices");
         await tool.PrintedAsync("db runs");
         var trace = (await tool.TraceAsync(Engine))!;
         Assert.That(trace.Items, Has.Some.StartsWith("image ").And.Some.EndsWith("_invoices"));
@@ -100,37 +149,5 @@ internal sealed class ServiceTests : ClusterTest
         var failed = judgement.Findings.Where(finding => finding.Verdict == Verdict.Failed).ToList();
         Assert.That(failed.Select(finding => finding.Property), Is.EqualTo([check]), judgement.ToString());
         Assert.That(failed[0].Cause, Does.Contain(why));
-    }
-
-    private static async Task<string> ImageAsync() => (await Variables.Value)["PYTHON_IMAGE"];
-
-    private static async Task<Dictionary<string, string>> InstallAsync()
-    {
-        var (code, output) =
-            await Command.TryAsync("", "/", Path.Combine(ToolProcess.Home, "offline/images/build"), "services");
-        Assert.That(code, Is.Zero, output);
-        var variables = new Dictionary<string, string> { ["PYTHON_IMAGE"] = Image, ["POSTGRES_IMAGE"] = Image };
-        if ((await Command.TryAsync("", "/", "docker", "compose", "version")).Code != 0)
-        {
-            variables["PATH"] = await CondaPrograms.FindAsync("compose", ["docker-compose"], ["docker-compose>=5"]);
-        }
-
-        return variables;
-    }
-
-    private async Task<ToolProcess> StartAsync(string compose, string options, params string[] more) =>
-        ToolProcess.Start(
-            await Variables.Value, ["run", "service", compose, "--runs", Results, .. options.Split(' '), .. more]);
-
-    private async Task<Judgement> JudgeAsync(string compose, string options, string scenario)
-    {
-        using var writer = await StartAsync(compose, options, "--write", Scenarios);
-        Assert.That(await writer.ExitAsync(), Is.Zero, writer.Output);
-        using var tool = ToolProcess.Start(
-            await Variables.Value, "run", Directory.GetFiles(Scenarios, $"*-{scenario}.yaml")[0], "--runs", Results);
-        Assert.That(await tool.ExitAsync(), Is.EqualTo(1), tool.Output);
-        var run = await RecordedRun.ReadAsync(Directory.GetDirectories(Results).Single(), CancellationToken.None);
-        Assert.That(run.History.Of<LeftoverAudit>().Single().Items, Is.Empty);
-        return run.Judge();
     }
 }

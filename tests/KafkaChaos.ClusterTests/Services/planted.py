@@ -1,27 +1,52 @@
-"""Relays records or HTTP requests to the topic "shipped". BUG plants one of the usual bugs."""
+"""Relays records or HTTP requests to the topic "shipped", or to a database. BUG plants one of the usual bugs."""
+import json
 import os
 import socket
 import threading
+import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-from confluent_kafka import Consumer, KafkaError, KafkaException, Producer
+import pg8000
+from confluent_kafka import OFFSET_END, Consumer, KafkaError, KafkaException, Producer, TopicPartition
 
 BUG = os.environ.get("BUG", "none")
+PARTITION_BY = os.environ.get("PARTITION_BY", "id")
+DATABASE_HOST = os.environ.get("DATABASE_HOST")
+SECONDS_PER_INPUT = float(os.environ.get("SECONDS_PER_INPUT", 0))
+COMMIT_SECONDS = float(os.environ.get("COMMIT_SECONDS", 1))
 KAFKA = {
     "bootstrap.servers": os.environ["QUEUE"],
     "socket.timeout.ms": 5000,
     "reconnect.backoff.max.ms": 1000,
     "topic.metadata.refresh.interval.ms": 2000,
 }
+STARTED = time.monotonic()
 producer = Producer({**KAFKA, "message.timeout.ms": 0})
 lost_a_broker = threading.Event()
+one_at_a_time = threading.Lock()
+
+
+def work() -> None:
+    with one_at_a_time:
+        time.sleep(SECONDS_PER_INPUT)
+
+
+def key_of(parcel: bytes) -> bytes | None:
+    return {"none": None, "constant": b"warehouse", "id": parcel}[PARTITION_BY]
 
 
 class Requests(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
+        if BUG == "listens-early" and time.monotonic() - STARTED < 3:
+            print("TypeError: there is no producer yet\n    at ship (planted.py)\n\nPlanted v1", flush=True)
+            os._exit(7)
+
         written = threading.Event()
         body = self.rfile.read(int(self.headers["Content-Length"]))
-        producer.produce("shipped", body, key=body, on_delivery=lambda error, _: error or written.set())
+        if not DATABASE_HOST:
+            work()
+        topic = "parcels" if DATABASE_HOST else "shipped"
+        producer.produce(topic, body, key=key_of(body), on_delivery=lambda error, _: error or written.set())
         accepted = BUG == "answers-early" or written.wait(None if BUG == "blocks" else 1)
         self.send_response(202 if accepted else 503)
         self.end_headers()
@@ -33,23 +58,49 @@ def serve() -> None:
         producer.poll(1)
 
 
-def relay() -> None:
+def to_topic(parcel: bytes) -> None:
+    producer.produce("shipped", "done", key=key_of(parcel), headers={"cause": parcel})
+
+
+def to_database():
+    database = pg8000.connect(user="postgres", host=DATABASE_HOST)
+    database.autocommit = True
+    cursor = database.cursor()
+    cursor.execute("CREATE TABLE IF NOT EXISTS shipped (id text PRIMARY KEY)")
+    insert = "INSERT INTO shipped VALUES (%s) ON CONFLICT DO NOTHING"
+    return lambda parcel: cursor.execute(insert, (json.loads(parcel)["id"],))
+
+
+def join() -> Consumer:
     consumer = Consumer({
         **KAFKA,
         "group.id": "shipping-v2",
         "session.timeout.ms": 6000,
         "heartbeat.interval.ms": 1000,
-        "auto.commit.interval.ms": 1000,
+        "allow.auto.create.topics": True,
+        "auto.commit.interval.ms": int(COMMIT_SECONDS * 1000),
+        "enable.auto.commit": COMMIT_SECONDS > 0,
         "enable.auto.offset.store": BUG == "commits-early",
         "error_cb": lambda error: error.code() == KafkaError._TRANSPORT and lost_a_broker.set(),
     })
-    consumer.subscribe(["parcels"])
+    if COMMIT_SECONDS > 0:
+        consumer.subscribe(["parcels"])
+    else:
+        partitions = consumer.list_topics("parcels").topics["parcels"].partitions
+        consumer.assign([TopicPartition("parcels", number, OFFSET_END) for number in partitions])
+    return consumer
+
+
+def relay() -> None:
+    ship = to_database() if DATABASE_HOST else to_topic
+    consumer = join()
     while not (BUG == "consumer-dies" and lost_a_broker.is_set()):
-        records = [record for record in consumer.consume(1000, 0.2) if not record.error()]
+        records = [record for record in consumer.consume(5 if SECONDS_PER_INPUT else 1000, 0.2) if not record.error()]
         for record in records:
-            producer.produce("shipped", "done", key=str(record.offset()), headers={"cause": record.value()})
+            work()
+            ship(record.value())
         if BUG != "commits-early":
-            producer.flush()
+            producer.flush(0 if DATABASE_HOST else -1)
             store(consumer, records)
     consumer.close()
     threading.Event().wait()
@@ -68,7 +119,9 @@ if "NEIGHBOR" in os.environ:
     print("neighbor:", os.strerror(socket.socket().connect_ex((os.environ["NEIGHBOR"], 5432))))
 if BUG == "needs-kafka":
     producer.list_topics(timeout=3)
-if os.environ.get("INPUT") == "http":
-    serve()
-else:
+if os.environ.get("INPUT") != "http":
     relay()
+else:
+    if DATABASE_HOST:
+        threading.Thread(target=relay).start()
+    serve()

@@ -27,6 +27,35 @@ internal sealed class ServiceScenarioTests
         Assert.That(services.Select(service => service.Steps.Count), Is.EqualTo([0, 0, 2, 2]));
     }
 
+    [TestCase("input: { topic: in }, output: out", "leader")]
+    [TestCase("input: { topic: in }, output-command: ids, output-container: db", "database")]
+    [TestCase("input: { topic: in }, output: out, output-command: ids, output-container: db", "leader database")]
+    [TestCase("input: { url: 'http://app/' }, output-command: ids", "database brokers")]
+    [TestCase("input: { url: 'http://app/' }, output: out", "leader brokers")]
+    public void KilledInOutage_OfEachKindOfService_BlocksEachThingThatItWritesTo(string keys, string outages)
+    {
+        var layout = Layout.Read(Path.Combine(Repository.Root, "scenarios", "topologies", "three-zones.yaml"), out _)!;
+        var section = (YamlMap)YamlDocument.Parse($"{{ name: app, compose: /app.yml, {keys} }}", "app.yaml", new Problems())!;
+
+        var (file, text) = new ServiceScenarios(layout, section).Write()[2];
+
+        var scenario = ScenarioReader.ReadText(text, file).Required;
+        var steps = scenario.Service!.Steps;
+        var blocked = steps.Index().Where(step => step.Item.Fault == Fault.Kill).Select(kill => BlockedAt(kill.Index));
+        Assert.That(string.Join(' ', blocked), Is.EqualTo(outages));
+        Assert.That(
+            steps.Where(step => step.Fault == Fault.Start).SkipLast(1).Select(step => step.Wait),
+            Has.All.EqualTo(ServiceStartWait.Outputs));
+
+        string BlockedAt(int kill) => (steps.ElementAtOrDefault(kill - 1), scenario.Steps.ElementAtOrDefault(steps[kill].Before - 1)) switch
+        {
+            ({ Fault: Fault.Isolate }, _) when steps[kill].IsAfterCommit => "database",
+            (_, { Target: Target.OutputLeader }) when steps[kill].IsAfterCommit => "leader",
+            (_, { Target: Target.Nodes { Names.Count: 3 } }) => "brokers",
+            _ => "nothing",
+        };
+    }
+
     [Test]
     public void ServiceStep_BetweenFaultAndUndo_CountsInTheOutage()
     {
@@ -50,6 +79,13 @@ internal sealed class ServiceScenarioTests
     [TestCase(Usual, "{ after: 1s, kill: { service: app, instance: 2 } }", "has only 1")]
     [TestCase(Usual, "{ after: 1s, start: { service: app } }", "nothing to undo")]
     [TestCase(Usual, "{ repeat: 2, steps: [{ after: 1s, kill: { service: app } }] }", "start it first")]
+    [TestCase(Usual, "{ after: 1s, kill: { output-leader: api } }", "no such service")]
+    [TestCase(Usual, "{ after: 1s, heal: { service: app } }", "nothing to undo")]
+    [TestCase(Usual, "{ after: 1s, isolate: { service: app, from: clients } }", "database")]
+    [TestCase(Usual, "{ repeat: 2, steps: [{ after: 1s, isolate: { service: app, from: database } }] }", "heal it first")]
+    [TestCase(Usual, "{ after: 1s, stop: { service: app, after: commit } }", "unknown key")]
+    [TestCase("input: { topic: in, ready-after: 5s }, output: out", "", "only with url")]
+    [TestCase("input: { topic: in, rate: 0.05/s }, output: out", "", "from 0.1/s")]
     public void Scenario_WithAnError_IsRefused(string keys, string steps, string message) =>
         Assert.That(Read(keys, steps).Problems.Select(problem => problem.ToString()), Has.One.Contains(message));
 

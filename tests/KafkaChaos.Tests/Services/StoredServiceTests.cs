@@ -2,7 +2,6 @@ using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Reports;
-using KafkaChaos.Tests.Outages;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Services;
@@ -21,9 +20,13 @@ internal sealed class StoredServiceTests
     [TestCase("rejects-everything", "may have rejected all")]
     [TestCase("blocks", "held its answer while Kafka was unavailable")]
     [TestCase("needs-kafka", "can't start during an outage")]
+    [TestCase("rare-commits", "committed offset 78 of orders/1 at 152.3 s")]
+    [TestCase("one-key", "kafka-a-1 led orders/2 and was cut off from clients")]
+    [TestCase("early-request", "code 1, 3 s after its start, so nothing was judged. Its log has: Error: the producer")]
+    [TestCase("rate-too-high", "it passed on inputs at 1.9/s")]
     public async Task UsualBug_AsItWasRecorded_HasItsOwnWhy(string name, string why)
     {
-        var summary = RunSummary.Of((await ReadAsync(name)).Judge());
+        var summary = RunSummary.Of((await StoredServices.ReadAsync(name)).Judge());
 
         Assert.That(summary.Why, Does.Contain(why));
         Assert.That(summary.LacksAnswer, Is.False);
@@ -32,7 +35,7 @@ internal sealed class StoredServiceTests
     [Test]
     public async Task Loss_OfRsyslog_IsTheSameInEveryReport()
     {
-        var run = await ReadAsync("rsyslog");
+        var run = await StoredServices.ReadAsync("rsyslog");
         var judgement = run.Judge();
 
         Assert.That(
@@ -45,7 +48,7 @@ internal sealed class StoredServiceTests
 
     [Test]
     public async Task OutageOfAllBrokers_UnderACorrectService_GetsNoAdviceForTheService() =>
-        Assert.That(RunSummary.Of((await ReadAsync("correct")).Judge()).Remedy, Does.Not.Contain("session.timeout.ms"));
+        Assert.That(RunSummary.Of((await StoredServices.ReadAsync("correct")).Judge()).Remedy, Does.Not.Contain("session.timeout.ms"));
 
     [TestCase("invoices", true, "was in invoices")]
     [TestCase("invoices", false, "committed offset")]
@@ -110,15 +113,6 @@ internal sealed class StoredServiceTests
         Assert.That(summary.Why, Does.Contain("before it had committed"));
     }
 
-    [Test]
-    public async Task Kill_WhileNoInputWaits_IsNotedAsWeakEvidence()
-    {
-        var judgement = await JudgeAsync(happened =>
-            [happened is ServiceFault { Fault: Fault.Stop } stop ? stop with { Fault = Fault.Kill } : happened]);
-
-        Assert.That(VerdictWords.Notes(judgement), Has.One.StartsWith("No input was waiting"));
-    }
-
     [TestCase(10, Verdict.Failed)]
     [TestCase(13, Verdict.Passed)]
     public async Task Pause_Of39SecondsOfWhich12AreItsOwn_IsJudgedByThose(int limit, Verdict verdict)
@@ -134,16 +128,7 @@ internal sealed class StoredServiceTests
     private static ServiceRead WithoutVictim(ServiceRead read) =>
         read with { Found = [new(0, Victim, 1), new(Victim + 1, 10_000, 1)] };
 
-    private static Task<RecordedRun> ReadAsync(string name) =>
-        StoredOutages.ReadFileAsync(
-            Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Services", name, "history.jsonl.gz"));
-
-    private static async Task<Judgement> JudgeAsync(
-        Func<HistoryEvent, HistoryEvent[]> change, Func<TeamService, TeamService>? claim = null)
-    {
-        var run = await ReadAsync("correct");
-        var events = run.History.Events.Where(happened => happened is not Contents).SelectMany(change);
-        var scenario = run.Scenario with { Service = claim?.Invoke(run.Scenario.Service!) ?? run.Scenario.Service };
-        return (run with { Scenario = scenario, History = new History(events).EndedBy() }).Judge();
-    }
+    private static Task<Judgement> JudgeAsync(
+        Func<HistoryEvent, HistoryEvent[]> change, Func<TeamService, TeamService>? claim = null) =>
+        StoredServices.JudgeAsync("correct", change, claim);
 }

@@ -40,6 +40,7 @@ internal static class CheckTitles
         ["consumed-aborted"] = "failed sends consumed",
         ["consumed-phantom"] = "consumed, never sent",
         ["placement"] = "replica placement",
+        ["service-risk"] = "at risk",
         ["service-lost"] = "lost inputs",
         ["service-duplicates"] = "duplicate outputs",
         ["service-answers"] = "HTTP answers",

@@ -40,6 +40,7 @@ internal sealed record Property(string Name, string Meaning, IChecker Checker, s
         new("consumer", "Every consumer received records, and none gave up.", new Consumer()) { IsOfRecords = true },
         new("recording", "The history has no gaps and doesn't contradict itself.", new Recording()) { IsOfRecords = true },
         new(ServiceWork.Property, "Your service worked with this cluster before the first fault.", new ServiceWork()),
+        new(ServiceRisk.Property, "Each failure put inputs of your service at risk.", new ServiceRisk()),
         new(ServiceLoss.Property, "Every input that was accepted reached your service's outputs.", new ServiceLoss()),
         new(ServiceProgress.Property, "Your service went on in time, and finished every input.", new ServiceProgress()),
         new(ServiceDuplicates.Property, "A service that claims exactly-once duplicated no input.", new ServiceDuplicates()),

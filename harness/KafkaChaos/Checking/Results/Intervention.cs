@@ -14,6 +14,9 @@ public enum InterventionKind
 
     /// <summary>It replaced a producer's client that had failed for good.</summary>
     NewClient = 3,
+
+    /// <summary>It gave a partition another leader, so that a step could block only what a service writes.</summary>
+    LeaderMove = 4,
 }
 
 /// <summary>Something that KafkaChaos did although no step asked for it.</summary>

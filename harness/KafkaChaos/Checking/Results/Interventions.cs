@@ -14,7 +14,11 @@ internal sealed class Interventions(Trial trial)
 
     /// <summary>In order.</summary>
     public List<Intervention> All =>
-        [.. RestartsAfterExits().Concat(RestartsAfterHangs()).Concat(FinalUndos()).Concat(NewClients()).OrderBy(done => done.At)];
+    [
+        .. new[] { RestartsAfterExits(), RestartsAfterHangs(), FinalUndos(), NewClients(), LeaderMoves(), FinalServiceUndos() }
+            .SelectMany(kind => kind)
+            .OrderBy(done => done.At),
+    ];
 
     /// <summary>The sentences of all workarounds, in which nodes that fared alike stand together; null without one.</summary>
     public string? Workaround
@@ -48,6 +52,19 @@ internal sealed class Interventions(Trial trial)
         where undo.Step < 0 && undo.Fault.IsUndo() && undo.Nodes.Count > 0 && !trial.IsChangedByOthers
         let text = $"KafkaChaos {FaultKind.Of(undo.Fault).Did} {Names.And(undo.Nodes)} at {Seconds(undo.At)}, because no step did."
         select new Intervention(InterventionKind.FinalUndo, undo.At, undo.Nodes, text);
+
+    private IEnumerable<Intervention> FinalServiceUndos() =>
+        from undo in trial.History.Of<ServiceFault>()
+        where undo.Fault.IsUndo() && undo.ServiceStep is null && undo.At > trial.History.Began(Phase.Recovering)
+        let text = $"KafkaChaos {FaultKind.Of(undo.Fault).Did} {undo.Instance} at {Seconds(undo.At)}, because no step did."
+        select new Intervention(InterventionKind.FinalUndo, undo.At, [undo.Instance], text);
+
+    private IEnumerable<Intervention> LeaderMoves() =>
+        from learned in trial.History.Of<ServiceLearned>()
+        where learned.NewLeader is not null
+        let text = $"KafkaChaos made {learned.NewLeader} the leader of {learned.Aim} in the warm-up, "
+            + "so that the service could still read and commit in the outage."
+        select new Intervention(InterventionKind.LeaderMove, learned.At, [learned.NewLeader!], text);
 
     private IEnumerable<Intervention> NewClients() =>
         from failed in trial.History.Of<ProducerFailed>()

@@ -27,15 +27,17 @@ internal sealed class ServiceStates
     /// <summary>Null if it was not seen to have one.</summary>
     public string? Group { get; }
 
+    /// <summary>Null before format 11, and if the warm-up didn't end.</summary>
+    public ServiceLearned? Learned => _history.Of<ServiceLearned>().FirstOrDefault();
+
     /// <summary>By the partition of the input topic, in order.</summary>
     public ILookup<int?, OffsetCommitted> Commits { get; }
 
-    /// <summary>Those under load that no step asked for. A job beside the service may finish.</summary>
+    /// <summary>Those under load that no step asked for.</summary>
     public IReadOnlyList<ServiceProcess> Exits => field ??=
     [
         .. _history.Of<ServiceProcess>()
-            .Where(process => process.Change == ServiceChange.Exited && process.At >= _history.Began(Phase.Load))
-            .Where(exit => exit.ExitCode != 0 || Service.InstanceNames.Contains(exit.Instance)),
+            .Where(process => ServiceExit.IsUnplanned(process, Service) && process.At >= _history.Began(Phase.Load)),
     ];
 
     /// <summary>How many of those exits a start followed.</summary>
@@ -53,6 +55,9 @@ internal sealed class ServiceStates
             Fault.Pause => "frozen",
             _ => null,
         };
+
+    /// <summary>Whether a step asked for a fault. Before format 11, only a service without zones tells.</summary>
+    public bool IsByStep(ServiceFault fault) => fault.ServiceStep is not null || (Learned is null && Service.Zones.Count == 0);
 
     public ServiceFault? LastFault(string instance, TimeSpan at) =>
         _history.Of<ServiceFault>().LastOrDefault(fault => fault.Instance == instance && fault.At <= at);

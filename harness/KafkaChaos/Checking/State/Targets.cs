@@ -16,7 +16,7 @@ internal sealed class Targets(Trial trial, int step, TimeSpan at)
     /// <summary>Null where a role or an earlier step that it depends on was not seen.</summary>
     public IReadOnlySet<string>? Of(Target target)
     {
-        var names = target switch
+        var names = ServiceTargets.Resolve(target, trial.Scenario, trial.History) switch
         {
             Target.Nodes nodes => nodes.Names,
             Target.Machines machines => In(node => machines.Names.Contains(_topology.PlaceOf(node, Unit.Machine))),
@@ -46,8 +46,7 @@ internal sealed class Targets(Trial trial, int step, TimeSpan at)
 
     private string? Coordinator(Target.CoordinatorOf client)
     {
-        var id = client.IsOfGroup ? ServiceGroup.Resolve(client.Id, trial.Scenario, trial.History) : client.Id;
-        var coordinator = Leader(Coordinators.Find(trial, client.Topic, id));
+        var coordinator = Leader(Coordinators.Find(trial, client.Topic, client.Id));
         return client.IsSpared && coordinator is not null
             ? Target.CoordinatorOf.Bystander(_layout, coordinator, Holder(Role.Controller))
             : coordinator;

@@ -139,7 +139,7 @@ internal sealed class DockerPlatform : IPlatform
             if (service is not null)
             {
                 await service.Network.LinkAsync(_cluster, await connecting, token);
-                _cluster.Service = new ServiceContainers(_engine, service, _run, recorder);
+                _cluster.Service = new ServiceContainers(_engine, service, _run, () => _agents[_engine], recorder);
             }
         }
         finally

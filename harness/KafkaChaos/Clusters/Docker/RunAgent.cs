@@ -12,7 +12,7 @@ internal sealed class RunAgent(DockerEngine engine, DockerOptions options, RunId
     /// <summary>The parts of a scenario that only the agent can do.</summary>
     public static List<string> RequiredFor(Scenario scenario) =>
     [
-        .. scenario.Steps.Select(step => step.Fault).Distinct()
+        .. FaultsOf(scenario).Distinct()
             .Where(fault => (AgentRightsOf.Faults([fault]) & ~AgentRights.Processes) != 0)
             .Select(fault => $"{fault}"),
         .. scenario.Topology.Distances.Count > 0 ? ["distance"] : Array.Empty<string>(),
@@ -34,7 +34,7 @@ internal sealed class RunAgent(DockerEngine engine, DockerOptions options, RunId
     /// <exception cref="EnvironmentException">A step needs it, and it cannot be had.</exception>
     public async Task<Agent?> StartAsync(Scenario scenario, CancellationToken token)
     {
-        var rights = AgentRightsOf.Faults(scenario.Steps.Select(step => step.Fault)) | (scenario.Topology.Distances.Count > 0 ? AgentRights.Processes | AgentRights.Networks : AgentRights.None);
+        var rights = AgentRightsOf.Faults(FaultsOf(scenario)) | (scenario.Topology.Distances.Count > 0 ? AgentRights.Processes | AgentRights.Networks : AgentRights.None);
         if (rights == AgentRights.None || (!options.Agent && rights == AgentRights.Processes))
         {
             return null;
@@ -63,4 +63,8 @@ internal sealed class RunAgent(DockerEngine engine, DockerOptions options, RunId
             }
         }
     }
+
+    // Docker does a service's other steps.
+    private static IEnumerable<Fault> FaultsOf(Scenario scenario) => scenario.Steps.Select(step => step.Fault)
+        .Concat((scenario.Service?.Steps ?? []).Where(step => step.IsOfDatabase).Select(step => step.Fault));
 }

@@ -69,6 +69,18 @@ internal sealed class ServiceProject
     public IEnumerable<(string Name, ComposeEntry Entry)> Containers =>
         Started.SelectMany(entry => entry == Main ? Service.InstanceNames : [entry.Name], (entry, name) => (name, entry));
 
+    /// <summary>The container of the output command, if the service uses it. Otherwise, any other may hold the output.</summary>
+    public IReadOnlyList<ComposeEntry> Databases
+    {
+        get
+        {
+            var others = Started.Except([Main, InputOwner]).ToList();
+            return others.Find(entry => entry.Name == Service.OutputContainer && Uses(Main, entry)) is { } named
+                ? [named]
+                : others;
+        }
+    }
+
     /// <exception cref="EnvironmentException">Compose is missing or refuses the files, or the project can't be used.</exception>
     public static async Task<ServiceProject> ReadAsync(TeamService service, CancellationToken cancellationToken)
     {
@@ -89,6 +101,9 @@ internal sealed class ServiceProject
         where names[0] == entry.Name
         select names[^1]);
 
+    private static bool Uses(ComposeEntry user, ComposeEntry other) =>
+        user.Dependencies.Contains(other.Name) || other.HostNames.Any(user.Addresses);
+
     private List<ComposeEntry> WithDependencies(List<ComposeEntry> named)
     {
         var started = named.Distinct().ToList();
@@ -96,8 +111,7 @@ internal sealed class ServiceProject
         {
             var user = started[next];
             var others = _all.Except(Replaced).Except(started).ToList();
-            started.AddRange(
-                others.FindAll(other => user.Dependencies.Contains(other.Name) || other.HostNames.Any(user.Addresses)));
+            started.AddRange(others.FindAll(other => Uses(user, other)));
         }
 
         return started;

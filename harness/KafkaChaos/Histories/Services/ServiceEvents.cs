@@ -25,6 +25,32 @@ internal sealed record ServiceOutput(string Source, int Number) : HistoryEvent;
 /// <param name="Count">How many.</param>
 internal sealed record ServiceWorked(int IdPrefix, int First, int Count) : HistoryEvent;
 
+/// <summary>What the warm-up has shown of a service. Its faults aim at this.</summary>
+/// <param name="Startup">From the start of its process to its first output.</param>
+/// <param name="Throughput">Inputs a second that it passed on. A fast service may manage more.</param>
+/// <param name="Rate">Inputs a second that it gets from now on.</param>
+/// <param name="Partitions">Those that it read or wrote.</param>
+internal sealed record ServiceLearned(
+    TimeSpan Startup, double Throughput, double Rate, IReadOnlyList<ServicePartition> Partitions) : HistoryEvent
+{
+    /// <summary>Null if it neither joined a group nor committed.</summary>
+    public string? Group { get; init; }
+
+    /// <summary>The longest time between two commits of a partition; null if none had two.</summary>
+    public TimeSpan? CommitInterval { get; init; }
+
+    /// <summary>The partition of <c>output-leader</c>; null if it uses no topic of the topology.</summary>
+    public ServicePartition? Aim { get; init; }
+
+    /// <summary>The broker to which the run moved the leader of <see cref="Aim"/>; null if it moved none.</summary>
+    public string? NewLeader { get; init; }
+}
+
+internal sealed record ServicePartition(string Topic, int Partition)
+{
+    public override string ToString() => $"{Topic}/{Partition}";
+}
+
 /// <summary>What an output, or the input topic, held at the end.</summary>
 /// <param name="Source">A topic, or <see cref="TeamService.CommandOutput"/>.</param>
 /// <param name="Found">In order.</param>
@@ -40,8 +66,18 @@ internal sealed record OffsetCommitted(string Group, string Topic, int Partition
 /// <summary>A group that is not the run's own got its first member, or lost its last one.</summary>
 internal sealed record GroupChanged(string Group, bool HasMembers) : HistoryEvent;
 
-/// <summary>The run is about to kill, stop, start, pause or resume an instance, for a step or with its zone.</summary>
-internal sealed record ServiceFault(string Instance, Fault Fault) : HistoryEvent;
+/// <summary>
+/// The run is about to kill, stop, start, pause or resume an instance, for a step or with its zone. Or it has isolated or
+/// healed the container of the service's database.
+/// </summary>
+internal sealed record ServiceFault(string Instance, Fault Fault) : HistoryEvent
+{
+    /// <summary>The index among the service's own steps; null for a zone's fault, and for the undo at the end.</summary>
+    public int? ServiceStep { get; init; }
+
+    /// <summary>Of a heal, how many packets the isolation dropped.</summary>
+    public long? Packets { get; init; }
+}
 
 internal enum ServiceChange
 {
@@ -61,6 +97,6 @@ internal sealed record ServiceProcess(string Instance, ServiceChange Change) : H
 {
     public long? ExitCode { get; init; }
 
-    /// <summary>Of an exit, the last message in its log.</summary>
+    /// <summary>Of an exit, the error in its log, or else the last message.</summary>
     public string? LastLine { get; init; }
 }

@@ -10,7 +10,10 @@ internal static class ServiceGroup
         ?? history.Of<OffsetCommitted>().FirstOrDefault(commit => commit.Topic == (service.Input.Topic ?? commit.Topic))?.Group
         ?? history.Of<GroupChanged>().FirstOrDefault()?.Group;
 
-    /// <summary>In a target, the service's name stands for its group.</summary>
-    public static string Resolve(string name, Scenario scenario, History history) =>
-        scenario.Service is { } service && service.Name == name ? Of(service, history) ?? name : name;
+    /// <returns>The longest time between two commits of one partition; null until a partition has two.</returns>
+    public static TimeSpan? CommitInterval(string? group, History history) => history.Of<OffsetCommitted>()
+        .Where(commit => commit.Group == group)
+        .GroupBy(commit => (commit.Topic, commit.Partition))
+        .SelectMany(commits => commits.Zip(commits.Skip(1), (earlier, later) => (TimeSpan?)(later.At - earlier.At)))
+        .Max();
 }

@@ -101,6 +101,7 @@ internal sealed record ServiceFeed(string? Topic, string? Url)
 {
     public const string DefaultValue = """{"id":"{id}"}""";
     public const double DefaultRate = 10;
+    public const double MinRate = 0.1;
 
     public string Method { get; init; } = "POST";
 
@@ -110,10 +111,30 @@ internal sealed record ServiceFeed(string? Topic, string? Url)
 
     public IReadOnlyDictionary<string, string> Headers { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    public double Rate { get; init; } = DefaultRate;
+    /// <summary>Null leaves the rate to the warm-up.</summary>
+    public double? StatedRate { get; init; }
+
+    /// <summary>Unless it is stated, the warm-up lowers it for a slow service.</summary>
+    public double Rate => StatedRate ?? DefaultRate;
+
+    /// <summary>How long after each start of the service it gets no request.</summary>
+    public TimeSpan ReadyAfter { get; init; }
+
+    /// <summary>A rate as a scenario has it.</summary>
+    public static string RateText(double rate) => FormattableString.Invariant($"{rate:0.#}/s");
 }
 
-/// <summary>A step that kills, stops, starts, pauses or resumes a service.</summary>
+/// <summary>When the step that starts a service ends.</summary>
+internal enum ServiceStartWait
+{
+    /// <summary>After the time that it needed to start in the warm-up, which also works during an outage.</summary>
+    Startup,
+
+    /// <summary>When it passes on new inputs.</summary>
+    Outputs,
+}
+
+/// <summary>A step that kills, stops, starts, pauses or resumes a service, or cuts it off from its database.</summary>
 /// <param name="Before">The index of the cluster's step that follows it, whose wait includes this one's.</param>
 /// <param name="After">Since the step before it.</param>
 /// <param name="Fault">What is done.</param>
@@ -121,6 +142,14 @@ internal sealed record ServiceFeed(string? Topic, string? Url)
 internal sealed record ServiceStep(int Before, TimeSpan After, Fault Fault, IReadOnlyList<string> Instances)
 {
     public Await? When { get; init; }
+
+    /// <summary>Whether a kill also waits until inputs are waiting, and the service has had its chance to commit them.</summary>
+    public bool IsAfterCommit { get; init; }
+
+    /// <summary>Of a start; null if the step ends when the process runs.</summary>
+    public ServiceStartWait? Wait { get; init; }
+
+    public bool IsOfDatabase => Fault is Fault.Isolate or Fault.Heal;
 
     /// <summary>How much of the wait before a step of the cluster belongs to the service's steps.</summary>
     public static TimeSpan WaitBefore(IEnumerable<ServiceStep> steps, int index) =>

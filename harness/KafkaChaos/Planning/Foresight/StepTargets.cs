@@ -30,7 +30,7 @@ internal sealed class StepTargets(Topology topology)
             Target.HolderOf { Role: Role.ZooKeeperLeader } => topology.Voters.Select(One),
             Target.HolderOf => (topology.IsKRaft ? topology.Controllers : topology.Brokers).Select(One),
             Target.LeaderOf leader => topology.Brokers.Where(broker => MayLead(broker, leader)).Select(One),
-            Target.CoordinatorOf => topology.Brokers.Select(One),
+            Target.CoordinatorOf or Target.OutputLeader => topology.Brokers.Select(One),
             Target.Random random => topology.Nodes.GroupBy(node => topology.PlaceOf(node, random.Unit)),
             Target.MachineOf machine => Around(machine.Inner, Unit.Machine),
             Target.ZoneOf zone => Around(zone.Inner, Unit.Zone),

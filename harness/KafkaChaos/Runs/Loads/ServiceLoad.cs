@@ -1,4 +1,5 @@
 using System.Globalization;
+using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
@@ -10,15 +11,14 @@ namespace KafkaChaos.Runs;
 /// <summary>Starts a team's service, feeds it, and gives it the time to show what it does with each input.</summary>
 internal sealed class ServiceLoad : IWorkload, IDisposable
 {
-    // So many in a row reach every partition, and show that no filter drops some.
-    private const int InputsPerPartition = 8;
-    private const int MinRow = 24;
-    private const int MaxRow = 200;
+    // At a low rate, a whole row would take minutes. Every earlier input is waited for anyway.
+    private const int ShortestRow = 8;
 
-    // Kafka Streams commits every 30 s.
-    private static readonly TimeSpan FirstCommitTimeout = TimeSpan.FromSeconds(35);
+    private static readonly TimeSpan LongestRowTime = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan InFlightTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RiskPollInterval = TimeSpan.FromMilliseconds(500);
 
+    private readonly Scenario _scenario;
     private readonly TeamService _service;
     private readonly ICluster _cluster;
     private readonly IServiceContainers _containers;
@@ -27,8 +27,11 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
     private readonly ServiceLedger _ledger;
     private readonly OutputSearch _search;
     private readonly GroupLog _groups;
-    private readonly int _row;
+    private readonly ServiceWait _wait;
+    private readonly ServiceWarmUp _warmUp;
+    private readonly ServiceOperator _operator;
     private Task _starting = Task.CompletedTask;
+    private ServiceLearned? _learned;
     private bool _worksAgain;
 
     // The offsets that the group's commits must pass: those of the last inputs before the cluster had recovered.
@@ -36,39 +39,26 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
 
     public ServiceLoad(Scenario scenario, ICluster cluster, Recorder recorder, string logs)
     {
-        (_service, _cluster, _containers, _recorder, _logs) =
-            (scenario.Service!, cluster, cluster.Service!, recorder, logs);
+        (_scenario, _service, _cluster, _containers) = (scenario, scenario.Service!, cluster, cluster.Service!);
+        (_recorder, _logs) = (recorder, logs);
         _ledger = new(_service, InputIds.New(), recorder);
         _search = new(_service, cluster, _ledger, recorder);
         _groups = new([.. (scenario.Load?.Consumers ?? []).Select(consumer => consumer.Group).OfType<string>()], recorder);
-        var partitions = scenario.Topology.Topics
-            .Where(topic => _service.Topics.Contains(topic.Name))
-            .Select(topic => topic.Partitions);
-        _row = Math.Clamp(InputsPerPartition * partitions.DefaultIfEmpty().Max(), MinRow, MaxRow);
-        Operator = new(scenario, _containers, recorder);
+        _wait = new(_service, _containers, _ledger, recorder);
+        _warmUp = new(scenario, cluster, _ledger, _wait, new(_service, _containers, _ledger, _search, recorder), recorder);
+        _operator = new(scenario, _containers, recorder);
     }
 
-    public ServiceOperator Operator { get; }
+    private int Row => Math.Clamp((int)(_learned!.Rate * LongestRowTime.TotalSeconds), ShortestRow, _warmUp.Row);
 
-    private TimeSpan RowTime => TimeSpan.FromSeconds(_row / _service.Input.Rate);
+    private TimeSpan RowTimeout => _service.PauseLimit + TimeSpan.FromSeconds(Row / _learned!.Rate);
 
     public async Task WarmUpAsync(CancellationToken cancellationToken)
     {
         WaitReporter.Current = new(_recorder);
         _starting = _containers.StartAsync(cancellationToken);
         await _starting;
-        var timeout = _service.PauseLimit > TeamService.DefaultPauseLimit
-            ? _service.PauseLimit
-            : TeamService.DefaultPauseLimit;
-        if (!await WaitAsync(
-            $"{_row} inputs in a row", timeout + RowTime, () => _ledger.RecordIfWorking(0, _row), cancellationToken))
-        {
-            throw await NotWorkingAsync(cancellationToken);
-        }
-
-        // A group without offsets may skip to the end after a restart, which production's group would not.
-        var fed = _ledger.LastOffsets.ToDictionary(last => last.Key, _ => 0L);
-        await WaitAsync("its first commits", FirstCommitTimeout, () => HasCommitted(fed), cancellationToken);
+        _learned = await _warmUp.LearnAsync(cancellationToken);
     }
 
     public async Task RunAsync(CancellationToken stop, CancellationToken abort)
@@ -82,13 +72,12 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
             watchers = Task.WhenAll(
                 _search.FollowAsync(watching.Token),
                 FollowGroupsAsync(watching.Token),
-                Operator.FollowZonesAsync(watching.Token));
+                _operator.FollowZonesAsync(watching.Token));
             using InputFeeder feeder = _service.Input.Topic is null
-                ? new RequestFeeder(_service, _containers.InputAddresses(), _ledger, _recorder)
+                ? new RequestFeeder(_service, _containers, _ledger, _recorder)
                 : new RecordFeeder(_service.Input, _cluster.Access, _ledger, _recorder);
             await feeder.RunAsync(stop, abort);
-            await WaitAsync(
-                "its last outputs and commits", _worksAgain ? _service.PauseLimit : InFlightTimeout, IsDrained, abort);
+            await DrainAsync(abort);
         }
         finally
         {
@@ -97,77 +86,99 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
         }
     }
 
+    /// <summary>Takes one of the service's own steps, at a moment when it tests what it is meant to.</summary>
+    public async Task TakeAsync(ServiceStep step, CancellationToken cancellationToken)
+    {
+        if (step.IsAfterCommit)
+        {
+            await WaitForRiskAsync(cancellationToken);
+        }
+
+        await _operator.TakeAsync(step, cancellationToken);
+        if (step.Fault == Fault.Heal)
+        {
+            _search.Interrupt();
+        }
+
+        await (step.Wait switch
+        {
+            ServiceStartWait.Startup => Task.Delay(_learned!.Startup, cancellationToken),
+            ServiceStartWait.Outputs => WaitForRowAsync(_ledger.Sent, cancellationToken),
+            _ => Task.CompletedTask,
+        });
+    }
+
     public async Task CatchUpAsync(CancellationToken cancellationToken)
     {
-        await Operator.UndoAsync(cancellationToken);
+        await _operator.UndoAsync(cancellationToken);
+        _search.Interrupt();
         _ledger.Settle();
         _due = _ledger.LastOffsets.Where(last => CommittedOn(last.Key) is not null).ToDictionary();
-        var from = _ledger.Sent;
-        _worksAgain = await WaitAsync(
-            "new inputs", _service.PauseLimit + RowTime, () => _ledger.RecordIfWorking(from, _row), cancellationToken);
+        if (await WaitForRowAsync(_ledger.Sent, cancellationToken) is { } first)
+        {
+            _ledger.RecordRow(first, Row);
+            _worksAgain = true;
+        }
     }
 
     public Task FinalReadAsync(CancellationToken cancellationToken) => _search.ReadAllAsync(cancellationToken);
 
-    public void Dispose() => Operator.Dispose();
+    public void Dispose() => _operator.Dispose();
 
     private Task FollowGroupsAsync(CancellationToken stop)
     {
         var partitions = int.Parse(_cluster.KafkaSettings["offsets.topic.num.partitions"], CultureInfo.InvariantCulture);
         return new TopicTail(_cluster.Access, TopicClass.OffsetsName, partitions)
-            .FollowAsync(record => _groups.Add(record.Key!, record.Value), stop);
+            .FollowAsync(record => _groups.Add(record.Message.Key!, record.Message.Value), stop);
     }
 
-    private bool IsDrained() => _ledger.Count() is var (accepted, arrived) && accepted == arrived && HasCommitted(_due);
-
-    private bool HasCommitted(Dictionary<int, long> offsets) => offsets.All(due => CommittedOn(due.Key) >= due.Value);
-
-    private long? CommittedOn(int partition) => _groups.OffsetOf(_service.Group, _service.Input.Topic!, partition);
-
-    /// <returns>False if the time ran out, or the service has ended for good. The checks judge both.</returns>
-    private async Task<bool> WaitAsync(
-        string what, TimeSpan timeout, Func<bool> isDone, CancellationToken cancellationToken)
+    private async Task<int?> WaitForRowAsync(int from, CancellationToken cancellationToken)
     {
-        var holds = false;
-        var waiting = Wait.UntilAsync($"{_service.Name} to finish {what}", timeout, PollAsync, cancellationToken);
-        await _recorder.RecordIfTimedOutAsync(waiting);
-        return holds;
+        await _wait.ForDueAsync(
+            "finish new inputs", RowTimeout, () => _ledger.FindRow(from, Row) is not null, cancellationToken);
+        return _ledger.FindRow(from, Row);
+    }
 
-        async Task<Look> PollAsync(CancellationToken cancelled)
+    // The step asks the measurement that the check will judge, so the two can't disagree.
+    private Task<bool> WaitForRiskAsync(CancellationToken cancellationToken)
+    {
+        var nextPoll = _recorder.Now;
+        var timeout = RowTimeout + (_learned!.CommitInterval ?? TimeSpan.Zero);
+        return _wait.ForPossibleAsync("hold inputs for a commit interval", timeout, IsSettled, cancellationToken);
+
+        bool IsSettled()
         {
-            holds = isDone();
-            var alive =
-                await Task.WhenAll(_service.InstanceNames.Select(name => _containers.IsAliveAsync(name, cancelled)));
-            var (accepted, arrived) = _ledger.Count();
-            return new Look(holds || !alive.Contains(true), $"{arrived} of {accepted} inputs have arrived");
+            var now = _recorder.Now;
+            if (now < nextPoll)
+            {
+                return false;
+            }
+
+            nextPoll = now + RiskPollInterval;
+            var soFar = new Trial(_scenario, _recorder.Snapshot(), _scenario.Expect);
+            return InputsAtRisk.At(soFar, now)?.Risk is not (KillRisk.NothingWaiting or KillRisk.CommitNotDue);
         }
     }
 
-    private async Task<EnvironmentException> NotWorkingAsync(CancellationToken cancellationToken)
+    // A commit doesn't end the wait for an output, because an outbox or a retry topic commits first and writes later.
+    private async Task DrainAsync(CancellationToken cancellationToken)
     {
-        var (feed, (accepted, arrived)) = (_service.Input, _ledger.Count());
-        var example = _containers.Secrets.Excerpt(_ledger.Ids.Fill(feed.Value, 0));
-        var exits = _recorder.Snapshot().Of<ServiceProcess>()
-            .Count(process => process.Change == ServiceChange.Exited && process.Instance == _service.Name);
-        string?[] seen =
-        [
-            $"KafkaChaos sent {_ledger.Sent} inputs such as {example} to {feed.Topic ?? feed.Url!.Split('?')[0]}.",
-            $"{accepted} were accepted, and {arrived} arrived.",
-            accepted < _ledger.Sent / 2 && _ledger.LastRefusal is { } refusal ? $"The last answer was: {refusal}." : null,
-            _search.Describe(),
-            exits == 0 ? null : $"The service had {Checking.FindingText.Count(exits, "exit")}.",
-            await _containers.LastLineAsync(_service.Name, cancellationToken) is { } line
-                ? $"Its log ends with: {line}"
-                : null,
-        ];
-        var remedy = arrived > 0
-            ? "use a template that it neither rejects nor filters, and name all of its outputs, the main one first"
-            : "read logs/services in the run folder; then check the template, the outputs, and the address of its brokers";
-        return new(
-            $"{_service.Name} did not pass on its inputs even without a fault, so nothing was judged.",
-            _service.Name,
-            string.Join(' ', seen.OfType<string>()),
-            $"the ids of {_row} inputs in a row in its outputs",
-            remedy);
+        if (!_worksAgain)
+        {
+            await _wait.ForDueAsync("finish its last outputs", InFlightTimeout, HasAllOutputs, cancellationToken);
+            return;
+        }
+
+        var interval = ServiceGroup.CommitInterval(_learned!.Group, _recorder.Snapshot());
+        var commitTimeout = _service.PauseLimit + (_learned.CommitInterval ?? interval ?? _warmUp.Timeout);
+        await Task.WhenAll(
+            _wait.ForDueAsync("finish its last outputs", _service.PauseLimit, HasAllOutputs, cancellationToken),
+            _wait.ForDueAsync("make its last commits", commitTimeout, HasAllCommits, cancellationToken));
     }
+
+    private bool HasAllOutputs() => _ledger.Count() is var (accepted, arrived) && accepted == arrived;
+
+    private bool HasAllCommits() => _due.All(due => CommittedOn(due.Key) >= due.Value);
+
+    private long? CommittedOn(int partition) => _groups.OffsetOf(_service.Group, _service.Input.Topic!, partition);
 }

@@ -60,36 +60,66 @@ internal sealed class ServiceScenarios
     public IReadOnlyList<(string File, string Text)> Write()
     {
         var name = YamlText.Word(_service.Name);
-        var leader = $"leader-of: {YamlText.Word($"{_service.OutputTopics.Append(Topics[0].Name).First()}/0")}";
+        var leader = $"output-leader: {name}";
         var hasGroup = _service.Input.Topic is not null || _service.Topics.Count == 0;
-        var (whose, role, dying, cutOff) = hasGroup
-            ? ("its group's", "coordinator", $"group-coordinator: {name}", $"not-group-coordinator: {name}")
-            : ("a partition's", "leader", leader, leader);
+        var (whose, role, dying) = hasGroup
+            ? ("its group's", "coordinator", $"group-coordinator: {name}")
+            : ("a partition's", "leader", leader);
         var brokers = YamlText.List(_topology.Brokers.Select(broker => broker.Name));
         return
         [
             Scenario("zone-loses-power", "a zone loses power", $$"""
-                - { after: 3s, as: outage, power-off: { zone-of: { {{leader}} } } }
+                - { after: 1s, as: outage, power-off: { zone-of: { {{leader}} } } }
                 - { after: {{Outage(isSilent: true)}}, power-on: { same-as: outage } }
                 """),
             Scenario($"{role}-dies", $"{whose} {role} dies", $$"""
-                - { after: 3s, as: outage, kill: { {{dying}} } }
+                - { after: 1s, as: outage, kill: { {{dying}} } }
                 - { after: {{Outage(isSilent: false)}}, start: { same-as: outage } }
                 """),
-            Scenario("killed-in-outage", "it is killed while it can't write", $$"""
-                # No failover ends this outage. The service still gets inputs, and can commit them, but some writes wait.
-                - { after: 3s, as: outage, isolate: { {{cutOff}}, from: clients } }
-                - { after: 12s, kill: { service: {{name}} } }
-                - { after: 0s, heal: { same-as: outage } }
-                - { after: 0s, start: { service: {{name}} } }
-                """),
+            Scenario("killed-in-outage", "it is killed while it can't write", KillsInOutages(name, brokers)),
             Scenario("starts-in-outage", "it starts while Kafka is down", $$"""
                 - { after: 1s, stop: { service: {{name}} } }
                 - { after: 0s, as: outage, kill: { node: {{brokers}} } }
-                - { after: 0s, start: { service: {{name}} } }
-                - { after: 20s, start: { same-as: outage } }
+                - { after: 0s, start: { service: {{name}}, wait: startup } }
+                - { after: 15s, start: { same-as: outage } }
                 """),
         ];
+    }
+
+    // A service that waits for one write never gets to the next, so each thing that it writes to has its own outage.
+    private string KillsInOutages(string name, string brokers)
+    {
+        var writesTopic = _service.MainOutput != TeamService.CommandOutput;
+        var afterCommit = $"service: {name}, after: commit";
+        var rounds = new List<(string Reason, string Outage, string Kill, string Heal)>();
+        if (writesTopic)
+        {
+            rounds.Add((
+                "No failover ends this outage. The service still gets inputs, and can commit them, but its writes wait.",
+                $"as: outage, isolate: {{ output-leader: {name}, from: clients }}", afterCommit, "same-as: outage"));
+        }
+
+        if (!writesTopic || (_service.OutputContainer ?? _service.Name) != _service.Name)
+        {
+            rounds.Add((
+                "The service still gets inputs, and can commit them, but its writes to the database wait.",
+                $"isolate: {{ service: {name}, from: database }}", afterCommit, $"service: {name}"));
+        }
+
+        if (_service.Input.Url is not null)
+        {
+            rounds.Add((
+                "A request may first go to another topic than the output, so here no broker can be reached.",
+                $"as: all, isolate: {{ node: {brokers}, from: clients }}", $"service: {name}", "same-as: all"));
+        }
+
+        return string.Join('\n', rounds.Select((round, index) => $$"""
+            # {{round.Reason}}
+            - { after: 1s, {{round.Outage}} }
+            - { after: 12s, kill: { {{round.Kill}} } }
+            - { after: 0s, heal: { {{round.Heal}} } }
+            - { after: 0s, start: { service: {{name}}{{(index < rounds.Count - 1 ? ", wait: outputs" : "")}} } }
+            """));
     }
 
     // Every broker leads a part of each. The input has one partition more, so that a key's input and output differ.

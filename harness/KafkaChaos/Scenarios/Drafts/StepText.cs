@@ -36,6 +36,7 @@ internal static class StepText
             Target.HolderOf holder => ("role", holder.Role == Role.Controller ? "controller" : "zookeeper-leader"),
             Target.LeaderOf partition => ("leader-of", YamlText.Word(string.Create(CultureInfo.InvariantCulture, $"{partition.Topic}/{partition.Partition}"))),
             Target.CoordinatorOf client => (CoordinatorFields.KeyOf(client), YamlText.Word(client.Id)),
+            Target.OutputLeader output => (OutputLeaderField.Field.Name, YamlText.Word(output.Service)),
             Target.Random random => ("random", random.Unit.Word()),
             Target.MachineOf outer => ("machine-of", YamlText.Map(Where(outer.Inner))),
             Target.ZoneOf outer => ("zone-of", YamlText.Map(Where(outer.Inner))),

@@ -33,9 +33,13 @@ internal sealed partial class ServiceFeedReader : SectionReader<ServiceFeed>
             "values", Words.Matching("a header's name", HeaderPattern()), Words.Matching("one line of ASCII", LinePattern())),
         "Of each record or request. ${NAME} takes a value from KafkaChaos's environment.");
 
-    private static readonly Field<double> Rate = new("rate", Units.Rate, "Inputs a second; 10/s by default.");
+    private static readonly Field<double> Rate =
+        new("rate", Units.Rate, "Inputs a second; by default 10/s, or less if the service is too slow for that.");
 
-    internal override IReadOnlyList<Field> Fields { get; } = [Topic, Url, Method, Key, Value, Headers, Rate];
+    private static readonly Field<TimeSpan> ReadyAfter = new(
+        "ready-after", Units.Duration, "How long the service gets no request after each of its starts.");
+
+    internal override IReadOnlyList<Field> Fields { get; } = [Topic, Url, Method, Key, Value, Headers, Rate, ReadyAfter];
 
     internal override IReadOnlyList<Field> ExactlyOneOf { get; } = [Topic, Url];
 
@@ -48,7 +52,8 @@ internal sealed partial class ServiceFeedReader : SectionReader<ServiceFeed>
             Key = section.Get(Key)?.Value ?? usual.Key,
             Value = section.Get(Value)?.Value ?? usual.Value,
             Headers = ServiceReader.Map(section.Get(Headers)),
-            Rate = section.Get(Rate)?.Value ?? usual.Rate,
+            StatedRate = section.Get(Rate)?.Value,
+            ReadyAfter = section.Get(ReadyAfter)?.Value ?? usual.ReadyAfter,
         };
         Check(section, feed);
         return feed is { Topic: null, Url: null } ? null : feed;
@@ -56,15 +61,16 @@ internal sealed partial class ServiceFeedReader : SectionReader<ServiceFeed>
 
     private static void Check(Section section, ServiceFeed feed)
     {
-        var (foreign, owner, maxRate) = section.Has(Url) ? (Key, Topic, MaxRequestRate) : (Method, Url, MaxRate);
-        if (section.Has(foreign))
+        var (owner, maxRate) = section.Has(Url) ? (Topic, MaxRequestRate) : (Url, MaxRate);
+        Field[] foreign = section.Has(Url) ? [Key] : [Method, ReadyAfter];
+        foreach (var field in foreign.Where(section.Has))
         {
-            section.Error(foreign, $"only with {owner.Name}");
+            section.Error(field, $"only with {owner.Name}");
         }
 
-        if (feed.Rate < 1 || feed.Rate > maxRate)
+        if (feed.Rate < ServiceFeed.MinRate || feed.Rate > maxRate)
         {
-            section.Error(Rate, $"must be from 1/s to {maxRate}/s");
+            section.Error(Rate, $"must be from {ServiceFeed.RateText(ServiceFeed.MinRate)} to {maxRate}/s");
         }
 
         if (feed.Url is { } url && !Uri.TryCreate(url, UriKind.Absolute, out _))

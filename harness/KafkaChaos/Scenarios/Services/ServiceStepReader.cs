@@ -5,18 +5,33 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Reads a step whose target is the scenario's service. The cluster's own steps don't count it.</summary>
 internal sealed class ServiceStepReader : SectionReader<ServiceStep>
 {
-    private static readonly InstancesReader Instances = new();
+    private static readonly Field<bool> AfterCommit = new(
+        "after",
+        Words.Choice(("commit", true)),
+        "Also waits until inputs are waiting, and the service has committed, or its commit interval has passed.");
 
-    private static readonly IReadOnlyList<(Fault Fault, Field<IReadOnlyList<string>> Field)> Faults =
+    private static readonly Field<ServiceStartWait> Wait = new(
+        "wait",
+        Words.Choice(("startup", ServiceStartWait.Startup), ("outputs", ServiceStartWait.Outputs)),
+        "Ends the step after the time that the service needed to start in the warm-up, or when it passes on new inputs.");
+
+    private static readonly Field<bool> FromDatabase = new(
+        "from", Words.Choice(("database", true)), "The container that holds its output.", Required: true);
+
+    private static readonly Field<int> Instance = new("instance", Units.Count(1, 99), "One of its instances; all by default.");
+
+    private static readonly IReadOnlyList<Field<ServiceStep>> Faults =
     [
-        Of(Fault.Kill, "Ends the service with SIGKILL."),
-        Of(Fault.Stop, "Shuts the service down."),
-        Of(Fault.Start, "Starts the service again."),
-        Of(Fault.Pause, "Freezes the service."),
-        Of(Fault.Resume, "Thaws the service."),
+        Of(Fault.Kill, "Ends the service with SIGKILL.", Instance, AfterCommit),
+        Of(Fault.Stop, "Shuts the service down.", Instance),
+        Of(Fault.Start, "Starts the service again.", Instance, Wait),
+        Of(Fault.Pause, "Freezes the service.", Instance),
+        Of(Fault.Resume, "Thaws the service.", Instance),
+        Of(Fault.Isolate, "Drops the packets between the service and its database.", FromDatabase),
+        Of(Fault.Heal, "Lets the service reach its database again."),
     ];
 
-    internal override IReadOnlyList<Field> ExactlyOneOf { get; } = [.. Faults.Select(fault => fault.Field)];
+    internal override IReadOnlyList<Field> ExactlyOneOf { get; } = Faults;
 
     internal override IReadOnlyList<IReadOnlyList<Field>> Choices => [[StepReader.After, StepReader.When], ExactlyOneOf];
 
@@ -26,61 +41,94 @@ internal sealed class ServiceStepReader : SectionReader<ServiceStep>
     internal static bool IsMeant(YamlNode step) =>
         YamlEdit.Map(step).Entries.Any(entry => YamlEdit.ValueOf(entry.Value, ServiceReader.Key) is not null);
 
+    /// <returns>The scenario's service, if the field names it. Another name is an error.</returns>
+    internal static TeamService? Named(Section section, Field<string> field)
+    {
+        var service = section.Reading.Service;
+        if (section.Get(field)?.Value is not { } name || section.Reading.Problems.HasErrorsBelow(ServiceReader.Key))
+        {
+            return null;
+        }
+
+        if (name != service?.Name)
+        {
+            section.Error(field, "the scenario has no such service", service is null ? null : [service.Name]);
+            return null;
+        }
+
+        return service;
+    }
+
     protected override ServiceStep? Build(Section section)
     {
         var (after, when) = (section.Get(StepReader.After)?.Value ?? TimeSpan.Zero, StepReader.AwaitOf(section));
-        var (fault, field) = Faults.FirstOrDefault(candidate => section.Has(candidate.Field));
-        if (field is null || section.Get(field)?.Value is not { } instances)
+        if (Faults.FirstOrDefault(section.Has) is not { } field || section.Get(field)?.Value is not { } step)
         {
             return null;
         }
 
         var steps = section.Reading.Steps;
-        foreach (var objection in instances.Select(instance => Objection(steps, fault, instance)).OfType<string>())
+        foreach (var error in Errors(steps.OfService, step))
         {
-            section.Error(field, objection + steps.InRound);
+            section.Error(field, error + steps.InRound);
         }
 
-        steps.OfService.Add(new(steps.Count, after, fault, instances) { When = when });
+        steps.OfService.Add(step with { Before = steps.Count, After = after, When = when });
         return steps.OfService[^1];
     }
 
-    private static (Fault, Field<IReadOnlyList<string>>) Of(Fault fault, string meaning) =>
-        (fault, new(FaultKind.Of(fault).Key, Instances, meaning));
+    private static Field<ServiceStep> Of(Fault fault, string meaning, params Field[] options) =>
+        new(FaultKind.Of(fault).Key, new FaultOfService(fault, options), meaning);
 
-    private static string? Objection(StepsSoFar steps, Fault fault, string instance)
+    private static IEnumerable<string> Errors(List<ServiceStep> earlier, ServiceStep step)
     {
-        var last = steps.OfService.FindLast(step => step.Instances.Contains(instance));
-        var due = last is null ? null : FaultKind.Of(last.Fault).Undo;
-        return steps.OfService.Count >= StepsSoFar.Most ? StepsSoFar.TooMany
-            : due is { } undo && fault != undo
-                ? $"{instance} is down since an earlier step; {FaultKind.Of(undo).Key} it first"
-            : due is null && fault.IsUndo() ? $"{instance} runs at that time, so there is nothing to undo"
-            : null;
+        if (earlier.Count >= StepsSoFar.Most)
+        {
+            return [StepsSoFar.TooMany];
+        }
+
+        var errors = step.IsOfDatabase
+            ? [DatabaseError(earlier, step.Fault)]
+            : step.Instances.Select(instance => InstanceError(earlier, step.Fault, instance));
+        return errors.OfType<string>();
     }
 
-    private sealed class InstancesReader : SectionReader<IReadOnlyList<string>>
+    private static string? DatabaseError(List<ServiceStep> earlier, Fault fault) =>
+        (earlier.FindLast(step => step.IsOfDatabase)?.Fault, fault) switch
+        {
+            (Fault.Isolate, Fault.Isolate) => "its database is cut off since an earlier step; heal it first",
+            (not Fault.Isolate, Fault.Heal) => "its database is not cut off at that time, so there is nothing to undo",
+            _ => null,
+        };
+
+    private static string? InstanceError(List<ServiceStep> earlier, Fault fault, string instance)
+    {
+        var last = earlier.FindLast(step => !step.IsOfDatabase && step.Instances.Contains(instance));
+        return (last is null ? null : FaultKind.Of(last.Fault).Undo) switch
+        {
+            { } undo when fault != undo => $"{instance} is down since an earlier step; {FaultKind.Of(undo).Key} it first",
+            null when fault.IsUndo() => $"{instance} runs at that time, so there is nothing to undo",
+            _ => null,
+        };
+    }
+
+    /// <summary>Reads what a step does. Its time is added afterward.</summary>
+    private sealed class FaultOfService(Fault fault, Field[] options) : SectionReader<ServiceStep>
     {
         private static readonly Field<string> Service = new(
             ServiceReader.Key, Words.Text("the service's name"), "The scenario's service.", Required: true);
 
-        private static readonly Field<int> Instance =
-            new("instance", Units.Count(1, 99), "One of its instances; all by default.");
+        internal override IReadOnlyList<Field> Fields { get; } = [Service, .. options];
 
-        internal override IReadOnlyList<Field> Fields { get; } = [Service, Instance];
-
-        protected override IReadOnlyList<string>? Build(Section section)
+        protected override ServiceStep? Build(Section section)
         {
-            var (name, number) = (section.Get(Service)?.Value, section.Get(Instance)?.Value);
-            var service = section.Reading.Service;
-            if (name is null || section.Reading.Problems.HasErrorsBelow(ServiceReader.Key))
-            {
-                return null;
-            }
+            var (number, wait) = (Option(section, Instance), Option(section, Wait));
+            var isAfterCommit = Option(section, AfterCommit) ?? false;
 
-            if (service is null || name != service.Name)
+            // It has only one word, so it is read only to refuse any other.
+            _ = Option(section, FromDatabase);
+            if (Named(section, Service) is not { } service)
             {
-                section.Error(Service, "the scenario has no such service", service is null ? null : [service.Name]);
                 return null;
             }
 
@@ -90,7 +138,14 @@ internal sealed class ServiceStepReader : SectionReader<ServiceStep>
                 return null;
             }
 
-            return number is { } only ? [service.InstanceNames[only - 1]] : service.InstanceNames;
+            return new(0, TimeSpan.Zero, fault, number is { } only ? [service.InstanceNames[only - 1]] : service.InstanceNames)
+            {
+                IsAfterCommit = isAfterCommit,
+                Wait = wait,
+            };
         }
+
+        private T? Option<T>(Section section, Field<T> field)
+            where T : struct => options.Contains(field) ? section.Get(field)?.Value : null;
     }
 }

@@ -33,7 +33,7 @@ internal sealed record PossibleNodes(IReadOnlySet<string> Nodes, bool Exact)
             Target.Domains named => Named(places, named.Names, node => places.NameOf(Unit.Domain, node)),
             Target.HolderOf holder => OneOf(Holders(places, holder.Role)),
             Target.LeaderOf leader => OneOf(Replicas(places, leader, reading)),
-            Target.CoordinatorOf => OneOf(places.Nodes.Where(node => node.IsBroker)),
+            Target.CoordinatorOf or Target.OutputLeader => OneOf(places.Nodes.Where(node => node.IsBroker)),
             Target.Random random => OneOf(places.Nodes.Where(node => random.Only is not { } kind || node.Kind == kind), node => places.NameOf(random.Unit, node)),
             Target.MachineOf machine => Around(places, Of(machine.Inner, reading), node => places.NameOf(Unit.Machine, node)),
             Target.ZoneOf zone => Around(places, Of(zone.Inner, reading), node => node.Zone),

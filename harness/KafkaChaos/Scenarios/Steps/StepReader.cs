@@ -81,7 +81,7 @@ internal sealed class StepReader : SectionReader<Step>
         && places?.Nodes.Any(node => node.Machine is not null) == true
         && (target.Only is not null
             || target is Target.Nodes or Target.HolderOf or Target.LeaderOf or Target.CoordinatorOf
-                or Target.Random { Unit: Unit.Node })
+                or Target.OutputLeader or Target.Random { Unit: Unit.Node })
             ? new Target.MachineOf(target)
             : target;
 

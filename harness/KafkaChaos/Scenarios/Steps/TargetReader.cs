@@ -50,7 +50,7 @@ internal sealed class TargetReader : SectionReader<Target>
         domainOf = new("domain-of", this, "Every node of the sites of another target.") { Alias = "site-of" };
         ExactlyOneOf =
         [
-            Node, Machine, Zone, Domain, RoleField, LeaderOf, .. CoordinatorFields.All,
+            Node, Machine, Zone, Domain, RoleField, LeaderOf, .. CoordinatorFields.All, OutputLeaderField.Field,
             Random, Each, machineOf, zoneOf, domainOf, SameAs,
         ];
         Fields = [.. ExactlyOneOf, Only];
@@ -102,7 +102,7 @@ internal sealed class TargetReader : SectionReader<Target>
             : onMachineOf is not null ? new Target.MachineOf(onMachineOf.Value)
             : inZoneOf is not null ? new Target.ZoneOf(inZoneOf.Value)
             : inDomainOf is not null ? new Target.DomainOf(inDomainOf.Value)
-            : CoordinatorFields.Read(section) ?? Earlier(section);
+            : CoordinatorFields.Read(section) ?? OutputLeaderField.Read(section) ?? Earlier(section);
     }
 
     private static Target? ThisRounds(Unit unit, Section section)

@@ -11,7 +11,7 @@ internal static class UndoTargets
     /// <summary>Why a target does not fit a fault; null where it does.</summary>
     internal static string? Objection(Fault fault, Target target) => (FaultKind.Of(fault), target) switch
     {
-        ({ IsUndo: true, Undoes: var states }, Target.HolderOf or Target.LeaderOf or Target.CoordinatorOf)
+        ({ IsUndo: true, Undoes: var states }, Target.HolderOf or Target.LeaderOf or Target.CoordinatorOf or Target.OutputLeader)
             when (states & NoRole) != 0 =>
             "who holds a role is running; name what the fault went to, such as same-as: <step>",
         ({ IsUndo: true }, _) when IsRandom(target) =>

@@ -3,28 +3,43 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Workloads;
 
-/// <summary>Sends a service its inputs at a fixed rate, whether or not earlier ones have an answer.</summary>
+/// <summary>Sends a service its inputs at the ledger's pace, without waiting for each answer.</summary>
 internal abstract class InputFeeder(ServiceFeed feed, ServiceLedger ledger, Recorder recorder) : IDisposable
 {
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(20);
 
+    // A service may skip what came before it was ready, so one that seems behind must still get an input now and then.
+    private static readonly TimeSpan TrickleBeforeOutput = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Trickle = TimeSpan.FromSeconds(5);
+
     protected ServiceFeed Feed => feed;
+
+    /// <summary>While the backlog is limited, so many inputs may be without an answer.</summary>
+    protected virtual int MaxUnanswered => int.MaxValue;
 
     protected ServiceLedger Ledger => ledger;
 
     /// <param name="stop">Ends the sending.</param>
     /// <param name="abort">Ends the wait for the outcomes.</param>
-    public async Task RunAsync(CancellationToken stop, CancellationToken abort)
+    public virtual async Task RunAsync(CancellationToken stop, CancellationToken abort)
     {
         using var timer = new PeriodicTimer(Tick);
-        var (began, pending) = (recorder.Now, new List<Task>());
+        var pending = new List<Task>();
+        var (lastTick, lastSent, due) = (recorder.Now, recorder.Now, 0.0);
         while (!stop.IsCancellationRequested && await timer.WaitForNextTickAsync(CancellationToken.None))
         {
             pending.RemoveAll(send => send.IsCompletedSuccessfully);
-            var due = Math.Min((recorder.Now - began).TotalSeconds * feed.Rate, InputIds.MaxInputs);
-            while (ledger.Sent < due)
+            var (now, pace) = (recorder.Now, ledger.Pace);
+            due += (now - lastTick).TotalSeconds * pace.Rate;
+            lastTick = now;
+            for (; due >= 1 && ledger.Sent < InputIds.MaxInputs; due--)
             {
-                pending.Add(RecordAsync(ledger.NextNumber(), abort));
+                var isBehind = pace.MaxBacklog is { } most && (ledger.Backlog >= most || pending.Count >= MaxUnanswered);
+                if (!isBehind || now - lastSent >= (ledger.HasOutput ? Trickle : TrickleBeforeOutput))
+                {
+                    pending.Add(RecordAsync(ledger.NextNumber(), abort));
+                    lastSent = now;
+                }
             }
         }
 

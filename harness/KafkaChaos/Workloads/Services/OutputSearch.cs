@@ -17,12 +17,16 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromMinutes(1);
 
     private readonly ConcurrentDictionary<string, byte[]> _lastSeen = [];
+    private TaskCompletionSource _interrupted = new();
     private string? _commandError;
 
     public Task FollowAsync(CancellationToken stop) => Task.WhenAll(service.Outputs.Select(source =>
         source == TeamService.CommandOutput
             ? RepeatCommandAsync(stop)
-            : TailOf(source).FollowAsync(record => Arrive(source, Find(source, record)), stop)));
+            : TailOf(source).FollowAsync(record => Arrive(source, Find(source, record.Message), record.Partition), stop)));
+
+    /// <summary>Gives up the command that runs now. One that met an isolated database may hang long after the heal.</summary>
+    public void Interrupt() => Interlocked.Exchange(ref _interrupted, new()).SetResult();
 
     /// <summary>What was seen once may be gone. The input topic shows what Kafka itself lost or duplicated.</summary>
     public Task ReadAllAsync(CancellationToken cancellationToken) =>
@@ -58,7 +62,7 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         var times = new int[ledger.Sent];
         var error = await (source == TeamService.CommandOutput
             ? RunCommandAsync(Count, cancellationToken)
-            : TailOf(source).ReadAllAsync(record => Count(Find(source, record)), ReadTimeout, cancellationToken));
+            : TailOf(source).ReadAllAsync(record => Count(Find(source, record.Message)), ReadTimeout, cancellationToken));
         recorder.Record(new ServiceRead(source, Ranges(times), error) { At = recorder.Now });
 
         void Count(ICollection<int> numbers)
@@ -74,11 +78,21 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
     {
         while (!stop.IsCancellationRequested)
         {
-            var began = recorder.Now;
-            _commandError = await RunCommandAsync(numbers => Arrive(TeamService.CommandOutput, numbers), stop);
-            await Task.Delay(CommandInterval + (RestPerCommandTime * (recorder.Now - began)), stop)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            using var round = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            var running = RunAndRestAsync(round.Token);
+            await Task.WhenAny(running, _interrupted.Task);
+            await round.CancelAsync();
+            await running;
         }
+    }
+
+    private async Task RunAndRestAsync(CancellationToken cancellationToken)
+    {
+        var began = recorder.Now;
+        var error = await RunCommandAsync(numbers => Arrive(TeamService.CommandOutput, numbers, null), cancellationToken);
+        _commandError = cancellationToken.IsCancellationRequested ? _commandError : error;
+        await Task.Delay(CommandInterval + (RestPerCommandTime * (recorder.Now - began)), cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task<string?> RunCommandAsync(Action<ICollection<int>> take, CancellationToken cancellationToken)
@@ -99,11 +113,11 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         }
     }
 
-    private void Arrive(string source, ICollection<int> numbers)
+    private void Arrive(string source, ICollection<int> numbers, int? partition)
     {
         foreach (var number in numbers)
         {
-            ledger.AddOutput(source, number);
+            ledger.AddOutput(source, number, partition);
         }
     }
 

@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using System.Net.Http.Headers;
+using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 
@@ -6,11 +8,16 @@ namespace KafkaChaos.Workloads;
 
 /// <summary>Sends the inputs of a service as HTTP requests, to its instances in turn.</summary>
 internal sealed class RequestFeeder(
-    TeamService service, IReadOnlyList<string> addresses, ServiceLedger ledger, Recorder recorder)
+    TeamService service, IServiceContainers containers, ServiceLedger ledger, Recorder recorder)
     : InputFeeder(service.Input, ledger, recorder)
 {
     // This tells an answer that is late from none at all.
     private static readonly TimeSpan BeyondLimit = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan ReadinessInterval = TimeSpan.FromMilliseconds(200);
+
+    private readonly IReadOnlyList<(string Container, string Address)> _instances = containers.InputAddresses();
+    private readonly ConcurrentDictionary<string, bool> _isReady = [];
 
     // A proxy or a redirect would lead out of the run. A connection that is kept could get a request twice.
     private readonly HttpClient _client = new(new SocketsHttpHandler
@@ -23,11 +30,24 @@ internal sealed class RequestFeeder(
         Timeout = service.AnswerLimit + BeyondLimit,
     };
 
+    // A server that takes one request at a time, and a second for each, still answers so many before they time out.
+    protected override int MaxUnanswered => 8;
+
+    public override Task RunAsync(CancellationToken stop, CancellationToken abort) => Task.WhenAll(
+        _instances.Select(instance => FollowReadinessAsync(instance.Container, stop)).Append(base.RunAsync(stop, abort)));
+
     public override void Dispose() => _client.Dispose();
 
     protected override async Task<ServiceInput> SendAsync(ServiceInput unanswered, CancellationToken cancellationToken)
     {
-        using var request = RequestOf(unanswered.Number);
+        var (container, address) = _instances[unanswered.Number % _instances.Count];
+        if (!_isReady.GetValueOrDefault(container))
+        {
+            Ledger.LastRefusal = $"none, because {container} was down or not ready";
+            return unanswered;
+        }
+
+        using var request = RequestOf(unanswered.Number, address);
         using var answer = await _client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
         if (!answer.IsSuccessStatusCode)
         {
@@ -38,10 +58,20 @@ internal sealed class RequestFeeder(
         return unanswered with { Outcome = outcome, Status = (int)answer.StatusCode };
     }
 
-    private HttpRequestMessage RequestOf(int number)
+    private async Task FollowReadinessAsync(string container, CancellationToken stop)
+    {
+        using var timer = new PeriodicTimer(ReadinessInterval);
+        do
+        {
+            _isReady[container] = await containers.IsReadyAsync(container, CancellationToken.None);
+        }
+        while (!stop.IsCancellationRequested && await timer.WaitForNextTickAsync(CancellationToken.None));
+    }
+
+    private HttpRequestMessage RequestOf(int number, string host)
     {
         var url = new Uri(Ledger.Ids.Fill(Feed.Url!, number));
-        var address = new UriBuilder(url) { Host = addresses[number % addresses.Count] };
+        var address = new UriBuilder(url) { Host = host };
         var request = new HttpRequestMessage(new HttpMethod(Feed.Method), address.Uri);
         if (request.Method != HttpMethod.Get)
         {

@@ -12,6 +12,11 @@ internal sealed class ServiceLedger(TeamService service, InputIds ids, Recorder 
     private readonly List<bool> _accepted = [];
     private readonly ConcurrentDictionary<int, long> _lastOffsets = [];
     private readonly Lock _lock = new();
+    private readonly Dictionary<int, int> _inputPartitions = [];
+    private readonly List<(int Number, ServicePartition Partition)> _writes = [];
+    private bool _isWarm;
+    private int _answered;
+    private int _lastArrived = -1;
     private ServiceWorked? _sample;
     private OutputRule? _rule;
     private int _first;
@@ -20,6 +25,20 @@ internal sealed class ServiceLedger(TeamService service, InputIds ids, Recorder 
 
     /// <summary>How many inputs were sent.</summary>
     public int Sent => _accepted.Count;
+
+    /// <summary>How fast they are sent.</summary>
+    public FeedPace Pace { get; set; } = new(0);
+
+    /// <summary>How many were sent after the last one that has arrived.</summary>
+    public int Backlog => Sent - 1 - _lastArrived;
+
+    /// <summary>How many have no outcome yet.</summary>
+    public int Unanswered => Sent - _answered;
+
+    public bool HasOutput => _lastArrived >= 0;
+
+    /// <summary>How many have reached the main output.</summary>
+    public int InMainOutput { get; private set; }
 
     /// <summary>By partition, the offset of the last input that Kafka acknowledged.</summary>
     public IReadOnlyDictionary<int, long> LastOffsets => new Dictionary<int, long>(_lastOffsets.ToArray());
@@ -47,6 +66,11 @@ internal sealed class ServiceLedger(TeamService service, InputIds ids, Recorder 
         lock (_lock)
         {
             _accepted[input.Number] = input.Outcome == Outcome.Ok;
+            _answered++;
+            if (!_isWarm && input.Partition is { } index)
+            {
+                _inputPartitions[input.Number] = index;
+            }
         }
 
         if (input is { Partition: { } partition, Offset: { } offset })
@@ -55,7 +79,8 @@ internal sealed class ServiceLedger(TeamService service, InputIds ids, Recorder 
         }
     }
 
-    public void AddOutput(string source, int number)
+    /// <param name="partition">Null for the command's output.</param>
+    public void AddOutput(string source, int number, int? partition)
     {
         lock (_lock)
         {
@@ -65,6 +90,12 @@ internal sealed class ServiceLedger(TeamService service, InputIds ids, Recorder 
             }
 
             _seen[source][number] = true;
+            _lastArrived = Math.Max(_lastArrived, number);
+            InMainOutput += source == service.MainOutput ? 1 : 0;
+            if (!_isWarm && partition is { } index)
+            {
+                _writes.Add((number, new(source, index)));
+            }
         }
 
         recorder.Record(new ServiceOutput(source, number) { At = recorder.Now });
@@ -80,8 +111,9 @@ internal sealed class ServiceLedger(TeamService service, InputIds ids, Recorder 
         }
     }
 
-    /// <summary>Records that so many inputs in a row have arrived, and some in the main output, if they have.</summary>
-    public bool RecordIfWorking(int from, int count)
+    /// <summary>Finds so many inputs in a row that have arrived, some of them in the main output.</summary>
+    /// <returns>The first of them; null if there is no such row yet.</returns>
+    public int? FindRow(int from, int count)
     {
         lock (_lock)
         {
@@ -91,24 +123,47 @@ internal sealed class ServiceLedger(TeamService service, InputIds ids, Recorder 
                 row = _accepted[number] && HasArrived(number) ? row + 1 : 0;
                 if (row >= count && main.IndexOf(true, number - count + 1, count) >= 0)
                 {
-                    var worked = new ServiceWorked(ids.Prefix, number - count + 1, count) { At = recorder.Now };
-                    _sample ??= worked;
-                    recorder.Record(worked);
-                    return true;
+                    return number - count + 1;
                 }
             }
 
-            return false;
+            return null;
         }
     }
 
-    /// <summary>Settles which inputs count, and which outputs they must reach. By now, even a slow one has the first.</summary>
+    /// <summary>Records a row. The inputs before the first one don't count.</summary>
+    public void RecordRow(int first, int count)
+    {
+        var worked = new ServiceWorked(ids.Prefix, first, count) { At = recorder.Now };
+        lock (_lock)
+        {
+            _sample ??= worked;
+            _first = _sample.First;
+        }
+
+        recorder.Record(worked);
+    }
+
+    /// <summary>Ends the warm-up, so that no more routes are kept.</summary>
+    /// <returns>For each output record so far, in order, where its input was read and where it was written.</returns>
+    public IReadOnlyList<OutputRoute> TakeRoutes()
+    {
+        lock (_lock)
+        {
+            _isWarm = true;
+            return [.. _writes.Select(write => new OutputRoute(SourceOf(write.Number), write.Partition))];
+        }
+
+        ServicePartition? SourceOf(int number) =>
+            _inputPartitions.TryGetValue(number, out var index) ? new(service.Input.Topic!, index) : null;
+    }
+
+    /// <summary>Settles which outputs an input must reach. By now, even a slow one has the first row.</summary>
     public void Settle()
     {
         lock (_lock)
         {
-            (_first, _rule) =
-                (_sample!.First, new OutputRule(service.Outputs, _sample, (output, number) => _seen[output][number]));
+            _rule = new OutputRule(service.Outputs, _sample!, (output, number) => _seen[output][number]);
         }
     }
 

@@ -13,16 +13,32 @@ internal sealed class ServiceOperator(Scenario scenario, IServiceContainers cont
     private readonly List<Instance> _instances =
     [
         .. scenario.Service!.InstanceNames.Select(name =>
-            new Instance(name, new ClientPresence(scenario, new(Library: null) { Zone = scenario.Service.ZoneOf(name) }))),
+            new Instance(name, new ClientPresence(scenario, new(Library: null) { Zone = scenario.Service!.ZoneOf(name) }))),
     ];
 
-    public Task TakeAsync(ServiceStep step, CancellationToken cancellationToken) => ChangeAsync(
-        _instances.FindAll(instance => step.Instances.Contains(instance.Name)),
-        instance => instance.ByStep = step.Fault.IsUndo() ? null : step.Fault,
-        cancellationToken);
+    private bool _isDatabaseIsolated;
 
-    public Task UndoAsync(CancellationToken cancellationToken) =>
-        ChangeAsync(_instances, instance => instance.ByStep = null, cancellationToken);
+    public Task TakeAsync(ServiceStep step, CancellationToken cancellationToken)
+    {
+        // Two steps of a repetition are equal, so only the reference tells them apart.
+        var index = scenario.Service!.Steps.Index().First(entry => ReferenceEquals(entry.Item, step)).Index;
+        return step.Fault switch
+        {
+            Fault.Isolate => IsolateDatabaseAsync(index, cancellationToken),
+            Fault.Heal => HealDatabaseAsync(index, cancellationToken),
+            _ => ChangeAsync(
+                _instances.FindAll(instance => step.Instances.Contains(instance.Name)),
+                instance => instance.ByStep = step.Fault.IsUndo() ? null : step.Fault,
+                index,
+                cancellationToken),
+        };
+    }
+
+    public async Task UndoAsync(CancellationToken cancellationToken)
+    {
+        await HealDatabaseAsync(step: null, cancellationToken);
+        await ChangeAsync(_instances, instance => instance.ByStep = null, step: null, cancellationToken);
+    }
 
     public async Task FollowZonesAsync(CancellationToken stop)
     {
@@ -33,7 +49,7 @@ internal sealed class ServiceOperator(Scenario scenario, IServiceContainers cont
         {
             await foreach (var fault in faults.Reader.ReadAllAsync(CancellationToken.None))
             {
-                await ChangeAsync(_instances, instance => instance.Zone.Add(fault), CancellationToken.None);
+                await ChangeAsync(_instances, instance => instance.Zone.Add(fault), step: null, CancellationToken.None);
             }
         }
         finally
@@ -46,13 +62,37 @@ internal sealed class ServiceOperator(Scenario scenario, IServiceContainers cont
 
     public void Dispose() => _acting.Dispose();
 
-    private async Task ChangeAsync(List<Instance> instances, Action<Instance> change, CancellationToken cancellationToken)
+    private async Task IsolateDatabaseAsync(int step, CancellationToken cancellationToken)
+    {
+        _isDatabaseIsolated = true;
+        foreach (var container in await containers.IsolateDatabaseAsync(cancellationToken))
+        {
+            recorder.Record(new ServiceFault(container, Fault.Isolate) { At = recorder.Now, ServiceStep = step });
+        }
+    }
+
+    private async Task HealDatabaseAsync(int? step, CancellationToken cancellationToken)
+    {
+        if (!_isDatabaseIsolated)
+        {
+            return;
+        }
+
+        _isDatabaseIsolated = false;
+        foreach (var (container, dropped) in await containers.HealDatabaseAsync(cancellationToken))
+        {
+            recorder.Record(new ServiceFault(container, Fault.Heal) { At = recorder.Now, ServiceStep = step, Packets = dropped });
+        }
+    }
+
+    private async Task ChangeAsync(
+        List<Instance> instances, Action<Instance> change, int? step, CancellationToken cancellationToken)
     {
         await _acting.WaitAsync(cancellationToken);
         try
         {
             instances.ForEach(change);
-            await Task.WhenAll(instances.Select(instance => ApplyAsync(instance, cancellationToken)));
+            await Task.WhenAll(instances.Select(instance => ApplyAsync(instance, step, cancellationToken)));
         }
         finally
         {
@@ -60,7 +100,7 @@ internal sealed class ServiceOperator(Scenario scenario, IServiceContainers cont
         }
     }
 
-    private async Task ApplyAsync(Instance instance, CancellationToken cancellationToken)
+    private async Task ApplyAsync(Instance instance, int? step, CancellationToken cancellationToken)
     {
         var due = !instance.Zone.Runs ? Fault.Kill : instance.ByStep ?? (instance.Zone.IsFrozen ? Fault.Pause : null);
         var staysDown = instance.InEffect is Fault.Kill or Fault.Stop && due is not null;
@@ -70,7 +110,7 @@ internal sealed class ServiceOperator(Scenario scenario, IServiceContainers cont
         }
 
         var fault = due ?? FaultKind.Of(instance.InEffect!.Value).Undo!.Value;
-        recorder.Record(new ServiceFault(instance.Name, fault) { At = recorder.Now });
+        recorder.Record(new ServiceFault(instance.Name, fault) { At = recorder.Now, ServiceStep = step });
         await containers.ApplyAsync(instance.Name, fault, cancellationToken);
         instance.InEffect = due;
     }

@@ -17,12 +17,12 @@ internal sealed class TopicTail(ClusterAccess access, string topic, int partitio
         return config;
     }
 
-    public Task FollowAsync(Action<Message<byte[]?, byte[]?>> take, CancellationToken stop) =>
+    public Task FollowAsync(Action<ConsumeResult<byte[]?, byte[]?>> take, CancellationToken stop) =>
         OwnThread.RunAsync(() => Read(take, _ => false, stop));
 
     /// <returns>Why it could not be read to its end; null if it was.</returns>
     public async Task<string?> ReadAllAsync(
-        Action<Message<byte[]?, byte[]?>> take, TimeSpan timeout, CancellationToken cancellationToken)
+        Action<ConsumeResult<byte[]?, byte[]?>> take, TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(timeout);
@@ -32,7 +32,8 @@ internal sealed class TopicTail(ClusterAccess access, string topic, int partitio
         return open.Count == 0 ? null : $"{topic}/{open.Min()} did not answer within {timeout.TotalSeconds:0} s";
     }
 
-    private void Read(Action<Message<byte[]?, byte[]?>> take, Func<int, bool> isDoneAtEndOf, CancellationToken stop)
+    private void Read(
+        Action<ConsumeResult<byte[]?, byte[]?>> take, Func<int, bool> isDoneAtEndOf, CancellationToken stop)
     {
         var settings = new ConsumerConfig
         {
@@ -52,7 +53,7 @@ internal sealed class TopicTail(ClusterAccess access, string topic, int partitio
             switch (Poll(consumer))
             {
                 case { IsPartitionEOF: false } record:
-                    take(record.Message);
+                    take(record);
                     break;
                 case { } end when isDoneAtEndOf(end.Partition.Value):
                     return;

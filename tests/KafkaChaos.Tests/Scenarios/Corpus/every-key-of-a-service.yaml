@@ -17,7 +17,12 @@ service:
   pause-at-most: 30s
   allow: [host-folders]
 steps:
-  - { after: 1s, kill: { not-group-coordinator: billing } }
+  - { after: 1s, hard-restart: { not-group-coordinator: billing } }
+  - { after: 1s, isolate: { output-leader: billing, from: clients } }
+  - { after: 1s, isolate: { service: billing, from: database } }
+  - { after: 1s, kill: { service: billing, after: commit } }
+  - { after: 1s, heal: { service: billing } }
+  - { after: 1s, start: { service: billing, wait: outputs } }
   - { after: 1s, pause: { service: billing, instance: 2 } }
 topology:
   zones: { a: { combined: 1 }, b: { combined: 1 }, c: { combined: 1 } }

@@ -3,7 +3,7 @@ question: Is every key of a service that takes requests read?
 service:
   name: shop
   image: shop:1.4
-  input: { url: "http://shop:8080/orders/{id}", method: PUT, headers: { Accept: text/plain } }
+  input: { url: "http://shop:8080/orders/{id}", method: PUT, ready-after: 5s, headers: { Accept: text/plain } }
   output: orders
   answers-within: 2s
 steps:

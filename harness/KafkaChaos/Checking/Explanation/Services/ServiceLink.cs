@@ -14,7 +14,8 @@ internal sealed class ServiceLink(Trial trial)
 
     /// <param name="at">The moment that is asked about.</param>
     /// <param name="since">When the wait began.</param>
-    public Blocker At(TimeSpan at, TimeSpan since) => HeldDown(at) ?? Exited(at) ?? OutOfGroup(at) ?? Running(at, since);
+    public Blocker At(TimeSpan at, TimeSpan since) =>
+        HeldDown(at) ?? WithoutDatabase(at) ?? Exited(at) ?? OutOfGroup(at) ?? Running(at, since);
 
     private static Blocker Own(string text, string remedy) => new(BlockerKind.Client, text) { Remedy = () => remedy };
 
@@ -29,6 +30,11 @@ internal sealed class ServiceLink(Trial trial)
                 ? Blocker.Of(new Reason($"{Names.And(down)}.", "Keep another instance running in another zone."))
             : Own($"{Names.And(down)}, and no other instance had taken over.", "Lower its consumer's session.timeout.ms.");
     }
+
+    private Blocker? WithoutDatabase(TimeSpan at) =>
+        ServiceOutage.OfDatabase(trial.History).FirstOrDefault(outage => outage.Span.Contains(at)) is { } cut
+            ? Blocker.Of(new Reason($"{Name} was cut off from {Names.And(cut.Hit)}.", "Let its database fail over."))
+            : null;
 
     private Blocker? Exited(TimeSpan at) =>
         _states.Exits.FirstOrDefault(exit => _states.ExitAt(exit.Instance, at) == exit) is { } last
@@ -69,7 +75,7 @@ internal sealed class ServiceLink(Trial trial)
                 "A group waits for a dead member until session.timeout.ms has passed. Lower that, or set group.instance.id.")
             : Own(
                 $"The cluster could serve, but {Name} had not caught up.",
-                "Lower its clients' request timeouts (`run clients` shows which), or lower the rate if it is too slow for it.");
+                "Lower its clients' request timeouts (`run clients` shows which), or lower --rate if it is too slow for it.");
     }
 
     private string Alive(TimeSpan at) =>

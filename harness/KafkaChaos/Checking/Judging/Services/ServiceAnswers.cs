@@ -10,7 +10,7 @@ internal sealed class ServiceAnswers : IChecker
 
     public IEnumerable<Finding> Check(Trial trial) => Requests(trial) is [_, ..] requests ? [Judge(trial, requests)] : [];
 
-    /// <summary>Without those that met an instance which the run held down. Empty for a service that reads a topic.</summary>
+    /// <summary>Without those of the warm-up, or that met an instance which the run held down. Empty without a URL.</summary>
     public static List<ServiceInput> Requests(Trial trial)
     {
         if (InputFates.Of(trial) is not { } fates || trial.Scenario.Service is not { Input.Url: not null } service)
@@ -24,6 +24,8 @@ internal sealed class ServiceAnswers : IChecker
             .. from request in fates.Inputs
                let instance = instances[request.Number % instances.Count]
                let wait = new Span(request.Invoked, request.At)
+               // The warm-up overloads a slow service to find its rate.
+               where !(request.At < states.Learned?.At)
                // A kill ends a request that hangs, but doesn't excuse it.
                where states.HeldDown(instance, wait.From) is null && states.HeldDown(instance, wait.Middle) is null
                select request,

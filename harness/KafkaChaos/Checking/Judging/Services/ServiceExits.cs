@@ -21,7 +21,12 @@ internal sealed class ServiceExits : IChecker
         Figure[] figures = [new("exits", states.Exits.Count, "exits"), new("restarts", states.Restarts, "restarts")];
         if (states.Exits is not [var first, ..])
         {
-            return Passed(Property, $"{states.Service.Name} never exited by itself.", figures);
+            return ServiceExit.InWarmUp(states.Service, trial.History) is [var early, ..]
+                ? Passed(Property, $"{states.Service.Name} never exited by itself under load.", figures) with
+                {
+                    Note = $"In the warm-up, {early}. {early.Log.TrimEnd('.')}",
+                }
+                : Passed(Property, $"{states.Service.Name} never exited by itself.", figures);
         }
 
         var who = Planning.Names.And(states.Exits.Select(exit => exit.Instance).Distinct());
@@ -39,7 +44,7 @@ internal sealed class ServiceExits : IChecker
         var pauses = ServicePauses.Of(trial);
         var life = new Span(states.Last(exit.Instance, exit.At, ServiceChange.Started)?.At ?? TimeSpan.Zero, exit.At);
         var hasWorked = trial.History.Of<ServiceOutput>().Any(output => life.Contains(output.At));
-        var log = exit.LastLine is { } line ? $" Its last message was: {line}" : "";
+        var log = exit.LastLine is { } line ? $" Its log has: {line}" : "";
         var ended = $"with code {exit.ExitCode} at {Seconds(exit.At)}";
         return !hasWorked && pauses.ClusterOutage(life) is not null
             ? new(

@@ -28,7 +28,7 @@ internal sealed class ServiceWork : IChecker
         var groups = trial.History.Of<OffsetCommitted>().Select(commit => commit.Group)
             .Union(trial.History.Of<GroupChanged>().Select(change => change.Group))
             .ToList();
-        if (!groups.Contains(states.Group!) && WhyGroupIsNeeded(trial.Scenario, service) is { } need)
+        if (!groups.Contains(states.Group!) && WhyGroupIsNeeded(trial.Scenario, states) is { } need)
         {
             var seen = groups.Count == 0 ? "No consumer group was seen" : $"The groups were {List(groups)}";
             var group = service.Group is null ? "a group" : $"group {service.Group}";
@@ -40,26 +40,45 @@ internal sealed class ServiceWork : IChecker
             $"{Count(fates.Inputs.Count(input => fates.Outputs.Arrival(output, input.Number) is not null))} in {output}");
         var statement = $"Of {Count(fates.Inputs.Count, "input")} for {service.Name}, {Count(fates.Accepted)} were accepted. "
             + $"KafkaChaos found {Planning.Names.And(outputs)}.";
-        return Passed(Property, statement) with { Note = IdleKill(trial, fates) };
+        return states.Learned is { } learned
+            ? Passed(Property, $"{statement} {Describe(learned)}") with { Note = Adaptations(trial.Scenario, learned) }
+            : Passed(Property, statement);
     }
 
-    // A service whose outputs the outage missed had nothing in its memory to lose.
-    private static string? IdleKill(Trial trial, InputFates fates)
+    private static string Describe(ServiceLearned learned)
     {
-        var kills = trial.History.Of<ServiceFault>().Where(fault => fault.Fault == Model.Fault.Kill).ToList();
-        var held = fates.Waits.Select(wait => wait.WithService with { From = wait.WithService.From + LongWaits.Notable });
-        return kills is [var first, ..] && fates.Lost.Count == 0
-            && !held.Any(wait => kills.Exists(kill => wait.Contains(kill.At)))
-            ? $"No input was waiting when {first.Instance} was killed, so an early commit or answer may not have shown"
-            : null;
+        var commits = learned.CommitInterval is { } interval ? $", and committed within {Seconds(interval)}" : "";
+        return $"In the warm-up, it wrote its first output after {Seconds(learned.Startup)}{commits}.";
     }
 
-    private static Reason? WhyGroupIsNeeded(Scenario scenario, TeamService service) =>
-        service.Group is not null ? new("so its commits are unknown.", "Correct the group, or leave it out.")
-        : service.Topics.Count == 0
-            ? new("so it may not have used the run's cluster at all.", "Name a topic that it writes as an output.")
-        : scenario.Steps.Any(step =>
-            step.Target.Innermost is Target.CoordinatorOf { IsSpared: false } aim && aim.Id == service.Name)
-            ? new("so the step had no coordinator to hit.", "Leave this scenario out for a service without a group.")
-        : null;
+    /// <returns>Where the run has departed from the scenario to fit the service; null if it hasn't.</returns>
+    private static string? Adaptations(Scenario scenario, ServiceLearned learned)
+    {
+        var service = scenario.Service!;
+        string?[] sentences =
+        [
+            learned.Rate < service.Input.Rate
+                ? $"{service.Name} passed on inputs at {ServiceFeed.RateText(learned.Throughput)} in the warm-up, "
+                    + $"so it got {ServiceFeed.RateText(learned.Rate)}"
+                : null,
+            learned.Group is null && AimsAtCoordinator(scenario)
+                ? $"{service.Name} has no group and was not seen to commit, "
+                    + $"so the leader of {learned.Aim} stood in for a coordinator"
+                : null,
+        ];
+        return string.Join(". ", sentences.OfType<string>()) is { Length: > 0 } text ? text : null;
+    }
+
+    private static bool AimsAtCoordinator(Scenario scenario) => scenario.Steps.Any(step =>
+        step.Target.Innermost is Target.CoordinatorOf { IsSpared: false } aim && ServiceTargets.Names(aim, scenario.Service!));
+
+    private static Reason? WhyGroupIsNeeded(Scenario scenario, ServiceStates states) => states switch
+    {
+        { Service.Group: not null } => new("so its commits are unknown.", "Correct the group, or leave it out."),
+        { Service.Topics.Count: 0 } =>
+            new("so it may not have used the run's cluster at all.", "Name a topic that it writes as an output."),
+        { Learned: null } when AimsAtCoordinator(scenario) =>
+            new("so the step had no coordinator to hit.", "Run the scenario again: a partition's leader now stands in."),
+        _ => null,
+    };
 }

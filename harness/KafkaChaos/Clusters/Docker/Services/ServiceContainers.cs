@@ -1,5 +1,4 @@
-using Docker.DotNet;
-using Docker.DotNet.Models;
+using KafkaChaos.Agents;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 
@@ -9,17 +8,23 @@ namespace KafkaChaos.Clusters;
 internal sealed class ServiceContainers : IServiceContainers
 {
     private static readonly TimeSpan LogTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan EventTimeout = TimeSpan.FromSeconds(10);
 
     private readonly DockerEngine _engine;
     private readonly ServiceLaunch _launch;
     private readonly ServiceLogs _logs;
     private readonly ServiceProcessFeed _feed;
+    private readonly DatabaseIsolation _database;
+    private readonly ServiceReadiness _readiness;
     private Task _following = Task.CompletedTask;
 
-    public ServiceContainers(DockerEngine engine, ServiceLaunch launch, RunIdentity run, Recorder recorder)
+    /// <param name="agent">Asked for only by a step that isolates the database.</param>
+    public ServiceContainers(DockerEngine engine, ServiceLaunch launch, RunIdentity run, Func<Agent> agent, Recorder recorder)
     {
         (_engine, _launch, _logs) = (engine, launch, new(engine, launch));
         _feed = new(engine, run, _logs, recorder);
+        _database = new(launch, agent);
+        _readiness = new(engine, launch);
     }
 
     public ServiceSecrets Secrets => _launch.Project.Secrets;
@@ -30,12 +35,21 @@ internal sealed class ServiceContainers : IServiceContainers
         return EngineFailure.ReportAsync(() => _launch.StartAsync(cancellationToken));
     }
 
-    public IReadOnlyList<string> InputAddresses() =>
+    public IReadOnlyList<(string Container, string Address)> InputAddresses() =>
     [
         .. from container in _launch.Project.Containers
            where container.Entry == _launch.Project.InputOwner
-           select _launch.Network.Places[container.Entry.NetworkOwner ?? container.Name].Address,
+           select (container.Name, _launch.Network.Places[container.Entry.NetworkOwner ?? container.Name].Address),
     ];
+
+    public Task<bool> IsReadyAsync(string container, CancellationToken cancellationToken) =>
+        EngineFailure.ReportAsync(() => _readiness.IsReadyAsync(container, cancellationToken));
+
+    public Task<IReadOnlyList<string>> IsolateDatabaseAsync(CancellationToken cancellationToken) =>
+        _database.ApplyAsync(cancellationToken);
+
+    public Task<IReadOnlyDictionary<string, long>> HealDatabaseAsync(CancellationToken cancellationToken) =>
+        _database.RemoveAsync(cancellationToken);
 
     public Task ApplyAsync(string instance, Fault fault, CancellationToken cancellationToken) =>
         EngineFailure.ReportAsync(async () =>
@@ -64,32 +78,21 @@ internal sealed class ServiceContainers : IServiceContainers
         EngineFailure.ReportAsync(async () =>
         (await _engine.InspectAsync(_launch.Isolated.ContainerOf(instance), cancellationToken))?.State?.Running == true);
 
-    public async Task<string?> RunAsync(
-        string container, string command, Action<string> onLine, CancellationToken cancellationToken)
+    public async Task AwaitExitsAsync(CancellationToken cancellationToken)
     {
-        var exec = _engine.Client.Exec;
-        var parameters =
-            new ContainerExecCreateParameters { Cmd = ["sh", "-c", command], AttachStdout = true, AttachStderr = true };
-        try
+        foreach (var instance in _launch.Project.Service.InstanceNames)
         {
-            var name = _launch.Isolated.ContainerOf(container);
-            var id = (await exec.CreateContainerExecAsync(name, parameters, cancellationToken)).ID;
-            using var output = await exec.StartContainerExecAsync(id, new(), cancellationToken);
-            string? firstError = null;
-            await foreach (var (text, isError) in output.LinesAsync(cancellationToken))
+            if (!await IsAliveAsync(instance, cancellationToken))
             {
-                firstError ??= isError ? text : null;
-                onLine(isError ? "" : text);
+                await _feed.FirstExitOf(instance).WaitAsync(EventTimeout, cancellationToken)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
-
-            var code = (await exec.InspectContainerExecAsync(id, cancellationToken)).ExitCode;
-            return code == 0 ? null : $"exit code {code}: {Secrets.Excerpt(firstError ?? "no message")}";
-        }
-        catch (DockerApiException refused)
-        {
-            return EngineFailure.Said(refused);
         }
     }
+
+    public Task<string?> RunAsync(
+        string container, string command, Action<string> onLine, CancellationToken cancellationToken) =>
+        new ServiceCommand(_engine, _launch).RunAsync(container, ["sh", "-c", command], onLine, cancellationToken);
 
     public Task<string?> LastLineAsync(string container, CancellationToken cancellationToken) =>
         EngineFailure.ReportAsync(() => _logs.LastLineAsync(container, DateTimeOffset.UtcNow, cancellationToken));

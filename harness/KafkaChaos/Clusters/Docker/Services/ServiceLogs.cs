@@ -10,16 +10,21 @@ internal sealed class ServiceLogs(DockerEngine engine, ServiceLaunch launch)
     // A Java stack trace can be this long.
     private const string TailLines = "200";
 
-    /// <returns>Null if it had printed no message by then.</returns>
+    // An error from longer ago is not why the process ended.
+    private static readonly TimeSpan Recently = TimeSpan.FromSeconds(5);
+
+    /// <returns>Its recent error, or else its last message; null if it had printed none by then.</returns>
     public async Task<string?> LastLineAsync(string container, DateTimeOffset until, CancellationToken cancellationToken)
     {
-        var seconds = (until.ToUnixTimeMilliseconds() / 1000m).ToString("0.000", CultureInfo.InvariantCulture);
-        using var log = await OpenAsync(container, new() { Tail = TailLines, Until = seconds }, cancellationToken);
-        // Stack frames are indented.
-        var last = await log.LinesAsync(cancellationToken)
-            .LastOrDefaultAsync(line =>
-                line.Text.Any(char.IsLetter) && !char.IsWhiteSpace(line.Text[0]), cancellationToken);
-        return last.Text is null ? null : launch.Project.Secrets.Excerpt(last.Text);
+        var line = ExitMessage.ErrorIn(await TailAsync(Seconds(until - Recently))) ?? ExitMessage.LastIn(await TailAsync(null));
+        return line is null ? null : launch.Project.Secrets.Excerpt(line);
+
+        async Task<List<string>> TailAsync(string? since)
+        {
+            var part = new ContainerLogsParameters { Tail = TailLines, Since = since, Until = Seconds(until) };
+            using var log = await OpenAsync(container, part, cancellationToken);
+            return await log.LinesAsync(cancellationToken).Select(line => line.Text).ToListAsync(cancellationToken);
+        }
     }
 
     public async Task KeepAsync(string folder, CancellationToken cancellationToken)
@@ -41,6 +46,9 @@ internal sealed class ServiceLogs(DockerEngine engine, ServiceLaunch launch)
             }
         }
     }
+
+    private static string Seconds(DateTimeOffset time) =>
+        (time.ToUnixTimeMilliseconds() / 1000m).ToString("0.000", CultureInfo.InvariantCulture);
 
     private Task<MultiplexedStream> OpenAsync(
         string container, ContainerLogsParameters part, CancellationToken cancellationToken)

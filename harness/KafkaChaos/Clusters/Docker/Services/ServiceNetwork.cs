@@ -17,6 +17,9 @@ internal sealed class ServiceNetwork(DockerEngine engine, ServiceProject project
     public IReadOnlyDictionary<string, ClientSandbox> Places { get; private set; } =
         new Dictionary<string, ClientSandbox>();
 
+    /// <summary>The ports on each sandbox's loopback interface that lead to the cluster.</summary>
+    public IEnumerable<int> ForwardedPorts => _expected.KafkaPorts.Concat(_expected.ZooKeeperPorts);
+
     public async Task LinkAsync(Cluster cluster, RunNetwork network, CancellationToken cancellationToken)
     {
         var owners = project.Containers
@@ -71,6 +74,9 @@ internal sealed class ServiceNetwork(DockerEngine engine, ServiceProject project
                 NetworkMode = ModeOf(owner),
                 CapDrop = ["ALL"],
                 CapAdd = ["NET_BIND_SERVICE"],
+
+                // The sandbox outlives a killed service. Its kernel would go on resending the last write, and hide its loss.
+                Sysctls = new Dictionary<string, string> { ["net.ipv4.tcp_orphan_retries"] = "1" },
                 LogConfig = new LogConfig { Type = "json-file" },
             },
         };

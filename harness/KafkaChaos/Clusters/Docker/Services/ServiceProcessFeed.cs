@@ -11,9 +11,13 @@ internal sealed class ServiceProcessFeed(DockerEngine engine, RunIdentity run, S
 {
     private readonly ConcurrentQueue<(string Container, DateTimeOffset At, bool IsDue)> _orders = [];
     private readonly Channel<Message> _events = Channel.CreateUnbounded<Message>();
+    private readonly ConcurrentDictionary<string, TaskCompletionSource> _firstExits = [];
 
     /// <summary>Says whether an exit from now on is the run's doing.</summary>
     public void ExpectExit(string container, bool isDue) => _orders.Enqueue((container, DateTimeOffset.UtcNow, isDue));
+
+    /// <summary>Ends when the history has an exit of the container.</summary>
+    public Task FirstExitOf(string container) => ExitSignal(container).Task;
 
     public void End() => _events.Writer.TryComplete();
 
@@ -81,5 +85,12 @@ internal sealed class ServiceProcessFeed(DockerEngine engine, RunIdentity run, S
                 ? await logs.LastLineAsync(container, at, CancellationToken.None)
                 : null,
         });
+        if (change == ServiceChange.Exited)
+        {
+            ExitSignal(container).TrySetResult();
+        }
     }
+
+    private TaskCompletionSource ExitSignal(string container) =>
+        _firstExits.GetOrAdd(container, _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
 }

@@ -1,0 +1,57 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>How much of a service's work an outage has met.</summary>
+/// <param name="Outage">Of nodes or of its database.</param>
+/// <param name="Inputs">How many were sent while it lasted.</param>
+/// <param name="HeldUp">How many of those waited notably long, were refused or are lost.</param>
+internal sealed record OutageReach(ServiceOutage Outage, int Inputs, int HeldUp)
+{
+    /// <summary>Whether its step names the service, its group or one of its topics.</summary>
+    public bool IsAimed { get; init; }
+
+    /// <summary>
+    /// Whether it took a leader or the coordinator that the service used, or dropped packets to its database; null if the
+    /// history doesn't show what it used.
+    /// </summary>
+    public bool? HasHit { get; init; }
+
+    public static OutageReach Of(Trial trial, InputFates fates, ServiceOutage outage)
+    {
+        var inputs = fates.Inputs.Where(input => outage.Span.Contains(input.Invoked)).ToList();
+        var heldUp = inputs.Count(input =>
+            !(fates.Rule.Arrival(output => fates.Outputs.Arrival(output, input.Number)) - input.Invoked <= 2 * LongWaits.Notable));
+        return new(outage, inputs.Count, heldUp)
+        {
+            IsAimed = outage.Step is not { } step || Names(step.Target.Innermost, trial.Scenario.Service!),
+            HasHit = outage.Step is null ? HasDropped(trial.History, outage) : HasHitLeader(trial, outage),
+        };
+    }
+
+    private static bool Names(Target target, TeamService service) =>
+        ServiceTargets.Names(target, service) || (target is Target.LeaderOf leader && service.Topics.Contains(leader.Topic));
+
+    private static bool HasDropped(History history, ServiceOutage outage) => history.Of<ServiceFault>()
+        .Where(fault => fault.Fault == Fault.Heal && fault.At >= outage.Span.To)
+        .Take(outage.Hit.Count)
+        .Any(heal => heal.Packets > 0);
+
+    private static bool? HasHitLeader(Trial trial, ServiceOutage outage)
+    {
+        if (ServiceStates.Of(trial).Learned is not { } learned)
+        {
+            return null;
+        }
+
+        // A shutdown moves its leaders before it takes effect, so the time of the request counts.
+        var timeline = Timeline.Of(trial);
+        var before = trial.History.Of<FaultRequested>()
+            .Last(request => request.At <= outage.Span.From && request.Nodes.SequenceEqual(outage.Hit)).At;
+        var used = timeline.Partitions.Where(partition => learned.Partitions.Contains(new(partition.Topic, partition.Partition)));
+        var coordinator = learned.Group is { } group ? Coordinators.OfGroup(trial, group) : null;
+        return used.Append(coordinator).OfType<PartitionName>()
+            .Any(partition => outage.Hit.Contains(timeline.LeaderOf(partition, before)));
+    }
+}

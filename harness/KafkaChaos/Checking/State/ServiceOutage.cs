@@ -1,0 +1,38 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>A time in which a step had broken something that a service may need: nodes, or the way to its database.</summary>
+/// <param name="Span">From the fault's effect until its undo.</param>
+/// <param name="Hit">Nodes, or the database's containers.</param>
+/// <param name="Step">The cluster's step; null for the database.</param>
+internal sealed record ServiceOutage(Span Span, IReadOnlyList<string> Hit, Step? Step)
+{
+    /// <summary>Whether no failover ends it, so that writes wait for as long as it lasts.</summary>
+    public bool BlocksWrites => Step is null or { Options: FaultOptions.Isolation { From: Peers.Clients } };
+
+    /// <summary>Such as <c>the kill of kafka-a-1</c>.</summary>
+    public string Name => $"the {FindingText.Fault(Step?.Fault ?? Fault.Isolate)} of {FindingText.List(Hit)}";
+
+    public bool HitsAllBrokers(Topology topology) => topology.AtLaunch.Brokers.All(broker => Hit.Contains(broker.Name));
+
+    /// <summary>In the order in which they began.</summary>
+    public static IReadOnlyList<ServiceOutage> All(Trial trial) =>
+        [.. OfCluster(trial).Concat(OfDatabase(trial.History)).OrderBy(outage => outage.Span.From)];
+
+    private static IEnumerable<ServiceOutage> OfCluster(Trial trial) =>
+        from fault in FaultSpan.All(trial.History)
+        let step = trial.Scenario.Steps.ElementAtOrDefault(fault.Step)
+        where step is not null && (FaultKind.Of(step.Fault).Undo is not null || step.Fault.Returns())
+        let request = trial.History.Of<FaultRequested>().First(request => request.Step == fault.Step)
+        select new ServiceOutage(new(fault.From, fault.Until ?? TimeSpan.MaxValue), request.Nodes, step);
+
+    public static IEnumerable<ServiceOutage> OfDatabase(History history) =>
+        from isolation in history.Of<ServiceFault>()
+        where isolation.Fault == Fault.Isolate
+        group isolation by isolation.ServiceStep into step
+        let began = step.Last().At
+        let heal = history.Of<ServiceFault>().FirstOrDefault(fault => fault.Fault == Fault.Heal && fault.At >= began)
+        select new ServiceOutage(new(began, heal?.At ?? TimeSpan.MaxValue), [.. step.Select(fault => fault.Instance)], null);
+}

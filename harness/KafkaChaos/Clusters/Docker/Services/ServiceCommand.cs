@@ -1,0 +1,35 @@
+using Docker.DotNet;
+using Docker.DotNet.Models;
+
+namespace KafkaChaos.Clusters;
+
+/// <summary>Runs a command in one of a service's containers.</summary>
+internal sealed class ServiceCommand(DockerEngine engine, ServiceLaunch launch)
+{
+    /// <returns>Why it failed; null if it didn't.</returns>
+    public async Task<string?> RunAsync(
+        string container, IList<string> command, Action<string> onLine, CancellationToken cancellationToken)
+    {
+        var exec = engine.Client.Exec;
+        var parameters = new ContainerExecCreateParameters { Cmd = command, AttachStdout = true, AttachStderr = true };
+        try
+        {
+            var name = launch.Isolated.ContainerOf(container);
+            var id = (await exec.CreateContainerExecAsync(name, parameters, cancellationToken)).ID;
+            using var output = await exec.StartContainerExecAsync(id, new(), cancellationToken);
+            string? firstError = null;
+            await foreach (var (text, isError) in output.LinesAsync(cancellationToken))
+            {
+                firstError ??= isError ? text : null;
+                onLine(isError ? "" : text);
+            }
+
+            var code = (await exec.InspectContainerExecAsync(id, cancellationToken)).ExitCode;
+            return code == 0 ? null : $"exit code {code}: {launch.Project.Secrets.Excerpt(firstError ?? "no message")}";
+        }
+        catch (DockerApiException refused)
+        {
+            return EngineFailure.Said(refused);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Workloads;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>Learns what a service does without a fault, so that the faults can aim at it.</summary>
+internal sealed class ServiceWarmUp(
+    Scenario scenario, ICluster cluster, ServiceLedger ledger, ServiceWait wait, WarmUpFailure failure, Recorder recorder)
+{
+    // So many in a row reach every partition, and show that no filter drops some.
+    private const int InputsPerPartition = 8;
+    private const int MinRow = 24;
+    private const int MaxRow = 200;
+
+    // Stock consumers commit every 5 s, also without joining a group.
+    private static readonly TimeSpan GroupTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(10);
+
+    private readonly TeamService _service = scenario.Service!;
+
+    /// <summary>How many inputs in a row show that it works.</summary>
+    public int Row => Math.Clamp(InputsPerPartition * MostPartitions, MinRow, MaxRow);
+
+    /// <summary>How long it may take for each thing that is learned. No longer commit interval is found.</summary>
+    public TimeSpan Timeout =>
+        _service.PauseLimit > TeamService.DefaultPauseLimit ? _service.PauseLimit : TeamService.DefaultPauseLimit;
+
+    private int MostPartitions => scenario.Topology.Topics
+        .Where(topic => _service.Topics.Contains(topic.Name))
+        .Select(topic => topic.Partitions)
+        .DefaultIfEmpty()
+        .Max();
+
+    private string? Group => ServiceGroup.Of(_service, recorder.Snapshot());
+
+    private TimeSpan? CommitInterval => ServiceGroup.CommitInterval(Group, recorder.Snapshot());
+
+    /// <exception cref="EnvironmentException">It doesn't work, or can't follow the stated rate.</exception>
+    public async Task<ServiceLearned> LearnAsync(CancellationToken cancellationToken)
+    {
+        var first = await FindRowAsync(cancellationToken);
+        var meter = await MeasureThroughputAsync(cancellationToken);
+        ledger.RecordRow(first, Row);
+        var rate = meter.IsEnough ? _service.Input.Rate : await SlowDownAsync(meter.Throughput, cancellationToken);
+        ledger.Pace = new(rate);
+        await WaitForCommitsAsync(cancellationToken);
+
+        var aim = await new OutputAim(scenario, cluster, recorder.Snapshot()).TakeAsync(ledger.TakeRoutes(), cancellationToken);
+        var learned = new ServiceLearned(Startup(recorder.Snapshot()), Math.Round(meter.Throughput, 1), rate, aim.Used)
+        {
+            Group = Group,
+            CommitInterval = CommitInterval,
+            Aim = aim.Partition,
+            NewLeader = aim.NewLeader,
+            At = recorder.Now,
+        };
+        recorder.Record(learned);
+        return learned;
+    }
+
+    private async Task<int> FindRowAsync(CancellationToken cancellationToken)
+    {
+        ledger.Pace = new(_service.Input.Rate, MaxBacklog: Row);
+        var timeout = Timeout + _service.Input.ReadyAfter + TimeSpan.FromSeconds(Row / Math.Min(_service.Input.Rate, 1));
+        await wait.ForDueAsync(
+            $"finish {Row} inputs in a row", timeout, () => ledger.FindRow(0, Row) is not null, cancellationToken);
+        return ledger.FindRow(0, Row) ?? throw await failure.NotWorkingAsync(Row, cancellationToken);
+    }
+
+    private async Task<ThroughputMeter> MeasureThroughputAsync(CancellationToken cancellationToken)
+    {
+        // A limited backlog makes a service that writes in bursts look slower, which must not refuse a stated rate.
+        var feed = _service.Input;
+        ledger.Pace = new(ServiceRates.Offered(feed), feed.StatedRate is null ? 2 * Row : null);
+        var meter = new ThroughputMeter(ServiceRates.Needed(feed), recorder.Now, ledger.InMainOutput);
+        await wait.ForPossibleAsync(
+            "show its throughput", Timeout, () => meter.Add(recorder.Now, ledger.InMainOutput), cancellationToken);
+        if (meter.Throughput == 0 || !await wait.IsAliveAsync(cancellationToken))
+        {
+            throw await failure.NotWorkingAsync(Row, cancellationToken);
+        }
+
+        return meter.IsEnough || feed.StatedRate is null ? meter : throw failure.TooSlow(meter.Throughput);
+    }
+
+    // What the measurement has left over must not count as a pause under the first fault.
+    private async Task<double> SlowDownAsync(double throughput, CancellationToken cancellationToken)
+    {
+        ledger.Pace = new(0);
+        var timeout = Timeout + TimeSpan.FromSeconds(ledger.Backlog / throughput);
+        await wait.ForPossibleAsync("finish the inputs of the warm-up", timeout, IsIdle, cancellationToken);
+        return ServiceRates.For(throughput);
+
+        // One that it has lost never arrives. The checks count it.
+        bool IsIdle()
+        {
+            var (accepted, arrived) = ledger.Count();
+            var isQuiet = ledger.Backlog == 0 && recorder.Now - recorder.Snapshot().Of<ServiceOutput>().Last().At > QuietTime;
+            return ledger.Unanswered == 0 && (accepted == arrived || isQuiet);
+        }
+    }
+
+    private async Task WaitForCommitsAsync(CancellationToken cancellationToken)
+    {
+        var needsInterval = _service.Steps.Any(step => step.IsAfterCommit);
+        var consumes = _service.Input.Topic is not null || _service.Topics.Count == 0;
+        if (consumes)
+        {
+            // A consumer can commit without ever joining its group, and a kill after a commit must not miss that.
+            await wait.ForPossibleAsync(
+                "show a group", needsInterval ? Timeout : GroupTimeout, () => Group is not null, cancellationToken);
+        }
+
+        // A group without offsets may skip to the end after a restart, which production's group would not.
+        var fed = ledger.LastOffsets.Keys.ToList();
+        var hasCommitted = Group is not null
+            && await wait.ForPossibleAsync("make its first commits", Timeout, () => HasCommitted(fed), cancellationToken);
+        if (hasCommitted && needsInterval)
+        {
+            await wait.ForPossibleAsync("commit again", Timeout, () => CommitInterval is not null, cancellationToken);
+        }
+    }
+
+    private bool HasCommitted(List<int> fed)
+    {
+        var group = Group;
+        var commits = recorder.Snapshot().Of<OffsetCommitted>().Where(commit => commit.Group == group).ToList();
+        var ofInput = commits.Where(commit => commit.Topic == _service.Input.Topic).Select(commit => commit.Partition);
+        return commits.Count > 0 && !fed.Except(ofInput).Any();
+    }
+
+    private TimeSpan Startup(History history)
+    {
+        var output = history.Of<ServiceOutput>().First().At;
+        var start = history.Of<ServiceProcess>().LastOrDefault(process =>
+            process.Change == ServiceChange.Started && process.At <= output && _service.InstanceNames.Contains(process.Instance));
+        return output - (start?.At ?? output);
+    }
+}

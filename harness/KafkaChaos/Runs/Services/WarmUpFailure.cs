@@ -1,0 +1,72 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Workloads;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>Says why a service's warm-up ends the run.</summary>
+internal sealed class WarmUpFailure(
+    TeamService service, IServiceContainers containers, ServiceLedger ledger, OutputSearch search, Recorder recorder)
+{
+    public EnvironmentException TooSlow(double throughput)
+    {
+        var stated = ServiceFeed.RateText(service.Input.Rate);
+        var possible = ServiceFeed.RateText(ServiceRates.For(throughput));
+        return new(
+            $"{service.Name} can't follow the stated rate of {stated}, so nothing was judged.",
+            service.Name,
+            $"Without a fault, it passed on inputs at {ServiceFeed.RateText(throughput)}.",
+            "a rate that leaves it room to catch up after an outage",
+            $"use --rate {possible} (in a scenario: rate), or state none, so that the run finds one");
+    }
+
+    public async Task<EnvironmentException> NotWorkingAsync(int row, CancellationToken cancellationToken)
+    {
+        await containers.AwaitExitsAsync(cancellationToken);
+        var expected = $"the ids of {row} inputs in a row in its outputs";
+        var history = recorder.Snapshot();
+        if (ServiceExit.InWarmUp(service, history) is [var exit, ..] exits)
+        {
+            var again = exits.Count > 1 ? $" There were {exits.Count} exits in all." : "";
+            return new(
+                $"{exit}, so nothing was judged.", exit.Process.Instance, exit.Log + again, expected, RemedyOf(exit, history));
+        }
+
+        var remedy = ledger.HasOutput
+            ? "use a template that it neither rejects nor filters, and name all of its outputs, the main one first"
+            : "read logs/services in the run folder; then check the template, the outputs, and the address of its brokers";
+        return new(
+            $"{service.Name} did not pass on its inputs even without a fault, so nothing was judged.",
+            service.Name,
+            await DescribeInputsAsync(cancellationToken),
+            expected,
+            remedy);
+    }
+
+    private string RemedyOf(ServiceExit exit, History history)
+    {
+        var hadAnswered = history.Of<ServiceInput>().Any(input => input.Status is not null && input.At < exit.Process.At);
+        return service.Input.Url is not null && !hadAnswered
+            ? "read logs/services in the run folder; if it listens before it is ready, "
+                + "give it a health check, or use --ready-after 5s (in a scenario: ready-after)"
+            : "read logs/services in the run folder; if an input ended it, use a --template that it accepts";
+    }
+
+    private async Task<string> DescribeInputsAsync(CancellationToken cancellationToken)
+    {
+        var (feed, (accepted, arrived)) = (service.Input, ledger.Count());
+        var example = containers.Secrets.Excerpt(ledger.Ids.Fill(feed.Value, 0));
+        var line = await containers.LastLineAsync(service.Name, cancellationToken);
+        string?[] seen =
+        [
+            $"KafkaChaos sent {ledger.Sent} inputs such as {example} to {feed.Topic ?? feed.Url!.Split('?')[0]}.",
+            $"{accepted} were accepted, and {arrived} arrived.",
+            accepted < ledger.Sent / 2 && ledger.LastRefusal is { } refusal ? $"The last answer was: {refusal}." : null,
+            search.Describe(),
+            line is null ? null : $"Its log has: {line}",
+        ];
+        return string.Join(' ', seen.OfType<string>());
+    }
+}

@@ -1,0 +1,40 @@
+using KafkaChaos.Checking;
+using NUnit.Framework;
+
+namespace KafkaChaos.ClusterTests;
+
+/// <summary>The verdict on a service must not depend on its commit interval, key, input, output or speed.</summary>
+[OnlyWithAll]
+internal sealed class ServiceVariantTests : ClusterTest
+{
+    private const int FixedSeed = 1;
+
+    private static readonly int NewSeed = Random.Shared.Next();
+
+    [Test]
+    public Task Variant_OfTheFixedSeed_FailsOnlyWithItsBug([Range(0, 15)] int index) => JudgeAsync(FixedSeed, index);
+
+    [Test]
+    public Task Variant_OfANewSeed_FailsOnlyWithItsBug([Range(0, 7)] int index) => JudgeAsync(NewSeed, index);
+
+    private async Task JudgeAsync(int seed, int index)
+    {
+        var variant = ServiceVariant.Draw(seed, index);
+        await TestContext.Out.WriteLineAsync($"Seed {seed}, number {index}: {variant}");
+
+        var judgement = await new PlantedService(Runs)
+            .JudgeAsync(variant.Failure, variant.Check is null ? 0 : 1, variant.Options, variant.Arguments);
+
+        var risk = judgement.Findings.Single(finding => finding.Property == "service-risk");
+        await TestContext.Out.WriteLineAsync($"{judgement.Verdict}: {risk.Statement}");
+        if (variant.Check is null)
+        {
+            Assert.That((risk.Verdict, risk.NotTested), Is.EqualTo((Verdict.Passed, false)), risk.Statement);
+        }
+        else
+        {
+            var failed = judgement.Findings.Where(finding => finding.Verdict == Verdict.Failed);
+            Assert.That(failed.Select(finding => finding.Property), Has.Member(variant.Check), judgement.ToString());
+        }
+    }
+}

@@ -1,0 +1,6 @@
+services:
+  shipping:
+    network_mode: service:store
+    ports: !reset []
+    environment:
+      DATABASE_HOST: localhost
