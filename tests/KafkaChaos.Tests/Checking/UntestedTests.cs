@@ -115,6 +115,24 @@ internal sealed class UntestedTests
         Missed(PauseOfEmptyBroker(), new()), Is.EqualTo((string[])["No fault hit a voter, the controller, or a broker with a replica."]));
 
     [Test]
+    public void Steps_StopAControllerWithoutReplicas_AreTested()
+    {
+        var story = WithEmptyBroker().Do(20, Fault.Stop, Empty).Do(30, Fault.Start, Empty);
+        story.Add(new ControllerSeen(S(8.9), 4, 2) { At = S(9) });
+        story.Add(new ControllerSeen(S(20.4), 1, 3) { At = S(20.5) });
+        story.Change<FaultApplied>(applied => applied.Fault == Fault.Stop, applied => applied with { Effect = S(21), Seen = S(21) });
+        Assert.That(Missed(story, Stated["producer.lost"]), Is.Empty);
+    }
+
+    [Test]
+    public void Steps_NoneWasReached_AreLeftToBite()
+    {
+        var story = Calm();
+        story.Scenario = story.Scenario with { Steps = new Story().Scenario.Steps };
+        Assert.That(Missed(story, new()), Has.None.StartsWith("No fault hit"));
+    }
+
+    [Test]
     public void Leaders_OnlyAFollowerIsHitAndNothingIsStated_IsNotTestedAndPasses()
     {
         var story = Calm().Lead(12, 2, [1, 2, 3]).Do(20, Fault.Pause, FaultStory.A).Do(22, Fault.Resume, FaultStory.A);
@@ -125,6 +143,7 @@ internal sealed class UntestedTests
     public void Checks_FaultMissesWhatTheyJudge_AreNotTestedAndPass()
     {
         var story = Calm().Do(20, Fault.Pause, FaultStory.A).Do(22, Fault.Resume, FaultStory.A);
+        story.ProbeThrough(Follower);
         Assert.That(
             story.Judge().Findings.Where(finding => finding.IsSkipped).Select(finding => finding.Property),
             Is.EqualTo((string[])["unexpected-exits", "quorum-leadership", "znode-loss", "session-reads", "controller", "leaders"]));
@@ -174,7 +193,8 @@ internal sealed class UntestedTests
     private static List<string> Missed(Story story, Expectations stated)
     {
         story.Scenario = story.Scenario with { Expect = stated };
-        return [.. story.Judge().NotTested.Where(finding => finding.Verdict == Verdict.Inconclusive).Select(finding => finding.Statement)];
+        var required = story.Judge().NotTested.Where(finding => finding.Verdict == Verdict.Inconclusive);
+        return [.. required.Select(finding => finding.Statement)];
     }
 
     /// <summary>A run without faults, in which every record is acknowledged at once.</summary>
@@ -192,13 +212,16 @@ internal sealed class UntestedTests
 
     private static Story SlowLink(string node, double until = 40) => Calm().Slow(node, delay: 0.1).Do(until, Fault.Heal, node);
 
-    private static Story PauseOfEmptyBroker()
+    private static Story PauseOfEmptyBroker() => WithEmptyBroker().Do(20, Fault.Pause, Empty).Do(23, Fault.Resume, Empty);
+
+    private static Story WithEmptyBroker()
     {
         var story = Calm();
         var topology = story.Scenario.Topology;
-        story.Scenario = story.Scenario with { Topology = topology with { Nodes = [.. topology.Nodes, new(Empty, NodeKind.Kafka, 4, "c")] } };
+        var grown = topology with { Nodes = [.. topology.Nodes, new(Empty, NodeKind.Kafka, 4, "c")] };
+        story.Scenario = story.Scenario with { Topology = grown };
         story.Add(new BrokerRegistration(4, S(7.9), true, 104) { At = S(8) });
-        return story.Do(20, Fault.Pause, Empty).Do(23, Fault.Resume, Empty);
+        return story;
     }
 
     private static Expectations OfClient(string name, ClientLimits limits) =>

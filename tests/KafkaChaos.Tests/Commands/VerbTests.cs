@@ -65,6 +65,16 @@ public sealed class VerbTests
         Assert.That(output, Does.Contain("did you mean lose-one-zone-of-three?"));
     }
 
+    [Test]
+    public async Task Validate_ExpectationThatNoRunCanTest_Warns()
+    {
+        const string Scenario = "{ question: Who leads, topology: three-zones, load: { rate: 9/s }, "
+            + "steps: [ { after: 1s, restart: { node: kafka-a-1 } } ], expect: { quorum: { elected-within: 5s } } }";
+        var (code, output) = await _folder.TypeAsync($"echo '{Scenario}' > vacuous.yaml && ./kafkachaos validate vacuous.yaml");
+        Assert.That(code, Is.Zero, output);
+        Assert.That(output, Does.Contain("warning: expect.quorum.elected-within: no step hits a voter"));
+    }
+
     [TestCase("plan three-zones --to 4.3", 0, "isn't ready for 4.3.1")]
     [TestCase("plan three-zones --must-survive site", 0, "three-zones survives the loss of any one site.")]
     [TestCase("plan spread-over-a-and-b --must-survive zone", 1, "and doesn't. You can't lose zone a: the quorum is lost, and writes stop.")]

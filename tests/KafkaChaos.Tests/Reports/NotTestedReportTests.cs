@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using KafkaChaos.Checking;
 using KafkaChaos.Reports;
+using KafkaChaos.Runs;
 using KafkaChaos.Tests.Checking;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Reports.Sample;
@@ -53,6 +54,14 @@ public sealed class NotTestedReportTests
         Assert.That(
             summaries,
             Has.All.Contain("Not tested. No fault hit a leader.").And.All.Contain($"{Note}. Not tested: controller failover."));
+    }
+
+    [TestCase("lost", true)]
+    [TestCase("controller", false)]
+    public void KnownFailure_RunPasses_IsCalledGoneOnlyIfItsCheckWasTested(string check, bool isCalledGone)
+    {
+        var (_, summary) = KnownFailures.Weigh(Green, [new("sample", [check], "a bug", DateOnly.MaxValue)], DateOnly.MinValue);
+        Assert.That(summary.Remedy is not null, Is.EqualTo(isCalledGone));
     }
 
     [Test]

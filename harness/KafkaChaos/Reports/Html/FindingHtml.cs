@@ -45,12 +45,18 @@ internal static class FindingHtml
     private static string Open(Finding finding, string? told, bool isPrinted)
     {
         var unseen = finding.Evidence.Count - MostEvidence;
-        var reason = finding.Cause is { } cause && cause != told ? $"<p>{Html.Sentence($"{cause} {finding.Remedy}".TrimEnd())}</p>" : "";
+        var reason = finding.Cause is { } cause && cause != told ? Reason(finding, cause) : "";
         return $"""
             <article class="finding {Html.Class(finding.Verdict)}{(isPrinted ? "" : " screen")}"><h3>{Html.Mark(finding.Verdict)} {Html.Sentence(VerdictWords.Statement(finding))}</h3>
             <p class="small soft">Expected: {Html.Text(MeaningOf(finding))} <code>{Html.Text(finding.Property)}</code></p>{reason}<ul class="evidence">{string.Concat(finding.Evidence.Take(MostEvidence).Select(Evidence))}</ul>{(unseen > 0 ? $"""<p class="small soft">{unseen} more in verdict.json</p>""" : "")}</article>
 
             """;
+    }
+
+    private static string Reason(Finding finding, string cause)
+    {
+        var untold = finding.Statement.Contains(cause, StringComparison.Ordinal) ? "" : cause;
+        return $"<p>{Html.Sentence($"{untold} {finding.Remedy}".Trim())}</p>";
     }
 
     // A check of a later version has no meaning here yet.

@@ -44,8 +44,12 @@ internal static class KnownFailures
     private static (BatchOutcome Outcome, RunSummary Summary) Held(Judgement judgement, IReadOnlyList<KnownFailure> known)
     {
         var summary = RunSummary.Of(judgement);
-        return (BatchOutcomes.Of(judgement), judgement.Verdict == Verdict.Passed && known.Count > 0
-            ? summary with { Remedy = $"The known failure did not occur ({known[0].Reason}). If it is gone for good, remove it from the batch file." }
+
+        // A check that was not tested doesn't show that its failure is gone.
+        var untested = judgement.NotTested.Select(finding => finding.Property).ToList();
+        var gone = known.FirstOrDefault(failure => !failure.Checks.Any(untested.Contains));
+        return (BatchOutcomes.Of(judgement), judgement.Verdict == Verdict.Passed && gone is not null
+            ? summary with { Remedy = $"The known failure did not occur ({gone.Reason}). If it is gone for good, remove it from the batch file." }
             : summary);
     }
 

@@ -25,7 +25,7 @@ internal static class BrokenScenario
             throw new ScenarioException([new Problem(scenario.Name, 0, 0, key, "only with a cluster that KafkaChaos launches", null, [])]);
         }
 
-        var root = DemandRecovery((YamlMap)YamlDocument.Parse(read.Text, scenario.Name, new Problems())!, scenario.Expect);
+        var root = DemandRecovery((YamlMap)YamlDocument.Parse(read.Text, scenario.Name, new Problems())!, scenario);
         return WatchedScenario.Read(scenario.Name,
         [
             .. from entry in root.Entries
@@ -51,10 +51,11 @@ internal static class BrokenScenario
     }
 
     // As on a team's own topology, waiting for the undo is a failure, unless the scenario says otherwise or asks for an outage.
-    private static YamlMap DemandRecovery(YamlMap root, Expectations stated)
+    private static YamlMap DemandRecovery(YamlMap root, Scenario scenario)
     {
+        var stated = scenario.Expect;
         var asksForOutage = stated.QuorumSurvives == false || stated.UnavailableAtLeast > TimeSpan.Zero;
-        return asksForOutage ? root : YamlEdit.Set(root, "expect", expect =>
+        return asksForOutage || !scenario.BreaksCluster ? root : YamlEdit.Set(root, "expect", expect =>
             YamlEdit.Set(YamlEdit.Map(expect), ExpectationReader.ByItselfKey, given => given ?? YamlScalar.Of("true")));
     }
 

@@ -213,6 +213,16 @@ public sealed class LayoutSuiteTests
         Assert.That(text.Contains("2 scenarios don't apply", StringComparison.Ordinal), Is.EqualTo(rows == 1));
     }
 
+    [TestCaseSource(nameof(LayoutNames))]
+    public void Suite_OnAnyLayout_StatesNothingThatItCannotTest(string layout)
+    {
+        var untestable =
+            from item in Due(layout)
+            from expectation in UntestableExpectations.Of(item.Read.Required, isRunning: false)
+            select $"{item.Name}: {expectation}";
+        Assert.That(untestable, Is.Empty);
+    }
+
     private static List<string> LayoutNames() => [.. Layouts.Keys];
 
     private static List<BatchItem> Named(string name) => [.. BuiltIn.Where(item => item.Name == name)];

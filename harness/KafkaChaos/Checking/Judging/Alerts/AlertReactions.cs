@@ -90,7 +90,8 @@ internal sealed class AlertReactions : IChecker
 
         if (faults.Count == 0)
         {
-            return FindingText.NotTested(Property, $"No fault took effect for which {alert} could fire.", isRequired: true).For(RunCauses.Of(trial.History));
+            return FindingText.NotTested(Property, $"No fault took effect for which {alert} could fire.", isRequired: true)
+                .For(RunCauses.Of(trial.History));
         }
 
         // An alert that was pending long before any fault would have fired without one.
@@ -135,7 +136,8 @@ internal sealed class AlertReactions : IChecker
     }
 
     /// <returns>Why a working alert could not have fired in this run; null if it could.</returns>
-    private static Reason? HadNoChance(Trial trial, AlertsEvaluated evaluated, EvaluatedRule rule, IReadOnlyList<AlertRaised> raised)
+    private static Reason? HadNoChance(
+        Trial trial, AlertsEvaluated evaluated, EvaluatedRule rule, IReadOnlyList<AlertRaised> raised)
     {
         const string WaitLonger = "Let the run last longer, or shorten the rule's for.";
         if (!Untested.AppliesTo(trial.History))
@@ -143,9 +145,9 @@ internal sealed class AlertReactions : IChecker
             return null;
         }
 
-        if (!Need.Stress.IsMet(trial))
+        if (!PassNeed.Stress.IsMet(trial))
         {
-            return new($"{Need.Stress.Missing}.", $"{Need.Stress.Remedy}.");
+            return new($"{PassNeed.Stress.Missing}.", $"{PassNeed.Stress.Remedy}.");
         }
 
         var timeline = Timeline.Of(trial);

@@ -27,13 +27,36 @@ internal sealed class Consumer : IChecker
         var members = trial.History.Of<AssignmentChanged>().Where(one => one is { Change: AssignmentChange.Assigned, Partitions.Count: > 0 }).Select(one => one.Consumer).Concat(byMember.Keys).ToHashSet();
         var without = load.Consumers.Select(consumer => (consumer.Name, consumer.Members, Had: members.Count(member => load.IsOf(consumer, member)), Enough: IsEnough(consumer, trial.Scenario.Topology)))
             .Where(one => one.Enough && one.Had < one.Members).ToList();
-        return [gone.Count > 0
-            ? FindingText.Failed(Property, $"{gone[0].Consumer} {Producer.Words(gone[0].Failure ?? ProducerFailure.Fatal)} at {FindingText.Seconds(gone[0].At)}: {gone[0].Reason.TrimEnd('.')}.", figures, evidence).For(Producer.OfContainer(gone[0].Failure)) with { Clients = [.. gone.Select(one => one.Consumer)] }
-            : idle.Count > 0
-                ? FindingText.Inconclusive(Property, $"{FindingText.List(idle)} received nothing.", figures, evidence).For(new($"The run says nothing about what {FindingText.List(idle)} would have missed.", "Let the load run longer, or raise the rate.")) with { Clients = idle, NotTested = true }
-            : without.Count > 0
-                ? FindingText.Inconclusive(Property, $"{FindingText.List(without.Select(one => $"{one.Members - one.Had} of {one.Members} members of {one.Name}"))} never had a partition, although there are enough.", figures, evidence).For(new("The group never gave them one, so the run does not test them.", "Let the load run longer, so that the group can settle.")).AsNotTested()
-                : FindingText.Passed(Property, $"Every consumer kept going: {FindingText.List(load.Consumers.Select(consumer => $"{consumer.Name} received {FindingText.Count(handed[consumer.Name], "record")}"))}.", figures, evidence)];
+        if (gone is [var first, ..])
+        {
+            var how = Producer.Words(first.Failure ?? ProducerFailure.Fatal);
+            var failure = $"{first.Consumer} {how} at {FindingText.Seconds(first.At)}: {first.Reason.TrimEnd('.')}.";
+            var failed = FindingText.Failed(Property, failure, figures, evidence).For(Producer.OfContainer(first.Failure));
+            return [failed with { Clients = [.. gone.Select(consumer => consumer.Consumer)] }];
+        }
+
+        if (idle.Count > 0)
+        {
+            var names = FindingText.List(idle);
+            var reason = new Reason(
+                $"The run says nothing about what {names} would have missed.", "Let the load run longer, or raise the rate.");
+            return [NotTested($"{names} received nothing.", reason) with { Clients = idle }];
+        }
+
+        if (without.Count > 0)
+        {
+            var who = without.Select(group => $"{group.Members - group.Had} of {group.Members} members of {group.Name}");
+            var reason = new Reason(
+                "The group never gave them one, so the run does not test them.",
+                "Let the load run longer, so that the group can settle.");
+            return [NotTested($"{FindingText.List(who)} never had a partition, although there are enough.", reason)];
+        }
+
+        var received = handed.Select(consumer => $"{consumer.Key} received {FindingText.Count(consumer.Value, "record")}");
+        return [FindingText.Passed(Property, $"Every consumer kept going: {FindingText.List(received)}.", figures, evidence)];
+
+        Finding NotTested(string statement, Reason reason) =>
+            FindingText.Inconclusive(Property, statement, figures, evidence).For(reason).AsNotTested();
     }
 
     /// <summary>Whether each member gets a partition: a group may share out each topic by itself, and the workload does all together.</summary>

@@ -34,16 +34,33 @@ internal sealed class Producer : IChecker
         }
 
         var unexpected = gone.Where(one => !(mayLose && one.Reason.StartsWith("OutOfOrderSequenceNumber", StringComparison.Ordinal))).ToList();
-        var idle = Idle(load, ledger);
-        return [unexpected.Count > 0
-            ? FindingText.Failed(Property, $"{unexpected[0].Producer} {Words(unexpected[0].Failure)} at {FindingText.Seconds(unexpected[0].At)}: {unexpected[0].Reason.TrimEnd('.')}.", figures, evidence).For(Why(trial, unexpected[0])) with { Clients = [.. unexpected.Select(one => one.Producer)] }
-            : sent == 0
-            ? FindingText.Inconclusive(Property, "No producer sent anything.", figures).For(RunCauses.Of(trial.History) ?? NothingDue).AsNotTested()
-            : idle.Count > 0
-            ? FindingText.Inconclusive(Property, $"No record of {FindingText.List(idle)} was acknowledged.", figures, evidence).For(new($"The run says nothing about records of {FindingText.List(idle)}.", "Wait longer before the first step, or raise the rate.")) with { Clients = idle, NotTested = true }
-            : gone.Count > 0
-            ? FindingText.Passed(Property, $"{FindingText.List(gone.Select(one => one.Producer))} stopped after the brokers lost records (OutOfOrderSequenceNumber), which this scenario allows.", figures, evidence)
-            : FindingText.Passed(Property, $"Every producer kept going.", figures, evidence)];
+        if (unexpected is [var first, ..])
+        {
+            var failure = $"{first.Producer} {Words(first.Failure)} at {FindingText.Seconds(first.At)}: {first.Reason.TrimEnd('.')}.";
+            var failed = FindingText.Failed(Property, failure, figures, evidence).For(Why(trial, first));
+            return [failed with { Clients = [.. unexpected.Select(producer => producer.Producer)] }];
+        }
+
+        if (sent == 0)
+        {
+            var reason = RunCauses.Of(trial.History) ?? NothingDue;
+            return [FindingText.Inconclusive(Property, "No producer sent anything.", figures).For(reason).AsNotTested()];
+        }
+
+        if (Idle(load, ledger) is [_, ..] idle)
+        {
+            var names = FindingText.List(idle);
+            var reason = new Reason(
+                $"The run says nothing about records of {names}.", "Wait longer before the first step, or raise the rate.");
+            var untested = FindingText.Inconclusive(Property, $"No record of {names} was acknowledged.", figures, evidence);
+            return [untested.For(reason) with { Clients = idle, NotTested = true }];
+        }
+
+        var stopped = FindingText.List(gone.Select(producer => producer.Producer));
+        var statement = gone.Count > 0
+            ? $"{stopped} stopped after the brokers lost records (OutOfOrderSequenceNumber), which this scenario allows."
+            : "Every producer kept going.";
+        return [FindingText.Passed(Property, statement, figures, evidence)];
     }
 
     // Brokers also refuse a sequence number after a client's timeout, so the error alone shows no loss.

@@ -23,7 +23,7 @@ internal sealed class Exposure
             .. from span in FaultSpan.All(trial.History)
                let parts = requests[span.Step]
                let nodes = parts.SelectMany(part => part.Nodes.Concat(part.Others ?? [])).ToHashSet()
-               select new AppliedFault(FaultKind.Of(parts.First().Fault), nodes, new(span.From, span.Until ?? _timeline.Ended)),
+               select new AppliedFault(parts.First(), nodes, new(span.From, span.Until ?? _timeline.Ended)),
         ];
         _otherChanges = trial.IsChangedByOthers
             ? [new(_timeline.Began ?? TimeSpan.Zero, _timeline.Ended)]
@@ -96,7 +96,8 @@ internal sealed class Exposure
     private IEnumerable<Span> TimesAtRisk(Func<string, bool> usesTopic, bool hasCoordinator)
     {
         var partitions = _timeline.Partitions.Where(partition => usesTopic(partition.Topic)).ToList();
-        return _otherChanges.Concat(Faults.Where(fault => Reaches(fault, partitions, hasCoordinator)).Select(fault => fault.Span));
+        var reaching = Faults.Where(fault => Reaches(fault, partitions, hasCoordinator));
+        return _otherChanges.Concat(reaching.Select(fault => fault.Span));
     }
 
     // Only a fault on brokers that have no part in these partitions is sure to miss them.
@@ -108,23 +109,27 @@ internal sealed class Exposure
             return true;
         }
 
-        var at = fault.Span.From;
+        // A controlled shutdown gives its roles away before it is seen to take effect.
+        var at = fault.Request.At;
         return (_timeline.ControllerAt(at)?.Broker is { } controller && brokers.Contains(controller))
             || partitions.Any(partition => _timeline.ReplicasAt(partition, at)?.Any(brokers.Contains) ?? true)
             || (hasCoordinator && _timeline.InternalPartitions.Any(IsLedByThem));
 
-        bool IsLedByThem(PartitionName partition) => _timeline.StateAt(partition, at) is { } state && brokers.Contains(state.Leader);
+        bool IsLedByThem(PartitionName partition) =>
+            _timeline.StateAt(partition, at) is { } state && brokers.Contains(state.Leader);
     }
 
     private bool HitsVoter(AppliedFault fault) =>
         _timeline.Modes.MembersAt(fault.Span.From).Concat(_timeline.Modes.MembersAt(fault.Span.To)).Any(fault.Hits);
 
     /// <summary>The fault of one step.</summary>
-    /// <param name="Kind">What was done.</param>
+    /// <param name="Request">Its first request.</param>
     /// <param name="Nodes">To whom, and for a link, the nodes at its other end.</param>
     /// <param name="Span">Until its nodes were back, or else the end of the load.</param>
-    internal sealed record AppliedFault(FaultKind Kind, IReadOnlySet<string> Nodes, Span Span)
+    internal sealed record AppliedFault(FaultRequested Request, IReadOnlySet<string> Nodes, Span Span)
     {
+        public FaultKind Kind => FaultKind.Of(Request.Fault);
+
         public bool Hits(Node node) => Nodes.Contains(node.Name);
     }
 }

@@ -6,7 +6,7 @@ namespace KafkaChaos.Checking;
 /// <param name="Check">The check that reports it.</param>
 /// <param name="Key">The stated key under <c>expect:</c>; null if the steps or the load ask for it.</param>
 /// <param name="Needs">What the history must show. The first that it doesn't is the reason.</param>
-internal sealed record RequiredTest(string Check, string? Key, params Need[] Needs)
+internal sealed record RequiredTest(string Check, string? Key, params PassNeed[] Needs)
 {
     /// <summary>Whether its check may have nothing to report although the test took place.</summary>
     public bool MayBeSilent { get; init; }
@@ -23,41 +23,43 @@ internal sealed record RequiredTest(string Check, string? Key, params Need[] Nee
 
     private static (bool IsAskedFor, RequiredTest Test)[] OfQuorum(Expectations stated) =>
     [
-        (stated.QuorumSurvives == true, new("quorum", "quorum", Need.ClusterFault) { MayBeSilent = true }),
-        (stated.QuorumSurvives == false, new("quorum", "quorum", Need.VoterFault)),
+        (stated.QuorumSurvives == true, new("quorum", "quorum", PassNeed.ClusterFault) { MayBeSilent = true }),
+        (stated.QuorumSurvives == false, new("quorum", "quorum", PassNeed.VoterFault)),
         (stated.QuorumElectedWithin is not null,
-            new("quorum", "quorum.elected-within", Need.QuorumElection) { MayBeSilent = true }),
-        (stated.ElectionsAtMost is not null, new(ElectionCount.Property, "elections-at-most", Need.Stress)),
-        (stated.StaleLeaderAtMost is not null, new(StaleLeader.Property, "stale-leader-at-most", Need.DeposedLeader)),
-        (stated.ForbidsSplitBrain, new(SplitBrain.Property, "split-brain", Need.NewVoter)),
+            new("quorum", "quorum.elected-within", PassNeed.QuorumElection) { MayBeSilent = true }),
+        (stated.ElectionsAtMost is not null, new(ElectionCount.Property, "elections-at-most", PassNeed.Stress)),
+        (stated.StaleLeaderAtMost is not null, new(StaleLeader.Property, "stale-leader-at-most", PassNeed.DeposedLeader)),
+        (stated.ForbidsSplitBrain, new(SplitBrain.Property, "split-brain", PassNeed.NewVoter)),
     ];
 
     private static (bool IsAskedFor, RequiredTest Test)[] OfCluster(Expectations stated) =>
     [
-        (stated.LeadersElectedWithin is not null, new("leaders", "leaders.elected-within", Need.LeaderFailover)),
-        (stated.RecoveredWithin is not null, new("recovery", "recovered-within", Need.Lapse)),
+        (stated.LeadersElectedWithin is not null, new("leaders", "leaders.elected-within", PassNeed.LeaderFailover)),
+        (stated.RecoveredWithin is not null, new("recovery", "recovered-within", PassNeed.Lapse)),
         (stated.RecoversByItself,
-            new("survival", "recovers-by-itself", Need.ClusterFault, Need.LastingFault) { MayBeSilent = true }),
-        (stated.RestartsAreHarmless, new("restarts", "restarts", Need.Producers, Need.BrokerRestart)),
-        (stated.ReplicasAgree, new(ReplicaAgreement.Property, "replicas", Need.Stress)),
-        (stated.FalseHealthAtMost is not null, new(FalseHealth.Property, "false-health-at-most", Need.ChanceOfFalseHealth)),
+            new("survival", "recovers-by-itself", PassNeed.ClusterFault, PassNeed.LastingFault) { MayBeSilent = true }),
+        (stated.RestartsAreHarmless, new("restarts", "restarts", PassNeed.Producers, PassNeed.BrokerRestart)),
+        (stated.ReplicasAgree, new(ReplicaAgreement.Property, "replicas", PassNeed.Stress)),
+        (stated.FalseHealthAtMost is not null, new(FalseHealth.Property, "false-health-at-most", PassNeed.ChanceOfFalseHealth)),
     ];
 
     private static (bool IsAskedFor, RequiredTest Test)[] OfAllClients(Expectations stated) =>
     [
-        (stated.UnavailableAtMost is not null, new("availability", "producer.unavailable-at-most", Need.Producers, Need.Sends)),
-        (stated.UnavailableAtLeast is not null, new("availability", "producer.unavailable-at-least", Need.Producers)),
-        (stated.Lost is not null, new("lost", "producer.lost", Need.Producers, Need.Stress)),
-        (stated.Duplicated is not null, new("duplicated", "producer.duplicated", Need.Producers, Need.Sends)),
-        (stated.Reordered is not null, new("reordered", "producer.reordered", Need.Producers, Need.Sends)),
-        (stated.Failed is not null, new("failed-sends", "producer.failed", Need.Producers, Need.Sends)),
-        (stated.DeliveredWithin is not null, new("consumer-delay", "consumer.delivered-within", Need.Consumers, Need.Deliveries)),
+        (stated.UnavailableAtMost is not null,
+            new("availability", "producer.unavailable-at-most", PassNeed.Producers, PassNeed.Sends)),
+        (stated.UnavailableAtLeast is not null, new("availability", "producer.unavailable-at-least", PassNeed.Producers)),
+        (stated.Lost is not null, new("lost", "producer.lost", PassNeed.Producers, PassNeed.Stress)),
+        (stated.Duplicated is not null, new("duplicated", "producer.duplicated", PassNeed.Producers, PassNeed.Sends)),
+        (stated.Reordered is not null, new("reordered", "producer.reordered", PassNeed.Producers, PassNeed.Sends)),
+        (stated.Failed is not null, new("failed-sends", "producer.failed", PassNeed.Producers, PassNeed.Sends)),
+        (stated.DeliveredWithin is not null,
+            new("consumer-delay", "consumer.delivered-within", PassNeed.Consumers, PassNeed.Deliveries)),
     ];
 
     private static (bool IsAskedFor, RequiredTest Test)[] OfStepsAndLoad(Scenario scenario) =>
     [
-        (scenario.BreaksCluster, new("leaders", null, Need.ClusterFault) { MayBeSilent = true }),
-        (scenario.Locks is not null, new(LockSafety.Property, null, Need.Contention)),
+        (scenario.BreaksCluster, new("leaders", null, PassNeed.AimedStep) { MayBeSilent = true }),
+        (scenario.Locks is not null, new(LockSafety.Property, null, PassNeed.Contention)),
     ];
 
     private static IEnumerable<RequiredTest> OfSingleClients(Scenario scenario)
@@ -67,12 +69,12 @@ internal sealed record RequiredTest(string Check, string? Key, params Need[] Nee
             var limits = scenario.Expect.Clients.GetValueOrDefault(producer.Name);
             if (limits?.UnavailableAtMost is not null)
             {
-                yield return new("availability", $"clients.{producer.Name}.unavailable-at-most", Need.SendsOf(producer));
+                yield return new("availability", $"clients.{producer.Name}.unavailable-at-most", PassNeed.SendsOf(producer));
             }
 
             if (limits?.P99AtMost is not null)
             {
-                yield return new("latency", $"clients.{producer.Name}.p99-at-most", Need.SendsOf(producer));
+                yield return new("latency", $"clients.{producer.Name}.p99-at-most", PassNeed.SendsOf(producer));
             }
         }
 
@@ -80,7 +82,8 @@ internal sealed record RequiredTest(string Check, string? Key, params Need[] Nee
         {
             if (scenario.Expect.Clients.GetValueOrDefault(consumer.Name)?.DeliveredWithin is not null)
             {
-                yield return new("consumer-delay", $"clients.{consumer.Name}.delivered-within", Need.DeliveriesTo(consumer));
+                var key = $"clients.{consumer.Name}.delivered-within";
+                yield return new("consumer-delay", key, PassNeed.DeliveriesTo(consumer));
             }
         }
     }

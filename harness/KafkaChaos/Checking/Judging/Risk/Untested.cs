@@ -8,36 +8,36 @@ internal static class Untested
     private const int FirstFormat = 11;
 
     // The other checks prove by themselves what they need, or judge the test and not the cluster.
-    private static readonly Dictionary<string, Need> NeedsByCheck = ByCheck(
-        (Need.ClusterFault, ["leaders-at-end", "double-leadership"]),
-        (Need.Stress,
+    private static readonly Dictionary<string, PassNeed> NeedsByCheck = ByCheck(
+        (PassNeed.ClusterFault, ["leaders-at-end", "double-leadership"]),
+        (PassNeed.Stress,
         [
             "quorum-windows", ElectionCount.Property, "lost", "moved", "inconsistent-offsets", "phantom",
             ReplicaAgreement.Property, PrefillCheck.Property,
         ]),
-        (Need.VoterFault, ["quorum-leadership", "session-reads"]),
-        (Need.WriteBeforeVoterFault, ["znode-loss", "metadata-loss", ZnodeAgreement.Property]),
-        (Need.DeposedLeader, [StaleLeader.Property]),
-        (Need.Contention, [LockSafety.Property]),
-        (Need.ControllerFailover, ["controller"]),
-        (Need.LeaderFailover, ["leaders"]),
-        (Need.Lapse, ["recovery"]),
-        (Need.ChanceOfFalseHealth, [FalseHealth.Property]),
-        (Need.Sends, ["producer", "failed-sends", "availability", "duplicated", "reordered", "aborted-read"]),
-        (Need.OpenTransaction, ["transaction-atomicity"]),
-        (Need.Deliveries,
+        (PassNeed.VoterFault, ["quorum-leadership", "session-reads"]),
+        (PassNeed.WriteBeforeVoterFault, ["znode-loss", "metadata-loss", ZnodeAgreement.Property]),
+        (PassNeed.DeposedLeader, [StaleLeader.Property]),
+        (PassNeed.Contention, [LockSafety.Property]),
+        (PassNeed.ControllerFailover, ["controller"]),
+        (PassNeed.LeaderFailover, ["leaders"]),
+        (PassNeed.Lapse, ["recovery"]),
+        (PassNeed.ChanceOfFalseHealth, [FalseHealth.Property]),
+        (PassNeed.Sends, ["producer", "failed-sends", "availability", "duplicated", "reordered", "aborted-read"]),
+        (PassNeed.OpenTransaction, ["transaction-atomicity"]),
+        (PassNeed.Deliveries,
         [
             "consumer", "consumer-delay", "undelivered", "poll-skip", "backward-read", "consumed-lost",
             "consumed-reordered", "consumed-moved", "consumed-aborted", "consumed-phantom",
         ]));
 
-    private static readonly Need Seen = new(
+    private static readonly PassNeed Seen = new(
         "KafkaChaos can't see this in a running cluster", "Run the scenario on containers", _ => false);
 
-    private static readonly Need Judged = new(
+    private static readonly PassNeed Judged = new(
         "Nothing happened that this check judges", "Add a step or a client that it applies to", _ => false);
 
-    /// <summary>Whether a history must prove its passes. Older ones, and other tools' recordings, keep their verdicts.</summary>
+    /// <summary>Whether a history must prove its passes. Older ones and other tools' keep their verdicts.</summary>
     public static bool AppliesTo(History history) => history.Format >= FirstFormat && history.Lacks is null;
 
     /// <param name="trial">The run.</param>
@@ -61,7 +61,7 @@ internal static class Untested
             return [.. findings, .. missed];
         }
 
-        return missed.Count > 0 ? missed : [.. findings.Select(finding => Skipped(finding, need))];
+        return missed.Count > 0 ? missed : [Skipped(findings, need)];
     }
 
     /// <returns>Null if the test took place.</returns>
@@ -78,7 +78,7 @@ internal static class Untested
         return FindingText.NotTested(check.Name, $"{need.Missing}.{consequence}", isRequired: true).For(reason);
     }
 
-    private static Need? Unmet(Trial trial, Property check, RequiredTest test, bool isSilent)
+    private static PassNeed? Unmet(Trial trial, Property check, RequiredTest test, bool isSilent)
     {
         if (!Property.Of(trial).Contains(check))
         {
@@ -88,10 +88,14 @@ internal static class Untested
         return test.Needs.FirstOrDefault(need => !need.IsMet(trial)) ?? (isSilent && !test.MayBeSilent ? Judged : null);
     }
 
-    private static Finding Skipped(Finding passed, Need need) => passed.NotTested
-        ? passed
-        : passed with { NotTested = true, Statement = $"{need.Missing}. {passed.Statement}" };
+    // One finding stands for all, because the reason is the same for each fault and each session.
+    private static Finding Skipped(IReadOnlyList<Finding> passed, PassNeed need) => passed switch
+    {
+        [{ NotTested: true } marked] => marked,
+        [var only] => only with { NotTested = true, Statement = $"{need.Missing}. {only.Statement}" },
+        _ => FindingText.NotTested(passed[0].Property, $"{need.Missing}.", isRequired: false),
+    };
 
-    private static Dictionary<string, Need> ByCheck(params (Need Need, string[] Checks)[] rows) =>
+    private static Dictionary<string, PassNeed> ByCheck(params (PassNeed Need, string[] Checks)[] rows) =>
         rows.SelectMany(row => row.Checks, (row, check) => KeyValuePair.Create(check, row.Need)).ToDictionary();
 }
