@@ -25,6 +25,11 @@ public sealed record RoundTripTime(string Sandbox, string To, long At, long Took
 /// <param name="Function">Where in the kernel; null if that doesn't say.</param>
 public sealed record WaitingThread(string Name, long Waited, string? Function);
 
+/// <summary>What the kernel says of a fault that was applied earlier.</summary>
+/// <param name="Holds">Whether it is in force.</param>
+/// <param name="Seen">What was read, as a clause.</param>
+public sealed record FaultState(bool Holds, string Seen);
+
 /// <summary>A line on the agent's standard output. Times are the kernel's monotonic clock, in nanoseconds.</summary>
 /// <param name="Id">Of the request; 0 for the one line with which the agent says that it listens.</param>
 /// <param name="Error">Why it was not done; null where it was.</param>
@@ -47,6 +52,9 @@ public sealed record AgentAnswer(long Id, string? Error, long Began, long Done, 
 
     /// <summary>Of <see cref="AgentRequest.FindWaiting"/>: null if there was none.</summary>
     public WaitingThread? Waiting { get; init; }
+
+    /// <summary>Of the requests that check a fault.</summary>
+    public FaultState? State { get; init; }
 
     /// <summary>Of <see cref="AgentRequest.FindMounted"/>: the devices of those that are.</summary>
     public IReadOnlyList<string> Mounted { get; init; } = [];

@@ -26,6 +26,10 @@ namespace KafkaChaos.Agents;
 [JsonDerivedType(typeof(CountLimited), "count-limited")]
 [JsonDerivedType(typeof(CountSent), "count-sent")]
 [JsonDerivedType(typeof(FindRemains), "find-remains")]
+[JsonDerivedType(typeof(CheckFreezer), "check-freezer")]
+[JsonDerivedType(typeof(CheckNetwork), "check-network")]
+[JsonDerivedType(typeof(CheckHold), "check-hold")]
+[JsonDerivedType(typeof(CheckBallast), "check-ballast")]
 [JsonDerivedType(typeof(KeepApart), "keep-apart")]
 [JsonDerivedType(typeof(TakeRoundTrips), "take-round-trips")]
 public abstract record AgentRequest
@@ -94,7 +98,7 @@ public abstract record AgentRequest
         public override IEnumerable<string> Concerns() => [Group];
     }
 
-    /// <summary>Stalls or slows the disk of a running node. The answer names the device.</summary>
+    /// <summary>Stalls or slows the disk of a running node, in place of any earlier hold. The answer names the device.</summary>
     /// <param name="Group">The node's.</param>
     /// <param name="Freezes">Whether every write waits. Otherwise, only those do that must reach the disk.</param>
     /// <param name="WritesPerSecond">How many of those pass; null for none.</param>
@@ -111,6 +115,33 @@ public abstract record AgentRequest
 
     /// <summary>Looks for a thread of a group that waits in the kernel for so many nanoseconds.</summary>
     internal sealed record FindWaiting(string Group, long Least) : AgentRequest
+    {
+        public override IEnumerable<string> Concerns() => [Group];
+    }
+
+    /// <summary>Asks the kernel whether the processes of a group are frozen.</summary>
+    internal sealed record CheckFreezer(string Group) : AgentRequest
+    {
+        public override IEnumerable<string> Concerns() => [Group];
+    }
+
+    /// <summary>Asks the kernel whether a sandbox has all parts of one network fault.</summary>
+    /// <param name="Rules">The name of its rules; null if it has none.</param>
+    /// <param name="Queue">The number of its packet queue; null if it has none.</param>
+    /// <param name="Class">The number of its rate; null if it has none.</param>
+    internal sealed record CheckNetwork(string Sandbox, string? Rules, ushort? Queue, ushort? Class) : AgentRequest
+    {
+        public override IEnumerable<string> Concerns() => [Sandbox];
+    }
+
+    /// <summary>Asks the kernel whether the processes of a group have their disk held in this way.</summary>
+    internal sealed record CheckHold(HoldDisk Hold) : AgentRequest
+    {
+        public override IEnumerable<string> Concerns() => Hold.Concerns();
+    }
+
+    /// <summary>Asks the kernel whether the file of <see cref="FillDisk"/> is on the disk of a group.</summary>
+    internal sealed record CheckBallast(string Disk, string Group) : AgentRequest
     {
         public override IEnumerable<string> Concerns() => [Group];
     }

@@ -58,6 +58,12 @@ internal sealed class Delays(FreezerHierarchy hierarchy, KernelCounts counts)
         throw new InvalidOperationException($"the packet queue {name} of {sandbox} holds nothing any more: {failure ?? "the kernel knows of none"}");
     }
 
+    /// <summary>Whether the kernel has a packet queue that a program reads.</summary>
+    public FaultState Check(ushort number, string sandbox, List<string> commands) =>
+        counts.Queued(sandbox, commands).ContainsKey(number)
+            ? new(true, $"the packet queue {number} delays packets")
+            : new(false, $"the packet queue {number} is gone");
+
     public void Leave()
     {
         foreach (var (queue, _) in _queues.Values)

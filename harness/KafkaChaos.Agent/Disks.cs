@@ -13,6 +13,9 @@ internal sealed class Disks(string run, FreezerHierarchy hierarchy, string folde
 
     private readonly Dictionary<string, ILoopDevice> _devices = [];
 
+    /// <summary>Nothing can get past the fault of a disk while its node has no process.</summary>
+    public static FaultState Unused { get; } = new(true, "no process uses the disk");
+
     /// <returns>The device.</returns>
     /// <exception cref="InvalidOperationException">There is no room, no loop device, or the file system was not made.</exception>
     public string Make(DiskOrder order, List<string> commands)
@@ -84,6 +87,20 @@ internal sealed class Disks(string run, FreezerHierarchy hierarchy, string folde
         commands.Add($"sync {ballast}");
         reached.Flush(Ballast);
         return (taken, before, reached.Room);
+    }
+
+    /// <summary>Whether the file of <see cref="Fill"/> is on a node's disk.</summary>
+    public FaultState CheckBallast(string disk, string group)
+    {
+        using var reached = hierarchy.Has(group) ? Reach(disk, group) : null;
+        if (reached is null)
+        {
+            return Unused;
+        }
+
+        return reached.SizeOf(Ballast) is > 0 and var bytes
+            ? new(true, $"{Ballast} takes {bytes} bytes, and {reached.Room} are free")
+            : new(false, $"{Ballast} is gone, and {reached.Room} bytes are free");
     }
 
     /// <summary>The undo of <see cref="Fill"/>, where the disk is mounted or not.</summary>

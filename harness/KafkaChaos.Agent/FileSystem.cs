@@ -14,6 +14,7 @@ internal sealed partial class FileSystem : IFileSystem
     private const uint FreezeCall = 0xC0045877;
     private const uint ThawCall = 0xC0045878;
     private const int NotFrozen = 22;
+    private const int FrozenAlready = 16;
 
     private const int CloseOnExec = 0x80000;
     private const int StatusBytes = 256;
@@ -82,10 +83,26 @@ internal sealed partial class FileSystem : IFileSystem
         }
     }
 
+    // The kernel tells only by refusing to freeze it again.
+    public bool IsFrozen()
+    {
+        if (Control(_root, FreezeCall, [0]) == 0)
+        {
+            Thaw();
+            return false;
+        }
+
+        return Marshal.GetLastPInvokeError() == FrozenAlready
+            ? true
+            : throw LastError.Refusal("the file system doesn't tell whether it is frozen (FIFREEZE)");
+    }
+
+    public long? SizeOf(string file) => new FileInfo(Path.Combine(_path, file)) is { Exists: true } found ? found.Length : null;
+
     public long Fill(string file)
     {
-        using var ballast = new FileStream(Path.Combine(_path, file), FileMode.Create, FileAccess.Write, FileShare.Read, bufferSize: 0);
-        var taken = 0L;
+        using var ballast = new FileStream(Path.Combine(_path, file), FileMode.OpenOrCreate, FileAccess.Write, FileShare.Read, bufferSize: 0);
+        var taken = ballast.Length;
         for (var piece = LargestPiece; piece >= Block;)
         {
             if (Take(ballast.SafeFileHandle, taken, piece))

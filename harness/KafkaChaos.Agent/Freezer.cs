@@ -27,11 +27,15 @@ internal sealed class Freezer(FreezerHierarchy hierarchy, TimeProvider time)
 
     private readonly HashSet<string> _frozen = [];
 
-    public Standstill Freeze(IReadOnlyList<string> covers, IReadOnlyList<string> groups, List<string> commands)
+    /// <param name="covers">Stopped together.</param>
+    /// <param name="groups">Those that stay frozen.</param>
+    /// <param name="commands">Gets what is done.</param>
+    /// <param name="waitForDisks">Whether threads may wait for a held disk. They freeze when they leave the kernel.</param>
+    public Standstill Freeze(IReadOnlyList<string> covers, IReadOnlyList<string> groups, List<string> commands, bool waitForDisks = false)
     {
         try
         {
-            var stopped = Stop(covers, held: false, commands);
+            var stopped = Stop(covers, held: waitForDisks, commands);
             // Each node for itself, so that one of them can be killed or thawed while the others stay.
             Ask(groups.Except(covers), frozen: true, commands);
             _frozen.UnionWith(groups);

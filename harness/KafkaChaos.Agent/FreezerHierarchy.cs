@@ -31,6 +31,19 @@ internal sealed record FreezerHierarchy(IMachine Machine, string Folder, int Ver
     /// <summary>Whether every process of the group is as it was asked to be.</summary>
     public bool Is(string group, bool frozen) => IsFrozen(PathOf(group)) == frozen;
 
+    /// <summary>Whether the group is frozen, or will be as soon as the threads that wait for a disk leave the kernel.</summary>
+    public FaultState CheckFrozen(string group)
+    {
+        if (!Has(group))
+        {
+            return new(false, "its cgroup is gone");
+        }
+
+        var file = Version == 2 ? "cgroup.freeze" : "freezer.state";
+        var word = File.ReadAllText(Path.Combine(PathOf(group), file)).Trim();
+        return new(word is not ("0" or "THAWED") && ProcessesOf(group).Any(), $"{file} has {word}");
+    }
+
     /// <summary>
     /// Whether no thread of the group, and of those in it, comes back to its own program before it is thawed: it is frozen, or
     /// the kernel has it wait, for a disk or for another thread, in a call that ends in the freezer.

@@ -15,9 +15,15 @@ internal interface IFileSystem : IDisposable
     /// <exception cref="InvalidOperationException">The kernel refused it.</exception>
     void Thaw();
 
-    /// <summary>Makes a file in its root that takes all the room there is.</summary>
-    /// <returns>How many bytes were taken; less than a block is left then.</returns>
+    /// <exception cref="InvalidOperationException">The kernel refused to tell.</exception>
+    bool IsFrozen();
+
+    /// <summary>Makes a file in its root, or extends it, so that it takes all the room there is.</summary>
+    /// <returns>The file's size; less than a block is left then.</returns>
     long Fill(string file);
+
+    /// <returns>The size of a file in its root; null if there is none.</returns>
+    long? SizeOf(string file);
 
     /// <summary>Removes a file from its root; nothing where there is none.</summary>
     void Remove(string file);

@@ -13,11 +13,12 @@ internal sealed class PacketRules(FreezerHierarchy hierarchy, string table = Pac
     private const string Filter = "filter";
     private const string Prefix = "kc-";
 
-    private readonly Dictionary<string, HashSet<string>> _names = [];
+    // By sandbox and name, how many rules were set, with those that lead into the chains.
+    private readonly Dictionary<string, Dictionary<string, int>> _names = [];
     private string? _program;
 
     /// <summary>Whether rules of that name are in the sandbox.</summary>
-    public bool Has(string sandbox, string name) => _names.TryGetValue(sandbox, out var names) && names.Contains(name);
+    public bool Has(string sandbox, string name) => _names.TryGetValue(sandbox, out var names) && names.ContainsKey(name);
 
     /// <param name="name">Of its chains.</param>
     /// <param name="rules">In order.</param>
@@ -46,7 +47,7 @@ internal sealed class PacketRules(FreezerHierarchy hierarchy, string table = Pac
                 _names[rules.Sandbox] = names = [];
             }
 
-            names.Add(name);
+            names[name] = lines.Count(line => line.StartsWith('-'));
         }
     }
 
@@ -75,6 +76,16 @@ internal sealed class PacketRules(FreezerHierarchy hierarchy, string table = Pac
             .Where(words => words.Length > 2)
             .ToLookup(words => words[2], words => long.Parse(words[0], CultureInfo.InvariantCulture));
         return (met["DROP"].Sum(), met["NFQUEUE"].Sum());
+    }
+
+    /// <summary>Whether the kernel has as many rules of a name as were set.</summary>
+    public FaultState Check(string name, string sandbox, List<string> commands)
+    {
+        var expected = _names.GetValueOrDefault(sandbox)?.GetValueOrDefault(name) ?? 0;
+        var found = Run(sandbox, null, commands, "", "-w", "-S").Split('\n')
+            .Select(line => line.Split(' '))
+            .Count(words => words[0] == "-A" && (words.Contains(Incoming(name)) || words.Contains(Outgoing(name))));
+        return new(found > 0 && found == expected, $"iptables has {found} of its {expected} rules");
     }
 
     /// <returns>What stands in a sandbox of chains of any name but one, and leads into them; the kernel is asked where there ever were any.</returns>

@@ -4,11 +4,12 @@ namespace KafkaChaos.Agents;
 /// <param name="hierarchy">Where control groups are.</param>
 /// <param name="freezer">Holds and kills processes.</param>
 /// <param name="disks">The nodes'.</param>
+/// <param name="holds">Of those disks.</param>
 /// <param name="rules">Of packets.</param>
 /// <param name="rates">Of packets that wait for their turn.</param>
 /// <param name="counts">Of what interfaces have sent.</param>
 /// <param name="time">The kernel's monotonic clock.</param>
-internal sealed class PowerCut(FreezerHierarchy hierarchy, Freezer freezer, Disks disks, PacketRules rules, Rates rates, KernelCounts counts, TimeProvider time)
+internal sealed class PowerCut(FreezerHierarchy hierarchy, Freezer freezer, Disks disks, DiskHolds holds, PacketRules rules, Rates rates, KernelCounts counts, TimeProvider time)
 {
     // One of each, so that a node hears and says nothing.
     private static readonly string[] Nothing = ["-j DROP"];
@@ -26,6 +27,8 @@ internal sealed class PowerCut(FreezerHierarchy hierarchy, Freezer freezer, Disk
                 [.. running.Select(node => node.Group)],
                 () =>
                 {
+                    holds.ReleaseOf([.. running.Select(node => node.Group)], commands);
+
                     // Disks first: what the kernel writes back meanwhile would be saved.
                     foreach (var (disk, reached) in mounted)
                     {

@@ -95,6 +95,12 @@ internal sealed partial class Rates(FreezerHierarchy hierarchy)
         return said.Success ? long.Parse(said.Groups[1].ValueSpan, CultureInfo.InvariantCulture) : throw new InvalidOperationException($"{sandbox} has no rate of the number {number}");
     }
 
+    /// <summary>Whether the kernel has a class.</summary>
+    public FaultState Check(ushort number, string sandbox, List<string> commands) =>
+        Enter(sandbox, commands, null, "class", "show", "dev", "eth0", "classid", Name(number)).Contains("htb", StringComparison.Ordinal)
+            ? new(true, $"the packet class {Name(number)} limits the rate")
+            : new(false, $"the packet class {Name(number)} is gone");
+
     /// <returns>The queues of classes that stand in a sandbox, and what they hang from; the kernel is asked where there ever were any.</returns>
     public IEnumerable<string> Remains(string sandbox, List<string> commands) => !_classes.ContainsKey(sandbox) ? [] : Enter(sandbox, commands, null, "qdisc", "show", "dev", "eth0").Split('\n')
         .Where(line => line.StartsWith("qdisc htb ", StringComparison.Ordinal) || line.StartsWith("qdisc bfifo ", StringComparison.Ordinal));

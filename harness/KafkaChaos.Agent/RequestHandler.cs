@@ -66,15 +66,16 @@ internal sealed class RequestHandler(string run, FreezerHierarchy hierarchy, str
         switch (request)
         {
             case AgentRequest.Freeze freeze:
-                var paused = _freezer.Freeze(freeze.Covers, freeze.Groups, commands);
+                var paused = _freezer.Freeze(freeze.Covers, freeze.Groups, commands, Holds.AreOn(freeze.Groups));
                 return answer with { Began = paused.Asked, Done = paused.Reached };
             case AgentRequest.Thaw thaw:
                 return answer with { Done = _freezer.Thaw(thaw.Groups, commands) };
             case AgentRequest.Kill kill:
-                var (stopped, deaths) = _freezer.Kill(kill.Covers, kill.Groups, () => { }, commands);
+                // SIGKILL doesn't end a thread that waits for a held disk. None runs its program between release and death.
+                var (stopped, deaths) = _freezer.Kill(kill.Covers, kill.Groups, () => Holds.ReleaseOf(kill.Groups, commands), commands);
                 return answer with { Began = stopped.Asked, Done = stopped.Reached, Deaths = deaths };
             case AgentRequest.PowerOff off:
-                return new PowerCut(hierarchy, _freezer, _disks, _rules, _rates, _counts, time).Do(off, answer, commands);
+                return new PowerCut(hierarchy, _freezer, _disks, Holds, _rules, _rates, _counts, time).Do(off, answer, commands);
             case AgentRequest.MakeDisks make:
                 return answer with { Devices = make.Disks.AsParallel().ToDictionary(order => order.Name, order => _disks.Make(order, commands)) };
             case AgentRequest.WipeDisk wipe:
@@ -130,9 +131,29 @@ internal sealed class RequestHandler(string run, FreezerHierarchy hierarchy, str
                 return answer with { RoundTrips = _distances.Take() };
             case AgentRequest.FindRemains find:
                 return answer with { Remains = find.Sandboxes.ToDictionary(one => one, one => Remains(one, commands)) };
+            case AgentRequest.CheckFreezer check:
+                return answer with { State = hierarchy.CheckFrozen(check.Group) };
+            case AgentRequest.CheckNetwork check:
+                return answer with { State = Check(check, commands) };
+            case AgentRequest.CheckHold check:
+                return answer with { State = Holds.Check(check.Hold, commands) };
+            case AgentRequest.CheckBallast check:
+                return answer with { State = _disks.CheckBallast(check.Disk, check.Group) };
             default:
                 throw new InvalidOperationException($"{request} is not known");
         }
+    }
+
+    private FaultState Check(AgentRequest.CheckNetwork check, List<string> commands)
+    {
+        FaultState?[] asked =
+        [
+            check.Rules is { } name ? _rules.Check(name, check.Sandbox, commands) : null,
+            check.Queue is { } queue ? _delays.Check(queue, check.Sandbox, commands) : null,
+            check.Class is { } number ? _rates.Check(number, check.Sandbox, commands) : null,
+        ];
+        var parts = asked.OfType<FaultState>().ToList();
+        return parts.Find(part => !part.Holds) ?? new(true, string.Join(", ", parts.Select(part => part.Seen)));
     }
 
     private PacketsMet Met(string name, string sandbox, List<string> commands)
@@ -160,8 +181,9 @@ internal sealed class RequestHandler(string run, FreezerHierarchy hierarchy, str
                 throw new InvalidOperationException($"{group} is no control group of run {run}");
             }
 
-            // A node without power, or without room on its disk, may have no process any more.
-            if (request is not (AgentRequest.PowerOff or AgentRequest.EmptyDisk) && !hierarchy.Has(group))
+            var mayHaveNoProcess = request is AgentRequest.PowerOff or AgentRequest.EmptyDisk
+                or AgentRequest.CheckFreezer or AgentRequest.CheckHold or AgentRequest.CheckBallast;
+            if (!mayHaveNoProcess && !hierarchy.Has(group))
             {
                 throw new InvalidOperationException($"{group} is not there");
             }

@@ -22,6 +22,9 @@ public sealed class TestCluster : IAsyncDisposable
     // As long as the removal of a run may take; a process that is told to end has no more.
     private static readonly TimeSpan ExitPatience = TimeSpan.FromMinutes(2);
 
+    // What a slowness needs of the kernel shows only when the test gives its options.
+    private static readonly FaultOptions.Slowness AnySlowness = new(null, null, null, null, null);
+
     private readonly ScenarioDraft _draft;
     private readonly HashSet<Fault> _faults;
     private readonly OrderedSteps _steps = new();
@@ -45,7 +48,7 @@ public sealed class TestCluster : IAsyncDisposable
         var zones = new Target.Zones([.. read.Scenario!.Topology.Zones.Select(zone => zone.Name)]);
         List<Step> possible =
         [
-            .. faults.Select(fault => new Step(null, TimeSpan.Zero, fault, zones)),
+            .. faults.Select(fault => new Step(null, TimeSpan.Zero, fault, zones) { Options = fault == Fault.Slow ? AnySlowness : null }),
             .. options.Releases.Select(release => new Step(null, TimeSpan.Zero, Fault.Upgrade, zones) { Options = new FaultOptions.Replacement(Rolling.No, WaitForInSync: false, release) }),
         ];
         var plan = new RunPlan(read with { Scenario = read.Scenario with { Steps = possible } }, read.Scenario with { Steps = _steps }, _steps.TakeAsync);
@@ -134,6 +137,11 @@ public sealed class TestCluster : IAsyncDisposable
             if (read.Scenario is null)
             {
                 throw new ScenarioException([.. read.Problems.Where(problem => problem.Severity == Severity.Error)]);
+            }
+
+            if (fault == Fault.NewAddress && NotYet.Of(read.Scenario) is [_, ..] limits)
+            {
+                throw new ScenarioException(limits);
             }
 
             Stage.Folder.Rewrite(read);

@@ -3,13 +3,17 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
 
+/// <summary>How a disk is stalled or slowed.</summary>
+/// <param name="Freezes">Whether every write waits. Otherwise, only those do that must reach the disk.</param>
+/// <param name="WritesPerSecond">How many of those pass; null for none.</param>
+internal sealed record DiskHold(bool Freezes, int? WritesPerSecond);
+
 /// <summary>Stalls and slows the disks of running nodes.</summary>
 internal interface IDiskHolds
 {
-    /// <param name="freezes">Whether every write waits. Otherwise, only those do that must reach the disk.</param>
-    /// <param name="writesPerSecond">How many of those pass; null for none.</param>
+    /// <summary>Holds the disk for the process that runs now, in place of any earlier hold. A kill or power loss ends it.</summary>
     /// <returns>When it took effect, and on which device.</returns>
-    Task<(TimeSpan Done, string Device)> HoldAsync(int step, INode node, bool freezes, int? writesPerSecond, CancellationToken token);
+    Task<(TimeSpan Done, string Device)> HoldAsync(int step, INode node, DiskHold hold, CancellationToken token);
 
     /// <summary>Looks once for a thread that waits in the kernel for at least so long; null if there is none.</summary>
     Task<(string Thread, TimeSpan Waited, string? Function)?> FindWaitingAsync(INode node, TimeSpan least, CancellationToken token);

@@ -73,6 +73,11 @@ public interface INode
     /// <summary>Starts the process again, on what it left on its disk.</summary>
     Task StartAsync(CancellationToken token);
 
+    /// <summary>Has every later <see cref="StartAsync"/> end with an action, in place of the one that it had.</summary>
+    internal void AfterEachStart(Func<Task> action)
+    {
+    }
+
     /// <summary>Runs a command beside the node's process.</summary>
     /// <param name="command">In exec form.</param>
     /// <param name="output">Gets what it prints on its standard output.</param>

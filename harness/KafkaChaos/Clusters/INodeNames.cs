@@ -18,4 +18,9 @@ internal interface INodeNames
     /// <exception cref="EnvironmentException">The platform could not do it.</exception>
     Task<Dictionary<string, Dictionary<string, string>>> PublishAsync(
         IReadOnlyCollection<string> hidden, IReadOnlyList<string> asked, CancellationToken cancellationToken);
+
+    /// <summary>Looks a name up on every node, and changes nothing.</summary>
+    /// <returns>The address that each node got; empty if it got none.</returns>
+    /// <exception cref="EnvironmentException">The platform could not do it.</exception>
+    Task<Dictionary<string, string>> LookUpAsync(string name, CancellationToken cancellationToken);
 }

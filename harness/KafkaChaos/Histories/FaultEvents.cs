@@ -93,6 +93,9 @@ public sealed record FaultApplied(int Step, Fault Fault, string Node, TimeSpan S
 
     /// <summary>Of a wipe: the UUID of the file system that is on it now; else null.</summary>
     public string? FileSystemAfter { get; init; }
+
+    /// <summary>True if the step has not waited for the node, because its disk is stalled or slow; else null.</summary>
+    public bool? Unready { get; init; }
 }
 
 /// <summary>A fault could not be applied to a node, or had no effect there.</summary>
@@ -101,6 +104,21 @@ public sealed record FaultFailed(int Step, Fault Fault, string Node, string Reas
 {
     /// <summary>Of a start: the exit code of the node's process, where it ran and ended again and again with an error of its own, and not of the machine; else null.</summary>
     public long? ExitCode { get; init; }
+}
+
+/// <summary>The kernel was asked whether a fault of an earlier step is still in force on a node.</summary>
+/// <param name="Step">The step that applied the fault.</param>
+/// <param name="Seen">What was read, as a clause.</param>
+internal sealed record FaultChecked(int Step, Fault Fault, string Node, string Seen) : FaultEvidence(Step, Node)
+{
+    /// <summary>The first format that has these events, and in which a stalled or slow disk outlives its node's process.</summary>
+    public const int FirstFormat = 11;
+
+    /// <summary>Null if it could not be read.</summary>
+    public bool? Holds { get; init; }
+
+    /// <summary>True if the step that ends the fault comes next; else null.</summary>
+    public bool? Last { get; init; }
 }
 
 /// <summary>A second look at what a step's target is, right after the fault took effect, where it hangs on a role or on who leads a partition.</summary>

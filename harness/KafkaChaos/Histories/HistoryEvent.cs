@@ -41,6 +41,7 @@ namespace KafkaChaos.Histories;
 [JsonDerivedType(typeof(FaultApplied), "fault-applied")]
 [JsonDerivedType(typeof(NameResolved), "name-resolved")]
 [JsonDerivedType(typeof(FaultFailed), "fault-failed")]
+[JsonDerivedType(typeof(FaultChecked), "fault-checked")]
 [JsonDerivedType(typeof(DiskHeld), "disk-held")]
 [JsonDerivedType(typeof(FileChanged), "file-changed")]
 [JsonDerivedType(typeof(StartRefused), "start-refused")]

@@ -10,8 +10,9 @@ namespace KafkaChaos.Nemeses;
 /// <remarks>A node that comes to serve is never repaired: what it made of the damage is what the checks must see.</remarks>
 /// <param name="cluster">Where the nodes are.</param>
 /// <param name="starter">Starts nodes, and says when they serve.</param>
+/// <param name="undamaged">Starts the nodes of which nobody has to see whether they refuse.</param>
 /// <param name="recorder">Gets what was seen.</param>
-internal sealed partial class DamageFaults(ICluster cluster, SupervisedStart starter, Recorder recorder)
+internal sealed partial class DamageFaults(ICluster cluster, SupervisedStart starter, NodeStarter undamaged, Recorder recorder)
 {
     private const int LogLines = 1000;
     private const int MostNamed = 3;
@@ -42,8 +43,13 @@ internal sealed partial class DamageFaults(ICluster cluster, SupervisedStart sta
     public Task StartAsync(Injection due, CancellationToken token) => Task.WhenAll(due.Nodes.Select(async node =>
     {
         var sent = recorder.Now;
-        var (started, seen) = await TryStartAsync(due.Step, node, token);
-        recorder.Record(new FaultApplied(due.Step, Fault.Start, node.Name, sent, recorder.Now, started, seen) { At = recorder.Now });
+        var waits = due.Options is not FaultOptions.Replacement { WaitForInSync: false };
+        var (started, seen) = await (IsDamaged(node) ? TryStartAsync(due.Step, node, token) : undamaged.StartAsync(node, waits, token));
+        recorder.Record(new FaultApplied(due.Step, Fault.Start, node.Name, sent, recorder.Now, started, seen)
+        {
+            At = recorder.Now,
+            Unready = undamaged.IsUnready(node),
+        });
     }));
 
     /// <exception cref="NotServingException">A node does not serve even with its original files.</exception>
@@ -93,6 +99,7 @@ internal sealed partial class DamageFaults(ICluster cluster, SupervisedStart sta
     {
         try
         {
+            undamaged.Forget(node);
             var served = await starter.StartAsync(node, token);
             _damaged.TryRemove(node, out _);
             return served;

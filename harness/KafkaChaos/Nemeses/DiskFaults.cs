@@ -32,15 +32,44 @@ internal sealed class DiskFaults(ICluster cluster, SupervisedStart starter, Node
     {
         var (sent, since) = (recorder.Now, DateTimeOffset.UtcNow);
         var room = await Disks.FillAsync(step, node, token);
-        await FullAsync(node, since, token);
+
+        // A node that is cut off may have nothing to write before it is healed.
+        var isIdle = states[node.Name].HasFlag(NodeState.Cut) && !node.Node.IsBroker;
+        await (isIdle ? Task.CompletedTask : FullAsync(node, since, token));
+        var seen = isIdle ? "it is isolated, so it may not write before the heal" : $"its log says: {FullError}";
         _full[node] = recorder.Now;
-        recorder.Record(new FaultApplied(step, Fault.FillDisk, node.Name, sent, recorder.Now, room.Done, $"{room.Taken} bytes taken, all there were; its log says: {FullError}")
+        var proof = $"{room.Taken} bytes taken, all there were; {seen}";
+        recorder.Record(new FaultApplied(step, Fault.FillDisk, node.Name, sent, recorder.Now, room.Done, proof)
         {
             At = recorder.Now,
             RoomBefore = room.Before,
             RoomAfter = room.After,
         });
     }));
+
+    /// <summary>Records a kill or stop as done on nodes whose process their full disk has ended already.</summary>
+    /// <returns>The other nodes.</returns>
+    public async Task<IReadOnlyList<INode>> SkipExitedAsync(Fault fault, Injection due, CancellationToken token)
+    {
+        var (sent, running) = (recorder.Now, due.Nodes.ToList());
+        foreach (var node in due.Nodes.Where(node => states[node.Name].HasFlag(NodeState.Full)))
+        {
+            if (await node.StateAsync(token) is { Running: false } state)
+            {
+                var proof = $"its process had exited on its full disk, {state.End}";
+                recorder.Record(new FaultApplied(due.Step, fault, node.Name, sent, recorder.Now, sent, proof) { At = recorder.Now });
+                running.Remove(node);
+            }
+        }
+
+        return running;
+    }
+
+    /// <summary>Takes the room that a node has freed when it stopped.</summary>
+    public Task RefillAsync(OpenFault open, CancellationToken token) => Disks.FillAsync(open.Step, open.Node, token);
+
+    public async Task<FaultReading?> CheckFullAsync(OpenFault open, CancellationToken token) =>
+        cluster.Disks is IDiskProbe probe ? await probe.CheckFullAsync(open.Node, token) : null;
 
     /// <exception cref="EnvironmentException">The platform could not do it, or a node does not come to serve again.</exception>
     public Task EmptyAsync(int step, IReadOnlyList<INode> nodes, CancellationToken token) => Task.WhenAll(nodes.Select(async node =>

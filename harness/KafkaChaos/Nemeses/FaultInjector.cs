@@ -23,6 +23,13 @@ internal sealed record FaultInjector(FaultMeans Means, Func<Injection, Cancellat
     /// <summary>Why it would change nothing on a node, beyond what <see cref="Preconditions"/> knows; null if it would.</summary>
     public Func<Injection, INode, string?> Objection { get; init; } = (_, _) => null;
 
+    /// <summary>Of a fault that <see cref="FaultKind.IsRechecked"/>: reads whether it holds. Its result is null where nobody can tell.</summary>
+    public Func<OpenFault, CancellationToken, Task<FaultReading?>> CheckAsync { get; init; } =
+        (_, _) => Task.FromResult<FaultReading?>(null);
+
+    /// <summary>Of a fault that <see cref="FaultKind.IsReapplied"/>: applies it to a process that has just started.</summary>
+    public Func<OpenFault, CancellationToken, Task> ReapplyAsync { get; init; } = (_, _) => Task.CompletedTask;
+
     /// <summary>Of an undo: whether a node is as it was before, although nothing went wrong.</summary>
     public Func<INode, bool> StaysBroken { get; init; } = _ => false;
 }

@@ -17,12 +17,13 @@ internal sealed class FaultInjectors
     public FaultInjectors(ICluster cluster, SupervisedStart starter, NodeStates states, Recorder recorder)
     {
         _cluster = cluster;
+        Starter = new NodeStarter(cluster, starter, states, recorder);
         Disks = new DiskFaults(cluster, starter, states, recorder);
-        Names = new NameFaults(cluster, starter, states, recorder);
-        (_damage, _heldDisks) = (new(cluster, starter, recorder), new(cluster, recorder));
-        AddProcessFaults(starter, states, recorder);
-        AddPowerFaults(new PowerFault(cluster, starter, recorder));
-        AddNetworkFaults(new NetworkFaults(cluster, starter, states, recorder));
+        Names = new NameFaults(cluster, starter, Starter, states, recorder);
+        (_damage, _heldDisks) = (new(cluster, starter, Starter, recorder), new(cluster, Starter, states, recorder));
+        AddProcessFaults(states, recorder);
+        AddPowerFaults(new PowerFault(cluster, Starter, recorder));
+        AddNetworkFaults(new NetworkFaults(cluster, Starter, states, recorder));
         AddDiskFaults();
         AddFileFaults(recorder);
         AddNameFaults();
@@ -33,23 +34,14 @@ internal sealed class FaultInjectors
             (due, token) => finalizer.ApplyAsync(due.Step, due.Required<FaultOptions.Finalization>(), due.Nodes, token));
     }
 
+    public NodeStarter Starter { get; }
+
     public DiskFaults Disks { get; }
 
     public NameFaults Names { get; }
 
     /// <summary>Of a fault that is made of others, the injector of its first part.</summary>
     public FaultInjector this[Fault fault] => _all[FaultKind.Of(fault).BeginsWith ?? fault];
-
-    /// <summary>Does a fault, and before it whatever it needs out of its way.</summary>
-    public async Task InjectAsync(Fault fault, Injection due, CancellationToken token)
-    {
-        if (FaultKind.Of(fault) is var kind && (kind.Leaves & ~kind.Undoes & FaultKind.WaitingForDisk) != 0)
-        {
-            await _heldDisks.ReleaseFirstAsync(due, token);
-        }
-
-        await this[fault].InjectAsync(due, token);
-    }
 
     public FaultMeans MeansOf(Fault fault)
     {
@@ -71,25 +63,29 @@ internal sealed class FaultInjectors
         return _cluster.MeansOf(fault, means);
     }
 
-    private void AddProcessFaults(SupervisedStart starter, NodeStates states, Recorder recorder)
+    private void AddProcessFaults(NodeStates states, Recorder recorder)
     {
-        var (kill, stop, pause) = (new KillFault(_cluster, recorder), new StopFault(recorder), new PauseFault(_cluster, starter, recorder));
+        var kill = new KillFault(_cluster, recorder);
+        var stop = new StopFault(_heldDisks, recorder);
+        var pause = new PauseFault(_cluster, Starter, recorder);
         _all[Fault.Kill] = new(
             ByAgentIfAny("control groups frozen, SIGKILL to every process, thawed"),
-            (due, token) => kill.ApplyAsync(due.Step, due.Nodes, token));
+            async (due, token) => await kill.ApplyAsync(due.Step, await Disks.SkipExitedAsync(Fault.Kill, due, token), token));
         _all[Fault.Stop] = new(
             new(Injector.Docker, $"SIGTERM by {FaultMeans.ParallelCalls.Text}"),
-            (due, token) => stop.ApplyAsync(due.Step, due.Nodes, due.Options?.GraceOfStop, token));
+            async (due, token) =>
+                await stop.ApplyAsync(due.Step, await Disks.SkipExitedAsync(Fault.Stop, due, token), due.Options?.GraceOfStop, token));
         _all[Fault.Start] = new(new(Injector.Docker, Start), _damage.StartAsync)
         {
             StaysBroken = _damage.IsDamaged,
-            Objection = (_, node) => _damage.IsDamaged(node) && states[node.Name].HasFlag(NodeState.Isolated)
-                ? "it is isolated, so a start would not show whether it gets over its damaged files; heal it first"
-                : null,
+            Objection = (_, node) => FaultPairs.OfStart(states[node.Name]) is { } why ? $"it {why}" : null,
         };
         _all[Fault.Pause] = new(
             ByAgentIfAny("control groups frozen"),
-            (due, token) => pause.ApplyAsync(due.Step, due.Nodes, token));
+            (due, token) => pause.ApplyAsync(due.Step, due.Nodes, token))
+        {
+            CheckAsync = pause.CheckAsync,
+        };
         _all[Fault.Resume] = new(
             ByAgentIfAny("control groups thawed"),
             (due, token) => pause.UndoAsync(due.Step, due.Nodes, token));
@@ -113,7 +109,10 @@ internal sealed class FaultInjectors
     {
         _all[Fault.HideName] = new(
             new(Injector.Docker, "the name taken out of every node's hosts file"),
-            (due, token) => Names.HideAsync(due.Step, due.Nodes, token));
+            (due, token) => Names.HideAsync(due.Step, due.Nodes, token))
+        {
+            CheckAsync = Names.CheckHiddenAsync,
+        };
         _all[Fault.RestoreName] = new(
             new(Injector.Docker, $"the name put back into every node's hosts file; {Start} where a process ended"),
             (due, token) => Names.RestoreAsync(due.Step, due.Nodes, token));
@@ -127,11 +126,15 @@ internal sealed class FaultInjectors
         {
             Objection = (due, node) =>
                 due.Options is FaultOptions.Isolation isolation ? network.Objection(node, due.Nodes, isolation, due.Toward) : null,
+            CheckAsync = network.CheckAsync,
         };
         _all[Fault.Slow] = new(
             FaultMeans.OfAgent(
                 "iptables' statistic match for loss, a packet queue (NFQUEUE) for delay, packet classes (htb, u32) for rate"),
-            (due, token) => network.SlowAsync(due.Step, due.Nodes, due.Required<FaultOptions.Slowness>(), due.Toward, token));
+            (due, token) => network.SlowAsync(due.Step, due.Nodes, due.Required<FaultOptions.Slowness>(), due.Toward, token))
+        {
+            CheckAsync = network.CheckAsync,
+        };
         _all[Fault.Heal] = new(
             FaultMeans.OfAgent("the chains and classes removed, what waited let go on"),
             (due, token) => network.HealAsync(due.Step, due.Nodes, token));
@@ -141,15 +144,25 @@ internal sealed class FaultInjectors
     {
         _all[Fault.FillDisk] = new(
             FaultMeans.OfAgent("a file that takes all the room there is"),
-            (due, token) => Disks.FillAsync(due.Step, due.Nodes, token));
+            (due, token) => Disks.FillAsync(due.Step, due.Nodes, token))
+        {
+            CheckAsync = Disks.CheckFullAsync,
+            ReapplyAsync = Disks.RefillAsync,
+        };
         _all[Fault.Empty] = new(
             FaultMeans.OfAgent($"that file removed; {Start} where the process ended"),
             (due, token) => Disks.EmptyAsync(due.Step, due.Nodes, token));
-        _all[Fault.StallDisk] = new(
-            FaultMeans.OfAgent("the file system frozen (FIFREEZE), or its writes throttled to a stop by the cgroup"),
-            _heldDisks.StallAsync);
-        _all[Fault.SlowDisk] = new(FaultMeans.OfAgent("the disk's writes throttled by the cgroup"), _heldDisks.SlowAsync);
+        _all[Fault.StallDisk] = Holding(
+            Fault.StallDisk, "the file system frozen (FIFREEZE), or its writes throttled to a stop by the cgroup");
+        _all[Fault.SlowDisk] = Holding(Fault.SlowDisk, "the disk's writes throttled by the cgroup");
         _all[Fault.ReleaseDisk] = new(FaultMeans.OfAgent("the file system thawed, the throttle removed"), _heldDisks.ReleaseAsync);
+
+        FaultInjector Holding(Fault fault, string how) =>
+            new(FaultMeans.OfAgent(how), (due, token) => _heldDisks.HoldAsync(fault, due, token))
+            {
+                CheckAsync = _heldDisks.CheckAsync,
+                ReapplyAsync = _heldDisks.HoldAgainAsync,
+            };
     }
 
     private void AddFileFaults(Recorder recorder)

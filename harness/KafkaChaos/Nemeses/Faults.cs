@@ -22,6 +22,7 @@ public sealed partial class Faults
     {
         _injectors = new(cluster, starter, states, recorder);
         Starter = starter;
+        Open = new(_injectors, recorder);
         (_cluster, _failures, _states, _recorder) = (cluster, new(recorder), states, recorder);
     }
 
@@ -29,11 +30,16 @@ public sealed partial class Faults
 
     internal SupervisedStart Starter { get; }
 
+    internal OpenFaults Open { get; }
+
     /// <summary>What faults have left the nodes in.</summary>
     public NodeStates States => _states;
 
     /// <summary>By what means a fault is done, for the history.</summary>
     public string Method(Fault fault) => _injectors.MeansOf(fault).Text;
+
+    /// <inheritdoc cref="NodeStarter.IsUnready"/>
+    internal bool? IsUnready(INode node) => _injectors.Starter.IsUnready(node);
 
     /// <summary>What injects a fault, for the checks.</summary>
     internal Injector InjectorOf(Fault fault) => _injectors.MeansOf(fault).By;
@@ -54,17 +60,21 @@ public sealed partial class Faults
         }
 
         var due = new Injection(step, options, nodes, toward);
+        await Task.WhenAll(nodes.Where(_ => fault.TakesDown()).Select(_injectors.Starter.StopSupervisingAsync));
         await RequireAsync(fault, due, token);
+
+        // This comes first, because an undo may start a process, which must not get the fault again.
+        Open.Take(step, fault, options, nodes);
         if (fault.IsUndo())
         {
-            await _failures.RecordingAsync(step, fault, NamesOf(nodes), () => _injectors.InjectAsync(fault, due, token));
+            await _failures.RecordingAsync(step, fault, NamesOf(nodes), () => _injectors[fault].InjectAsync(due, token));
             Note(fault, options, [.. nodes.Where(node => !_injectors[fault].StaysBroken(node))]);
         }
         else
         {
             // A fault counts from its request on, an undo from its end on: what is half done is undone at the end.
             Note(fault, options, nodes);
-            await _failures.RecordingAsync(step, fault, NamesOf(nodes), () => _injectors.InjectAsync(fault, due, token));
+            await _failures.RecordingAsync(step, fault, NamesOf(nodes), () => _injectors[fault].InjectAsync(due, token));
         }
     }
 
@@ -75,6 +85,7 @@ public sealed partial class Faults
     {
         IReadOnlyDictionary<INode, (string? Before, string? After)> wiped = new Dictionary<INode, (string? Before, string? After)>();
         await _failures.RecordingAsync(step, Fault.Wipe, NamesOf(nodes), async () => wiped = await _injectors.Disks.WipeAsync(step, nodes, token));
+        Open.Take(step, Fault.Wipe, null, nodes);
         Note(Fault.Wipe, null, nodes);
         return wiped;
     }

@@ -14,7 +14,7 @@ internal sealed class KillFault(ICluster cluster, Recorder recorder)
 
     public async Task ApplyAsync(int step, IReadOnlyList<INode> nodes, CancellationToken token)
     {
-        if (cluster.OneInstant is not { } together)
+        if (cluster.OneInstant is not { } together || nodes.Count == 0)
         {
             await Task.WhenAll(nodes.Select(node => KillAsync(step, node, token)));
             return;

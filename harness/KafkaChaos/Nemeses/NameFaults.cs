@@ -5,7 +5,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Nemeses;
 
 /// <summary>Gives nodes new addresses under their old names, and hides and restores names.</summary>
-internal sealed class NameFaults(ICluster cluster, SupervisedStart starter, NodeStates states, Recorder recorder)
+internal sealed class NameFaults(ICluster cluster, SupervisedStart supervised, NodeStarter starter, NodeStates states, Recorder recorder)
 {
     private const NodeState HasRules = NodeState.Isolated | NodeState.Slow;
 
@@ -41,6 +41,13 @@ internal sealed class NameFaults(ICluster cluster, SupervisedStart starter, Node
         }
     }
 
+    public async Task<FaultReading?> CheckHiddenAsync(OpenFault open, CancellationToken cancellationToken)
+    {
+        var answers = await Names.LookUpAsync(open.Node.Name, cancellationToken);
+        var resolving = answers.Where(answer => answer.Value.Length > 0).Select(answer => answer.Key).ToList();
+        return new(resolving.Count == 0, $"its name resolves on {(resolving.Count == 0 ? "no node" : string.Join(", ", resolving))}");
+    }
+
     /// <summary>Restores names. After the last one, it starts every process that gave up meanwhile, as a supervisor would.</summary>
     /// <exception cref="EnvironmentException">A node does not serve again.</exception>
     public async Task RestoreAsync(int step, IReadOnlyList<INode> nodes, CancellationToken cancellationToken)
@@ -53,7 +60,7 @@ internal sealed class NameFaults(ICluster cluster, SupervisedStart starter, Node
 
         await PublishAsync(step, nodes, null, cancellationToken);
         var restored = recorder.Now;
-        var started = states.In(NodeState.Unresolved).Count > 0 ? [] : starter.TakeStartedWithoutNames();
+        var started = states.In(NodeState.Unresolved).Count > 0 ? [] : supervised.TakeStartedWithoutNames();
         var awaited = started.Where(node => (states[node.Name] & NodeState.Down) == 0).ToList();
         var seen = awaited.Zip(await Task.WhenAll(awaited.Select(node => ServeAsync(node, cancellationToken)))).ToDictionary();
         foreach (var node in nodes)
@@ -80,7 +87,8 @@ internal sealed class NameFaults(ICluster cluster, SupervisedStart starter, Node
                 throw;
             }
 
-            return $"its process had ended and was started again; {(await starter.StartAsync(node, cancellationToken)).Seen}";
+            var (_, seen) = await starter.StartAsync(node, waitsForSlowDisk: true, cancellationToken);
+            return $"its process had ended and was started again; {seen}";
         }
     }
 

@@ -338,6 +338,7 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
             toward = toward with { Nodes = [.. toward.Nodes.Except(resolution.Nodes)] };
         }
 
+        await faults.Open.CheckBeforeAsync(fault, resolution.Nodes, token);
         var blocked = options?.BlockedDirection;
         recorder.Record(new FaultRequested(step, fault, NamesOf(resolution), toward is null ? resolution.Because : $"{resolution.Because}, toward {toward.Because}", faults.Method(fault))
         {
@@ -348,10 +349,14 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
             Others = blocked is null ? null : NamesOf(toward!),
             Direction = blocked ?? isolation?.Direction,
         });
-        await (options is FaultOptions.Migration migration ? MigrateAsync(step, migration, resolution.Nodes, token)
-            : fault.ChangesMembers() ? MemberSteps.ApplyAsync(step, fault, options, runbook, resolution.Nodes, token)
-            : fault.Returns() ? _rolling.ApplyAsync(step, fault, options, resolution.Nodes, token)
-            : faults.ApplyAsync(step, fault, options, resolution.Nodes, toward?.Nodes, token));
+        await (options switch
+        {
+            FaultOptions.Migration migration => MigrateAsync(step, migration, resolution.Nodes, token),
+            _ when fault.ChangesMembers() => MemberSteps.ApplyAsync(step, fault, options, runbook, resolution.Nodes, token),
+            _ when fault.Returns() => _rolling.ApplyAsync(step, fault, options, resolution.Nodes, token),
+            _ => faults.ApplyAsync(step, fault, options, resolution.Nodes, toward?.Nodes, token),
+        });
+        await faults.Open.CheckAfterAsync(step, token);
     }
 
     private Task MigrateAsync(int step, FaultOptions.Migration how, IReadOnlyList<INode> nodes, CancellationToken token) =>

@@ -9,7 +9,7 @@ namespace KafkaChaos.Nemeses;
 /// <param name="starter">Says when a healed node serves.</param>
 /// <param name="states">What faults have left the nodes in.</param>
 /// <param name="recorder">Gets what was seen.</param>
-internal sealed class NetworkFaults(ICluster cluster, SupervisedStart starter, NodeStates states, Recorder recorder)
+internal sealed class NetworkFaults(ICluster cluster, NodeStarter starter, NodeStates states, Recorder recorder)
 {
     private const NodeState NoProcess = NodeState.Dead | NodeState.Off | NodeState.Paused;
 
@@ -74,6 +74,10 @@ internal sealed class NetworkFaults(ICluster cluster, SupervisedStart starter, N
         }
     }
 
+    /// <returns>Null on a running cluster, whose heal fails if the rules are gone.</returns>
+    public async Task<FaultReading?> CheckAsync(OpenFault open, CancellationToken token) =>
+        cluster.Network is INetworkProbe probe ? await probe.CheckRulesAsync(open.Node, new(open.Step, open.Options!), token) : null;
+
     /// <summary>Takes away all that was laid on the nodes, whichever step did so, and looks whether it is gone.</summary>
     /// <exception cref="EnvironmentException">The platform could not do it, or a node does not come to serve again.</exception>
     public async Task HealAsync(int step, IReadOnlyList<INode> nodes, CancellationToken token)
@@ -107,6 +111,10 @@ internal sealed class NetworkFaults(ICluster cluster, SupervisedStart starter, N
 
     private bool Runs(INode node) => (states[node.Name] & NoProcess) == 0;
 
+    // A full disk may have ended its process, and an isolation may drop all its packets before they can be slowed.
+    private bool MayBeSilent(INode node, Fault fault) =>
+        states[node.Name].HasFlag(NodeState.Full) || (fault == Fault.Slow && states[node.Name].HasFlag(NodeState.Cut));
+
     private string Proof(INode node, PacketCounts met, string dropped) =>
         met != default ? $"{met.Words(dropped)} so far"
         : Runs(node) ? "its rules stand; no packet met them so far"
@@ -128,8 +136,9 @@ internal sealed class NetworkFaults(ICluster cluster, SupervisedStart starter, N
                 }
 
                 var without = running.Where(node => !rules.Bit([met[node]])).ToList();
+                var needNotTalk = (rules.Toward && rules.Bit(met.Values)) || without.TrueForAll(node => MayBeSilent(node, fault));
                 return new Look(
-                    without.Count == 0 || (rules.Toward && rules.Bit(met.Values) && recorder.Now - began > TalkInterval),
+                    without.Count == 0 || (needNotTalk && recorder.Now - began > TalkInterval),
                     string.Join("; ", without.Select(node => $"{node.Name}: {Met(met[node], word)}")));
             }, token);
         }

@@ -8,7 +8,7 @@ namespace KafkaChaos.Nemeses;
 /// <param name="cluster">Where the nodes are. Where it cannot do it at one instant, each node is paused by itself.</param>
 /// <param name="starter">Says when a thawed node serves.</param>
 /// <param name="recorder">Gets what was seen.</param>
-internal sealed class PauseFault(ICluster cluster, SupervisedStart starter, Recorder recorder)
+internal sealed class PauseFault(ICluster cluster, NodeStarter starter, Recorder recorder)
 {
     /// <exception cref="FaultException">The engine took the request, and a container is not paused.</exception>
     public async Task ApplyAsync(int step, IReadOnlyList<INode> nodes, CancellationToken token)
@@ -32,6 +32,18 @@ internal sealed class PauseFault(ICluster cluster, SupervisedStart starter, Reco
             var seen = await starter.SeenAsync(node, token);
             recorder.Record(new FaultApplied(step, Fault.Resume, node.Name, sent, recorder.Now, effect.Done, $"thawed; {seen}") { At = recorder.Now });
         }, token);
+    }
+
+    /// <returns>Null for a node that the user's own command has paused, because only that command knows.</returns>
+    public async Task<FaultReading?> CheckAsync(OpenFault open, CancellationToken token)
+    {
+        if (cluster.OneInstant is IFreezerProbe probe)
+        {
+            return await probe.CheckFrozenAsync(open.Node, token);
+        }
+
+        var state = await open.Node.StateAsync(token);
+        return state.Sign is null ? new(state.Paused, $"its container is {(state.Paused ? "paused" : "not paused")}") : null;
     }
 
     /// <param name="tell">Gets each node, and whether who runs it says that it is so: else only the cluster can tell.</param>

@@ -8,7 +8,7 @@ namespace KafkaChaos.Nemeses;
 /// <param name="cluster">Where the nodes are.</param>
 /// <param name="starter">Starts the nodes again.</param>
 /// <param name="recorder">Gets what was seen.</param>
-internal sealed class PowerFault(ICluster cluster, SupervisedStart starter, Recorder recorder)
+internal sealed class PowerFault(ICluster cluster, NodeStarter starter, Recorder recorder)
 {
     private IPower Power => cluster.Power ?? throw new FaultException("no power can be taken here");
 
@@ -42,11 +42,12 @@ internal sealed class PowerFault(ICluster cluster, SupervisedStart starter, Reco
         var left = await Power.RestoreAsync(step, nodes, token);
         await Task.WhenAll(nodes.Select(async node =>
         {
-            var (started, seen) = await starter.StartAsync(node, token);
+            var (started, seen) = await starter.StartAsync(node, waitsForSlowDisk: true, token);
             recorder.Record(new FaultApplied(step, Fault.PowerOn, node.Name, sent, recorder.Now, started, $"{(left[node] is { } packets ? $"{packets}" : "an unknown number of")} packets left it while it was off; {seen}")
             {
                 At = recorder.Now,
                 Packets = left[node],
+                Unready = starter.IsUnready(node),
             });
         }));
     }

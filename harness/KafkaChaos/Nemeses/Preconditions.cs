@@ -5,9 +5,8 @@ namespace KafkaChaos.Nemeses;
 /// <summary>Which faults a node can have, by the state that it is in.</summary>
 internal static class Preconditions
 {
-    // Isolations and slowness stand side by side, and whether a process is dead shows by itself.
-    private const NodeState OnceOnly =
-        NodeState.Paused | NodeState.Off | NodeState.Full | NodeState.DiskStalled | NodeState.DiskSlow | NodeState.Unresolved;
+    // Network faults stand side by side, holds of a disk replace each other, and whether a process is dead shows by itself.
+    private const NodeState OnceOnly = NodeState.Paused | NodeState.Off | NodeState.Full | NodeState.Unresolved;
 
     /// <param name="fault">What is due.</param>
     /// <param name="running">Whether its process runs, frozen or not.</param>
@@ -22,6 +21,10 @@ internal static class Preconditions
             var earlier = FaultKind.ThatLeaves(obstacle);
             return $"it {earlier.Already}, so {FaultKind.Of(earlier.Undo!.Value).WithArticle} must come before the {kind.Noun}";
         }
+
+        // A full disk may end a process at any moment, so a step that would end it doesn't depend on who was first.
+        var isEndedByDisk = (state & (NodeState.Full | NodeState.Dead | NodeState.Off)) == NodeState.Full;
+        running |= isEndedByDisk && (kind.BeginsWith ?? fault).EndsProcessesAtOnce();
 
         return (state & kind.Enters & OnceOnly) != 0 ? $"it {kind.Already} already"
             : running && kind.Running == false ? kind.IsUndo ? "its process runs already" : "its process runs; kill or stop it first"

@@ -65,15 +65,17 @@ internal sealed class RollingStep(Faults faults, Func<Condition, CancellationTok
                 changed[node] = wiped is not null ? "its disk made new, " : round.Change is { } change ? await change(node, token) : "";
             }
 
-            await PartAsync(step, Fault.Start, null, batch, fault, token);
-            var outcome = faults.States.In(NodeState.Unresolved).Count > 0 ? "started again" : "serves again";
+            await PartAsync(step, Fault.Start, round.Options, batch, fault, token);
             foreach (var node in batch)
             {
+                var unready = faults.IsUnready(node);
+                var outcome = unready is true || faults.States.In(NodeState.Unresolved).Count > 0 ? "started again" : "serves again";
                 recorder.Record(new FaultApplied(step, fault, node.Name, sent, recorder.Now, recorder.Now, $"{FaultKind.Of(begins).Did}, {changed[node]}{outcome}")
                 {
                     At = recorder.Now,
                     FileSystemBefore = wiped?[node].Before,
                     FileSystemAfter = wiped?[node].After,
+                    Unready = unready,
                 });
             }
 

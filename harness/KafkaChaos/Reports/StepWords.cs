@@ -15,8 +15,8 @@ internal static class StepWords
     public static string Of(Fault fault) => FaultKind.Of(fault).Key;
 
     /// <summary>What a fault has done to a node.</summary>
-    public static string Done(Fault fault) =>
-        FaultKind.Of(fault).Done + (fault.Returns() || fault.LetsRun() ? " and serves" : "");
+    public static string Done(Fault fault, bool isUnready = false) =>
+        FaultKind.Of(fault).Done + (!isUnready && (fault.Returns() || fault.LetsRun()) ? " and serves" : "");
 
     public static string Of(Condition condition) => condition switch
     {

@@ -10,19 +10,19 @@ internal static class AddressLimits
     public static (string What, string Can)? Of(Scenario scenario)
     {
         var (topology, targets) = (scenario.Topology, new StepTargets(scenario.Topology));
-        var hasRules = false;
+        var withRules = new List<IReadOnlyList<string>>();
         foreach (var step in scenario.Steps)
         {
-            var (kind, nodes) = (FaultKind.Of(step.Fault), targets.Take(step).SelectMany(candidates => candidates).ToList());
-            hasRules = (kind.Enters & (NodeState.Isolated | NodeState.Slow)) != 0 || (hasRules && step.Fault != Fault.Heal);
+            var (kind, candidates) = (FaultKind.Of(step.Fault), targets.Take(step).Select(nodes => nodes.ToList()).ToList());
+            Follow(withRules, kind, candidates);
             var obstacle = topology switch
             {
                 _ when kind.NamesCachedFor == TimeSpan.Zero => null,
                 { Hosts.Count: > 0 } => ("on several hosts", "a run on one host can"),
                 _ when step.Fault != Fault.NewAddress => null,
-                _ when hasRules => ("during isolate or slow", "one after the heal can"),
+                _ when withRules.Count > 0 => ("during isolate or slow", "one after the heal can"),
                 { Distances.Count: > 0 } => ("with a distance between sites", "a topology without one can"),
-                { Security.Encrypts: true } when nodes.Exists(node => node.IsBroker) =>
+                { Security.Encrypts: true } when candidates.Exists(nodes => nodes.Exists(node => node.IsBroker)) =>
                     ("for a broker whose certificate names its address", "one without TLS can"),
                 _ => ((string When, string Can)?)null,
             };
@@ -33,5 +33,21 @@ internal static class AddressLimits
         }
 
         return null;
+    }
+
+    /// <param name="withRules">For each node that has a network fault, all nodes that it may be.</param>
+    /// <param name="kind">The next step.</param>
+    /// <param name="candidates">The sets of nodes that it may go to.</param>
+    private static void Follow(List<IReadOnlyList<string>> withRules, FaultKind kind, List<List<Node>> candidates)
+    {
+        var names = candidates.SelectMany(nodes => nodes).Select(node => node.Name).ToList();
+        if (kind.Fault == Fault.Heal)
+        {
+            withRules.RemoveAll(possible => possible.Intersect(names).Any());
+        }
+        else if (kind.Undo == Fault.Heal)
+        {
+            withRules.AddRange(candidates.Count == 1 ? names.Select(name => (IReadOnlyList<string>)[name]) : [names]);
+        }
     }
 }

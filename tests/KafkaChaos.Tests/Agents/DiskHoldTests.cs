@@ -45,6 +45,40 @@ public sealed class DiskHoldTests : RequestHandlerFixture
     }
 
     [Test]
+    public void Kill_OnAFrozenDisk_ThawsItOnlyWhileTheProcessStandsStill()
+    {
+        string[] node = [Groups.Node("one")];
+        Do(Hold(freezes: true));
+
+        Do(new AgentRequest.Kill(node, node));
+
+        var order = Machine.Done.Where(done => done.Contains("FITHAW") || done.Contains("freeze") || done.Contains("-KILL"));
+        Assert.That(string.Join('\n', order), Does.Match(@"^echo (FROZEN|1) .*\nioctl FITHAW .*\nkill -KILL"));
+    }
+
+    [TestCase("7:1 5\n", "7:1 rbps=max wbps=max riops=max wiops=5\n", true)]
+    [TestCase("7:1 50\n", "7:1 rbps=max wbps=max riops=max wiops=50\n", false)]
+    [TestCase("7:10 5\n", "7:10 rbps=max wbps=max riops=max wiops=5\n", false)]
+    [TestCase("", "", false)]
+    public void Check_OfAThrottle_BelievesOnlyTheKernel(string ofVersion1, string ofVersion2, bool holds)
+    {
+        var limit = MakeLimitFile("iops");
+        Do(Hold(freezes: false, 5));
+        Machine.Say(Path.GetFileName(limit), _version == 1 ? ofVersion1 : ofVersion2);
+
+        Assert.That(Do(new AgentRequest.CheckHold(Hold(freezes: false, 5))).State!.Holds, Is.EqualTo(holds));
+    }
+
+    [Test]
+    public void Check_OfAFrozenDisk_BelievesOnlyTheKernel([Values] bool isFrozen)
+    {
+        Do(Hold(freezes: true));
+        Machine.IsDiskFrozen = isFrozen;
+
+        Assert.That(Do(new AgentRequest.CheckHold(Hold(freezes: true))).State!.Holds, Is.EqualTo(isFrozen));
+    }
+
+    [Test]
     public void Hold_AnotherDeviceIsMountedThere_TouchesNothing([Values] bool freezes)
     {
         MakeLimitFile("bps");

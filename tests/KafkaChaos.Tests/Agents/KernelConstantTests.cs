@@ -23,7 +23,7 @@ internal sealed class KernelConstantTests
         [typeof(FileSystem)] = """
             ShutDownCall=_IOR('X',125,__u32) WithoutFlush=- CloseOnExec=O_CLOEXEC StatusBytes=SIZE(statx)
             MajorAt=OFFSET(statx,stx_dev_major) EmptyPath=AT_EMPTY_PATH LoopMajor=LOOP_MAJOR NoSpace=ENOSPC
-            LargestPiece=- Block=- FreezeCall=_IOWR('X',119,int) ThawCall=_IOWR('X',120,int) NotFrozen=EINVAL
+            LargestPiece=- Block=- FreezeCall=_IOWR('X',119,int) ThawCall=_IOWR('X',120,int) NotFrozen=EINVAL FrozenAlready=EBUSY
             """,
         [typeof(AbandonedDisks)] = "DetachLazily=MNT_DETACH Option=-",
         [typeof(LoopDevice)] = """

@@ -34,6 +34,8 @@ internal sealed class PaperMachine(string root) : IMachine
     /// <summary>Why the packet queues hold nothing any more; null while they do.</summary>
     public string? QueueFailure { get; set; }
 
+    public bool IsDiskFrozen { get; set; }
+
     /// <summary>How long a packet takes to an address and back; null where nobody answers.</summary>
     public Func<string, TimeSpan?> RoundTripOf { get; set; } = _ => null;
 
@@ -159,9 +161,21 @@ internal sealed class PaperMachine(string root) : IMachine
 
         public void ShutDown() => Machine.Do($"ioctl EXT4_IOC_SHUTDOWN NOLOGFLUSH /dev/loop{Loop}");
 
-        public void Freeze() => Machine.Do($"ioctl FIFREEZE /dev/loop{Loop}");
+        public void Freeze()
+        {
+            Machine.Do($"ioctl FIFREEZE /dev/loop{Loop}");
+            Machine.IsDiskFrozen = true;
+        }
 
-        public void Thaw() => Machine.Do($"ioctl FITHAW /dev/loop{Loop}");
+        public void Thaw()
+        {
+            Machine.Do($"ioctl FITHAW /dev/loop{Loop}");
+            Machine.IsDiskFrozen = false;
+        }
+
+        public bool IsFrozen() => Machine.IsDiskFrozen;
+
+        public long? SizeOf(string file) => Machine._full ? 8192 : null;
 
         public long Fill(string file)
         {

@@ -112,7 +112,21 @@ internal sealed class Story
     internal Story InCurrentFormat()
     {
         Change<RunStarted>(_ => true, started => started with { Format = HistoryFormat.Version });
+        ProveThatFaultsHeld();
         return LogVersions();
+    }
+
+    // A real run asks the kernel after each later step on the node, and before the one that ends the fault.
+    private void ProveThatFaultsHeld()
+    {
+        var checks =
+            from applied in Of<FaultApplied>()
+            where FaultKind.Of(applied.Fault).IsRechecked
+            from later in Of<FaultRequested>()
+            where later.At >= applied.At && later.Nodes.Contains(applied.Node)
+            let isLast = FaultKind.Of(later.Fault).Ends(FaultKind.Of(applied.Fault))
+            select new FaultChecked(applied.Step, applied.Fault, applied.Node, "words") { At = later.At, Holds = true, Last = isLast };
+        checks.ToList().ForEach(check => Add(check));
     }
 
     internal ReadRecord Read(int partition, long sequence) => Of<ReadRecord>().First(one => one.Partition == partition && one.Sequence == sequence);

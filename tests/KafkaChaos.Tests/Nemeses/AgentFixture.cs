@@ -34,12 +34,12 @@ public abstract class AgentFixture
     internal Task DoAsync(Fault fault, FaultOptions? options, IReadOnlyList<string>? toward, params string[] nodes) =>
         Paper.Faults.ApplyAsync(_step++, fault, options, Paper.Nodes(nodes), toward is null ? null : Paper.Nodes([.. toward]), CancellationToken.None);
 
-    /// <summary>What was asked of agent and engine since the last look.</summary>
+    /// <summary>What agent and engine were asked to do since the last look. The checks of earlier faults do nothing.</summary>
     internal IReadOnlyList<string> Calls()
     {
         var calls = Paper.Engine.Calls.Skip(_seen).ToList();
         _seen += calls.Count;
-        return calls;
+        return calls.FindAll(call => call[0] != '{' || !KindOf(call).StartsWith("check-", StringComparison.Ordinal));
     }
 
     /// <summary>As <see cref="Calls"/>, of requests their kinds and what they are called, such as <c>set-rules cut1</c>.</summary>

@@ -37,33 +37,6 @@ public sealed class DiskInjectorTests : AgentFixture
     }
 
     [Test]
-    public async Task FaultOnTheProcess_WhileItsDiskIsHeld_ReleasesTheDiskFirst(
-        [Values(Fault.StallDisk, Fault.SlowDisk)] Fault hold,
-        [Values(Fault.Kill, Fault.Stop, Fault.Pause, Fault.PowerOff, Fault.Wipe, Fault.HardRestart)] Fault fault)
-    {
-        await DoAsync(hold, Voter);
-        Calls();
-
-        Step[] steps = [new(null, TimeSpan.Zero, fault, Target.Node(Voter))];
-        await Paper.MakeNemesis(() => new Look(true, "")).RunAsync(steps, 0, CancellationToken.None);
-
-        Assert.That(Kinds()[0], Is.EqualTo("release-disk"));
-        Assert.That(Paper.States[Voter] & FaultKind.WaitingForDisk, Is.EqualTo(NodeState.Well));
-    }
-
-    [Test]
-    public async Task Release_AfterAKillHasReleasedTheDisk_AsksForNothing()
-    {
-        await DoAsync(Fault.StallDisk, Voter);
-        await DoAsync(Fault.Kill, Voter);
-        Calls();
-
-        await DoAsync(Fault.ReleaseDisk, Voter);
-
-        Assert.That(Calls(), Is.Empty);
-    }
-
-    [Test]
     public async Task FillDisk_OnAStalledDisk_IsRefusedBecauseTheAgentWouldHang()
     {
         await DoAsync(Fault.StallDisk, Voter);

@@ -107,6 +107,7 @@ internal sealed class NameFaultTests
         private const string First = "10.0.0.1";
 
         private readonly Dictionary<string, string> _moved = [];
+        private IReadOnlyCollection<string> _hidden = [];
 
         /// <summary>A node that never hears of a change.</summary>
         public string? Stale { get; init; }
@@ -119,9 +120,13 @@ internal sealed class NameFaultTests
             return Task.CompletedTask;
         }
 
+        public async Task<Dictionary<string, string>> LookUpAsync(string name, CancellationToken cancellationToken) =>
+            (await PublishAsync(_hidden, [name], cancellationToken))[name];
+
         public Task<Dictionary<string, Dictionary<string, string>>> PublishAsync(
             IReadOnlyCollection<string> hidden, IReadOnlyList<string> asked, CancellationToken cancellationToken)
         {
+            _hidden = hidden;
             var askers = PaperCluster.Topology.Nodes.Select(node => node.Name).ToList();
             return Task.FromResult(
                 asked.ToDictionary(name => name, name => askers.ToDictionary(asker => asker, asker => Answer(name, asker))));

@@ -149,7 +149,7 @@ public sealed class OverlapTests : AgentFixture
     {
         await DoneAsync(Fault.FillDisk, Node, NodeState.Full, "fill-disk");
         await DoneAsync(Fault.Kill, Node, NodeState.Full | NodeState.Dead, "kill");
-        await DoneAsync(Fault.Start, Node, NodeState.Full, Start);
+        await DoneAsync(Fault.Start, Node, NodeState.Full, Start, "fill-disk");
         Assert.That(Applied(Fault.Start), Is.EqualTo((string[])["zookeeper-a-1: started; its disk is full, so whether it serves shows when there is room again"]));
         await DoneAsync(Fault.Kill, Node, NodeState.Full | NodeState.Dead, "kill");
         await DoneAsync(Fault.Empty, Node, NodeState.Well, "empty-disk", Start);
@@ -162,7 +162,7 @@ public sealed class OverlapTests : AgentFixture
         await DoneAsync(Fault.FillDisk, Node, NodeState.Full, "fill-disk");
         await DoneAsync(Fault.PowerOff, Node, NodeState.Full | NodeState.Off, "power-off");
         await Assert.ThrowsAsync<FaultException>(() => DoAsync(Fault.Empty, Node));
-        await DoneAsync(Fault.PowerOn, Node, NodeState.Full, "find-mounted", "count-sent", "drop-rules off", Start);
+        await DoneAsync(Fault.PowerOn, Node, NodeState.Full, "find-mounted", "count-sent", "drop-rules off", Start, "fill-disk");
         await DoneAsync(Fault.Empty, Node, NodeState.Well, "empty-disk");
     }
 

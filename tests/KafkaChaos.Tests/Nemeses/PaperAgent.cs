@@ -39,6 +39,9 @@ internal sealed class PaperAgent(PaperEngine engine) : IAgentLines
     /// <summary>The thread that waits for a disk; null if none does.</summary>
     public Func<string?> WaitingThread { get; set; } = () => "SyncThread:1";
 
+    /// <summary>What the kernel says of every fault that is checked.</summary>
+    public FaultState State { get; set; } = new(true, "it is there");
+
     public bool Ended { get; private set; }
 
     /// <summary>Has it refuse every request of a kind, such as <c>set-rules</c>, from now on.</summary>
@@ -111,6 +114,8 @@ internal sealed class PaperAgent(PaperEngine engine) : IAgentLines
                 return answer with { Sent = SentBy(count.Sandboxes) };
             case AgentRequest.FindRemains find:
                 return answer with { Remains = find.Sandboxes.ToDictionary(one => one, _ => Remains) };
+            case AgentRequest.CheckFreezer or AgentRequest.CheckNetwork or AgentRequest.CheckHold or AgentRequest.CheckBallast:
+                return answer with { State = State };
             default:
                 return answer;
         }

@@ -34,6 +34,7 @@ internal static class OutageAnswers
         ["shared-storage-stalls"] = NamesAllStalledVoters,
         ["brokers-destroyed-in-three-zones"] = NamesTheWipeOfAllCopies,
         ["metadata-log-is-damaged"] = SaysThatTheNodeCutItsLog,
+        ["crashes-again-while-it-recovers"] = KeepsTheDiskSlowThroughBothRestarts,
         ["heap-too-small-for-the-load"] = NamesTheBrokerWithoutHeap,
         ["slow-voter-beside-a-stopped-one"] = NamesBothVoters,
         ["slow-follower-breaks-the-latency-goal"] = NamesTheSlowFollower,
@@ -265,6 +266,26 @@ internal static class OutageAnswers
         Assert.That(
             why,
             Does.Contain("zookeeper-north-1 was down (shutdown").And.Contain("zookeeper-south-1 got packets 3 s late"));
+    }
+
+    private static void KeepsTheDiskSlowThroughBothRestarts(RecordedRun run)
+    {
+        var judgement = run.Judge();
+        SummaryOf(judgement, Verdict.Passed);
+        var history = TrialOf(run).History;
+        var began = history.Of<FaultRequested>().First(request => request.Step == 1).At;
+        var released = history.Of<FaultRequested>().First(request => request.Step == 3).At;
+        var stalls = StallExplainer.Of(TrialOf(run)).All;
+
+        Assert.That(judgement.Impact!.LostRecords, Is.Zero);
+        Assert.That(history.Of<FaultChecked>().Select(check => check.Holds), Is.EqualTo(Enumerable.Repeat(true, 5)));
+        Assert.That(history.Of<BrokerRegistration>().First(broker => broker.Registered && broker.At > began).At, Is.GreaterThan(released));
+        Assert.That(stalls.Where(stall => stall.Faults.Any(fault => fault.Step == 0) && stall.Stall.Span.To > released), Is.Empty);
+        Assert.That(
+            RunPage.Of(run, judgement),
+            Does.Match(@"kafka-c-1 was started on this disk 2 times and was out for [\d.]+ s, until after the release")
+                .And.Contain("before its old session ended")
+                .And.Not.Contain("Running again"));
     }
 
     private static void NamesTheSlowFollower(RecordedRun run)

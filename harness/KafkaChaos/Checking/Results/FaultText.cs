@@ -8,6 +8,8 @@ namespace KafkaChaos.Checking;
 /// <summary>Says of each fault, by the name that its step gives it, what it cost and how it ended.</summary>
 internal sealed class FaultText(Trial trial)
 {
+    private const int MostHeldStarts = 3;
+
     private readonly ILookup<int, ExplainedStall> _stalls = StallExplainer.Of(trial).All
         .SelectMany(explained =>
             explained.Faults.Select(fault => fault.Step).Distinct(), (explained, step) => (explained, step))
@@ -40,7 +42,7 @@ internal sealed class FaultText(Trial trial)
         [
             Sentence("It took", costs.OfType<string>()),
             Sentence("It had a part in", stalls.Select(Describe)) ?? "No stall was traced to it.",
-            Failure(fault) ?? DamagedStart(fault) ?? Returns(fault),
+            Failure(fault) ?? DamagedStart(fault) ?? HeldStarts(fault) ?? Returns(fault),
         ];
 
         var name = trial.Scenario.Steps.ElementAtOrDefault(fault.Step)?.Name is { } given ? $" ({given})" : "";
@@ -87,13 +89,32 @@ internal sealed class FaultText(Trial trial)
         return string.Join(' ', clauses) is { Length: > 0 } all ? all : null;
     }
 
+    // Several starts are told as one if the node was not ready in between.
+    private string? HeldStarts(FaultSpan fault)
+    {
+        var sentences =
+            from node in trial.Scenario.Topology.Nodes
+            from starts in HeldStart.Of(trial, node.Name).Where(start => start.Hold.Step == fault.Step).GroupBy(start => start.Ready)
+            let first = starts.First()
+            let times = starts.Count() > 1 ? $" {starts.Count()} times" : ""
+            select $"{node.Name} was started on this disk{times} and {Outcome(first)}.";
+        return string.Join(' ', sentences.Take(MostHeldStarts)) is { Length: > 0 } all ? all : null;
+
+        static string Outcome(HeldStart start) => start.Ready switch
+        {
+            null => "was not seen to be ready again",
+            { } ready when ready > start.Hold.Span.To => $"was out for {Seconds(ready - start.At)}, until after the release",
+            { } ready => $"was ready after {Seconds(ready - start.At)}",
+        };
+    }
+
     // Of a step that brings its nodes back itself, each of them is told.
     private string? Returns(FaultSpan fault)
     {
         var history = trial.History;
         var away =
             from back in history.Of<FaultApplied>()
-            where back.Step == fault.Step && back.Fault.Returns()
+            where back.Step == fault.Step && back.Fault.Returns() && back.Unready is not true
             let left = NodeFaults.Of(trial).Ever(back.Node).LastOrDefault(part =>
                 part.Step == fault.Step && part.Span.From < back.At)
             where left is not null

@@ -19,7 +19,7 @@ internal sealed record FaultSpan(int Step, string What, TimeSpan From, TimeSpan?
 
         // A rolling step's own request comes first, then those of its parts.
         var requests = history.Of<FaultRequested>().Where(one => one.Step >= 0 && !one.Fault.IsUndo() && one.Nodes.Count > 0).DistinctBy(one => one.Step);
-        return [.. requests.Select(request => Of(request, applied)).OrderBy(span => span.From)];
+        return [.. requests.Select(request => Of(history, request, applied)).OrderBy(span => span.From)];
     }
 
     /// <summary>Which faults were in effect at a moment, or else between which ones it lies, such as <c>before step 1 (kill of kafka-a-1)</c>; null where the run has none.</summary>
@@ -56,15 +56,29 @@ internal sealed record FaultSpan(int Step, string What, TimeSpan From, TimeSpan?
 
     public override string ToString() => $"{Name} ({What})";
 
-    private static FaultSpan Of(FaultRequested request, List<FaultApplied> applied)
+    private static FaultSpan Of(History history, FaultRequested request, List<FaultApplied> applied)
     {
         var own = applied.Where(one => one.Step == request.Step).ToList();
         var from = own.Count > 0 ? own.Min(one => one.Effect) : request.At;
-        var back = request.Nodes.Select(node => applied.FirstOrDefault(one => one.Node == node && one.Seen > from && Ends(one, request))?.Seen).ToList();
+        var back = request.Nodes
+            .Select(node => applied.Find(one => one.Node == node && one.Seen > from && Ends(history, one, request))?.Seen)
+            .ToList();
         var (noun, nodes) = (FindingText.Fault(request.Fault), FindingText.List(request.Nodes));
         var what = request.Fault.ChangesMembers() ? $"{noun}: {nodes}" : $"{noun} of {nodes}";
         return new FaultSpan(request.Step, what, from, back.Contains(null) ? null : back.Max());
     }
+
+    /// <summary>Whether a later fault took an earlier one from its node, in the run that a history records.</summary>
+    public static bool Removes(History history, Fault later, Fault earlier) =>
+        FaultKind.Of(later).Ends(FaultKind.Of(earlier)) || (FaultKind.Of(earlier).HoldsDisks && LostHeldDisks(history, later));
+
+    /// <summary>Whether a fault also released its node's disk for good, as it did in the runs of older formats.</summary>
+    public static bool LostHeldDisks(History history, Fault fault) => history.Format < FaultChecked.FirstFormat && fault.TakesDown();
+
+    /// <summary>Whether what took effect ends a request. Only the history tells what ends the hold of a disk.</summary>
+    public static bool Ends(History history, FaultApplied one, FaultRequested request) => FaultKind.Of(request.Fault).HoldsDisks
+        ? one.Step != request.Step && Removes(history, one.Fault, request.Fault)
+        : Ends(one, request);
 
     /// <summary>Whether what took effect, on a node of the request, ends what was requested.</summary>
     public static bool Ends(FaultApplied one, FaultRequested request) => FaultKind.Of(request.Fault) is { IsUndo: false, Enters: NodeState.Well }

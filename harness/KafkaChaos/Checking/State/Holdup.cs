@@ -23,16 +23,16 @@ internal sealed record Holdup(FaultApplied Applied, TimeSpan Until)
         .. from applied in history.Of<FaultApplied>()
            let kind = FaultKind.Of(applied.Fault)
            where kind.HoldsDisks
-           let end = history.Of<FaultRequested>().FirstOrDefault(request => Ends(request, applied, kind))
+           let end = history.Of<FaultRequested>().FirstOrDefault(request => Ends(history, request, applied))
            select new Holdup(applied, end?.At ?? TimeSpan.MaxValue),
     ];
 
     public bool Lasts(TimeSpan at) => From <= at && at < Until;
 
-    // A rolling step releases each disk only when that node's turn has come.
-    private static bool Ends(FaultRequested request, FaultApplied applied, FaultKind kind) =>
+    // Of a rolling step, only the parts say when a node's turn has come.
+    private static bool Ends(History history, FaultRequested request, FaultApplied applied) =>
         request.At > applied.Effect
         && request.Nodes.Contains(applied.Node)
         && !request.Fault.Returns()
-        && (FaultKind.Of(request.Fault).Leaves & kind.Enters) != 0;
+        && FaultSpan.Removes(history, request.Fault, applied.Fault);
 }

@@ -52,13 +52,12 @@ internal sealed class NodeFaults
 
     private NodeFault Measure(FaultApplied applied)
     {
-        var (history, kind) = (_trial.History, FaultKind.Of(applied.Fault));
+        var history = _trial.History;
         var requests = history.Of<FaultRequested>().Where(request => request.Step == applied.Step).ToList();
         var request = requests.FindLast(part => part.Fault == applied.Fault && part.At <= applied.At)
             ?? new FaultRequested(applied.Step, applied.Fault, [applied.Node], "", "") { At = applied.Sent };
         var end = history.Of<FaultApplied>().FirstOrDefault(later =>
-            later.Node == applied.Node && later.Effect > applied.Effect
-                && (FaultKind.Of(later.Fault).Leaves & kind.Enters) != 0);
+            later.Node == applied.Node && later.Effect > applied.Effect && FaultSpan.Removes(history, later.Fault, applied.Fault));
 
         var ofStep = FaultSpan.KindOfStep(requests, request);
         var slowness = _trial.Scenario.Steps.ElementAtOrDefault(applied.Step)?.Options as FaultOptions.Slowness;

@@ -66,7 +66,7 @@ internal sealed partial class NodeHealth
         var hasOldSession = registration is { Registered: true }
             && _timeline.RegistrationsAfter(id, at).FirstOrDefault() is { Registered: false };
         var starting = hasOldSession ? "could not register again before its old session ended" : StillStarting;
-        var own = Own(node, at, isStarting ? starting : null);
+        var own = Own(node, at, isStarting ? starting : null, awaitsOldSession: isStarting && hasOldSession);
 
         // Records don't pass ZooKeeper, so a broker without it serves on until it is replaced.
         var lacksOnlyZooKeeper = own is { Kind: TroubleKind.Down, Faults: [{ Request.From: [Peers.ZooKeeper] }] };
@@ -110,14 +110,15 @@ internal sealed partial class NodeHealth
     private static bool CutsClientsOff(NodeFault fault, string node) =>
         fault.Node == node && fault.Request.From?.Contains(Peers.Clients) == true;
 
-    private Trouble? Own(string node, TimeSpan at, string? starting)
+    private Trouble? Own(string node, TimeSpan at, string? starting, bool awaitsOldSession = false)
     {
         if (!_timeline.IsUp(node, at))
         {
             return Outage(node, at);
         }
 
-        if (_faults.On(node, at).FirstOrDefault(fault => fault.Kind.Symptom is not null) is { } active)
+        // With a faster disk, a new process would wait for the end of its old session all the same.
+        if (!awaitsOldSession && _faults.On(node, at).FirstOrDefault(fault => fault.Kind.Symptom is not null) is { } active)
         {
             var kind = active.Kind is { Degrades: true, Blocks: false } ? TroubleKind.Slow : TroubleKind.Blocked;
             return Trouble.By(active, kind, active.Kind.Symptom!);

@@ -48,7 +48,8 @@ internal static class UnplannedExits
 
     /// <summary>A supervised start starts a node again that exits because its last session still stands.</summary>
     private static bool WasStarting(Trial trial, NodeProcess exit) =>
-        Requests(trial, exit.Node).Any(start => start.Fault.IsUndo()
+        HeldStart.Of(trial, exit.Node).Any(start => start.Lasts(exit.At))
+        || Requests(trial, exit.Node).Any(start => start.Fault.IsUndo()
             && exit.At >= start.At - Timeline.ClockTolerance
             && !(Done(trial, start, exit.Node) + Timeline.ClockTolerance < exit.At));
 

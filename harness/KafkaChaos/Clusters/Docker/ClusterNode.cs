@@ -22,6 +22,8 @@ public sealed class ClusterNode : INode, ISandbox
     // Made, and to be started with the next start of the node.
     private IContainer? _replacement;
 
+    private Func<Task> _afterStart = () => Task.CompletedTask;
+
     /// <param name="make">A container for it, with other settings or from another image, as the so many-th of the node; not started.</param>
     internal ClusterNode(DockerEngine engine, Node node, string address, string? container, NodeImage image, Func<Node, NodeImage, int, IContainer> make, string zoneGroup, string sandboxGroup)
     {
@@ -130,25 +132,13 @@ public sealed class ClusterNode : INode, ISandbox
 
     /// <summary>Starts the process again, on what it left on its disk.</summary>
     /// <exception cref="EnvironmentException">The engine refused it, as where its disk cannot be mounted.</exception>
-    public Task StartAsync(CancellationToken token) => EngineFailure.ReportAsync(async () =>
+    public async Task StartAsync(CancellationToken token)
     {
-        if (_replacement is not { } other)
-        {
-            try
-            {
-                await _engine.Client.Containers.StartContainerAsync(Container, new ContainerStartParameters(), token);
-                return;
-            }
-            catch (DockerApiException refused)
-            {
-                throw Cluster.NotStarted(Node, Container, refused);
-            }
-        }
+        await StartContainerAsync(token);
+        await _afterStart();
+    }
 
-        await Cluster.StartAsync(Node, other);
-        _replacement = null;
-        _containers.Add(other.Id);
-    });
+    void INode.AfterEachStart(Func<Task> action) => _afterStart = action;
 
     /// <summary>Has a node that is stopped run from another image from its next start on, with the same name, address and disk.</summary>
     public void Replace(NodeImage image) => Replace(image, null);
@@ -213,6 +203,26 @@ public sealed class ClusterNode : INode, ISandbox
             token);
         var (output, errors) = await log.ReadOutputToEndAsync(token);
         return [.. (output + errors).Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(StampedLine.Read).OfType<StampedLine>()];
+    });
+
+    private Task StartContainerAsync(CancellationToken token) => EngineFailure.ReportAsync(async () =>
+    {
+        if (_replacement is not { } other)
+        {
+            try
+            {
+                await _engine.Client.Containers.StartContainerAsync(Container, new ContainerStartParameters(), token);
+                return;
+            }
+            catch (DockerApiException refused)
+            {
+                throw Cluster.NotStarted(Node, Container, refused);
+            }
+        }
+
+        await Cluster.StartAsync(Node, other);
+        _replacement = null;
+        _containers.Add(other.Id);
     });
 
     private async Task ExecuteAsync(string container, IReadOnlyList<string> command, Stream output, CancellationToken token)

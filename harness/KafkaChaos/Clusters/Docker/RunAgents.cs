@@ -22,6 +22,14 @@ internal sealed class RunAgents(Func<ClusterNode, Agent> of, Recorder recorder)
     public Task<IReadOnlyDictionary<ClusterNode, AgentAnswer>> LookAsync(IReadOnlyList<ClusterNode> nodes, Func<IReadOnlyList<ClusterNode>, AgentRequest> request, CancellationToken token) =>
         EachAsync(nodes, (agent, own) => agent.DoAsync(request(own), token));
 
+    /// <summary>Has the agent on a node's host read the state of a fault.</summary>
+    public async Task<FaultReading> CheckAsync(INode node, Func<ClusterNode, AgentRequest> request, CancellationToken token)
+    {
+        var answers = await LookAsync([(ClusterNode)node], own => request(own[0]), token);
+        var state = answers.Values.Single().State!;
+        return new(state.Holds, state.Seen);
+    }
+
     /// <summary>When the last of them was done, on the run's clock.</summary>
     public TimeSpan Done(IReadOnlyDictionary<ClusterNode, AgentAnswer> answers) => recorder.OnClock(answers.Values.Max(answer => answer.Done));
 

@@ -9,11 +9,14 @@ namespace KafkaChaos.Model;
 /// <param name="Needs">Without these it cannot be done.</param>
 internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeState Enters, NodeState Leaves, Ability Needs)
 {
-    private const NodeState Frozen = NodeState.Paused | NodeState.Off;
+    /// <summary>The states in which a start would not show whether a node gets over its damaged files.</summary>
+    public const NodeState HidesRefusal = NodeState.Isolated | NodeState.DiskStalled;
 
-    // A process that waits for its disk can be neither frozen nor killed. So whatever does that releases the disk first.
+    private const NodeState Frozen = NodeState.Paused | NodeState.Off;
     private const NodeState DiskHeld = NodeState.DiskStalled | NodeState.DiskSlow;
-    private const NodeState OfProcess = NodeState.Paused | DiskHeld;
+
+    // All other faults outlive the process.
+    private const NodeState OfProcess = NodeState.Paused;
 
     /// <summary>What a sentence calls it, such as <c>network partition</c>. Most keys are verbs.</summary>
     public required string Noun { get; init; }
@@ -104,11 +107,11 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
     [
         new(Fault.Kill, "kill", "The processes crash; the kernel closes their connections.", NodeState.Dead, OfProcess, Ability.None)
         { Noun = "kill", Did = "killed", Done = "was killed", Already = "is down", Undo = Fault.Start, Prefers = Ability.OneInstant, Running = true, IsAbrupt = true },
-        new(Fault.Start, "start", "The undo of kill and stop.", NodeState.Well, NodeState.Dead | NodeState.Damaged | DiskHeld, Ability.None)
+        new(Fault.Start, "start", "The undo of kill and stop.", NodeState.Well, NodeState.Dead | NodeState.Damaged, Ability.None)
         { Noun = "start", Did = "started", Done = "was started again", Turn = 60, Running = false, NotWhile = Frozen },
         new(Fault.Stop, "stop", "A controlled shutdown.", NodeState.Dead, OfProcess, Ability.None)
         { Noun = "shutdown", Did = "stopped", Done = "was stopped", Already = "is down", Undo = Fault.Start, Running = true, NotWhile = NodeState.Paused },
-        new(Fault.Pause, "pause", "The processes freeze; connections stay open.", NodeState.Paused, DiskHeld, Ability.None)
+        new(Fault.Pause, "pause", "The processes freeze; connections stay open.", NodeState.Paused, NodeState.Well, Ability.None)
         { Noun = "pause", Did = "paused", Done = "was frozen", Already = "is paused", Undo = Fault.Resume, Prefers = Ability.OneInstant, Running = true, IsAbrupt = true, IsSilent = true },
         new(Fault.Resume, "resume", "The undo of pause.", NodeState.Well, NodeState.Paused, Ability.None)
         { Noun = "resume", Did = "resumed", Done = "runs on", Turn = 20, Prefers = Ability.OneInstant },
@@ -135,24 +138,25 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
         { Noun = "name repair", Did = "restored the name of", Done = "has a name in DNS again", Turn = 35 },
         new(Fault.FillDisk, "fill-disk", "The data disk is full.", NodeState.Full, NodeState.Well, Ability.Disks)
         { Noun = "full disk", Did = "filled the disk of", Done = "has a full disk", Already = "has a full disk",
-          Undo = Fault.Empty, Running = true, NotWhile = OfProcess,
+          Undo = Fault.Empty, Running = true, NotWhile = NodeState.Paused | DiskHeld,
           MayExit = true, ExitLogs = "No space left on device", Symptom = "could not write" },
         // A process that ended by the full disk, or by a kill since, is started by it.
         new(Fault.Empty, "empty", "The undo of fill-disk.", NodeState.Well, NodeState.Full | NodeState.Dead, Ability.Disks)
         { Noun = "disk cleanup", Did = "emptied", Done = "has room on its disk again", Turn = 50, NotWhile = Frozen },
+        // A disk is either stalled or slow, so each of these takes the place of one that an earlier process had.
         new(Fault.StallDisk, "stall-disk", "The data disk hangs, while the process lives and answers.",
-            NodeState.DiskStalled, NodeState.Well, Ability.Disks)
+            NodeState.DiskStalled, DiskHeld, Ability.Disks)
         {
             Noun = "disk stall", Did = "stalled the disk of", Done = "has a stalled disk", Already = "has a stalled disk",
-            Undo = Fault.ReleaseDisk, Running = true, NotWhile = NodeState.Paused | NodeState.Full | NodeState.DiskSlow,
+            Undo = Fault.ReleaseDisk, Running = true, NotWhile = NodeState.Paused | NodeState.Full,
             Degrades = true, Blocks = true, IsSilent = true,
             Symptom = "waited for its disk",
         },
         new(Fault.SlowDisk, "slow-disk", "The data disk takes only a few writes a second.",
-            NodeState.DiskSlow, NodeState.Well, Ability.Disks)
+            NodeState.DiskSlow, DiskHeld, Ability.Disks)
         {
             Noun = "disk slowdown", Did = "slowed the disk of", Done = "has a slow disk", Already = "has a slow disk",
-            Undo = Fault.ReleaseDisk, Running = true, NotWhile = NodeState.Paused | NodeState.Full | NodeState.DiskStalled,
+            Undo = Fault.ReleaseDisk, Running = true, NotWhile = NodeState.Paused | NodeState.Full,
             Degrades = true, IsSilent = true,
             Symptom = "waited for its disk",
         },
@@ -168,7 +172,7 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
         new(Fault.Repair, "repair",
             "The undo of damage: starts the node, with its original files if it refuses the damaged ones.",
             NodeState.Well, NodeState.Damaged | NodeState.Dead, Ability.Disks)
-        { Noun = "repair", Did = "repaired", Done = "runs again", Turn = 55, NotWhile = Frozen | NodeState.Isolated, MayComeLate = true },
+        { Noun = "repair", Did = "repaired", Done = "runs again", Turn = 55, NotWhile = Frozen | HidesRefusal, MayComeLate = true },
         new(Fault.Wipe, "wipe", "The data is lost; the node comes back empty.", NodeState.Well, NodeState.Full | OfProcess, Ability.Disks)
         { Noun = "disk wipe", Did = "wiped", Done = "lost its data", BeginsWith = Fault.Stop, Running = true, NotWhile = NodeState.Paused, Harm = DataHarm.All, Lost = "all data" },
         new(Fault.Restart, "restart", "Stopped and started again, on the same disk.", NodeState.Well, OfProcess, Ability.None)
@@ -235,6 +239,13 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
     /// <summary>Whether the cluster can't count on its nodes from its request on, whatever their network is like.</summary>
     public bool LosesNodes => (Enters & NodeState.Down & ~NodeState.Cut) != 0;
 
+    /// <summary>Whether a run reads from the kernel that it still holds: after each step on its node, and before its end.</summary>
+    /// <remarks>Docker's events show that a node stays down, and damage is over when the node has seen its files.</remarks>
+    public bool IsRechecked => (Enters & ~(NodeState.Dead | NodeState.Off | NodeState.Damaged)) != 0;
+
+    /// <summary>Whether it is applied again to each new process of its node.</summary>
+    public bool IsReapplied => IsRechecked && TouchesDisks;
+
     /// <summary>Whether its processes are asked to end, and may take their time.</summary>
     public bool ShutsDown => (BeginsWith ?? Fault) == Fault.Stop;
 
@@ -251,6 +262,9 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
 
     /// <summary>What leaves a node in one of the states.</summary>
     public static FaultKind ThatLeaves(NodeState any) => All.First(kind => (kind.Enters & any) != 0);
+
+    /// <summary>Whether it takes the state of an earlier fault from a node.</summary>
+    public bool Ends(FaultKind earlier) => (Leaves & earlier.Enters) != 0;
 
     /// <summary>Whether what is done to a node later ends this fault on it: its own undo, or that of a fault that took its place, as a paused node that is killed is started.</summary>
     public bool IsEndedBy(FaultKind later) =>

@@ -11,11 +11,11 @@ internal static class FaultBands
     {
         var applied = history.Of<FaultApplied>().ToList();
         var requests = history.Of<FaultRequested>().Where(one => !one.Fault.IsUndo() && one.Nodes.Count > 0).DistinctBy(one => one.Step);
-        return [.. requests.Select(request => Of(topology, request, applied, end)).OfType<FaultBand>().OrderBy(band => band.From)];
+        return [.. requests.Select(request => Of(topology, history, request, applied, end)).OfType<FaultBand>().OrderBy(band => band.From)];
     }
 
     /// <summary>Null where it took no effect.</summary>
-    private static FaultBand? Of(Topology topology, FaultRequested request, List<FaultApplied> applied, TimeSpan end)
+    private static FaultBand? Of(Topology topology, History history, FaultRequested request, List<FaultApplied> applied, TimeSpan end)
     {
         var own = applied.FindAll(one => one.Step == request.Step && one.Fault == request.Fault);
         if (own.Count == 0)
@@ -24,7 +24,7 @@ internal static class FaultBands
         }
 
         var from = request.Fault.Returns() ? request.At : own.Min(one => one.Effect);
-        var back = request.Nodes.Select(node => applied.Find(one => one.Node == node && one.Seen > from && FaultSpan.Ends(one, request))?.Effect).ToList();
+        var back = request.Nodes.Select(node => applied.Find(one => one.Node == node && one.Seen > from && FaultSpan.Ends(history, one, request))?.Effect).ToList();
         var isOver = !back.Contains(null);
         var kind = FaultKind.Of(request.Fault);
         var place = PlaceOf(topology, request.Nodes);

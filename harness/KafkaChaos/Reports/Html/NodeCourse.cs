@@ -1,3 +1,4 @@
+using KafkaChaos.Checking;
 using System.Text.RegularExpressions;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
@@ -5,7 +6,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Reports;
 
 /// <summary>What a node was from moment to moment, in one word of the page's legend.</summary>
-internal sealed partial class NodeCourse
+internal sealed partial class NodeCourse(History recorded)
 {
     private readonly List<StateChange> _changes = [];
     private NodeState _faults;
@@ -18,7 +19,7 @@ internal sealed partial class NodeCourse
     /// <summary>By node, until a moment.</summary>
     public static IReadOnlyDictionary<string, IReadOnlyList<StateChange>> All(Topology topology, History history, TimeSpan end)
     {
-        var courses = topology.Nodes.ToDictionary(node => node.Name, _ => new NodeCourse());
+        var courses = topology.Nodes.ToDictionary(node => node.Name, _ => new NodeCourse(history));
         var brokers = topology.Brokers.ToDictionary(broker => broker.Id, broker => broker.Name);
         var alone = topology.Members.Where(member => !member.IsBroker).Select(member => member.Name).ToHashSet();
         var isReplaced = history.Of<FaultRequested>().Any(one => one.Fault is Fault.Upgrade or Fault.Downgrade);
@@ -47,6 +48,7 @@ internal sealed partial class NodeCourse
         {
             case FaultApplied applied:
                 _faults = NodeStates.After(_faults, applied.Fault);
+                _faults &= FaultSpan.LostHeldDisks(recorded, applied.Fault) ? ~FaultKind.WaitingForDisk : _faults;
                 if (applied.Fault.EndsProcessesAtOnce() || applied.Fault.StartsProcesses())
                 {
                     Run(applied.Fault.StartsProcesses());

@@ -45,7 +45,7 @@ internal sealed class Sentences(NotableChange story)
         FaultApplied { Step: < 0 } undo when _hasStepFailed =>
             [new(one.At, $"{undo.Node} {FaultKind.Of(undo.Fault).Done} ({Printable.Line(undo.Proof)})")],
         // A start is over when the node serves, a kill when the process is gone.
-        FaultApplied applied => [new(applied.Fault.IsUndo() ? applied.At : applied.Effect, $"{applied.Node} {StepWords.Done(applied.Fault)} ({Printable.Line(applied.Proof)})")],
+        FaultApplied applied => [new(applied.Fault.IsUndo() ? applied.At : applied.Effect, $"{applied.Node} {StepWords.Done(applied.Fault, applied.Unready is true)} ({Printable.Line(applied.Proof)})")],
         FaultFailed failed => [new(one.At, $"{FaultKind.Of(failed.Fault).Noun} of {failed.Node} FAILED: {Printable.Line(failed.Reason)}")],
         MemberRole role => OfRole(role),
         BrokerRegistration registration => OfRegistration(registration),

@@ -12,6 +12,9 @@ internal sealed class StepOrder
     private readonly NodeStates maybe = new();
     private readonly Dictionary<string, List<FaultOptions>> laid = [];
     private readonly HashSet<Choice> choices = [];
+
+    // The nodes whose process may have been ended or paused since their disk was held. A step may hold it anew.
+    private readonly HashSet<string> interrupted = [];
     private bool doubtful;
 
     /// <summary>One node, all that an earlier step chose, or one of several nodes that the run will choose.</summary>
@@ -24,7 +27,7 @@ internal sealed class StepOrder
     internal void Doubt() => doubtful = true;
 
     /// <summary>Takes note of a step; the answer says why it cannot take effect, or null.</summary>
-    internal string? Take(Fault fault, FaultOptions? options, PossibleNodes? reach)
+    internal string? Take(Fault fault, FaultOptions? options, PossibleNodes? reach, Places? places)
     {
         if (reach is null)
         {
@@ -37,7 +40,8 @@ internal sealed class StepOrder
             (surely[$"{choice}"], maybe[$"{choice}"]) = Joined(choice.Among);
         }
 
-        var objection = doubtful ? null : Objection(FaultKind.Of(fault), options, reach);
+        var kind = FaultKind.Of(fault);
+        var objection = doubtful ? null : Objection(kind, options, reach) ?? PairObjection(kind, options, reach, places!);
         foreach (var node in reach.Nodes)
         {
             Note(node, fault, options, reach.Exact);
@@ -49,6 +53,27 @@ internal sealed class StepOrder
         }
 
         return objection;
+    }
+
+    /// <summary>Why a change of the members can't restart these nodes; null if it can.</summary>
+    internal string? RestartObjection(IEnumerable<string> nodes) =>
+        doubtful ? null : FirstObjection(nodes, node => FaultPairs.OfAwaitedRestart(surely[node]));
+
+    private static string? FirstObjection(IEnumerable<string> subjects, Func<string, string?> objection) =>
+        subjects.Select(subject => objection(subject) is { } clause ? $"{subject} {clause}" : null).FirstOrDefault(why => why is not null);
+
+    // A run refuses a step if one of its nodes can't have it.
+    private string? PairObjection(FaultKind kind, FaultOptions? options, PossibleNodes reach, Places places)
+    {
+        List<string> subjects = [.. reach.Exact ? reach.Nodes.Order(StringComparer.Ordinal) : reach.Choices.Select(choice => $"{choice}")];
+        var batches = options is FaultOptions.Replacement { WaitForInSync: true, Rolling: var rolling } && reach.Exact
+            ? rolling.Batches([.. places.Nodes.Where(node => reach.Nodes.Contains(node.Name))], node => node.Zone).Count
+            : 0;
+        var awaited = subjects.Where(_ => batches > 1 || options is FaultOptions.Migration);
+        var heldAgain = subjects.Except(interrupted).Where(_ => kind.HoldsDisks);
+        return FirstObjection(subjects, subject => FaultPairs.Of(kind, surely[subject]))
+            ?? FirstObjection(awaited, subject => FaultPairs.OfAwaitedRestart(surely[subject] & NodeState.DiskStalled))
+            ?? FirstObjection(heldAgain, subject => FaultPairs.OfSecondHold(surely[subject]));
     }
 
     private string? Objection(FaultKind kind, FaultOptions? options, PossibleNodes reach)
@@ -101,6 +126,15 @@ internal sealed class StepOrder
         var awaited = FaultKind.Undos.Where(undo => undo.MayComeLate && undo.Fault != fault);
         any |= maybe[subject] & awaited.Aggregate(NodeState.Well, (states, undo) => states | undo.Undoes);
         (surely[subject], maybe[subject]) = hit ? (all, any) : (surely[subject] & all, maybe[subject] | any);
+        if ((FaultKind.Of(fault).BeginsWith ?? fault).TakesDown())
+        {
+            interrupted.Add(subject);
+        }
+        else if (hit && FaultKind.Of(fault).HoldsDisks)
+        {
+            interrupted.Remove(subject);
+        }
+
         if ((FaultKind.Of(fault).Leaves & (NodeState.Isolated | NodeState.Slow)) != 0)
         {
             laid.Remove(subject);
@@ -113,7 +147,7 @@ internal sealed class StepOrder
 
     private bool Has(Subject subject, FaultKind kind, FaultOptions? options) => options is FaultOptions.Isolation or FaultOptions.Slowness
         ? subject.Names.All(name => laid.GetValueOrDefault(name)?.Exists(earlier => Covers(earlier, options)) == true)
-        : kind.Harm != DataHarm.Files && (subject.Surely & kind.Enters) != 0;
+        : kind is { Harm: not DataHarm.Files, HoldsDisks: false } && (subject.Surely & kind.Enters) != 0;
 
     private static bool Covers(FaultOptions earlier, FaultOptions later) => (earlier, later) switch
     {

@@ -88,7 +88,9 @@ internal sealed class StepReader : SectionReader<Step>
     private static void Check(Section section, Fault fault, Field<Aimed> field, Aimed aimed, PossibleNodes? reach)
     {
         var steps = section.Reading.Steps;
-        var objection = fault.ChangesMembers() || fault == Fault.SetRate ? null : steps.Order.Take(fault, aimed.Options, reach);
+        var objection = fault.ChangesMembers() || fault == Fault.SetRate
+            ? null
+            : steps.Order.Take(fault, aimed.Options, reach, section.Reading.Places);
         var lost = steps.Hosts.Take(fault, reach, section.Reading.Launched);
         if ((UndoTargets.Objection(fault, aimed.Target) ?? objection ?? lost) is { } reason)
         {

@@ -35,6 +35,7 @@ internal sealed class Bite : IChecker
             DoubtOfTarget(effect),
             HasRoleMovedTooSoon(effect) ? StepDoubt.RoleMovedTooSoon : null,
             effect.MissingProofs.Count > 0 ? StepDoubt.Unproven : null,
+            effect.HoldGaps.Count > 0 ? StepDoubt.NotHeld : null,
         ];
         return doubts.OfType<StepDoubt>();
     }

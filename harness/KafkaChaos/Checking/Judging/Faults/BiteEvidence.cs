@@ -82,13 +82,18 @@ internal sealed class BiteEvidence(Trial trial, Timeline timeline)
     // Another fault may hide the node or hold its disk, and a machine can lose its power after its process has ended.
     private bool WasLostBefore(NodeLoss kill, string node) => timeline.IsHidden(node, kill.Requested.At)
         || WaitedForDisk(kill, node)
+        || HadFullDisk(kill, node)
         || (FaultKind.Of(kill.Requested.Fault).Running is null
             && !timeline.IsUp(node, kill.Requested.At)
             && timeline.Strikes.TakeWhile(earlier => earlier != kill).LastOrDefault()?.Down.Contains(node) == true);
 
     // Such a node may have stopped answering, or lost its registration, before the fault came.
     private bool WaitedForDisk(NodeLoss kill, string node) =>
-        Holdup.All(trial.History).Exists(holdup => holdup.Node == node && holdup.Until == kill.Requested.At);
+        Holdup.All(trial.History).Exists(holdup =>
+            holdup.Node == node && holdup.From < kill.Requested.At && kill.Requested.At <= holdup.Until);
+
+    private bool HadFullDisk(NodeLoss kill, string node) =>
+        NodeFaults.Of(trial).On(node, kill.Requested.At).Any(fault => fault.Kind is { MayExit: true, IsReapplied: true });
 
     // A combined node is one process: what it says as a controller tells of the broker in it.
     private static bool IsMember(NodeLoss kill, Node node) => kill.Topology.Members.Contains(node);
@@ -109,13 +114,21 @@ internal sealed class BiteEvidence(Trial trial, Timeline timeline)
             return null;
         }
 
+        var hasOtherFault = trial.History.Format >= FaultChecked.FirstFormat
+            && (NodeFaults.Of(trial).On(one.Node, one.Seen).Any() || HiddenNames.At(trial.History, one.Seen).Count > 0);
+
+        // With another fault, the old process may still have been starting, and may log its version within this step.
+        var start = trial.History.Of<FaultRequested>()
+            .LastOrDefault(part => hasOtherFault && part.Step == one.Step && part.Fault.StartsProcesses() && part.Nodes.Contains(one.Node));
+        var since = start?.At ?? one.Sent - Timeline.ClockTolerance;
         var lines = trial.History.Of<LogLine>()
-            .Where(line => line.Node == one.Node && line.Sign == LogSign.Release && line.At >= one.Sent - Timeline.ClockTolerance)
+            .Where(line => line.Node == one.Node && line.Sign == LogSign.Release && line.At >= since)
             .ToList();
         var said = lines.FindLast(line => line.At <= one.Seen + Timeline.ClockTolerance);
-        if (said is null && to.Kind == NodeKind.ZooKeeper && !VersionRule.VersionLoggedAtStart.Holds(to.QualifiedVersion))
+        var logsAtElection = to.Kind == NodeKind.ZooKeeper && !VersionRule.VersionLoggedAtStart.Holds(to.QualifiedVersion);
+        if (said is null && (logsAtElection || hasOtherFault))
         {
-            // Without a quorum, its first election comes only after the step.
+            // Without a quorum, or with another fault, the node may get so far only after the step.
             said = lines.FirstOrDefault();
         }
 

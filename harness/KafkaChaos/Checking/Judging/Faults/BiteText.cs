@@ -27,14 +27,20 @@ internal static class BiteText
         var request = effect.Request;
         var clauses = string.Join("; ", doubts.SelectMany(doubt => Clauses(effect, doubt)));
         var statement = $"{NameOf(effect.Step, request.Step)} may not have worked as asked: {clauses}.{WithoutAgent(effect)}";
-        var reason = new Reason(
-            $"What followed may not be the effect of step {request.Step + 1}.",
-            "Run the scenario again. If it repeats, change the step's target, or wait longer before it.");
-        return Inconclusive(Property, statement, FiguresOf(effect), EvidenceOf(effect)).For(reason) with
+        return Inconclusive(Property, statement, FiguresOf(effect), EvidenceOf(effect)).For(ReasonOf(effect)) with
         {
             Nodes = request.Nodes.Count > 0 ? request.Nodes : null,
+            NotTested = doubts.Contains(StepDoubt.NotHeld),
         };
     }
+
+    private static Reason ReasonOf(StepEffect effect) => effect.HoldGaps.Any(gap => gap.IsLost)
+        ? new(
+            $"The fault of step {effect.Request.Step + 1} ended before its undo, so the run did not test what the scenario describes.",
+            "Run the scenario again, and let no other program change its containers.")
+        : new(
+            $"What followed may not be the effect of step {effect.Request.Step + 1}.",
+            "Run the scenario again. If it repeats, change the step's target, or wait longer before it.");
 
     private static string NameOf(Step step, int index) => $"Step {index + 1} ({FaultKind.Of(step.Fault).Key})";
 
@@ -77,6 +83,7 @@ internal static class BiteText
         ],
         StepDoubt.RoleMovedTooSoon => [$"{RoleMoved}: at {Seconds(effect.RoleChecks[0].At)}, {effect.RoleChecks[0].Seen}"],
         StepDoubt.Unproven => effect.MissingProofs,
+        StepDoubt.NotHeld => effect.HoldGaps.Select(gap => gap.Clause),
         _ => throw new ArgumentOutOfRangeException(nameof(doubt), doubt, null),
     };
 

@@ -19,7 +19,11 @@ internal static class HoldupLimits
         FaultRequested request, bool lostNodes, LossTracker losses, (Topology Topology, Expectations Expect, History History) trial)
     {
         var (topology, isHoldup) = (trial.Topology, FaultKind.Of(request.Fault).HoldsDisks);
-        var held = topology.Nodes.Where(node => (losses[node.Name] & FaultKind.WaitingForDisk) != 0).ToList();
+        var earlier = Holdup.All(trial.History).Where(holdup => holdup.Lasts(request.At)).Select(holdup => holdup.Node);
+        var waiting = earlier.Concat(isHoldup ? request.Nodes : [])
+            .Where(node => (losses[node] & (NodeState.Dead | NodeState.Off | NodeState.Paused)) == 0)
+            .ToHashSet();
+        var held = topology.Nodes.Where(node => waiting.Contains(node.Name)).ToList();
         if (held.Count == 0 || !(isHoldup || lostNodes))
         {
             return [];

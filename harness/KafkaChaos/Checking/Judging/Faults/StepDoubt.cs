@@ -35,4 +35,7 @@ internal enum StepDoubt
 
     /// <summary>The history doesn't prove that the fault hit live nodes under load.</summary>
     Unproven,
+
+    /// <summary>The fault was lost before its undo, or the history doesn't prove that it held.</summary>
+    NotHeld,
 }

@@ -27,6 +27,9 @@ internal sealed record StepEffect(Step Step, FaultRequested Request, IReadOnlyLi
     /// <summary>What is missing in the proof that the fault hit live nodes under load, a clause each.</summary>
     public required IReadOnlyList<string> MissingProofs { get; init; }
 
+    /// <summary>The nodes on which the fault is not proved to have held until its undo.</summary>
+    public IReadOnlyList<HoldGap> HoldGaps { get; init; } = [];
+
     /// <summary>Why Docker did the agent's work; null if the agent did it, or was not wanted.</summary>
     public required AgentMissing? MissingAgent { get; init; }
 
@@ -63,6 +66,7 @@ internal sealed record StepEffect(Step Step, FaultRequested Request, IReadOnlyLi
             RoleChecks = [.. history.Of<RoleChecked>().Where(check => check.Step == index)],
             RoleOutlivesNodeFor = SessionOfRole(trial, step.Target, applied.Max(fault => (TimeSpan?)fault.Effect) ?? injected),
             MissingProofs = applied.Count > 0 ? [.. new BiteEvidence(trial, Timeline.Of(trial)).Doubts(request, applied).Distinct()] : [],
+            HoldGaps = [.. applied.Select(fault => HoldProof.GapOf(history, fault)).OfType<HoldGap>()],
             MissingAgent = wantsAgent && !OlderFormats.IsByAgent(request) ? history.Of<AgentMissing>().LastOrDefault() : null,
         };
     }

@@ -103,8 +103,10 @@ internal sealed class UnexpectedExits : IChecker
         }
     }
 
-    // A machine can lose its power after its process has ended.
-    private static bool FoundNoProcess(Trial trial, FaultApplied applied) => FaultKind.Of(applied.Fault).Running is null
+    // A machine can lose its power after its process has ended, and a full disk may be quicker than a kill or stop.
+    private static bool FoundNoProcess(Trial trial, FaultApplied applied) =>
+        (FaultKind.Of(applied.Fault).Running is null
+            || NodeFaults.Of(trial).On(applied.Node, applied.Sent).Any(fault => fault.Kind.MayExit))
         && applied.Died is null
         && trial.History.Of<NodeProcess>().LastOrDefault(process => process.Node == applied.Node && process.At < applied.Sent)
             is { Change: ProcessChange.Exited };

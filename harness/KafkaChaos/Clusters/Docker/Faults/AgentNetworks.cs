@@ -8,7 +8,7 @@ namespace KafkaChaos.Clusters;
 /// <param name="cluster">Whose nodes.</param>
 /// <param name="agents">Do it.</param>
 /// <param name="recorder">Gets what they saw, and has the run's clock.</param>
-internal sealed class AgentNetworks(Cluster cluster, RunAgents agents, Recorder recorder) : INetworkRules
+internal sealed class AgentNetworks(Cluster cluster, RunAgents agents, Recorder recorder) : INetworkRules, INetworkProbe
 {
     // By node, what was laid on it.
     private readonly Dictionary<INode, List<NetworkRuleSet>> _laid = [];
@@ -69,7 +69,8 @@ internal sealed class AgentNetworks(Cluster cluster, RunAgents agents, Recorder 
     public async Task<PacketCounts> LiftAsync(int step, INode node, CancellationToken token)
     {
         var (sum, own) = (default(PacketCounts), AgentProcesses.Own([node]));
-        foreach (var rules in _laid.GetValueOrDefault(node) ?? [])
+        var ofNode = _laid.GetValueOrDefault(node) ?? [];
+        foreach (var rules in ofNode)
         {
             var (counts, commands) = await CountAsync(rules, [node], token);
             recorder.Record(new AgentActed(step, commands) { At = recorder.Now });
@@ -77,7 +78,8 @@ internal sealed class AgentNetworks(Cluster cluster, RunAgents agents, Recorder 
             await RemoveAsync(step, rules, own, own[0], token);
         }
 
-        foreach (var laid in _laidOnClients.FindAll(laid => laid.Client.Zone == node.Node.Zone))
+        // The zone's clients may also have the rules of a step that didn't go to this node.
+        foreach (var laid in _laidOnClients.FindAll(laid => laid.Client.Zone == node.Node.Zone && ofNode.Contains(laid.Rules)))
         {
             await RemoveAsync(step, laid.Rules, own, laid.Client, token);
             _laidOnClients.Remove(laid);
@@ -93,6 +95,9 @@ internal sealed class AgentNetworks(Cluster cluster, RunAgents agents, Recorder 
         var looks = await agents.DoAsync(step, own, some => new AgentRequest.FindRemains(GroupsOf(some)), token);
         return (agents.Done(looks), looks.ToDictionary(one => (INode)one.Key, one => one.Value.Remains[one.Key.SandboxGroup]));
     }
+
+    public Task<FaultReading> CheckRulesAsync(INode node, NetworkRuleSet rules, CancellationToken cancellationToken) =>
+        agents.CheckAsync(node, own => CheckOf(rules, own), cancellationToken);
 
     private List<ISandbox> EndsOf(Target? target, IReadOnlyList<INode> nodes) =>
         [.. AgentProcesses.Own(nodes), .. cluster.Clients?.Within(target, nodes) ?? []];
@@ -179,6 +184,13 @@ internal sealed class AgentNetworks(Cluster cluster, RunAgents agents, Recorder 
 
     /// <summary>Of the processes that hold the nodes' network namespaces.</summary>
     internal static List<string> GroupsOf(IEnumerable<ISandbox> nodes) => [.. nodes.Select(node => node.SandboxGroup)];
+
+    /// <summary>The request that checks each part of what <see cref="LayAsync"/> did to a node.</summary>
+    private static AgentRequest.CheckNetwork CheckOf(NetworkRuleSet rules, ClusterNode node) => new(
+        node.SandboxGroup,
+        Rules: IsRuled(rules) ? rules.Name : null,
+        Queue: rules.Delays ? NumberOf(rules) : null,
+        Class: rules.Limits ? NumberOf(rules) : null);
 
     private static bool IsRuled(NetworkRuleSet rules) => rules.Drops || rules.Delays;
 

@@ -7,7 +7,7 @@ namespace KafkaChaos.Clusters;
 /// <param name="cluster">Whose nodes.</param>
 /// <param name="agents">Do it.</param>
 /// <param name="recorder">Has the run's clock.</param>
-internal sealed class AgentProcesses(Cluster cluster, RunAgents agents, Recorder recorder) : IOneInstant
+internal sealed class AgentProcesses(Cluster cluster, RunAgents agents, Recorder recorder) : IOneInstant, IFreezerProbe
 {
     public Task<IReadOnlyDictionary<INode, Effect>> KillAsync(int step, IReadOnlyList<INode> nodes, CancellationToken token) =>
         DoAsync(step, nodes, own => new AgentRequest.Kill(cluster.GroupsOver(own), GroupsOf(own)), token);
@@ -17,6 +17,9 @@ internal sealed class AgentProcesses(Cluster cluster, RunAgents agents, Recorder
 
     public Task<IReadOnlyDictionary<INode, Effect>> ThawAsync(int step, IReadOnlyList<INode> nodes, CancellationToken token) =>
         DoAsync(step, nodes, own => new AgentRequest.Thaw(GroupsOf(own)), token);
+
+    public Task<FaultReading> CheckFrozenAsync(INode node, CancellationToken cancellationToken) =>
+        agents.CheckAsync(node, own => new AgentRequest.CheckFreezer(own.Group), cancellationToken);
 
     /// <summary>What an answer says of a node.</summary>
     internal static Effect EffectOn(ClusterNode node, AgentAnswer answer, Recorder recorder)

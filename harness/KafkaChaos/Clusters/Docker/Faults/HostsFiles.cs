@@ -9,11 +9,14 @@ internal sealed class HostsFiles(Cluster cluster, RunAgents agents) : INodeNames
 {
     // The file is overwritten in place and never gets shorter, so no lookup meets an empty one: Java would remember that.
     // Docker's own resolver knows host names, too, so it is replaced by one that refuses at once.
-    private const string Script = """
+    private const string Publish = """
         set -e
         printf "%-$(wc -c </etc/hosts | tr -d ' ')s" "$1" 1<>/etc/hosts
         echo nameserver 127.0.0.1 >/etc/resolv.conf
         shift
+        """;
+
+    private const string LookUp = """
         for name; do
           found=$(getent ahostsv4 "$name" 2>/dev/null || grep " $name\$" /etc/hosts || true)
           echo "${found%%[!0-9.]*}"
@@ -45,16 +48,23 @@ internal sealed class HostsFiles(Cluster cluster, RunAgents agents) : INodeNames
         var lines = cluster.Nodes.Where(node => !hidden.Contains(node.Name))
             .Select(node => $"{node.CurrentAddress} {node.Name}\n");
         var hosts = $"127.0.0.1 localhost\n::1 localhost ip6-localhost\n{string.Concat(lines)}";
-        var answers = await Task.WhenAll(cluster.Nodes.Select(async node =>
-        {
-            using var output = new MemoryStream();
-            await node.ExecuteInSandboxAsync(["sh", "-c", Script, "sh", hosts, .. asked], output, cancellationToken);
-            return (Asker: node.Name, Addresses: Encoding.UTF8.GetString(output.ToArray()).Split('\n'));
-        }));
+        var answers = await OnEachNodeAsync($"{Publish}\n{LookUp}", [hosts, .. asked], cancellationToken);
         return asked.Index().ToDictionary(
             name => name.Item,
             name => answers.ToDictionary(answer => answer.Asker, answer => answer.Addresses[name.Index]));
     }
+
+    public async Task<Dictionary<string, string>> LookUpAsync(string name, CancellationToken cancellationToken) =>
+        (await OnEachNodeAsync(LookUp, [name], cancellationToken)).ToDictionary(answer => answer.Asker, answer => answer.Addresses[0]);
+
+    private Task<(string Asker, string[] Addresses)[]> OnEachNodeAsync(
+        string script, IReadOnlyList<string> arguments, CancellationToken cancellationToken) =>
+        Task.WhenAll(cluster.Nodes.Select(async node =>
+        {
+            using var output = new MemoryStream();
+            await node.ExecuteInSandboxAsync(["sh", "-c", script, "sh", .. arguments], output, cancellationToken);
+            return (node.Name, Encoding.UTF8.GetString(output.ToArray()).Split('\n'));
+        }));
 
     private string NextAddress(ClusterNode node)
     {

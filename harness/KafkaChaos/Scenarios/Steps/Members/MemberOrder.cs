@@ -59,6 +59,21 @@ internal sealed class MemberOrder(Topology topology)
         };
     }
 
+    /// <summary>The nodes that a step restarts and then waits for, if they run. A runbook has its own restarts.</summary>
+    public IEnumerable<string> RestartedBy(Fault fault, IReadOnlyList<string> nodes, FaultOptions? options)
+    {
+        var isStaticEnsemble = !topology.IsKRaft && !_isDynamic;
+        return fault switch
+        {
+            _ when topology.Deployment.IsRehearsed => [],
+            Fault.AnnounceVoters or Fault.RebuildQuorum => nodes,
+            Fault.MakeDynamic when isStaticEnsemble => nodes,
+            Fault.AddVoter when isStaticEnsemble => _members.Voters.Except(((FaultOptions.NewVoters)options!).Replaced),
+            Fault.RemoveVoter when isStaticEnsemble => _members.Voters.Except(nodes),
+            _ => [],
+        };
+    }
+
     /// <summary>Takes note of a step. The answer says why it can't be taken, or is null.</summary>
     public string? Take(Fault fault, IReadOnlyList<string> nodes, FaultOptions? options, NodeVersions versions)
     {

@@ -35,7 +35,8 @@ internal class MemberReader(Fault fault, params IReadOnlyList<Field> own) : Faul
 
         var (reading, options) = (section.Reading, OptionsOf(section, nodes));
         var members = reading.Steps.Members!;
-        if (members.Take(fault, nodes, options, reading.Steps.Versions) is { } objection)
+        var blocked = reading.Steps.Order.RestartObjection(members.RestartedBy(fault, nodes, options));
+        if ((members.Take(fault, nodes, options, reading.Steps.Versions) ?? blocked) is { } objection)
         {
             section.Error(objection + reading.Steps.InRound);
         }

@@ -1,0 +1,28 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>A step started a node on a stalled or slow disk.</summary>
+/// <param name="Hold">The fault of the disk.</param>
+/// <param name="At">When the start was requested.</param>
+/// <param name="Ready">When the node was next seen to be ready, perhaps only after further starts; null if it never was.</param>
+internal sealed record HeldStart(NodeFault Hold, TimeSpan At, TimeSpan? Ready)
+{
+    /// <summary>In the order of their times.</summary>
+    public static IEnumerable<HeldStart> Of(Trial trial, string node) =>
+        from hold in NodeFaults.Of(trial).Ever(node)
+        where hold.Kind.HoldsDisks
+        from start in trial.History.Of<FaultRequested>()
+        where start.Fault.StartsProcesses() && start.Nodes.Contains(node) && hold.Span.Contains(start.At)
+        select new HeldStart(hold, start.At, ReadyAfter(trial, trial.Scenario.Topology.NodeNamed(node), start.At));
+
+    /// <summary>Whether the node was still starting then, with its disk held.</summary>
+    public bool Lasts(TimeSpan at) => At <= at && !(Ready <= at) && Hold.Span.Contains(at);
+
+    private static TimeSpan? ReadyAfter(Trial trial, Node node, TimeSpan start) => node.IsBroker
+        ? Timeline.Of(trial).RegistrationsAfter(node.Id, start).FirstOrDefault(registration => registration.Registered)?.At
+        : trial.History.Of<MemberRole>()
+            .Where(role => role.Node == node.Name && role.At > start)
+            .FirstOrDefault(role => role.Mode is not (MemberMode.Silent or MemberMode.NotServing))?.At;
+}
