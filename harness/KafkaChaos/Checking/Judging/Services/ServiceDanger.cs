@@ -95,8 +95,14 @@ internal sealed record ServiceDanger(TimeSpan At, string Text, string? Cause = n
 
     private static string Held(ServiceStates states, InputsAtRisk atRisk)
     {
+        var (name, refused) = (states.Service.Name, Count(atRisk.Refused, "input"));
         var waiting = atRisk.Waiting == 1 ? "1 input was waiting" : $"{Count(atRisk.Waiting)} inputs were waiting";
-        var refused = atRisk.Refused > 0 ? $", and it had refused {Count(atRisk.Refused)} that it couldn't write" : "";
+        var held = (atRisk.Waiting, atRisk.Refused) switch
+        {
+            (0, _) => $"{name} had refused {refused} that it couldn't write when it was killed",
+            (_, 0) => $"{waiting} when {name} was killed",
+            _ => $"{waiting} when {name} was killed, and it had refused {refused} that it couldn't write",
+        };
         var commits = (states.Group, atRisk.Commit, states.Learned?.CommitInterval) switch
         {
             (not null, { } commit, _) => $". It had committed at {Seconds(commit.At)}, during the outage",
@@ -104,6 +110,6 @@ internal sealed record ServiceDanger(TimeSpan At, string Text, string? Cause = n
                 $". It had committed none of them in {Seconds(atRisk.Wait)}, and usually commits within {Seconds(interval)}",
             _ => "",
         };
-        return $"{waiting} when {states.Service.Name} was killed{refused}{commits}";
+        return held + commits;
     }
 }
