@@ -4,7 +4,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
 
-/// <summary>Runs <c>run service</c>, mostly on this folder's service. Debian's packages stand in for the official images.</summary>
+/// <summary>Runs <c>run service</c>. Debian's packages stand in for the official images.</summary>
 /// <param name="runs">The test's own folder.</param>
 internal sealed class PlantedService(string runs)
 {
@@ -31,7 +31,8 @@ internal sealed class PlantedService(string runs)
     public static Task PrepareAsync() => Variables.Value;
 
     public async Task<ToolProcess> StartAsync(string compose, string options, params IEnumerable<string> more) =>
-        ToolProcess.Start(await Variables.Value, ["run", "service", compose, .. more, "--runs", Results, .. options.Split(' ')]);
+        ToolProcess.Start(
+            await Variables.Value, ["run", "service", compose, .. more, "--runs", Results, .. options.Split(' ')]);
 
     /// <summary>Runs one of the four failures, by the end of its name.</summary>
     public async Task<Judgement> JudgeAsync(string failure, int exitCode, string options, params IEnumerable<string> more)

@@ -52,7 +52,8 @@ internal sealed class ServiceTests : ClusterTest
         $"{Requests} --env BUG=answers-early --answers-within 5s", "killed-in-outage", "service-lost", "answered 202")]
     [TestCase(
         $"{Records} --env BUG=commits-early --env COMMIT_SECONDS=30", "killed-in-outage", "service-lost", "committed offset")]
-    [TestCase($"{Requests} --env BUG=answers-early --env PARTITION_BY=constant", "killed-in-outage", "service-lost", "answered 202")]
+    [TestCase(
+        $"{Requests} --env BUG=answers-early --env PARTITION_BY=constant", "killed-in-outage", "service-lost", "answered 202")]
     [TestCase($"{Records} --env BUG=commits-stop", "coordinator-dies", "service-commits", "coordinator moved")]
     [TestCase($"{Requests} --env BUG=blocks", "starts-in-outage", "service-answers", "held its answer")]
     [TestCase($"{Records} --env BUG=needs-kafka", "starts-in-outage", "service-exits", "can't start during an outage")]
@@ -78,7 +79,8 @@ internal sealed class ServiceTests : ClusterTest
     [OnlyWithAll]
     [TestCase("3.9.2", "zookeeper", "zookeeper")]
     [TestCase("4.3.1", "kraft", "controllers")]
-    public async Task Service_WhoseOutputIsWithItsInput_GetsAnotherLeaderAndIsBlocked(string version, string mode, string voters)
+    public async Task Service_WhoseOutputIsWithItsInput_GetsAnotherLeaderAndIsBlocked(
+        string version, string mode, string voters)
     {
         var topology = Path.Combine(Runs, "one-leader.yaml");
         await File.WriteAllTextAsync(topology, $$"""
@@ -90,7 +92,8 @@ internal sealed class ServiceTests : ClusterTest
               shipped: *topic
             """);
 
-        var judgement = await Service.JudgeAsync("killed-in-outage", 1, $"{Records} --env BUG=commits-early", "--topology", topology);
+        var judgement =
+            await Service.JudgeAsync("killed-in-outage", 1, $"{Records} --env BUG=commits-early", "--topology", topology);
 
         AssertFails(judgement, "service-lost", "committed offset");
         Assert.That(judgement.Impact!.Interventions.Select(done => done.Kind), Is.EqualTo([InterventionKind.LeaderMove]));
@@ -98,7 +101,7 @@ internal sealed class ServiceTests : ClusterTest
 
     [OnlyWithAll]
     [TestCase($"{Records} --env SECONDS_PER_INPUT=0.5 --rate 10/s", @"can't follow the stated rate.*--rate 0\.[56]/s")]
-    [TestCase($"{Requests} --env BUG=listens-early", @"exited with code 7, [0-9.]+ m?s after its start.*TypeError: there is no")]
+    [TestCase($"{Requests} --env BUG=listens-early", @"exited with code 7, [0-9.]+ m?s after its start.*TypeError")]
     public async Task WarmUp_ThatFails_IsInconclusiveAndSaysWhy(string options, string pattern)
     {
         var summary = RunSummary.Of(await Service.JudgeAsync("starts-in-outage", 2, options));

@@ -4,7 +4,8 @@ namespace KafkaChaos.ClusterTests;
 
 /// <summary>One way to be a service, with or without a bug, and the failure that is meant for it.</summary>
 internal sealed record ServiceVariant(
-    string Bug, string Failure, string? Check, double CommitSeconds, string Key, bool IsHttp, bool HasDatabase, double SecondsPerInput)
+    string Bug, string Failure, string? Check,
+    double CommitSeconds, string Key, bool IsHttp, bool HasDatabase, double SecondsPerInput)
 {
     private const string Killed = "killed-in-outage";
     private const string Starts = "starts-in-outage";
@@ -46,7 +47,8 @@ internal sealed record ServiceVariant(
     // A loss is the worst bug to miss, so those are drawn more often.
     private static List<(string Bug, string Failure, string Check)> BugsOf(bool isHttp, bool hasDatabase)
     {
-        var (commitsEarly, answersEarly) = (("commits-early", Killed, "service-lost"), ("answers-early", Killed, "service-lost"));
+        var commitsEarly = ("commits-early", Killed, "service-lost");
+        var answersEarly = ("answers-early", Killed, "service-lost");
         var needsKafka = ("needs-kafka", Starts, "service-exits");
         var blocks = ("blocks", Starts, "service-answers");
         return (isHttp, hasDatabase) switch

@@ -20,7 +20,8 @@ internal sealed class ServiceVariantTests : ClusterTest
     private async Task JudgeAsync(int seed, int index)
     {
         var variant = ServiceVariant.Draw(seed, index);
-        await TestContext.Out.WriteLineAsync($"Seed {seed}, number {index}: {variant}");
+        var arguments = string.Join(' ', variant.Arguments.Prepend(variant.Options));
+        await TestContext.Out.WriteLineAsync($"Seed {seed}, number {index}: {variant.Failure} {arguments}");
 
         var judgement = await new PlantedService(Runs)
             .JudgeAsync(variant.Failure, variant.Check is null ? 0 : 1, variant.Options, variant.Arguments);

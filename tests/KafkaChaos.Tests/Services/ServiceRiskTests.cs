@@ -6,7 +6,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Services;
 
-/// <summary>A service passes only if its failure could have cost it an input. These are real runs with changed evidence.</summary>
+/// <summary>A service passes only if its failure could have cost it an input.</summary>
 internal sealed class ServiceRiskTests
 {
     [TestCase("database", "104 inputs were waiting when store was killed")]

@@ -47,7 +47,9 @@ internal sealed class ServiceScenarioTests
             steps.Where(step => step.Fault == Fault.Start).SkipLast(1).Select(step => step.Wait),
             Has.All.EqualTo(ServiceStartWait.Outputs));
 
-        string BlockedAt(int kill) => (steps.ElementAtOrDefault(kill - 1), scenario.Steps.ElementAtOrDefault(steps[kill].Before - 1)) switch
+        Step? ClusterStepBefore(int kill) => scenario.Steps.ElementAtOrDefault(steps[kill].Before - 1);
+
+        string BlockedAt(int kill) => (steps.ElementAtOrDefault(kill - 1), ClusterStepBefore(kill)) switch
         {
             ({ Fault: Fault.Isolate }, _) when steps[kill].IsAfterCommit => "database",
             (_, { Target: Target.OutputLeader }) when steps[kill].IsAfterCommit => "leader",

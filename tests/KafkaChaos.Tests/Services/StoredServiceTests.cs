@@ -48,7 +48,8 @@ internal sealed class StoredServiceTests
 
     [Test]
     public async Task OutageOfAllBrokers_UnderACorrectService_GetsNoAdviceForTheService() =>
-        Assert.That(RunSummary.Of((await StoredServices.ReadAsync("correct")).Judge()).Remedy, Does.Not.Contain("session.timeout.ms"));
+        Assert.That(
+            RunSummary.Of((await StoredServices.ReadAsync("correct")).Judge()).Remedy, Does.Not.Contain("session.timeout.ms"));
 
     [TestCase("invoices", true, "was in invoices")]
     [TestCase("invoices", false, "committed offset")]

@@ -46,13 +46,17 @@ internal sealed class WarmUpTests
     [TestCase("0>1", 1, 1, 2, Description = "Its only output is with its coordinator.")]
     [TestCase("0>0 1>1", 1, 0, 2, Description = "Each output has the leader of its input.")]
     [TestCase("0>1 2>2", null, 1, null)]
-    public void Choice_OfAnOutputToBlock_LeavesInputsAndCommitsAlone(string ways, int? coordinator, int partition, int? newLeader)
+    public void Choice_OfAnOutputToBlock_LeavesInputsAndCommitsAlone(
+        string ways, int? coordinator, int partition, int? newLeader)
     {
-        List<OutputRoute> routes = [.. ways.Split(' ').Select(way => new OutputRoute(new("in", way[0] - '0'), new("out", way[2] - '0')))];
+        List<OutputRoute> routes =
+            [.. ways.Split(' ').Select(way => new OutputRoute(new("in", way[0] - '0'), new("out", way[2] - '0')))];
         var brokers = routes.SelectMany(route => new[] { route.From!, route.To }).Distinct()
             .ToDictionary(used => used, used => new PartitionBrokers(used.Partition, [0, 1, 2]));
 
-        Assert.That(OutputChoice.Of(routes, brokers, coordinator), Is.EqualTo(new OutputChoice(new("out", partition), newLeader)));
+        var choice = OutputChoice.Of(routes, brokers, coordinator);
+
+        Assert.That(choice, Is.EqualTo(new OutputChoice(new("out", partition), newLeader)));
     }
 
     [Test]

@@ -50,14 +50,18 @@ internal sealed class Interventions(Trial trial)
     private IEnumerable<Intervention> FinalUndos() =>
         from undo in trial.History.Of<FaultRequested>()
         where undo.Step < 0 && undo.Fault.IsUndo() && undo.Nodes.Count > 0 && !trial.IsChangedByOthers
-        let text = $"KafkaChaos {FaultKind.Of(undo.Fault).Did} {Names.And(undo.Nodes)} at {Seconds(undo.At)}, because no step did."
-        select new Intervention(InterventionKind.FinalUndo, undo.At, undo.Nodes, text);
+        select FinalUndo(undo.Fault, undo.Nodes, undo.At);
 
     private IEnumerable<Intervention> FinalServiceUndos() =>
         from undo in trial.History.Of<ServiceFault>()
         where undo.Fault.IsUndo() && undo.ServiceStep is null && undo.At > trial.History.Began(Phase.Recovering)
-        let text = $"KafkaChaos {FaultKind.Of(undo.Fault).Did} {undo.Instance} at {Seconds(undo.At)}, because no step did."
-        select new Intervention(InterventionKind.FinalUndo, undo.At, [undo.Instance], text);
+        select FinalUndo(undo.Fault, [undo.Instance], undo.At);
+
+    private static Intervention FinalUndo(Fault undo, IReadOnlyList<string> subjects, TimeSpan at)
+    {
+        var text = $"KafkaChaos {FaultKind.Of(undo).Did} {Names.And(subjects)} at {Seconds(at)}, because no step did.";
+        return new(InterventionKind.FinalUndo, at, subjects, text);
+    }
 
     private IEnumerable<Intervention> LeaderMoves() =>
         from learned in trial.History.Of<ServiceLearned>()

@@ -9,6 +9,9 @@ namespace KafkaChaos.Checking;
 /// <param name="Step">The cluster's step; null for the database.</param>
 internal sealed record ServiceOutage(Span Span, IReadOnlyList<string> Hit, Step? Step)
 {
+    /// <summary>When its step was taken, which may be well before its effect.</summary>
+    public TimeSpan Requested { get; init; } = Span.From;
+
     /// <summary>Whether no failover ends it, so that writes wait for as long as it lasts.</summary>
     public bool BlocksWrites => Step is null or { Options: FaultOptions.Isolation { From: Peers.Clients } };
 
@@ -26,7 +29,10 @@ internal sealed record ServiceOutage(Span Span, IReadOnlyList<string> Hit, Step?
         let step = trial.Scenario.Steps.ElementAtOrDefault(fault.Step)
         where step is not null && (FaultKind.Of(step.Fault).Undo is not null || step.Fault.Returns())
         let request = trial.History.Of<FaultRequested>().First(request => request.Step == fault.Step)
-        select new ServiceOutage(new(fault.From, fault.Until ?? TimeSpan.MaxValue), request.Nodes, step);
+        select new ServiceOutage(new(fault.From, fault.Until ?? TimeSpan.MaxValue), request.Nodes, step)
+        {
+            Requested = request.At,
+        };
 
     public static IEnumerable<ServiceOutage> OfDatabase(History history) =>
         from isolation in history.Of<ServiceFault>()

@@ -34,7 +34,8 @@ internal sealed class RunAgent(DockerEngine engine, DockerOptions options, RunId
     /// <exception cref="EnvironmentException">A step needs it, and it cannot be had.</exception>
     public async Task<Agent?> StartAsync(Scenario scenario, CancellationToken token)
     {
-        var rights = AgentRightsOf.Faults(FaultsOf(scenario)) | (scenario.Topology.Distances.Count > 0 ? AgentRights.Processes | AgentRights.Networks : AgentRights.None);
+        var rights = AgentRightsOf.Faults(FaultsOf(scenario))
+            | (scenario.Topology.Distances.Count > 0 ? AgentRights.Processes | AgentRights.Networks : AgentRights.None);
         if (rights == AgentRights.None || (!options.Agent && rights == AgentRights.Processes))
         {
             return null;

@@ -69,7 +69,7 @@ internal sealed class ServiceProject
     public IEnumerable<(string Name, ComposeEntry Entry)> Containers =>
         Started.SelectMany(entry => entry == Main ? Service.InstanceNames : [entry.Name], (entry, name) => (name, entry));
 
-    /// <summary>The container of the output command, if the service uses it. Otherwise, any other may hold the output.</summary>
+    /// <summary>The container of the output command, if the service uses it, or else all others.</summary>
     public IReadOnlyList<ComposeEntry> Databases
     {
         get

@@ -143,7 +143,7 @@ internal sealed record ServiceStep(int Before, TimeSpan After, Fault Fault, IRea
 {
     public Await? When { get; init; }
 
-    /// <summary>Whether a kill also waits until inputs are waiting, and the service has had its chance to commit them.</summary>
+    /// <summary>Whether a kill waits until inputs are held up, and the service could have committed them.</summary>
     public bool IsAfterCommit { get; init; }
 
     /// <summary>Of a start; null if the step ends when the process runs.</summary>

@@ -8,7 +8,8 @@ namespace KafkaChaos.Runs;
 /// <param name="Used">The partitions that the service read or wrote.</param>
 /// <param name="Partition">The one of <c>output-leader</c>.</param>
 /// <param name="NewLeader">The broker to which its leader was moved; null if none was.</param>
-internal sealed record AimedPartition(IReadOnlyList<ServicePartition> Used, ServicePartition? Partition, string? NewLeader = null);
+internal sealed record AimedPartition(
+    IReadOnlyList<ServicePartition> Used, ServicePartition? Partition, string? NewLeader = null);
 
 /// <summary>Decides which partition <c>output-leader</c> stands for, at the end of the warm-up.</summary>
 internal sealed class OutputAim(Scenario scenario, ICluster cluster, History history)

@@ -47,8 +47,9 @@ internal sealed class ServiceWarmUp(
         ledger.Pace = new(rate);
         await WaitForCommitsAsync(cancellationToken);
 
-        var aim = await new OutputAim(scenario, cluster, recorder.Snapshot()).TakeAsync(ledger.TakeRoutes(), cancellationToken);
-        var learned = new ServiceLearned(Startup(recorder.Snapshot()), Math.Round(meter.Throughput, 1), rate, aim.Used)
+        var history = recorder.Snapshot();
+        var aim = await new OutputAim(scenario, cluster, history).TakeAsync(ledger.TakeRoutes(), cancellationToken);
+        var learned = new ServiceLearned(Startup(history), Math.Round(meter.Throughput, 1), rate, aim.Used)
         {
             Group = Group,
             CommitInterval = CommitInterval,
@@ -134,8 +135,9 @@ internal sealed class ServiceWarmUp(
     private TimeSpan Startup(History history)
     {
         var output = history.Of<ServiceOutput>().First().At;
-        var start = history.Of<ServiceProcess>().LastOrDefault(process =>
-            process.Change == ServiceChange.Started && process.At <= output && _service.InstanceNames.Contains(process.Instance));
+        var start = history.Of<ServiceProcess>()
+            .Where(process => _service.InstanceNames.Contains(process.Instance))
+            .LastOrDefault(process => process.Change == ServiceChange.Started && process.At <= output);
         return output - (start?.At ?? output);
     }
 }

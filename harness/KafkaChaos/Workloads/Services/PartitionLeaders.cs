@@ -19,8 +19,8 @@ internal sealed class PartitionLeaders(ICluster cluster) : IDisposable
     public Dictionary<ServicePartition, PartitionBrokers> Read() => (
         from topic in _admin.GetMetadata(SetupRequest.Patience).Topics
         from partition in topic.Partitions
-        select (new ServicePartition(topic.Topic, partition.PartitionId), new PartitionBrokers(partition.Leader, partition.Replicas)))
-        .ToDictionary();
+        let brokers = new PartitionBrokers(partition.Leader, partition.Replicas)
+        select (new ServicePartition(topic.Topic, partition.PartitionId), brokers)).ToDictionary();
 
     /// <summary>Makes another replica the leader, and leaves the assignment as it was.</summary>
     /// <returns>False if the cluster refuses the request.</returns>

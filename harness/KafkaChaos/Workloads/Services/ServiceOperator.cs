@@ -81,7 +81,8 @@ internal sealed class ServiceOperator(Scenario scenario, IServiceContainers cont
         _isDatabaseIsolated = false;
         foreach (var (container, dropped) in await containers.HealDatabaseAsync(cancellationToken))
         {
-            recorder.Record(new ServiceFault(container, Fault.Heal) { At = recorder.Now, ServiceStep = step, Packets = dropped });
+            var heal = new ServiceFault(container, Fault.Heal) { At = recorder.Now, ServiceStep = step, Packets = dropped };
+            recorder.Record(heal);
         }
     }
 

@@ -60,7 +60,7 @@ internal sealed class InputFates
 
     /// <summary>How many inputs missed a usual output, and reached another one instead.</summary>
     public int Diverted => Inputs.Count(input => Rule.Usual.Any(output => Outputs.Arrival(output, input.Number) is null)
-        && Rule.Arrival(output => Outputs.Arrival(output, input.Number)) is not null);
+        && ArrivalOf(input) is not null);
 
     public IReadOnlyList<InputWait> Waits => _waits;
 
@@ -73,6 +73,9 @@ internal sealed class InputFates
         trial.Scenario.Service is not null && trial.History.Of<ServiceWorked>().FirstOrDefault() is { } sample
             ? RunAnalysis.PartOf(trial, run => new InputFates(run, sample))
             : null;
+
+    /// <returns>When an input had reached all outputs that it must; null if it never did.</returns>
+    public TimeSpan? ArrivalOf(ServiceInput input) => Rule.Arrival(output => Outputs.Arrival(output, input.Number));
 
     /// <summary>How often an output has each input without a fault. A service may write several records for one.</summary>
     public int UsualTimes(string output) => Enumerable.Range(_sample.First, _sample.Count)
@@ -93,7 +96,7 @@ internal sealed class InputFates
         TimeSpan? nextArrival = null;
         foreach (var input in Inputs.Reverse())
         {
-            if (Rule.Arrival(output => Outputs.Arrival(output, input.Number)) is { } arrival)
+            if (ArrivalOf(input) is { } arrival)
             {
                 nextArrival = Span.Earlier(arrival, nextArrival ?? arrival);
                 overtaken.Add(input.Partition);

@@ -39,9 +39,8 @@ internal sealed class InputsAtRisk
     {
         (_trial, _states, _at, Outage) = (trial, ServiceStates.Of(trial), at, outage);
         var old = new Span(outage.Span.From, at - LongWaits.Notable);
-        _heldUp = [.. fates.Inputs.Where(input => HasReachedService(input) && old.Contains(HandedAt(input)) && !HasArrived(input))];
-
-        bool HasArrived(ServiceInput input) => fates.Rule.Arrival(output => fates.Outputs.Arrival(output, input.Number)) <= at;
+        var handed = fates.Inputs.Where(input => HasReachedService(input) && old.Contains(HandedAt(input)));
+        _heldUp = [.. handed.Where(input => !(fates.ArrivalOf(input) <= at))];
     }
 
     public ServiceOutage Outage { get; }
@@ -94,7 +93,8 @@ internal sealed class InputsAtRisk
     {
         get
         {
-            var starts = _states.Service.InstanceNames.Select(name => _states.Last(name, Outage.Span.From, ServiceChange.Started));
+            var starts = _states.Service.InstanceNames
+                .Select(name => _states.Last(name, Outage.Span.From, ServiceChange.Started));
             var running = new Span(starts.Min(start => start?.At) ?? TimeSpan.Zero, _at);
             return _trial.History.Of<ServiceOutput>().Any(output => running.Contains(output.At));
         }

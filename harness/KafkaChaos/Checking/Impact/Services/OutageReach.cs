@@ -21,8 +21,7 @@ internal sealed record OutageReach(ServiceOutage Outage, int Inputs, int HeldUp)
     public static OutageReach Of(Trial trial, InputFates fates, ServiceOutage outage)
     {
         var inputs = fates.Inputs.Where(input => outage.Span.Contains(input.Invoked)).ToList();
-        var heldUp = inputs.Count(input =>
-            !(fates.Rule.Arrival(output => fates.Outputs.Arrival(output, input.Number)) - input.Invoked <= 2 * LongWaits.Notable));
+        var heldUp = inputs.Count(input => !(fates.ArrivalOf(input) - input.Invoked <= 2 * LongWaits.Notable));
         return new(outage, inputs.Count, heldUp)
         {
             IsAimed = outage.Step is not { } step || Names(step.Target.Innermost, trial.Scenario.Service!),
@@ -47,11 +46,10 @@ internal sealed record OutageReach(ServiceOutage Outage, int Inputs, int HeldUp)
 
         // A shutdown moves its leaders before it takes effect, so the time of the request counts.
         var timeline = Timeline.Of(trial);
-        var before = trial.History.Of<FaultRequested>()
-            .Last(request => request.At <= outage.Span.From && request.Nodes.SequenceEqual(outage.Hit)).At;
-        var used = timeline.Partitions.Where(partition => learned.Partitions.Contains(new(partition.Topic, partition.Partition)));
+        var used = timeline.Partitions
+            .Where(partition => learned.Partitions.Contains(new(partition.Topic, partition.Partition)));
         var coordinator = learned.Group is { } group ? Coordinators.OfGroup(trial, group) : null;
         return used.Append(coordinator).OfType<PartitionName>()
-            .Any(partition => outage.Hit.Contains(timeline.LeaderOf(partition, before)));
+            .Any(partition => outage.Hit.Contains(timeline.LeaderOf(partition, outage.Requested)));
     }
 }

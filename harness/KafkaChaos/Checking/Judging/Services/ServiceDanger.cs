@@ -11,7 +11,8 @@ namespace KafkaChaos.Checking;
 /// <param name="Remedy">What would make it hit; null if it did.</param>
 internal sealed record ServiceDanger(TimeSpan At, string Text, string? Cause = null, string? Remedy = null)
 {
-    private const string AimedKill = "Isolate its output-leader from clients, and give the kill after: commit, as run service does.";
+    private const string AimedKill =
+        "Isolate its output-leader from clients, and give the kill after: commit, as run service does.";
     private const string Skip = "leave this scenario out with --skip.";
 
     public IReadOnlyList<Figure> Figures { get; init; } = [];
@@ -23,8 +24,10 @@ internal sealed record ServiceDanger(TimeSpan At, string Text, string? Cause = n
         var interval = Seconds(states.Learned?.CommitInterval ?? TimeSpan.Zero);
         return atRisk.Risk switch
         {
-            KillRisk.Real => new(at, Held(states, atRisk)) { Figures = [new("at-risk", atRisk.Waiting + atRisk.Refused, "inputs")] },
-            KillRisk.NeedsNoBroker => new(at, $"No input was waiting when {name} was killed, although it could reach no broker"),
+            KillRisk.Real =>
+                new(at, Held(states, atRisk)) { Figures = [new("at-risk", atRisk.Waiting + atRisk.Refused, "inputs")] },
+            KillRisk.NeedsNoBroker =>
+                new(at, $"No input was waiting when {name} was killed, although it could reach no broker"),
             KillRisk.NotWorking => new(
                 at,
                 $"{untested}: it had not worked since its last start",
@@ -49,7 +52,8 @@ internal sealed record ServiceDanger(TimeSpan At, string Text, string? Cause = n
                 at,
                 $"{untested}: it is unknown when it commits",
                 $"Group {states.Group} didn't commit twice in the warm-up, and not in the outage.",
-                $"Give the kill after: commit, and raise --pause-at-most above its commit interval. If it never commits, {Skip}"),
+                "Give the kill after: commit, and raise --pause-at-most above its commit interval. "
+                    + $"If it never commits, {Skip}"),
         };
     }
 

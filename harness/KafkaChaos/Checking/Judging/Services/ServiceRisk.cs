@@ -16,6 +16,7 @@ internal sealed class ServiceRisk : IChecker
             return [];
         }
 
+        // The hardest kind of failure comes first, because a pass names that one.
         List<ServiceDanger> dangers =
             [.. OfKills(trial), .. OfStarts(trial), .. OfOutages(trial, fates), .. OfDowntimes(trial, fates)];
         return dangers.Count == 0 ? [] : [Judge(dangers, isProvable: ServiceStates.Of(trial).Learned is not null)];
@@ -24,14 +25,17 @@ internal sealed class ServiceRisk : IChecker
     private static Finding Judge(List<ServiceDanger> dangers, bool isProvable)
     {
         Evidence[] evidence = [.. dangers.OrderBy(danger => danger.At).Take(Finding.MostEvidence).Select(AsEvidence)];
-        if (dangers.Find(danger => danger.Remedy is not null) is { } missed)
+        if (dangers.Find(danger => danger.Remedy is not null) is not { } missed)
         {
-            // Older histories lack what the warm-up has learned, and keep their verdicts.
-            var untested = FindingText.NotTested(Property, $"{missed.Text}.", isRequired: isProvable) with { Evidence = evidence };
-            return isProvable ? untested with { Cause = missed.Cause, Remedy = missed.Remedy } : untested with { Note = missed.Text };
+            var worst = dangers[0];
+            return FindingText.Passed(Property, $"{worst.Text}.", worst.Figures, evidence) with { Note = worst.Text };
         }
 
-        return FindingText.Passed(Property, $"{dangers[0].Text}.", dangers[0].Figures, evidence) with { Note = dangers[0].Text };
+        // Older histories lack what the warm-up has learned, and keep their verdicts.
+        var untested = FindingText.NotTested(Property, $"{missed.Text}.", isRequired: isProvable);
+        return isProvable
+            ? untested with { Evidence = evidence, Cause = missed.Cause, Remedy = missed.Remedy }
+            : untested with { Evidence = evidence, Note = missed.Text };
 
         static Evidence AsEvidence(ServiceDanger danger) => new(danger.At, "service", danger.Text);
     }
@@ -44,7 +48,7 @@ internal sealed class ServiceRisk : IChecker
             .DistinctBy(fault => fault.ServiceStep);
         foreach (var kill in kills)
         {
-            var isAfterCommit = kill.ServiceStep is { } index && service.Steps.ElementAtOrDefault(index)?.IsAfterCommit == true;
+            var isAfterCommit = service.Steps.ElementAtOrDefault(kill.ServiceStep ?? -1)?.IsAfterCommit == true;
             var atRisk = InputsAtRisk.At(trial, kill.At);
             if (atRisk is not null && (isAfterCommit || atRisk.Outage.BlocksWrites || atRisk.Risk == KillRisk.Real))
             {
@@ -66,12 +70,14 @@ internal sealed class ServiceRisk : IChecker
             from outage in ServiceOutage.All(trial)
             where outage.Span.Contains(start.At) && outage.Step?.Fault.TakesDown() == true
             where outage.HitsAllBrokers(trial.Scenario.Topology)
-            let undo = trial.History.Of<FaultRequested>().FirstOrDefault(request => request.Fault.IsUndo() && request.At > start.At)
+            let undo = trial.History.Of<FaultRequested>()
+                .FirstOrDefault(request => request.Fault.IsUndo() && request.At > start.At)
             select ServiceDanger.OfStart(start, (undo?.At ?? trial.History.Latest) - start.At, states.Learned?.Startup);
     }
 
     private static IEnumerable<ServiceDanger> OfOutages(Trial trial, InputFates fates) =>
-        ServiceOutage.All(trial).Select(outage => ServiceDanger.OfOutage(trial.Scenario.Service!, OutageReach.Of(trial, fates, outage)));
+        from outage in ServiceOutage.All(trial)
+        select ServiceDanger.OfOutage(trial.Scenario.Service!, OutageReach.Of(trial, fates, outage));
 
     private static IEnumerable<ServiceDanger> OfDowntimes(Trial trial, InputFates fates)
     {

@@ -16,7 +16,8 @@ internal sealed class ServiceLogs(DockerEngine engine, ServiceLaunch launch)
     /// <returns>Its recent error, or else its last message; null if it had printed none by then.</returns>
     public async Task<string?> LastLineAsync(string container, DateTimeOffset until, CancellationToken cancellationToken)
     {
-        var line = ExitMessage.ErrorIn(await TailAsync(Seconds(until - Recently))) ?? ExitMessage.LastIn(await TailAsync(null));
+        var line = ExitMessage.ErrorIn(await TailAsync(Seconds(until - Recently)))
+            ?? ExitMessage.LastIn(await TailAsync(null));
         return line is null ? null : launch.Project.Secrets.Excerpt(line);
 
         async Task<List<string>> TailAsync(string? since)

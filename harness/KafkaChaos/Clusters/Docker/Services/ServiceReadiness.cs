@@ -29,8 +29,9 @@ internal sealed class ServiceReadiness(DockerEngine engine, ServiceLaunch launch
 
         var due = DateTimeOffset.Parse(start, CultureInfo.InvariantCulture) + launch.Project.Service.Input.ReadyAfter;
         var waited = DateTimeOffset.UtcNow - due;
-        var isReady = waited > HealthTimeout
-            || (waited >= TimeSpan.Zero && await PassesAsync(container, inspected.Config?.Healthcheck?.Test, cancellationToken));
+        var test = inspected.Config?.Healthcheck?.Test;
+        var isReady = waited >= TimeSpan.Zero
+            && (waited > HealthTimeout || await PassesAsync(container, test, cancellationToken));
         if (isReady)
         {
             _readyStarts[container] = start;
