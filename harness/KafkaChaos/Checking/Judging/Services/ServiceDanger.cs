@@ -111,7 +111,7 @@ internal sealed record ServiceDanger(TimeSpan At, string Text, string? Cause = n
         {
             (not null, { } commit, _) => $". It had committed at {Seconds(commit.At)}, during the outage",
             (not null, _, { } interval) when atRisk.Wait > interval =>
-                $". It had committed none of them in {Seconds(atRisk.Wait)}, and usually commits within {Seconds(interval)}",
+                $". The first had waited for {Seconds(atRisk.Wait)}, and it commits within {Seconds(interval)}",
             _ => "",
         };
         return held + commits;
