@@ -17,6 +17,8 @@ internal static class Moment
 /// </summary>
 internal sealed class Story
 {
+    private bool _provesFaults;
+
     internal const string Topic = "orders";
     internal const string Producer = "producer-1";
     internal static readonly string[] Victims = ["zookeeper-b-1", "kafka-b-1"];
@@ -51,7 +53,7 @@ internal sealed class Story
 
     internal List<HistoryEvent> Events { get; private set; } = [];
 
-    internal History History => new([.. Events.OrderBy(one => one.At)]);
+    internal History History => new([.. Events.Concat(FaultChecks()).OrderBy(one => one.At)]);
 
     internal Trial Trial => Trials.Prepare(Scenario, History).Trial;
 
@@ -112,21 +114,20 @@ internal sealed class Story
     internal Story InCurrentFormat()
     {
         Change<RunStarted>(_ => true, started => started with { Format = HistoryFormat.Version });
-        ProveThatFaultsHeld();
+        _provesFaults = true;
         return LogVersions();
     }
 
     // A real run asks the kernel after each later step on the node, and before the one that ends the fault.
-    private void ProveThatFaultsHeld()
+    private IEnumerable<HistoryEvent> FaultChecks()
     {
-        var checks =
+        return
             from applied in Of<FaultApplied>()
-            where FaultKind.Of(applied.Fault).IsRechecked
+            where _provesFaults && FaultKind.Of(applied.Fault).IsRechecked
             from later in Of<FaultRequested>()
             where later.At >= applied.At && later.Nodes.Contains(applied.Node)
             let isLast = FaultKind.Of(later.Fault).Ends(FaultKind.Of(applied.Fault))
             select new FaultChecked(applied.Step, applied.Fault, applied.Node, "words") { At = later.At, Holds = true, Last = isLast };
-        checks.ToList().ForEach(check => Add(check));
     }
 
     internal ReadRecord Read(int partition, long sequence) => Of<ReadRecord>().First(one => one.Partition == partition && one.Sequence == sequence);
