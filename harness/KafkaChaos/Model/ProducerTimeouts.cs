@@ -28,6 +28,10 @@ internal static class ProducerTimeouts
     public static Load For(Load load, Topology topology) =>
         load with { Producers = [.. load.Producers.Select(producer => producer.Program is { IsTuned: false } ? producer : For(producer, topology))] };
 
+    /// <summary>Whether a producer has no other settings than the timeouts that it gets for this topology.</summary>
+    public static bool AreAllOf(ProducerLoad producer, Topology topology) =>
+        !producer.Settings.Except(For(producer with { Settings = new Dictionary<string, string>() }, topology).Settings).Any();
+
     /// <summary>The shortest request timeout that outlasts a failover, in milliseconds.</summary>
     public static long RequestTimeout(Topology topology)
     {

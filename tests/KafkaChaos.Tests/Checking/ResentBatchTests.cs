@@ -42,7 +42,9 @@ public sealed class ResentBatchTests
     public void Duplicate_ProvenToBeOfOurOwnProducer_IsToldAndPasses()
     {
         var story = Proven();
+        story.Scenario = story.Scenario with { Load = ProducerTimeouts.For(story.Scenario.Load!, story.Scenario.Topology) };
 
+        Assert.That(story.Scenario.Load.Producers[0].Settings, Is.Not.Empty, "the timeouts that KafkaChaos raises are its own");
         story.Passes();
         Assert.That(story.Find("duplicated").Note, Does.StartWith("KafkaChaos's own producer duplicated 1 record"));
         Assert.That(story.Judge().Records.Duplicated, Is.Zero);

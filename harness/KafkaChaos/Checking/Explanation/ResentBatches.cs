@@ -73,12 +73,13 @@ internal sealed partial class ResentBatches
     /// <summary>Every copy of the duplicated records of KafkaChaos's own idempotent producers.</summary>
     public static List<ReadRecord> CopiesToProve(Scenario scenario, History history)
     {
-        if (scenario.Load is not { } load || !load.Producers.Any(IsOwn))
+        var own = scenario.Load?.Producers.Where(producer => IsOwn(producer, scenario.Topology)).ToList() ?? [];
+        if (own.Count == 0)
         {
             return [];
         }
 
-        var duplicated = Duplicates(history, session => load.Producers.Any(producer => load.IsOf(producer, session) && IsOwn(producer)));
+        var duplicated = Duplicates(history, session => own.Exists(producer => scenario.Load!.IsOf(producer, session)));
         return duplicated.Count == 0 ? [] : [.. history.Of<ReadRecord>().Where(read => duplicated.Contains(IdOf(read)))];
     }
 
@@ -87,8 +88,8 @@ internal sealed partial class ResentBatches
         _own.Contains(new(session.Producer, log.Topic, log.Partition, record.Sequence));
 
     // A client in a container, or one with settings, stands for the team's application, which would have the defect, too.
-    private static bool IsOwn(ProducerLoad producer) =>
-        producer is { Program: null, Settings.Count: 0, Idempotence: true, TransactionRecords: 0 };
+    private static bool IsOwn(ProducerLoad producer, Topology topology) =>
+        producer is { Program: null, Idempotence: true, TransactionRecords: 0 } && ProducerTimeouts.AreAllOf(producer, topology);
 
     // Two copies in one epoch are the broker's failure, whatever else happened.
     private bool IsProven(IGrouping<RecordId, BatchRead?> copies)
