@@ -121,6 +121,13 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
                 targets.Remember(name, resolution);
             }
 
+            // Who votes changes in a migration or with the members, and a supervisor may start voters by itself.
+            var hasFixedVoters = Migration is null && !faults.Cluster.IsSupervised && !steps.Any(other => other.Fault.ChangesMembers());
+            if (step.Fault.StartsProcesses() && hasFixedVoters && faults.Cluster.Members.Any())
+            {
+                StartOrder.Require(faults.Cluster.Topology, faults.States, [.. resolution.Nodes.Select(node => node.Node)]);
+            }
+
             var others = step.Options?.OtherEnd;
             var toward = others is null ? null : await FoundAsync(index, step.Fault, others, token);
             await ApplyAsync(index, due, step.Fault, step.Options, resolution, toward, token, step.Runbook);
