@@ -45,5 +45,9 @@ internal sealed class BuiltInRunTests
         (await StoredOutages.JudgeAsync("others/unrelated-undo")).Outage,
         Does.Contain("All writing stopped for 46.7 s").And.Contain("Reading by near.1 stopped until the undo"));
 
+    [Test]
+    public async Task Failover_ThatEndsBeforeAStartedNodeIsBack_IsNotSaidToEndWithTheStart() =>
+        Assert.That((await StoredOutages.JudgeAsync("others/start-behind-a-hidden-name")).Outage, Is.Null);
+
     private static Task<RecordedRun> ReadAsync(string name) => StoredOutages.ReadAsync(Path.Combine("built-in", name));
 }

@@ -34,7 +34,11 @@ internal sealed record Undoing(TimeSpan Requested, TimeSpan Helps, TimeSpan Done
 
         var answered = history.Of<MemberRole>().FirstOrDefault(one => one.Node == node.Name && one.Mode != MemberMode.Silent && one.At >= undo.At)?.Since;
         var registered = history.Of<BrokerRegistration>().FirstOrDefault(one => node.IsBroker && one.Broker == node.Id && one.Registered && one.At >= undo.At)?.Since;
-        // What was seen only later may belong to another start.
-        return new[] { answered, registered }.Min() is { } since && since <= done.Seen ? since : null;
+        var since = new[] { answered, registered }.Min();
+
+        // A step doesn't wait for a node that another fault holds up. What is seen later counts, unless another start came.
+        var isOfAnotherStart = history.Of<NodeProcess>().Any(process =>
+            process.Node == node.Name && process.Change == ProcessChange.Started && process.At > done.Seen && process.At <= since);
+        return isOfAnotherStart ? null : since;
     }
 }

@@ -293,7 +293,9 @@ internal sealed class Quorum : IChecker
 
         private Finding UndoneTooSoon()
         {
-            var statement = $"The {_loss.Name} was undone after {Seconds(_writes.FaultLasted)}, so this run did not test the quorum.";
+            var untested = _outcome.LeftMajority ? "the quorum" : "whether the quorum comes back by itself";
+            var statement = $"The {_loss.Name} was undone after {Seconds(_writes.FaultLasted)}, "
+                + $"so this run did not test {untested}.";
             var reason = new Reason($"An election may take {ElectionTime}.", "Leave the nodes down for longer.");
             return Say(Verdict.Inconclusive, statement).For(reason) with { NotTested = true };
         }
