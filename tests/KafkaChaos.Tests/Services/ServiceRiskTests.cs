@@ -10,6 +10,7 @@ namespace KafkaChaos.Tests.Services;
 internal sealed class ServiceRiskTests
 {
     [TestCase("database", "104 inputs were waiting when store was killed")]
+    [TestCase("database", "What it does when a write waits over 14.9 s was not tested")]
     [TestCase("slow", "13 inputs came during the kill of kafka-b-1")]
     [TestCase("slow", "at 1.8/s in the warm-up, so it got 0.6/s")]
     [TestCase("no-group", "the leader of invoices/1 stood in for a coordinator")]

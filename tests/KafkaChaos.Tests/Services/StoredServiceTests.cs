@@ -114,6 +114,20 @@ internal sealed class StoredServiceTests
         Assert.That(summary.Why, Does.Contain("before it had committed"));
     }
 
+    [Test]
+    public async Task Consumer_ThatWroteNothingSoonAfterItsRestart_IsToldAboutItsSession()
+    {
+        var judgement = await StoredServices.JudgeAsync("database", happened => happened switch
+        {
+            ServiceOutput or ServiceWorked or OffsetCommitted when happened.At.TotalSeconds > 143 => [],
+            ServiceRead { Source: TeamService.CommandOutput } read => [read with { Found = [new(0, 492, 1)] }],
+            _ => [happened],
+        });
+
+        var progress = judgement.Findings.Single(finding => finding.Property == "service-progress");
+        Assert.That(progress.Remedy, Does.Contain("session.timeout.ms"));
+    }
+
     [TestCase(10, Verdict.Failed)]
     [TestCase(13, Verdict.Passed)]
     public async Task Pause_Of39SecondsOfWhich12AreItsOwn_IsJudgedByThose(int limit, Verdict verdict)

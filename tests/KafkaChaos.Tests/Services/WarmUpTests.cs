@@ -68,6 +68,7 @@ internal sealed class WarmUpTests
 
         Assert.That(ServiceGroup.CommitInterval("app", new(commits)), Is.EqualTo(TimeSpan.FromSeconds(30)));
         Assert.That(ServiceGroup.CommitInterval("app", new(commits.Take(2))), Is.Null);
+        Assert.That(ServiceGroup.CommitInterval("app", new(commits), since: TimeSpan.FromSeconds(1)), Is.Null);
     }
 
     [TestCase("up|TypeError: no producer|    at send (app.js:7)||Node.js v22.1.0", "TypeError: no producer")]

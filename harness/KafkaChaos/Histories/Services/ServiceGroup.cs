@@ -11,8 +11,9 @@ internal static class ServiceGroup
         ?? history.Of<GroupChanged>().FirstOrDefault()?.Group;
 
     /// <returns>The longest time between two commits of one partition; null until a partition has two.</returns>
-    public static TimeSpan? CommitInterval(string? group, History history) => history.Of<OffsetCommitted>()
-        .Where(commit => commit.Group == group)
+    public static TimeSpan? CommitInterval(string? group, History history, TimeSpan since = default) => history
+        .Of<OffsetCommitted>()
+        .Where(commit => commit.Group == group && commit.At >= since)
         .GroupBy(commit => (commit.Topic, commit.Partition))
         .SelectMany(commits => commits.Zip(commits.Skip(1), (earlier, later) => (TimeSpan?)(later.At - earlier.At)))
         .Max();

@@ -20,6 +20,9 @@ internal sealed class ServiceWarmUp(
 
     private readonly TeamService _service = scenario.Service!;
 
+    // A service that commits after so many inputs does so less often at a lower rate.
+    private TimeSpan _commitsCountFrom;
+
     /// <summary>How many inputs in a row show that it works.</summary>
     public int Row => Math.Clamp(InputsPerPartition * MostPartitions, MinRow, MaxRow);
 
@@ -35,7 +38,7 @@ internal sealed class ServiceWarmUp(
 
     private string? Group => ServiceGroup.Of(_service, recorder.Snapshot());
 
-    private TimeSpan? CommitInterval => ServiceGroup.CommitInterval(Group, recorder.Snapshot());
+    private TimeSpan? CommitInterval => ServiceGroup.CommitInterval(Group, recorder.Snapshot(), _commitsCountFrom);
 
     /// <exception cref="EnvironmentException">It doesn't work, or can't follow the stated rate.</exception>
     public async Task<ServiceLearned> LearnAsync(CancellationToken cancellationToken)
@@ -45,6 +48,7 @@ internal sealed class ServiceWarmUp(
         ledger.RecordRow(first, Row);
         var rate = meter.IsEnough ? _service.Input.Rate : await SlowDownAsync(meter.Throughput, cancellationToken);
         ledger.Pace = new(rate);
+        _commitsCountFrom = meter.IsEnough ? TimeSpan.Zero : recorder.Now;
         await WaitForCommitsAsync(cancellationToken);
 
         var history = recorder.Snapshot();
@@ -106,6 +110,7 @@ internal sealed class ServiceWarmUp(
     private async Task WaitForCommitsAsync(CancellationToken cancellationToken)
     {
         var needsInterval = _service.Steps.Any(step => step.IsAfterCommit);
+        var paced = recorder.Now;
         var consumes = _service.Input.Topic is not null || _service.Topics.Count == 0;
         if (consumes)
         {
@@ -120,8 +125,11 @@ internal sealed class ServiceWarmUp(
             && await wait.ForPossibleAsync("make its first commits", Timeout, () => HasCommitted(fed), cancellationToken);
         if (hasCommitted && needsInterval)
         {
-            await wait.ForPossibleAsync("commit again", Timeout, () => CommitInterval is not null, cancellationToken);
+            // After a lowered rate, both commits are still to come.
+            await wait.ForPossibleAsync("commit again", 2 * Timeout, KnowsInterval, cancellationToken);
         }
+
+        bool KnowsInterval() => CommitInterval is not null && recorder.Snapshot().Of<OffsetCommitted>().Last().At > paced;
     }
 
     private bool HasCommitted(List<int> fed)

@@ -8,6 +8,9 @@ namespace KafkaChaos.Checking;
 /// <summary>The service as one more link of a request's path: its state while nothing in the cluster was in its way.</summary>
 internal sealed class ServiceLink(Trial trial)
 {
+    // The stock session of a consumer, and the rebalance after it.
+    private static readonly TimeSpan StockRejoin = TimeSpan.FromSeconds(50);
+
     private readonly ServiceStates _states = ServiceStates.Of(trial);
 
     private string Name => _states.Service.Name;
@@ -59,20 +62,22 @@ internal sealed class ServiceLink(Trial trial)
 
     private Blocker Running(TimeSpan at, TimeSpan since)
     {
-        var outputs = trial.History.Of<ServiceOutput>();
-        if (!outputs.Any(output => output.At > at))
+        var restart = _states.Service.InstanceNames.Max(instance => _states.Last(instance, at, ServiceChange.Started)?.At);
+        var hasRestarted = restart > since;
+        var writesLater = trial.History.Of<ServiceOutput>().Any(output => output.At > at);
+        var mayWaitForGroup = _states.Group is not null && restart > Timeline.Of(trial).Began && at - restart < StockRejoin;
+        if (!writesLater && !mayWaitForGroup)
         {
             return Own(
                 $"The cluster could serve, but {Name} wrote nothing more. {Alive(at)}",
                 "Read its log in logs/services. Let it replace a consumer or producer that has failed for good.");
         }
 
-        var hasRestarted =
-            _states.Service.InstanceNames.Any(instance => _states.Last(instance, at, ServiceChange.Started)?.At > since);
-        return hasRestarted
+        return hasRestarted || !writesLater
             ? Own(
                 $"{Name} had been started again, and had not caught up.",
-                "A group waits for a dead member until session.timeout.ms has passed. Lower that, or set group.instance.id.")
+                "A group waits for a dead member until session.timeout.ms has passed, 45 s by default. "
+                    + "Lower that, set group.instance.id, or allow more with --pause-at-most.")
             : Own(
                 $"The cluster could serve, but {Name} had not caught up.",
                 "Lower its clients' request timeouts (`run clients` shows which), or lower --rate if it is too slow for it.");

@@ -109,11 +109,10 @@ internal sealed record ServiceDanger(TimeSpan At, string Text, string? Cause = n
         };
         var commits = (states.Group, atRisk.Commit, states.Learned?.CommitInterval) switch
         {
-            (not null, { } commit, _) => $". It had committed at {Seconds(commit.At)}, during the outage",
-            (not null, _, { } interval) when atRisk.Wait > interval =>
-                $". The first had waited for {Seconds(atRisk.Wait)}, and it commits within {Seconds(interval)}",
+            (not null, { } commit, _) => $" It had committed at {Seconds(commit.At)}, during the outage.",
+            (not null, _, { } interval) when atRisk.Wait > interval => $" It usually commits within {Seconds(interval)}.",
             _ => "",
         };
-        return held + commits;
+        return $"{held}.{commits} What it does when a write waits over {Seconds(atRisk.Wait)} was not tested";
     }
 }

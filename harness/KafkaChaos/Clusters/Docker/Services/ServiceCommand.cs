@@ -6,8 +6,8 @@ namespace KafkaChaos.Clusters;
 /// <summary>Runs a command in one of a service's containers.</summary>
 internal sealed class ServiceCommand(DockerEngine engine, ServiceLaunch launch)
 {
-    /// <returns>Why it failed; null if it didn't.</returns>
-    public async Task<string?> RunAsync(
+    /// <returns>Its exit code, null if Docker refused it; and why it failed, null if it didn't.</returns>
+    public async Task<(long? ExitCode, string? Error)> RunAsync(
         string container, IList<string> command, Action<string> onLine, CancellationToken cancellationToken)
     {
         var exec = engine.Client.Exec;
@@ -25,11 +25,12 @@ internal sealed class ServiceCommand(DockerEngine engine, ServiceLaunch launch)
             }
 
             var code = (await exec.InspectContainerExecAsync(id, cancellationToken)).ExitCode;
-            return code == 0 ? null : $"exit code {code}: {launch.Project.Secrets.Excerpt(firstError ?? "no message")}";
+            var message = launch.Project.Secrets.Excerpt(firstError ?? "no message");
+            return (code, code == 0 ? null : $"exit code {code}: {message}");
         }
         catch (DockerApiException refused)
         {
-            return EngineFailure.Said(refused);
+            return (null, EngineFailure.Said(refused));
         }
     }
 }

@@ -90,9 +90,9 @@ internal sealed class ServiceContainers : IServiceContainers
         }
     }
 
-    public Task<string?> RunAsync(
+    public async Task<string?> RunAsync(
         string container, string command, Action<string> onLine, CancellationToken cancellationToken) =>
-        new ServiceCommand(_engine, _launch).RunAsync(container, ["sh", "-c", command], onLine, cancellationToken);
+        (await new ServiceCommand(_engine, _launch).RunAsync(container, ["sh", "-c", command], onLine, cancellationToken)).Error;
 
     public Task<string?> LastLineAsync(string container, CancellationToken cancellationToken) =>
         EngineFailure.ReportAsync(() => _logs.LastLineAsync(container, DateTimeOffset.UtcNow, cancellationToken));

@@ -7,7 +7,10 @@ namespace KafkaChaos.Clusters;
 /// <remarks>It runs the health check itself, because Docker's first try may come only after 30 s.</remarks>
 internal sealed class ServiceReadiness(DockerEngine engine, ServiceLaunch launch)
 {
-    // A check may be broken, or fail for as long as Kafka is down. The service must still meet requests.
+    private const long NotExecutable = 126;
+    private const long NotFound = 127;
+
+    // A check may be wrong, or fail for as long as Kafka is down. The service must still meet requests.
     private static readonly TimeSpan HealthTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan CheckTimeout = TimeSpan.FromSeconds(5);
 
@@ -57,7 +60,9 @@ internal sealed class ServiceReadiness(DockerEngine engine, ServiceLaunch launch
         limit.CancelAfter(CheckTimeout);
         try
         {
-            return await new ServiceCommand(engine, launch).RunAsync(container, command, _ => { }, limit.Token) is null;
+            // A check whose program the image lacks says nothing, however long one waits.
+            var (code, _) = await new ServiceCommand(engine, launch).RunAsync(container, command, _ => { }, limit.Token);
+            return code is 0 or NotExecutable or NotFound;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
