@@ -121,7 +121,9 @@ internal sealed class FaultPairTests : ClusterTest
     {
         var isOpen = false;
         var steps = Repeatable.Where(step => Refusal(StepsOf(fault, step)) is null).DistinctBy(step => string.Concat(step.Steps));
-        foreach (var step in steps.OrderBy(step => step.Undo == fault.Undo))
+
+        // A node that loses its name while it is still starting exits, so that step comes before any restart.
+        foreach (var step in steps.OrderBy(step => step.Undo == fault.Undo).ThenBy(step => step.Kind.Fault != Fault.HideName))
         {
             if (!isOpen)
             {
