@@ -68,8 +68,8 @@ internal sealed class ServiceRiskTests
     {
         var judgement = await StoredServices.JudgeAsync("rare-commits", happened => happened switch
         {
-            PartitionState { Topic: InternalTopics.Offsets } state => [state with { Leader = 3 }],
-            OffsetCommitted { At.TotalSeconds: > 140 and < 163 } => [],
+            PartitionState { Topic: InternalTopics.Offsets } state => [state with { Leader = 2 }],
+            OffsetCommitted { At.TotalSeconds: > 108 and < 134 } => [],
             _ => [happened],
         });
 
