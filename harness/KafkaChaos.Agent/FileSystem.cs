@@ -101,7 +101,8 @@ internal sealed partial class FileSystem : IFileSystem
 
     public long Fill(string file)
     {
-        using var ballast = new FileStream(Path.Combine(_path, file), FileMode.OpenOrCreate, FileAccess.Write, FileShare.Read, bufferSize: 0);
+        using var ballast =
+            new FileStream(Path.Combine(_path, file), FileMode.OpenOrCreate, FileAccess.Write, FileShare.Read, bufferSize: 0);
         var taken = ballast.Length;
         for (var piece = LargestPiece; piece >= Block;)
         {

@@ -9,7 +9,9 @@ namespace KafkaChaos.Agents;
 /// <param name="rates">Of packets that wait for their turn.</param>
 /// <param name="counts">Of what interfaces have sent.</param>
 /// <param name="time">The kernel's monotonic clock.</param>
-internal sealed class PowerCut(FreezerHierarchy hierarchy, Freezer freezer, Disks disks, DiskHolds holds, PacketRules rules, Rates rates, KernelCounts counts, TimeProvider time)
+internal sealed class PowerCut(
+    FreezerHierarchy hierarchy, Freezer freezer, Disks disks, DiskHolds holds, PacketRules rules, Rates rates,
+    KernelCounts counts, TimeProvider time)
 {
     // One of each, so that a node hears and says nothing.
     private static readonly string[] Nothing = ["-j DROP"];

@@ -110,7 +110,8 @@ internal sealed class FaultPairTests : ClusterTest
     private async Task<TestCluster> StartAsync()
     {
         var file = ScenarioOf(FaultPairTable.Topology, ["{ after: 1s, add-broker: { zone: d } }"]);
-        var faults = FaultKind.All.Where(kind => kind is { IsUndo: false, Fault: not (Fault.SetRate or Fault.Migrate or Fault.Finalize) });
+        var faults = FaultKind.All
+            .Where(kind => kind is { IsUndo: false, Fault: not (Fault.SetRate or Fault.Migrate or Fault.Finalize) });
         var options = new TestClusterOptions { Runs = Runs, Releases = [new(NodeKind.ZooKeeper, Older)] };
         _cluster = await TestCluster.StartAsync(file, [.. faults.Select(kind => kind.Fault)], options);
         _run = RunIn(_cluster.Folder);
@@ -193,9 +194,11 @@ internal sealed class FaultPairTests : ClusterTest
             "pause" => await witness.IsFrozenAsync(),
             "power-off" => !await witness.RunsAsync() && await witness.RoundTripAsync(Victim, Peer) is null,
             "isolate" or "isolate (link)" or "slow (loss)" => await witness.RoundTripAsync(Victim, Peer) is null,
-            "slow" => await witness.IsRateLimitedAsync() && !(await witness.RoundTripAsync(Victim, Peer) < TimeSpan.FromMilliseconds(20)),
+            "slow" => await witness.IsRateLimitedAsync()
+                && !(await witness.RoundTripAsync(Victim, Peer) < TimeSpan.FromMilliseconds(20)),
             "hide-name" => await witness.AddressOnAsync(Peer) == "" && await witness.KnowsItsNameAsync() != true,
-            "new-address" => await witness.AddressOnAsync(Peer) != _oldAddress && await witness.RoundTripAsync(Peer, _oldAddress) is null,
+            "new-address" => await witness.AddressOnAsync(Peer) != _oldAddress
+                && await witness.RoundTripAsync(Peer, _oldAddress) is null,
             "fill-disk" => await witness.IsDiskFullAsync(),
             "stall-disk (writes)" => await witness.IsDiskFrozenAsync(),
             "stall-disk (syncs)" => await witness.HasWriteLimitAsync("bps", 2),

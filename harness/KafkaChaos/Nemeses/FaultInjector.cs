@@ -23,7 +23,7 @@ internal sealed record FaultInjector(FaultMeans Means, Func<Injection, Cancellat
     /// <summary>Why it would change nothing on a node, beyond what <see cref="Preconditions"/> knows; null if it would.</summary>
     public Func<Injection, INode, string?> Objection { get; init; } = (_, _) => null;
 
-    /// <summary>Of a fault that <see cref="FaultKind.IsRechecked"/>: reads whether it holds. Its result is null where nobody can tell.</summary>
+    /// <summary>Reads whether a fault that <see cref="FaultKind.IsRechecked"/> holds; null if nobody can tell.</summary>
     public Func<OpenFault, CancellationToken, Task<FaultReading?>> CheckAsync { get; init; } =
         (_, _) => Task.FromResult<FaultReading?>(null);
 

@@ -122,7 +122,8 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
             }
 
             // Who votes changes in a migration or with the members, and a supervisor may start voters by itself.
-            var hasFixedVoters = Migration is null && !faults.Cluster.IsSupervised && !steps.Any(other => other.Fault.ChangesMembers());
+            var hasFixedVoters = Migration is null && !faults.Cluster.IsSupervised
+                && !steps.Any(other => other.Fault.ChangesMembers());
             if (step.Fault.StartsProcesses() && hasFixedVoters && faults.Cluster.Members.Any())
             {
                 StartOrder.Require(faults.Cluster.Topology, faults.States, [.. resolution.Nodes.Select(node => node.Node)]);

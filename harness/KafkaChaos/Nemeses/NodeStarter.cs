@@ -5,7 +5,7 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Nemeses;
 
-/// <summary>Starts nodes as <see cref="SupervisedStart"/> does, but lets the steps go on while a held disk keeps one from serving.</summary>
+/// <summary>Starts nodes, but lets the steps go on while a held disk keeps one from serving.</summary>
 /// <remarks>Such a node is supervised in the background, until a step ends its process or releases its disk.</remarks>
 internal sealed class NodeStarter(ICluster cluster, SupervisedStart supervised, NodeStates states, Recorder recorder)
 {
@@ -18,7 +18,8 @@ internal sealed class NodeStarter(ICluster cluster, SupervisedStart supervised, 
     public bool? IsUnready(INode node) => _unready.ContainsKey(node) ? true : null;
 
     /// <inheritdoc cref="SupervisedStart.StartAsync"/>
-    public async Task<(TimeSpan Started, string Seen)> StartAsync(INode node, bool waitsForSlowDisk, CancellationToken cancellationToken)
+    public async Task<(TimeSpan Started, string Seen)> StartAsync(
+        INode node, bool waitsForSlowDisk, CancellationToken cancellationToken)
     {
         await StopSupervisingAsync(node);
         Forget(node);

@@ -39,7 +39,8 @@ internal sealed class HoldProofTests
     {
         var late = TimeSpan.FromSeconds(3);
 
-        var bite = await BiteAsync((place, seen) => place is >= AtFirstStart and < AtSecondStart ? seen with { At = seen.At + late } : seen);
+        var bite = await BiteAsync((place, seen) =>
+            place is >= AtFirstStart and < AtSecondStart ? seen with { At = seen.At + late } : seen);
 
         Assert.That(bite.Statement, Does.Contain("within 1 s of the node's start"));
     }

@@ -64,20 +64,24 @@ public sealed class ResentBatchTests
     private static Dictionary<string, Action<Story>> Spoilers => new()
     {
         ["both copies in one epoch"] = story => story.Change<BatchRead>(_ => true, batch => batch with { ProducerEpoch = 0 }),
-        ["two producer ids"] = story => story.Change<BatchRead>(batch => batch.ProducerEpoch == 1, batch => batch with { ProducerId = 8 }),
+        ["two producer ids"] = story =>
+            story.Change<BatchRead>(batch => batch.ProducerEpoch == 1, batch => batch with { ProducerId = 8 }),
         ["one batch was not read"] = story => story.Remove<BatchRead>(batch => batch.ProducerEpoch == 1),
         ["another producer was refused"] = story => story.Change<BatchRead>(_ => true, batch => batch with { ProducerId = 8 }),
-        ["the refusal came later"] = story => story.Change<LogLine>(line => line.Sign == LogSign.OutOfSequence, line => line with { At = S(30) }),
+        ["the refusal came later"] = story =>
+            story.Change<LogLine>(line => line.Sign == LogSign.OutOfSequence, line => line with { At = S(30) }),
         ["a third copy in the same epoch"] = story => story.Add(story.Read(0, 5) with { Offset = 901 }),
         ["another duplicate beside it"] = story => story.Add(story.Read(1, 12) with { Offset = 900 }),
         ["the team's settings"] = story =>
             ChangeProducer(story, producer => producer with { Settings = new Dictionary<string, string> { ["linger.ms"] = "20" } }),
-        ["the team's library"] = story => ChangeProducer(story, producer => producer with { Program = new(ClientLibrary.Librdkafka) }),
+        ["the team's library"] = story =>
+            ChangeProducer(story, producer => producer with { Program = new(ClientLibrary.Librdkafka) }),
     };
 
     private static Story Proven()
     {
-        const string Refusal = "OutOfOrderSequenceException: Out of order sequence number for producer 7 at offset 9 in partition orders-1";
+        const string Refusal =
+            "OutOfOrderSequenceException: Out of order sequence number for producer 7 at offset 9 in partition orders-1";
         var story = Copied(refusedAfter: 0);
         story.Change<LogLine>(line => line.Sign == LogSign.OutOfSequence, line => line with { Text = Refusal });
         story.Add(new BatchRead(Story.Topic, 0, 4, 5, 7, 0) { At = S(51.5) });

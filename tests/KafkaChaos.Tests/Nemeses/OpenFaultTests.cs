@@ -37,7 +37,8 @@ public sealed class OpenFaultTests : AgentFixture
     public async Task Start_ProcessExitsAndIsStartedAgain_HoldsTheDiskEachTime()
     {
         await TakeAsync(Fault.SlowDisk, Fault.Kill);
-        Paper.Engine[Voter].Crashes.Enqueue((1, "is not a member of the latest voter set; Expected to be Follower, but the current state is UnattachedState"));
+        Paper.Engine[Voter].Crashes.Enqueue(
+            (1, "is not a member of the latest voter set; Expected to be Follower, but the current state is UnattachedState"));
         Calls();
 
         await TakeAsync(Fault.Start);

@@ -47,7 +47,8 @@ internal sealed class RemovedPartitions
         get
         {
             var losses = _dataLosses.GroupBy(loss => loss.Step).Select(step =>
-                $"the {FindingText.Fault(step.First().Fault)} of {Names.And(step.Select(loss => loss.Node).Order(StringComparer.Ordinal))}");
+                $"the {FindingText.Fault(step.First().Fault)} "
+                    + $"of {Names.And(step.Select(loss => loss.Node).Order(StringComparer.Ordinal))}");
             return _dataLosses.Count == 0 ? null : new(
                 $"After {Names.And(losses)}, the quorum had no metadata of {Topics} (seen at {FindingText.Seconds(Since)}). "
                     + "The brokers' disks may still have the records, but serving them takes the voters' old data.");
@@ -74,7 +75,8 @@ internal sealed class RemovedPartitions
     private static List<FaultApplied> DataLossesOfVoters(History history, TimeSpan until)
     {
         var voters = history.Of<MemberRole>().Select(role => role.Node).ToHashSet();
-        var migrated = history.Of<FaultRequested>().LastOrDefault(request => request.Fault == Fault.Migrate && request.At < until)?.At;
+        var migrated = history.Of<FaultRequested>()
+            .LastOrDefault(request => request.Fault == Fault.Migrate && request.At < until)?.At;
         return
         [
             .. from fault in history.Of<FaultApplied>()

@@ -32,7 +32,8 @@ internal sealed class Controller : IChecker
         {
             if (outcome.FoundVacancy)
             {
-                return Passed(Property, $"The {_loss.Name} came while an earlier fault had left no controller, so both are judged together.");
+                return Passed(
+                    Property, $"The {_loss.Name} came while an earlier fault had left no controller, so both are judged together.");
             }
 
             if (outcome.Before is not { } before)
