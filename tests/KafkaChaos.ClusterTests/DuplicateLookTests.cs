@@ -10,9 +10,12 @@ public sealed class DuplicateLookTests : ClusterTest
 {
     private static readonly TopicPartition OfLoad = new("kafkachaos-load", 0);
 
-    [Test, CancelAfter(300_000)]
-    public async Task Copies_ByAnotherClient_AreReadWithTheirEpochsAndFail(CancellationToken token)
+    [Test]
+    public async Task Copies_ByAnotherClient_AreReadWithTheirEpochsAndFail()
     {
+        // NUnit's own time limit would also count the wait for a lane.
+        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(5));
+        var token = limit.Token;
         var topology = Scenario("""
             zones: { a: { combined: 1 } }
             kafka: { version: 4.3.1, metadata: kraft }

@@ -24,7 +24,8 @@ public sealed class FailedStepTests : ClusterTest
         Assert.That((failure.Fault, end.How), Is.EqualTo((Fault.Damage, RunEnd.Aborted)), output);
         Assert.That(end.At - failure.At, Is.LessThan(TimeSpan.FromSeconds(30)), "a send may wait for two minutes");
         Assert.That(end.Remedy, Is.Not.Null);
-        Assert.That(history.Of<FaultApplied>().Count(undo => undo is { Step: < 0, Fault: Fault.Start }), Is.EqualTo(2), "both brokers are started");
+        var starts = history.Of<FaultApplied>().Count(undo => undo.Step < 0 && undo.Fault.StartsProcesses());
+        Assert.That(starts, Is.EqualTo(2), "both brokers are started");
         Assert.That(history.Of<SendOperation>().Count(send => send.Outcome == Outcome.Unknown), Is.AtLeast(40));
     }
 }
