@@ -51,7 +51,7 @@ public sealed class CauseTests
         Assert.That(lost.Remedy, Is.EqualTo("Use acks=all."));
     }
 
-    [TestCase(true, "Set unclean.leader.election.enable to false.")]
+    [TestCase(true, "Set unclean.leader.election.enable to false. Then a partition stays offline until an in-sync replica is back.")]
     [TestCase(false, null)]
     public void AReplicaThatWasOutOfSync(bool allowed, string? remedy)
     {

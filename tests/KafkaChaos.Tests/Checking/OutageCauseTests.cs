@@ -92,6 +92,18 @@ internal sealed class OutageCauseTests
         Assert.That(Why(story)!.Remedy, Is.EqualTo(Remedies.Together(Remedies.KillHeldNode(A), "Set replication to 3.")));
     }
 
+    [TestCase(2000, true)]
+    [TestCase(1, false)]
+    public void StalledLeader_BesideARateLimit_IsKilledOnlyIfTheLoadStaysUnderIt(long kilobits, bool isKilled)
+    {
+        var story = Quiet().Do(19, Fault.StallDisk, A).Slow(B, kilobits: kilobits);
+
+        var fixes = new RemedyFinder(story.Trial, S(25)).StepFixes(
+            Blocker.Of("It led", [Trouble.By(NodeFaults.Of(story.Trial).Ever(A).Single(), TroubleKind.Blocked, "waited")])!);
+
+        Assert.That(fixes.SingleOrDefault()?.Remedy, Is.EqualTo(isKilled ? Remedies.KillHeldNode(A) : null));
+    }
+
     [Test]
     public void Partition_BrokerAloneInItsZoneIsKilled_AdvisesReplicasAndNoMove()
     {

@@ -63,7 +63,20 @@ internal sealed class OverlappingLossTests
         var story = Quiet(Acks.Leader).SetOnBrokers("unclean.leader.election.enable", "true")
             .Lead(12, 1, [1]).Do(16, Fault.Kill, A).Lead(17, 2, [2]).Lose(10);
 
-        Assert.That(WhyLost(story).Remedy, Is.EqualTo("Use acks=all, and set unclean.leader.election.enable to false."));
+        Assert.That(WhyLost(story).Remedy, Is.EqualTo(
+            "Use acks=all, and set unclean.leader.election.enable to false. "
+            + "Then a partition stays offline until an in-sync replica is back."));
+    }
+
+    [Test]
+    public void Lost_TwoReplicasGoOneAfterTheOther_HasOneAdviceWithASpareReplica()
+    {
+        var story = Quiet().Lead(11, 1, [1, 2]).Do(16, Fault.PowerOff, B).Lead(17, 1, [1]).Do(30, Fault.PowerOff, A).Lose(10).Lose(18);
+        var topology = story.Scenario.Topology;
+        var topic = topology.Topics[0] with { Replication = 2, MinInsyncReplicas = 1 };
+        story.Scenario = story.Scenario with { Topology = topology with { Topics = [topic] } };
+
+        Assert.That(WhyLost(story).Remedy, Is.EqualTo("Set replication to 3 and min.insync.replicas to 2."));
     }
 
     [Test]

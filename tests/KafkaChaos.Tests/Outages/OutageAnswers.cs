@@ -243,7 +243,7 @@ internal static class OutageAnswers
 
         Assert.That(summary.Sentence, Does.Contain("were lost").And.Not.Contain("limit"));
         Assert.That(summary.Why, Does.StartWith("All 3 copies of events/0").And.Contain("lost all data"));
-        Assert.That(summary.Remedy, Does.StartWith("Set replication to 4"));
+        Assert.That(summary.Remedy, Is.EqualTo("Set replication to 4. Then one site that loses power may take acknowledged records."));
         Assert.That(FindingOf(run, "leaders").Statement, Does.Contain("disk wipe").And.Not.Contain("shutdown"));
     }
 

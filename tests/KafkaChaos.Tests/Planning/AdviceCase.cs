@@ -64,7 +64,8 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
         new(
             "OnlyInSyncReplicaLosesPower",
             "lost",
-            "Set min.insync.replicas to 2, and set log.flush.interval.messages to 1, so that each record is on disk before it is acknowledged.",
+            "Set min.insync.replicas to 2, and set log.flush.interval.messages to 1, so that each record is on disk before it is "
+                + "acknowledged. Then the loss of one broker may stop writing.",
             Kafka(TwoBrokers, replicas: 2, minInSync: 1) + """
             load: { rate: 20/s, idempotence: false }
             steps:
@@ -89,7 +90,7 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
         new(
             "OutOfSyncReplicaIsElected",
             "lost",
-            "Set unclean.leader.election.enable to false.",
+            "Set unclean.leader.election.enable to false. Then a partition stays offline until an in-sync replica is back.",
             Kafka(TwoBrokers, replicas: 2, minInSync: 1, ", unclean.leader.election.enable: true") + """
             load: { rate: 20/s, idempotence: false }
             steps:
@@ -129,7 +130,7 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
         new(
             "SessionIsLongerThanTheLimit",
             "availability",
-            "Shorten zookeeper.session.timeout.ms, so that a lost broker is replaced sooner.",
+            "Shorten zookeeper.session.timeout.ms, so that a lost broker is replaced sooner. Then one that only pauses is, too.",
             StockKafka(TwoBrokers, replicas: 2) + """
             steps:
               - { after: 1s, as: outage, kill: { node: kafka-b-1 } }

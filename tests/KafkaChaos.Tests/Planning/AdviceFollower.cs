@@ -12,7 +12,7 @@ internal static class AdviceFollower
 
     private static readonly Edit[] Edits =
     [
-        new(nameof(Remedies.UseAcksAll), "use acks=all", (file, _) => file.Set("load/acks", "all")),
+        new(nameof(Remedies.UseAcksAll), @"use acks=all(?: in the producer (?<name>[\w-]+))?", UseAcksAll),
         new(nameof(Remedies.EnableIdempotence), "set idempotence to true", (file, _) => file.Set("load/idempotence", "true")),
         new(
             nameof(Remedies.Flush),
@@ -120,7 +120,8 @@ internal static class AdviceFollower
     /// <summary>The words that it can't act on; empty if it understands all.</summary>
     public static string Unknown(string advice)
     {
-        var rest = Edits.Aggregate(advice, (text, edit) => edit.Words.Replace(text, ""));
+        // What a change costs asks for no edit.
+        var rest = Edits.Aggregate(advice.Split(" Then ")[0], (text, edit) => edit.Words.Replace(text, ""));
         return rest.Replace(", and ", "", StringComparison.Ordinal).Trim('.');
     }
 
@@ -151,6 +152,9 @@ internal static class AdviceFollower
     }
 
     private static string Moves(string noun) => $"move (?:(?:, | and )?{Route.Replace("NOUN", noun, StringComparison.Ordinal)})+";
+
+    private static void UseAcksAll(YamlMappingNode file, Match words) =>
+        file.Set(words.Groups["name"].Success ? $"load/producers/{words.Groups["name"]}/acks" : "load/acks", "all");
 
     private static void SetOnBrokers(YamlMappingNode file, Match words) =>
         file.Set($"topology/kafka/settings/{words.Groups["name"]}", words.Groups["value"].Value);

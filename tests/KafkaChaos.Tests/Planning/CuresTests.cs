@@ -9,20 +9,20 @@ public sealed class CuresTests
 {
     [TestCase(2, 2, "Move one broker from zone b to zone c.")]
     [TestCase(2, 1, "Move one broker from zone b to zone c, and set min.insync.replicas to 2.")]
-    public void OfRecords_BothBrokersInTheLostSite_MovesOne(int replicas, int minimum, string cure)
+    public void ForRecords_BothBrokersInTheLostSite_MovesOne(int replicas, int minimum, string cure)
     {
         var topology = Sketch.Of("a=east:1/1 b=east:0/1 c=west:1/0 d=north:1/0", Sketch.Topic(replicas, minimum));
 
-        Assert.That(WithoutSite(topology, "east").OfRecords(wiped: true), Is.EqualTo(cure));
+        Assert.That(WithoutSite(topology, "east").ForRecords(wiped: true)?.Remedy, Is.EqualTo(cure));
     }
 
     [Test]
-    public void OfRecords_TheOtherSiteHasTheMajority_AlsoSpreadsTheVoters()
+    public void ForRecords_TheOtherSiteHasTheMajority_AlsoSpreadsTheVoters()
     {
         var topology = Sketch.Of("a=east:1/1 b=east:0/1 c=west:2/0", Sketch.Topic(2, 2));
 
         Assert.That(
-            WithoutSite(topology, "east").OfRecords(wiped: true),
+            WithoutSite(topology, "east").ForRecords(wiped: true)?.Remedy,
             Is.EqualTo("Spread 3 voters over 3 sites, and spread 2 brokers over 2 sites."));
     }
 
@@ -58,12 +58,12 @@ public sealed class CuresTests
         Assert.That(Of(Sketch.Of("a=a:1/1 b=b:1/1 c=c:1/1", Sketch.Topic(3, 2)), lost, lost).OfQuorum(), Is.EqualTo(cure));
 
     [Test]
-    public void OfRecords_OnlyReplicaSingledOut_MovesNoNode()
+    public void ForRecords_OnlyReplicaSingledOut_MovesNoNode()
     {
         var topology = Sketch.Of("a=east:1/1 b=east:0/1 c=west:2/0", Sketch.Topic(1, 1));
 
         Assert.That(
-            Of(topology, ["k-a-1"], ["k-a-1"]).OfRecords(wiped: true),
+            Of(topology, ["k-a-1"], ["k-a-1"]).ForRecords(wiped: true)?.Remedy,
             Is.EqualTo("Set replication to 2 and min.insync.replicas to 2."));
     }
 
@@ -87,7 +87,7 @@ public sealed class CuresTests
 
         var cures = new Cures(topology, Acks.All, new(topology, ["k-b-1"], ["k-b-1"]), [new(topology, both, both)]);
 
-        Assert.That(cures.OfWrites(), Is.Null);
+        Assert.That(cures.OfWrites(), Is.EqualTo("Spread 4 brokers over 4 sites, and set replication to 4."));
     }
 
     [TestCase(false, "Set replication to 3.")]
@@ -109,8 +109,38 @@ public sealed class CuresTests
         var placed = Sketch.Of(
             "a=a:1/2 b=b:1/1 c=c:1/1", Sketch.Topic(3, 2) with { Partitions = 1, Placement = [["k-a-1", "k-a-2", "k-b-1"]] });
 
-        Assert.That(WithoutSite(everyReplica, "a").OfWrites(), Is.EqualTo("Set min.insync.replicas to 2."));
+        Assert.That(
+            WithoutSite(everyReplica, "a").OfWrites(),
+            Is.EqualTo("Set min.insync.replicas to 2. Then an acknowledged record may be on only 2 brokers."));
         Assert.That(WithoutSite(placed, "a").OfWrites(), Is.EqualTo(Remedies.SpreadReplicas));
+    }
+
+    [TestCase(true, "Spread 5 voters over 3 sites, and spread 4 brokers over 4 sites, and set replication to 4.")]
+    [TestCase(false, "Spread 5 voters over 5 sites, and spread 4 brokers over 4 sites, and set replication to 4.")]
+    public void OfWrites_TwoOfThreeVotersAndBrokersLost_AddsBoth(bool areSingledOut, string cure)
+    {
+        string[] lost = ["z-a-1", "k-a-1", "z-b-1", "k-b-1"];
+
+        var cures = Of(Sketch.Of("a=a:1/1 b=b:1/1 c=c:1/1", Sketch.Topic(3, 2)), lost, areSingledOut ? lost : []);
+
+        Assert.That(cures.OfWrites(), Is.EqualTo(cure));
+    }
+
+    [TestCase(null, "Set min.insync.replicas to 2. Then the loss of one broker may stop writing.")]
+    [TestCase(3, "Set replication to 3 and min.insync.replicas to 2.")]
+    public void Advice_HigherMinimumBesideALoneVoter_SaysIfNoReplicaIsSpare(int? replicas, string advice)
+    {
+        var topology = Sketch.Of("a=a:1/1 b=b:0/1 c=c:0/1", Sketch.Topic(2, 1));
+
+        Assert.That(new FixCosts(topology, new(new ReplicaCount(replicas, 2)), Acks.All).Advice, Is.EqualTo(advice));
+    }
+
+    [Test]
+    public void Merged_TwoNumbersOfReplicas_HasTheHigherOfEach()
+    {
+        var merged = Fix.Merged(new Fix(new ReplicaCount(null, 2), new AcksAll()), new Fix(new AcksAll(), new ReplicaCount(4, 3)));
+
+        Assert.That(merged.Remedy, Is.EqualTo("Set replication to 4 and min.insync.replicas to 3, and use acks=all."));
     }
 
     private static Cures WithoutSite(Topology topology, string site) =>

@@ -77,19 +77,51 @@ internal sealed class FollowedAdviceTests
                 (cures.OfQuorum(), row => (int)row.Quorum!.Answer),
                 (cures.OfGroups(), row => (int)row.Groups!.Answer),
                 (cures.OfWrites(), row => (int)row.Topics[0].Writable.Answer),
-                (cures.OfRecords(wiped: false), row => -(int)row.Topics[0].LostByPowerLoss.Answer),
+                (cures.ForRecords(wiped: false)?.Remedy, row => -(int)row.Topics[0].LostByPowerLoss.Answer),
             ];
             foreach (var (advice, harm) in offers.Where(offer => offer.Advice is not null))
             {
                 var changed = Read(AdviceFollower.Follow(text, advice!)).Topology;
                 var context = $"seed {chosen}, loss of {site}: {advice}\n{text}";
                 Assert.That(harm(RowOf(changed, site)), Is.LessThan(harm(RowOf(layout, site))), context);
-                Assert.That(advice!.Split(' '), Has.Length.AtMost(24), context);
+                Assert.That(advice!.Split(' '), Has.Length.AtMost(36), context);
                 followed.UnionWith(AdviceFollower.KindsIn(advice));
             }
         }
 
         Assert.That(followed, Has.Count.AtLeast(5), "moves and spreads of brokers and of voters, replicas and offsets");
+    }
+
+    [Seeded(1)]
+    public void PlanAdvice_FollowedOnRandomLayouts_SurvivesEverySite(int? seed)
+    {
+        var chosen = seed ?? Random.Shared.Next();
+        var random = new Random(chosen);
+        for (var left = RandomCases.Of(400); left > 0; left--)
+        {
+            var text = RandomLayout(random);
+            var layout = Read(text).Topology;
+            var fix = new Fix(PlanCures.Followed(layout, Acks.All));
+
+            var changed = fix.Apply(layout);
+
+            var fatal = changed.Nodes.Select(changed.DomainOf).Distinct().Where(site => !LossEffect.IsHarmless(RowOf(changed, site)));
+            Assert.That(fatal, Is.Empty, $"seed {chosen}: {fix.Remedy}\n{text}");
+        }
+    }
+
+    [Test]
+    public void Advice_OneOfTwoProducersHasWeakAcks_NamesIt()
+    {
+        var text = AdviceCase.All[0].Text.Replace(
+            "{ rate: 20/s, acks: leader }",
+            "{ producers: { web: { rate: 20/s }, mobile: { rate: 20/s, acks: leader } } }",
+            StringComparison.Ordinal);
+
+        var advice = AcksAll.For(Read(text).Load).Remedy;
+
+        Assert.That(advice, Is.EqualTo("Use acks=all in the producer mobile."));
+        Assert.That(Read(AdviceFollower.Follow(text, advice)).Load!.Acks, Is.EqualTo(Acks.All));
     }
 
     private static string RandomLayout(Random random)

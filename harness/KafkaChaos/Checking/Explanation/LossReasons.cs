@@ -14,6 +14,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
 
     private readonly Dictionary<(int Step, Way Way), Group> _groups = [];
     private readonly HashSet<LossCause> _seen = new(ReferenceEqualityComparer.Instance);
+    private readonly LossFixes _fixes = new(trial);
     private long _removed;
 
     private enum Way
@@ -42,6 +43,9 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
 
     /// <summary>Every way in which records went, with its count; null if none did.</summary>
     public Reason? Reason => field ??= Records == 0 ? null : Describe();
+
+    /// <summary>What would have kept the records that faults took; null if nothing is known to.</summary>
+    public Fix? Fix => field ??= FindFix();
 
     private Topology Topology => trial.Scenario.Topology;
 
@@ -119,11 +123,11 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
     private Reason Describe()
     {
         var parts = _groups.Values.OrderByDescending(group => group.Records)
-            .Select(group => (Reason: Explain(group), group.Records, group.NeedsAcksAll))
+            .Select(group => (Reason: Explain(group), group.Records))
             .ToList();
         if (_removed > 0)
         {
-            parts.Insert(0, (RemovedPartitions.Of(trial.History).Why(trial.Scenario)!, _removed, false));
+            parts.Insert(0, (RemovedPartitions.Of(trial.History).Why(trial.Scenario)!, _removed));
         }
 
         var causes = parts.ConvertAll(part => part.Records == Records
@@ -135,11 +139,10 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
                 $"Unexplained: {Count(Unexplained)} of {Count(Records, "record")}. No fault was seen to take every copy.");
         }
 
-        // No change of the cluster protects a record that only its leader has to have.
-        var acks = parts.Exists(part => part.NeedsAcksAll && part.Reason.Remedy is not null) ? Remedies.UseAcksAll : null;
-        return new(string.Join(' ', causes), Remedies.Together(parts.Select(part => part.Reason.Remedy).Prepend(acks)))
+        var advice = Fix is null ? null : new FixCosts(trial.Scenario, Fix).Advice;
+        return new(string.Join(' ', causes), Remedies.Together(parts.Select(part => part.Reason.Remedy).Append(advice)))
         {
-            Gist = Gist(parts.ConvertAll(part => (part.Reason, part.Records))),
+            Gist = Gist(parts),
             Trail = Trail(),
         };
     }
@@ -184,6 +187,30 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         _ => cause.Holders.Count >= ReplicasOf(cause) ? Way.AllCopiesLost : Way.InSyncCopiesLost,
     };
 
+    private Fix? FindFix()
+    {
+        var parts = _groups.Values.OrderByDescending(group => group.Records)
+            .Select(group => (Fix: FixFor(group), group.NeedsAcksAll))
+            .Where(part => part.Fix is not null)
+            .ToList();
+
+        // No change of the cluster protects a record that only its leader has to have.
+        Fix[] acks = parts.Exists(part => part.NeedsAcksAll) ? [_fixes.WithAcksAll] : [];
+        return parts.Count == 0 ? null : Fix.Merged([.. acks, .. parts.Select(part => part.Fix!)]);
+    }
+
+    private Fix? FixFor(Group group) => group.Way switch
+    {
+        Way.Unreplicated => _fixes.WithAcksAll,
+        Way.AllCopiesLost => _fixes.ForAllCopies(group.Causes),
+        Way.InSyncCopiesLost => _fixes.ForFewInSync(group.Causes),
+        Way.LeaderForgot => LossFixes.ForForgetfulLeaders(group.Causes.Select(LossOfSuccessor)),
+        _ => _fixes.ForOutOfSyncLeader(group.Causes),
+    };
+
+    private FaultApplied LossOfSuccessor(LossCause cause) =>
+        cause.DataLosses.Last(loss => loss.Node == timeline.NameOf(cause.Successor!.Value));
+
     private static int ReplicasOf(LossCause cause) => cause.Partition.Replicas?.Count ?? cause.Partition.Replication;
 
     private Reason Explain(Group group) => group.Way switch
@@ -204,7 +231,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         var briefEnd = group.Causes[0] is { Successor: { } successor } first
             ? $"{timeline.NameOf(successor)} took over {first.Partition} without {them}"
             : $"It {Lost(losses)} before a follower had {them}";
-        return new($"{OnlyTheLeader} {Names.And(ends)}.", Remedies.UseAcksAll) { Gist = $"{OnlyTheLeader} {briefEnd}." };
+        return new($"{OnlyTheLeader} {Names.And(ends)}.") { Gist = $"{OnlyTheLeader} {briefEnd}." };
     }
 
     private Reason OfAllCopies(List<LossCause> causes)
@@ -223,16 +250,11 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
 
         var losses = causes.SelectMany(cause => cause.DataLosses).Distinct().OrderBy(loss => loss.Effect).ToList();
         var steps = losses.Select(loss => loss.Step).ToHashSet();
-        var gone = trial.History.Of<FaultApplied>()
-            .Where(fault => steps.Contains(fault.Step) && fault.Fault.DamagesData())
-            .Select(fault => fault.Node)
-            .ToHashSet();
-        var cure = new RemedyFinder(trial, losses[^1].Effect).Cures(Topology, Acks.All, gone)
-            .OfRecords(wiped: losses.TrueForAll(loss => loss.Fault.Harm() != DataHarm.Unsynced));
+        var gone = _fixes.DamagedNodes(causes);
         var inTurn = losses.Select(loss => $"{loss.Node} at {Seconds(RequestTime(loss))} ({Fault(loss.Fault)})");
         return steps.Count > 1
-            ? new($"{subject} went one after the other: {List(inTurn)}.", cure) { Gist = $"{subject} went one after the other." }
-            : new($"{subject} {were} {Place(losses, gone)}, which {LostWhat(losses)}.", cure)
+            ? new($"{subject} went one after the other: {List(inTurn)}.") { Gist = $"{subject} went one after the other." }
+            : new($"{subject} {were} {Place(losses, gone)}, which {LostWhat(losses)}.")
             {
                 Gist = $"{subject} {were} {Place(losses, gone)}, which {Lost(losses)}.",
             };
@@ -242,15 +264,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
     {
         var losses = causes.SelectMany(cause => cause.DataLosses).Distinct().ToList();
         var they = losses.DistinctBy(loss => loss.Node).Count() == 1 ? "it" : "they";
-        var needed = causes.Max(cause => cause.Holders.Count) + 1;
-        var isPossible = causes.TrueForAll(cause => needed <= ReplicasOf(cause));
-        var minimum = causes.Min(cause => Topology.Topics.First(topic => topic.Name == cause.Partition.Topic).MinimumThatCounts);
-
-        // If the minimum is high enough already, only a producer that doesn't wait for it can have written.
-        var remedy = minimum < needed ? (isPossible ? Remedies.SetReplicas(null, needed) : null)
-            : trial.Scenario.Load?.Acks is null or Acks.All ? null
-            : Remedies.UseAcksAll;
-        return new(Sentences(LostWhat(losses)), remedy) { Gist = Sentences(Lost(losses)) };
+        return new(Sentences(LostWhat(losses))) { Gist = Sentences(Lost(losses)) };
 
         string Sentences(string lost) =>
             $"Only {NodesOf(losses)} had them when {they} {lost}. The other replicas were out of sync.";
@@ -258,15 +272,12 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
 
     private Reason OfForgetfulLeader(List<LossCause> causes)
     {
-        var leaders = causes
-            .GroupBy(cause => cause.DataLosses.Last(loss => loss.Node == timeline.NameOf(cause.Successor!.Value)))
-            .ToList();
+        var leaders = causes.GroupBy(LossOfSuccessor).ToList();
         var sentences = leaders.Select(led =>
             $"{led.Key.Node} lost them at {Seconds(RequestTime(led.Key))} ({Fault(led.Key.Fault)}), "
             + $"and led {PartitionsOf(led)} again from {Seconds(led.Min(cause => cause.At))} on.");
-        var lostPower = leaders.Exists(led => led.Key.Fault.Harm() == DataHarm.Unsynced);
         var (first, partitions) = (leaders[0].Key, PartitionsOf(leaders[0]));
-        return new(string.Join(' ', sentences), lostPower ? Remedies.Flush : null)
+        return new(string.Join(' ', sentences))
         {
             Gist = $"{first.Node} {Lost([first])}, and then led {partitions} again without these records.",
         };
@@ -277,15 +288,13 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         const string NotInIsr = "was not in the ISR that had acknowledged them.";
         const string Unclean = "without them. unclean.leader.election.enable lets a replica lead that is out of sync.";
         var elected = Names.And(BySuccessor(causes, (who, where, when) => $"{who} became the leader of {where} at {when}"));
-        var settings = trial.Settings;
-        var topics = Topology.Topics.Where(topic => causes.Exists(cause => cause.Partition.Topic == topic.Name));
         var brief = $"{timeline.NameOf(causes[0].Successor!.Value)} became the leader of {causes[0].Partition}";
-        if (!topics.Any(topic => settings.HasUncleanElectionsWith(topic.UncleanElections)))
+        if (!_fixes.AllowUncleanElections(causes))
         {
             return new($"{elected}, but {NotInIsr}") { Gist = $"{brief}, but {NotInIsr}" };
         }
 
-        return new($"{elected} {Unclean}", Remedies.DisableUncleanElections) { Gist = $"{brief} {Unclean}" };
+        return new($"{elected} {Unclean}") { Gist = $"{brief} {Unclean}" };
     }
 
     private IEnumerable<string> BySuccessor(List<LossCause> causes, Func<string, string, string, string> describe) =>

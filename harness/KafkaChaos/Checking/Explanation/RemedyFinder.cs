@@ -8,6 +8,7 @@ namespace KafkaChaos.Checking;
 internal sealed class RemedyFinder(Trial trial, TimeSpan at)
 {
     private readonly Timeline _timeline = Timeline.Of(trial);
+    private readonly LinkHealth _links = new(trial, TimeSpan.MaxValue);
 
     private Topology Layout => _timeline.Modes.TopologyAt(at);
 
@@ -105,8 +106,7 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
     // Kafka replaces only a node that loses its session, so one that half works has to be taken out.
     private Fix? Fence(NodeFault fault)
     {
-        var faults = NodeFaults.Of(trial);
-        var hit = Layout.Nodes.Where(node => faults.On(node.Name, at).Any()).ToList();
+        var hit = Layout.Nodes.Where(node => node.Name == fault.Node || IsImpaired(node)).ToList();
         var isBroker = trial.Scenario.Topology.NodeNamed(fault.Node).IsBroker;
         if (hit.Count(node => node.IsBroker == isBroker && _timeline.IsUp(node.Name, at)) > 1)
         {
@@ -127,6 +127,10 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
         return more is { Changes: [ReplicaCount replicas] } ? new(fencing, replicas) : null;
     }
 
+    // A node can take over beside a short delay, a small loss, or a rate limit that its load stays under.
+    private bool IsImpaired(Node node) => NodeFaults.Of(trial).On(node.Name, at)
+        .Any(fault => fault.Slowness is null || _links.Slowdowns(fault, at).Any());
+
     private bool GoesOnWithout(IReadOnlyList<string> nodes)
     {
         var row = new LossTable(Layout, trial.Scenario.Load?.StrictestAcks ?? Acks.All).Row(
@@ -137,10 +141,9 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
     // All saturated brokers are named, because the next one would stall its own partitions.
     private Bandwidth MoreBandwidth(Trouble seen)
     {
-        var links = new LinkHealth(trial, TimeSpan.MaxValue);
         var saturated = trial.Scenario.Topology.Brokers
             .SelectMany(broker => NodeFaults.Of(trial).On(broker.Name, at))
-            .SelectMany(fault => links.Slowdowns(fault, at))
+            .SelectMany(fault => _links.Slowdowns(fault, at))
             .Where(trouble => trouble.NeededRate is not null)
             .DefaultIfEmpty(seen)
             .ToList();

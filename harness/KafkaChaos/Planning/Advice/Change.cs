@@ -32,6 +32,20 @@ internal sealed record Fix(params IReadOnlyList<Change> Changes)
     /// <summary>Whether nodes or replicas stand elsewhere, so that a fault in another site may now do the harm.</summary>
     public bool IsPlacement => Changes.Any(change => change is NodeSpread or ReplicaSpread or RackAwareness);
 
+    /// <summary>One fix that does what all of these do. Of two numbers it has the higher, and of two placements the first.</summary>
+    public static Fix Merged(params IReadOnlyList<Fix> fixes)
+    {
+        var placement = fixes.FirstOrDefault(fix => fix.IsPlacement);
+        var changes = fixes.Where(fix => !fix.IsPlacement || fix == placement).SelectMany(fix => fix.Changes).ToList();
+        if (changes.OfType<ReplicaCount>().ToList() is [_, _, ..] counts)
+        {
+            var highest = new ReplicaCount(counts.Max(count => count.Replication), counts.Max(count => count.MinInSync));
+            changes = changes.ConvertAll(change => change is ReplicaCount ? highest : change);
+        }
+
+        return new([.. changes.DistinctBy(change => change.Remedy)]);
+    }
+
     // The routes of both voters and brokers would make the sentence too long.
     private string RemedyOf(Change change) =>
         change is NodeSpread spread && Changes.OfType<NodeSpread>().Count() > 1 ? spread.BriefRemedy : change.Remedy;
@@ -82,5 +96,13 @@ internal sealed record RackAwareness() : Change(Remedies.TurnOnRacks, "rack awar
 /// <summary>Every producer waits for all in-sync replicas.</summary>
 internal sealed record AcksAll() : Change(Remedies.UseAcksAll, "acks=all")
 {
+    /// <summary>Names the producers that have to change, unless all do.</summary>
+    public static AcksAll For(Load? load) =>
+        load is { Acks: not Acks.All, StrictestAcks: Acks.All }
+            ? new() { Remedy = Remedies.UseAcksAllIn([.. load.Producers.Where(HasWeakAcks).Select(producer => producer.Name)]) }
+            : new();
+
     public override ProducerLoad Apply(ProducerLoad producer) => producer with { Acks = Acks.All };
+
+    private static bool HasWeakAcks(ProducerLoad producer) => producer.Acks != Acks.All;
 }

@@ -14,6 +14,8 @@ internal sealed class Cures(Topology topology, Acks acks, LostNodes loss, IEnume
 
     private List<LostNodes> Losses => field ??= [loss, .. others ?? []];
 
+    private NodeSpread[] NeededVoters => field ??= NeedsVoters() && SpreadVoters() is { } spread ? [spread] : [];
+
     /// <summary>Whether a producer writes transactions, so that writing also needs Kafka's topic for their state.</summary>
     public bool HasTransactions { get; init; }
 
@@ -26,7 +28,7 @@ internal sealed class Cures(Topology topology, Acks acks, LostNodes loss, IEnume
         First(wiped ? Candidates(IsSafe) : Candidates(IsSafe).Append(new(BrokerSetting.Flush)), IsSafe);
 
     /// <summary>So that every topic stays writable, for which the quorum must survive as well.</summary>
-    public Fix? ForWrites() => First(Candidates(IsWritable), IsWritable);
+    public Fix? ForWrites() => First(Candidates(IsWritable).Concat(Smallest(NodeSpread.OfMoreBrokers)), IsWritable);
 
     /// <summary>The same without regard to transactions. It is no advice, but worth an experiment.</summary>
     public Fix? ForTopics() => First(Candidates(AreTopicsWritable), AreTopicsWritable);
@@ -41,13 +43,13 @@ internal sealed class Cures(Topology topology, Acks acks, LostNodes loss, IEnume
         return First(counts.Concat(OfPlan(HasGroups).Where(fix => !fix.IsPlacement)), HasGroups);
     }
 
-    public string? OfRecords(bool wiped) => ForRecords(wiped)?.Remedy;
+    public string? OfWrites() => Advise(ForWrites());
 
-    public string? OfWrites() => ForWrites()?.Remedy;
+    public string? OfQuorum() => Advise(ForQuorum());
 
-    public string? OfQuorum() => ForQuorum()?.Remedy;
+    public string? OfGroups() => Advise(ForGroups());
 
-    public string? OfGroups() => ForGroups()?.Remedy;
+    private string? Advise(Fix? fix) => fix is null ? null : new FixCosts(topology, fix, acks).Advice;
 
     private static bool IsSafe(PlanRow row) => row.Topics.All(topic => topic.LostByPowerLoss.Answer == Answer.No);
 
@@ -83,23 +85,29 @@ internal sealed class Cures(Topology topology, Acks acks, LostNodes loss, IEnume
         _ => true,
     };
 
+    private bool NeedsVoters() => !Losses.TrueForAll(lost => lost.InEachPlace(topology).All(nodes => KeepsQuorum(topology, nodes)));
+
     private NodeSpread? SpreadVoters() => NodeSpread.OfVoters(topology).FirstOrDefault(voters => Helps(new(voters), KeepsQuorum));
 
-    /// <summary>Those without a new node first, then those with fewest changes, and unusual numbers of replicas last.</summary>
+    /// <summary>Unusual numbers of replicas come last.</summary>
     private IEnumerable<Fix> Candidates(Func<PlanRow, bool> survives)
     {
-        var needsVoters = !Losses.TrueForAll(lost => lost.InEachPlace(topology).All(nodes => KeepsQuorum(topology, nodes)));
-        NodeSpread[] voters = needsVoters && SpreadVoters() is { } spread ? [spread] : [];
+        var byCost = Smallest(NodeSpread.OfBrokers)
+            .ToLookup(fix => fix.Changes.Any(change => change is ReplicaCount { IsUnusual: true }));
+        return byCost[false].Concat(OfPlan(survives)).Concat(byCost[true]);
+    }
+
+    /// <summary>Changes of voters, brokers and replicas: those without a new node first, and then those with fewest changes.</summary>
+    private IEnumerable<Fix> Smallest(Func<Topology, IEnumerable<Change>> ofBrokers)
+    {
         Fix[] none = [new()];
-        var small = none
-            .SelectMany(fix => Extend(fix, _ => voters))
-            .SelectMany(fix => Extend(fix, NodeSpread.OfBrokers))
+        return none
+            .SelectMany(fix => Extend(fix, _ => NeededVoters))
+            .SelectMany(fix => Extend(fix, ofBrokers))
             .SelectMany(fix => Extend(fix, ReplicaCount.Raises))
             .Where(fix => fix.Changes.Count > 0)
             .OrderBy(fix => fix.Changes.OfType<NodeSpread>().Sum(nodes => nodes.Added.Count))
             .ThenBy(fix => fix.Changes.Count);
-        var byCost = small.ToLookup(fix => fix.Changes.Any(change => change is ReplicaCount { IsUnusual: true }));
-        return byCost[false].Concat(OfPlan(survives)).Concat(byCost[true]);
 
         IEnumerable<Fix> Extend(Fix fix, Func<Topology, IEnumerable<Change>> more) =>
             more(fix.Apply(topology)).Select(change => new Fix([.. fix.Changes, change])).Prepend(fix);

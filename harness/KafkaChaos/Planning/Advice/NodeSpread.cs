@@ -34,6 +34,10 @@ internal sealed record NodeSpread(
     public static IEnumerable<NodeSpread> OfBrokers(Topology topology) =>
         topology.Brokers.Count() is > 0 and var brokers ? Ladder(topology, ofVoters: false, brokers, [(Sites, Sites)]) : [];
 
+    /// <summary>Brokers for 4 replicas, of which a partition can lose any two. No site has two, because those might be the whole ISR.</summary>
+    public static IEnumerable<NodeSpread> OfMoreBrokers(Topology topology) =>
+        topology.Brokers.Count() is > 0 and var brokers ? Ladder(topology, ofVoters: false, brokers, [(4, 4)]) : [];
+
     /// <summary>How many voters three sites need. An even number survives no more than one less.</summary>
     public static int VotersInSites(Topology topology) => Math.Max(Sites, QuorumRules.VotersOf(topology).Count() | 1);
 

@@ -43,7 +43,8 @@ internal static class Remedies
         "Restore the voters' old data. Keep both their snapshots and their logs on disks that last.";
 
     public static string ShortenSession(bool isKRaft) =>
-        $"Shorten {(isKRaft ? "broker" : "zookeeper")}.session.timeout.ms, so that a lost broker is replaced sooner.";
+        $"Shorten {(isKRaft ? "broker" : "zookeeper")}.session.timeout.ms, so that a lost broker is replaced sooner. "
+        + "Then one that only pauses is, too.";
 
     public const string UsePowerOff = "Use power-off in place of that step.";
 
@@ -97,6 +98,10 @@ internal static class Remedies
     /// <param name="setting">The client's setting that had the largest part in the wait; null if none is known.</param>
     public static string RaiseStatedLimit(string key, long seconds, string? setting = null) =>
         $"{(setting is null ? "Allow" : $"Lower the client's {setting}, or allow")} {seconds} s in {key} if you can wait that long.";
+
+    /// <summary><see cref="UseAcksAll"/> where the other producers do so already.</summary>
+    internal static string UseAcksAllIn(IReadOnlyList<string> producers) =>
+        $"Use acks=all in the {Plurals.Noun(producers.Count, "producer")} {Names.Some(producers)}.";
 
     /// <summary>One sentence of changes that are needed together; null if there is none.</summary>
     internal static string? Together(params IEnumerable<string?> remedies) =>

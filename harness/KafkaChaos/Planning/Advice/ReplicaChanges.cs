@@ -2,14 +2,14 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Planning;
 
-/// <summary>Topics get at least so many replicas, or another <c>min.insync.replicas</c>. One of the two is given.</summary>
+/// <summary>Topics get another number of replicas, or another <c>min.insync.replicas</c>. One of the two is given.</summary>
 internal sealed record ReplicaCount(int? Replication, int? MinInSync)
     : Change(Remedies.SetReplicas(Replication, MinInSync), Describe(Replication, MinInSync))
 {
     private const int MostAdded = 3;
 
-    /// <summary>Whether a higher <c>min.insync.replicas</c> comes down to <see cref="MinInSync"/>.</summary>
-    public bool LowersMinimum { get; init; }
+    /// <summary>Whether higher numbers come down to these.</summary>
+    public bool MayLower { get; init; }
 
     /// <summary>The topics that it is for; null for all.</summary>
     public IReadOnlySet<string>? Topics { get; init; }
@@ -36,10 +36,10 @@ internal sealed record ReplicaCount(int? Replication, int? MinInSync)
 
     /// <summary>Gives topics these numbers, and names only those that are new to one of them.</summary>
     public static ReplicaCount Exactly(int replication, int minInSync, IReadOnlyList<TopicLayout> topics) => new(
-        topics.Any(topic => topic.Replication < replication) ? replication : null,
-        topics.All(topic => topic.MinInsyncReplicas == minInSync && topic.Replication < replication) ? null : minInSync)
+        topics.Any(topic => topic.Replication != replication) ? replication : null,
+        topics.All(topic => topic.MinInsyncReplicas == minInSync && topic.Replication != replication) ? null : minInSync)
     {
-        LowersMinimum = true,
+        MayLower = true,
         Topics = topics.Select(topic => topic.Name).ToHashSet(),
     };
 
@@ -50,12 +50,13 @@ internal sealed record ReplicaCount(int? Replication, int? MinInSync)
 
     private TopicLayout Apply(TopicLayout topic, Topology topology)
     {
-        var replication = Math.Max(topic.Replication, Math.Min(Replication ?? 0, topology.Brokers.Count()));
+        var wanted = Math.Min(Replication ?? topic.Replication, topology.Brokers.Count());
+        var replication = MayLower ? wanted : Math.Max(wanted, topic.Replication);
         var minimum = MinInSync ?? topic.MinInsyncReplicas;
         return topic with
         {
             Replication = replication,
-            MinInsyncReplicas = LowersMinimum ? minimum : Math.Max(minimum, topic.MinInsyncReplicas),
+            MinInsyncReplicas = MayLower ? minimum : Math.Max(minimum, topic.MinInsyncReplicas),
             Placement = topic.Placement is { } rows ? ReplicaSpread.Fill(rows, replication, topology) : null,
         };
     }
@@ -88,13 +89,14 @@ internal sealed record ReplicaSpread() : Change(Remedies.SpreadReplicas, "replic
     }
 
     /// <summary>Adds brokers to each row: from the site and zone that have fewest of it, and then the least loaded.</summary>
+    /// <remarks>A row that is too long loses its last brokers.</remarks>
     public static IReadOnlyList<IReadOnlyList<string>> Fill(
         IReadOnlyList<IReadOnlyList<string>> rows, int replication, Topology topology)
     {
         var brokers = topology.AtLaunch.Brokers.ToList();
         var places = topology.Brokers.ToDictionary(broker => broker.Name, broker => (broker.Zone, Site: topology.DomainOf(broker)));
         var load = rows.SelectMany(row => row).CountBy(name => name).ToDictionary();
-        return [.. rows.Select(row => row.Count < replication ? Extend([.. row]) : row)];
+        return [.. rows.Select(row => row.Count < replication ? Extend([.. row]) : [.. row.Take(replication)])];
 
         List<string> Extend(List<string> row)
         {

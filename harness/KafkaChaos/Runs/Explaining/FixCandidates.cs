@@ -18,9 +18,9 @@ internal sealed class FixCandidates(ExplainedRun run)
     public string? Advice => run.Judgement.Summary is { LacksAnswer: false, Remedy: { } told } ? told : run.Judgement.Impact?.Remedy;
 
     /// <summary>The fix that reads as the <see cref="Advice"/>; null if none does.</summary>
-    /// <remarks>A result keeps only the words of its advice. So the candidates are worded, too, alone and together.</remarks>
+    /// <remarks>A result keeps only the words of its advice and its cost. So the candidates are worded, too, alone and in pairs.</remarks>
     public Fix? Advised => field ??= Combined([.. Predicted, .. Single().Select(change => new Fix(change))])
-        .FirstOrDefault(fix => fix.Remedy == Advice);
+        .FirstOrDefault(fix => Advice?.StartsWith(fix.Remedy, StringComparison.Ordinal) == true);
 
     private Topology Topology => run.Scenario.Topology;
 
@@ -36,33 +36,33 @@ internal sealed class FixCandidates(ExplainedRun run)
 
     private bool HasWeakAcks => run.Scenario.Load is { Acks: not Acks.All };
 
+    private AcksAll WithAcksAll => AcksAll.For(run.Scenario.Load);
+
     /// <summary>The best first. Those that give up safety come last.</summary>
     public IEnumerable<Fix> All()
     {
         var symptoms = run.Damage.Symptoms();
         var losesRecords = symptoms[0].Kind == SymptomKind.Loss;
-        var predicted = Predicted.Select(fix => losesRecords && HasWeakAcks ? new([new AcksAll(), .. fix.Changes]) : fix);
+        var predicted = Predicted.Select(fix => losesRecords && HasWeakAcks ? Fix.Merged(new Fix(WithAcksAll), fix) : fix);
         var others = symptoms.SelectMany(Against).Select(change => new Fix(change));
         return predicted.Concat(others).Prepend(Advised).OfType<Fix>().DistinctBy(fix => fix.Remedy);
     }
 
-    private static IEnumerable<Fix> Combined(List<Fix> fixes)
-    {
-        var pairs = fixes.SelectMany(_ => fixes, (first, second) => new Fix([.. first.Changes, .. second.Changes]));
-        return fixes.Concat(pairs).Concat(pairs.Select(pair => new Fix([new AcksAll(), .. pair.Changes])));
-    }
+    private static IEnumerable<Fix> Combined(List<Fix> fixes) =>
+        fixes.Concat(fixes.SelectMany(_ => fixes, (first, second) => new Fix([.. first.Changes, .. second.Changes])));
 
     private IEnumerable<Fix?> OfRecords()
     {
+        yield return LossReasons.OfAll(_trial).Fix;
         var faults = _trial.History.Of<FaultApplied>().Where(fault => fault.Fault.DamagesData()).ToList();
         if (faults.Count == 0 || run.Damage.Lost is not > 0)
         {
-            return [];
+            yield break;
         }
 
         var cures = new RemedyFinder(_trial, faults.Max(fault => fault.Effect))
             .Cures(Topology, Acks.All, [.. faults.Select(fault => fault.Node)]);
-        return [cures.ForRecords(wiped: faults.TrueForAll(fault => fault.Fault.Harm() != DataHarm.Unsynced))];
+        yield return cures.ForRecords(wiped: faults.TrueForAll(fault => fault.Fault.Harm() != DataHarm.Unsynced));
     }
 
     // The longest waits come first, and then every other moment at which nodes were lost.
@@ -115,7 +115,7 @@ internal sealed class FixCandidates(ExplainedRun run)
     {
         var losesPower = run.Scenario.Steps.Any(step => step.Fault.Harm() == DataHarm.Unsynced);
         Change?[] changes =
-            [new AcksAll(), Topology.Kafka is null ? null : new CleanElections(), losesPower ? BrokerSetting.Flush : null];
+            [WithAcksAll, Topology.Kafka is null ? null : new CleanElections(), losesPower ? BrokerSetting.Flush : null];
         return changes.OfType<Change>();
     }
 
@@ -166,6 +166,6 @@ internal sealed class FixCandidates(ExplainedRun run)
 
     private IEnumerable<Change> LessSafety() =>
         Topology.Topics.Any(topic => topic.MinInsyncReplicas > 1) && run.Damage.Symptoms()[0].Kind == SymptomKind.Writing
-            ? [new ReplicaCount(null, 1) { LowersMinimum = true }]
+            ? [new ReplicaCount(null, 1) { MayLower = true }]
             : [];
 }

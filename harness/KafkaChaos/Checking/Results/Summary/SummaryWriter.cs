@@ -9,7 +9,7 @@ internal sealed class SummaryWriter(Judgement judgement)
     // With these, the sentences leave room for a timeline. Only text that others wrote, such as an error, gets cut.
     private const int SentenceWords = 36;
     private const int WhyWords = 40;
-    private const int RemedyWords = 30;
+    private const int RemedyWords = 36;
     private const int ExampleWords = 20;
 
     private const string ReadLogs = "Read the nodes' logs in the run folder, beginning with their summary.";

@@ -1,0 +1,72 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>What would have kept records, for each way in which they can go. Each is null if no change is known to.</summary>
+internal sealed class LossFixes(Trial trial)
+{
+    private const int UsualMinimum = 2;
+
+    public Fix WithAcksAll => new(AcksAll.For(trial.Scenario.Load));
+
+    private Topology Topology => trial.Scenario.Topology;
+
+    /// <summary>All nodes that lost data in the same steps as the brokers that had the records.</summary>
+    public HashSet<string> DamagedNodes(List<LossCause> causes)
+    {
+        var steps = causes.SelectMany(cause => cause.DataLosses).Select(loss => loss.Step).ToHashSet();
+        var faults = trial.History.Of<FaultApplied>().Where(fault => steps.Contains(fault.Step) && fault.Fault.DamagesData());
+        return [.. faults.Select(fault => fault.Node)];
+    }
+
+    public Fix? ForAllCopies(List<LossCause> causes)
+    {
+        var losses = causes.SelectMany(cause => cause.DataLosses).ToList();
+        var (damaged, at) = (DamagedNodes(causes), losses.Max(loss => loss.Effect));
+        var fix = new RemedyFinder(trial, at).Cures(Topology, Acks.All, damaged)
+            .ForRecords(wiped: losses.TrueForAll(loss => loss.Fault.Harm() != DataHarm.Unsynced));
+
+        // The planner allows for replicas that are out of sync for no reason. Those that no fault has touched are in sync.
+        var hit = trial.History.Of<FaultApplied>().Where(fault => fault.Effect <= at).Select(fault => fault.Node);
+        var areOthersWell = !Topology.Brokers.IntersectBy(hit.Except(damaged), broker => broker.Name).Any();
+        return fix is not null && areOthersWell ? new([.. fix.Changes.Select(WithUsualMinimum)]) : fix;
+    }
+
+    public Fix? ForFewInSync(List<LossCause> causes)
+    {
+        var needed = causes.Max(cause => cause.Holders.Count) + 1;
+
+        // If the minimum is high enough already, only a producer that doesn't wait for it can have written.
+        if (TopicsOf(causes).All(topic => topic.MinimumThatCounts >= needed))
+        {
+            return trial.Scenario.Load?.Acks is null or Acks.All ? null : WithAcksAll;
+        }
+
+        // Without a replica to spare, the loss of any broker would stop writing.
+        var replicas = Math.Min(needed + 1, Topology.AtLaunch.Brokers.Count());
+        var lacksReplicas = Topology.Topics.Any(topic => topic.Replication < replicas);
+        return replicas < needed ? null : new(new ReplicaCount(lacksReplicas ? replicas : null, needed));
+    }
+
+    /// <param name="losses">The faults that took the records from the replicas that then led.</param>
+    public static Fix? ForForgetfulLeaders(IEnumerable<FaultApplied> losses) =>
+        losses.Any(loss => loss.Fault.Harm() == DataHarm.Unsynced) ? new(BrokerSetting.Flush) : null;
+
+    public Fix? ForOutOfSyncLeader(List<LossCause> causes) => AllowUncleanElections(causes) ? new(new CleanElections()) : null;
+
+    public bool AllowUncleanElections(List<LossCause> causes) =>
+        TopicsOf(causes).Any(topic => trial.Settings.HasUncleanElectionsWith(topic.UncleanElections));
+
+    private IEnumerable<TopicLayout> TopicsOf(List<LossCause> causes) =>
+        Topology.Topics.Where(topic => causes.Exists(cause => cause.Partition.Topic == topic.Name));
+
+    private Change WithUsualMinimum(Change change)
+    {
+        var lacksIt = Topology.Topics.Any(topic => topic.MinInsyncReplicas < UsualMinimum);
+        return change is ReplicaCount { Replication: { } replicas, MinInSync: > UsualMinimum }
+            ? new ReplicaCount(replicas, lacksIt ? UsualMinimum : null)
+            : change;
+    }
+}
