@@ -143,8 +143,10 @@ public sealed class Cluster : ICluster, IMigration
         var hosts = topology.Nodes.Select((node, place) => (node.Name, Address: network.Address(place))).ToDictionary(one => one.Name, one => one.Address);
         var logins = topology.Security is { } security ? new ClusterLogins(security, topology.Nodes.Where(node => node.Kind == NodeKind.Kafka).Select(node => KeyValuePair.Create(node.Name, hosts[node.Name]))) : null;
         var sandboxes = on.All.ToDictionary(host => host.Engine, host => new Sandboxes(host.Engine, run, network, hosts));
+        var members = topology.Members.Where(node => node.StartsFirst).Select(node => PlaceAsync(node, Task.CompletedTask)).ToList();
+        var headStart = members is [var favorite] ? GiveHeadStartAsync(favorite, token) : Task.CompletedTask;
+        members.AddRange(topology.Members.Where(node => !node.StartsFirst).Select(node => PlaceAsync(node, headStart)));
         // A broker that finds no member waits before it asks again, and its start would take the cores from the members'.
-        var members = topology.Members.Select(node => PlaceAsync(node, Task.CompletedTask)).ToList();
         var begun = BeginAsync();
         var others = topology.Nodes.Except(topology.Members).Select(node => PlaceAsync(node, begun));
         var nodes = (await Task.WhenAll([.. members, .. others])).ToDictionary(node => node.Node);
@@ -190,6 +192,13 @@ public sealed class Cluster : ICluster, IMigration
                 ControlGroups.OfContainer(ControlGroups.PathOf(sandboxes[engine].ControlGroup, engine.SystemdDriver), sandbox.Id, engine.SystemdDriver))
             { Sandbox = sandbox.Id };
         }
+    }
+
+    // A controller stands for election within 2 s. One that is further ahead asks for the others' votes as they come up.
+    private static async Task GiveHeadStartAsync(Task started, CancellationToken token)
+    {
+        await started;
+        await Task.Delay(TimeSpan.FromSeconds(3), token);
     }
 
     /// <summary>Gives it the means for faults.</summary>

@@ -60,7 +60,7 @@ internal sealed class ControlRunner(
         // The faults of a placement go to every place, and so to every role.
         List<OtherAim> aims = judgement.Trial is { } trial && control.Place is null ? [.. aim.Differences(control.Steps, trial)] : [];
         var isRepeated = control.Kind == ControlKind.Repeat && hasDamage;
-        var misleading = isRepeated ? null : aims.Find(other => other.Matters && other.IsHitNow == hasDamage);
+        var misleading = isRepeated ? null : aims.Find(other => other.Matters && (other.IsHitNow == hasDamage || other.CanHelp));
         return row with
         {
             Damage = damage,

@@ -105,7 +105,7 @@ internal sealed class Controls
     {
         var named = _first.Read with { Scenario = _first.Scenario with { Name = name } };
         var read = ScenarioVariant.Read(named, label, root => Without(Edit(Map(root), fix, Aim.Place(layout), steps), "deadline"));
-        return new(kind, label, read, steps);
+        return new(kind, label, Aim.FavorLeader(read), steps);
     }
 
     private YamlMap Edit(YamlMap root, Fix fix, Topology layout, IReadOnlyList<ScriptStep>? steps)

@@ -1,6 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Model;
 using KafkaChaos.Reports;
+using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
 
@@ -43,6 +44,19 @@ internal sealed class FaultAim(ExplainedRun first)
         }
     }
 
+    /// <summary>Lets the controller that led the first run's KRaft quorum start first, so that it leads again.</summary>
+    public ReadResult FavorLeader(ReadResult read)
+    {
+        var timeline = Timeline.Of(first.Trial);
+        if (read.Scenario is not { Topology.IsKRaft: true } scenario || timeline.LeaderAt(BeforeFaults(timeline)) is not { } leader)
+        {
+            return read;
+        }
+
+        var nodes = scenario.Topology.Nodes.Select(node => node with { StartsFirst = node.Name == leader.Node });
+        return read with { Scenario = scenario with { Topology = scenario.Topology with { Nodes = [.. nodes] } } };
+    }
+
     /// <summary>The roles that a fault hit in only one of the two runs.</summary>
     /// <param name="steps">Those of the other run.</param>
     /// <param name="other">What it recorded.</param>
@@ -55,7 +69,10 @@ internal sealed class FaultAim(ExplainedRun first)
                from role in before.Join(now, role => role.Target, role => role.Target, (then, here) => (Then: then, Now: here))
                let hits = ExplainedRun.NodesOf(other, entry.Index).Contains(role.Now.Node)
                where hits != step.Nodes.Contains(role.Then.Node)
-               select new OtherAim(step.Index!.Value, role.Now.Words, hits, Matters(step, role.Now));
+               select new OtherAim(step.Index!.Value, role.Now.Words, hits, Matters(step, role.Now))
+               {
+                   CanHelp = EndsSession(step, role.Then),
+               };
     }
 
     // The loss of a leader costs only an election, which is no damage. A leader that half works may never be replaced.
@@ -70,6 +87,12 @@ internal sealed class FaultAim(ExplainedRun first)
         var isUnhindered = role.Target is Target.HolderOf { Role: Role.Controller } && !Topology.IsKRaft && fault.TouchesDisks;
         return role.Target is Target.CoordinatorOf || !(goesDown || isUnhindered);
     }
+
+    // A broker whose disk hangs keeps its partitions, unless its heartbeats go to the controller in its own process.
+    private bool EndsSession(ScriptStep step, HeldRole role) =>
+        step.Kind.TouchesDisks
+        && role.Target is Target.HolderOf { Role: Role.Controller }
+        && Topology.NodeNamed(role.Node).Role == NodeRole.Combined;
 
     private static bool IsLookedUp(IReadOnlyList<ScriptStep> steps, ScriptStep step) => step.Step.Target is Target.SameAs same
         ? steps.Any(named => named.Step.Name == same.Step && IsLookedUp(steps, named))
@@ -148,5 +171,8 @@ internal sealed class FaultAim(ExplainedRun first)
 /// <param name="Matters">Whether that alone can bring damage about.</param>
 internal sealed record OtherAim(int Step, string Role, bool IsHitNow, bool Matters)
 {
+    /// <summary>Whether to hit the role may also lessen the damage.</summary>
+    public bool CanHelp { get; init; }
+
     public string Sentence => $"Unlike in the first run, step {Step + 1} {(IsHitNow ? "hit" : "missed")} {Role}.";
 }

@@ -188,6 +188,20 @@ internal sealed class ExplainerTests
     }
 
     [Test]
+    public async Task Run_DiskStallNowHitsTheLeaderOfCombinedNodes_ProvesNothingByLessDamage()
+    {
+        const string steps = "steps: [ { after: 2s, stall-disk: { node: A } }, { after: 1s, kill: { node: B } } ]";
+        var first = First(ThreeNodes + steps, leader: "combined-c-1") with { Folder = _folder };
+
+        var result = await ExplainAsync(first, scenario => scenario.Name == "as-it-was"
+            ? Judged(scenario, Stalled(30), "combined-c-1")
+            : Judged(scenario, Stalled(2), "combined-a-1"));
+
+        Assert.That(Answer(result), Does.Contain("Nothing is proved about the kill"));
+        Assert.That(_ran.Select(run => run.Topology.Nodes.Single(node => node.StartsFirst).Name), Is.All.EqualTo("combined-c-1"));
+    }
+
+    [Test]
     public async Task Run_OfAService_LeavesOutItsFaultsAndSaysThatItsCodeStays()
     {
         var first = await ExplainedRun.OpenAsync(Stored("Services/rare-commits"), CancellationToken.None) with { Folder = _folder };
