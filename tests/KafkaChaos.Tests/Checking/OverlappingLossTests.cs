@@ -72,6 +72,7 @@ internal sealed class OverlappingLossTests
     public void Lost_TwoReplicasGoOneAfterTheOther_HasOneAdviceWithASpareReplica()
     {
         var story = Quiet().Lead(11, 1, [1, 2]).Do(16, Fault.PowerOff, B).Lead(17, 1, [1]).Do(30, Fault.PowerOff, A).Lose(10).Lose(18);
+        story.Change<ReplicaAssignment>(_ => true, assignment => assignment with { Replicas = [.. assignment.Replicas.Take(2)] });
         var topology = story.Scenario.Topology;
         var topic = topology.Topics[0] with { Replication = 2, MinInsyncReplicas = 1 };
         story.Scenario = story.Scenario with { Topology = topology with { Topics = [topic] } };

@@ -115,7 +115,12 @@ internal sealed class FixCandidates(ExplainedRun run)
     {
         var losesPower = run.Scenario.Steps.Any(step => step.Fault.Harm() == DataHarm.Unsynced);
         Change?[] changes =
-            [WithAcksAll, Topology.Kafka is null ? null : new CleanElections(), losesPower ? BrokerSetting.Flush : null];
+        [
+            WithAcksAll,
+            Topology.Kafka is null ? null : new CleanElections(),
+            ReplicaCount.Raises(Topology).FirstOrDefault(raise => raise.MinInSync is null),
+            losesPower ? BrokerSetting.Flush : null,
+        ];
         return changes.OfType<Change>();
     }
 
