@@ -10,7 +10,6 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
     public const string Option = "--forward";
     public const string Listening = "listening";
 
-    private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(10);
 
@@ -30,7 +29,7 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
         // Without servers, it stands for a ZooKeeper that the cluster doesn't need.
         while (servers.Count > 0)
         {
-            using var witness = await ConnectAsync(turn: 0);
+            using var witness = await ServerChoice.ConnectAsync(servers, turn: 0, skipsFrozen: false, ConnectTimeout);
             if (witness is null)
             {
                 listener.Stop();
@@ -43,7 +42,7 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
             // The kernel closes this idle connection when the server's process ends.
             await witness.GetStream().CopyToAsync(Stream.Null, cancellationToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            await Task.Delay(HeadStart, cancellationToken);
+            await Task.Delay(ServerChoice.HeadStart, cancellationToken);
         }
 
         await accepting;
@@ -52,7 +51,6 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
     private async Task AcceptAsync(CancellationToken cancellationToken)
     {
         listener.Start();
-        // A frozen server still accepts connections, so each client begins with another one.
         for (var turn = 0; ; turn++)
         {
             _ = ForwardAsync(await listener.AcceptTcpClientAsync(cancellationToken), turn);
@@ -62,38 +60,12 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
     private async Task ForwardAsync(TcpClient accepted, int turn)
     {
         using var client = accepted;
-        using var server = await ConnectAsync(turn);
+        using var server = await ServerChoice.ConnectAsync(servers, turn, skipsFrozen: true, ConnectTimeout);
         if (server is not null)
         {
             client.NoDelay = true;
             var (near, far) = (client.GetStream(), server.GetStream());
             await Task.WhenAny(near.CopyToAsync(far), far.CopyToAsync(near));
-        }
-    }
-
-    /// <returns>The first server that answers; null if none does.</returns>
-    private async Task<TcpClient?> ConnectAsync(int turn)
-    {
-        using var timeout = new CancellationTokenSource(ConnectTimeout);
-        var candidates = servers.Select(_ => new TcpClient { NoDelay = true }).ToList();
-        TcpClient? first = null;
-        await foreach (var attempt in Task.WhenEach(candidates.Select(TryAsync)))
-        {
-            if (first is null && attempt.IsCompletedSuccessfully)
-            {
-                first = await attempt;
-                await timeout.CancelAsync();
-            }
-        }
-
-        candidates.FindAll(candidate => candidate != first).ForEach(candidate => candidate.Dispose());
-        return first;
-
-        async Task<TcpClient> TryAsync(TcpClient candidate, int place)
-        {
-            await Task.Delay(place * HeadStart, timeout.Token);
-            await candidate.ConnectAsync(servers[(turn + place) % servers.Count], timeout.Token);
-            return candidate;
         }
     }
 }

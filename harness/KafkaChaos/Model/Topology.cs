@@ -69,6 +69,9 @@ public sealed record Topology(
     /// <summary>Where there are several, each zone is on one; empty where one machine runs all nodes.</summary>
     internal IReadOnlyList<Host> Hosts { get; init; } = [];
 
+    /// <summary>By broker, a port of <c>localhost</c> that it advertises to clients who can't reach its own address.</summary>
+    internal IReadOnlyDictionary<string, int>? LocalhostPorts { get; init; }
+
     /// <summary>How the cluster that it describes is configured.</summary>
     internal Deployment Deployment { get; init; } = new();
 

@@ -26,6 +26,8 @@ internal sealed class PortForwarderTests
         {
             using var client = new TcpClient();
             await client.ConnectAsync((IPEndPoint)front.LocalEndpoint, cancellationToken);
+            // The forwarder first asks for a sign of life, which is to close a connection.
+            (await live.AcceptTcpClientAsync(cancellationToken)).Dispose();
             using var server = await live.AcceptTcpClientAsync(cancellationToken);
             var received = new byte[1];
 

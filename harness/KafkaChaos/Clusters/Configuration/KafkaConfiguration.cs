@@ -11,6 +11,9 @@ internal static class KafkaConfiguration
 
     public const string File = $"{NodeConfiguration.Folder}/server.properties";
 
+    /// <summary>Of the listener that advertises <see cref="Topology.LocalhostPorts"/>.</summary>
+    public const int LocalhostPort = 9095;
+
     /// <inheritdoc cref="NodeConfiguration.Of"/>
     public static NodeConfiguration Of(Node node, Topology topology, NodeImage image, string address, ClusterLogins? logins)
     {
@@ -57,6 +60,10 @@ internal static class KafkaConfiguration
 
         MigrationConfiguration.Add(lines, node, topology);
         security?.Add(lines, node, topology);
+        if (topology.LocalhostPorts?.TryGetValue(node.Name, out var port) == true)
+        {
+            AddLocalhostListener(lines, listener, port);
+        }
 
         var files = new Dictionary<string, string>
         {
@@ -93,6 +100,14 @@ internal static class KafkaConfiguration
                 : !kraft && MigrationConfiguration.IsFor(topology) ? MigrationConfiguration.GiveId(image, topology, ClusterId, identity)
                 : null,
         }.WithIdentityBy(node.Installation, identity);
+    }
+
+    private static void AddLocalhostListener(Dictionary<string, string> lines, string protocol, int advertised)
+    {
+        const string Protocols = "listener.security.protocol.map";
+        lines["listeners"] += $",LOCALHOST://0.0.0.0:{LocalhostPort}";
+        lines["advertised.listeners"] += $",LOCALHOST://localhost:{NodeConfiguration.Text(advertised)}";
+        lines[Protocols] = $"{lines.GetValueOrDefault(Protocols, $"{protocol}:{protocol}")},LOCALHOST:{protocol}";
     }
 
     // A runbook leaves these two to the operator.

@@ -19,6 +19,9 @@ internal sealed record DockerOptions(string Runs, string? Home, bool Agent, IRea
 
     /// <summary>As of <see cref="NodeExporter"/>.</summary>
     public string? JmxRules { get; init; }
+
+    /// <summary>Null unless the cluster is to answer on the user's <c>localhost</c>.</summary>
+    public LocalhostCluster? Localhost { get; init; }
 }
 
 /// <summary>This machine's Docker engine: launches a container for each node, and removes all of them.</summary>
@@ -36,7 +39,8 @@ internal sealed class DockerPlatform : IPlatform
     // Of all that the scenario's nodes ever run.
     private IReadOnlyDictionary<Release, NodeImage> _images = new Dictionary<Release, NodeImage>();
     private ClientImages? _clientImages;
-    private ServiceProject? _service;
+    private ComposeProject? _project;
+    private StackContainers? _stack;
     private RunLock? _held;
     private RunWatcher? _watcher;
     private RunHosts _hosts;
@@ -71,7 +75,8 @@ internal sealed class DockerPlatform : IPlatform
     {
         FaultSupport.Require(scenario.Steps, _engine);
         RunAgent.Require(scenario, _options.Agent);
-        _service = scenario.Service is { } service ? await ServiceProject.ReadAsync(service, token) : null;
+        var stack = _options.Localhost?.Stack is { Started.Count: > 0 } others ? others : null;
+        _project = scenario.Service is { } service ? await ServiceProject.ReadAsync(service, token) : stack;
         if (scenario.Topology.Distances.Count > 0 && Kernel.Read().Of(KernelFeature.PacketQueue) == KernelSupport.Absent)
         {
             _say($"this kernel can't delay packets, so the distance between sites is missing, and the result will be inconclusive; {KernelFeature.PacketQueue.Remedy(KernelSupport.Absent)}");
@@ -96,7 +101,7 @@ internal sealed class DockerPlatform : IPlatform
             _clientImages = new ClientImages(_engine, _images);
             await _clientImages.GetAsync(scenario.Load, _options.Home, _say, token);
             // It has the program that answers where a service expects Kafka.
-            await (_service is null ? Task.CompletedTask : new AgentImage(_engine, _options.Home, _say).GetAsync(token));
+            await (_project is null ? Task.CompletedTask : new AgentImage(_engine, _options.Home, _say).GetAsync(token));
             await PrepareHostsAsync(scenario.Topology, token);
             await TryObservingAsync(async () =>
             {
@@ -123,7 +128,7 @@ internal sealed class DockerPlatform : IPlatform
         }
 
         // Its images belong to the run, so they are built only now that the watcher would remove them.
-        var service = _service is null ? null : new ServiceLaunch(_engine, _service, _run, held);
+        var service = _project is null ? null : new ServiceLaunch(_engine, _project, _run, held);
         await (service?.GetImagesAsync(_clientImages!, _say, token) ?? Task.CompletedTask);
         var starting = _hosts.All.ToDictionary(host => host.Engine, host => new RunAgent(host.Engine, _options, _run, held, recorder, _say).StartAsync(scenario, token));
         try
@@ -133,14 +138,18 @@ internal sealed class DockerPlatform : IPlatform
                 .MakeAsync(scenario with { Topology = host.Part(scenario.Topology) }, host.LosesPower ? Task.FromResult<Agent?>(null) : starting[host.Engine], token)));
             await TryObservingAsync(async () => _prometheus = await PrometheusContainer.CreateAsync(_engine, _run, held));
             var connecting = _hosts.Elsewhere.Count == 0 ? RunNetwork.CreateAsync(_engine, _run, _run.Labels(held), token) : HostNetwork.CreateAsync(_hosts, _run, held, AgentImage.Name, token);
-            _cluster = await Cluster.LaunchAsync(_hosts, scenario.Topology, _images, _run, held, disks.SelectMany(some => some).ToDictionary(), _prometheus is { Volume: var volume } ? new(volume, _options.JmxRules) : null, connecting, files.Configuration, token);
+            var topology = _options.Localhost?.Adapt(scenario.Topology) ?? scenario.Topology;
+            _cluster = await Cluster.LaunchAsync(_hosts, topology, _images, _run, held, disks.SelectMany(some => some).ToDictionary(), _prometheus is { Volume: var volume } ? new(volume, _options.JmxRules) : null, connecting, files.Configuration, token);
             _cluster.Clients = new ClientContainers(_engine, scenario, _run, held, _clientImages!);
             await _cluster.Clients.LinkAsync(await connecting, _cluster.Nodes, token);
-            if (service is not null)
+            await (service?.Network.LinkAsync(_cluster, await connecting, token) ?? Task.CompletedTask);
+            if (_project is ServiceProject tested)
             {
-                await service.Network.LinkAsync(_cluster, await connecting, token);
-                _cluster.Service = new ServiceContainers(_engine, service, _run, () => _agents[_engine], recorder);
+                _cluster.Service = new ServiceContainers(_engine, tested, service!, _run, () => _agents[_engine], recorder);
             }
+
+            _stack = _project is ComposeStack ? new StackContainers(_engine, service!, _say) : null;
+            _options.Localhost?.Attach(_cluster, _stack);
         }
         finally
         {
@@ -208,6 +217,7 @@ internal sealed class DockerPlatform : IPlatform
 
     public async Task<IReadOnlyList<string>> CloseAsync(bool keep, CancellationToken token)
     {
+        await (_stack?.KeepLogsAsync(token) ?? Task.CompletedTask);
         if (keep)
         {
             _held?.Keep();

@@ -29,10 +29,15 @@ internal static class ComposeProgram
         """;
 
     /// <summary>The files as Compose understands them, with their variables, includes and overrides resolved.</summary>
+    /// <param name="files">Later ones override earlier ones.</param>
+    /// <param name="allProfiles">Whether it also has the services of profiles that <c>COMPOSE_PROFILES</c> doesn't name.</param>
+    /// <param name="cancellationToken">Ends Compose.</param>
     /// <exception cref="EnvironmentException">Compose is missing, or refuses them.</exception>
-    public static async Task<JsonObject> ReadAsync(IReadOnlyList<string> files, CancellationToken cancellationToken)
+    public static async Task<JsonObject> ReadAsync(
+        IReadOnlyList<string> files, bool allProfiles, CancellationToken cancellationToken)
     {
-        string[] arguments = [.. files.Select(file => $"--file={file}"), "--profile=*", "config", "--format=json"];
+        string[] profiles = allProfiles ? ["--profile=*"] : [];
+        string[] arguments = [.. files.Select(file => $"--file={file}"), .. profiles, "config", "--format=json"];
         var (output, error) = await RunAsync(arguments, "", null, cancellationToken);
         return error is null ? JsonNode.Parse(output)!.AsObject() : throw new EnvironmentException(
             "Docker Compose can't read the service's file.",
@@ -50,6 +55,12 @@ internal static class ComposeProgram
     public static async Task<(string Output, string? Error)> RunAsync(
         IEnumerable<string> arguments, string input, string? dockerHost, CancellationToken cancellationToken)
     {
+        // Only the user's own Compose has their files, variables and logins.
+        if (LinkedMachine.Current is { } user)
+        {
+            return await user.ComposeAsync([.. arguments], input, cancellationToken);
+        }
+
         var start = new ProcessStartInfo("sh", ["-c", Script, "sh", "--ansi=never", .. arguments])
         {
             RedirectStandardInput = true,
@@ -84,7 +95,7 @@ internal static class ComposeProgram
                 "docker compose and docker-compose, in PATH",
                 "neither of them, or only Compose 1",
                 "Compose 2.20 or later",
-                "install it (https://docs.docker.com/compose/install/), or give the service's image in place of its file"),
+                "install it (https://docs.docker.com/compose/install/); run service also takes an image in place of the file"),
             _ => ("", Summary($"{await output}\n{await errors}")),
         };
     }

@@ -11,7 +11,7 @@ internal sealed partial class ExpectedAddresses
     private const int UsualKafkaPort = 9092;
     private const int UsualZooKeeperPort = 2181;
 
-    public ExpectedAddresses(ServiceProject project)
+    public ExpectedAddresses(ComposeProject project)
     {
         var brokers = project.Replaced.Where(entry => !entry.IsZooKeeper).ToList();
         var brokerNames = brokers.SelectMany(project.HostNamesOf).Append(UsualName).ToList();
@@ -28,7 +28,7 @@ internal sealed partial class ExpectedAddresses
             .SelectMany(Find),
             .. used.Where(address => !zooKeeperNames.Contains(address.Host)
                 && (brokerNames.Contains(address.Host) || IsOfKafka(address))),
-            .. project.Service.Brokers.SelectMany(broker => Find(("", broker))),
+            .. project.Brokers.SelectMany(broker => Find(("", broker))),
         ];
         var zooKeeperPorts = used.Where(address => zooKeeperNames.Contains(address.Host)).Select(address => address.Port);
 

@@ -6,7 +6,7 @@ namespace KafkaChaos.Clusters;
 /// <param name="project">As the team has it.</param>
 /// <param name="run">The run's id.</param>
 /// <param name="labels">By which the cleanup finds containers and volumes.</param>
-internal sealed class IsolatedProject(ServiceProject project, string run, IReadOnlyDictionary<string, string> labels)
+internal sealed class IsolatedProject(ComposeProject project, string run, IReadOnlyDictionary<string, string> labels)
 {
     /// <summary>Below it, each built image has the run's id as its tag.</summary>
     public const string Repository = "kafkachaos-service";

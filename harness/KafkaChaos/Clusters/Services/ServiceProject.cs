@@ -3,18 +3,15 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
 
-/// <summary>Which services of a team's project a run starts, and which its cluster replaces.</summary>
-internal sealed class ServiceProject
+/// <summary>The project of a service under test: that service starts, with those that it uses.</summary>
+/// <remarks>A service that has only an image gets a model of the same form.</remarks>
+internal sealed class ServiceProject : ComposeProject
 {
-    private const int MaxSecretBytes = 1024 * 1024;
-
-    private readonly List<ComposeEntry> _all;
-
     /// <exception cref="EnvironmentException">It lacks a service that is named, or needs a consent.</exception>
     public ServiceProject(TeamService service, JsonObject model)
+        : base(model, service.ComposeFiles, service.Allowed)
     {
-        (Service, Model) = (service, model);
-        _all = [.. (model["services"] as JsonObject ?? []).Select(entry => new ComposeEntry(entry.Key, entry.Value!.AsObject()))];
+        Service = service;
         Main = Named(service.Name);
         if (Main.HasBrokerSettings)
         {
@@ -32,14 +29,10 @@ internal sealed class ServiceProject
         List<ComposeEntry> named =
             [Main, InputOwner, .. service.With.Append(service.OutputContainer ?? service.Name).Select(Named)];
         var brokers = service.Brokers.Select(broker => broker.Split(':')[0]).ToList();
-        Replaced = [.. _all.Except(named).Where(entry => entry.IsBroker || entry.IsZooKeeper || brokers.Contains(entry.Name))];
+        Replaced = [.. All.Except(named).Where(entry => entry.IsBroker || entry.IsZooKeeper || brokers.Contains(entry.Name))];
         Started = WithDependencies(named);
         ServiceRisks.Require(this);
-        foreach (var entry in Started)
-        {
-            AddSecrets(entry);
-        }
-
+        FindSecrets();
         Secrets.AddSetting("", $"{service.Input.Url} {service.Input.Value} {service.OutputCommand}");
         foreach (var (name, value) in service.Input.Headers)
         {
@@ -49,24 +42,19 @@ internal sealed class ServiceProject
 
     public TeamService Service { get; }
 
-    /// <summary>As Compose prints it. A service that has only an image gets the same form.</summary>
-    public JsonObject Model { get; }
-
     public ComposeEntry Main { get; }
 
     /// <summary>The service that gets the HTTP requests.</summary>
     public ComposeEntry InputOwner { get; }
 
-    public IReadOnlyList<ComposeEntry> Started { get; }
+    public override string Source => Service.Image ?? base.Source;
 
-    public IReadOnlyList<ComposeEntry> Replaced { get; }
+    public override string Subject => $"the service {Service.Name}";
 
-    public ServiceSecrets Secrets { get; } = new();
-
-    public string Source => Service.Image ?? string.Join(", ", Service.ComposeFiles);
+    public override IReadOnlyList<string> Brokers => Service.Brokers;
 
     /// <summary>Each instance of the service, and one container for each of the others.</summary>
-    public IEnumerable<(string Name, ComposeEntry Entry)> Containers =>
+    public override IEnumerable<(string Name, ComposeEntry Entry)> Containers =>
         Started.SelectMany(entry => entry == Main ? Service.InstanceNames : [entry.Name], (entry, name) => (name, entry));
 
     /// <summary>The container of the output command, if the service uses it, or else all others.</summary>
@@ -86,7 +74,7 @@ internal sealed class ServiceProject
     {
         if (service.Image is null)
         {
-            return new(service, await ComposeProgram.ReadAsync(service.ComposeFiles, cancellationToken));
+            return new(service, await ComposeProgram.ReadAsync(service.ComposeFiles, allProfiles: true, cancellationToken));
         }
 
         var command = new JsonArray([.. service.Command.Select(word => JsonValue.Create(ComposeEntry.Escape(word)))]);
@@ -94,12 +82,7 @@ internal sealed class ServiceProject
         return new(service, new() { ["services"] = new JsonObject { [service.Name] = only } });
     }
 
-    /// <summary>Its own names, and those that links give it.</summary>
-    public IEnumerable<string> HostNamesOf(ComposeEntry entry) => entry.HostNames.Union(
-        from link in Started.SelectMany(other => other.Texts("links"))
-        let names = link.Split(':')
-        where names[0] == entry.Name
-        select names[^1]);
+    public override string? ZoneOf(string container) => Service.ZoneOf(container);
 
     private static bool Uses(ComposeEntry user, ComposeEntry other) =>
         user.Dependencies.Contains(other.Name) || other.HostNames.Any(user.Addresses);
@@ -110,43 +93,22 @@ internal sealed class ServiceProject
         for (var next = 0; next < started.Count; next++)
         {
             var user = started[next];
-            var others = _all.Except(Replaced).Except(started).ToList();
+            var others = All.Except(Replaced).Except(started).ToList();
             started.AddRange(others.FindAll(other => Uses(user, other)));
         }
 
         return started;
     }
 
-    private void AddSecrets(ComposeEntry entry)
-    {
-        foreach (var (name, value) in entry.Settings.Concat(ComposeEntry.Pairs(entry.Map("build")["args"])))
-        {
-            Secrets.AddSetting(name, value);
-        }
-
-        var sources =
-            entry.Items("secrets").SelectMany(secret => ComposeEntry.Pairs(Model["secrets"]?[$"{secret["source"]}"]));
-        foreach (var (kind, place) in sources)
-        {
-            Secrets.Add(kind switch
-            {
-                "environment" => Environment.GetEnvironmentVariable(place) ?? "",
-                "file" when new FileInfo(place) is { Exists: true, Length: > 0 and < MaxSecretBytes } =>
-                    File.ReadAllText(place),
-                _ => "",
-            });
-        }
-    }
-
     private ComposeEntry Named(string name) =>
-        _all.Find(entry => entry.Name == name) ?? throw Unknown(name, "correct the name");
+        All.FirstOrDefault(entry => entry.Name == name) ?? throw Unknown(name, "correct the name");
 
     private ComposeEntry Hosting(string host) =>
-        _all.Find(entry => entry.HostNames.Contains(host, StringComparer.OrdinalIgnoreCase))
+        All.FirstOrDefault(entry => entry.HostNames.Contains(host, StringComparer.OrdinalIgnoreCase))
         ?? throw Unknown(host, "use a service's name as the host of the input's URL, because requests stay within the run");
 
     private EnvironmentException Unknown(string name, string remedy) => Refusal($"There is no service {name}.", remedy);
 
     private EnvironmentException Refusal(string what, string remedy) => new(
-        what, Source, string.Join(", ", _all.Select(entry => entry.Name)), "one of these", remedy);
+        what, Source, string.Join(", ", All.Select(entry => entry.Name)), "one of these", remedy);
 }

@@ -20,12 +20,12 @@ internal static class ServiceRisks
         ["CHOWN", "IPC_LOCK", "NET_BIND_SERVICE", "SETGID", "SETUID", "SYS_NICE"];
 
     /// <exception cref="EnvironmentException">It names every risk at once.</exception>
-    public static void Require(ServiceProject project)
+    public static void Require(ComposeProject project)
     {
         var open = project.Started
             .SelectMany(entry =>
                 Of(entry, project.Model), (entry, risk) => risk with { Text = $"{entry.Name} {risk.Text}" })
-            .Where(risk => risk.Consent is not { } consent || !project.Service.Allowed.Contains(consent))
+            .Where(risk => risk.Consent is not { } consent || !project.Allowed.Contains(consent))
             .ToList();
         if (open.Count == 0)
         {

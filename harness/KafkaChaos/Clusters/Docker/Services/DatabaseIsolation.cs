@@ -4,13 +4,11 @@ namespace KafkaChaos.Clusters;
 
 /// <summary>Cuts a service's database off from the other containers of its project. Kafka stays within reach.</summary>
 /// <remarks>Freezing it would not do: its kernel would accept a write, which it would carry out after the kill.</remarks>
-internal sealed class DatabaseIsolation(ServiceLaunch launch, Func<Agent> agent)
+internal sealed class DatabaseIsolation(ServiceProject project, ServiceLaunch launch, Func<Agent> agent)
 {
     private const string RuleName = "database";
 
-    private readonly ServiceProject _project = launch.Project;
-
-    private List<ClientSandbox> Sandboxes => [.. _project.Databases.Select(SandboxOf).Distinct()];
+    private List<ClientSandbox> Sandboxes => [.. project.Databases.Select(SandboxOf).Distinct()];
 
     private List<string> Groups => Sandboxes.ConvertAll(sandbox => sandbox.SandboxGroup);
 
@@ -18,14 +16,14 @@ internal sealed class DatabaseIsolation(ServiceLaunch launch, Func<Agent> agent)
     {
         var rules = Sandboxes.ConvertAll(sandbox => new SandboxRules(sandbox.SandboxGroup, [.. RulesOf(sandbox)], []));
         await agent().DoAsync(new AgentRequest.SetRules(RuleName, rules, Last: false), cancellationToken);
-        return [.. _project.Databases.Select(database => database.Name)];
+        return [.. project.Databases.Select(database => database.Name)];
     }
 
     public async Task<IReadOnlyDictionary<string, long>> RemoveAsync(CancellationToken cancellationToken)
     {
         var counts = await agent().DoAsync(new AgentRequest.CountPackets(RuleName, Groups), cancellationToken);
         await agent().DoAsync(new AgentRequest.DropRules(RuleName, Groups), cancellationToken);
-        return _project.Databases.ToDictionary(
+        return project.Databases.ToDictionary(
             database => database.Name, database => counts.Met[SandboxOf(database).SandboxGroup].Dropped);
     }
 
@@ -38,7 +36,7 @@ internal sealed class DatabaseIsolation(ServiceLaunch launch, Func<Agent> agent)
             yield return $"-s {other.Address} {NetworkRules.Drop}";
         }
 
-        if (SandboxOf(_project.Main) != database)
+        if (SandboxOf(project.Main) != database)
         {
             yield break;
         }

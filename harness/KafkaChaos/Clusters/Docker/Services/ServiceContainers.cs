@@ -11,6 +11,7 @@ internal sealed class ServiceContainers : IServiceContainers
     private static readonly TimeSpan EventTimeout = TimeSpan.FromSeconds(10);
 
     private readonly DockerEngine _engine;
+    private readonly ServiceProject _project;
     private readonly ServiceLaunch _launch;
     private readonly ServiceLogs _logs;
     private readonly ServiceProcessFeed _feed;
@@ -19,15 +20,16 @@ internal sealed class ServiceContainers : IServiceContainers
     private Task _following = Task.CompletedTask;
 
     /// <param name="agent">Asked for only by a step that isolates the database.</param>
-    public ServiceContainers(DockerEngine engine, ServiceLaunch launch, RunIdentity run, Func<Agent> agent, Recorder recorder)
+    public ServiceContainers(
+        DockerEngine engine, ServiceProject project, ServiceLaunch launch, RunIdentity run, Func<Agent> agent, Recorder recorder)
     {
-        (_engine, _launch, _logs) = (engine, launch, new(engine, launch));
+        (_engine, _project, _launch, _logs) = (engine, project, launch, new(engine, launch));
         _feed = new(engine, run, _logs, recorder);
-        _database = new(launch, agent);
-        _readiness = new(engine, launch);
+        _database = new(project, launch, agent);
+        _readiness = new(engine, launch, project.Service.Input.ReadyAfter);
     }
 
-    public ServiceSecrets Secrets => _launch.Project.Secrets;
+    public ServiceSecrets Secrets => _project.Secrets;
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
@@ -37,8 +39,8 @@ internal sealed class ServiceContainers : IServiceContainers
 
     public IReadOnlyList<(string Container, string Address)> InputAddresses() =>
     [
-        .. from container in _launch.Project.Containers
-           where container.Entry == _launch.Project.InputOwner
+        .. from container in _project.Containers
+           where container.Entry == _project.InputOwner
            select (container.Name, _launch.Network.Places[container.Entry.NetworkOwner ?? container.Name].Address),
     ];
 
@@ -80,7 +82,7 @@ internal sealed class ServiceContainers : IServiceContainers
 
     public async Task AwaitExitsAsync(CancellationToken cancellationToken)
     {
-        foreach (var instance in _launch.Project.Service.InstanceNames)
+        foreach (var instance in _project.Service.InstanceNames)
         {
             if (!await IsAliveAsync(instance, cancellationToken))
             {

@@ -5,14 +5,14 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Clusters;
 
 /// <summary>Gets the images of a service, and starts its containers: by Compose, or from one image without it.</summary>
-internal sealed class ServiceLaunch(DockerEngine engine, ServiceProject project, RunIdentity run, RunLock held)
+internal sealed class ServiceLaunch(DockerEngine engine, ComposeProject project, RunIdentity run, RunLock held)
 {
     // Compose waits for health checks and for jobs, such as a migration, and has no limit of its own.
     private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(10);
 
     private readonly Dictionary<string, string> _images = [];
 
-    public ServiceProject Project => project;
+    public ComposeProject Project => project;
 
     public IsolatedProject Isolated { get; } = new(project, run.Id, run.Labels(held));
 
@@ -42,8 +42,8 @@ internal sealed class ServiceLaunch(DockerEngine engine, ServiceProject project,
         timeout.CancelAfter(StartTimeout);
         try
         {
-            await (project.Service.Image is { } image
-                ? Task.WhenAll(project.Service.InstanceNames.Select(instance => StartAsync(instance, _images[image])))
+            await (project is ServiceProject { Service.Image: { } image } alone
+                ? Task.WhenAll(alone.Service.InstanceNames.Select(instance => StartAsync(alone, instance, _images[image])))
                 : ComposeAsync("start", ["up", "--detach", "--no-build", "--pull=never"], Network.ModeOf, timeout.Token));
         }
         catch (DockerApiException refused)
@@ -64,7 +64,7 @@ internal sealed class ServiceLaunch(DockerEngine engine, ServiceProject project,
     private async Task ComposeAsync(
         string purpose, string[] command, Func<string, string> networkMode, CancellationToken cancellationToken)
     {
-        var folder = Path.GetDirectoryName(project.Service.ComposeFiles[0]);
+        var folder = Path.GetDirectoryName(project.Files[0]);
         string[] arguments = [$"--project-name={Isolated.Name}", $"--project-directory={folder}", "--file=-", .. command];
         var model = Isolated.Write(networkMode, _images).ToJsonString();
         if (await ComposeProgram.RunAsync(arguments, model, engine.Endpoint.Variable.Value, cancellationToken) is (_, { } error))
@@ -73,15 +73,15 @@ internal sealed class ServiceLaunch(DockerEngine engine, ServiceProject project,
         }
     }
 
-    private async Task StartAsync(string instance, string image)
+    private async Task StartAsync(ServiceProject alone, string instance, string image)
     {
         var parameters = new CreateContainerParameters
         {
             Image = image,
             Name = Isolated.ContainerOf(instance),
             Labels = Isolated.LabelsOf(instance),
-            Env = [.. project.Main.Variables.Select(variable => $"{variable.Name}={variable.Value}")],
-            Cmd = [.. project.Service.Command],
+            Env = [.. alone.Main.Variables.Select(variable => $"{variable.Name}={variable.Value}")],
+            Cmd = [.. alone.Service.Command],
             HostConfig = new HostConfig
             {
                 NetworkMode = Network.ModeOf(instance),
@@ -104,7 +104,7 @@ internal sealed class ServiceLaunch(DockerEngine engine, ServiceProject project,
     }
 
     private EnvironmentException Failure(string purpose, string seen) => new(
-        $"Docker could not {purpose} the service {project.Service.Name}.",
+        $"Docker could not {purpose} {project.Subject}.",
         project.Source,
         project.Secrets.Hide(seen),
         "a service that also runs without KafkaChaos",

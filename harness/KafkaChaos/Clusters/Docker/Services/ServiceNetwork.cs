@@ -6,7 +6,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Clusters;
 
 /// <summary>Gives each container of a service a sandbox, from which it reaches the others, the cluster, and no more.</summary>
-internal sealed class ServiceNetwork(DockerEngine engine, ServiceProject project, RunIdentity run, RunLock held)
+internal sealed class ServiceNetwork(DockerEngine engine, ComposeProject project, RunIdentity run, RunLock held)
 {
     // The packet rules of faults and the distances between sites cover the forwarder, because it is in the sandbox.
     private static readonly string Loopback = IPAddress.Loopback.ToString();
@@ -26,12 +26,12 @@ internal sealed class ServiceNetwork(DockerEngine engine, ServiceProject project
             .Select(container => container.Entry.NetworkOwner ?? container.Name)
             .Distinct()
             .ToList();
-        var places = owners.ConvertAll(owner => new ClientPlace($"{owner}.service", project.Service.ZoneOf(owner))
+        var places = owners.ConvertAll(owner => new ClientPlace($"{owner}.service", project.ZoneOf(owner))
         {
             Aliases = [.. project.Started.Where(entry => (entry.NetworkOwner ?? entry.Name) == owner)
                 .SelectMany(project.HostNamesOf)],
         });
-        var isOpen = project.Service.Allowed.Contains(ServiceConsent.Network);
+        var isOpen = project.Allowed.Contains(ServiceConsent.Network);
         var names = _expected.Hosts.Select(host => (host, Loopback)).Concat(isOpen ? ExtraHosts() : []);
         // Docker gives a second network only to a container that it has linked itself.
         var linked = await cluster.Clients!.AddAsync(

@@ -5,17 +5,18 @@ namespace KafkaChaos.Clusters;
 
 /// <summary>Tells whether a container is ready for requests, as a load balancer would before it sends one.</summary>
 /// <remarks>It runs the health check itself, because Docker's first try may come only after 30 s.</remarks>
-internal sealed class ServiceReadiness(DockerEngine engine, ServiceLaunch launch)
+internal sealed class ServiceReadiness(DockerEngine engine, ServiceLaunch launch, TimeSpan readyAfter)
 {
     private const long NotExecutable = 126;
     private const long NotFound = 127;
 
-    // A check may be wrong, or fail for as long as Kafka is down. The service must still meet requests.
-    private static readonly TimeSpan HealthTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan CheckTimeout = TimeSpan.FromSeconds(5);
 
     // By container, the last of its starts that became ready.
     private readonly ConcurrentDictionary<string, string> _readyStarts = [];
+
+    /// <summary>A check may be wrong, or fail for as long as Kafka is down. The service must still meet requests.</summary>
+    public TimeSpan HealthTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     public async Task<bool> IsReadyAsync(string container, CancellationToken cancellationToken)
     {
@@ -30,7 +31,7 @@ internal sealed class ServiceReadiness(DockerEngine engine, ServiceLaunch launch
             return true;
         }
 
-        var due = DateTimeOffset.Parse(start, CultureInfo.InvariantCulture) + launch.Project.Service.Input.ReadyAfter;
+        var due = DateTimeOffset.Parse(start, CultureInfo.InvariantCulture) + readyAfter;
         var waited = DateTimeOffset.UtcNow - due;
         var test = inspected.Config?.Healthcheck?.Test;
         var isReady = waited >= TimeSpan.Zero

@@ -1,0 +1,36 @@
+using System.Text.Json.Serialization;
+
+namespace KafkaChaos.Clusters;
+
+/// <summary>What the program beside the nodes asks of the one on the user's machine. Each request has a channel of its own.</summary>
+[JsonDerivedType(typeof(Listen), "listen")]
+[JsonDerivedType(typeof(Compose), "compose")]
+[JsonDerivedType(typeof(ReadSecrets), "secrets")]
+[JsonDerivedType(typeof(Print), "print")]
+[JsonDerivedType(typeof(RunCommand), "command")]
+[JsonDerivedType(typeof(Finish), "finish")]
+internal abstract record LinkRequest
+{
+    /// <summary>Takes a port, and answers with its number. Each client then gets a channel that begins with the id.</summary>
+    public sealed record Listen(int Id, int Port, string Purpose) : LinkRequest;
+
+    /// <summary>Runs the user's Compose, and answers with its output and its error.</summary>
+    public sealed record Compose(IReadOnlyList<string> Arguments, string Input) : LinkRequest;
+
+    /// <summary>Answers with the values that must be hidden in the logs of the user's services.</summary>
+    public sealed record ReadSecrets : LinkRequest;
+
+    public sealed record Print(string Text) : LinkRequest;
+
+    /// <summary>Runs the command that the user typed, and answers with its exit code.</summary>
+    public sealed record RunCommand(string Bootstrap, string Url) : LinkRequest;
+
+    /// <summary>Has the results fetched, which go with the container.</summary>
+    public sealed record Finish(int ExitCode) : LinkRequest;
+}
+
+/// <summary>The answer to a <see cref="LinkRequest"/>.</summary>
+/// <param name="Value">Unless it failed.</param>
+/// <param name="Failure">The five parts of an <see cref="EnvironmentException"/>; null if it succeeded.</param>
+internal sealed record LinkReply<T>(
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] T? Value, string[]? Failure);

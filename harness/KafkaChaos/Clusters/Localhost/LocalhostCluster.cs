@@ -1,0 +1,180 @@
+using System.Net;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Clusters;
+
+/// <summary>Makes a run's cluster stand in for a developer's broker on <c>localhost</c>, beside their other services.</summary>
+/// <remarks>
+/// Where clients reach the nodes' own addresses, only their first connection is passed on. On a
+/// <see cref="LinkedMachine"/>, each broker also gets a port, and a listener that advertises it.
+/// </remarks>
+internal sealed class LocalhostCluster : IDisposable
+{
+    private const int MaxReplicas = 3;
+
+    private readonly LinkedMachine? _user;
+    private readonly List<UserPort> _taken = [];
+    private readonly List<UserPort> _bootstrap = [];
+    private readonly List<UserPort> _zooKeeper = [];
+    private readonly Dictionary<string, UserPort> _brokers = [];
+    private readonly List<(PublishedPort Published, UserPort Port)> _services = [];
+    private ICluster? _cluster;
+    private IStackContainers? _containers;
+
+    private LocalhostCluster(ComposeStack? stack, LinkedMachine? user) => (Stack, _user) = (stack, user);
+
+    /// <summary>Null without a Compose file.</summary>
+    public ComposeStack? Stack { get; }
+
+    /// <summary>A client's <c>bootstrap.servers</c>.</summary>
+    public string Bootstrap => $"localhost:{_bootstrap[0].Number}";
+
+    /// <summary>What the user should know about the ports, a sentence each.</summary>
+    public IEnumerable<string> Notes
+    {
+        get
+        {
+            yield return $"Kafka is at {Addresses(_bootstrap)}.";
+            foreach (var service in _services.GroupBy(service => service.Published.Service.Name, service => service.Port))
+            {
+                yield return $"{service.Key} is at {Addresses(service)}.";
+            }
+
+            foreach (var port in Stack?.ServicePorts.Where(port => !port.IsTcp) ?? [])
+            {
+                yield return $"Port {port.Target} of {port.Service.Name} isn't published, because only TCP is passed on.";
+            }
+
+            if (_user is not null)
+            {
+                yield return "Connections go through Docker's API. A broker without power is silent, but its port still "
+                    + "accepts connections. A killed broker resets them, where it would refuse them.";
+            }
+        }
+    }
+
+    /// <summary>Takes all ports, so that nothing starts if one is missing.</summary>
+    /// <param name="topology">Of the cluster.</param>
+    /// <param name="stack">Null without a Compose file.</param>
+    /// <param name="port">For Kafka, in place of the file's or the usual one; 0 for any that is free.</param>
+    /// <param name="user">The user's machine; null if it is this one.</param>
+    /// <param name="cancellationToken">Ends the wait for that machine.</param>
+    /// <exception cref="EnvironmentException">A port is taken.</exception>
+    public static async Task<LocalhostCluster> TakeAsync(
+        Topology topology, ComposeStack? stack, int? port, LinkedMachine? user, CancellationToken cancellationToken)
+    {
+        var localhost = new LocalhostCluster(stack, user);
+        try
+        {
+            await localhost.TakePortsAsync(topology, port, cancellationToken);
+            return localhost;
+        }
+        catch
+        {
+            localhost.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>The topology to launch: it creates topics on first use, unless its own settings say otherwise.</summary>
+    public Topology Adapt(Topology topology)
+    {
+        if (topology.Kafka is not { } kafka)
+        {
+            return topology;
+        }
+
+        var replicas = Math.Min(MaxReplicas, topology.AtLaunch.Brokers.Count());
+        var settings = new Dictionary<string, string>
+        {
+            ["auto.create.topics.enable"] = "true",
+            ["default.replication.factor"] = NodeConfiguration.Text(replicas),
+        };
+        return topology with
+        {
+            Kafka = kafka with { Settings = Defaults.Over(settings, kafka.Settings) },
+            LocalhostPorts = _brokers.ToDictionary(broker => broker.Key, broker => broker.Value.Number),
+        };
+    }
+
+    /// <summary>The platform calls this when the nodes and the services have their addresses.</summary>
+    public void Attach(ICluster cluster, IStackContainers? containers) => (_cluster, _containers) = (cluster, containers);
+
+    /// <summary>Lets clients in and starts the services. Call it when the cluster is ready.</summary>
+    /// <param name="logs">The folder that gets the services' logs.</param>
+    /// <param name="cancellationToken">Ends the wait for the services.</param>
+    /// <exception cref="EnvironmentException">A service could not be started.</exception>
+    public async Task OpenAsync(string logs, CancellationToken cancellationToken)
+    {
+        var cluster = _cluster ?? throw new InvalidOperationException("The cluster has not been launched.");
+        _bootstrap.ForEach(port => port.LeadTo(cluster.AllBrokers.Select(ListenerOf)));
+        _zooKeeper.ForEach(port => port.LeadTo(cluster.Ensemble.Select(node => IPEndPoint.Parse(node.Endpoint))));
+        foreach (var (broker, port) in _brokers)
+        {
+            port.LeadTo([ListenerOf(cluster.Named(broker))]);
+        }
+
+        foreach (var (published, port) in _services)
+        {
+            port.LeadTo([new(IPAddress.Parse(_containers!.AddressOf(published.Service)), published.Target)]);
+        }
+
+        await (_containers?.StartAsync(logs, cancellationToken) ?? Task.CompletedTask);
+    }
+
+    /// <summary>Lets the user reach a port of this program's own loopback interface.</summary>
+    /// <returns>Its number on the user's machine.</returns>
+    public async Task<int> ShareAsync(int port, CancellationToken cancellationToken)
+    {
+        if (_user is null)
+        {
+            return port;
+        }
+
+        var shared = await TakeAsync(0, "KafkaChaos", cancellationToken);
+        shared.LeadTo([new(IPAddress.Loopback, port)]);
+        return shared.Number;
+    }
+
+    public void Dispose() => _taken.ForEach(port => port.Dispose());
+
+    private static string Addresses(IEnumerable<UserPort> ports) => string.Join(", ", ports.Select(port => $"localhost:{port.Number}"));
+
+    // A broker tells each client of the listener by which that client came.
+    private IPEndPoint ListenerOf(INode broker)
+    {
+        var own = IPEndPoint.Parse(broker.Endpoint);
+        return _user is null ? own : new(own.Address, KafkaConfiguration.LocalhostPort);
+    }
+
+    private async Task TakePortsAsync(Topology topology, int? chosen, CancellationToken cancellationToken)
+    {
+        var published = (Stack?.KafkaPorts ?? []).Select(port => port.Number).Distinct().DefaultIfEmpty(NodeConfiguration.KafkaPort);
+        foreach (var number in chosen is { } only ? [only] : published)
+        {
+            _bootstrap.Add(await TakeAsync(number, "Kafka", cancellationToken));
+        }
+
+        foreach (var port in Stack?.ZooKeeperPorts.Where(_ => topology.Ensemble.Any()) ?? [])
+        {
+            _zooKeeper.Add(await TakeAsync(port.Number, "ZooKeeper", cancellationToken));
+        }
+
+        foreach (var port in Stack?.ServicePorts.Where(port => port.IsTcp) ?? [])
+        {
+            _services.Add((port, await TakeAsync(port.Number, $"the service {port.Service.Name}", cancellationToken)));
+        }
+
+        foreach (var broker in topology.Brokers.Where(_ => _user is not null))
+        {
+            _brokers[broker.Name] = await TakeAsync(0, broker.Name, cancellationToken);
+        }
+    }
+
+    private async Task<UserPort> TakeAsync(int number, string purpose, CancellationToken cancellationToken)
+    {
+        var port = await UserPort.TakeAsync(number, purpose, _user, cancellationToken);
+        _taken.Add(port);
+        return port;
+    }
+}

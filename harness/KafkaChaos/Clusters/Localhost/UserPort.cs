@@ -1,0 +1,68 @@
+using System.Net;
+using KafkaChaos.Agents;
+
+namespace KafkaChaos.Clusters;
+
+/// <summary>A port on the loopback interface of the user's machine, which leads to servers that this program reaches.</summary>
+/// <remarks>It is taken before those servers exist. Clients that come early wait for them.</remarks>
+internal sealed class UserPort : IDisposable
+{
+    // Linux gives up an unanswered connection after as long. Clients give up sooner, so they see only silence.
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(127);
+
+    private readonly TaskCompletionSource<IReadOnlyList<IPEndPoint>> _servers =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    private LoopbackListener? _listener;
+    private int _turn;
+
+    private UserPort()
+    {
+    }
+
+    public int Number { get; private set; }
+
+    /// <param name="number">0 for any that is free.</param>
+    /// <param name="purpose">What it is for, such as <c>Kafka</c>.</param>
+    /// <param name="user">The user's machine; null if it is this one.</param>
+    /// <param name="cancellationToken">Ends the wait for that machine.</param>
+    /// <exception cref="EnvironmentException">The port is taken, or not allowed.</exception>
+    public static async Task<UserPort> TakeAsync(
+        int number, string purpose, LinkedMachine? user, CancellationToken cancellationToken)
+    {
+        var port = new UserPort();
+        if (user is null)
+        {
+            port._listener = LoopbackListener.Start(number, purpose, port.ServeAsync);
+            port.Number = port._listener.Port;
+        }
+        else
+        {
+            port.Number = await user.ListenAsync(number, purpose, port.ServeAsync, cancellationToken);
+        }
+
+        return port;
+    }
+
+    /// <summary>From now on, each client gets one of these servers that responds.</summary>
+    public void LeadTo(IEnumerable<IPEndPoint> servers) => _servers.SetResult([.. servers]);
+
+    public void Dispose()
+    {
+        _listener?.Dispose();
+        _servers.TrySetResult([]);
+    }
+
+    private async Task ServeAsync(IRelayEnd client)
+    {
+        var turn = Interlocked.Increment(ref _turn) & ushort.MaxValue;
+        using var server = await ServerChoice.ConnectAsync(await _servers.Task, turn, skipsFrozen: true, ConnectTimeout);
+        if (server is null)
+        {
+            client.Reset();
+            return;
+        }
+
+        await Relay.JoinAsync(client, new SocketEnd(server.Client));
+    }
+}
