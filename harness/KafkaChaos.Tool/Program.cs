@@ -1,3 +1,6 @@
+using KafkaChaos.Clusters;
 using KafkaChaos.Tool;
 
-return await Guarded.InvokeAsync(new CommandTree(), args);
+return args is [LinkedToolContainer.Argument, .. var linked] && ToolImage.IsThis
+    ? await LinkedProgram.InvokeAsync(linked)
+    : await Guarded.InvokeAsync(new CommandTree(), args);

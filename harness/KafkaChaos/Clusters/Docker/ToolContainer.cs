@@ -34,10 +34,8 @@ internal static class ToolContainer
     public static async Task<int> RunAsync(DockerEndpoint endpoint, string[] arguments, IReadOnlyDictionary<string, byte[]> files, string? results, CancellationToken token)
     {
         using var engine = await DockerEngine.ConnectAnywhereAsync(endpoint, token);
-        var image = await ToolImage.GetAsync(engine, Console.Error.WriteLine, token);
-        await Console.Error.WriteLineAsync($"Docker is on another machine ({engine.Info.Name}), so KafkaChaos runs there, in a container.");
         var containers = engine.Client.Containers;
-        var made = await containers.CreateContainerAsync(Parameters(image, arguments, endpoint), CancellationToken.None);
+        var made = await containers.CreateContainerAsync(await PrepareAsync(engine, arguments, token), CancellationToken.None);
         try
         {
             await ContainerFiles.PutAsync(containers, made.ID, files, token);
@@ -62,6 +60,27 @@ internal static class ToolContainer
         }
     }
 
+    /// <summary>Gets the image, and says where the command will run.</summary>
+    public static async Task<CreateContainerParameters> PrepareAsync(DockerEngine engine, string[] arguments, CancellationToken token)
+    {
+        var image = await ToolImage.GetAsync(engine, Console.Error.WriteLine, token);
+        await Console.Error.WriteLineAsync($"Docker is on another machine ({engine.Info.Name}), so KafkaChaos runs there, in a container.");
+        return Parameters(image, arguments, engine.Endpoint);
+    }
+
+    /// <summary>Copies the folder of results to the same place on this machine.</summary>
+    public static async Task FetchAsync(IContainerOperations containers, string id, string folder)
+    {
+        try
+        {
+            await ContainerFiles.FetchAsync(containers, id, folder, Path.GetDirectoryName(folder)!, CancellationToken.None);
+        }
+        // It refused what it was asked for, and made nothing.
+        catch (DockerContainerNotFoundException)
+        {
+        }
+    }
+
     private static CreateContainerParameters Parameters(string image, string[] arguments, DockerEndpoint endpoint) => new()
     {
         Image = image,
@@ -76,16 +95,4 @@ internal static class ToolContainer
             Binds = [$"{(endpoint.Address.Scheme == "unix" && OperatingSystem.IsLinux() ? endpoint.Address.AbsolutePath : Socket)}:{Socket}", $"{ControlGroups.Root}:{ControlGroups.Root}"],
         },
     };
-
-    private static async Task FetchAsync(IContainerOperations containers, string id, string folder)
-    {
-        try
-        {
-            await ContainerFiles.FetchAsync(containers, id, folder, Path.GetDirectoryName(folder)!, CancellationToken.None);
-        }
-        // It refused what it was asked for, and made nothing.
-        catch (DockerContainerNotFoundException)
-        {
-        }
-    }
 }

@@ -1,0 +1,112 @@
+using System.IO.Pipelines;
+using Docker.DotNet;
+using Docker.DotNet.Models;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Clusters;
+
+/// <summary>A <see cref="ToolContainer"/> that reaches back to this machine, by a link over its standard input and output.</summary>
+/// <remarks>Its input ends with this program, however that dies. It then removes its run and ends, and Docker removes it.</remarks>
+internal sealed class LinkedToolContainer(DockerEndpoint endpoint, string results)
+{
+    /// <summary>The first argument of the program in the container.</summary>
+    public const string Argument = "linked";
+
+    private static readonly TimeSpan RemovalTimeout = TimeSpan.FromMinutes(1);
+
+    private Func<Task>? _interruptAsync;
+
+    /// <summary>Sends the program there a Ctrl-C, if it runs.</summary>
+    public void Interrupt() => _ = _interruptAsync?.Invoke();
+
+    /// <param name="arguments">As this program got them.</param>
+    /// <param name="files">What it reads, by full path.</param>
+    /// <param name="answerAsync">As for <see cref="LinkServer"/>.</param>
+    /// <param name="cancellationToken">Ends the start. After that, only <see cref="Interrupt"/> ends it.</param>
+    /// <returns>Its exit code.</returns>
+    public async Task<int> RunAsync(
+        string[] arguments,
+        IReadOnlyDictionary<string, byte[]> files,
+        Func<LinkRequest, CancellationToken, Task<object>> answerAsync,
+        CancellationToken cancellationToken)
+    {
+        using var engine = await DockerEngine.ConnectAnywhereAsync(endpoint, cancellationToken);
+        var containers = engine.Client.Containers;
+        var parameters = Linked(await ToolContainer.PrepareAsync(engine, [Argument, .. arguments], cancellationToken));
+        var id = (await containers.CreateContainerAsync(parameters, CancellationToken.None)).ID;
+        int? exitCode = null;
+        using (var stream = await StartAsync(engine, id, files, cancellationToken))
+        {
+            _interruptAsync = () => containers.KillContainerAsync(id, new() { Signal = "SIGINT" }, CancellationToken.None);
+            await ServeAsync(stream, new LinkServer(endpoint.Variable.Value, AnswerAsync));
+        }
+
+        _interruptAsync = null;
+        await Wait.UntilAsync("Docker to remove the container of KafkaChaos", RemovalTimeout, IsRemovedAsync, CancellationToken.None)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return exitCode ?? throw new EnvironmentException(
+            "KafkaChaos ended on Docker's machine without a result.",
+            engine.Info.Name,
+            "its container or the connection to Docker ended",
+            "a container that runs to its end",
+            $"give Docker enough memory; {ToolName.Here} clean shows what is left");
+
+        async Task<Look> IsRemovedAsync(CancellationToken cancelled) => new(await engine.InspectAsync(id, cancelled) is null, "");
+
+        async Task<object> AnswerAsync(LinkRequest request, CancellationToken abandoned)
+        {
+            if (request is not LinkRequest.Finish finish)
+            {
+                return await answerAsync(request, abandoned);
+            }
+
+            await ToolContainer.FetchAsync(containers, id, results);
+            exitCode = finish.ExitCode;
+            return true;
+        }
+    }
+
+    private static CreateContainerParameters Linked(CreateContainerParameters parameters)
+    {
+        (parameters.OpenStdin, parameters.StdinOnce, parameters.AttachStdin) = (true, true, true);
+        parameters.HostConfig!.AutoRemove = true;
+
+        // Docker would write every record of the user's clients into a log.
+        parameters.HostConfig.LogConfig = new LogConfig { Type = "none" };
+        return parameters;
+    }
+
+    private static async Task<MultiplexedStream> StartAsync(
+        DockerEngine engine, string id, IReadOnlyDictionary<string, byte[]> files, CancellationToken cancellationToken)
+    {
+        var containers = engine.Client.Containers;
+        var attach = new ContainerAttachParameters { Stream = true, Stdin = true, Stdout = true, Stderr = true };
+        MultiplexedStream? stream = null;
+        try
+        {
+            await ContainerFiles.PutAsync(containers, id, files, cancellationToken);
+            stream = await containers.AttachContainerAsync(id, attach, cancellationToken);
+            await containers.StartContainerAsync(id, new ContainerStartParameters(), CancellationToken.None);
+            return stream;
+        }
+        catch
+        {
+            stream?.Dispose();
+            await engine.RemoveAsync(id);
+            throw;
+        }
+    }
+
+    private static async Task ServeAsync(MultiplexedStream stream, LinkServer server)
+    {
+        var frames = new Pipe();
+        _ = CopyOutputAsync();
+        await server.RunAsync(frames.Reader.AsStream(), frame => stream.WriteAsync(frame, 0, frame.Length, CancellationToken.None));
+
+        async Task CopyOutputAsync()
+        {
+            await using var output = frames.Writer.AsStream();
+            await stream.CopyOutputToAsync(Stream.Null, output, Console.OpenStandardError(), CancellationToken.None);
+        }
+    }
+}
