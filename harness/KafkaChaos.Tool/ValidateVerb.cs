@@ -119,7 +119,7 @@ internal static class ValidateVerb
 
     private static IEnumerable<Problem> RefusedSettingsOf(ScenarioFile file) =>
         file.Scenario is { Scenario: { } scenario, Running: null }
-            ? Run.Unsettable(scenario).Select(problem => problem with { File = file.Path })
+            ? Runnable.RefusedSettings(scenario).Select(problem => problem with { File = file.Path })
             : [];
 
     private static IEnumerable<Problem> UntestableOf(ScenarioFile file)

@@ -22,9 +22,6 @@ public sealed class TestCluster : IAsyncDisposable
     // As long as the removal of a run may take; a process that is told to end has no more.
     private static readonly TimeSpan ExitPatience = TimeSpan.FromMinutes(2);
 
-    // What a slowness needs of the kernel shows only when the test gives its options.
-    private static readonly FaultOptions.Slowness AnySlowness = new(null, null, null, null, null);
-
     private readonly ScenarioDraft _draft;
     private readonly HashSet<Fault> _faults;
     private readonly OrderedSteps _steps = new();
@@ -48,10 +45,10 @@ public sealed class TestCluster : IAsyncDisposable
         var zones = new Target.Zones([.. read.Scenario!.Topology.Zones.Select(zone => zone.Name)]);
         List<Step> possible =
         [
-            .. faults.Select(fault => new Step(null, TimeSpan.Zero, fault, zones) { Options = fault == Fault.Slow ? AnySlowness : null }),
+            .. OrderedSteps.Examples(faults, zones),
             .. options.Releases.Select(release => new Step(null, TimeSpan.Zero, Fault.Upgrade, zones) { Options = new FaultOptions.Replacement(Rolling.No, WaitForInSync: false, release) }),
         ];
-        var plan = new RunPlan(read with { Scenario = read.Scenario with { Steps = possible } }, read.Scenario with { Steps = _steps }, _steps.TakeAsync);
+        var plan = _steps.Plan(read, possible);
         _run = Task.Run(() => RunAsync(plan, options));
         AppDomain.CurrentDomain.ProcessExit += OnExit;
 
@@ -146,7 +143,7 @@ public sealed class TestCluster : IAsyncDisposable
 
             Stage.Folder.Rewrite(read);
             _written.Add(step);
-            await GoingAsync(TakeAsync(read.Scenario.Steps[^1] with { After = TimeSpan.Zero }), $"The fault {FaultKind.Of(fault).Key} didn't take effect.", token);
+            await GoingAsync(TakeAsync(read.Scenario.Steps[^1]), $"The fault {FaultKind.Of(fault).Key} didn't take effect.", token);
             _since = Stopwatch.GetTimestamp();
         }
         finally
@@ -198,11 +195,11 @@ public sealed class TestCluster : IAsyncDisposable
         return await Run.ExecuteAsync(plan, RunOptions.InProcess(options.Runs, options.Keep), view, _stop.Token);
     }
 
-    private async Task<bool> TakeAsync(Step step)
+    private Task<Step> TakeAsync(Step step) => _steps.OrderAsync(async (stage, token) =>
     {
-        await _steps.OrderAsync(step);
-        return true;
-    }
+        await _steps.TakeNextAsync(step, stage, token);
+        return step;
+    });
 
     /// <summary>Waits for a part of the run; where the run ends before it, says why.</summary>
     private async Task<T> GoingAsync<T>(Task<T> part, string failure, CancellationToken token)

@@ -36,7 +36,7 @@ internal interface IPlatform : IAsyncDisposable
 
     /// <summary>Does what needs the cluster, and ends it where somebody takes away what the cluster stands on.</summary>
     /// <exception cref="DisturbedException">Somebody did: what the nodes suffered is not the cluster's fault.</exception>
-    Task WhileItStandsAsync(Func<CancellationToken, Task> act, CancellationToken token);
+    Task GuardAsync(Func<CancellationToken, Task> act, CancellationToken token);
 
     /// <summary>Ends what faults still hold, such as frozen processes, so that the nodes can be asked and removed.</summary>
     Task EndFaultsAsync(CancellationToken token);

@@ -20,6 +20,19 @@ internal static class FailureEvents
         }
     }
 
+    /// <summary>Records that the user ended the run, or the disk that refused its history.</summary>
+    public static void RecordCancellation(this Recorder recorder)
+    {
+        var end = recorder.Failure is { } refusal
+            ? new RunEnded(RunEnd.Aborted, $"its history could not be written: {refusal.Message}")
+            {
+                At = recorder.Now,
+                Remedy = "free space on the disk of the run folder",
+            }
+            : new RunEnded(RunEnd.Cancelled, "cancelled before its end") { At = recorder.Now };
+        recorder.Record(end);
+    }
+
     /// <summary>Records that an exception ended the run.</summary>
     public static void RecordEnd(this Recorder recorder, Exception problem)
     {

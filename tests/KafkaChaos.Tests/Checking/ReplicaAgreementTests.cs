@@ -67,9 +67,9 @@ public sealed class ReplicaAgreementTests
     public void Check_DemandedButNotRecorded_IsInconclusive()
     {
         var story = new Story();
-        Assert.That(DiskLook.ComparesReplicas(story.Scenario, story.History), Is.False);
+        Assert.That(DiskEvidence.ComparesReplicas(story.Scenario, story.History), Is.False);
         story.Scenario = story.Scenario with { Expect = story.Scenario.Expect with { ReplicasAgree = true } };
-        Assert.That(DiskLook.ComparesReplicas(story.Scenario, story.History), Is.True);
+        Assert.That(DiskEvidence.ComparesReplicas(story.Scenario, story.History), Is.True);
         story.OnlyObjects(Property, Verdict.Inconclusive);
     }
 

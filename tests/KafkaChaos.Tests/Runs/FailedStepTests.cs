@@ -46,12 +46,17 @@ public sealed class FailedStepTests : AgentFixture
     private async Task<List<(Fault, string)>> UndoneAfterFailureAsync()
     {
         var failure = new FaultException("the step failed");
-        var plan = new RunPlan(null!, null!, (_, _) => throw failure);
+        var plan = new RunPlan(null!, null!, new FailingSteps(failure));
         var stage = new RunStage(null!, Paper.MakeNemesis(() => new(true, "")), null!, _ => Task.CompletedTask);
 
         var thrown = await Assert.ThrowsAsync<FaultException>(() => plan.TakeAndUndoAsync(stage, CancellationToken.None));
 
         Assert.That(thrown, Is.SameAs(failure));
         return [.. Paper.Recorded<FaultApplied>().Where(undo => undo.Step == Nemesis.Undo).Select(undo => (undo.Fault, undo.Node))];
+    }
+
+    private sealed class FailingSteps(Exception failure) : IStepSource
+    {
+        public Task TakeAsync(RunStage stage, CancellationToken token) => throw failure;
     }
 }

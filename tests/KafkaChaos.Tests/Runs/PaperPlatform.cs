@@ -23,7 +23,7 @@ internal sealed class PaperPlatform : IPlatform
 
     public Task<ICluster> OpenAsync(Scenario scenario, PlatformFiles files, Recorder recorder, CancellationToken token) => throw new NotSupportedException();
 
-    public Task WhileItStandsAsync(Func<CancellationToken, Task> act, CancellationToken token) => act(token);
+    public Task GuardAsync(Func<CancellationToken, Task> act, CancellationToken token) => act(token);
 
     public Task EndFaultsAsync(CancellationToken token)
     {

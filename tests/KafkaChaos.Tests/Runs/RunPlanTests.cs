@@ -26,7 +26,7 @@ public sealed class RunPlanTests
     public async Task TheRestOfTheStepsIsLeftOutAndTheRunGoesOn()
     {
         var plan = await TakeAsync(new Expectations(), Pause, Never with { Fault = Fault.Resume });
-        Assert.That(plan.Reservation(), Does.StartWith("waited 0.1 s for all replicas to be in sync, before step 2"));
+        Assert.That(plan.Steps.Reservation, Does.StartWith("waited 0.1 s for all replicas to be in sync, before step 2"));
         Assert.That(_paper.Recorded<FaultRequested>().Select(one => one.Fault), Is.EqualTo(new[] { Fault.Pause }));
     }
 
@@ -48,9 +48,9 @@ public sealed class RunPlanTests
         var plan = RunPlan.Of(null!, new Scenario("stalls", "", PaperCluster.Topology, null, [Pause], new Expectations()));
         var nemesis = _paper.MakeNemesis(() => new Look(true, ""), ready: _ => Task.FromException(new StalledException("no end")));
 
-        await plan.TakeStepsAsync(new(null!, nemesis, null!, _ => Task.CompletedTask), CancellationToken.None);
+        await plan.Steps.TakeAsync(new(null!, nemesis, null!, _ => Task.CompletedTask), CancellationToken.None);
 
-        Assert.That((plan.Reservation(), plan.HasGivenUp()), Is.EqualTo(("no end", true)));
+        Assert.That((plan.Steps.Reservation, plan.Steps.HasGivenUp), Is.EqualTo(("no end", true)));
     }
 
     [TestCase(0, 60)]
@@ -69,7 +69,7 @@ public sealed class RunPlanTests
     private async Task<RunPlan> TakeAsync(Expectations expect, params Step[] steps)
     {
         var plan = RunPlan.Of(null!, new Scenario("waits", "", PaperCluster.Topology, null, steps, expect));
-        await plan.TakeStepsAsync(new(null!, _paper.MakeNemesis(() => new Look(false, "orders/0 in sync 1")), null!, _ => Task.CompletedTask), CancellationToken.None);
+        await plan.Steps.TakeAsync(new(null!, _paper.MakeNemesis(() => new Look(false, "orders/0 in sync 1")), null!, _ => Task.CompletedTask), CancellationToken.None);
         return plan;
     }
 }

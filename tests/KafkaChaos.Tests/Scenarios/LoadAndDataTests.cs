@@ -61,7 +61,7 @@ internal sealed class LoadAndDataTests
         Assert.Throws<EnvironmentException>(() => ResourceCheck.RequireCpuLimits(Scenario.Topology, areSupported: false));
 
     [Test]
-    public void ConsumerProtocol_WithOurDefaults_IsTakenByTheClient() => Assert.That(Run.Unsettable(Scenario), Is.Empty);
+    public void ConsumerProtocol_WithOurDefaults_IsTakenByTheClient() => Assert.That(Runnable.RefusedSettings(Scenario), Is.Empty);
 
     [TestCase("1", 45)]
     [TestCase("1, settings: { group.consumer.session.timeout.ms: 60000 }", 60)]

@@ -187,8 +187,8 @@ internal sealed class DockerPlatform : IPlatform
     public Task<Uri?> StartGrafanaAsync(IReadOnlyDictionary<string, string> files, CancellationToken token) => EngineFailure.ReportAsync(async () =>
         _grafana = _grafanaImage is { } image ? await GrafanaContainer.StartAsync(_engine, image, _run, _held!, files, token) : null);
 
-    public Task WhileItStandsAsync(Func<CancellationToken, Task> act, CancellationToken token) =>
-        NetworkGuard.WhileItStandsAsync(_cluster ?? throw new InvalidOperationException("not opened"), [.. _hosts.All.Select(host => host.Engine)], act, token);
+    public Task GuardAsync(Func<CancellationToken, Task> act, CancellationToken token) =>
+        NetworkGuard.GuardAsync(_cluster ?? throw new InvalidOperationException("not opened"), [.. _hosts.All.Select(host => host.Engine)], act, token);
 
     public async Task EndFaultsAsync(CancellationToken token)
     {

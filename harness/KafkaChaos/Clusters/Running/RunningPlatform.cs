@@ -73,7 +73,7 @@ internal sealed class RunningPlatform(RunningOptions options, Action<string> say
         return _cluster;
     }
 
-    public Task WhileItStandsAsync(Func<CancellationToken, Task> act, CancellationToken token) =>
+    public Task GuardAsync(Func<CancellationToken, Task> act, CancellationToken token) =>
         options.Breaking is null ? act(token) : DamageWatch.WhileItBearsAsync(_cluster!, act, token);
 
     /// <summary>Heals every node that is still broken, all at once. Only its own time limits end that.</summary>

@@ -34,7 +34,7 @@ internal static class Watch
         var endpoints = read.Required.Topology.Brokers.ToDictionary(broker => broker.Name, broker => EndpointOf(told, broker.Id));
         var safeguards = new Safeguards(new ClusterAdmin(access, endpoints.Values), path, file.Text) { Watcher = watcher };
         var options = new RunOptions(runs, null, false, false, null) { Running = new(run, access, endpoints, safeguards), Command = $"{ToolName.Here} watch {FilledCommand.Quoted(path)}" };
-        return await Run.ExecuteAsync(new RunPlan(read, read.Required, change.FollowAsync) { IsWatched = true, Reservation = () => change.Failure }, options, view, token);
+        return await Run.ExecuteAsync(new RunPlan(read, read.Required, change) { IsWatched = true }, options, view, token);
     }
 
     /// <summary>The address that the cluster gives to clients of a broker.</summary>

@@ -7,7 +7,7 @@ namespace KafkaChaos.Runs;
 /// <summary>What somebody does to a cluster while it is watched: a command, or anything until that is over.</summary>
 /// <param name="command">Program and arguments; empty where nobody gave a command.</param>
 /// <param name="say">Tells the user a line.</param>
-internal sealed partial class WatchedChange(IReadOnlyList<string> command, Action<string> say)
+internal sealed partial class WatchedChange(IReadOnlyList<string> command, Action<string> say) : IStepSource
 {
     // Ctrl-C reaches all processes of the terminal. The command ignores it, and keeps the terminal for its questions.
     private const string Shielded = "trap '' INT; exec \"$@\" 1>&2";
@@ -21,7 +21,7 @@ internal sealed partial class WatchedChange(IReadOnlyList<string> command, Actio
     public bool HasBegun { get; private set; }
 
     /// <summary>Why the change may not be complete, in a sentence; null where nothing says so.</summary>
-    public string? Failure { get; private set; }
+    public string? Reservation { get; private set; }
 
     /// <summary>The user says that it is over. A command goes on: it may have stopped a broker just now.</summary>
     public void End()
@@ -37,7 +37,7 @@ internal sealed partial class WatchedChange(IReadOnlyList<string> command, Actio
     public void Interrupt() => _isInterrupted = true;
 
     /// <summary>Ends when the change is over.</summary>
-    public async Task FollowAsync(RunStage stage, CancellationToken token)
+    public async Task TakeAsync(RunStage stage, CancellationToken token)
     {
         await stage.TriedAsync(token);
         HasBegun = true;
@@ -77,8 +77,8 @@ internal sealed partial class WatchedChange(IReadOnlyList<string> command, Actio
         {
             // A program may listen for Ctrl-C although it was started to ignore it.
             var when = _over.Task.IsCompleted ? " after Ctrl-C, which may have interrupted it" : "";
-            Failure = string.Create(CultureInfo.InvariantCulture, $"The command {command[0]} ended with exit code {process.ExitCode}{when}.");
-            say(Failure);
+            Reservation = string.Create(CultureInfo.InvariantCulture, $"The command {command[0]} ended with exit code {process.ExitCode}{when}.");
+            say(Reservation);
         }
     }
 

@@ -94,7 +94,7 @@ public sealed class OneExperimentTests : HealingFixture
         Recorder.Record(new NodeProcess("kafka-2", ProcessChange.Started, "accepts connections") { At = Recorder.Now });
 
         Assert.That(
-            () => platform.WhileItStandsAsync(_ => Task.CompletedTask, CancellationToken.None),
+            () => platform.GuardAsync(_ => Task.CompletedTask, CancellationToken.None),
             Throws.TypeOf<EnvironmentException>().With.Message.Contains("no step caused").And.Message.Contains("kafka-2 refuses"));
     }
 

@@ -9,14 +9,14 @@ namespace KafkaChaos.Tests.Runs;
 [SupportedOSPlatform("linux")]
 public sealed class WatchedChangeTests
 {
-    private static readonly RunStage Stage = new("", null!, null!, _ => Task.CompletedTask);
+    private static readonly RunStage Stage = new(null!, null!, null!, _ => Task.CompletedTask);
 
     [Test]
     public async Task Command_GetsSigint_GoesOn()
     {
         var change = new WatchedChange(["sh", "-c", "kill -INT $$; exit 0"], _ => { });
-        await change.FollowAsync(Stage, CancellationToken.None);
-        Assert.That(change.Failure, Is.Null);
+        await change.TakeAsync(Stage, CancellationToken.None);
+        Assert.That(change.Reservation, Is.Null);
     }
 
     [Test]
@@ -24,8 +24,8 @@ public sealed class WatchedChangeTests
     {
         var change = new WatchedChange(["false"], _ => { });
         change.End();
-        await change.FollowAsync(Stage, CancellationToken.None);
-        Assert.That(change.Failure, Does.Contain("exit code 1 after Ctrl-C"));
+        await change.TakeAsync(Stage, CancellationToken.None);
+        Assert.That(change.Reservation, Does.Contain("exit code 1 after Ctrl-C"));
     }
 
     [Test]
@@ -37,7 +37,7 @@ public sealed class WatchedChangeTests
         using var run = new CancellationTokenSource();
         try
         {
-            var following = change.FollowAsync(Stage, run.Token);
+            var following = change.TakeAsync(Stage, run.Token);
             await ExistsAsync(Path.Combine(folder, "ready"));
 
             change.Interrupt();

@@ -8,11 +8,11 @@ namespace KafkaChaos.Runs;
 
 /// <summary>Records under which producer epochs the copies of duplicated records were written.</summary>
 /// <remarks>A batch that can't be read is left out, so its duplicates are held against the cluster.</remarks>
-internal static class DuplicateLook
+internal static class DuplicateEvidence
 {
     private static TimeSpan AnswerTimeout { get; } = TimeSpan.FromSeconds(5);
 
-    public static async Task TakeAsync(Scenario scenario, ICluster cluster, Recorder recorder, CancellationToken cancellationToken)
+    public static async Task CollectAsync(Scenario scenario, ICluster cluster, Recorder recorder, CancellationToken cancellationToken)
     {
         var copies = ResentBatches.CopiesToProve(scenario, recorder.Snapshot());
         var unread = copies.Select(copy => (copy.Topic, copy.Partition, copy.Offset)).ToList();

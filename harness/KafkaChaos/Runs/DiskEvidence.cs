@@ -7,13 +7,13 @@ using KafkaChaos.Observing;
 namespace KafkaChaos.Runs;
 
 /// <summary>Reads the logs on all brokers' disks, so that the checks can count the records once more and compare the replicas.</summary>
-internal static class DiskLook
+internal static class DiskEvidence
 {
     // A pass over segments of some hundred megabytes, and the start of a Java process beside each broker.
     private static TimeSpan Deadline { get; } = TimeSpan.FromMinutes(2);
 
     /// <summary>Returns without a word where there is nothing to look for, and says so where the look failed: the run goes on.</summary>
-    public static async Task TakeAsync(Scenario scenario, ICluster cluster, Recorder recorder, RunFolder folder, Action<string> say, CancellationToken token)
+    public static async Task CollectAsync(Scenario scenario, ICluster cluster, Recorder recorder, RunFolder folder, Action<string> say, CancellationToken token)
     {
         var history = recorder.Snapshot();
         if (!IsDue(scenario, history))

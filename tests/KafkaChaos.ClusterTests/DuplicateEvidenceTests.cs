@@ -6,7 +6,7 @@ using NUnit.Framework;
 namespace KafkaChaos.ClusterTests;
 
 [OnlyWithAll]
-public sealed class DuplicateLookTests : ClusterTest
+public sealed class DuplicateEvidenceTests : ClusterTest
 {
     private static readonly TopicPartition OfLoad = new("kafkachaos-load", 0);
 

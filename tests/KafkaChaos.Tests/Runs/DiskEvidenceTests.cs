@@ -7,7 +7,7 @@ using static KafkaChaos.Tests.Checking.Moment;
 
 namespace KafkaChaos.Tests.Runs;
 
-public sealed class DiskLookTests
+public sealed class DiskEvidenceTests
 {
     [Test]
     public void ARunThatKilledAndLostNothingIsNotLookedInto() => Assert.That(IsDue(new Story()), Is.False);
@@ -33,5 +33,5 @@ public sealed class DiskLookTests
         Assert.That(IsDue(story), Is.False);
     }
 
-    private static bool IsDue(Story story) => DiskLook.IsDue(story.Scenario, story.History);
+    private static bool IsDue(Story story) => DiskEvidence.IsDue(story.Scenario, story.History);
 }

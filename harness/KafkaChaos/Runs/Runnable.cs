@@ -1,0 +1,39 @@
+using KafkaChaos.Model;
+using KafkaChaos.Scenarios;
+using KafkaChaos.Workloads;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>Refuses a scenario that can be read but not run, before anything starts.</summary>
+internal static class Runnable
+{
+    /// <summary>Checks a scenario that has all its steps.</summary>
+    /// <exception cref="ScenarioException">It can't be run.</exception>
+    public static Scenario RequireWithSteps(ReadResult read) => Require(read, NotYet.Of);
+
+    /// <summary>Checks a run whose steps may come later. A cluster that runs already needs nothing that we could lack.</summary>
+    /// <exception cref="ScenarioException">It can't be run.</exception>
+    public static void Require(RunPlan plan) => Require(plan.Read, plan.IsWatched ? _ => [] : NotYet.OfTopology);
+
+    /// <summary>The clients whose settings librdkafka refuses. Only that library knows which it takes.</summary>
+    public static IEnumerable<Problem> RefusedSettings(Scenario scenario) => scenario.Load is not { } load
+        ? []
+        : ClientSettings.Refused(load).Select(refused => ProblemOf(
+            scenario, $"load ({refused.Client})", $"the client does not take its settings: {refused.Objection}"));
+
+    private static Scenario Require(ReadResult read, Func<Scenario, IReadOnlyList<Problem>> findUnsupported)
+    {
+        var scenario = read.Required;
+        if (read.Running is not null)
+        {
+            // The topology of such a scenario is only a stand-in until its cluster has been asked.
+            throw new ScenarioException([ProblemOf(scenario, RootReader.ClusterKey, BatchInput.OnlyAlone)]);
+        }
+
+        List<Problem> problems = [.. findUnsupported(scenario), .. RefusedSettings(scenario)];
+        return problems.Count > 0 ? throw new ScenarioException(problems) : scenario;
+    }
+
+    private static Problem ProblemOf(Scenario scenario, string key, string message) =>
+        new(scenario.Name, 0, 0, key, message, null, []);
+}
