@@ -27,7 +27,8 @@ internal sealed class CommandTree : RootCommand
     public IReadOnlyList<(string Title, Command[] Commands)> Tasks { get; } =
     [
         ("Get started", [InitVerb.Create(), ListVerb.Create(), DoctorVerb.Create()]),
-        ("Test in containers", [RunVerb.Create(), ExplainVerb.Create(), ExploreVerb.Create(), ValidateVerb.Create(), CleanVerb.Create()]),
+        ("Test in containers",
+            [RunVerb.Create(), new UpVerb(), ExplainVerb.Create(), ExploreVerb.Create(), ValidateVerb.Create(), CleanVerb.Create()]),
         ("Plan without Docker", [ImportVerb.Create(), PlanVerb.Create(), AdviseVerb.Create()]),
         ("Read results", [RunsVerb.Create(), ShowVerb.Create(), OpenVerb.Create(), CompareVerb.Create(), CheckVerb.Create()]),
         ("Work with a running cluster", [WatchVerb.Create(), HealVerb.Create(), DashboardsVerb.Create()]),

@@ -11,7 +11,11 @@ namespace KafkaChaos.Tool;
 internal static class Guarded
 {
     // These end by themselves, when they have removed what they made. The others have nothing to remove, and may be too busy to notice that they are to end.
-    private static readonly string[] CleaningUp = [RunVerb.Name, WatchVerb.Name, ExploreVerb.Name, "clean", "doctor", GuardVerb.Name, GuardClusterVerb.Name, ExportVerb.Name];
+    private static readonly string[] CleaningUp =
+    [
+        RunVerb.Name, UpScenario.Name, WatchVerb.Name, ExploreVerb.Name, "clean", "doctor",
+        GuardVerb.Name, GuardClusterVerb.Name, ExportVerb.Name,
+    ];
 
     public static async Task<int> InvokeAsync(RootCommand root, string[] args)
     {

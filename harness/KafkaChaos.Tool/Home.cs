@@ -34,6 +34,9 @@ internal static class Home
     /// <summary>This program again, as the watcher of a run on a running cluster.</summary>
     public static IReadOnlyList<string> ClusterWatcher => Again(GuardClusterVerb.Name);
 
+    /// <summary>This program again, as the guard of the command of <c>up</c>.</summary>
+    public static IReadOnlyList<string> CommandGuard => Again(UpCommand.GuardName);
+
     /// <summary>This program again, to run what follows.</summary>
     public static IReadOnlyList<string> Run => Again("run");
 

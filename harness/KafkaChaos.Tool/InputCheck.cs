@@ -10,7 +10,7 @@ internal static class InputCheck
     public const string Name = "needs-docker";
 
     // These call StopHere when they have read their input. No other command is invoked for a check.
-    private static readonly string[] Checkable = [RunVerb.Name, ExplainVerb.Name, ExploreVerb.Name];
+    private static readonly string[] Checkable = [RunVerb.Name, UpScenario.Name, ExplainVerb.Name, ExploreVerb.Name];
 
     private static bool IsOn { get; set; }
 

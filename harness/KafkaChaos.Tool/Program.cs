@@ -1,6 +1,12 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Tool;
 
+// The guard of a user's command must get its arguments as they are, so no parser sees them.
+if (args is [UpCommand.GuardName, var owner, _, ..])
+{
+    return await UpCommand.GuardAsync(owner, args[2..]);
+}
+
 return args is [LinkedToolContainer.Argument, .. var linked] && ToolImage.IsThis
     ? await LinkedProgram.InvokeAsync(linked)
     : await Guarded.InvokeAsync(new CommandTree(), args);

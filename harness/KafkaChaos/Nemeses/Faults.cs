@@ -107,29 +107,47 @@ public sealed partial class Faults
     /// <exception cref="FaultException">It cannot.</exception>
     internal async Task RequireAsync(Fault fault, Injection due, CancellationToken token)
     {
-        var (step, nodes) = (due.Step, due.Nodes);
+        var refused = await ObjectionsAsync(fault, due, token);
+        foreach (var (node, why) in refused)
+        {
+            _recorder.Record(new FaultFailed(due.Step, fault, node, why) { At = _recorder.Now });
+        }
 
-        // Also opens a connection to the engine for each node, so that calls that go out together need none of their own.
-        // Of a paused node it is not asked: its process is there, and an engine may hang on it.
-        var running = await Task.WhenAll(nodes.Select(async node => _states[node.Name].HasFlag(NodeState.Paused) || (await node.StateAsync(token)).Running));
-        var forbidden = _cluster.Objection(fault, nodes);
+        ThrowIfAny(refused);
+    }
+
+    /// <summary>Makes the same check as <see cref="RequireAsync"/>, and records nothing.</summary>
+    /// <exception cref="FaultException">The fault can't take effect now.</exception>
+    internal async Task CheckAsync(Fault fault, Injection due, CancellationToken token) =>
+        ThrowIfAny(await ObjectionsAsync(fault, due, token));
+
+    private static void ThrowIfAny(List<(string Node, string Why)> refusals)
+    {
+        if (refusals.Count > 0)
+        {
+            throw new FaultException(string.Join("; ", refusals.Select(refusal => $"{refusal.Node}: {refusal.Why}")));
+        }
+    }
+
+    private async Task<List<(string Node, string Why)>> ObjectionsAsync(Fault fault, Injection due, CancellationToken token)
+    {
+        // This also opens a connection to Docker for each node, so that calls that go out together need none of their own.
+        // A paused node is not asked about, because its process is there, and Docker may hang on it.
+        var running = await Task.WhenAll(due.Nodes.Select(async node =>
+            _states[node.Name].HasFlag(NodeState.Paused) || (await node.StateAsync(token)).Running));
+        var forbidden = _cluster.Objection(fault, due.Nodes);
 
         // What a supervisor has started again is asked to start all the same, and seen to serve.
         var isDone = fault.StartsProcesses() && _cluster.IsSupervised;
-        var refused = nodes.Zip(running, (node, runs) => (Node: node, Why: forbidden
-                ?? Preconditions.Objection(fault, runs && !isDone, _states[node.Name], _cluster.OneInstant is not null)
-                ?? _injectors[fault].Objection(due, node)))
-            .Where(one => one.Why is not null)
-            .ToList();
-        foreach (var (node, why) in refused)
-        {
-            _recorder.Record(new FaultFailed(step, fault, node.Name, why!) { At = _recorder.Now });
-        }
-
-        if (refused.Count > 0)
-        {
-            throw new FaultException(string.Join("; ", refused.Select(one => $"{one.Node.Name}: {one.Why}")));
-        }
+        return
+        [
+            .. from pair in due.Nodes.Zip(running, (node, runs) => (Node: node, Runs: runs && !isDone))
+               let why = forbidden
+                   ?? Preconditions.Objection(fault, pair.Runs, _states[pair.Node.Name], _cluster.OneInstant is not null)
+                   ?? _injectors[fault].Objection(due, pair.Node)
+               where why is not null
+               select (pair.Node.Name, why),
+        ];
     }
 
     private static List<string> NamesOf(IReadOnlyList<INode> nodes) => [.. nodes.Select(node => node.Name)];

@@ -43,6 +43,9 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
     internal (IReadOnlyList<ServiceStep> Steps, Func<ServiceStep, CancellationToken, Task> TakeAsync) Service { get; init; } =
         ([], (_, _) => Task.CompletedTask);
 
+    /// <summary>What faults have left the nodes in.</summary>
+    internal NodeStates States => faults.States;
+
     private static TimeSpan AbortTimeout { get; } = TimeSpan.FromSeconds(30);
 
     // Several looks of an observer.
@@ -146,6 +149,24 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
 
         await TakeServiceStepsAsync(steps.Count, token);
         await Task.WhenAll(_looks);
+    }
+
+    /// <summary>Checks that a step can be taken now, in a run whose members don't change. It leaves no trace.</summary>
+    /// <returns>The nodes that it would go to.</returns>
+    /// <exception cref="FaultException">A node is in no state for it.</exception>
+    /// <exception cref="WaitException">No node holds the role that it aims at.</exception>
+    internal async Task<IReadOnlyList<string>> CheckAsync(int index, Step step, CancellationToken token)
+    {
+        var target = await FoundAsync(index, step.Fault, step.Target, token);
+        var toward = step.Options?.OtherEnd is { } others ? await FoundAsync(index, step.Fault, others, token) : null;
+        var otherEnd = step.Options is FaultOptions.Isolation ? toward?.Nodes.Except(target.Nodes).ToList() : toward?.Nodes;
+        await faults.CheckAsync(step.Fault, new Injection(index, step.Options, target.Nodes, otherEnd), token);
+        if (step.Fault.StartsProcesses() && faults.Cluster.Members.Any())
+        {
+            StartOrder.Require(faults.Cluster.Topology, faults.States, [.. target.Nodes.Select(node => node.Node)]);
+        }
+
+        return NamesOf(target);
     }
 
     private async Task TakeServiceStepsAsync(int before, CancellationToken token)
@@ -306,8 +327,8 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
         }
     }
 
-    // This is lazy, because each undo changes what the next has to do.
-    private IEnumerable<(FaultKind Undo, List<string> Nodes)> OpenUndos()
+    /// <summary>The undos that are due, in their order. It is lazy, because each changes what the next has to do.</summary>
+    internal IEnumerable<(FaultKind Undo, List<string> Nodes)> OpenUndos()
     {
         var isMigrated = recorder.Snapshot().Of<MigrationEnded>().Any();
         var retired = faults.Cluster.Ensemble.Where(_ => isMigrated).Select(node => node.Name).ToList();

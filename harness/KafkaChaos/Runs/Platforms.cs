@@ -20,6 +20,17 @@ internal static class Platforms
         }
     }
 
+    /// <summary>Finds out which steps this machine certainly can't take.</summary>
+    /// <returns>A function that says what is missing for a step and what brings it, or null if nothing is.</returns>
+    /// <exception cref="EnvironmentException">There is none that a run could use.</exception>
+    public static async Task<Func<Step, string?>> ObstaclesAsync(CancellationToken token)
+    {
+        var find = await EngineFailure.ReportAsync(() => FaultSupport.LookAsync(token));
+        return step => find([step]).FirstOrDefault(obstacle => obstacle.Certain) is { } certain
+            ? $"{certain.Missing}; {certain.Remedy}"
+            : null;
+    }
+
     /// <summary>Finds the way in which the nodes of a running cluster are broken.</summary>
     /// <exception cref="EnvironmentException">It isn't there.</exception>
     public static async Task<INodeControl> ControlAsync(ClusterPlace cluster, CancellationToken token) =>

@@ -52,7 +52,7 @@ public sealed class TopicSetup(ICluster cluster)
         return requests;
     }
 
-    private async Task ElectPreferredLeadersAsync()
+    internal async Task ElectPreferredLeadersAsync()
     {
         var options = new ElectLeadersOptions { RequestTimeout = Timeout, OperationTimeout = Timeout };
         try

@@ -39,7 +39,8 @@ internal static class ToldController
 
     private static KafkaWriter OfNoTopic() => new KafkaWriter().Count(0).Int8(0).Int8(0).Untagged();
 
-    private static int Controller(KafkaReader answer)
+    /// <summary>Reads the answer to a metadata request up to its topics.</summary>
+    internal static int Controller(KafkaReader answer)
     {
         answer.Skip(4); // throttled for
         answer.Array(broker =>

@@ -14,6 +14,9 @@ public sealed class PlainProgress(TextWriter writer) : IProgressView
     /// <summary>Before every line. Beside other runs only what changes is told, and no status in between; empty for a run by itself.</summary>
     internal string Label { get; init; } = "";
 
+    /// <summary>Whether a line of status comes every few seconds, besides what changes.</summary>
+    internal bool ShowsStatus { get; init; } = true;
+
     private static TimeSpan Interval { get; } = TimeSpan.FromMilliseconds(200);
 
     public void Say(string line) => Try([Printable.Line(line)]);
@@ -23,7 +26,7 @@ public sealed class PlainProgress(TextWriter writer) : IProgressView
         _feed?.Dispose();
         var lines = new PlainLines(scenario);
         Try([$"{scenario.Name}: {Printable.Line(scenario.Question)}"]);
-        _feed = new EventFeed(recorder, Interval, one => Write(lines.Add(one)), lines.Add, now => Write(Label.Length > 0 ? [] : lines.Tick(now)));
+        _feed = new EventFeed(recorder, Interval, one => Write(lines.Add(one)), lines.Add, now => Write(Label.Length > 0 || !ShowsStatus ? [] : lines.Tick(now)));
     }
 
     public void Dispose() => _feed?.Dispose();

@@ -44,10 +44,24 @@ internal sealed class ScenarioDraft
         return read.Scenario is null ? null : draft;
     }
 
-    /// <summary>The scenario with these steps; without one where a step cannot be.</summary>
-    public ReadResult With(IReadOnlyList<Step> steps)
+    /// <param name="file">Names the scenario.</param>
+    /// <param name="head">A scenario without load and steps. It gets a producer of the run.</param>
+    /// <exception cref="Runs.ScenarioException">It has errors.</exception>
+    public static ScenarioDraft Of(string file, YamlMap head)
     {
-        var read = ScenarioReader.ReadParts(Map(steps.Count == 0 ? _head : [.. _head, Entry("steps", YamlText.List(steps.Select(StepText.Of)))]), _file);
+        var draft = new ScenarioDraft(file, WithProducer(head.Entries));
+        _ = draft.With([]).Required;
+        return draft;
+    }
+
+    /// <summary>The scenario with these steps; without one where a step cannot be.</summary>
+    /// <param name="steps">In their order.</param>
+    /// <param name="next">One more, as somebody wrote it; null for none.</param>
+    public ReadResult With(IReadOnlyList<Step> steps, YamlMap? next = null)
+    {
+        var entry = Entry("steps", YamlText.List(steps.Select(StepText.Of)));
+        var all = YamlEdit.List([.. ((YamlList)entry.Value).Items, .. next is null ? [] : new[] { next }]);
+        var read = ScenarioReader.ReadParts(Map(all.Items.Count == 0 ? _head : [.. _head, entry with { Value = all }]), _file);
         return read with { Problems = [.. read.Problems.Select(OfTest)] };
     }
 

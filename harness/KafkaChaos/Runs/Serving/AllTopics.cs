@@ -1,0 +1,52 @@
+using KafkaChaos.Clusters;
+using KafkaChaos.Model;
+using KafkaChaos.Probing;
+using KafkaChaos.Workloads;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>The partitions of all topics. A run polls only those of its topology, so brokers are asked for the user's.</summary>
+internal sealed class AllTopics(RunObservers observers, NodeStates states)
+{
+    // A snapshot must not take long, and a recovery must not be claimed because a busy broker was slow.
+    private static readonly TimeSpan SnapshotTimeout = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly ICluster _cluster = observers.Cluster;
+    private IReadOnlyList<BrokerPartition> _last = [];
+
+    /// <summary>What a broker without a fault says now, or else the last answer.</summary>
+    public async Task<IReadOnlyList<BrokerPartition>> ReadAsync(CancellationToken token)
+    {
+        var reachable = _cluster.Brokers
+            .Where(broker => (states[broker.Name] & NodeState.Down) == 0 && observers.State.IsUp(broker.Node))
+            .MinBy(broker => states[broker.Name] != NodeState.Well);
+        var answer = reachable is null ? null : await BrokerPartitions.AskAsync(reachable, SnapshotTimeout, token);
+        return _last = answer ?? _last;
+    }
+
+    /// <summary>Waits until all replicas are in sync, and gives each partition back to its preferred leader.</summary>
+    /// <remarks>Kafka would do that only after five minutes, and meanwhile a fault on a node that came back hits no leader.</remarks>
+    /// <exception cref="WaitException">It took too long.</exception>
+    public Task RestoreLeadersAsync(TimeSpan timeout, CancellationToken token) =>
+        Wait.UntilAsync("all topics to be in sync and led by their preferred leaders", timeout, PollAsync, token);
+
+    private async Task<Look> PollAsync(CancellationToken token)
+    {
+        // Brokers before Kafka 2.4 don't answer this request.
+        var answers = await Task.WhenAll(_cluster.Brokers.Select(broker => BrokerPartitions.AskAsync(broker, RecoveryTimeout, token)));
+        var partitions = answers.SelectMany(answer => answer ?? []).ToList();
+        if (partitions.Find(partition => partition.Replicas.Except(partition.InSync).Any()) is { } behind)
+        {
+            return new(false, $"{behind.Topic}/{behind.Partition} is not fully in sync");
+        }
+
+        if (partitions.Find(partition => partition.Replicas is [var preferred, ..] && partition.Leader != preferred) is { } moved)
+        {
+            await new TopicSetup(_cluster).ElectPreferredLeadersAsync();
+            return new(false, $"{moved.Topic}/{moved.Partition} has another leader");
+        }
+
+        return new(true, "");
+    }
+}

@@ -1,0 +1,92 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Probing;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>The cluster of <c>up</c> at one moment. Nodes are given by name. Its properties are the keys of the JSON.</summary>
+/// <param name="Nodes">In the topology's order.</param>
+/// <param name="QuorumLeader">The voter that says it leads; null if none does.</param>
+/// <param name="Controller">Null while there is none, or while the one that the metadata names is down.</param>
+/// <param name="Partitions">Of all topics, in the order of their names.</param>
+/// <param name="Faults">Those that are open, the oldest first.</param>
+internal sealed record ClusterSnapshot(
+    IReadOnlyList<NodeSnapshot> Nodes,
+    string? QuorumLeader,
+    string? Controller,
+    IReadOnlyList<PartitionSnapshot> Partitions,
+    IReadOnlyList<FaultSnapshot> Faults)
+{
+    /// <param name="topology">Without spare nodes.</param>
+    /// <param name="observed">What the pollers have recorded. It is newer than a broker's answer, so it goes first.</param>
+    /// <param name="states">What faults have left the nodes in.</param>
+    /// <param name="open">The steps whose faults hold.</param>
+    /// <param name="told">A broker's answer, which also has the topics that the run doesn't poll.</param>
+    public static ClusterSnapshot Of(
+        Topology topology, ClusterState observed, NodeStates states, IReadOnlyList<OpenStep> open, IEnumerable<BrokerPartition> told)
+    {
+        var kafka = topology.Nodes.Where(node => node.Kind == NodeKind.Kafka).ToDictionary(node => node.Id, node => node.Name);
+        var leaders = observed.Roles.Values.Where(role => role.Mode is MemberMode.Leader or MemberMode.Standalone);
+        var polled =
+            from state in observed.Partitions
+            let replicas = observed.Assignments.GetValueOrDefault(state.Key)?.Replicas ?? []
+            where replicas.Count > 0
+            select new BrokerPartition(state.Key.Topic, state.Key.Partition, state.Value.Leader, replicas, state.Value.InSync);
+        var partitions = polled.UnionBy(told, partition => (partition.Topic, partition.Partition))
+            .OrderBy(partition => partition.Topic, StringComparer.Ordinal)
+            .ThenBy(partition => partition.Partition);
+        var controller = kafka.GetValueOrDefault(observed.Controller?.Broker ?? -1);
+        return new(
+            [.. topology.Nodes.Select(Describe)],
+            leaders.Where(role => !IsGone(role.Node)).MaxBy(role => role.Epoch)?.Node,
+            controller is null || IsGone(controller) ? null : controller,
+            [.. partitions.Select(WithNames)],
+            [.. open.Select(step => new FaultSnapshot(step.Index + 1, FaultKind.Of(step.Fault).Key, step.Name, step.Nodes))]);
+
+        // The metadata names such a node until its session ends.
+        bool IsGone(string node) => (states[node] & (NodeState.Dead | NodeState.Off | NodeState.Paused | NodeState.Cut)) != 0;
+
+        NodeSnapshot Describe(Node node) => new(
+            node.Name,
+            node.Id,
+            node.Zone,
+            topology.DomainOf(node),
+            RolesOf(node),
+            !IsGone(node.Name) && observed.IsUp(node) ? "up" : "down",
+            [.. open.Where(step => step.Nodes.Contains(node.Name)).Select(step => FaultKind.Of(step.Fault).Key).Distinct()]);
+
+        PartitionSnapshot WithNames(BrokerPartition partition) => new(
+            partition.Topic,
+            partition.Partition,
+            kafka.GetValueOrDefault(partition.Leader),
+            NamesOf(partition.Replicas),
+            NamesOf(partition.InSync));
+
+        string[] NamesOf(IEnumerable<int> brokers) => [.. brokers.Select(kafka.GetValueOrDefault).OfType<string>()];
+    }
+
+    private static string[] RolesOf(Node node) => node.Role switch
+    {
+        NodeRole.Broker => ["broker"],
+        NodeRole.Combined => ["broker", "voter"],
+        NodeRole.Observer => ["observer"],
+        _ => ["voter"],
+    };
+}
+
+/// <param name="Name">As steps name it.</param>
+/// <param name="Id">Kafka's node id, or ZooKeeper's <c>myid</c>.</param>
+/// <param name="Zone">Where it stands.</param>
+/// <param name="Site">Where its zone is.</param>
+/// <param name="Roles">Some of <c>broker</c>, <c>voter</c> and <c>observer</c>.</param>
+/// <param name="State"><c>up</c> if it is part of the cluster, or else <c>down</c>.</param>
+/// <param name="Faults">The keys of its open faults, such as <c>power-off</c>.</param>
+internal sealed record NodeSnapshot(
+    string Name, int Id, string Zone, string Site, IReadOnlyList<string> Roles, string State, IReadOnlyList<string> Faults);
+
+/// <summary>A partition as Kafka's metadata has it. Its leader is null while there is none.</summary>
+internal sealed record PartitionSnapshot(
+    string Topic, int Partition, string? Leader, IReadOnlyList<string> Replicas, IReadOnlyList<string> Isr);
+
+/// <summary>An open fault, with the number of its step from 1, and the nodes that still have it.</summary>
+internal sealed record FaultSnapshot(int Step, string Fault, string? As, IReadOnlyList<string> Nodes);

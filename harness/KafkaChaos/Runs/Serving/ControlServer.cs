@@ -1,0 +1,164 @@
+using System.Globalization;
+using System.Net;
+using System.Security.Cryptography;
+using System.Text;
+using KafkaChaos.Clusters;
+using KafkaChaos.Monitoring;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>The HTTP interface of <c>up</c>. It keeps out other machines, other users, and the pages of a browser.</summary>
+internal sealed class ControlServer : IDisposable
+{
+    public const int MaxBodyBytes = 64 * 1024;
+
+    private const string Loopback = "127.0.0.1";
+
+    // Between the search for a free port and its use, another program may take it.
+    private const int Tries = 5;
+
+    private static readonly TimeSpan BodyTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly HttpListener _listener;
+    private readonly ControlRoutes _routes;
+
+    private ControlServer(HttpListener listener, int port, ControlRoutes routes)
+    {
+        (_listener, Port, _routes) = (listener, port, routes);
+        _ = AcceptAsync();
+    }
+
+    public int Port { get; }
+
+    /// <summary>The secret in every path. Nothing may write it into the run folder.</summary>
+    public string Token { get; } = RandomNumberGenerator.GetHexString(32, lowercase: true);
+
+    /// <summary>The value of <c>KAFKACHAOS_URL</c>.</summary>
+    public string Url => UrlAt(Port);
+
+    /// <exception cref="EnvironmentException">No port can be had.</exception>
+    public static ControlServer Start(IClusterControl cluster)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            var port = MetricsServer.FreePort();
+            var listener = new HttpListener { Prefixes = { string.Create(CultureInfo.InvariantCulture, $"http://{Loopback}:{port}/") } };
+            try
+            {
+                listener.Start();
+                return new(listener, port, new(cluster));
+            }
+            catch (HttpListenerException) when (attempt < Tries)
+            {
+            }
+            catch (HttpListenerException refused)
+            {
+                throw new EnvironmentException(
+                    "Steps can't be served.", Loopback, refused.Message, "a free port", "let programs listen on the loopback", refused);
+            }
+        }
+    }
+
+    /// <summary>The address for somebody who reaches this server through another port of a loopback.</summary>
+    public string UrlAt(int port) => string.Create(CultureInfo.InvariantCulture, $"http://{Loopback}:{port}/{Token}");
+
+    public void Dispose() => _listener.Close();
+
+    private async Task AcceptAsync()
+    {
+        while (_listener.IsListening)
+        {
+            try
+            {
+                // A step may take minutes, in which other requests are answered.
+                var context = await _listener.GetContextAsync();
+                _ = Task.Run(() => ServeAsync(context));
+            }
+            catch (Exception closed) when (closed is HttpListenerException or InvalidOperationException)
+            {
+            }
+        }
+    }
+
+    private async Task ServeAsync(HttpListenerContext context)
+    {
+        var response = context.Response;
+        try
+        {
+            var reply = await AnswerAsync(context.Request);
+            response.StatusCode = (int)reply.Status;
+            response.ContentType = reply.ContentType;
+            response.ContentLength64 = reply.Body.Length;
+            response.Headers["Cache-Control"] = "no-store";
+            response.Headers["X-Content-Type-Options"] = "nosniff";
+
+            // A refused body is not read, and an idle connection would be closed under a client that keeps it.
+            response.KeepAlive = false;
+            await response.OutputStream.WriteAsync(reply.Body);
+            response.Close();
+        }
+        // The client is gone or too slow, or this server is closed.
+        catch (Exception gone) when (gone is HttpListenerException or ObjectDisposedException or IOException or TimeoutException)
+        {
+            response.Abort();
+        }
+    }
+
+    private async Task<ControlReply> AnswerAsync(HttpListenerRequest request)
+    {
+        var path = (request.RawUrl ?? "").Split('?')[0].Split('/', 3);
+        if (Refusal(request, path.ElementAtOrDefault(1) ?? "") is { } refusal)
+        {
+            return refusal;
+        }
+
+        if ((request.HttpMethod == "POST" ? await ReadBodyAsync(request).WaitAsync(BodyTimeout) : []) is not { } body)
+        {
+            return ControlReply.Error(HttpStatusCode.RequestEntityTooLarge, $"a body has at most {MaxBodyBytes / 1024} KiB");
+        }
+
+        try
+        {
+            return await _routes.AnswerAsync(request.HttpMethod, (path.ElementAtOrDefault(2) ?? "").TrimEnd('/'), body);
+        }
+        // Without an answer, the client would wait forever.
+        catch (Exception bug)
+        {
+            return ControlReply.Error(HttpStatusCode.InternalServerError, $"this is a bug in KafkaChaos; please report it: {bug}");
+        }
+    }
+
+    private ControlReply? Refusal(HttpListenerRequest request, string token)
+    {
+        // A page can give its own name the loopback's address. Any port is right, because a tunnel may lead here.
+        var host = request.Headers["Host"] ?? "";
+        if (host.Split(':')[0] != Loopback)
+        {
+            return ControlReply.Error(HttpStatusCode.Forbidden, $"the host must be {Loopback}");
+        }
+
+        if (request.Headers["Origin"] is { } origin && origin != $"http://{host}")
+        {
+            return ControlReply.Error(HttpStatusCode.Forbidden, "pages of another origin may not send requests");
+        }
+
+        if (!CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(token), Encoding.UTF8.GetBytes(Token)))
+        {
+            return ControlReply.Error(HttpStatusCode.NotFound, "the path must begin as KAFKACHAOS_URL does");
+        }
+
+        // A browser lets any page send a form, but asks the server before it sends JSON.
+        var mediaType = request.ContentType?.Split(';')[0].Trim();
+        return request.HttpMethod == "POST" && !"application/json".Equals(mediaType, StringComparison.OrdinalIgnoreCase)
+            ? ControlReply.Error(HttpStatusCode.UnsupportedMediaType, "send Content-Type: application/json")
+            : null;
+    }
+
+    /// <returns>Null if it is too long.</returns>
+    private static async Task<byte[]?> ReadBodyAsync(HttpListenerRequest request)
+    {
+        var buffer = new byte[MaxBodyBytes + 1];
+        var length = await request.InputStream.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false);
+        return length > MaxBodyBytes ? null : buffer[..length];
+    }
+}

@@ -1,0 +1,146 @@
+using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Nemeses;
+using KafkaChaos.Scenarios;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>Takes the steps that requests ask for, one at a time. None of them ends the run, however it fails.</summary>
+/// <param name="steps">Those of the run.</param>
+/// <param name="log">Validates and saves them.</param>
+/// <param name="stage">The cluster under load.</param>
+/// <param name="recorder">Has the run's clock.</param>
+/// <param name="obstacleOf">Says why this machine can't take a step, or null if it can.</param>
+internal sealed class RequestedSteps(OrderedSteps steps, StepLog log, RunStage stage, Recorder recorder, Func<Step, string?> obstacleOf)
+{
+    // A scenario has a limit, below which the last reset must still fit.
+    private static readonly int MaxFaults = StepsSoFar.Most - (2 * FaultKind.Undos.Count);
+
+    private TimeSpan _lastEnded = recorder.Now;
+
+    public Task<StepAnswer> TakeAsync(YamlMap request, CancellationToken token) => TakeAsync(() => log.Read(request), token);
+
+    /// <summary>Undoes every open fault by steps of the scenario, so that a replay does the same.</summary>
+    public async Task<StepAnswer> UndoAllAsync(CancellationToken token)
+    {
+        var restored = new List<string>();
+        string? error = null;
+
+        // An undo may need a later one first, as a broker needs the voters, so those that are left are tried again.
+        for (var round = 0; round < 2; round++)
+        {
+            foreach (var (undo, nodes) in stage.Nemesis.OpenUndos())
+            {
+                var answer = await TakeAsync(() => log.Read(undo.Fault, nodes), token);
+                restored.AddRange(answer.Nodes);
+                error = answer.Error ?? error;
+            }
+        }
+
+        return stage.Nemesis.OpenUndos().Any()
+            ? new(StepOutcome.Failed, $"not every fault could be undone: {error}")
+            : new(StepOutcome.Done) { Nodes = [.. restored.Distinct()] };
+    }
+
+    /// <summary>The message of a failure, with what was seen.</summary>
+    public static string Describe(Exception failure) => failure switch
+    {
+        EnvironmentException environment => $"{environment.What} {environment.Seen}",
+        FaultException { Remedy: { } remedy } => $"{failure.Message}; {remedy}",
+        _ => failure.Message,
+    };
+
+    private async Task<StepAnswer> TakeAsync(Func<ValidStep> read, CancellationToken token)
+    {
+        var after = recorder.Now - _lastEnded;
+        ValidStep next;
+        IReadOnlyList<string> nodes;
+        try
+        {
+            next = read();
+            nodes = await CheckAsync(next.Step, token);
+        }
+        catch (ScenarioException invalid)
+        {
+            return new(StepOutcome.Invalid, invalid.Message);
+        }
+        catch (Exception refusal) when (!Run.IsBug(refusal))
+        {
+            return new(StepOutcome.Impossible, Describe(refusal));
+        }
+
+        // The scenario is saved first, because it must have every step of the history if this program dies.
+        stage.Folder.Rewrite(log.Add(next, nodes, after));
+        try
+        {
+            nodes = await ApplyAsync(next.Step, nodes, token);
+            return new(StepOutcome.Done) { Nodes = nodes };
+        }
+        catch (Exception failure) when (!Run.IsBug(failure))
+        {
+            await NoteLateUndoAsync(next.Step.Fault, nodes, failure, token);
+            return new(StepOutcome.Failed, Describe(failure)) { Nodes = nodes };
+        }
+        finally
+        {
+            log.Close(stage.Nemesis.States);
+            _lastEnded = recorder.Now;
+        }
+    }
+
+    private Task<IReadOnlyList<string>> CheckAsync(Step step, CancellationToken token)
+    {
+        if (log.Count >= MaxFaults && !step.Fault.IsUndo())
+        {
+            throw new FaultException($"up takes no fault after {Plurals.Count(MaxFaults, "step")}") { Remedy = "start it again" };
+        }
+
+        return obstacleOf(step) is { } obstacle
+            ? throw new FaultException(obstacle)
+            : stage.Nemesis.CheckAsync(log.Count, step, token);
+    }
+
+    // A role may have moved since the check, so the history says where the step went.
+    private async Task<IReadOnlyList<string>> ApplyAsync(Step step, IReadOnlyList<string> expected, CancellationToken token)
+    {
+        var (index, nodes) = (steps.Count, expected);
+        recorder.Recorded += Note;
+        try
+        {
+            await steps.TakeNextAsync(step, stage, token);
+            return nodes;
+        }
+        finally
+        {
+            recorder.Recorded -= Note;
+            log.Redirect(nodes);
+        }
+
+        void Note(HistoryEvent recorded)
+        {
+            if (recorded is FaultRequested request && request.Step == index && request.Fault == step.Fault)
+            {
+                nodes = request.Nodes;
+            }
+        }
+    }
+
+    // An undo whose nodes run but got ready too late must count, or no later step could reach them.
+    private async Task NoteLateUndoAsync(Fault fault, IReadOnlyList<string> nodes, Exception failure, CancellationToken token)
+    {
+        var kind = FaultKind.Of(fault);
+        if (failure is not NotServingException || !(kind.IsUndo || fault.Returns()))
+        {
+            return;
+        }
+
+        foreach (var name in nodes)
+        {
+            if ((await stage.Observers.Cluster.Named(name).StateAsync(token)).Running)
+            {
+                stage.Nemesis.States.Take(kind.IsUndo ? fault : Fault.Start, name);
+            }
+        }
+    }
+}

@@ -1,0 +1,156 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using KafkaChaos.Model;
+using KafkaChaos.Scenarios;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>A step whose fault still holds.</summary>
+/// <param name="Index">Its place in the scenario, from 0.</param>
+/// <param name="Fault">What it did.</param>
+/// <param name="Name">What the request called it; null if nothing.</param>
+/// <param name="Nodes">Those that still have the fault.</param>
+internal sealed record OpenStep(int Index, Fault Fault, string? Name, IReadOnlyList<string> Nodes);
+
+/// <summary>A step that the language accepts as the next one.</summary>
+/// <param name="Step">As the scenario will have it.</param>
+/// <param name="Name">What the request called it; null if nothing.</param>
+internal sealed record ValidStep(Step Step, string? Name);
+
+/// <summary>The steps of <c>up</c> so far, kept as a scenario that can be run again.</summary>
+/// <remarks>One caller at a time may use it. Only <see cref="Open"/> is for any thread.</remarks>
+internal sealed class StepLog(ScenarioDraft draft)
+{
+    // A replay need not wait while somebody had lunch. After a minute, the page cache is on disk.
+    private static readonly TimeSpan LongestIdleTime = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan LongestOutage = TimeSpan.FromHours(1);
+    private static readonly Await Recovered = new(new Condition.FullInSync(), TimeSpan.FromMinutes(5));
+
+    private readonly List<IReadOnlyList<string>> _nodes = [];
+
+    // Each test may use the same name again, but the names of a scenario are unique.
+    private readonly Dictionary<string, string> _scenarioNames = [];
+    private ImmutableList<Step> _steps = [];
+    private bool _followsRecovery;
+
+    public int Count => _steps.Count;
+
+    public IReadOnlyList<OpenStep> Open { get; private set; } = [];
+
+    /// <summary>Reads a request as the next step. It changes nothing.</summary>
+    /// <exception cref="ScenarioException">The language refuses it.</exception>
+    public ValidStep Read(YamlMap request)
+    {
+        var name = (YamlEdit.ValueOf(request, "as") as YamlScalar)?.Value;
+        var renamed = MapScalars(request, "same-as", earlier => _scenarioNames.GetValueOrDefault(earlier, earlier));
+        renamed = MapScalars(renamed, "as", given => Open.Any(open => open.Name == given) ? _scenarioNames[given] : Unique(given));
+        var step = Validated(draft.With(_steps, YamlEdit.Set(renamed, "after", _ => StepJson.Word("0s"))));
+
+        // A name lets a later undo follow the step to whichever node a replay finds.
+        var needsName = step.Name is null && MayDifferInReplay(step);
+        return new(needsName ? step with { Name = Unique($"step-{Count + 1}") } : step, name);
+    }
+
+    /// <summary>Reads the undo of some nodes' faults as the next step. It changes nothing.</summary>
+    /// <exception cref="ScenarioException">The language refuses it.</exception>
+    public ValidStep Read(Fault undo, IReadOnlyList<string> nodes) =>
+        new(Validated(draft.With([.. _steps, new Step(null, TimeSpan.Zero, undo, new Target.Nodes(nodes))])), null);
+
+    /// <summary>Adds the step that was read last.</summary>
+    /// <param name="next">That step.</param>
+    /// <param name="nodes">Those that it goes to.</param>
+    /// <param name="after">The time since the step before.</param>
+    /// <returns>The scenario so far.</returns>
+    public ReadResult Add(ValidStep next, IReadOnlyList<string> nodes, TimeSpan after)
+    {
+        var step = Timed(next.Step, after);
+        var replayable = Replayable(step, nodes);
+        var read = draft.With(replayable);
+        _steps = read.Scenario is null ? _steps.Add(step) : replayable;
+        _nodes.Add(nodes);
+        _followsRecovery = false;
+        if (next.Name is not null)
+        {
+            _scenarioNames[next.Name] = step.Name!;
+        }
+
+        if (FaultKind.Of(step.Fault).Undo is not null)
+        {
+            Open = [.. Open, new OpenStep(Count - 1, step.Fault, next.Name, nodes)];
+        }
+
+        return read.Scenario is null ? draft.With(_steps) : read;
+    }
+
+    /// <summary>Corrects the nodes that the last step went to.</summary>
+    public void Redirect(IReadOnlyList<string> nodes)
+    {
+        _nodes[^1] = nodes;
+        Open = [.. Open.Select(open => open.Index == Count - 1 ? open with { Nodes = nodes } : open)];
+    }
+
+    /// <summary>Forgets the faults that the nodes no longer have.</summary>
+    public void Close(NodeStates states) => Open =
+    [
+        .. from open in Open
+           let nodes = open.Nodes.Where(node => (states[node] & FaultKind.Of(open.Fault).Enters) != 0).ToList()
+           where nodes.Count > 0
+           select open with { Nodes = nodes },
+    ];
+
+    /// <summary>The cluster has recovered, which the next step of a replay must wait for, too.</summary>
+    public void NoteRecovery() => _followsRecovery = Count > 0;
+
+    private static Step Validated(ReadResult read) => read.Scenario?.Steps[^1] ?? throw new ScenarioException(
+    [
+        .. read.Problems.Where(problem => problem.Severity == Severity.Error)
+            .Select(problem => problem with { File = StepJson.Source, Line = 0, Column = 0 }),
+    ]);
+
+    private static bool MayDifferInReplay(Step step) => step.Target.IsLookedUp || step.Target.Innermost is Target.SameAs;
+
+    private static YamlMap MapScalars(YamlMap map, string key, Func<string, string> change) => map with
+    {
+        Entries =
+        [
+            .. map.Entries.Select(entry => entry.Value switch
+            {
+                YamlScalar text when entry.Key.Value == key => entry with { Value = text with { Value = change(text.Value) } },
+                YamlMap inner => entry with { Value = MapScalars(inner, key, change) },
+                _ => entry,
+            }),
+        ],
+    };
+
+    private string Unique(string name) => Enumerable.Range(1, int.MaxValue)
+        .Select(number => number == 1 ? name : string.Create(CultureInfo.InvariantCulture, $"{name}-{number}"))
+        .Except(_steps.Select(step => step.Name))
+        .First()!;
+
+    private Step Timed(Step step, TimeSpan after)
+    {
+        var longest = Open.Count == 0 ? LongestIdleTime : LongestOutage;
+        var milliseconds = Math.Floor(Math.Min(after.TotalMilliseconds, longest.TotalMilliseconds));
+        return _followsRecovery ? step with { When = Recovered } : step with { After = TimeSpan.FromMilliseconds(milliseconds) };
+    }
+
+    // In a replay another node may hold a role, so an undo that names today's holder would miss it.
+    private ImmutableList<Step> Replayable(Step step, IReadOnlyList<string> nodes)
+    {
+        var kind = FaultKind.Of(step.Fault);
+        var undone = Open
+            .Where(open => kind.IsUndo && !MayDifferInReplay(step) && kind.Ends(FaultKind.Of(open.Fault)))
+            .Where(open => MayDifferInReplay(_steps[open.Index]) && open.Nodes.Intersect(nodes).Any())
+            .Select(open => open.Index)
+            .ToList();
+        if (undone is [var only] && _nodes[only].ToHashSet().SetEquals(nodes))
+        {
+            return _steps.Add(step with { Target = new Target.SameAs(_steps[only].Name!) });
+        }
+
+        // The undo is not that of one step, so those steps name their nodes instead of the role.
+        var pinned = undone.Aggregate(
+            _steps, (steps, index) => steps.SetItem(index, steps[index] with { Target = new Target.Nodes(_nodes[index]) }));
+        return pinned.Add(step);
+    }
+}

@@ -1,0 +1,53 @@
+using KafkaChaos.Model;
+using KafkaChaos.Scenarios;
+using static KafkaChaos.Scenarios.YamlEdit;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>Writes the scenario of <c>up</c>: a cluster with a light load, whose steps come later.</summary>
+internal static class UpScenario
+{
+    public const string Name = "up";
+
+    private const string Question = "Does the cluster survive the faults that your tests asked for?";
+    private const string OwnRecords = "Your own clients' records. The verdict covers only those that KafkaChaos wrote.";
+    private const string Security = "TLS, authentication and ACLs. The cluster ran without them.";
+
+    /// <summary>Three zones without topics, so that a test can create any.</summary>
+    /// <param name="releases">Those that are asked for.</param>
+    /// <param name="mode">Null for KRaft, unless the releases need ZooKeeper.</param>
+    public static Layout DefaultLayout(IReadOnlyList<Release> releases, MetadataMode? mode = null)
+    {
+        var needsZooKeeper = releases.Any(release =>
+            release.Kind == NodeKind.ZooKeeper || !VersionRule.KRaft.Holds(release.QualifiedVersion));
+        var isKRaft = mode is null ? !needsZooKeeper : mode == MetadataMode.KRaft;
+        var layout = Layout.Read(BuiltInScenarios.OpenTopology(isKRaft ? "three-zones-kraft" : "three-zones"), out _)!;
+        return layout with { Topology = Without(layout.Topology, "topics") };
+    }
+
+    /// <param name="layout">The cluster. It runs on this machine and without security, whatever it says.</param>
+    /// <param name="releases">They take the place of its own.</param>
+    /// <exception cref="ScenarioException">The layout has no brokers, or can't have these releases.</exception>
+    public static ScenarioDraft Draft(Layout layout, IReadOnlyList<Release> releases)
+    {
+        if (ScenarioDraft.BrokersOf(layout.Topology) == 0)
+        {
+            throw new ScenarioException([Problem.Of(layout.Name, "has no brokers, so no client can use it")]);
+        }
+
+        var topology = releases.Aggregate(Without(layout.Topology, "security", "hosts"), WithRelease);
+        string[] notChecked = ValueOf(layout.Topology, "security") is null ? [OwnRecords] : [OwnRecords, Security];
+        var head = Set(Map(null), "question", _ => YamlScalar.Of(Question));
+        head = Set(head, RootReader.NotCheckedKey, _ => List(notChecked.Select(YamlScalar.Of)));
+        return ScenarioDraft.Of($"{Name}.yaml", Set(head, "topology", _ => topology));
+    }
+
+    private static YamlMap WithRelease(YamlMap topology, Release release)
+    {
+        var key = release.Kind == NodeKind.Kafka ? "kafka" : "zookeeper";
+        var version = new YamlScalar(Position.Whole("--version"), release.QualifiedVersion, Plain: true);
+        return ValueOf(topology, key) is YamlMap software
+            ? Set(topology, key, _ => Set(software, "version", _ => version))
+            : throw new ScenarioException([Problem.Of("--version", $"the topology has no {release.Kind}")]);
+    }
+}

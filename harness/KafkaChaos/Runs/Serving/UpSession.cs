@@ -1,0 +1,137 @@
+using KafkaChaos.Clusters;
+using KafkaChaos.Model;
+using KafkaChaos.Reports;
+using KafkaChaos.Scenarios;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>The run of <c>up</c>: a cluster under a light load, whose steps come from requests until it is ended.</summary>
+internal sealed class UpSession : IClusterControl, IAsyncDisposable
+{
+    private static readonly StepAnswer TooLate = new(StepOutcome.TooLate, "up is ending, and takes no more steps");
+
+    private readonly OrderedSteps _steps;
+    private readonly RunStage _stage;
+    private readonly Scenario _scenario;
+    private readonly StepLog _log;
+    private readonly RequestedSteps _requests;
+    private readonly AllTopics _topics;
+    private RecoveryWait _recovery;
+    private volatile bool _isEnding;
+
+    private UpSession(
+        OrderedSteps steps, RunStage stage, Scenario scenario, StepLog log, Func<Step, string?> obstacleOf, Task<RunResult> run)
+    {
+        (_steps, _stage, _scenario, _log, Completion) = (steps, stage, scenario, log, run);
+        _requests = new(steps, log, stage, stage.Observers.Recorder, obstacleOf);
+        _topics = new(stage.Observers, stage.Nemesis.States);
+        _recovery = new(scenario, stage.Observers);
+    }
+
+    /// <summary>How long a session may last, because its history is in memory.</summary>
+    public static TimeSpan TimeLimit { get; } = TimeSpan.FromHours(8);
+
+    /// <summary>The cluster, its history and its folder.</summary>
+    public RunStage Stage => _stage;
+
+    /// <summary>Ends when the cluster is removed and judged. That is before <see cref="End"/> if the run is aborted.</summary>
+    public Task<RunResult> Completion { get; }
+
+    /// <summary>The file of the scenario with the steps so far; null while there are none.</summary>
+    public string? SavedScenario => _log.Count == 0 ? null : Checking.RunFiles.Of(_stage.Folder.Path).Scenario;
+
+    /// <summary>Starts the cluster, and returns when it can take the first step.</summary>
+    /// <param name="draft">From <see cref="UpScenario"/>.</param>
+    /// <param name="options">As of any run.</param>
+    /// <param name="view">Shows how it goes on.</param>
+    /// <param name="abort">Removes the cluster at once, now or later, without waiting for its recovery.</param>
+    /// <exception cref="EnvironmentException">The cluster can't be started.</exception>
+    public static async Task<UpSession> StartAsync(ScenarioDraft draft, RunOptions options, IProgressView view, CancellationToken abort)
+    {
+        // The cluster is made for every fault that this machine can do.
+        var obstacleOf = await Platforms.ObstaclesAsync(abort);
+        var read = draft.With([]);
+        var zones = new Target.Zones([.. read.Required.Topology.Zones.Select(zone => zone.Name)]);
+        var steps = new OrderedSteps();
+        var plan = steps.Plan(read, [.. OrderedSteps.Examples(StepJson.Faults, zones).Where(step => obstacleOf(step) is null)]);
+        var run = Task.Run(() => Run.ExecuteAsync(plan, options, view, abort), CancellationToken.None);
+        if (await Task.WhenAny(steps.Stage, run) == steps.Stage)
+        {
+            return new(steps, await steps.Stage, plan.Scenario, new StepLog(draft), obstacleOf, run);
+        }
+
+        var result = await run;
+        abort.ThrowIfCancellationRequested();
+        var seen = result.Judgement.Findings.FirstOrDefault(finding => finding.Property == "completed")?.Statement;
+        throw new EnvironmentException(
+            "The cluster didn't get ready.", result.Folder.Path, seen ?? "the run ended", "a cluster that takes records",
+            "see the nodes' logs in the run folder");
+    }
+
+    public async Task<ClusterSnapshot> SnapshotAsync()
+    {
+        var told = await _topics.ReadAsync(CancellationToken.None);
+        return ClusterSnapshot.Of(_scenario.Topology.AtLaunch, _stage.Observers.State, _stage.Nemesis.States, _log.Open, told);
+    }
+
+    public Task<StepAnswer> TakeAsync(YamlMap request) => OrderAsync(async token =>
+    {
+        var step = await UserLeaders.NameAsync(request, _scenario.Topology, SnapshotAsync);
+        return await _requests.TakeAsync(step, token);
+    });
+
+    public Task<StepAnswer> ResetAsync() => OrderAsync(async token =>
+    {
+        var undone = await _requests.UndoAllAsync(token);
+        return undone.Outcome == StepOutcome.Done && await RecoverAsync(token) is { } error
+            ? undone with { Outcome = StepOutcome.Failed, Error = error }
+            : undone;
+    });
+
+    /// <summary>Lets the step end that is under way. Then the run undoes all faults, recovers, and is judged.</summary>
+    public void End()
+    {
+        _isEnding = true;
+        _steps.End();
+    }
+
+    /// <summary>Waits until nothing of the cluster is left. Without <see cref="End"/> before it, the run is aborted.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        _isEnding = true;
+        _steps.Abandon();
+        await ((Task)Completion).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    // The token is the run's, so a client that hangs up doesn't break its step off.
+    private async Task<StepAnswer> OrderAsync(Func<CancellationToken, Task<StepAnswer>> work)
+    {
+        if (_isEnding)
+        {
+            return TooLate;
+        }
+
+        var order = _steps.OrderAsync((_, token) => _isEnding ? Task.FromResult(TooLate) : work(token));
+        await Task.WhenAny(order, Completion);
+        return order.IsCompletedSuccessfully ? await order : TooLate;
+    }
+
+    /// <returns>Why the cluster didn't recover; null if it did.</returns>
+    private async Task<string?> RecoverAsync(CancellationToken token)
+    {
+        var observers = _stage.Observers;
+        try
+        {
+            await _recovery.WaitAsync(hasWaitedAlready: false, token);
+            await _topics.RestoreLeadersAsync(Deadlines.Topics(observers.Cluster), token);
+        }
+        catch (Exception failure) when (!Run.IsBug(failure))
+        {
+            return RequestedSteps.Describe(failure);
+        }
+
+        _recovery = new(_scenario, observers);
+        _log.NoteRecovery();
+        return null;
+    }
+}
