@@ -59,6 +59,10 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
         patience,
         recorder));
 
+    // Voters that are isolated together may still have a quorum, so they count as up.
+    private bool HasQuorum => !faults.Cluster.Members.Any()
+        || Planning.Quorum.Survives(faults.Cluster.Topology, faults.States.In(NodeState.Dead | NodeState.Paused | NodeState.Off));
+
     private readonly RoleRecheck _second = new(recorder);
 
     // Members that were silenced take their time not to answer, for which no step waits.
@@ -214,6 +218,12 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
             return await targets.FindAsync(index, target, token);
         }
 
+        // Without a quorum nobody can be asked who leads a partition, but neither can that change.
+        if (target.Innermost is not Target.HolderOf && !HasQuorum && Observed?.Invoke(index, target) is { Count: > 0 } lastSeen)
+        {
+            return targets.LastSeen(lastSeen, fault);
+        }
+
         var found = await HeldAsync(index, fault, target, token);
         if (Observed is not { } observed)
         {
@@ -236,7 +246,7 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
     private async Task<ResolvedTarget> HeldAsync(int index, Fault fault, Target target, CancellationToken token)
     {
         ResolvedTarget? found = null;
-        await Wait.UntilAsync($"the target of step {index + 1}, which is looked up, to be held by a node", vacancy(), async cancelled =>
+        await Wait.UntilAsync($"a node to have the role that step {index + 1} aims at", vacancy(), async cancelled =>
         {
             found = await (fault.IsUndo() ? targets.LookUpAsync(index, target, cancelled) : targets.FindAsync(index, target, cancelled));
             return new Look(true, found.Because);

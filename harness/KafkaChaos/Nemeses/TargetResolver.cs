@@ -31,6 +31,15 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
     internal ResolvedTarget Still(IReadOnlyList<string> names, Fault undo) =>
         new([.. cluster.Nodes.Where(node => names.Contains(node.Name))], $"to be undone after the last step ({FaultKind.Of(undo).Key})");
 
+    /// <summary>The nodes that the observers last saw as a target.</summary>
+    /// <exception cref="FaultException">One of them is down already, and the fault is no undo.</exception>
+    internal ResolvedTarget LastSeen(IReadOnlySet<string> names, Fault fault)
+    {
+        var nodes = cluster.Nodes.Where(node => names.Contains(node.Name)).ToList();
+        var because = $"as last seen before the quorum was lost: {string.Join(", ", nodes.Select(node => node.Name))}";
+        return Alive(new(nodes, because), fault.IsUndo() || nodes.Count > 1 ? NodeState.Well : Gone);
+    }
+
     /// <param name="step">The index of the step whose target it is.</param>
     /// <param name="target">Where.</param>
     /// <param name="token">Ends the look-up.</param>

@@ -65,7 +65,22 @@ public sealed class NemesisTests
     {
         _paper.Leader = null;
         var late = await Assert.ThrowsAsync<WaitException>(() => RunAsync(TimeSpan.FromMilliseconds(300), new Step(null, TimeSpan.Zero, Fault.Pause, Leading)));
-        Assert.That(late!.Message, Is.EqualTo("waited 0.3 s for the target of step 1, which is looked up, to be held by a node; last seen: no ensemble member leads now: zookeeper-a-1 Follower, zookeeper-b-1 Follower, zookeeper-c-1 Follower"));
+        Assert.That(late!.Message, Is.EqualTo("waited 0.3 s for a node to have the role that step 1 aims at; last seen: no ensemble member leads now: zookeeper-a-1 Follower, zookeeper-b-1 Follower, zookeeper-c-1 Follower"));
+    }
+
+    [Test]
+    public async Task PartitionLeader_WithoutAQuorum_IsTheOneThatWasLastSeen()
+    {
+        Step[] steps =
+        [
+            new(null, TimeSpan.Zero, Fault.Pause, new Target.Nodes(["zookeeper-a-1", "zookeeper-b-1"])),
+            new(null, TimeSpan.Zero, Fault.Kill, new Target.LeaderOf("orders", 0)),
+        ];
+        var nemesis = _paper.MakeNemesis(() => new Look(true, ""), observed: (_, _) => new HashSet<string> { "kafka-a-1" });
+
+        await nemesis.RunAsync(steps, 0, CancellationToken.None);
+
+        Assert.That(_paper.Recorded<FaultRequested>()[1].Nodes, Is.EqualTo((string[])["kafka-a-1"]));
     }
 
     [TestCase(null)]
