@@ -22,6 +22,9 @@ public sealed record NetworkRuleSet(int Step, FaultOptions How)
     /// <summary>Whether it is of the packets between its nodes and some others alone, who need not talk.</summary>
     public bool Toward => How.OtherEnd is not null;
 
+    /// <summary>Whether it cuts off only clients, who don't talk to a broker that leads nothing.</summary>
+    internal bool IsOfClients => How is FaultOptions.Isolation { From: Peers.Clients };
+
     private FaultOptions.Slowness? Slow => How as FaultOptions.Slowness;
 
     /// <summary>Whether each of its parts met a packet of one of the nodes.</summary>

@@ -136,7 +136,9 @@ internal sealed class NetworkFaults(ICluster cluster, NodeStarter starter, NodeS
                 }
 
                 var without = running.Where(node => !rules.Bit([met[node]])).ToList();
-                var needNotTalk = (rules.Toward && rules.Bit(met.Values)) || without.TrueForAll(node => MayBeSilent(node, fault));
+                var needNotTalk = rules.IsOfClients
+                    || (rules.Toward && rules.Bit(met.Values))
+                    || without.TrueForAll(node => MayBeSilent(node, fault));
                 return new Look(
                     without.Count == 0 || (needNotTalk && recorder.Now - began > TalkInterval),
                     string.Join("; ", without.Select(node => $"{node.Name}: {Met(met[node], word)}")));
@@ -144,7 +146,10 @@ internal sealed class NetworkFaults(ICluster cluster, NodeStarter starter, NodeS
         }
         catch (WaitException late) when (!rules.Toward)
         {
-            throw new FaultException($"the {FaultKind.Of(fault).Noun} was not seen to take effect: {late.Message}", late);
+            throw new FaultException($"the {FaultKind.Of(fault).Noun} was not seen to take effect: {late.Message}", late)
+            {
+                Remedy = "aim the step at nodes that have such traffic, or undo the fault that keeps them silent",
+            };
         }
         // Its nodes may have nothing to say to those others; the history shows that none did.
         catch (WaitException)

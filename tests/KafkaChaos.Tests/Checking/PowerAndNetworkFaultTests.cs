@@ -99,10 +99,18 @@ public sealed class PowerAndNetworkFaultTests
     }
 
     [Test]
+    public void Isolation_ThatClientsMeetOnlyLater_IsProvedByItsHeal()
+    {
+        var story = Isolated(Peers.Clients);
+        story.Change<FaultApplied>(applied => applied.Step == 0, applied => applied with { Packets = 0 });
+        Assert.That(story.Find("bite").Verdict, Is.EqualTo(Verdict.Passed));
+    }
+
+    [Test]
     public void AnIsolationThatDroppedNothingIsInDoubt()
     {
         var story = Isolated(Peers.Nodes, Peers.ZooKeeper, Peers.Clients);
-        story.Change<FaultApplied>(one => one is { Step: 0, Node: "kafka-b-1" }, one => one with { Packets = 0 });
+        story.Change<FaultApplied>(one => one.Node == "kafka-b-1", one => one with { Packets = 0 });
         Assert.That(story.Find("bite").Statement, Does.Contain("no packet to or from kafka-b-1 was dropped"));
     }
 

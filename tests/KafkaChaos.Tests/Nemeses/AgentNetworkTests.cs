@@ -122,6 +122,14 @@ public sealed class AgentNetworkTests : AgentFixture
         Assert.That(Applied(Fault.Slow), Is.EqualTo((string[])["zookeeper-a-1: its rules stand; no packet met them so far"]));
     }
 
+    [Test]
+    public async Task IsolationFromClients_OfABrokerWithoutAny_LetsTheRunGoOn()
+    {
+        Paper.Agent.Met = (_, _) => new(0, 0, 0);
+        await DoAsync(Fault.Isolate, new FaultOptions.Isolation(Peers.Clients, Direction.Both), "kafka-a-1");
+        Assert.That(Applied(Fault.Isolate), Is.EqualTo((string[])["kafka-a-1: its rules stand; no packet met them so far"]));
+    }
+
     [TestCase(Fault.Isolate, "dropped")]
     [TestCase(Fault.Slow, "slowed")]
     public async Task WhatNoPacketMeetsForTwoSessionsDoesNotBiteAndIsTakenAwayByTheUndo(Fault fault, string word)

@@ -71,7 +71,18 @@ internal static class FaultProof
             .Any(request => request.Step == isolation.Step && request.Others is not null);
         var droppedElsewhere = isPartial
             && history.Of<FaultApplied>().Any(rule => rule.Step == isolation.Step && rule.Packets > 0);
-        return isolation.Packets is { } packets
-            && (packets != 0 || !Timeline.Of(trial).IsUp(isolation.Node, isolation.Sent) || droppedElsewhere);
+        var wasDown = !Timeline.Of(trial).IsUp(isolation.Node, isolation.Sent);
+        return isolation.Packets is { } packets && (packets != 0 || wasDown || droppedElsewhere || DroppedLater(isolation, history));
+    }
+
+    // Clients turn to a broker only when it comes to lead. A heal counts the packets of all rules on its node.
+    private static bool DroppedLater(FaultApplied isolation, History history)
+    {
+        var onNode = history.Of<FaultApplied>()
+            .Where(applied => applied.Node == isolation.Node && applied.Fault is Fault.Isolate or Fault.Slow or Fault.Heal)
+            .ToList();
+        var place = onNode.IndexOf(isolation);
+        var wasAlone = place == 0 || onNode[place - 1].Fault == Fault.Heal;
+        return wasAlone && onNode.ElementAtOrDefault(place + 1) is { Fault: Fault.Heal, Packets: > 0 };
     }
 }
