@@ -12,9 +12,8 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
     private readonly NodeLoss _loss = outcome.Loss;
     private readonly TimeSpan _limit = trial.Expect.QuorumElectedWithin!.Value;
 
-    // If an earlier fault took the majority, the undo that counts is the one that gives it back, not this fault's own.
-    private readonly ProbeWrites _writes =
-        mustSurvive == false || (mustSurvive == true && outcome.Loss.FoundNoQuorum) ? outcome.SinceMajorityLost : outcome.SinceFault;
+    // Without a majority, the undo that counts is the one that gives it back, whichever fault it ends.
+    private readonly ProbeWrites _writes = mustSurvive == false ? outcome.SinceMajorityLost : outcome.Writes;
 
     public QuorumFact Decide()
     {

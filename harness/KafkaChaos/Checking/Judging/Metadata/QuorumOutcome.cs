@@ -38,7 +38,7 @@ internal sealed class QuorumOutcome
         ElectionTime = Bounds.Election(loss.Topology, settings, loss.Requested.Fault.IsSilent());
         LeaderBefore = LeaderAtRequestOf(loss) is { } role ? new(role, role.Epoch) : null;
         var effect = LeaderBefore is null ? loss.Last : loss.EffectOn(LeaderBefore.Node);
-        SinceFault = new ProbeWrites(trial.History, effect, loss.Undone, loss.Until);
+        SinceFault = WritesSince(effect);
         SinceMajorityLost = new ProbeWrites(trial.History, loss.QuorumLost(), loss.QuorumUndone, loss.Until);
         Successor = FindSuccessor();
         LastBeforeRelapse = new Aftermath(trial, loss).LastBeforeRelapse(SinceFault.Tried, ElectionTime);
@@ -135,6 +135,16 @@ internal sealed class QuorumOutcome
     {
         var next = _timeline.Strikes.FirstOrDefault(other => other.Requested.At > Loss.Requested.At);
         return writes.FirstAccepted is null && next?.Requested.At - writes.From < ElectionTime ? next : null;
+    }
+
+    // If another voter's fault is undone before the first accepted write, the quorum may have needed that undo.
+    private ProbeWrites WritesSince(TimeSpan effect)
+    {
+        var writes = new ProbeWrites(_trial.History, effect, Loss.Undone, Loss.Until);
+        var otherUndo = _trial.History.Of<FaultRequested>()
+            .Where(request => request.Fault.IsUndo() && request.At > effect && request.At < writes.FirstAccepted?.At)
+            .FirstOrDefault(undo => Loss.Topology.Members.Any(voter => undo.Nodes.Contains(voter.Name)));
+        return otherUndo is null || otherUndo.At >= Loss.Undone ? writes : new(_trial.History, effect, otherUndo.At, Loss.Until);
     }
 
     private (bool? Survived, QuorumUnknown? WhyUnknown) MeasureSurvival()

@@ -113,8 +113,12 @@ internal sealed class QuorumWords(QuorumFact fact, Trial trial)
     private (string Statement, string? Brief) UndoneTooSoon()
     {
         var subject = _outcome.LeftMajority ? "the quorum" : "whether the quorum comes back by itself";
-        var undone = $"was undone after {Seconds(_writes.FaultLasted)}, so this run did not test {subject}.";
-        return ($"The {_loss.Name} {undone}", $"The {_loss.OfStep.Noun} {undone}");
+        var (lasted, untested) = (Seconds(_writes.FaultLasted), $"so this run did not test {subject}.");
+        return (Sentence(_loss.Name), Sentence(_loss.OfStep.Noun));
+
+        string Sentence(string fault) => _writes.Undone < (_loss.Undone ?? TimeSpan.MaxValue)
+            ? $"Another fault was undone {lasted} after the {fault}, {untested}"
+            : $"The {fault} was undone after {lasted}, {untested}";
     }
 
     private string LeaderChanged()
@@ -138,10 +142,10 @@ internal sealed class QuorumWords(QuorumFact fact, Trial trial)
         var (until, lasted) = _writes.FirstAccepted is null
             ? (_writes.Undone < _loss.Until ? ", not even after the undo" : "", _writes.Watched)
             : (" until the undo", _writes.FaultLasted);
-        var time = Seconds(SinceDecisive(lasted));
+        var (time, outage) = (Seconds(SinceDecisive(lasted)), Seconds(SinceDecisive(_writes.Took ?? lasted)));
         return (
             $"The quorum did not survive the {_decisive.Name}: no write succeeded{until} ({time}). {MayTake}",
-            $"The quorum did not survive the {Briefly(_decisive)}: it accepted no write for {time}.");
+            $"The quorum did not survive the {Briefly(_decisive)}: it accepted no write for {outage}.");
     }
 
     private (string Statement, string? Brief) DidNotReturn() => (
