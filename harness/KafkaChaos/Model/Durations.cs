@@ -11,6 +11,10 @@ internal static class Durations
     public static string Seconds(TimeSpan time) =>
         time > TimeSpan.Zero && time < SmallestInSeconds ? Milliseconds(time) : Format(time.TotalSeconds, "0.#", "s");
 
+    /// <summary>Several measured times as one: <c>7.3 s</c>, or <c>up to 7.3 s</c> if they differ by more than a second.</summary>
+    public static string Longest(IReadOnlyCollection<TimeSpan> times) =>
+        times.Max() - times.Min() > TimeSpan.FromSeconds(1) ? $"up to {Seconds(times.Max())}" : Seconds(times.Max());
+
     /// <summary>A moment in a column of moments, whose digits line up: <c>7.0 s</c>.</summary>
     public static string Tenths(TimeSpan at) => Format(at.TotalSeconds, "0.0", "s");
 

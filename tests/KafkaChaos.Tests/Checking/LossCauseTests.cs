@@ -12,7 +12,8 @@ public sealed class LossCauseTests
 {
     [TestCase(25, true, 1, Description = "kafka-c-1 was the whole in-sync set, and lost its power")]
     [TestCase(15, true, null, Description = "all three had it, and a kill takes nothing")]
-    [TestCase(15, false, 0, Description = "only the leader had it, and another took its place")]
+    [TestCase(19.9, false, 0, Description = "only the leader had it, and another took its place")]
+    [TestCase(15, false, null, Description = "the followers had seconds to copy it before the kill")]
     public void TheFaultThatTookARecordIsNamed(double at, bool byAll, int? step)
     {
         var story = PowerAfterAKill();

@@ -11,7 +11,7 @@ namespace KafkaChaos.Tests.Outages;
 /// <remarks>Each has a folder with its scenario and a real run. The cluster tests run the scenario again.</remarks>
 internal static class OutageAnswers
 {
-    private const string NeededTheUndo = @"stopped for [\d.]+ s, and came back only after the undo\.";
+    private const string NeededTheUndo = @"stopped for (up to )?[\d.]+ s, and came back only after the undo\.";
 
     private static readonly Dictionary<string, Action<RecordedRun>> Answers = new()
     {

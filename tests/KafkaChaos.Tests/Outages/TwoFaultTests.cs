@@ -108,6 +108,50 @@ internal sealed class TwoFaultTests
         Assert.That(text, Does.Match(@"kafka-lab-1 exited \d+ times: ""NodeExistsException"));
     }
 
+    [Test]
+    public async Task Quorum_ThatReturnsWithTheStartOfAnotherVoter_DidNotSurvive()
+    {
+        var (summary, text) = await ResultAsync("voter-is-cut-off-while-another-is-dead");
+
+        Assert.That(summary.Check, Is.EqualTo("quorum"));
+        Assert.That(summary.Sentence, Does.StartWith("The quorum did not survive the network partition of combined-eu2-1"));
+        Assert.That(text, Does.Match(@"step 1 killed .* step 3 isolated .* step 4 started .* the quorum took writes again"));
+    }
+
+    [Test]
+    public async Task Writing_ThatReturnsPartitionByPartition_DidNotAllStopForTheLongestTime() => Assert.That(
+        (await ReadAsync("voter-is-cut-off-while-another-is-dead")).Judge().Outage,
+        Does.Contain("All writing stopped until the undo (up to 19.8 s)."));
+
+    [Test]
+    public async Task Records_LostInAnOrderlyHandover_AreNotBlamedOnALaterFault()
+    {
+        var (summary, text) = await ResultAsync("disk-fills-during-a-patch");
+
+        Assert.That(summary.Why, Does.StartWith("With acks=1").And.Contain("kafka-use1-1").And.Not.Contain("another way"));
+        Assert.That(summary.Steps, Is.EqualTo((int[])[1]));
+        Assert.That(text, Does.Not.Contain("unexplained"));
+        Assert.That(summary.Sentence, Does.Match(@"^4 of 7,761 .* lost\. .*22\.7 s\. You allow 10 s\.$"));
+    }
+
+    [Test]
+    public async Task Records_ThatWentInTwoWays_HaveBothInTheWhy()
+    {
+        var (summary, _) = await ResultAsync("last-replica-is-wiped");
+
+        Assert.That(summary.Why, Does.StartWith("Only kafka-rack1-1 had them").And.Match("177 of the 508 .* led .* again"));
+    }
+
+    [Test]
+    public async Task UncleanElection_OfAFollowerThatWakesUp_HasItsResumeInTheTimeline()
+    {
+        var (summary, text) = await ResultAsync("follower-hangs-and-leader-dies");
+
+        Assert.That(summary.Why, Does.StartWith("kafka-ams-1 became the leader of 2 partitions").And.Contain("unclean"));
+        Assert.That(text, Does.Match("step 1 paused .* left the ISR .* step 2 killed .* step 3 resumed kafka-ams-1"));
+        Assert.That((await ReadAsync("follower-hangs-and-leader-dies")).Judge().Impact!.Stalls[0].Why, Does.Not.Contain("may lead"));
+    }
+
     [TestCase(SmallSurvivor)]
     [TestCase(StartBeforeDns)]
     public async Task Story_InEveryReport_IsTheSame(string name)

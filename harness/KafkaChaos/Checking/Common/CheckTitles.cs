@@ -31,7 +31,7 @@ internal static class CheckTitles
         ["aborted-read"] = "failed sends in log",
         ["phantom"] = "records never sent",
         ["unknown"] = "unconfirmed sends",
-        ["consumed-lost"] = "consumed, then lost",
+        ["consumed-lost"] = "consumed but lost",
         ["undelivered"] = "undelivered records",
         ["poll-skip"] = "skipped records",
         ["backward-read"] = "consumer rewinds",

@@ -78,7 +78,7 @@ internal sealed class LossCauses
             return replicated;
         }
 
-        if (Follow(inSync: false) is not { } alone)
+        if (Follow(inSync: false) is not { } alone || WasCopiedBefore(alone.Fault, state, at))
         {
             return replicated ?? OfDeposedLeader(partition, state.Leader, at);
         }
@@ -128,6 +128,10 @@ internal sealed class LossCauses
         return _timeline.IsUp(powerOff.Node, before) || _timeline.IsHidden(powerOff.Node, before);
     }
 
+    // A record that was there long before a fault, and is missing on healthy followers, was never on that leader.
+    private bool WasCopiedBefore(FaultSpan fault, PartitionState state, TimeSpan at) =>
+        state.InSync.Count > 1 && fault.From > at + NewsTravels && CouldCopy(state, at) && CouldCopy(state, at + NewsTravels);
+
     // Followers copy a record within milliseconds, unless a fault is in their way.
     private bool CouldCopy(PartitionState state, TimeSpan at) => state.InSync.All(broker =>
         _timeline.IsUp(broker, at) && !_faults.On(_timeline.NameOf(broker), at).Any(fault => fault.MayHinderBrokers));
@@ -171,8 +175,9 @@ internal sealed class LossCauses
     /// <summary>The last step that hit the leader. Failing that, the only fault so far.</summary>
     private int? StepThatDeposed(int leader, TimeSpan at)
     {
+        // A broker that shuts down hands its partitions over before its process ends.
         var name = _timeline.NameOf(leader);
-        var struck = _timeline.Strikes.LastOrDefault(strike => strike.First <= at && strike.Hit(name));
+        var struck = _timeline.Strikes.LastOrDefault(strike => strike.Requested.At <= at && strike.Hit(name));
         var hindered = _faults.On(name, at).LastOrDefault()?.Step;
         if (struck is not null && (hindered is null || !(struck.Undone < at)))
         {

@@ -147,19 +147,25 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         };
     }
 
-    // The way in which most records went is told, and the others are counted.
+    // The way in which most records went is told, and the next one if there is room. The others are counted.
     private string Gist(List<(Reason Reason, long Records)> parts)
     {
-        var unexplained = Unexplained == 0 ? null : $"{Count(Unexplained)} of them {Agree(Unexplained, "is", "are")} unexplained.";
-        if (parts is not [var main, ..])
+        if (parts is not [var main, .. var others])
         {
             return "Unexplained. No fault was seen to take every copy.";
         }
 
-        var others = Records - Unexplained - main.Records;
-        var otherWays = others == 0 ? null : $"{Count(others)} more went in another way.";
-        string?[] sentences = [main.Reason.Gist ?? main.Reason.Cause, otherWays, unexplained];
-        return string.Join(' ', sentences.OfType<string>());
+        var unexplained = Unexplained == 0 ? null : $"{OfAll(Unexplained)} {Agree(Unexplained, "is", "are")} unexplained.";
+        var rest = others.Sum(part => part.Records);
+        var counted = With(rest == 0 ? null : $"{OfAll(rest)} went in another way.");
+        var told = others is [var other] ? With($"{OfAll(rest)} went in another way: {GistOf(other)}") : counted;
+        return Brevity.WordsIn(told) <= Brevity.WhyWords ? told : counted;
+
+        string With(string? otherWays) => Brevity.Fit(int.MaxValue, GistOf(main), otherWays, unexplained);
+
+        string OfAll(long records) => $"{Count(records)} of the {Count(Records)}";
+
+        static string GistOf((Reason Reason, long Records) part) => part.Reason.Gist ?? part.Reason.Cause;
     }
 
     private CauseTrail Trail()
@@ -229,7 +235,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         var ends = BySuccessor(group.Causes, (who, where, when) => $"{who} took over {where} at {when} without {them}")
             .Concat(losses.Count == 0 ? [] : [$"{NodesOf(losses)} {LostWhat(losses)} before a follower had {them}"]);
         var briefEnd = group.Causes[0] is { Successor: { } successor } first
-            ? $"{timeline.NameOf(successor)} took over {first.Partition} without {them}"
+            ? $"{timeline.NameOf(successor)} took over {first.Partition} without {them}, after the {first.Fault.What}"
             : $"It {Lost(losses)} before a follower had {them}";
         return new($"{OnlyTheLeader} {Names.And(ends)}.") { Gist = $"{OnlyTheLeader} {briefEnd}." };
     }
@@ -276,7 +282,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         var sentences = leaders.Select(led =>
             $"{led.Key.Node} lost them at {Seconds(RequestTime(led.Key))} ({Fault(led.Key.Fault)}), "
             + $"and led {PartitionsOf(led)} again from {Seconds(led.Min(cause => cause.At))} on.");
-        var (first, partitions) = (leaders[0].Key, PartitionsOf(leaders[0]));
+        var (first, partitions) = (leaders[0].Key, FewPartitionsOf(leaders[0]));
         return new(string.Join(' ', sentences))
         {
             Gist = $"{first.Node} {Lost([first])}, and then led {partitions} again without these records.",
@@ -288,7 +294,8 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         const string NotInIsr = "was not in the ISR that had acknowledged them.";
         const string Unclean = "without them. unclean.leader.election.enable lets a replica lead that is out of sync.";
         var elected = Names.And(BySuccessor(causes, (who, where, when) => $"{who} became the leader of {where} at {when}"));
-        var brief = $"{timeline.NameOf(causes[0].Successor!.Value)} became the leader of {causes[0].Partition}";
+        var led = causes.Where(cause => cause.Successor == causes[0].Successor);
+        var brief = $"{timeline.NameOf(causes[0].Successor!.Value)} became the leader of {FewPartitionsOf(led)}";
         if (!_fixes.AllowUncleanElections(causes))
         {
             return new($"{elected}, but {NotInIsr}") { Gist = $"{brief}, but {NotInIsr}" };
@@ -337,6 +344,9 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
 
     private static string PartitionsOf(IEnumerable<LossCause> causes) =>
         Names.Some([.. causes.Select(cause => cause.Partition.ToString()).Distinct()]);
+
+    private static string FewPartitionsOf(IEnumerable<LossCause> causes) =>
+        causes.DistinctBy(cause => cause.Partition).Count() is > 1 and var count ? Count(count, "partition") : PartitionsOf(causes);
 
     /// <summary>Records that one step took in the same way.</summary>
     private sealed class Group(Way way)

@@ -175,7 +175,11 @@ internal sealed class PartitionPath
         }
 
         var kind = _state.Eligible is null ? "in-sync" : "eligible leader";
-        var blocker = WithOutOfSync(Blocker.Of($"Only an {kind} replica may lead {_partition}", troubles)!, eligible);
+        var topic = _trial.Scenario.Topology.Topics.FirstOrDefault(known => known.Name == _partition.Topic);
+        var need = _trial.Settings.HasUncleanElectionsWith(topic?.UncleanElections)
+            ? $"{_partition} needed a leader"
+            : $"Only an {kind} replica may lead {_partition}";
+        var blocker = WithOutOfSync(Blocker.Of(need, troubles)!, eligible);
         var areAllDown = blocker.Troubles.All(trouble => trouble.Kind == TroubleKind.Down);
         return areAllDown ? blocker with { Kind = BlockerKind.Broken, IsLasting = true } : blocker;
     }

@@ -93,8 +93,11 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
         var isInFocus = changes.Exists(change => IsInFocus(change.Partition));
         return changes[0].Turn switch
         {
-            // The leader is why a fault on this broker mattered.
+            // The leader is why a fault on this broker mattered, unless another partition is the one that is told.
+            Turn.NewLeader when !isInFocus && focus.Trail.Partition is not null && !focus.IsPass => Relevance.Detail,
             Turn.NewLeader when isOnTheWay && changes[0].At < focus.Span.Middle && !focus.IsPass => Relevance.Context,
+            Turn.LeftIsr when isInFocus && !isOnTheWay && changes[0].At < focus.Trail.LostAt?.From => Relevance.Context,
+            Turn.LeaderAgain when isOnTheWay && focus.Trail.LostAt is not null => Relevance.Effect,
             Turn.NewLeader when isInFocus || isOnTheWay || focus.IsPass => Relevance.Effect,
             Turn.LeftIsr when isInFocus && isOnTheWay && !focus.IsPass => Relevance.Effect,
             _ => isInFocus && !focus.IsPass ? Relevance.Detail : Relevance.Background,

@@ -102,7 +102,7 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
 
     private Relevance RelevanceOfUndo(FaultRequested undo)
     {
-        if (focus.IsPass || !focus.Span.Contains(undo.At))
+        if (focus.IsPass || undo.At > focus.Span.To)
         {
             return Relevance.Background;
         }
@@ -111,7 +111,14 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
             from request in trial.History.Of<FaultRequested>()
             where focus.Trail.Steps.Contains(request.Step) && request.Nodes.Intersect(undo.Nodes).Any()
             select FaultKind.Of(request.Fault);
-        return undoneFaults.Any(FaultKind.Of(undo.Fault).Ends) && focus.Stall is not null ? Relevance.Ending : Relevance.Detail;
+        return (undoneFaults.Any(FaultKind.Of(undo.Fault).Ends), undo.At < focus.Span.From) switch
+        {
+            // A node that comes back with less than it should have is part of how the damage came about.
+            (true, true) => Relevance.Effect,
+            (false, true) => Relevance.Background,
+            (true, false) when focus.Stall is not null => Relevance.Ending,
+            _ => Relevance.Detail,
+        };
     }
 
     private bool IsNear(TimeSpan at) => at >= focus.Span.From - Aftermath && at <= focus.Span.To;
@@ -134,12 +141,14 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
     }
 
     // The final undos are requests of their own, a restart after an exit is told with that exit, and the warm-up is in the notes.
-    private static Happening? OfIntervention(Intervention done) => (done.Kind, Names.And(done.Subjects)) switch
+    private Happening? OfIntervention(Intervention done) => (done.Kind, Names.And(done.Subjects)) switch
     {
         (InterventionKind.RestartAfterHang, var node) =>
             new(done.At, $"{node} hung, and KafkaChaos restarted it", Relevance.Context),
-        (InterventionKind.NewClient, var producer) =>
-            new(done.At, $"KafkaChaos replaced the failed client of {producer}", Relevance.Context),
+        (InterventionKind.NewClient, var producer) => new(
+            done.At,
+            $"KafkaChaos replaced the failed client of {producer}",
+            focus.Trail.LostAt is null ? Relevance.Context : Relevance.Detail),
         _ => null,
     };
 }

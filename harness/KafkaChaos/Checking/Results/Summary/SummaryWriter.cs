@@ -8,7 +8,6 @@ internal sealed class SummaryWriter(Judgement judgement)
 {
     // With these, the sentences leave room for a timeline. Only text that others wrote, such as an error, gets cut.
     private const int SentenceWords = 36;
-    private const int WhyWords = 40;
     private const int RemedyWords = 36;
     private const int ExampleWords = 20;
 
@@ -62,7 +61,7 @@ internal sealed class SummaryWriter(Judgement judgement)
 
             // Only the checks of clients say by themselves that those never came back.
             (_, { IsOpen: true }) when Focus.KindOf(lead) is null or StallKind.Quorum => [brief, damage.Sentence, endedEarly],
-            _ => [brief, endedEarly],
+            _ => [brief, LeadFinding.LimitBeside(lead, judgement)?.Brief, endedEarly],
         };
     }
 
@@ -110,7 +109,7 @@ internal sealed class SummaryWriter(Judgement judgement)
     private RunSummary Tell(string sentence, Reason? reason, string? otherRemedy, Focus? focus)
     {
         var remedy = reason?.Remedy ?? otherRemedy;
-        var why = reason is null ? null : Brevity.Cut(reason.Gist ?? reason.Cause, WhyWords);
+        var why = reason is null ? null : Brevity.Cut(reason.Gist ?? reason.Cause, Brevity.WhyWords);
         return new(Brevity.Cut(sentence, SentenceWords), why, Brevity.Cut(remedy ?? WithoutRemedy(), RemedyWords))
         {
             Steps = [.. (focus?.Trail.Steps ?? []).Select(step => step + 1).Order()],

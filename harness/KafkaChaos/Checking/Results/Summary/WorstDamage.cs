@@ -54,9 +54,9 @@ internal sealed record WorstDamage(string Sentence, Reason? Reason, ExplainedSta
     private static string Describe(Trial trial, ExplainedStall worst, IReadOnlyList<ExplainedStall> all)
     {
         var stall = worst.Stall;
-        var together = all.Select(explained => explained.Stall)
-            .Where(other => other.Kind == stall.Kind && other.Span.Contains(stall.Span.Middle))
-            .ToList();
+        var meanwhile = all.Where(other => other.Stall.Kind == stall.Kind && other.Stall.Span.Contains(stall.Span.Middle)).ToList();
+        var together = meanwhile.ConvertAll(other => other.Stall);
+        var length = stall.Kind == StallKind.Write ? Longest(meanwhile.ConvertAll(other => other.Length)) : Seconds(worst.Length);
         var what = stall.Kind switch
         {
             StallKind.Write => $"{Writing(trial, together)} stopped for",
@@ -73,7 +73,7 @@ internal sealed record WorstDamage(string Sentence, Reason? Reason, ExplainedSta
             (_, true) => ", and came back only after the undo.",
             _ => $". An ordinary failover takes up to {Seconds(worst.Ordinary)}.",
         };
-        return $"{what} {Seconds(worst.Length)}{end}";
+        return $"{what} {length}{end}";
     }
 
     private static string Reading(List<Stall> stalls) =>

@@ -42,7 +42,7 @@ internal static class StandstillText
         var sentences =
             from stopped in all.GroupBy(standstill => standstill.Stall.IsOpen)
             orderby stopped.Key descending
-            let longest = Durations.Seconds(stopped.Max(standstill => standstill.Pause.Length))
+            let longest = Durations.Longest([.. stopped.Select(standstill => standstill.Pause.Length)])
             select stopped.Key
                 ? $"{subject(Who(stopped))} stopped, and was not back when the run ended ({longest} later)."
                 : $"{subject(Who(stopped))} stopped until the undo ({longest}).";

@@ -14,7 +14,7 @@ const seconds = t => (Math.round(t / 100) / 10).toFixed(1);
 const lasting = ({ from, to }) => `for ${seconds(to - from)} s`;
 const count = n => n.toLocaleString('en-US');
 const span = n => n < 1000 ? `${Math.round(n)} ms` : `${+(n / 1000).toFixed(1)} s`;
-const STATE = { off: 'off', starting: 'starting', up: 'up', slow: 'slow network', full: 'disk full', held: 'waits for its disk', damaged: 'damaged files', idle: 'does not serve', cut: 'isolated', frozen: 'frozen', dead: 'dead', dark: 'no power' };
+const STATE = { off: 'off', starting: 'starting', up: 'up', slow: 'slow network', full: 'disk full', held: 'waits for its disk', damaged: 'damaged files', idle: 'does not serve', cut: 'isolated', frozen: 'frozen', dead: 'down', dark: 'no power' };
 // The legend has an entry for each look: the classes that have it, and what it means. The first class draws the sample.
 const KEY = [
   ['up calm copy', 'up, in sync'], ['leads', 'leader or controller'], ['starting', 'starting'], ['idle', 'does not serve'],
