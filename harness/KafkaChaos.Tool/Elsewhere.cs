@@ -26,8 +26,16 @@ internal static class Elsewhere
         }
         catch (EngineElsewhereException elsewhere) when (!ToolImage.IsThis)
         {
-            // The page of a suite shows earlier nights, too.
             var runs = Home.RunsOf(parsed);
+            if (parsed.CommandResult.Command is UpVerb up)
+            {
+                // The program there decides what a signal means, as it would here.
+                var container = new LinkedToolContainer(elsewhere.Endpoint, runs!);
+                using var signals = new UpSignals { Received = container.Interrupt };
+                return await container.RunAsync(arguments, files, (request, stop) => up.AnswerAsync(parsed, request, stop), token);
+            }
+
+            // The page of a suite shows earlier nights, too.
             if (runs is not null && new BatchFolder(runs, _ => { }).Nights is var nights && File.Exists(nights))
             {
                 files[nights] = await File.ReadAllBytesAsync(nights, token);

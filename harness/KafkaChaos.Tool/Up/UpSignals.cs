@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using KafkaChaos.Clusters;
 
 namespace KafkaChaos.Tool;
 
@@ -15,7 +16,13 @@ internal sealed class UpSignals : IDisposable
     {
         PosixSignal[] signals = [PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP];
         _registrations = [.. signals.Select(signal => PosixSignalRegistration.Create(signal, Handle))];
+
+        // Nobody is left to read a verdict when the program on the user's machine is gone.
+        _ = LinkedMachine.Current?.Gone.ContinueWith(_ => _abort.Cancel(), TaskScheduler.Default);
     }
+
+    /// <summary>Called for each signal.</summary>
+    public Action? Received { get; init; }
 
     public Task End => _end.Task;
 
@@ -29,6 +36,7 @@ internal sealed class UpSignals : IDisposable
     private void Handle(PosixSignalContext signal)
     {
         signal.Cancel = true;
+        Received?.Invoke();
         if (!_end.TrySetResult() || !_isReady)
         {
             _abort.Cancel();

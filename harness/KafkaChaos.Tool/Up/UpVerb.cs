@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
+using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
@@ -9,15 +10,15 @@ using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 
-/// <summary><c>up [-- COMMAND]</c>: a cluster that tests in any language break over HTTP.</summary>
+/// <summary><c>up [COMPOSE-FILE...] [-- COMMAND]</c>: a cluster that tests in any language break over HTTP.</summary>
 internal sealed class UpVerb : Verb
 {
     public const string BootstrapVariable = "KAFKA_BOOTSTRAP_SERVERS";
     public const string UrlVariable = "KAFKACHAOS_URL";
 
-    private readonly Argument<string[]> _words = new("command")
+    private readonly Argument<string[]> _words = new("compose-file -- command")
     {
-        Description = "After --, the command that runs your tests. Without one, press Ctrl-C when you are done.",
+        Description = "Your Compose files, whose broker is replaced. After --, your tests; without them, Ctrl-C ends it.",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
@@ -36,20 +37,28 @@ internal sealed class UpVerb : Verb
     };
 
     private readonly Option<string> _runs = Home.RunsOption();
+    private readonly LocalhostOptions _localhost = new();
     private readonly AnswerOptions _answers = new();
     private readonly ResultOptions _result = new();
+    private ComposeStack? _stack;
 
     public UpVerb()
-        : base(UpScenario.Name, "Start a cluster that your own tests can break, in any language.", "up", "up -- mvn test")
+        : base(
+            UpScenario.Name,
+            "Start a cluster that your own tests can break, in any language.",
+            "up",
+            "up -- mvn test",
+            "up docker-compose.yml -- mvn test")
     {
         ForeignCommand = _words;
         Add(_words);
         Add(_topology);
         Add(_versions);
+        _localhost.AddTo(this);
         Add(_runs);
         _result.AddTo(this);
         _answers.AddTo(this);
-        SetAction((parsed, _) => RunAsync(parsed));
+        SetAction(RunAsync);
     }
 
     /// <summary>The command's code comes first, because a test may have an outage that is too short to judge, or none.</summary>
@@ -64,29 +73,46 @@ internal sealed class UpVerb : Verb
         _ => wasAborted ? ExitCode.Environment : ExitCode.Passed,
     };
 
-    private async Task<int> RunAsync(ParseResult parsed)
+    /// <summary>Does on the user's machine what the same command asks for from Docker's.</summary>
+    internal async Task<object> AnswerAsync(ParseResult parsed, LinkRequest request, CancellationToken stop) => request switch
     {
-        var command = ReadCommand(parsed);
-        var draft = ReadScenario(parsed);
-        var options = Home.Options(parsed.GetValue(_runs)!, keep: false, agent: true);
+        LinkRequest.RunCommand run => await UpCommand.RunAsync(ReadWords(parsed).Command, Variables(run), stop),
+        LinkRequest.ReadSecrets => _stack!.SecretValues.ToList(),
+        _ => throw new NotSupportedException($"up has no answer to {request.GetType().Name}"),
+    };
+
+    private static Dictionary<string, string> Variables(LinkRequest.RunCommand addresses) =>
+        new() { [BootstrapVariable] = addresses.Bootstrap, [UrlVariable] = addresses.Url };
+
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken token)
+    {
+        var (files, command) = ReadWords(parsed);
+        var port = _localhost.ReadPort(parsed);
+        _stack = await _localhost.ReadStackAsync(parsed, files, token);
+        var (draft, remark) = ReadScenario(parsed);
+        var topology = draft.With([]).Required.Topology;
         InputCheck.StopHere(needsDocker: true);
+
+        using var localhost = await LocalhostCluster.TakeAsync(topology, _stack, port, LinkedMachine.Current, token);
+        var options = Home.Options(parsed.GetValue(_runs)!, keep: false, agent: true) with { Localhost = localhost };
+        await Platforms.RequireAsync(options, token);
 
         // The command writes to the same terminal, which a panel would paint over.
         var view = new PlainProgress(Console.Error) { ShowsStatus = false };
         using var signals = new UpSignals();
+        token.ThrowIfCancellationRequested();
         RunResult run;
         int code;
         string? scenario;
         using (view)
         {
+            Say(view, _stack is null ? [] : LocalhostOptions.Describe(_stack, topology, remark));
             await using var session = await UpSession.StartAsync(draft, options, view, signals.Abort);
             using var server = ControlServer.Start(session);
-            var variables = new Dictionary<string, string>
-            {
-                [BootstrapVariable] = session.Stage.Access.Bootstrap,
-                [UrlVariable] = server.Url,
-            };
-            var commandCode = await ServeAsync(session, command, variables, signals, view);
+            var url = server.UrlAt(await localhost.ShareAsync(server.Port, signals.Abort));
+            await localhost.OpenAsync(session.Stage.Folder.Logs, signals.Abort);
+            Say(view, localhost.Notes);
+            var commandCode = await ServeAsync(session, command, new(localhost.Bootstrap, url), signals, view);
 
             var wasAborted = session.Completion.IsCompleted;
             session.End();
@@ -107,15 +133,15 @@ internal sealed class UpVerb : Verb
     /// <summary>Leaves the cluster to the user until the command ends, or a signal comes, or the run is over.</summary>
     /// <returns>The command's exit code; 0 if there is none.</returns>
     private static async Task<int> ServeAsync(
-        UpSession session, string[] command, Dictionary<string, string> variables, UpSignals signals, PlainProgress view)
+        UpSession session, string[] command, LinkRequest.RunCommand addresses, UpSignals signals, PlainProgress view)
     {
         signals.NoteReady();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(signals.Abort);
         var limit = Task.Delay(UpSession.TimeLimit, stop.Token);
-        var running = command.Length > 0 ? UpCommand.RunAsync(command, variables, stop.Token) : null;
+        var running = command.Length > 0 ? RunCommandAsync(command, addresses, stop.Token) : null;
         if (running is null)
         {
-            Console.Out.Write(string.Concat(variables.Select(variable => $"{variable.Key}={variable.Value}\n")));
+            Console.Out.Write(string.Concat(Variables(addresses).Select(variable => $"{variable.Key}={variable.Value}\n")));
             view.Say("the cluster is ready; press Ctrl-C to end it and get the verdict");
         }
 
@@ -129,23 +155,46 @@ internal sealed class UpVerb : Verb
         return running is null ? 0 : await running;
     }
 
-    /// <exception cref="ScenarioException">It doesn't stand behind <c>--</c>, or there is no such program.</exception>
-    private string[] ReadCommand(ParseResult parsed)
+    private static async Task<int> RunCommandAsync(string[] command, LinkRequest.RunCommand addresses, CancellationToken stop)
+    {
+        if (LinkedMachine.Current is not { } user)
+        {
+            return await UpCommand.RunAsync(command, Variables(addresses), stop);
+        }
+
+        try
+        {
+            return await user.AskAsync<int>(addresses, stop);
+        }
+        catch (OperationCanceledException)
+        {
+            // The user's program ends the command with SIGTERM, for which a shell has this code.
+            return 128 + ProcessGroup.Terminate;
+        }
+    }
+
+    private static void Say(PlainProgress view, IEnumerable<string> lines)
+    {
+        foreach (var line in lines)
+        {
+            view.Say(line);
+        }
+    }
+
+    /// <returns>The words before <c>--</c>, and those after it.</returns>
+    /// <exception cref="ScenarioException">There is no such program.</exception>
+    private (string[] Files, string[] Command) ReadWords(ParseResult parsed)
     {
         var words = parsed.GetValue(_words)!;
         var behindDashes = parsed.Tokens.SkipWhile(token => token.Type != TokenType.DoubleDash).Skip(1).Count();
-        if (words.Length > behindDashes)
-        {
-            throw new ScenarioException([Problem.Of(words[0], "put -- before the command")]);
-        }
-
-        return words is [var program, ..] && !UserCommand.IsProgram(program)
+        var command = words[^behindDashes..];
+        return command is [var program, ..] && LinkedMachine.Current is null && !UserCommand.IsProgram(program)
             ? throw new ScenarioException([Problem.Of(program, "there is no such program")])
-            : words;
+            : (words[..^behindDashes], command);
     }
 
-    /// <exception cref="ScenarioException">The topology or a version is wrong.</exception>
-    private ScenarioDraft ReadScenario(ParseResult parsed)
+    /// <exception cref="ScenarioException">A version is wrong.</exception>
+    private List<Release> ReadReleases(ParseResult parsed)
     {
         List<Release> releases = [.. AnswerOptions.Split(parsed.GetValue(_versions)).Select(VersionWord.Read).Distinct()];
         if (releases.Find(release => !Words.IsVersion(release.QualifiedVersion)) is { } wrong)
@@ -159,9 +208,25 @@ internal sealed class UpVerb : Verb
             throw new ScenarioException([Problem.Of(_versions.Name, "up starts one cluster; give one release of each software")]);
         }
 
+        return releases;
+    }
+
+    /// <summary>Options go first, then the broker of the Compose file, then the defaults.</summary>
+    /// <returns>The scenario, and why it doesn't have exactly that broker's release.</returns>
+    /// <exception cref="ScenarioException">The topology or a version is wrong.</exception>
+    private (ScenarioDraft Draft, string? Remark) ReadScenario(ParseResult parsed)
+    {
+        var releases = ReadReleases(parsed);
         var paths = BuiltIns.FindAll(parsed.GetValue(_topology) is { } topology ? [topology] : []);
         var kafka = releases.Find(release => release.Kind == NodeKind.Kafka)?.QualifiedVersion;
-        var layout = _answers.Layouts(parsed, paths, kafka) is [var given] ? given : UpScenario.DefaultLayout(releases);
-        return UpScenario.Draft(layout, releases);
+        var isLinked = LinkedMachine.Current is not null;
+        if (_answers.Layouts(parsed, paths, kafka) is [var given])
+        {
+            return (UpScenario.Draft(given, releases, isLinked), null);
+        }
+
+        var broker = (_stack is null ? null : ReplacedBroker.Of(_stack))?.Under(releases);
+        releases.AddRange(broker?.Version is { } version ? [new(NodeKind.Kafka, version)] : []);
+        return (UpScenario.Draft(UpScenario.DefaultLayout(releases, broker?.Mode), releases, isLinked), broker?.Remark);
     }
 }

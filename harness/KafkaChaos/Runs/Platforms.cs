@@ -8,8 +8,21 @@ namespace KafkaChaos.Runs;
 internal static class Platforms
 {
     /// <exception cref="EnvironmentException">There is none that a run could use.</exception>
-    public static async Task<IPlatform> ChooseAsync(RunOptions options, Action<string> say, CancellationToken token) =>
-        options.Running is { } running ? new RunningPlatform(running, say) : await DockerPlatform.ConnectAsync(new DockerOptions(options.Runs, options.Home, options.Agent, options.Watcher) { Observe = options.Monitoring is not null, JmxRules = options.Monitoring?.JmxRules }, say, token);
+    public static async Task<IPlatform> ChooseAsync(RunOptions options, Action<string> say, CancellationToken token)
+    {
+        if (options.Running is { } running)
+        {
+            return new RunningPlatform(running, say);
+        }
+
+        var docker = new DockerOptions(options.Runs, options.Home, options.Agent, options.Watcher)
+        {
+            Observe = options.Monitoring is not null,
+            JmxRules = options.Monitoring?.JmxRules,
+            Localhost = options.Localhost,
+        };
+        return await DockerPlatform.ConnectAsync(docker, say, token);
+    }
 
     /// <summary>Asks for one before anything begins that would not run without.</summary>
     /// <exception cref="EnvironmentException">There is none that a run could use.</exception>

@@ -26,6 +26,9 @@ public sealed record RunOptions(string Runs, string? Home, bool Keep, bool Agent
     /// <summary>The cluster that it attaches to; null where it starts one.</summary>
     internal RunningOptions? Running { get; init; }
 
+    /// <summary>Null unless the cluster is to answer on the user's <c>localhost</c>.</summary>
+    internal LocalhostCluster? Localhost { get; init; }
+
     /// <summary>Program and arguments that serve Kafka's metrics beside a run; null for none.</summary>
     internal IReadOnlyList<string>? Exporter { get; init; }
 

@@ -106,9 +106,14 @@ internal sealed class ComposeStackTests
 
         var broker = ReplacedBroker.Of(Read($$""" "k": { "image": "{{image}}", "environment": { {{setting}} } }{{zooKeeper}}"""))!;
 
-        Assert.That((broker.IsKRaft, broker.Version), Is.EqualTo((!hasZooKeeper, version)));
+        Assert.That((broker.Mode == MetadataMode.KRaft, broker.Version), Is.EqualTo((!hasZooKeeper, version)));
         Assert.That(broker.Remark, remark is null ? Is.Null : Does.Contain(remark));
     }
+
+    [TestCase("3.9.2", MetadataMode.ZooKeeper)]
+    [TestCase("4.3.1", null)]
+    public void Broker_UnderAnAskedRelease_KeepsOnlyAModeThatFits(string asked, MetadataMode? mode) => Assert.That(
+        ReplacedBroker.Of(Read(Shop))!.Under([new(NodeKind.Kafka, asked)]), Is.EqualTo(new ReplacedBroker(mode, null, null)));
 
     private static ComposeStack Read(string services, params ServiceConsent[] allowed) =>
         new(JsonNode.Parse($$"""{ "services": { {{services}} } }""")!.AsObject(), ["/team/compose.yml"], allowed);

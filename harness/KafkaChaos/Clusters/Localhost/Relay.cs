@@ -15,7 +15,7 @@ internal static class Relay
                 await direction;
             }
         }
-        catch (Exception broken) when (broken is IOException or SocketException or ObjectDisposedException)
+        catch (Exception broken) when (IsBroken(broken))
         {
             near.Reset();
             far.Reset();
@@ -27,11 +27,21 @@ internal static class Relay
         }
     }
 
+    private static bool IsBroken(Exception problem) => problem is IOException or SocketException or ObjectDisposedException;
+
     private static async Task CopyAsync(IRelayEnd source, IRelayEnd target)
     {
         while (await source.ReadAsync() is { IsEmpty: false } bytes)
         {
-            await target.WriteAsync(bytes);
+            try
+            {
+                await target.WriteAsync(bytes);
+            }
+            catch (Exception broken) when (IsBroken(broken))
+            {
+                // The target may have answered before it hung up. The other direction passes that on, and then the end.
+                return;
+            }
         }
 
         target.EndWriting();

@@ -47,8 +47,6 @@ internal sealed class RunCertificates : IDisposable
             var names = new SubjectAlternativeNameBuilder();
             names.AddDnsName(name);
             names.AddIpAddress(IPAddress.Parse(address));
-            // The clients of `up` come by a port of the user's machine.
-            names.AddDnsName("localhost");
             request.CertificateExtensions.Add(names.Build());
         }
 

@@ -12,6 +12,8 @@ internal static class UpScenario
     private const string Question = "Does the cluster survive the faults that your tests asked for?";
     private const string OwnRecords = "Your own clients' records. The verdict covers only those that KafkaChaos wrote.";
     private const string Security = "TLS, authentication and ACLs. The cluster ran without them.";
+    private const string Connects =
+        "How your clients take a connection attempt that gets no answer. Through Docker's API, each one is accepted.";
 
     /// <summary>Three zones without topics, so that a test can create any.</summary>
     /// <param name="releases">Those that are asked for.</param>
@@ -27,8 +29,9 @@ internal static class UpScenario
 
     /// <param name="layout">The cluster. It runs on this machine and without security, whatever it says.</param>
     /// <param name="releases">They take the place of its own.</param>
+    /// <param name="isLinked">Whether the user's clients come through a <see cref="Clusters.LinkedMachine"/>.</param>
     /// <exception cref="ScenarioException">The layout has no brokers, or can't have these releases.</exception>
-    public static ScenarioDraft Draft(Layout layout, IReadOnlyList<Release> releases)
+    public static ScenarioDraft Draft(Layout layout, IReadOnlyList<Release> releases, bool isLinked = false)
     {
         if (ScenarioDraft.BrokersOf(layout.Topology) == 0)
         {
@@ -36,9 +39,9 @@ internal static class UpScenario
         }
 
         var topology = releases.Aggregate(Without(layout.Topology, "security", "hosts"), WithRelease);
-        string[] notChecked = ValueOf(layout.Topology, "security") is null ? [OwnRecords] : [OwnRecords, Security];
+        string?[] notChecked = [OwnRecords, ValueOf(layout.Topology, "security") is null ? null : Security, isLinked ? Connects : null];
         var head = Set(Map(null), "question", _ => YamlScalar.Of(Question));
-        head = Set(head, RootReader.NotCheckedKey, _ => List(notChecked.Select(YamlScalar.Of)));
+        head = Set(head, RootReader.NotCheckedKey, _ => List(notChecked.OfType<string>().Select(YamlScalar.Of)));
         return ScenarioDraft.Of($"{Name}.yaml", Set(head, "topology", _ => topology));
     }
 

@@ -1,0 +1,83 @@
+using System.CommandLine;
+using System.Net;
+using KafkaChaos.Clusters;
+using KafkaChaos.Model;
+using KafkaChaos.Runs;
+using KafkaChaos.Scenarios;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>The part of <c>up</c>'s input that says where its cluster answers, and what starts beside it.</summary>
+internal sealed class LocalhostOptions
+{
+    private readonly Option<int?> _port = new("--port")
+    {
+        Description = "Kafka's port on localhost; 0 takes a free one. [default: the Compose file's, or 9092]",
+        HelpName = "number",
+    };
+
+    private readonly Option<string[]> _allow = new("--allow")
+    {
+        Description = "Let the Compose file's services have network, host-folders, privileged or docker-socket.",
+        HelpName = "what",
+        CompletionSources = { TeamService.ConsentWords.Select(known => known.Word).ToArray() },
+    };
+
+    public void AddTo(Verb verb)
+    {
+        verb.Add(_port);
+        verb.Add(_allow);
+    }
+
+    /// <returns>Null if none is given.</returns>
+    /// <exception cref="ScenarioException">It is no port.</exception>
+    public int? ReadPort(ParseResult parsed) => parsed.GetValue(_port) switch
+    {
+        < 0 or > IPEndPoint.MaxPort => throw Refusal(_port.Name, $"give a number from 0 to {IPEndPoint.MaxPort}"),
+        var port => port,
+    };
+
+    /// <returns>Null if there is no file.</returns>
+    /// <exception cref="ScenarioException">A file is missing, or a consent is unknown.</exception>
+    /// <exception cref="EnvironmentException">Compose is missing or refuses the files, or a service needs a consent.</exception>
+    public async Task<ComposeStack?> ReadStackAsync(ParseResult parsed, string[] files, CancellationToken cancellationToken)
+    {
+        List<ServiceConsent> allowed = [.. AnswerOptions.Split(parsed.GetValue(_allow)).Select(ConsentOf)];
+
+        // On a linked machine, the user's own program has looked for them.
+        if (LinkedMachine.Current is null && files.FirstOrDefault(file => !File.Exists(file)) is { } missing)
+        {
+            throw Refusal(missing, "there is no such Compose file; if this is your command, put -- before it");
+        }
+
+        return files.Length == 0 ? null : await ComposeStack.ReadAsync(files, allowed, cancellationToken);
+    }
+
+    /// <summary>Says what takes the place of the file's broker.</summary>
+    /// <param name="stack">The file.</param>
+    /// <param name="topology">Of the run.</param>
+    /// <param name="remark">Why that doesn't have exactly the broker's release; null if there is nothing to say.</param>
+    public static IEnumerable<string> Describe(ComposeStack stack, Topology topology, string? remark)
+    {
+        var release = ProjectVersion.Name(NodeKind.Kafka, topology.Kafka!.QualifiedVersion);
+        var cluster = $"{release} on {(topology.IsKRaft ? "KRaft" : "ZooKeeper")}";
+        yield return stack.Replaced.Count > 0
+            ? $"{cluster} replaces {string.Join(", ", stack.Replaced.Select(entry => entry.Name))} of the Compose file."
+            : $"The Compose file has no broker. Its services find {cluster} at kafka:9092.";
+        if (remark is not null)
+        {
+            yield return remark;
+        }
+
+        if (stack.HasSecureListener)
+        {
+            yield return "The file's broker has TLS or authentication, and this cluster has neither.";
+        }
+    }
+
+    private static ScenarioException Refusal(string subject, string message) => new([Problem.Of(subject, message)]);
+
+    private ServiceConsent ConsentOf(string word) => TeamService.ConsentWords.Any(known => known.Word == word)
+        ? TeamService.ConsentWords.First(known => known.Word == word).Consent
+        : throw Refusal(_allow.Name, $"{word} is none of {string.Join(", ", TeamService.ConsentWords.Select(known => known.Word))}");
+}
