@@ -47,4 +47,11 @@ var modes = new Option<string[]>("--metadata")
 }.AcceptOnlyFromAmong("zookeeper", "kraft");
 var partitions = new Command("partitions", "Controller failover and recovery, against the number of partitions.") { counts, modes };
 partitions.SetAction((parsed, token) => PartitionsBenchmark.RunAsync(parsed.GetValue(counts)!, parsed.GetValue(modes)!, token));
-return await Guarded.InvokeAsync(new RootCommand("Measure KafkaChaos side by side with what it is compared to.") { start, plan, folder, advise, faults, latency, power, load, check, signals, partitions }, args);
+var upPairs = Counts.Option("--pairs", "How many pairs of starts, and of turns of a producer.", 3);
+var minutes = new Option<int>("--minutes") { Description = "Measure only the memory, for this long." };
+var apart = new Option<bool>("--apart") { Description = "Have up take Docker for another machine's. This needs root." };
+var up = new Command("up", "The start of up, its throughput by localhost, and what a request adds to a fault.") { upPairs, minutes, apart };
+up.SetAction((parsed, token) => parsed.GetValue(minutes) > 0
+    ? UpBenchmark.MeasureMemoryAsync(parsed.GetValue(minutes), token)
+    : UpBenchmark.RunAsync(parsed.GetValue(upPairs), parsed.GetValue(apart), token));
+return await Guarded.InvokeAsync(new RootCommand("Measure KafkaChaos side by side with what it is compared to.") { start, up, plan, folder, advise, faults, latency, power, load, check, signals, partitions }, args);

@@ -14,7 +14,7 @@ namespace KafkaChaos.Benchmarks;
 /// <summary>Time from the first API call to the whole cluster serving: the harness against plain <c>docker run</c>, in interleaved pairs.</summary>
 internal static class StartBenchmark
 {
-    private delegate Task<Cluster> Launch(RunIdentity run, RunLock held, string folder);
+    internal delegate Task<Cluster> Launch(RunIdentity run, RunLock held, string folder);
 
     public static async Task<int> RunAsync(string scenarioPath, int pairs, CancellationToken token)
     {
@@ -39,7 +39,7 @@ internal static class StartBenchmark
         return ExitCode.Passed;
     }
 
-    private static async Task<double> TimeAsync(DockerEngine engine, Launch launch, CancellationToken token)
+    internal static async Task<double> TimeAsync(DockerEngine engine, Launch launch, CancellationToken token)
     {
         var run = RunIdentity.New();
         var folder = Directory.CreateTempSubdirectory("kafkachaos-bench-");
