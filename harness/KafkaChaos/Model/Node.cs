@@ -68,7 +68,7 @@ public sealed record Node(string Name, NodeKind Kind, int Id, string Zone)
     /// <summary>Whether a run starts it only when a step adds it.</summary>
     internal bool IsSpare { get; init; }
 
-    /// <summary>Whether it is launched before the other KRaft controllers, so that it is likely to win their first election.</summary>
+    /// <summary>Whether it starts before the other KRaft controllers, so that it is likely to win their election.</summary>
     internal bool StartsFirst { get; init; }
 
     /// <summary>The voters in its configuration; null for those that the cluster is launched with.</summary>

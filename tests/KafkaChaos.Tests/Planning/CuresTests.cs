@@ -143,6 +143,16 @@ public sealed class CuresTests
         Assert.That(merged.Remedy, Is.EqualTo("Set replication to 4 and min.insync.replicas to 3, and use acks=all."));
     }
 
+    [Test]
+    public void Plan_OffsetsHaveTwoOfFourReplicasInOneSite_LowersTheMinimumToWhatIsLeft()
+    {
+        var topology = Sketch.Of("a=a:1/2 b=b:1/1 c=c:1/1", Sketch.Topic(3, 2));
+
+        var strict = new Fix(BrokerSetting.OffsetReplicas(4), BrokerSetting.Of("min.insync.replicas", 3)).Apply(topology);
+
+        Assert.That(strict.Plan().Cure, Is.EqualTo("To survive more, lower min.insync.replicas of the brokers to 2."));
+    }
+
     private static Cures WithoutSite(Topology topology, string site) =>
         Of(topology, [.. topology.Nodes.Where(node => topology.DomainOf(node) == site).Select(node => node.Name)], []);
 

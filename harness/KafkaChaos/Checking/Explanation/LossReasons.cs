@@ -139,7 +139,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
                 $"Unexplained: {Count(Unexplained)} of {Count(Records, "record")}. No fault was seen to take every copy.");
         }
 
-        var advice = Fix is null ? null : new FixCosts(trial.Scenario, Fix).Advice;
+        var advice = Fix is { } fix ? new FixCosts(trial.Scenario, fix).Advice : null;
         return new(string.Join(' ', causes), Remedies.Together(parts.Select(part => part.Reason.Remedy).Append(advice)))
         {
             Gist = Gist(parts),

@@ -32,7 +32,7 @@ internal sealed record Fix(params IReadOnlyList<Change> Changes)
     /// <summary>Whether nodes or replicas stand elsewhere, so that a fault in another site may now do the harm.</summary>
     public bool IsPlacement => Changes.Any(change => change is NodeSpread or ReplicaSpread or RackAwareness);
 
-    /// <summary>One fix that does what all of these do. Of two numbers it has the higher, and of two placements the first.</summary>
+    /// <summary>One fix for all of these, with the higher of two numbers, and the first of two placements.</summary>
     public static Fix Merged(params IReadOnlyList<Fix> fixes)
     {
         var placement = fixes.FirstOrDefault(fix => fix.IsPlacement);

@@ -85,7 +85,8 @@ internal sealed class Cures(Topology topology, Acks acks, LostNodes loss, IEnume
         _ => true,
     };
 
-    private bool NeedsVoters() => !Losses.TrueForAll(lost => lost.InEachPlace(topology).All(nodes => KeepsQuorum(topology, nodes)));
+    private bool NeedsVoters() =>
+        !Losses.TrueForAll(lost => lost.InEachPlace(topology).All(nodes => KeepsQuorum(topology, nodes)));
 
     private NodeSpread? SpreadVoters() => NodeSpread.OfVoters(topology).FirstOrDefault(voters => Helps(new(voters), KeepsQuorum));
 
@@ -97,7 +98,7 @@ internal sealed class Cures(Topology topology, Acks acks, LostNodes loss, IEnume
         return byCost[false].Concat(OfPlan(survives)).Concat(byCost[true]);
     }
 
-    /// <summary>Changes of voters, brokers and replicas: those without a new node first, and then those with fewest changes.</summary>
+    /// <summary>Changes of voters, brokers and replicas: first those with fewest new nodes, then with fewest changes.</summary>
     private IEnumerable<Fix> Smallest(Func<Topology, IEnumerable<Change>> ofBrokers)
     {
         Fix[] none = [new()];

@@ -34,7 +34,8 @@ internal sealed record NodeSpread(
     public static IEnumerable<NodeSpread> OfBrokers(Topology topology) =>
         topology.Brokers.Count() is > 0 and var brokers ? Ladder(topology, ofVoters: false, brokers, [(Sites, Sites)]) : [];
 
-    /// <summary>Brokers for 4 replicas, of which a partition can lose any two. No site has two, because those might be the whole ISR.</summary>
+    /// <summary>Brokers for 4 replicas, of which a partition can lose any two.</summary>
+    /// <remarks>Each gets a site, because two in one site might be the whole ISR.</remarks>
     public static IEnumerable<NodeSpread> OfMoreBrokers(Topology topology) =>
         topology.Brokers.Count() is > 0 and var brokers ? Ladder(topology, ofVoters: false, brokers, [(4, 4)]) : [];
 

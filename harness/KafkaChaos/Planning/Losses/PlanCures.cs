@@ -13,9 +13,6 @@ internal sealed class PlanCures(Topology topology, Acks acks, IReadOnlyList<Plan
 {
     private const int Sites = NodeSpread.Sites;
 
-    // Advice on nodes comes first, then that on replicas, and then that on their places.
-    private const int Rounds = 3;
-
     private readonly List<string> _voters = DomainsOf(topology, QuorumRules.VotersOf(topology));
     private readonly List<string> _brokers = DomainsOf(topology, topology.Brokers);
 
@@ -33,11 +30,11 @@ internal sealed class PlanCures(Topology topology, Acks acks, IReadOnlyList<Plan
         ? $"{Names.And(witnesses)} is a witness: it has a vote and no broker. It keeps the quorum if another site is lost. It holds no replica, so it protects no records."
         : null;
 
-    /// <summary>The changes of somebody who follows a plan, plans again, and follows that.</summary>
+    /// <summary>The changes of somebody who follows a plan, and plans again until it advises nothing new.</summary>
     public static IReadOnlyList<Change> Followed(Topology topology, Acks acks)
     {
         var changes = new List<Change>();
-        for (var (round, before) = (0, -1); round < Rounds && changes.Count > before; round++)
+        for (var before = -1; changes.Count > before;)
         {
             before = changes.Count;
             var layout = new Fix(changes).Apply(topology);
@@ -184,12 +181,14 @@ internal sealed class PlanCures(Topology topology, Acks acks, IReadOnlyList<Plan
                     BrokerSetting.OffsetReplicas(Sites));
         }
 
-        if (offsets.MinInsyncReplicas >= offsets.Replication)
+        // However well they are spread, one site holds its share of the replicas.
+        var left = offsets.Replication - (int)Math.Ceiling((double)offsets.Replication / Math.Max(Sites, _brokers.Count));
+        if (offsets.MinInsyncReplicas > left)
         {
             return new(
-                $"lower min.insync.replicas of the brokers to {offsets.Replication - 1}",
+                $"lower min.insync.replicas of the brokers to {left}",
                 "It also holds for __consumer_offsets, in which consumer groups keep their offsets.",
-                BrokerSetting.Of("min.insync.replicas", offsets.Replication - 1));
+                BrokerSetting.Of("min.insync.replicas", left));
         }
 
         // With weak topics, the advice on their placement comes first.

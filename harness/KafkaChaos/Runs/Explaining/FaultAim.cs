@@ -48,7 +48,8 @@ internal sealed class FaultAim(ExplainedRun first)
     public ReadResult FavorLeader(ReadResult read)
     {
         var timeline = Timeline.Of(first.Trial);
-        if (read.Scenario is not { Topology.IsKRaft: true } scenario || timeline.LeaderAt(BeforeFaults(timeline)) is not { } leader)
+        if (read.Scenario is not { Topology.IsKRaft: true } scenario
+            || timeline.LeaderAt(BeforeFaults(timeline)) is not { } leader)
         {
             return read;
         }

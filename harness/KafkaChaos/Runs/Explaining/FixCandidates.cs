@@ -18,7 +18,7 @@ internal sealed class FixCandidates(ExplainedRun run)
     public string? Advice => run.Judgement.Summary is { LacksAnswer: false, Remedy: { } told } ? told : run.Judgement.Impact?.Remedy;
 
     /// <summary>The fix that reads as the <see cref="Advice"/>; null if none does.</summary>
-    /// <remarks>A result keeps only the words of its advice and its cost. So the candidates are worded, too, alone and in pairs.</remarks>
+    /// <remarks>A result keeps only the words of its advice. So the candidates are worded, too, alone and in pairs.</remarks>
     public Fix? Advised => field ??= Combined([.. Predicted, .. Single().Select(change => new Fix(change))])
         .FirstOrDefault(fix => Advice?.StartsWith(fix.Remedy, StringComparison.Ordinal) == true);
 
