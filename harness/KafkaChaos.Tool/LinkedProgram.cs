@@ -1,4 +1,5 @@
 using KafkaChaos.Clusters;
+using Microsoft.Win32.SafeHandles;
 
 namespace KafkaChaos.Tool;
 
@@ -7,7 +8,8 @@ internal static class LinkedProgram
 {
     public static async Task<int> InvokeAsync(string[] arguments)
     {
-        var user = new LinkedMachine(Console.OpenStandardInput(), Console.OpenStandardOutput());
+        // The console's own streams would wait for the lock of Console.Out, whose holder waits for the link.
+        var user = new LinkedMachine(Open(0, FileAccess.Read), Open(1, FileAccess.Write));
         LinkedMachine.Current = user;
         Console.SetOut(user.OpenOutput());
         var code = await Guarded.InvokeAsync(new CommandTree(), arguments);
@@ -17,4 +19,7 @@ internal static class LinkedProgram
         await fetching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return code;
     }
+
+    private static FileStream Open(int descriptor, FileAccess access) =>
+        new(new SafeFileHandle(descriptor, ownsHandle: false), access, bufferSize: 0);
 }
