@@ -1,4 +1,5 @@
 using System.CommandLine;
+using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Reports;
@@ -51,7 +52,7 @@ internal static class AdviseVerb
         verb.SetAction(parsed =>
         {
             var paths = parsed.GetValue(file)!.Select(given => given == "-" ? given : BuiltIns.Find(given)).ToList();
-            var (source, _) = answers.Open(parsed, paths, _ => false);
+            var (source, _) = answers.Open(parsed, paths, remark => remark.Option == ZoneAnswers.Option);
             var read = ScenarioReader.ReadTopologyText(source.Text, source.Path);
             var topology = read.Topology ?? throw new ScenarioException(read.Problems);
             var replicas = parsed.GetValue(replication);

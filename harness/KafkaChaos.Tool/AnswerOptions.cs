@@ -32,7 +32,7 @@ internal sealed class AnswerOptions
         Count("--zookeepers", "The number of ZooKeeper servers, if the files don't give it.");
 
     private readonly Option<int?> _controllers =
-        Count("--controllers", "The number of dedicated KRaft controllers, if the files don't give it.");
+        Count("--controllers", "The number of KRaft controllers, if the files don't give it.");
 
     private readonly Option<string?> _version = new("--version")
     {

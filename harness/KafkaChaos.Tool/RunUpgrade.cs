@@ -39,7 +39,13 @@ internal sealed class RunUpgrade : RunSubcommand
         }
 
         var platform = UpgradePlatform.Named(run.Parsed.GetValue(_platform)!);
-        return run.RehearseAsync(UpgradeBatch.Of(FirstOrDefault(run.Layouts()), from, to, platform), token);
+        var rehearsal = UpgradeBatch.Of(FirstOrDefault(run.Layouts()), from, to, platform);
+        foreach (var warning in rehearsal.Warnings)
+        {
+            Console.Error.WriteLine($"Warning: {warning}");
+        }
+
+        return run.RehearseAsync(rehearsal, token);
     }
 
     private static Option<string?> Version(string name, string description)

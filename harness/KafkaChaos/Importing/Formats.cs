@@ -107,7 +107,7 @@ internal static partial class Formats
     public static Source Recognize(SourceFile file, Problems problems)
     {
         var name = Path.GetFileName(file.Path);
-        var format = name.StartsWith(".env", StringComparison.Ordinal) || name.EndsWith(".env", StringComparison.Ordinal) ? Format.ComposeVariables
+        var format = FileTriage.IsEnvironment(name) ? Format.ComposeVariables
             : name.EndsWith(".properties", StringComparison.Ordinal) ? Format.Properties
             : name.EndsWith(".tf", StringComparison.Ordinal) || name.EndsWith(".tfvars", StringComparison.Ordinal) ? Format.Terraform
             : Path.GetExtension(name) is not (".yaml" or ".yml") && TopicDescriptions.IsMeant(file.Text)

@@ -225,6 +225,9 @@ internal sealed class FoundCluster(string name)
     /// <summary>Why the number of brokers is in doubt; null where the files say it.</summary>
     public string? BrokersInDoubt { get; set; }
 
+    /// <summary>Why the number of nodes that are both is in doubt; null where the files say it.</summary>
+    public string? CombinedInDoubt { get; private set; }
+
     public List<Remark> Remarks { get; init; } = [];
 
     /// <inheritdoc cref="ImportContext.Ineffective"/>
@@ -269,6 +272,9 @@ internal sealed class FoundCluster(string name)
                 break;
             case NodeRole.Controller:
                 ControllersInDoubt ??= why;
+                break;
+            case NodeRole.Combined:
+                CombinedInDoubt ??= why;
                 break;
             default:
                 BrokersInDoubt ??= why;

@@ -75,7 +75,9 @@ internal static class Import
             origins[Deciding.Cluster] = new(answers.Cluster is null ? choice.Files.Path : "--cluster") { Note = choice.Name };
         }
 
-        return result with { Origins = origins, Skipped = search.Files.Skipped };
+        var read = context.Given.Concat(context.Layers.Select(layer => layer.File)).Select(file => file.Path);
+        var skipped = search.Files.Others.Except(read).Count(path => !search.IsReadByCluster(path));
+        return result with { Origins = origins, Skipped = skipped };
     }
 
     private static ClusterChoice OfTopicsAlone(ClusterSearch search, ImportAnswers answers)
@@ -142,6 +144,8 @@ internal static class Import
         if (audit is not null)
         {
             new UnusedValues(audit, draft, answers).Report();
+            new UnmergedLayers(audit, draft, answers).Report();
+            new MachineLimits(audit, draft).Report();
         }
 
         var sources = new ValueSources(draft, audit, audit is null ? "the cluster" : Assignment.Places(names)!);
@@ -161,8 +165,9 @@ internal static class Import
                 [.. errors.Select(error => error with { File = string.Join(", ", names), Line = 0, Column = 0 })]);
         }
 
-        var origins = new ValueSources(draft, audit, audit?.Text.FirstName ?? "the cluster", mostNamed: 1).OfDecidingValues();
-        return new ImportResult(text, cluster.Remarks, problems) { Origins = origins, Next = NextStep.Of(draft) };
+        var table = new ValueSources(draft, audit, audit?.Text.FirstName ?? "the cluster", mostNamed: 1);
+        ZoneAnswers.SayWhichAreUnused(draft, answers, table.ZoneRules());
+        return new ImportResult(text, cluster.Remarks, problems) { Origins = table.OfDecidingValues(), Next = NextStep.Of(draft) };
     }
 
     // What is written must be what this program reads.

@@ -23,6 +23,15 @@ internal sealed class ImportContext(Problems problems)
     /// <summary>The full paths of those given files that are another cluster's, but may lie under this one's.</summary>
     public HashSet<string> PossibleBases { get; } = [];
 
+    /// <summary>The full paths of those given files that may give values to the variables of the cluster's own.</summary>
+    public HashSet<string> Variables { get; } = [];
+
+    /// <summary>What is aimed at the cluster in files that were not merged into it.</summary>
+    public List<Passage> Layers { get; } = [];
+
+    /// <summary>What describes the machines of Kubernetes, or says which of them a namespace gets.</summary>
+    public List<Passage> Machines { get; } = [];
+
     /// <summary>The files of the cluster, and those near it that no reader took.</summary>
     public List<Source> Given { get; } = [];
 
@@ -46,6 +55,11 @@ internal sealed class ImportContext(Problems problems)
     /// <summary>Notes files that the last pass must look through, although the user didn't name them.</summary>
     public void Include(params IEnumerable<string> paths) =>
         _included.AddRange(paths.Where(File.Exists).Select(Path.GetFullPath));
+
+    public bool Includes(string path) => _included.Contains(Path.GetFullPath(path));
+
+    /// <summary>What results call a file.</summary>
+    public string NameOf(Source file) => Root is null ? Path.GetFileName(file.Path) : Path.GetRelativePath(Root, file.FullPath);
 
     /// <summary>Notes values of variables that a stronger layer replaces.</summary>
     public void Override(IEnumerable<(string Name, string Value)> replaced)

@@ -14,7 +14,7 @@ public sealed class AssumptionTests
     private static IEnumerable<TestCaseData> OpenPoints =>
     [
         Case("ZooKeepers of Strimzi", "--zookeepers", Strimzi(zooKeepers: "${MEMBERS}")),
-        Case("topic of no cluster", "KafkaTopic", Strimzi(more: StrimziTopic("replicas: 1", cluster: "other"))),
+        Case("topic of no cluster", "KafkaTopic", Strimzi(more: StrimziTopic("replicas: 1", cluster: "$CLUSTER"))),
         Case("replicas of a topic", "carts", Strimzi(more: StrimziTopic("replicas: '${COPIES}'"))),
         Case("setting of Strimzi", Unclean, Strimzi(config: $"{Unclean}: '${{UNCLEAN}}'")),
         Case("patch", "Kustomization", Strimzi(more: "{ apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization, patches: [{ path: p.yaml }] }")),

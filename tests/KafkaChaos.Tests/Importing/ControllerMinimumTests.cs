@@ -1,6 +1,7 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
+using KafkaChaos.Runs;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Importing.Imported;
 using static KafkaChaos.Tests.Importing.TeamFiles;
@@ -35,23 +36,38 @@ public sealed class ControllerMinimumTests
         UpgradeChecks.Of(Cluster("3.9.2", controllers).Topology, to, UpgradePlatform.Kafka).Select(obstacle => obstacle.What),
         Has.Exactly(obstacles).Contains("the controllers' 1, not the brokers' 2"));
 
-    [TestCase("3.9.2", "2")]
-    [TestCase("4.3.1", "1")]
-    public void Run_ControllersLackTheValue_TheirFilesLackItToo(string version, string ofBrokers)
+    [TestCase("4.3.1", 1)]
+    [TestCase("4.0.1", 0)]
+    public void RunOfAnUpgrade_ControllersLackTheValue_Warns(string to, int warnings) => Assert.That(
+        UpgradeBatch.Of(Cluster("3.9.2", "").Layout, "3.9.2", to, UpgradePlatform.Kafka).Warnings,
+        Has.Exactly(warnings).Contains("the controllers' 1, not the brokers' 2"));
+
+    [Test]
+    public void Plan_BrokersAskForAllReplicas_DoesNotAdviseTheirValueAndNamesTheControllersLine()
+    {
+        var found = Cluster("4.3.1", Minimum + "=2", ofBrokers: 3);
+
+        Assert.That(found.Plan.Warnings, Has.One.EndsWith("the same value, below the replication of your topics."));
+        Assert.That(found.Result.Origins[Deciding.Minimum].Source, Is.EqualTo("c1.properties:4 and 2 more"));
+    }
+
+    [TestCase("3.9.2")]
+    [TestCase("4.3.1")]
+    public void Run_ControllersLackTheValue_TheirFilesLackItToo(string version)
     {
         var topology = Cluster(version, "").FirstRun.Read.Required.Topology;
 
         var values = topology.Nodes.Select(node => (node.Role, NodeConfiguration.SettingsOf(node, topology)[Minimum])).Distinct();
 
-        Assert.That(values, Is.EquivalentTo(new[] { (NodeRole.Broker, ofBrokers), (NodeRole.Controller, "1") }));
+        Assert.That(values, Is.EquivalentTo(new[] { (NodeRole.Broker, "2"), (NodeRole.Controller, "1") }));
     }
 
     // Without a line for the controllers, their files are missing.
-    private static Imported Cluster(string? version, string? controllers) => OfFolder(
+    private static Imported Cluster(string? version, string? controllers, int ofBrokers = 2) => OfFolder(
         ThreeSites with { Version = version, Topics = ["orders:6:3"] },
         [
             .. FileForEachNode((id, zone) =>
-                ($"b{id}.properties", $"process.roles=broker\nnode.id={id}\nbroker.rack={zone}\n{Voters}\n{Minimum}=2")),
+                ($"b{id}.properties", $"process.roles=broker\nnode.id={id}\nbroker.rack={zone}\n{Voters}\n{Minimum}={ofBrokers}")),
             .. FileForEachNode((id, _) =>
                 ($"c{id}.properties", $"process.roles=controller\nnode.id={id + 6}\n{Voters}\n{controllers}"))
                 .Where(_ => controllers is not null),

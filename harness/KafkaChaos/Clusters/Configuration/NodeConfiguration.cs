@@ -78,9 +78,13 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
     internal static Dictionary<string, string> SettingsOf(Node node, Topology topology)
     {
         var settings = new Dictionary<string, string>(Defaults.Effective(topology, node.Kind));
-        if (node.Role == NodeRole.Controller && topology.Kafka?.ControllerMinimum is { } minimum)
+
+        // Each file has the value that the team's has, so that Kafka decides which one holds, and not our prediction.
+        if (node.Role is NodeRole.Controller or NodeRole.Broker && topology.Kafka is { ControllerMinimum: { } minimum } kafka)
         {
-            settings["min.insync.replicas"] = Text(minimum);
+            const string Name = "min.insync.replicas";
+            var ofBrokers = kafka.Settings.GetValueOrDefault(Name, Defaults.Theirs(Name));
+            settings[Name] = node.Role == NodeRole.Controller ? Text(minimum) : ofBrokers;
         }
 
         return Defaults.Over(settings, node.Settings);

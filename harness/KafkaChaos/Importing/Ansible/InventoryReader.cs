@@ -170,7 +170,9 @@ internal static class InventoryReader
                 Hosts = [host],
                 Machine = inventory.MachineOf(host),
                 Id = (place + 1).ToString(CultureInfo.InvariantCulture),
-                Zone = variables.Zone ?? own.GetValueOrDefault(host)?.KafkaSettings("kafka_broker").GetValueOrDefault("broker.rack"),
+                Zone = variables.Zone
+                    ?? own.GetValueOrDefault(host)?.KafkaSettings("kafka_broker").GetValueOrDefault("broker.rack")
+                    ?? variables.KafkaSettings("kafka_controller").GetValueOrDefault("broker.rack"),
                 Release = variables.Kafka,
                 Settings = new Dictionary<string, string>(variables.KafkaSettings("kafka_controller")) { [Voters] = voters, ["process.roles"] = "controller" },
             };

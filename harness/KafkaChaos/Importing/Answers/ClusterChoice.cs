@@ -83,6 +83,7 @@ internal sealed record ClusterChoice(string Name, FoundCluster Found, ClusterFil
             choice => choice.Name == name,
             choice => choice.Aliases().Contains(name),
             choice => choice.Found.Nodes.Exists(node => node.Name == name),
+            choice => PathWords.WordsOf(Path.GetFileName(choice.Files.Path)).Contains(name),
         ];
         var found = ways.Select(choices.FindAll).FirstOrDefault(some => some.Count > 0) ?? [];
 

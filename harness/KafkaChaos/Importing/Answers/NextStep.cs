@@ -5,6 +5,7 @@ namespace KafkaChaos.Importing;
 /// <summary>Finds the one option or command that settles the most unknown values.</summary>
 internal static class NextStep
 {
+    private const int MostNamed = 2;
     private const string Bootstrap = "import --bootstrap HOST:PORT";
     private const string Topics = "--topics NAME:PARTITIONS:REPLICAS:MIN_INSYNC";
 
@@ -30,6 +31,7 @@ internal static class NextStep
         {
             [] => null,
             [(Bootstrap, _), ..] => $"Next, settle what is unconfirmed by asking the running cluster: {Bootstrap}",
+            [var (option, values), ..] when values.Names().Count() > MostNamed => $"Next, settle what is unconfirmed with {option}",
             [var (option, values), ..] => $"Next, settle the {string.Join(" and ", values.Names())} with {option}",
         };
     }

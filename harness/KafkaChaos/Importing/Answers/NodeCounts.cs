@@ -14,8 +14,6 @@ internal static class NodeCounts
             cluster.ZooKeepersInDoubt ??= "Nothing describes the ZooKeepers.";
         }
 
-        var brokers = cluster.Nodes.Exists(node => node.Role == NodeRole.Broker) || !cluster.IsKRaft ? NodeRole.Broker : NodeRole.Combined;
-        Settle(draft, brokers, "broker", "--brokers", answers.Brokers, cluster.BrokersInDoubt, answers.Ask);
         if (answers.ZooKeepers is > 0 && cluster.IsKRaft)
         {
             throw Refusal.Of("--zookeepers", "this cluster keeps its metadata in KRaft and has no ZooKeeper; leave it out");
@@ -24,6 +22,29 @@ internal static class NodeCounts
         if (answers.Controllers is > 0 && !cluster.IsKRaft)
         {
             throw Refusal.Of("--controllers", "this cluster keeps its metadata in ZooKeeper and has no controllers of its own; leave it out");
+        }
+
+        var roles = cluster.Nodes.Select(node => node.Role).ToHashSet();
+        var votersAreBrokers = roles.Contains(NodeRole.Combined) && !roles.Contains(NodeRole.Controller)
+            && cluster.ControllersInDoubt is null;
+        if (votersAreBrokers && (roles.Contains(NodeRole.Broker) || answers.Controllers > 0))
+        {
+            SettleCombined(draft, answers);
+            return;
+        }
+
+        if (roles.Contains(NodeRole.Broker) || !cluster.IsKRaft)
+        {
+            Settle(draft, NodeRole.Broker, "broker", "--brokers", answers.Brokers, cluster.BrokersInDoubt, answers.Ask);
+            if (cluster.CombinedInDoubt is { } doubt)
+            {
+                cluster.Doubt(Part.Zones, doubt, CountOf(NodeRole.Combined));
+            }
+        }
+        else
+        {
+            Settle(draft, NodeRole.Combined, "broker", "--brokers", answers.Brokers,
+                cluster.CombinedInDoubt ?? cluster.BrokersInDoubt, answers.Ask);
         }
 
         if (cluster.IsKRaft)
@@ -36,6 +57,25 @@ internal static class NodeCounts
             Settle(draft, NodeRole.Voter, "ZooKeeper", "--zookeepers", answers.ZooKeepers, cluster.ZooKeepersInDoubt,
                 answers.Ask);
         }
+    }
+
+    // Where the controllers are brokers, too, --controllers counts these nodes. It must not add further voters to them.
+    private static void SettleCombined(Draft draft, ImportAnswers answers)
+    {
+        var cluster = draft.Cluster;
+        var voters = answers.Controllers > 0 ? answers.Controllers : null;
+        if (cluster.Nodes.Exists(node => node.Role == NodeRole.Broker) || answers.Brokers is not { } brokers)
+        {
+            Settle(draft, NodeRole.Combined, "controller", "--controllers", voters, cluster.CombinedInDoubt, answers.Ask);
+            Settle(draft, NodeRole.Broker, "broker", "--brokers", answers.Brokers, cluster.BrokersInDoubt, answers.Ask);
+            return;
+        }
+
+        // The files have one kind of node and the user gives both numbers, so the larger one has nodes of its own.
+        var both = Math.Min(brokers, voters ?? brokers);
+        Settle(draft, NodeRole.Combined, "node", "--controllers", both, doubt: null, ask: null);
+        Settle(draft, NodeRole.Broker, "broker", "--brokers", brokers - both, doubt: null, ask: null);
+        Settle(draft, NodeRole.Controller, "controller", "--controllers", voters - both, doubt: null, ask: null);
     }
 
     private static void Settle(
@@ -75,7 +115,7 @@ internal static class NodeCounts
         cluster.Nodes.RemoveAll(node => some.Skip(count).Contains(node));
 
         // Further nodes are like the first, so the rules for its place hold for them, too.
-        var first = some.FirstOrDefault() ?? new FoundNode(noun, role);
+        var first = some.FirstOrDefault() ?? cluster.Nodes.Find(node => node.Role == NodeRole.Combined) ?? new FoundNode(noun, role);
         var limits = first.Limits with { IsPinned = false };
         cluster.Nodes.AddRange(Enumerable.Range(some.Count + 1, Math.Max(0, count - some.Count)).Select(number =>
             new FoundNode($"{noun.ToLowerInvariant()}-{number}", role) { Fleet = first.Fleet, Limits = limits }));

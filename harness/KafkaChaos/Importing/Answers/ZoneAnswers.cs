@@ -5,7 +5,8 @@ namespace KafkaChaos.Importing;
 /// <summary>Gives each node a zone: the files', the user's, that of its machine, or one that is assumed and said to be.</summary>
 internal static class ZoneAnswers
 {
-    private const string Option = "--zones";
+    public const string Option = "--zones";
+
     private const int LongestName = 60;
 
     // As many as a cluster should have, under names that nobody takes for real ones.
@@ -73,6 +74,17 @@ internal static class ZoneAnswers
 
         Deal(draft, known.Count > 0 ? known : Usual);
         cluster.Say(Part.Zones, $"{unsaid} They are spread evenly over {(known.Count > 0 ? "the known zones" : "zones a, b and c")}, which is a guess. Give the real zones with {Option} a,b,c or {Option} NODE=ZONE.");
+    }
+
+    /// <summary>Says which lines keep all nodes out of a zone that the user gave.</summary>
+    public static void SayWhichAreUnused(Draft draft, ImportAnswers answers, string? rules)
+    {
+        var unused = answers.Zones.Where(zone => !zone.Contains('=', StringComparison.Ordinal)).Except(draft.Zones).ToList();
+        if (rules is not null && unused.Count > 0)
+        {
+            var text = $"Because of {rules}, no node is in these zones of {Option}: {Remark.List(unused)}.";
+            draft.Cluster.Add(new Remark(Part.Zones, text) { Option = Option });
+        }
     }
 
     // Some rules of a scheduler tell which nodes share a zone, although they name none.

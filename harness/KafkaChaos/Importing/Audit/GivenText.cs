@@ -25,7 +25,7 @@ internal sealed partial class GivenText
             .. _files.Zip(paths).SelectMany(file =>
                 FileAssignments.Of(file.First.Name, file.First.Source).Select(found => found with { FullPath = file.Second })),
         ];
-        _byName = Assignments.ToLookup(found => found.Name);
+        _byName = Assignments.ToLookup(found => found.Name.Replace("TF_VAR_", "", StringComparison.Ordinal));
 
         bool IsOutside(string path) => !path.StartsWith(folder + Path.DirectorySeparatorChar, StringComparison.Ordinal);
     }

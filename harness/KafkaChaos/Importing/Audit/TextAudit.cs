@@ -11,7 +11,6 @@ internal sealed class TextAudit
 {
     private readonly FoundCluster _cluster;
     private readonly List<ClusterValues> _others;
-    private readonly HashSet<string> _side;
 
     /// <param name="context">Has all text.</param>
     /// <param name="cluster">The chosen one, before any answer changes it.</param>
@@ -19,7 +18,7 @@ internal sealed class TextAudit
     public TextAudit(ImportContext context, FoundCluster cluster, IReadOnlyList<FoundCluster> clusters)
     {
         (_cluster, Text, Values) = (cluster, new GivenText(context.AllText(), context.Root), new ClusterValues(cluster));
-        _side = context.Side;
+        Context = context;
         OwnAssignments = [.. Text.Assignments.Where(IsOwn)];
         _others = [.. clusters.Where(other => other != cluster).Select(other => new ClusterValues(other))];
         var ineffective = context.Ineffective.Concat(clusters.SelectMany(found => found.Ineffective)).ToList();
@@ -42,13 +41,20 @@ internal sealed class TextAudit
 
         // An alias repeats one place under several parents.
         var used = Agreeing.Select(IdentityOf).ToHashSet();
-        Unused = mentions.FindAll(mention => !used.Contains(IdentityOf(mention))
-            && !ineffective.Exists(hasNoEffect => hasNoEffect(mention))
+        var effective = mentions.FindAll(mention => !ineffective.Exists(hasNoEffect => hasNoEffect(mention)));
+        var overridden = effective.Where(mention => IsOwn(mention.At) && IsOpen(mention) && !IsInAnotherCluster(mention))
+            .SelectMany(mention => OtherInputs(mention).Select(input => (Expression: mention, Input: input)))
+            .ToLookup(pair => pair.Expression, pair => pair.Input);
+        Unused = effective.FindAll(mention => !used.Contains(IdentityOf(mention))
+            && !overridden.Contains(mention)
             && !IsOfAnotherCluster(mention)
             && !IsJudgedElsewhere(mention));
+        Unused.AddRange([.. overridden.SelectMany(inputs => inputs).ExceptBy(Unused.Select(IdentityOf), IdentityOf)]);
 
         bool IsOfPossibleBase(Mention mention) => context.PossibleBases.Contains(mention.At.FullPath);
     }
+
+    public ImportContext Context { get; }
 
     public GivenText Text { get; }
 
@@ -61,7 +67,7 @@ internal sealed class TextAudit
 
     public List<Mention> Unused { get; }
 
-    public bool IsOwn(Assignment found) => !_side.Contains(found.FullPath);
+    public bool IsOwn(Assignment found) => !Context.Side.Contains(found.FullPath);
 
     /// <summary>The value of a mention, or those that its expression may have.</summary>
     public IEnumerable<string> ValuesOf(Mention mention) => (IsOpen(mention) ? Text.Inputs(mention.At) : [mention.At])
@@ -92,6 +98,12 @@ internal sealed class TextAudit
 
     private bool Agrees(Mention mention, ClusterValues values) =>
         ValuesOf(mention).ToList() is { Count: > 0 } possible && !possible.Except(values.Of(mention)).Any();
+
+    // A file that no reader took may give another value to the variable behind an expression, whatever that is called.
+    private IEnumerable<Mention> OtherInputs(Mention expression) => Text.Inputs(expression.At)
+        .Where(input => Context.Variables.Contains(input.FullPath))
+        .Select(input => expression with { At = input with { Parents = expression.At.Parents } })
+        .Where(input => (input.At.IsExpression || ValuesOf(input).Any()) && !Agrees(input, Values));
 
     private bool IsInAnotherCluster(Mention mention) =>
         _others.Exists(other => other.IsNamedBy(mention.At)) && !Values.IsNamedBy(mention.At);

@@ -8,7 +8,7 @@ internal sealed class UnusedValues(TextAudit audit, Draft draft, ImportAnswers a
     public void Report()
     {
         var cluster = draft.Cluster;
-        var open = audit.Unused.Where(mention => !IsAnswered(mention) && !IsHarmless(mention));
+        var open = audit.Unused.Select(WithRole).Where(mention => !IsAnswered(mention) && !IsHarmless(mention));
         foreach (var alike in open.GroupBy(mention => (mention.Subject, mention.At.Name, mention.IsOfTopic)))
         {
             var (first, places) = (alike.First(), Assignment.Places(alike.Select(mention => mention.At.Place)));
@@ -38,6 +38,20 @@ internal sealed class UnusedValues(TextAudit audit, Draft draft, ImportAnswers a
         Decider.Release or Decider.Image => "--version VERSION",
         _ => null,
     };
+
+    // The replicas of a set of pods count whatever nodes that set has.
+    private Mention WithRole(Mention mention)
+    {
+        var named = mention.Kind == Decider.Brokers ? audit.Values.NamedBy(mention.At) : [];
+        var hasOtherBrokers = audit.Values.Nodes.Any(node => node.Role == NodeRole.Broker);
+        return named.Select(node => node.Role).Distinct().ToList() switch
+        {
+            [NodeRole.Controller] => mention with { Kind = Decider.Controllers },
+            [NodeRole.Combined] when hasOtherBrokers => mention with { Kind = Decider.Controllers },
+            [NodeRole.Voter] => mention with { Kind = Decider.ZooKeepers },
+            _ => mention,
+        };
+    }
 
     private Deciding About(Mention mention)
     {

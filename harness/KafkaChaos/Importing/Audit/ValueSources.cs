@@ -14,6 +14,8 @@ internal sealed class ValueSources(Draft draft, TextAudit? audit, string whole, 
 
     private static readonly string[] ZoneWords = ["zone", "zones", "az", "azs", "datacenter", "dc"];
 
+    private static readonly string[] RuleKeys = ["nodeSelector", PodZones.Required, "nodeAffinityPreset", "allowedTopologies"];
+
     private readonly ILookup<string, string> _topics = (
         from found in audit?.OwnAssignments ?? []
         where found.Name.Contains("topic", StringComparison.OrdinalIgnoreCase)
@@ -81,7 +83,7 @@ internal sealed class ValueSources(Draft draft, TextAudit? audit, string whole, 
     public Dictionary<Deciding, ValueOrigin> OfDecidingValues()
     {
         var roles = draft.Nodes.Select(node => node.Role).Distinct().ToList();
-        var topics = draft.Topics.Select(topic => OriginOfTopic(topic.Name));
+        var topics = draft.Topics.OrderBy(Reserve).Select(topic => OriginOfTopic(topic.Name));
         var forced = draft.IsForcedIntoOneZone ? "the files keep all nodes in one zone" : null;
         var origins = new Dictionary<Deciding, ValueOrigin>
         {
@@ -102,11 +104,24 @@ internal sealed class ValueSources(Draft draft, TextAudit? audit, string whole, 
 
         if (draft.UsesControllerMinimum)
         {
-            origins[Deciding.Minimum] = new("the controllers' files");
+            var lines = Named(Mention.Minimum).Where(found => found.Word == $"{draft.ControllerMinimum}");
+            origins[Deciding.Minimum] = OriginOf([List(lines.Select(found => found.Place)) ?? "Kafka's default, on the controllers"]);
         }
 
         return origins;
     }
+
+    /// <summary>The lines that bind pods to zones, or to each other's; null if there are none.</summary>
+    public string? ZoneRules() => draft.Nodes.Exists(node => node.Limits.Zones.Count > 0 || node.Limits.SharedZone is not null)
+        ? Lines(found => found.Parents.Contains("podAffinity") ? found.Name == "topologyKey" && IsRule(found) : IsZoneRule(found))
+        : null;
+
+    // The topic that can lose the fewest replicas decides, so it is named first.
+    private static int Reserve(TopicLayout topic) =>
+        Math.Min(topic.Replication - topic.MinInsyncReplicas, topic.MinInsyncReplicas - 1);
+
+    private bool IsZoneRule(Assignment found) => found.Parents.Intersect(RuleKeys).Any()
+        && draft.Nodes.Exists(node => node.Limits.Zones.Intersect(found.Value.Split(',')).Any());
 
     private ValueOrigin OriginOf(IEnumerable<string> sources)
     {
@@ -130,7 +145,8 @@ internal sealed class ValueSources(Draft draft, TextAudit? audit, string whole, 
         }
 
         var zones = draft.Zones;
-        return draft.Origins.GetValueOrDefault("--zones")
+        var stated = new[] { ZoneRules(), draft.Origins.GetValueOrDefault("--zones") }.OfType<string>().ToList();
+        return (stated.Count > 0 ? string.Join(", ", stated) : null)
             ?? Places(mention => mention.Kind == Decider.Rack)
             ?? Lines(found => found.Value.Split(',').Any(zones.Contains) && found.Context.Split(' ').Intersect(ZoneWords).Any())
             ?? Lines(found => found.Name == "topologyKey" && PodZones.IsZone(found.Value) && IsRule(found))
@@ -146,8 +162,23 @@ internal sealed class ValueSources(Draft draft, TextAudit? audit, string whole, 
         (SettingNames.Of(found.Name) ?? SettingNames.OfZooKeeper(found.Name)) == setting);
 
     private string? Places(Func<Mention, bool> condition) =>
-        List((audit?.Agreeing ?? [])
-            .Where(mention => audit!.IsOwn(mention.At) && condition(mention)).Select(mention => mention.At.Place));
+        List((audit?.Agreeing ?? []).Where(mention => audit!.IsOwn(mention.At) && condition(mention)).SelectMany(PlacesOf));
 
-    private string? List(IEnumerable<string> places) => Assignment.Places(places, mostNamed);
+    // In the table, the line that gives a variable its value goes before the expression that uses it.
+    private IEnumerable<string> PlacesOf(Mention mention)
+    {
+        var inputs = mostNamed == 1 && mention.At.IsExpression ? audit!.Text.Inputs(mention.At) : [];
+        return inputs.Where(input => audit!.IsOwn(input) && audit.Values.Of(mention).Contains(MentionValues.Of(mention, input)))
+            .Select(input => input.Place)
+            .Append(mention.At.Place);
+    }
+
+    // Of a base and its overlay, either may have the line that decides.
+    private string? List(IEnumerable<string> places)
+    {
+        var files = places.GroupBy(place => place.Split(':')[0]).ToList();
+        return mostNamed == 1 && files.Count == 2
+            ? Assignment.Places(files.Select(file => file.First()).Concat(places), mostNamed: 2)
+            : Assignment.Places(places, mostNamed);
+    }
 }

@@ -46,7 +46,7 @@ internal sealed class ClusterSearch
         {
             var taken = Found.SelectMany(found => found.Set.Sources).Select(source => source.FullPath).ToHashSet();
             return _broken.Concat(Files.Sources).DistinctBy(source => source.FullPath)
-                .Where(source => !taken.Contains(source.FullPath) && !Found.Any(found => found.Context.IsUsed(source.Path)));
+                .Where(source => !taken.Contains(source.FullPath) && !IsReadByCluster(source.Path));
         }
     }
 
@@ -61,6 +61,9 @@ internal sealed class ClusterSearch
     public string? Hint => Assignment.Places(Loose.Where(SideFiles.LooksLikeCluster).Select(file => file.Path)) is { } paths
         ? $"A cluster seems to be in {paths}, but scripts and templates are not run"
         : null;
+
+    /// <summary>Whether the files of some cluster name this one, so that it was read with them.</summary>
+    public bool IsReadByCluster(string path) => Found.Any(found => found.Context.IsUsed(path) || found.Context.Includes(path));
 
     // Topics that exist, and resources of Kubernetes, may be for a cluster in any format.
     private static bool Fits(ClusterFiles other, ClusterFiles core) => other.Format switch

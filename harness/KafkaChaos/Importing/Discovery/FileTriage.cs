@@ -12,6 +12,9 @@ internal enum FileRelevance
     /// <summary>Its words are those of any deployment, so it only matters beside the files of a cluster.</summary>
     Nearby,
 
+    /// <summary>It has no word of Kafka, but it deploys something, sets variables or describes machines.</summary>
+    Surrounding,
+
     Related,
 }
 
@@ -31,6 +34,29 @@ internal static partial class FileTriage
         ],
         StringComparison.OrdinalIgnoreCase);
 
+    private static readonly SearchValues<string> WordsOfVariables = SearchValues.Create(
+        ["docker compose", "docker-compose ", "stack deploy", "terraform ", "tofu ", "TF_VAR_", "ansible-playbook"],
+        StringComparison.Ordinal);
+
+    private static readonly SearchValues<string> WordsOfMachines = SearchValues.Create(
+        [
+            "karpenter", "nodeGroup", "node_group", "node_pool", "agentPool", "node-selector", "InstanceGroup", "MachineSet",
+            "MachineDeployment", "MachinePool", "ContainerNodePool",
+        ],
+        StringComparison.OrdinalIgnoreCase);
+
+    private static readonly SearchValues<string> WordsOfChanges =
+        SearchValues.Create(["fluxcd.io", "argoproj.io", "kubectl ", "helm "], StringComparison.Ordinal);
+
+    public static bool IsEnvironment(string path) => Path.GetFileName(path) is var name
+        && (name.StartsWith(".env", StringComparison.Ordinal) || name.EndsWith(".env", StringComparison.Ordinal));
+
+    /// <summary>Whether a text runs a tool that takes variables from its caller.</summary>
+    public static bool MayPassVariables(ReadOnlySpan<char> text) => text.ContainsAny(WordsOfVariables);
+
+    /// <summary>Whether a text may say which machines the pods of Kubernetes get.</summary>
+    public static bool MentionsMachines(ReadOnlySpan<char> text) => text.ContainsAny(WordsOfMachines);
+
     public static bool MentionsKafka(ReadOnlySpan<char> text) => text.ContainsAny(KafkaWords) || ShortWords().IsMatch(text);
 
     public static FileRelevance Of(string path, long length)
@@ -46,7 +72,7 @@ internal static partial class FileTriage
             return IsLargeDescription(path, name) ? FileRelevance.Related : FileRelevance.None;
         }
 
-        var isNearby = false;
+        var (isNearby, surrounds) = (false, IsEnvironment(path));
         foreach (var (index, chunk) in Chunks(path).Index())
         {
             if (index == 0 && IsBinaryOrLog(chunk.Span, name))
@@ -60,11 +86,18 @@ internal static partial class FileTriage
             }
 
             isNearby = isNearby || DeploymentWords().IsMatch(chunk.Span);
+            surrounds = surrounds || MayPassVariables(chunk.Span) || MentionsMachines(chunk.Span)
+                || chunk.Span.ContainsAny(WordsOfChanges);
         }
 
         if (Sources.HasEnding(path) && (AlwaysRead().IsMatch(name) || IsNamedForKafka(path)))
         {
             return FileRelevance.Related;
+        }
+
+        if (surrounds)
+        {
+            return FileRelevance.Surrounding;
         }
 
         return isNearby || IsValues(name) ? FileRelevance.Nearby : FileRelevance.None;
@@ -160,7 +193,7 @@ internal static partial class FileTriage
     private static partial Regex ShortWords();
 
     [GeneratedRegex(
-        "replica|controller|affinity|rack|acks|voters|kind: *(ConfigMap|Secret|Service)|^ *services:",
+        "replica|controller|affinity|nodeSelector|rack|acks|voters|kind: *(ConfigMap|Secret|Service)|^ *services:",
         RegexOptions.IgnoreCase | RegexOptions.Multiline)]
     private static partial Regex DeploymentWords();
 

@@ -1,35 +1,49 @@
 using System.IO.Enumeration;
+using System.Text.RegularExpressions;
 
 namespace KafkaChaos.Importing;
 
+/// <summary>A file below a folder.</summary>
+/// <param name="Path">Begins as the folder's does.</param>
+/// <param name="Length">In bytes.</param>
+/// <param name="IsHidden">Whether its name or that of a folder on the way to it begins with a dot.</param>
+internal readonly record struct WalkedFile(string Path, long Length, bool IsHidden);
+
 /// <summary>Lists the files of a folder. Every command that takes a folder finds its files here.</summary>
-internal static class FolderWalk
+internal static partial class FolderWalk
 {
     private static readonly string[] GeneratedFolders = ["node_modules", "vendor", "venv", "obj", "target", "Debug", "Release"];
 
     // A stored run and a checkout of KafkaChaos are full of clusters that aren't the team's.
     private static readonly string[] MarksOfOurFolders = ["history.jsonl", "KafkaChaos.sln"];
 
-    /// <summary>The paths begin as the folder's does. Empty files are left out, and so are pipes, which have no length.</summary>
-    public static List<(string Path, long Length)> Files(string folder)
+    /// <summary>Empty files are left out, and so are pipes, which have no length.</summary>
+    public static List<WalkedFile> Files(string folder)
     {
-        var options = new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.Hidden };
-        var files = new FileSystemEnumerable<(string Path, long Length)>(folder, Describe, options)
+        var options = new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.None };
+        var files = new FileSystemEnumerable<WalkedFile>(folder, Describe, options)
         {
-            ShouldIncludePredicate = (ref FileSystemEntry entry) => !entry.IsDirectory,
+            ShouldIncludePredicate = (ref FileSystemEntry entry) => !entry.IsDirectory && MayConfigure(ref entry),
 
             // A link to a folder may lead in a circle.
-            ShouldRecursePredicate = (ref FileSystemEntry entry) => !IsLink(ref entry) && IsTheTeams(entry.ToFullPath()),
+            ShouldRecursePredicate = (ref FileSystemEntry entry) =>
+                MayConfigure(ref entry) && !IsLink(ref entry) && IsTheTeams(entry.ToFullPath()),
         };
         return [.. files.Where(file => file.Length > 0).OrderBy(file => file.Path, StringComparer.Ordinal)];
     }
 
-    private static (string Path, long Length) Describe(ref FileSystemEntry entry)
+    private static WalkedFile Describe(ref FileSystemEntry entry)
     {
         var path = entry.ToSpecifiedFullPath();
         var length = IsLink(ref entry) ? LengthOfTarget(path) : entry.Length;
-        return (path is ['.', '/' or '\\', .. var rest] ? rest : path, length);
+        var folders = PathWords.Parts(entry.Directory[entry.RootDirectory.Length..].ToString());
+        var isHidden = entry.FileName is ['.', ..] || folders.Any(name => name.StartsWith('.'));
+        return new(path is ['.', '/' or '\\', .. var rest] ? rest : path, length, isHidden);
     }
+
+    // Other hidden files and folders hold the state of tools, and credentials.
+    private static bool MayConfigure(ref FileSystemEntry entry) => !entry.IsHidden
+        || (OfDeployments().IsMatch(entry.FileName) && !(entry.IsDirectory && entry.FileName is ".env"));
 
     private static long LengthOfTarget(string link)
     {
@@ -51,4 +65,9 @@ internal static class FolderWalk
     private static bool IsTheTeams(string folder) => PathWords.Parts(folder) is not [.., "src", "test"]
         && !GeneratedFolders.Contains(Path.GetFileName(folder))
         && !MarksOfOurFolders.Any(mark => File.Exists(Path.Combine(folder, mark)));
+
+    [GeneratedRegex(
+        @"^\.(env|git(hub|lab|ea)|forgejo|circleci|buildkite|woodpecker|drone|travis|azure(-pipelines|devops)|tekton|ci|cd"
+        + @"|argocd|flux|helm|k8s|kubernetes|deploy|infra)\b")]
+    private static partial Regex OfDeployments();
 }

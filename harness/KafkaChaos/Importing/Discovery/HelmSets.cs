@@ -10,26 +10,47 @@ internal static class HelmSets
     private static readonly string[] WordsOfOverlays =
         ["values", "override", "overrides", "overlay", "overlays", "env", "envs", "environment", "environments"];
 
+    private static readonly string[] KeysOfParts = ["kafka", "zookeeper", "cp-kafka", "cp-zookeeper"];
+
     /// <param name="sources">All files, because an overlay alone may not look like values for Kafka.</param>
     public static IEnumerable<FileSet> Of(IReadOnlyList<Source> sources)
     {
         var charts = sources.Where(source => source.Format == Format.HelmValues).ToList();
+        var named = NamedLayers(sources);
         var files = sources.Where(source => source is { Format: Format.Unknown, Root: YamlMap }
-            && charts.Exists(chart => MayBeLayers(chart.Path, source.Path))).Concat(charts).ToList();
-        var bases = files.ConvertAll(top => files.FindAll(file => IsBaseOf(file, top)));
+            && (named.Contains(source) || charts.Exists(chart => MayBeLayers(chart.Path, source.Path)))).Concat(charts).ToList();
+        var bases = files.ConvertAll(top => files.FindAll(file => LiesUnder(file, top)));
         foreach (var (top, below) in files.Zip(bases).Where(file => file.Second.Count > 0 || charts.Contains(file.First)))
         {
             var overlays = files.Where((_, index) => bases[index].Contains(top)).ToList();
             var related = below.Append(top).Concat(files.Where((_, index) => bases[index].Intersect(below.Append(top)).Any()));
             var strangers = charts.Except(related).Where(other => MayBeBaseOf(other, top));
-            yield return Merge([.. below.OrderBy(file => files.Count(other => IsBaseOf(other, file))), top]) with
+            yield return Merge([.. below.OrderBy(file => files.Count(other => LiesUnder(other, file))), top]) with
             {
-                IsBase = overlays.Exists(overlay => PathWords.IsProductionBeside(overlay.Path, top.Path)
+                IsBase = overlays.Exists(overlay => IsNamedBefore(top, overlay)
+                    || PathWords.IsProductionBeside(overlay.Path, top.Path)
                     || PathWords.WordsBeside(overlay.Path, top.Path).Contains("override")),
                 PossibleBases = [.. strangers, .. BaseThatWasNotGiven(top, sources)],
             };
         }
+
+        bool LiesUnder(Source below, Source top) => IsBaseOf(below, top) || IsNamedBefore(below, top);
+
+        bool IsNamedBefore(Source below, Source top) => named.Contains(below) && named.IndexOf(below) < named.IndexOf(top)
+            && !PathWords.AreOfDifferentStages(below.Path, top.Path) && !IsBaseOf(top, below);
     }
+
+    public static bool IsOfOtherProgram(Source file) =>
+        Mention.IsOfOtherProgram(string.Join(' ', PathWords.Parts(file.Path).TakeLast(2)));
+
+    /// <summary>Whether a file has a name such as <c>kafka-values.yaml</c> or <c>kafka/prod.yaml</c>.</summary>
+    public static bool IsNamedAsValuesOfKafka(Source file) =>
+        FileTriage.IsNamedForKafka(file.Path) && PathWords.WordsOf(Path.GetFileName(file.Path)).All(IsWordOfLayer);
+
+    /// <summary>The keys at the top under which further values would change the pods of these.</summary>
+    public static IEnumerable<string> KeysOfPods(IEnumerable<Source> values) => KeysOfParts
+        .Where(key => values.Any(file => file.Root.At(key) is not null))
+        .Concat(["controller", "broker"]);
 
     /// <summary>Whether a file is near enough to a chart's values to be another layer of them.</summary>
     public static bool MayBeLayers(string values, string other)
@@ -44,6 +65,29 @@ internal static class HelmSets
         var (folder, otherFolder) = (Path.Combine(PathWords.FolderOf(values), "_"), Path.Combine(PathWords.FolderOf(other), "_"));
         return PathWords.WordsBeside(folder, otherFolder).Union(PathWords.WordsBeside(otherFolder, folder))
             .Any(word => PathWords.IsStage(word) || WordsOfBases.Contains(word) || WordsOfOverlays.Contains(word));
+    }
+
+    private static bool IsWordOfLayer(string word) =>
+        word == "kafka" || PathWords.IsStage(word) || WordsOfBases.Contains(word) || WordsOfOverlays.Contains(word);
+
+    // A user names values in the order of helm -f. But a shell's pattern also names other clusters and other programs.
+    private static List<Source> NamedLayers(IReadOnlyList<Source> sources)
+    {
+        var named = sources.Where(source => source is { IsNamed: true, Format: Format.Unknown or Format.HelmValues, Root: YamlMap })
+            .SkipWhile(source => source.Format != Format.HelmValues)
+            .ToList();
+        return named is [var first, .. var others] ? [first, .. others.Where(other => IsOverlayOf(first, other))] : [];
+    }
+
+    private static bool IsOverlayOf(Source chart, Source file)
+    {
+        if (file.Format == Format.HelmValues && HelmReader.IsCertain(file.Root!, file))
+        {
+            return PathWords.IsProductionBeside(file.Path, chart.Path);
+        }
+
+        return !IsOfOtherProgram(file)
+            && (IsNamedAsValuesOfKafka(file) || KeysOfPods([chart]).Any(key => file.Root.At(key) is YamlMap));
     }
 
     // The name of an overlay has the words of its base and more, as values-prod.yaml and prod/values.yaml do.

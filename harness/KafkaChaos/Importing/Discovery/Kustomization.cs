@@ -15,11 +15,13 @@ internal sealed partial class Kustomization
     private readonly List<Source> _files = [];
     private readonly List<Remark> _remarks = [];
     private readonly List<Source> _children = [];
+    private readonly string _folder;
     private bool _hasRepeats;
 
     private Kustomization(Source root, Dictionary<string, Source?> opened)
     {
         _opened = opened;
+        _folder = Path.GetDirectoryName(root.Path) is { Length: > 0 } folder ? folder : ".";
         Add(root, []);
     }
 
@@ -196,9 +198,9 @@ internal sealed partial class Kustomization
     {
         if (when)
         {
-            var place = $"{string.Join('/', PathWords.Parts(entry.At.File).TakeLast(2))}:{entry.At.Line}";
-            var text = $"{place} may change the cluster, and was not applied. Give what kubectl kustomize prints.";
-            _remarks.Add(Remark.Unconfirmed(Part.Whole, text) with { Option = "kubectl kustomize FOLDER | kafkachaos plan -" });
+            var file = Path.IsPathRooted(entry.At.File) ? string.Join('/', PathWords.Parts(entry.At.File).TakeLast(2)) : entry.At.File;
+            var text = $"{file}:{entry.At.Line} may change the cluster, and was not applied. Give what kubectl kustomize prints.";
+            _remarks.Add(Remark.Unconfirmed(Part.Whole, text) with { Option = $"kubectl kustomize {_folder} | kafkachaos plan -" });
         }
     }
 
@@ -206,7 +208,7 @@ internal sealed partial class Kustomization
         @"replica|config|rack|affinity|selector|spread|role|version|image|env|command|args|class|\$patch|remove", RegexOptions.IgnoreCase)]
     private static partial Regex Decisive();
 
-    [GeneratedRegex(@"kind""?: *""?(ConfigMap|Secret|Service|StorageClass)\b")]
+    [GeneratedRegex(@"kind""?: *""?(ConfigMap|Secret|Service|StorageClass|Namespace)\b")]
     private static partial Regex UsedByPods();
 
     [GeneratedRegex("metrics|jmx|log4j|logging|dashboard")]

@@ -42,6 +42,17 @@ internal static partial class PathWords
         return own.Count > 0 && others.Count > 0 && !own.Overlaps(others);
     }
 
+    /// <summary>Whether a file that deploys could be for a cluster. A pipeline that is called ci may deploy anything.</summary>
+    public static bool MayDeploy(string file, string cluster) =>
+        !AreOfDifferentStages(Path.Combine(FolderOf(file), Pipeline().Replace(Path.GetFileName(file), "")), cluster);
+
+    /// <summary>Whether a file such as <c>.env.prod</c> could be for a cluster. One without a stage is production.</summary>
+    public static bool MayHoldVariables(string file, string cluster)
+    {
+        var (own, others) = (StagesBeside($"{file}.env", cluster), StagesBeside(cluster, file));
+        return own.Count == 0 || own.Overlaps(others.Count > 0 ? others : [Production]);
+    }
+
     /// <summary>Those of some places to which a file is nearest. Places of another environment are out of the question.</summary>
     public static List<T> Nearest<T>(string file, IEnumerable<T> places, Func<T, string> pathOf) =>
     [
@@ -53,9 +64,13 @@ internal static partial class PathWords
     private static HashSet<string> StagesBeside(string file, string other) =>
         [.. WordsBeside(file, other).Select(Stages.GetValueOrDefault).OfType<string>()];
 
-    private static HashSet<string> WordsOf(string path) =>
+    /// <summary>The words of a path, without its ending.</summary>
+    public static HashSet<string> WordsOf(string path) =>
         [.. Word().Matches(Path.ChangeExtension(path, null).ToLowerInvariant()).Select(word => word.Value)];
 
     [GeneratedRegex("[a-z]+|[0-9]+")]
     private static partial Regex Word();
+
+    [GeneratedRegex(@"\bci\b")]
+    private static partial Regex Pipeline();
 }

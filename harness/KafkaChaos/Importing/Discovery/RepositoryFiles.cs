@@ -6,7 +6,6 @@ namespace KafkaChaos.Importing;
 internal sealed class RepositoryFiles
 {
     private readonly List<Source> _sources = [];
-    private int _walked;
 
     private RepositoryFiles(IReadOnlyList<string> paths) => Paths = paths;
 
@@ -16,8 +15,11 @@ internal sealed class RepositoryFiles
     /// <summary>Named files come first, in their order. Those that no reader takes have the format Unknown.</summary>
     public IReadOnlyList<Source> Sources => _sources;
 
-    /// <summary>How many files of the folders have nothing to do with a cluster.</summary>
-    public int Skipped => _walked - _sources.Count(source => !source.IsNamed);
+    /// <summary>The paths of all other files of the folders.</summary>
+    public IReadOnlyList<string> Others { get; private set; } = [];
+
+    /// <summary>The text of those others that are no cluster, but may change one: pipelines, variables and machines.</summary>
+    public IReadOnlyList<Source> Surroundings { get; private set; } = [];
 
     /// <summary>Each Compose file, followed by its override file if it has one.</summary>
     public IEnumerable<IReadOnlyList<Source>> ComposeProjects => ComposeSets.Projects(Of(Format.Compose));
@@ -51,8 +53,8 @@ internal sealed class RepositoryFiles
 
     public List<Source> Of(Format format) => _sources.FindAll(source => source.Format == format);
 
-    // Returns null for a file of our own, such as the topology that init wrote.
-    private static Source? Read(string path)
+    /// <summary>Reads a file of a folder. Returns null for one of our own, such as the topology that init wrote.</summary>
+    public static Source? Read(string path)
     {
         var problems = new Problems();
         var opened = Importing.Sources.Open(path, problems);
@@ -83,19 +85,36 @@ internal sealed class RepositoryFiles
     private void Walk(List<string> folders)
     {
         var seen = _sources.Select(source => Path.GetFullPath(source.Path)).ToHashSet();
-        var files = folders.SelectMany(FolderWalk.Files).Where(file => seen.Add(Path.GetFullPath(file.Path)))
-            .ToLookup(file => FileTriage.Of(file.Path, file.Length), file => file.Path);
-        _walked = files.Sum(alike => alike.Count());
+        var walked = folders.SelectMany(FolderWalk.Files).Where(file => seen.Add(Path.GetFullPath(file.Path))).ToList();
+        var files = walked.ToLookup(RelevanceOf, file => file.Path);
         _sources.AddRange(files[FileRelevance.Related].Select(Read).OfType<Source>());
 
         var described = _sources.FindAll(source => source.Format != Format.Unknown && FileTriage.MentionsKafka(source.File.Text));
         var near = described.Select(source => PathWords.FolderOf(source.Path)).ToHashSet();
         var charts = described.FindAll(source => source.Format == Format.HelmValues);
         _sources.AddRange(files[FileRelevance.Nearby].Where(IsNear).Select(Read).OfType<Source>());
+        var visible = walked.Where(file => !file.IsHidden).Select(file => file.Path).Intersect(files[FileRelevance.Surrounding]);
+        _sources.AddRange(visible.Where(IsNear).Select(Read).OfType<Source>());
+
+        Others = [.. walked.Select(file => file.Path).Except(_sources.Select(source => source.Path))];
+        Surroundings =
+        [
+            .. from path in files[FileRelevance.Surrounding].Intersect(Others)
+               let text = ImportContext.TextOf(path)
+               where text is not null
+               select new Source(new(path, text), Format.Unknown, []),
+        ];
 
         bool IsNear(string path) => near.Contains(PathWords.FolderOf(path))
             || charts.Exists(chart => HelmSets.MayBeLayers(chart.Path, path));
     }
+
+    // The cluster of a pipeline or of a hidden folder is one for tests.
+    private static FileRelevance RelevanceOf(WalkedFile file) => FileTriage.Of(file.Path, file.Length) switch
+    {
+        not FileRelevance.None when file.IsHidden => FileRelevance.Surrounding,
+        var relevance => relevance,
+    };
 
     // Ansible's variables look like any other YAML, so only their place tells what they are.
     private void MarkVariables()

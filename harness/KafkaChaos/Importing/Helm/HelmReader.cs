@@ -42,8 +42,7 @@ internal static class HelmReader
         var hasOwnSign = values != root || OwnSigns.Any(sign => values.At(sign) is not null)
             || values.At("controller", "controllerOnly") is not null
             || Mention.Settings.Any(setting => file.File.Text.Contains(setting, StringComparison.Ordinal));
-        var isNamedSo = FileTriage.IsNamedForKafka(file.Path)
-            && !Mention.IsOfOtherProgram(string.Join(' ', PathWords.Parts(file.Path).TakeLast(2)));
+        var isNamedSo = FileTriage.IsNamedForKafka(file.Path) && !HelmSets.IsOfOtherProgram(file);
         var signs = Signs.Count(sign => values.At(sign) is not null) + (hasCount ? 1 : 0) + (FileTriage.IsValues(name) ? 1 : 0);
         return (hasOwnSign || isNamedSo) && signs > 1;
     }

@@ -19,6 +19,7 @@ internal static partial class KubernetesReader
             .. InlineValues.Read(all, used),
             .. new WorkloadReader(all, zones, context).Read(used),
         ];
+        LeaveOutForeignTopics(all, used, context);
         ReportUnused([.. all.Where(resource => !used.Contains(resource))], context);
         ReportUnmounted(all, context);
         return clusters;
@@ -50,6 +51,29 @@ internal static partial class KubernetesReader
 
         cluster.DoubtCount(role, $"The number of nodes of {name} is {(written is null ? "not in the files" : "an expression")}.");
         return Numbers.UsualNodes;
+    }
+
+    // Strimzi gives a topic only to the cluster of its label. But Kustomize may rewrite that label, or add to the name.
+    private static void LeaveOutForeignTopics(List<Resource> all, HashSet<Resource> used, ImportContext context)
+    {
+        var names = all.Where(resource => resource.Kind == "Kafka").Select(resource => resource.Name).ToList();
+        if (names.Count == 0 || names.Exists(Expressions.Is)
+            || context.Given.Exists(file => Kustomization.Is(file.Path) && Relabels().IsMatch(file.File.Text)))
+        {
+            return;
+        }
+
+        var foreign = all.FindAll(topic => topic.Kind == "KafkaTopic"
+            && Expressions.Literal(topic.Label("strimzi.io/cluster")) is { } label
+            && !names.Exists(name => label.Contains(name, StringComparison.Ordinal)));
+        used.UnionWith(foreign);
+        context.Remarks.AddRange(
+            SettingRules.LeftOut(Part.Topics, "they are for another cluster", foreign.Select(topic => topic.Name)));
+        var lines = foreign.SelectMany(topic => topic.Node.WithAllBelow()).Select(node => node.At)
+            .Where(at => at.Line > 0)
+            .Select(at => (Path.GetFullPath(at.File), at.Line))
+            .ToHashSet();
+        context.Ineffective.Add(mention => lines.Contains((mention.At.FullPath, mention.At.Line)));
     }
 
     private static void ReportUnused(List<Resource> unused, ImportContext context)
@@ -90,6 +114,9 @@ internal static partial class KubernetesReader
         "HelmRelease" or "Application" => resource.Node.WithAllBelow().Any(node => Related().IsMatch(node.TextAt("chart") ?? "")),
         _ => false,
     };
+
+    [GeneratedRegex(@"strimzi\.io(/|~1)cluster|replacements:")]
+    private static partial Regex Relabels();
 
     [GeneratedRegex(@"kafka|zookeeper|confluent", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
     private static partial Regex Related();

@@ -40,6 +40,10 @@ internal sealed class CertainHarm(Topology topology, Plan plan)
         return ofQuorum.Count > 0 || _brokers == 0 ? Sentences(names, ofQuorum) : OfBrokers(unit);
     }
 
+    /// <summary>A topology doesn't tell which topics take the brokers' default, so each that has its value may.</summary>
+    public static bool MayInheritReplication(Topology topology, TopicLayout topic) => topic.Replication
+        == Math.Min(topology.Brokers.Count(), ClusterSettings.Of(topology).KafkaNumber(Deciding.Replication.Name(), absent: 1));
+
     private static bool IsOf(PlanRow row, Unit unit) =>
         row.Kind == LossKind.Single && (row.Unit == unit || (unit == Unit.Machine && row.Unit == Unit.Node));
 
@@ -95,13 +99,9 @@ internal sealed class CertainHarm(Topology topology, Plan plan)
         return Sentences(new LossNames(cases[0], []), certain);
     }
 
-    private bool IsKnown(TopicLayout topic)
-    {
-        var mayInherit = topic.Replication == Math.Min(_brokers, _settings.KafkaNumber(Deciding.Replication.Name(), absent: 1));
-        return !_unknown.HasAny(Deciding.Topics)
-            && !DependsOnBrokers(topic.Replication)
-            && !(mayInherit && _unknown.HasAny(Deciding.Replication));
-    }
+    private bool IsKnown(TopicLayout topic) => !_unknown.HasAny(Deciding.Topics)
+        && !DependsOnBrokers(topic.Replication)
+        && !(_unknown.HasAny(Deciding.Replication) && MayInheritReplication(topology, topic));
 
     // An import gives a topic no more replicas than there are brokers.
     private bool DependsOnBrokers(int replicas) => _unknown.HasAny(Deciding.Brokers) && replicas >= _brokers;

@@ -41,7 +41,8 @@ internal static class PlanAnswer
         if (running.Count > 0)
         {
             var limit = running.TrueForAll(LossEffect.IsHarmless) ? "" : ", and reading and writing go on";
-            lines.Add($"You can lose {names.Or(running)}{limit}.");
+            var subject = topology.Unconfirmed.Count > 0 ? "With the assumed values, you" : "You";
+            lines.Add($"{subject} can lose {names.Or(running)}{limit}.");
         }
 
         var stops = CertainFirst(topology, rows).Select(some => string.Join(' ', Stops(names, some, mostEffects: 1)));

@@ -13,7 +13,7 @@ internal static class PlanWarnings
 
     private static IEnumerable<string> ControllerMinimum(Topology topology)
     {
-        if (topology.Kafka is { HasEligibleLeaders: true } kafka && MinimumConflict.Of(kafka) is { } conflict)
+        if (topology.Kafka is { HasEligibleLeaders: true } && MinimumConflict.Of(topology) is { } conflict)
         {
             yield return $"min.insync.replicas is {conflict.OfControllers}, not the brokers' {conflict.OfBrokers}: "
                 + $"with eligible leader replicas, Kafka takes it from the controllers' files. {conflict.Remedy}";

@@ -34,8 +34,14 @@ internal sealed record SurvivalDemand(Answer Answer, IReadOnlyList<string> Reaso
             Unit.Zone => Deciding.Machines | Deciding.Sites,
             _ => Deciding.Zones | Deciding.Sites,
         };
-        var unconfirmed = topology.Unconfirmed.Count > 0 ? topology.UnconfirmedValues : Deciding.None;
-        var unknown = (topology.UnknownValues & ~otherPlaces) | unconfirmed;
+        var unknown = topology.UnknownValues & ~otherPlaces;
+
+        // The default replication only matters to a topic that may have taken it.
+        if (unknown == Deciding.Replication && !topology.Topics.Any(topic => CertainHarm.MayInheritReplication(topology, topic)))
+        {
+            unknown = Deciding.None;
+        }
+
         if (unknown != Deciding.None)
         {
             yield return $"Unknown: {string.Join(", ", unknown.Names())}.";

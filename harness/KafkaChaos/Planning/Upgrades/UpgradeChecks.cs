@@ -13,7 +13,7 @@ internal static class UpgradeChecks
         return
         [
             .. Topics(topology),
-            .. ControllerMinimum(kafka, to),
+            .. ControllerMinimum(topology, to),
             .. platform == UpgradePlatform.Kafka ? MissingSnapshot(topology) : [],
             .. Defects(topology, to, platform),
             .. UpgradeRoute.LeavesZooKeeper(kafka, to) ? isManaged ? ManagedMigration() : Migration(topology) : [],
@@ -49,9 +49,10 @@ internal static class UpgradeChecks
         }
     }
 
-    private static IEnumerable<UpgradeObstacle> ControllerMinimum(KafkaSoftware kafka, string to)
+    public static IEnumerable<UpgradeObstacle> ControllerMinimum(Topology topology, string to)
     {
-        if (!kafka.HasEligibleLeaders && VersionRule.EligibleLeadersByDefault.Holds(to) && MinimumConflict.Of(kafka) is { } conflict)
+        if (topology.Kafka is { HasEligibleLeaders: false } && VersionRule.EligibleLeadersByDefault.Holds(to)
+            && MinimumConflict.Of(topology) is { } conflict)
         {
             yield return new(
                 UpgradeUrgency.MustChange,

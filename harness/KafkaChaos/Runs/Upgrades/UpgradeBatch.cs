@@ -42,7 +42,8 @@ internal static class UpgradeBatch
             undone.ForEach(stage => rollbacks[stage] = name);
         }
 
-        return new(from, to, items, alone.Stages, loss.Stages) { Rollbacks = rollbacks };
+        var warnings = UpgradeChecks.ControllerMinimum(topology, to).Select(obstacle => $"{obstacle.What} {obstacle.Do}");
+        return new(from, to, items, alone.Stages, loss.Stages) { Rollbacks = rollbacks, Warnings = [.. warnings] };
 
         // A rollback is tried on the cluster as the earlier stages have left it.
         Layout LayoutBefore(UpgradeStage begin)

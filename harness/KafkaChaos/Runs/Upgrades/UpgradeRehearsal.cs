@@ -21,6 +21,9 @@ internal sealed record UpgradeRehearsal(string From, string To, IReadOnlyList<Ba
     /// <summary>For each stage with a rollback, the name of the item that tries it.</summary>
     public IReadOnlyDictionary<UpgradeStage, string> Rollbacks { get; init; } = new Dictionary<UpgradeStage, string>();
 
+    /// <summary>What the upgrade changes for the team, and no run shows, because its topics have settings of their own.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
     /// <param name="result">Of the batch.</param>
     /// <param name="token">Ends the reading of histories.</param>
     public async Task<UpgradeTable> ReadAsync(BatchResult result, CancellationToken token)
@@ -34,7 +37,7 @@ internal sealed record UpgradeRehearsal(string From, string To, IReadOnlyList<Ba
         {
             BackOutcome = runs.Told.Find(run => run.Name == Rollbacks.GetValueOrDefault(steps.Stage))?.Outcome,
         });
-        var headline = string.Join(' ', WorkaroundsIn(result).Prepend(HeadlineOf(runs.Told)));
+        var headline = string.Join(' ', [HeadlineOf(runs.Told), .. Warnings, .. WorkaroundsIn(result)]);
         return new UpgradeTable(headline, [.. rows], runs.Told)
         {
             Writes = runs.WritesOf(Items[0].Name),

@@ -1,0 +1,66 @@
+using System.Text.RegularExpressions;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Importing;
+
+/// <summary>Makes the values unconfirmed that a layer touches which was not merged, as far as its words tell.</summary>
+/// <remarks>The last pass compares the values with telling names. This is for places, bare numbers, and what is taken away.</remarks>
+internal sealed partial class UnmergedLayers(TextAudit audit, Draft draft, ImportAnswers answers)
+{
+    private static readonly (Regex Words, Deciding Values)[] Changes =
+    [
+        (new("[aA]ffinity|nodeSelector|topologySpread|nodeName"), Deciding.Zones | Deciding.Machines),
+        (new(@"kafka[/.]rack\b|brokerRack"), Deciding.Racks),
+        (new(@"controllerOnly|spec[/.]roles|roles\W+(broker|controller)|(kraft|zookeeper)\W+enabled"), Deciding.Nodes),
+        (new(@"extraConfig\b|existing(Secret)?Config|kafka/config\b(?!/)|remove\W+path\W+\S*/config/"), Deciding.Settings),
+        (new(@"provisioning\W+(enabled|topics)"), Deciding.Topics),
+        (new(@"\$patch|\bcomponents:"), Deciding.All),
+    ];
+
+    private readonly HashSet<(string File, int Line)> _compared =
+        [.. audit.Agreeing.Concat(audit.Unused).Select(mention => (mention.At.FullPath, mention.At.Line))];
+
+    public void Report()
+    {
+        var answered = answers.Topics.Count > 0 ? Deciding.Topics : Deciding.None;
+        foreach (var layer in audit.Context.Layers)
+        {
+            var changes = Changes.Select(change => (Word: change.Words.Match(layer.Text), change.Values))
+                .Concat(Counts(layer))
+                .Where(change => change.Word.Success && change.Values.HasAny(~answered))
+                .OrderBy(change => change.Word.Index)
+                .ToList();
+            if (changes.Count > 0)
+            {
+                var place = $"{audit.Context.NameOf(layer.File)}:{layer.LineOf(changes[0].Word)}";
+                var remedy = layer.Option is null ? "Give the resources as they are deployed." : "Name it after the cluster's values.";
+                var values = changes.Select(change => change.Values).Union();
+                var text = $"{place} may change the cluster, and was not applied. {remedy}";
+                draft.Cluster.Doubt(Part.Whole, text, values, layer.Option);
+            }
+        }
+    }
+
+    // Nothing tells whose number it is, so it only changes nothing if every set of pods or every topic has it.
+    private IEnumerable<(Match Word, Deciding Values)> Counts(Passage layer)
+    {
+        var isOfTopics = layer.Text.Contains("KafkaTopic", StringComparison.OrdinalIgnoreCase);
+        if (!isOfTopics && draft.Nodes.TrueForAll(node => draft.Origins.GetValueOrDefault($"{node.Role}") is ['-', ..]))
+        {
+            return [];
+        }
+
+        var known = isOfTopics
+            ? draft.Topics.Select(topic => topic.Replication)
+            : audit.Values.Nodes.CountBy(ClusterValues.SetOf).Select(set => set.Value);
+        return
+            from count in Count().Matches(layer.Text)
+            let number = count.Groups["number"]
+            where !_compared.Contains((layer.File.FullPath, layer.LineOf(number.Success ? number : count)))
+                && known.Any(size => $"{size}" != number.Value)
+            select (count, isOfTopics ? Deciding.Topics : Deciding.Brokers | Deciding.Voters);
+    }
+
+    [GeneratedRegex(@"(?<!\w|sync[.-])replica(s|Count)\b(\W{1,80}(value\W+)?(?<number>[0-9]+)\b)?", RegexOptions.ExplicitCapture)]
+    private static partial Regex Count();
+}

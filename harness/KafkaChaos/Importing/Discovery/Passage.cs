@@ -1,0 +1,98 @@
+using System.Text.RegularExpressions;
+
+namespace KafkaChaos.Importing;
+
+/// <summary>Some lines of a file in any format that belong together: a command, a patch, a release or a resource.</summary>
+/// <param name="File">In which they stand.</param>
+/// <param name="Line">Of the first, counted from 1.</param>
+/// <param name="Text">Without comments.</param>
+internal sealed partial record Passage(Source File, int Line, string Text)
+{
+    /// <summary>Of the resource of Kubernetes that it is a part of; empty if there is none.</summary>
+    public string Kind { get; init; } = "";
+
+    /// <summary>The command that would merge its file into the cluster; null if there is none.</summary>
+    public string? Option { get; init; }
+
+    /// <summary>Whether it is in a resource that applies or changes others, as those of Flux, Argo CD and Kyverno do.</summary>
+    public bool IsOfDeployer => Kind is "Kustomization" or "Application" or "ApplicationSet" or "Policy" or "ClusterPolicy";
+
+    /// <summary>Each tells whether a full path is that of a YAML file which it names. A variable stands for any name.</summary>
+    public IEnumerable<Predicate<string>> NamedFiles => Word().Matches(Text).Select(word => word.Value)
+        .Where(word => Path.GetExtension(word) is ".yaml" or ".yml")
+        .Select(Matcher);
+
+    public static Passage Whole(Source file) => new(file, 1, Ignored().Replace(file.File.Text, LineBreaksOf));
+
+    public static IEnumerable<Passage> Of(Source file)
+    {
+        foreach (var document in Whole(file).Split(DocumentStart()))
+        {
+            var resource = document with { Kind = KindLine().Match(document.Text).Groups["kind"].Value };
+            var parts = resource.Split(Start());
+
+            // The lists of a patch have names of their own.
+            foreach (var part in resource.IsOfDeployer ? parts : parts.SelectMany(whole => whole.Split(NamedItem())))
+            {
+                yield return part;
+            }
+        }
+    }
+
+    public int LineOf(Capture found) => Line + Text.AsSpan(0, found.Index).Count('\n');
+
+    public Passage Part(Capture found) => this with { Line = LineOf(found), Text = found.Value };
+
+    private static string LineBreaksOf(Match text) => new('\n', text.ValueSpan.Count('\n'));
+
+    private IEnumerable<Passage> Split(Regex start)
+    {
+        var line = Line;
+        foreach (var text in start.Split(Text))
+        {
+            yield return this with { Line = line, Text = text };
+            line += text.AsSpan().Count('\n');
+        }
+    }
+
+    // Nothing tells in which folder a command runs, so the end of a path counts, and a bare name is near or above.
+    private Predicate<string> Matcher(string written)
+    {
+        var path = LeadingFolders().Replace(Variable().Replace(written, "*"), "");
+        var pattern = new Regex($"/{Regex.Escape(path).Replace(@"\*", "[^/]*", StringComparison.Ordinal)}$");
+        var hasFolder = path.Contains('/', StringComparison.Ordinal);
+        return file => pattern.IsMatch(file.Replace('\\', '/')) && (hasFolder || PathWords.DepthBelow(file, File.Path) == 0);
+    }
+
+    // What something waits for is not what it changes.
+    [GeneratedRegex(
+        @"(^|[ \t])#.*|^(?<indent>[ ]*)(dependsOn|needs|healthChecks):.*(\n\k<indent>[ -].*)*",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
+    private static partial Regex Ignored();
+
+    [GeneratedRegex("^(?=---)", RegexOptions.Multiline)]
+    private static partial Regex DocumentStart();
+
+    [GeneratedRegex(@"^kind: *[""']?(?<kind>\w+)", RegexOptions.Multiline)]
+    private static partial Regex KindLine();
+
+    [GeneratedRegex(
+        @"^(?=[ \t]*(- (target|patch|run|uses):|(- |@|sudo )?(helm|kubectl|oc|kustomize|yq|sed) )|(resource|module) )",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
+    private static partial Regex Start();
+
+    // An item that is named for a value of a chart belongs to its release.
+    [GeneratedRegex(
+        @"^(?=[ ]*- name:(?![ ""']*(\w+\.|replica|nodeSelector|affinity|\w*[cC]onfig)))",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
+    private static partial Regex NamedItem();
+
+    [GeneratedRegex(@"(\$?\{\{[^}\n]{0,200}\}\}|\$[{(][\w.]+[})]|[\w./$*-])+", RegexOptions.ExplicitCapture)]
+    private static partial Regex Word();
+
+    [GeneratedRegex(@"\$?\{\{[^}]*\}\}|\$[{(][\w.]+[})]|\$\w+")]
+    private static partial Regex Variable();
+
+    [GeneratedRegex(@"^((\.{0,2}|\*)/)+")]
+    private static partial Regex LeadingFolders();
+}
