@@ -73,6 +73,14 @@ internal sealed class UnmergedLayerTests
     public void MustSurvive_PatchOfAPool_DoesNotTell(string text) =>
         AssertUnknown(OfFolder(ThreeSites, Pool, ("fleet/log.yaml", text)), "fleet/log.yaml", Deciding.Voters);
 
+    [Test]
+    public void MustSurvive_PatchOfAnyPool_IsNotSettledByTheNumberOfBrokers()
+    {
+        var script = ("shrink.sh", "kubectl patch kafkanodepool quorum -p '{\"spec\":{\"kafka.replicas\":1}}'");
+
+        AssertUnknown(OfFolder(ThreeSites with { Brokers = 3 }, Strimzi(), script), "shrink.sh", Deciding.Voters);
+    }
+
     [TestCase("infra/pool.yaml", Karpenter + " [a]")]
     [TestCase("infra/pool.yaml", Karpenter + "\n        - a\n        - b")]
     [TestCase("eks.yaml", "kind: ClusterConfig\nnodeGroups:\n- name: web\n  availabilityZones: [a, b, c]\n"

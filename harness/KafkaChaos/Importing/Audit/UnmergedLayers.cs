@@ -18,7 +18,7 @@ internal sealed partial class UnmergedLayers(TextAudit audit, Draft draft, Impor
     ];
 
     private readonly HashSet<(string File, int Line)> _compared =
-        [.. audit.Agreeing.Concat(audit.Unused).Select(mention => (mention.At.FullPath, mention.At.Line))];
+        [.. audit.Agreeing.Concat(audit.Unused).Where(TellsItsNodes).Select(mention => (mention.At.FullPath, mention.At.Line))];
 
     public void Report()
     {
@@ -40,6 +40,11 @@ internal sealed partial class UnmergedLayers(TextAudit audit, Draft draft, Impor
             }
         }
     }
+
+    // The last pass takes the replicas of a patch for the brokers', although they may be those of any pool.
+    private static bool TellsItsNodes(Mention mention) => mention.Kind != Decider.Brokers
+        || mention.At.Name.EndsWith("replicaCount", StringComparison.Ordinal)
+        || mention.At.Context.Contains("broker", StringComparison.Ordinal);
 
     // Nothing tells whose number it is, so it only changes nothing if every set of pods or every topic has it.
     private IEnumerable<(Match Word, Deciding Values)> Counts(Passage layer)
