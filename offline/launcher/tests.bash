@@ -82,6 +82,11 @@ install_second_tier_tools() {
   done
   command -v ip >/dev/null || packages+=(iproute2)
   command -v java >/dev/null || packages+=(default-jre-headless)
+  [ -d /usr/lib/python3/dist-packages/kafka ] || packages+=(python3-kafka)
+  if [ "$tier" = all ]; then
+    command -v javac >/dev/null || packages+=(default-jdk-headless)
+    command -v npm >/dev/null || packages+=(npm)
+  fi
   [ -e /usr/share/keyrings/debian-archive-keyring.gpg ] || packages+=(debian-archive-keyring)
   [ -e /usr/aarch64-linux-gnu/include/fcntl.h ] || packages+=(libc6-dev-arm64-cross)
   [ -e /usr/x86_64-linux-gnu/include/fcntl.h ] || packages+=(libc6-dev-amd64-cross)

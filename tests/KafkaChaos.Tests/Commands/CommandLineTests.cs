@@ -72,7 +72,7 @@ public sealed class CommandLineTests
 
         var lines = HelpText.Of(command, width: 100, isComplete: false).TrimEnd().Split('\n');
 
-        Assert.That(lines, Has.Length.AtMost(36).And.All.Length.AtMost(100));
+        Assert.That(lines, Has.Length.AtMost(37).And.All.Length.AtMost(100));
         Assert.That(lines[2], Is.EqualTo("Examples:"));
         var examples = lines.Skip(3).TakeWhile(line => line.Length > 0).Select(line => line.Trim().Split(' ', 2)[1]).ToList();
         Assert.That(examples, Is.Not.Empty);

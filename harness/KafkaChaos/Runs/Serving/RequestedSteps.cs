@@ -79,6 +79,7 @@ internal sealed class RequestedSteps(OrderedSteps steps, StepLog log, RunStage s
         }
         catch (Exception failure) when (!Run.IsBug(failure))
         {
+            steps.Reservation ??= $"Step {steps.Count} was not proved: {Describe(failure)}";
             await NoteLateUndoAsync(next.Step.Fault, nodes, failure, token);
             return new(StepOutcome.Failed, Describe(failure)) { Nodes = nodes };
         }

@@ -47,7 +47,7 @@ internal sealed class StepLog(ScenarioDraft draft)
         var step = Validated(draft.With(_steps, YamlEdit.Set(renamed, "after", _ => StepJson.Word("0s"))));
 
         // A name lets a later undo follow the step to whichever node a replay finds.
-        var needsName = step.Name is null && MayDifferInReplay(step);
+        var needsName = step.Name is null && FaultKind.Of(step.Fault).Undo is not null && MayDifferInReplay(step);
         return new(needsName ? step with { Name = Unique($"step-{Count + 1}") } : step, name);
     }
 

@@ -127,6 +127,7 @@ internal sealed class UpSession : IClusterControl, IAsyncDisposable
         }
         catch (Exception failure) when (!Run.IsBug(failure))
         {
+            _steps.Reservation ??= $"The cluster didn't recover at a reset: {RequestedSteps.Describe(failure)}";
             return RequestedSteps.Describe(failure);
         }
 

@@ -21,6 +21,9 @@ internal sealed class OrderedSteps : IStepSource, IReadOnlyList<Step>
     /// <summary>Ends when the first step can be taken. It never ends if the run doesn't get so far.</summary>
     public Task<RunStage> Stage => _stage.Task;
 
+    /// <summary>Is set by whoever lets the run go on after an order that failed, so that the run can't pass.</summary>
+    public string? Reservation { get; set; }
+
     public int Count => _steps.Count;
 
     public Step this[int index] => _steps[index];

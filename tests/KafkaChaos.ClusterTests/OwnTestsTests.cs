@@ -1,0 +1,140 @@
+using System.Diagnostics;
+using System.Net;
+using System.Text;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Runs;
+using NUnit.Framework;
+
+namespace KafkaChaos.ClusterTests;
+
+/// <summary><c>up</c> as its guide shows it.</summary>
+public sealed partial class OwnTestsTests : ClusterTest
+{
+    private static readonly HttpClient Client = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromMinutes(5) };
+
+    private string[] Up => ["up", "--port", "0", "--runs", Runs];
+
+    [Test]
+    public Task PythonExample_ZoneLosesPower_CountsItsRecords() => AssertExamplePassesAsync("/usr/bin/python3", Example("test_zone_loss.py"));
+
+    [Test]
+    [OnlyWithAll]
+    public async Task JavaExample_ZoneLosesPower_CountsItsRecords()
+    {
+        var topology = UpScenario.Draft(UpScenario.DefaultLayout([]), []).With([]).Required.Topology;
+        var images = await ImageSource.GetAllAsync(Engine, topology, topology.Releases, ToolProcess.Home, _ => { }, CancellationToken.None);
+        var image = images.Values.Single().Reference;
+
+        await WithClientAsync(
+            $"docker run --rm --network none --entrypoint tar {image} -chC /opt/kafka libs | tar -x",
+            folder => AssertExamplePassesAsync("java", "-cp", $"{folder}/libs/*", Example("ZoneLossTest.java")));
+    }
+
+    [Test]
+    [OnlyWithAll]
+    public Task NodeExample_ZoneLosesPower_CountsItsRecords() => WithClientAsync(
+        $"npm install --prefix . --ignore-scripts --no-audit --no-fund kafkajs@{ClientLibrary.KafkaJs.Version}",
+        folder => AssertExamplePassesAsync("env", $"NODE_PATH={folder}/node_modules", "node", "--test", Example("zone-loss.test.js")));
+
+    [Test]
+    [OnlyWithAll]
+    public async Task Session_EndsByCtrlC_IsJudgedAndItsScenarioRuns()
+    {
+        using var tool = ToolProcess.Start([.. Up, "--topology", "three-zones"]);
+        await tool.PrintedAsync("KAFKACHAOS_URL=");
+        var url = Url().Match(tool.Output).Groups[1].Value;
+
+        // Of two requests at once, the second finds the zone down.
+        var both = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => PostAsync($"{url}/steps", """{"kill": {"zone": "a"}}""")));
+        Assert.That(both, Is.EquivalentTo(new[] { HttpStatusCode.OK, HttpStatusCode.BadRequest }));
+        await WaitForFailoverAsync(url, "kafka-a-1");
+        Assert.That(await PostAsync($"{url}/reset", "{}"), Is.EqualTo(HttpStatusCode.OK));
+        var partitions = (await StateAsync(url))["partitions"]!.AsArray();
+        Assert.That(partitions.Select(partition => (string?)partition!["leader"]), Has.Some.EqualTo("kafka-a-1"));
+
+        var controller = (string)(await StateAsync(url))["controller"]!;
+        Assert.That(await PostAsync($"{url}/steps", """{"kill": {"role": "controller"}}"""), Is.EqualTo(HttpStatusCode.OK));
+        await WaitForFailoverAsync(url, controller);
+        tool.Signal(Signal.Interrupt);
+
+        Assert.That(await tool.ExitAsync(), Is.Zero, tool.Output);
+        var token = url[(url.LastIndexOf('/') + 1)..];
+        var files = Directory.EnumerateFiles(RunFolder, "*", SearchOption.AllDirectories);
+        Assert.That(files.Where(file => File.ReadAllText(file).Contains(token, StringComparison.Ordinal)), Is.Empty);
+        var scenario = Scenario(await File.ReadAllTextAsync(Path.Combine(RunFolder, "scenario.yaml")));
+        Directory.Delete(RunFolder, recursive: true);
+        await PassesAsync(scenario);
+    }
+
+    [Test]
+    [OnlyWithAll]
+    public async Task Session_IsKilled_LeavesNeitherClusterNorCommand()
+    {
+        using var tool = ToolProcess.Start([.. Up, "--", "sh", "-c", "trap '' TERM; sleep 600 & echo \"child $! runs\"; wait"]);
+        await tool.PrintedAsync(" runs\n");
+        var child = Child().Match(tool.Output).Groups[1].Value;
+        var run = (await tool.TraceAsync(Engine))!.Run;
+        Assert.That(Directory.Exists($"/proc/{child}/cwd"));
+
+        tool.Signal(Signal.Kill);
+
+        var log = Path.Combine(RunFolder, "watcher.log");
+        await Wait.UntilAsync("the command and the cluster to be gone", TimeSpan.FromMinutes(1), _ =>
+            Task.FromResult(new Look(!Directory.Exists($"/proc/{child}/cwd") && File.Exists(log), "one is there")), CancellationToken.None);
+        await NothingIsLeftAsync(run);
+    }
+
+    internal static string Example(string file) => Path.Combine(ToolProcess.Home, "docs", "examples", "own-tests", file);
+
+    private async Task AssertExamplePassesAsync(params string[] command)
+    {
+        var (code, output) = await ToolProcess.RunAsync([.. Up, "--", .. command]);
+
+        Assert.That(code, Is.Zero, output);
+        var history = await HistoryAsync();
+        Assert.That(history.Of<FaultApplied>().Select(applied => applied.Fault), Is.EqualTo(new[] { Fault.PowerOff, Fault.PowerOn }));
+        await NothingIsLeftAsync(history.Of<RunStarted>().Single().Run);
+    }
+
+    private static async Task WithClientAsync(string install, Func<string, Task> use)
+    {
+        var folder = Directory.CreateTempSubdirectory("kafkachaos-client-");
+        try
+        {
+            using var process = Process.Start(new ProcessStartInfo("sh", ["-c", install]) { WorkingDirectory = folder.FullName })!;
+            await process.WaitForExitAsync();
+            Assert.That(process.ExitCode, Is.Zero, install);
+            await use(folder.FullName);
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    private static async Task<HttpStatusCode> PostAsync(string url, string json)
+    {
+        using var content = new StringContent(json, Encoding.UTF8, "application/json");
+        using var response = await Client.PostAsync(new Uri(url), content);
+        return response.StatusCode;
+    }
+
+    private static async Task<JsonNode> StateAsync(string url) => JsonNode.Parse(await Client.GetStringAsync(new Uri(url)))!;
+
+    private static Task WaitForFailoverAsync(string url, string node) =>
+        Wait.UntilAsync($"{node} to leave every ISR", TimeSpan.FromMinutes(1), async _ =>
+        {
+            var inSync = (await StateAsync(url))["partitions"]!.AsArray().SelectMany(partition => partition!["isr"]!.AsArray());
+            return new Look(inSync.All(name => (string?)name != node), "it is in one");
+        }, CancellationToken.None);
+
+    [GeneratedRegex(@"KAFKACHAOS_URL=(\S+)")]
+    private static partial Regex Url();
+
+    [GeneratedRegex(@"child (\d+) runs")]
+    private static partial Regex Child();
+}

@@ -1,0 +1,44 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Runs;
+using KafkaChaos.Tool;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Commands;
+
+public sealed class UpCommandTests
+{
+    [TestCase(0, Verdict.Passed, false, 0)]
+    [TestCase(0, Verdict.Inconclusive, false, 0)]
+    [TestCase(0, Verdict.Failed, false, 1)]
+    [TestCase(7, Verdict.Passed, false, 7)]
+    [TestCase(7, Verdict.Failed, false, 7)]
+    [TestCase(0, Verdict.Inconclusive, true, 3)]
+    public void ExitCode_OfCommandAndVerdict_PutsTheCommandFirst(int command, Verdict verdict, bool wasAborted, int expected)
+    {
+        var run = new RunResult(new(verdict, "run", "up", "?", []), new("folder"), Cancelled: false);
+
+        Assert.That(UpVerb.ExitCodeOf(command, run, wasAborted), Is.EqualTo(expected));
+    }
+
+    [Test]
+    [Platform("Linux")]
+    public async Task Run_CommandLeavesAChild_EndsItAndKeepsTheExitCode()
+    {
+        var file = Path.GetTempFileName();
+        try
+        {
+            string[] command = ["sh", "-c", "sleep 600 & echo $! > \"$FILE\"; exit 7"];
+
+            var code = await UpCommand.RunAsync(command, new Dictionary<string, string> { ["FILE"] = file }, CancellationToken.None);
+
+            // A process that has ended has no folder, also while nobody has collected it.
+            var child = (await File.ReadAllTextAsync(file)).Trim();
+            Assert.That((code, child.Length > 0), Is.EqualTo((7, true)));
+            Assert.That(Directory.Exists($"/proc/{child}/cwd"), Is.False);
+        }
+        finally
+        {
+            File.Delete(file);
+        }
+    }
+}
