@@ -14,7 +14,10 @@ async function post(path, body) {
 }
 
 test('every record survives the loss of a zone', { timeout: 180000 }, async (t) => {
-  const [topic, producer, consumer] = [`orders-${Date.now()}`, kafka.producer(), kafka.consumer({ groupId: `count-${Date.now()}` })];
+  const topic = `orders-${Date.now()}`;
+  // After a timeout, kafkajs asks the silent leader again until its metadata expires, by default for 5 minutes.
+  const producer = kafka.producer({ metadataMaxAge: 3000 });
+  const consumer = kafka.consumer({ groupId: topic });
   t.after(() => Promise.all([post('reset', {}), producer.disconnect(), consumer.disconnect()]));
   await producer.connect();
   for (let number = 0; number < 100; number++) {

@@ -76,8 +76,8 @@ internal sealed partial record DocumentedCommand(string Page, int Line, string T
     [GeneratedRegex(@"^\s*(\$ )?(?<text>\./kafkachaos( .*?)?)(\s+#.*)?\s*$", RegexOptions.ExplicitCapture)]
     private static partial Regex Command();
 
-    // Such a line shows what can be typed, and is none that is.
-    [GeneratedRegex(@" \[| [A-Z]{3,}\b")]
+    // Such a line shows what can be typed, and is none that is. up needs its reader's tests, or Ctrl-C.
+    [GeneratedRegex(@" \[| [A-Z]{3,}\b|^\./kafkachaos up\b")]
     private static partial Regex Placeholder();
 
     [GeneratedRegex(@"^cp [\w./-]+ [\w./-]+\s*$")]
