@@ -13,7 +13,7 @@ using Spectre.Console;
 
 namespace KafkaChaos.Benchmarks;
 
-/// <summary>What <c>up</c> costs a developer: its start, the way through <c>localhost</c>, a request for a fault, and memory.</summary>
+/// <summary>What <c>up</c> costs: its start, the way through <c>localhost</c>, a request for a fault, and memory.</summary>
 internal static class UpBenchmark
 {
     private const string Topic = "bench";
@@ -60,11 +60,7 @@ internal static class UpBenchmark
             Console.Out.WriteLine($"minute {samples.Count}: {Text(samples[^1])} MB");
         }
 
-        // The first minutes also have the compiler's growth, which ends.
-        var half = minutes / 2;
-        var perHour = (samples[^1] - samples[Math.Max(0, half - 1)]) / (minutes - half) * 60;
-        var atLimit = samples[^1] + (perHour * UpSession.TimeLimit.TotalHours);
-        Console.Out.WriteLine($"second half: {Text(perHour)} MB an hour, or {Text(atLimit)} MB at up's time limit (goal: 500 or less)");
+        Console.Out.WriteLine($"from {Text(samples.Min())} to {Text(samples.Max())} MB (goal: 500 or less after a working day)");
         return ExitCode.Passed;
     }
 
@@ -82,7 +78,8 @@ internal static class UpBenchmark
         var answers = new Dictionary<Fault, TimeSpan>();
         foreach (var fault in Faults)
         {
-            answers[fault] = await up.PostAsync("steps", new() { [FaultKind.Of(fault).Key] = new JsonObject { ["zone"] = "a" } }, token);
+            var step = new JsonObject { [FaultKind.Of(fault).Key] = new JsonObject { ["zone"] = "a" } };
+            answers[fault] = await up.PostAsync("steps", step, token);
             await up.PostAsync("reset", [], token);
         }
 
@@ -91,7 +88,8 @@ internal static class UpBenchmark
         foreach (var (fault, answer) in answers)
         {
             var requested = history.Of<FaultRequested>().First(request => request.Fault == fault);
-            var own = history.Of<FaultApplied>().Where(applied => applied.Step == requested.Step).Max(applied => applied.Seen) - requested.At;
+            var seen = history.Of<FaultApplied>().Where(applied => applied.Step == requested.Step).Max(applied => applied.Seen);
+            var own = seen - requested.At;
             string[] seconds = [Text(answer.TotalSeconds), Text(own.TotalSeconds), $"+{Text((answer - own).TotalSeconds)}"];
             table.AddRow([$"{FaultKind.Of(fault).Key}, s; its own time", .. seconds, "+0.2 or less"]);
         }
@@ -123,7 +121,8 @@ internal static class UpBenchmark
         {
             var topic = $"{Topic}-{Guid.NewGuid():N}";
             var brief = new Dictionary<string, string> { ["file.delete.delay.ms"] = "0" };
-            await admin.CreateTopicsAsync([new TopicSpecification { Name = topic, NumPartitions = 3, ReplicationFactor = 3, Configs = brief }]);
+            await admin.CreateTopicsAsync(
+                [new TopicSpecification { Name = topic, NumPartitions = 3, ReplicationFactor = 3, Configs = brief }]);
             var rate = await RateAsync(bootstrap, topic, token);
             await admin.DeleteTopicsAsync([topic]);
             return rate;
@@ -132,7 +131,12 @@ internal static class UpBenchmark
 
     private static async Task<double> RateAsync(string bootstrap, string topic, CancellationToken token)
     {
-        var config = new ProducerConfig { BootstrapServers = bootstrap, Acks = Confluent.Kafka.Acks.All, QueueBufferingMaxMessages = RecordsPerTurn };
+        var config = new ProducerConfig
+        {
+            BootstrapServers = bootstrap,
+            Acks = Confluent.Kafka.Acks.All,
+            QueueBufferingMaxMessages = RecordsPerTurn,
+        };
         using var producer = new ProducerBuilder<Null, byte[]>(config).Build();
         var message = new Message<Null, byte[]> { Value = new byte[RecordBytes] };
         await producer.ProduceAsync(topic, message, token);

@@ -45,6 +45,14 @@ internal sealed class OwnEngine : IAsyncDisposable
     public static Task<OwnEngine> StartAsync(string? machine = null, params string[] options) =>
         LaunchAsync(machine, ["dockerd", .. options]);
 
+    /// <summary>The same on a machine of another name, for which some folders are empty.</summary>
+    /// <remarks>It has a copy of all mounts, which would hold the disks of other tests' runs.</remarks>
+    public static Task<OwnEngine> StartWithoutFilesAsync(params string[] hidden)
+    {
+        var hide = string.Concat(hidden.Select(folder => $"mount -t tmpfs none {NodeConfiguration.Quoted(folder)}; "));
+        return LaunchAsync("far", ["unshare", "--mount", "sh", "-ec", $"cd /; {hide}exec \"$@\"", "sh", "dockerd"]);
+    }
+
     /// <summary>The same with <see cref="NewerDocker"/>.</summary>
     public static async Task<OwnEngine> StartNewerAsync(string? machine = null, params string[] options) =>
         await LaunchAsync(machine, [.. await NewerDocker.CommandAsync(), .. options]);

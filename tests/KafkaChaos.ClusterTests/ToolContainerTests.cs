@@ -55,6 +55,50 @@ public sealed class ToolContainerTests : ClusterTest
         Assert.That(await Command.DockerAsync("", "--host", engine.Address, "ps", "--all", "--quiet"), Is.Empty);
     }
 
+    [Test]
+    public Task Up_OnAnEngineWithoutTheUsersFiles_RunsTheExampleAndLeavesNothing() => Lanes.AloneAsync(async () =>
+    {
+        await using var registry = await LoopbackRegistry.StartAsync();
+        var runtime = $"{registry.Address}/dotnet/runtime:10.0";
+        await PushRuntimeAsync(runtime);
+        await using var engine = await OwnEngine.StartWithoutFilesAsync(Runs, ToolProcess.Home);
+        Assert.That((await Command.TryAsync("", "/", "env", [.. engine.Inside, "ip", "link", "set", "lo", "up"])).Code, Is.Zero);
+        await EngineImages.CopyAsync(Engine, engine.Address,
+            Path.Combine(ToolProcess.Home, "scenarios", "lose-one-zone-of-three-kraft.yaml"));
+        var variables = new Dictionary<string, string>(await PlantedService.Variables.Value)
+        {
+            ["DOCKER_HOST"] = engine.Address,
+            ["ContainerBaseImage"] = runtime,
+            ["DOTNET_CONTAINER_INSECURE_REGISTRIES"] = registry.Address,
+            ["RELEASE"] = "3.9.2",
+        };
+        var file = Path.Combine(Runs, "compose.yml");
+        await File.WriteAllTextAsync(file, """services: { kafka: { image: "apache/kafka:${RELEASE:?}", ports: ["9092"] } }""");
+        string[] up = ["up", file, "--runs", Results, "--"];
+
+        using var example = ToolProcess.Start(variables, [.. up, "/usr/bin/python3", OwnTestsTests.Example("test_zone_loss.py")]);
+        Assert.That(await example.ExitAsync(), Is.Zero, example.Output);
+        Assert.That(example.Output, Does.Contain("Docker is on another machine").And.Contain("Kafka 3.9.2 on KRaft replaces kafka"));
+        Assert.That(example.Output, Does.Contain("lost power").And.Contain("Ran 1 test"));
+        Assert.That(Directory.GetFiles(Results, "report.html", SearchOption.AllDirectories), Has.Length.EqualTo(1));
+        Assert.That(await LeftOnAsync(engine), Is.Empty);
+
+        using var killed = ToolProcess.Start(variables, [.. up, "sh", "-c", "echo the command runs; exec sleep 600"]);
+        await killed.PrintedAsync("the command runs");
+        killed.Signal(Signal.Kill);
+        await Wait.UntilAsync("the engine to be empty", TimeSpan.FromMinutes(1), async _ =>
+        {
+            var left = await LeftOnAsync(engine);
+            return new Look(left.Length == 0, left);
+        }, CancellationToken.None);
+        return true;
+    });
+
+    private static async Task<string> LeftOnAsync(OwnEngine engine) =>
+        await Command.DockerAsync("", "--host", engine.Address, "ps", "--all", "--quiet")
+        + await Command.DockerAsync("", "--host", engine.Address, "volume", "ls", "--quiet")
+        + await Command.DockerAsync("", "--host", engine.Address, "network", "ls", "--quiet", "--filter", "type=custom");
+
     private async Task PushRuntimeAsync(string name)
     {
         var dotnet = Path.GetFullPath(Path.Combine(typeof(object).Assembly.Location, "..", "..", "..", ".."));

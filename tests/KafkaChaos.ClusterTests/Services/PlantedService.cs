@@ -12,7 +12,8 @@ internal sealed class PlantedService(string runs)
     public const string Records = "--service shipping --input parcels";
     public const string Requests = "--service shipping --input http://shipping:8080/ --env INPUT=http";
 
-    private static readonly Lazy<Task<Dictionary<string, string>>> Variables = new(InstallAsync);
+    /// <summary>Gets Compose and the image, and gives the variables by which the tool finds them.</summary>
+    public static Lazy<Task<Dictionary<string, string>>> Variables { get; } = new(InstallAsync);
 
     public static string Compose { get; } = PathOf("compose.yml");
 

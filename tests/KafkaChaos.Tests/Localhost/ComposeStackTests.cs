@@ -65,7 +65,8 @@ internal sealed class ComposeStackTests
         "image": "apache/kafka", "ports": [{ "target": 9092, "published": "19000" }]
         """, 19000)]
     [TestCase("""
-        "image": "redpandadata/redpanda", "command": ["redpanda", "start", "--advertise-kafka-addr", "in://k:9092,out://localhost:7001"],
+        "image": "redpandadata/redpanda",
+        "command": ["redpanda", "start", "--advertise-kafka-addr", "in://k:9092,out://localhost:7001"],
         "ports": [{ "target": 18082, "published": "18082" }, { "target": 7001, "published": "7001" }]
         """, 7001)]
     public void KafkaPorts_OfOtherImages_AreThoseOfClients(string broker, int port) =>
@@ -75,7 +76,8 @@ internal sealed class ComposeStackTests
     [TestCase("CONTROLLER:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL", false)]
     public void SecureListener_InTheProtocolMap_IsNoticedUnlessItIsTheDefault(string map, bool isSecure)
     {
-        var stack = Read($$""" "k": { "image": "apache/kafka", "environment": { "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP": "{{map}}" } }""");
+        var stack = Read(
+            $$""" "k": { "image": "apache/kafka", "environment": { "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP": "{{map}}" } }""");
 
         Assert.That(stack.HasSecureListener, Is.EqualTo(isSecure));
     }

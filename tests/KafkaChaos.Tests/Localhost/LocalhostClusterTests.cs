@@ -23,7 +23,8 @@ internal sealed class LocalhostClusterTests
 
         var effective = Defaults.Effective(localhost.Adapt(topology), NodeKind.Kafka);
 
-        Assert.That((effective["auto.create.topics.enable"], effective["default.replication.factor"]), Is.EqualTo((creates, replicas)));
+        Assert.That((effective["auto.create.topics.enable"], effective["default.replication.factor"]),
+            Is.EqualTo((creates, replicas)));
     }
 
     private static Topology Read(string text)

@@ -50,7 +50,7 @@ internal sealed class UserPortTests(bool isLinked)
         var addresses = IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners()
             .Where(listener => listener.Port == port.Number).Select(listener => listener.Address).ToList();
 
-        Assert.That(addresses, Does.Contain(IPAddress.Loopback).And.All.Matches<IPAddress>(IPAddress.IsLoopback));
+        Assert.That(addresses, Does.Contain(IPAddress.Loopback).And.All.Matches<IPAddress>(address => IPAddress.IsLoopback(address!)));
         foreach (var address in addresses)
         {
             using var client = new TcpClient(address.AddressFamily);
@@ -94,7 +94,8 @@ internal sealed class UserPortTests(bool isLinked)
 
         port.LeadTo([(IPEndPoint)dead.LocalEndPoint!]);
 
-        var reset = await Assert.ThrowsAsync<SocketException>(async () => await client.Client.ReceiveAsync(new byte[1], cancellationToken));
+        var reset = await Assert.ThrowsAsync<SocketException>(
+            async () => await client.Client.ReceiveAsync(new byte[1], cancellationToken));
         Assert.That(reset!.SocketErrorCode, Is.EqualTo(SocketError.ConnectionReset));
     }
 

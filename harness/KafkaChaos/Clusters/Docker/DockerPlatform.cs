@@ -122,6 +122,7 @@ internal sealed class DockerPlatform : IPlatform
     {
         var held = _held ?? throw new InvalidOperationException("not prepared");
         _watcher = _options.Watcher is { } command ? RunWatcher.Start(command, _engine.Endpoint, _run, held, files.WatcherLog) : null;
+        await (LinkedMachine.Current?.AskAsync<bool>(new LinkRequest.Guard(Run), token) ?? Task.CompletedTask);
         if (_hosts.Elsewhere.Count > 0)
         {
             await HostSwarm.MarkAsync(_hosts, _run, held, token);

@@ -1,7 +1,6 @@
 using System.IO.Pipelines;
 using Docker.DotNet;
 using Docker.DotNet.Models;
-using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
 
@@ -15,6 +14,8 @@ internal sealed class LinkedToolContainer(DockerEndpoint endpoint, string result
     private static readonly TimeSpan RemovalTimeout = TimeSpan.FromMinutes(1);
 
     private Func<Task>? _interruptAsync;
+    private string? _run;
+    private int? _exitCode;
 
     /// <summary>Sends the program there a Ctrl-C, if it runs.</summary>
     public void Interrupt() => _ = _interruptAsync?.Invoke();
@@ -34,7 +35,6 @@ internal sealed class LinkedToolContainer(DockerEndpoint endpoint, string result
         var containers = engine.Client.Containers;
         var parameters = Linked(await ToolContainer.PrepareAsync(engine, [Argument, .. arguments], cancellationToken));
         var id = (await containers.CreateContainerAsync(parameters, CancellationToken.None)).ID;
-        int? exitCode = null;
         using (var stream = await StartAsync(engine, id, files, cancellationToken))
         {
             _interruptAsync = () => containers.KillContainerAsync(id, new() { Signal = "SIGINT" }, CancellationToken.None);
@@ -44,26 +44,36 @@ internal sealed class LinkedToolContainer(DockerEndpoint endpoint, string result
         _interruptAsync = null;
         await Wait.UntilAsync("Docker to remove the container of KafkaChaos", RemovalTimeout, IsRemovedAsync, CancellationToken.None)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return exitCode ?? throw new EnvironmentException(
-            "KafkaChaos ended on Docker's machine without a result.",
-            engine.Info.Name,
-            "its container or the connection to Docker ended",
-            "a container that runs to its end",
-            $"give Docker enough memory; {ToolName.Here} clean shows what is left");
+        return _exitCode ?? throw await CleanUpAsync(engine);
 
         async Task<Look> IsRemovedAsync(CancellationToken cancelled) => new(await engine.InspectAsync(id, cancelled) is null, "");
 
         async Task<object> AnswerAsync(LinkRequest request, CancellationToken abandoned)
         {
-            if (request is not LinkRequest.Finish finish)
+            switch (request)
             {
-                return await answerAsync(request, abandoned);
+                case LinkRequest.Guard guard:
+                    _run = guard.Run;
+                    return true;
+                case LinkRequest.Finish finish:
+                    await ToolContainer.FetchAsync(containers, id, results);
+                    _exitCode = finish.ExitCode;
+                    return true;
+                default:
+                    return await answerAsync(request, abandoned);
             }
-
-            await ToolContainer.FetchAsync(containers, id, results);
-            exitCode = finish.ExitCode;
-            return true;
         }
+    }
+
+    private async Task<EnvironmentException> CleanUpAsync(DockerEngine engine)
+    {
+        var left = _run is null ? [] : await new Cleaner(engine).RemoveAsync(_run, ownerDied: true, CancellationToken.None);
+        return new(
+            "KafkaChaos ended on Docker's machine without a result.",
+            engine.Info.Name,
+            $"its container ended; {(left.Count == 0 ? "its run was removed" : $"not removed: {string.Join(", ", left)}")}",
+            "a container that runs to its end",
+            "give Docker more memory, or find out who ended the container");
     }
 
     private static CreateContainerParameters Linked(CreateContainerParameters parameters)

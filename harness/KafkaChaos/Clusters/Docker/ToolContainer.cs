@@ -64,7 +64,8 @@ internal static class ToolContainer
     public static async Task<CreateContainerParameters> PrepareAsync(DockerEngine engine, string[] arguments, CancellationToken token)
     {
         var image = await ToolImage.GetAsync(engine, Console.Error.WriteLine, token);
-        await Console.Error.WriteLineAsync($"Docker is on another machine ({engine.Info.Name}), so KafkaChaos runs there, in a container.");
+        await Console.Error.WriteLineAsync(
+            $"Docker is on another machine ({engine.Info.Name}), so KafkaChaos runs there, in a container.");
         return Parameters(image, arguments, engine.Endpoint);
     }
 

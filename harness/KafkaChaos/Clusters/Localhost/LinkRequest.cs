@@ -8,6 +8,7 @@ namespace KafkaChaos.Clusters;
 [JsonDerivedType(typeof(ReadSecrets), "secrets")]
 [JsonDerivedType(typeof(Print), "print")]
 [JsonDerivedType(typeof(RunCommand), "command")]
+[JsonDerivedType(typeof(Guard), "guard")]
 [JsonDerivedType(typeof(Finish), "finish")]
 internal abstract record LinkRequest
 {
@@ -24,6 +25,9 @@ internal abstract record LinkRequest
 
     /// <summary>Runs the command that the user typed, and answers with its exit code.</summary>
     public sealed record RunCommand(string Bootstrap, string Url) : LinkRequest;
+
+    /// <summary>Has this run removed if the container ends without <see cref="Finish"/>, for its watcher ends with it.</summary>
+    public sealed record Guard(string Run) : LinkRequest;
 
     /// <summary>Has the results fetched, which go with the container.</summary>
     public sealed record Finish(int ExitCode) : LinkRequest;

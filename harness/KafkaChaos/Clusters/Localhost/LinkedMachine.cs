@@ -3,14 +3,16 @@ using System.Text;
 
 namespace KafkaChaos.Clusters;
 
-/// <summary>The user's machine, as this program sees it from a container on Docker's. <see cref="LinkServer"/> is the other end.</summary>
+/// <summary>The user's machine, as this program sees it from a container on Docker's.</summary>
+/// <remarks><see cref="LinkServer"/> is the other end.</remarks>
 internal sealed class LinkedMachine
 {
     private readonly ChannelLink _link = new(isFirst: false);
     private readonly ConcurrentDictionary<int, Func<IRelayEnd, Task>> _listeners = [];
     private int _lastListener;
 
-    public LinkedMachine(Stream input, Stream output) => Gone = _link.RunAsync(input, frame => output.WriteAsync(frame).AsTask(), AcceptAsync);
+    public LinkedMachine(Stream input, Stream output) =>
+        Gone = _link.RunAsync(input, frame => output.WriteAsync(frame).AsTask(), AcceptAsync);
 
     /// <summary>Null where this program runs on the user's machine.</summary>
     public static LinkedMachine? Current { get; set; }

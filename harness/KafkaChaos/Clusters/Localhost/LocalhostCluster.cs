@@ -138,7 +138,8 @@ internal sealed class LocalhostCluster : IDisposable
 
     public void Dispose() => _taken.ForEach(port => port.Dispose());
 
-    private static string Addresses(IEnumerable<UserPort> ports) => string.Join(", ", ports.Select(port => $"localhost:{port.Number}"));
+    private static string Addresses(IEnumerable<UserPort> ports) =>
+        string.Join(", ", ports.Select(port => $"localhost:{port.Number}"));
 
     // A broker tells each client of the listener by which that client came.
     private IPEndPoint ListenerOf(INode broker)

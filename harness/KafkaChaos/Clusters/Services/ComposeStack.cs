@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using KafkaChaos.Model;
@@ -60,7 +61,8 @@ internal sealed partial class ComposeStack : ComposeProject
 
     private static bool StartsKafka(ComposeEntry entry) => ServerCommand().IsMatch(CommandOf(entry));
 
-    private static string CommandOf(ComposeEntry entry) => string.Join(' ', entry.Texts("entrypoint").Concat(entry.Texts("command")));
+    private static string CommandOf(ComposeEntry entry) =>
+        string.Join(' ', entry.Texts("entrypoint").Concat(entry.Texts("command")));
 
     private static string? Variable(ComposeEntry entry, string name) =>
         entry.Variables.FirstOrDefault(variable => variable.Name == name).Value;
@@ -70,7 +72,9 @@ internal sealed partial class ComposeStack : ComposeProject
     // A broker may also publish the ports of JMX, of its controller, or of a REST proxy.
     private static bool IsForClients(PublishedPort port)
     {
-        var listeners = ListenersOf(port.Service).Where(listener => listener.Port == port.Target || listener.Port == port.Number).ToList();
+        var listeners = ListenersOf(port.Service)
+            .Where(listener => listener.Port == port.Target || listener.Port == port.Number)
+            .ToList();
         return listeners.Count == 0 ? IsUsual(port.Target) : listeners.Exists(listener => !listener.IsOfController);
     }
 
@@ -80,7 +84,7 @@ internal sealed partial class ComposeStack : ComposeProject
         where ListenerSetting().IsMatch(text)
         from Match listener in Listener().Matches(text)
         select (
-            int.Parse(listener.Groups["port"].Value, System.Globalization.CultureInfo.InvariantCulture),
+            int.Parse(listener.Groups["port"].Value, CultureInfo.InvariantCulture),
             listener.Groups["host"].Value is "localhost" or "127.0.0.1",
             listener.Groups["name"].Value.Contains("CONTROLLER", StringComparison.OrdinalIgnoreCase));
 

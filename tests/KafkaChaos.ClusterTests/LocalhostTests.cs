@@ -1,0 +1,78 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using System.Text.RegularExpressions;
+using Confluent.Kafka;
+using KafkaChaos.Histories;
+using KafkaChaos.Monitoring;
+using NUnit.Framework;
+
+namespace KafkaChaos.ClusterTests;
+
+/// <summary>The ports of <c>up</c>, and the services of a Compose file beside its cluster.</summary>
+public sealed partial class LocalhostTests : ClusterTest
+{
+    private static readonly HttpClient Client = new(new SocketsHttpHandler { UseProxy = false });
+
+    [Test]
+    public async Task Port_Taken_IsRefusedBeforeAnythingStarts()
+    {
+        using var other = new TcpListener(IPAddress.Loopback, 0);
+        other.Start();
+        var port = ((IPEndPoint)other.LocalEndpoint).Port;
+
+        var (code, output) = await ToolProcess.RunAsync("up", "--port", $"{port}", "--runs", Runs);
+
+        Assert.That(code, Is.EqualTo(3), output);
+        Assert.That(output, Does.StartWith($"Port {port} is taken"));
+        Assert.That(Directory.GetFileSystemEntries(Runs), Is.Empty);
+    }
+
+    [Test]
+    public async Task ComposeFile_WithBrokerAndService_AnswersAtItsPortsWhicheverBrokerIsDown()
+    {
+        var variables = new Dictionary<string, string>(await PlantedService.Variables.Value);
+        var (kafka, web) = (MetricsServer.FreePort(), MetricsServer.FreePort());
+        (variables["KAFKA_PORT"], variables["WEB_PORT"]) = ($"{kafka}", $"{web}");
+        using var tool = ToolProcess.Start(variables, "up", PlantedService.PathOf("stack.yml"), "--runs", Runs);
+        await tool.PrintedAsync("KAFKACHAOS_URL=");
+        var url = Url().Match(tool.Output).Groups[1].Value;
+
+        Assert.That(tool.Output, Does.Contain("Kafka 3.9.2 on ZooKeeper replaces queue, zookeeper"));
+        Assert.That(tool.Output, Does.Contain($"KAFKA_BOOTSTRAP_SERVERS=localhost:{kafka}\n"));
+        Assert.That(await Client.GetStringAsync(new Uri($"http://localhost:{web}/")), Does.Contain("Directory listing"));
+        Assert.That(ReplicasOfGreetings(kafka), Has.Length.EqualTo(3));
+        foreach (var (fault, node) in new[] { ("pause", "kafka-a-1"), ("isolate", "kafka-b-1"), ("power-off", "kafka-c-1") })
+        {
+            await PostAsync($"{url}/steps", $$$"""{"{{{fault}}}": {"node": "{{{node}}}"}}""");
+
+            // Each client begins with another broker.
+            Assert.That(Enumerable.Range(0, 3).Select(_ => ReplicasOfGreetings(kafka)), Has.All.Not.Empty, fault);
+            await PostAsync($"{url}/reset", "{}");
+        }
+
+        tool.Signal(Signal.Interrupt);
+        Assert.That(await tool.ExitAsync(), Is.Zero, tool.Output);
+        var log = await File.ReadAllTextAsync(Path.Combine(RunFolder, "logs", "services", "web.log"));
+        Assert.That(log, Does.Contain("token:").And.Not.Contain("not-for-the-logs"));
+        await NothingIsLeftAsync((await HistoryAsync()).Of<RunStarted>().Single().Run);
+    }
+
+    // The timeout is shorter than the client's own, so its first connection must be a good one.
+    private static int[] ReplicasOfGreetings(int port)
+    {
+        using var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = $"localhost:{port}" }).Build();
+        var topics = admin.GetMetadata(TimeSpan.FromSeconds(8)).Topics;
+        return topics.Single(topic => topic.Topic == "greetings").Partitions.Single().Replicas;
+    }
+
+    private static async Task PostAsync(string url, string json)
+    {
+        using var content = new StringContent(json, Encoding.UTF8, "application/json");
+        using var response = await Client.PostAsync(new Uri(url), content);
+        Assert.That(response.StatusCode, Is.EqualTo(HttpStatusCode.OK), await response.Content.ReadAsStringAsync());
+    }
+
+    [GeneratedRegex(@"KAFKACHAOS_URL=(\S+)")]
+    private static partial Regex Url();
+}
