@@ -5,7 +5,7 @@ const { test } = require('node:test');
 const { Kafka, logLevel } = require('kafkajs');
 
 const brokers = process.env.KAFKA_BOOTSTRAP_SERVERS.split(',');
-const kafka = new Kafka({ brokers, requestTimeout: 5000, retry: { retries: 20, maxRetryTime: 1000 }, logLevel: logLevel.NOTHING });
+const kafka = new Kafka({ brokers, requestTimeout: 5000, logLevel: logLevel.NOTHING });
 
 async function post(path, body) {
   const headers = { 'Content-Type': 'application/json' };
@@ -15,14 +15,17 @@ async function post(path, body) {
 
 test('every record survives the loss of a zone', { timeout: 180000 }, async (t) => {
   const topic = `orders-${Date.now()}`;
-  // After a timeout, kafkajs asks the silent leader again until its metadata expires, by default for 5 minutes.
-  const producer = kafka.producer({ metadataMaxAge: 3000 });
   const consumer = kafka.consumer({ groupId: topic });
+  let producer = kafka.producer({ retry: { retries: 1 } });
   t.after(() => Promise.all([post('reset', {}), producer.disconnect(), consumer.disconnect()]));
-  await producer.connect();
   for (let number = 0; number < 100; number++) {
     if (number === 50) await post('steps', { 'power-off': { 'zone-of': { 'leader-of': `${topic}/0` } } });
-    await producer.send({ topic, acks: -1, messages: [{ partition: 0, value: `${number}` }] });
+    const record = { topic, acks: -1, messages: [{ partition: 0, value: `${number}` }] };
+    // kafkajs keeps asking a silent broker, even for metadata, so only a new producer finds the next leader.
+    while (!t.signal.aborted && !(await producer.connect().then(() => producer.send(record)).catch(() => null))) {
+      await producer.disconnect();
+      producer = kafka.producer({ retry: { retries: 1 } });
+    }
   }
   await post('reset', {});
 
