@@ -1,4 +1,3 @@
-using System.Text.Json;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Reports;
@@ -56,7 +55,6 @@ internal sealed class UpSession : IClusterControl, IAsyncDisposable
         var steps = new OrderedSteps();
         var plan = steps.Plan(read, [.. OrderedSteps.Examples(StepJson.Faults, zones).Where(step => obstacleOf(step) is null)]);
         var run = Task.Run(() => Run.ExecuteAsync(plan, options, view, abort), CancellationToken.None);
-        Rehearse(draft, zones.Names[0]);
         if (await Task.WhenAny(steps.Stage, run) == steps.Stage)
         {
             return new(steps, await steps.Stage, plan.Scenario, new StepLog(draft), obstacleOf, run);
@@ -103,21 +101,6 @@ internal sealed class UpSession : IClusterControl, IAsyncDisposable
         _isEnding = true;
         _steps.Abandon();
         await ((Task)Completion).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
-
-    // The first step would otherwise wait for the compiler, which can work while the nodes start.
-    private static void Rehearse(ScenarioDraft draft, string zone)
-    {
-        var log = new StepLog(draft);
-        var request = StepJson.Parse(JsonSerializer.SerializeToUtf8Bytes(new { kill = new { zone } }));
-        try
-        {
-            log.Add(log.Read(request), [], TimeSpan.Zero);
-        }
-        catch (ScenarioException)
-        {
-            // The zone may have only spare nodes. Its refusal has compiled as much.
-        }
     }
 
     // The token is the run's, so a client that hangs up doesn't break its step off.
