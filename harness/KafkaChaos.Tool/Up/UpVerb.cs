@@ -36,6 +36,11 @@ internal sealed class UpVerb : Verb
         Arity = ArgumentArity.OneOrMore,
     };
 
+    private readonly Option<bool> _open = new("--open")
+    {
+        Description = "Show the cluster live in a browser, with buttons that break it.",
+    };
+
     private readonly Option<string> _runs = Home.RunsOption();
     private readonly LocalhostOptions _localhost = new();
     private readonly AnswerOptions _answers = new();
@@ -55,6 +60,7 @@ internal sealed class UpVerb : Verb
         Add(_topology);
         Add(_versions);
         _localhost.AddTo(this);
+        Add(_open);
         Add(_runs);
         _result.AddTo(this);
         _answers.AddTo(this);
@@ -77,6 +83,7 @@ internal sealed class UpVerb : Verb
     internal async Task<object> AnswerAsync(ParseResult parsed, LinkRequest request, CancellationToken stop) => request switch
     {
         LinkRequest.RunCommand run => await UpCommand.RunAsync(ReadWords(parsed).Command, Variables(run), stop),
+        LinkRequest.OpenPage page => await OpenHereAsync(page.Url, stop),
         LinkRequest.ReadSecrets => _stack!.SecretValues.ToList(),
         _ => throw new NotSupportedException($"up has no answer to {request.GetType().Name}"),
     };
@@ -112,6 +119,7 @@ internal sealed class UpVerb : Verb
             var url = server.UrlAt(await localhost.ShareAsync(server.Port, signals.Abort));
             await localhost.OpenAsync(session.Stage.Folder.Logs, signals.Abort);
             Say(view, localhost.Notes);
+            await (parsed.GetValue(_open) ? OpenAsync(url, signals.Abort) : Task.CompletedTask);
             var commandCode = await ServeAsync(session, command, new(localhost.Bootstrap, url), signals, view);
 
             var wasAborted = session.Completion.IsCompleted;
@@ -171,6 +179,21 @@ internal sealed class UpVerb : Verb
             // The user's program ends the command with SIGTERM, for which a shell has this code.
             return 128 + ProcessGroup.Terminate;
         }
+    }
+
+    private static Task<bool> OpenAsync(string url, CancellationToken token) =>
+        LinkedMachine.Current is { } user ? user.AskAsync<bool>(new LinkRequest.OpenPage(url), token) : OpenHereAsync(url, token);
+
+    /// <returns>Whether a browser was started.</returns>
+    private static async Task<bool> OpenHereAsync(string url, CancellationToken token)
+    {
+        if (await Browser.OpenAsync(url, token) is not { } obstacle)
+        {
+            return true;
+        }
+
+        await Console.Error.WriteLineAsync($"{obstacle} Open {url} in a browser.");
+        return false;
     }
 
     private static void Say(PlainProgress view, IEnumerable<string> lines)

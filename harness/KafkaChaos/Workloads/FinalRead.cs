@@ -20,6 +20,9 @@ public sealed class FinalRead
 
     internal FinalRead(ClusterAccess access, Topology topology, Recorder recorder) => (_access, _topology, _recorder) = (access, topology, recorder);
 
+    /// <summary>Takes what is found in place of the history, for a read that is not the run's last.</summary>
+    internal Action<HistoryEvent>? Sink { get; init; }
+
     private static TimeSpan PollTimeout { get; } = TimeSpan.FromMilliseconds(100);
 
     /// <param name="deadline">For all partitions together. A partition that is not read to its end by then is recorded as such.</param>
@@ -45,7 +48,7 @@ public sealed class FinalRead
         var after = await ends.EndsAsync(LogEnds.RequestTimeout, token);
         foreach (var (partition, reach) in logs)
         {
-            _recorder.Record(new ReadEnded(partition.Topic, partition.Partition.Value, began, reach.Low, reach.High, reach.Position)
+            Keep(new ReadEnded(partition.Topic, partition.Partition.Value, began, reach.Low, reach.High, reach.Position)
             {
                 At = _recorder.Now,
                 EndAfter = after.TryGetValue(partition, out var end) ? end : null,
@@ -108,7 +111,19 @@ public sealed class FinalRead
     private void Record(ConsumeResult<Ignore, byte[]> found)
     {
         var value = RecordValue.Read(found.Message.Value, _recorder.NumberedProducers);
-        _recorder.Record(new ReadRecord(found.Topic, found.Partition.Value, found.Offset.Value, value?.Producer, value?.Sequence) { At = _recorder.Now });
+        Keep(new ReadRecord(found.Topic, found.Partition.Value, found.Offset.Value, value?.Producer, value?.Sequence) { At = _recorder.Now });
+    }
+
+    private void Keep(HistoryEvent found)
+    {
+        if (Sink is null)
+        {
+            _recorder.Record(found);
+        }
+        else
+        {
+            Sink(found);
+        }
     }
 
     private sealed class Reach(long low, long high)

@@ -9,6 +9,7 @@ namespace KafkaChaos.Clusters;
 [JsonDerivedType(typeof(Print), "print")]
 [JsonDerivedType(typeof(RunCommand), "command")]
 [JsonDerivedType(typeof(Guard), "guard")]
+[JsonDerivedType(typeof(OpenPage), "open")]
 [JsonDerivedType(typeof(Finish), "finish")]
 internal abstract record LinkRequest
 {
@@ -28,6 +29,9 @@ internal abstract record LinkRequest
 
     /// <summary>Has this run removed if the container ends without <see cref="Finish"/>, for its watcher ends with it.</summary>
     public sealed record Guard(string Run) : LinkRequest;
+
+    /// <summary>Opens the live page in the user's browser, and answers whether it could.</summary>
+    public sealed record OpenPage(string Url) : LinkRequest;
 
     /// <summary>Has the results fetched, which go with the container.</summary>
     public sealed record Finish(int ExitCode) : LinkRequest;

@@ -7,14 +7,18 @@ namespace KafkaChaos.Reports;
 /// <summary>The pages' templates, styles and scripts, which are embedded in this assembly.</summary>
 internal static partial class PageTemplate
 {
+    /// <summary>The style of the picture of the sites, and of the timeline.</summary>
+    public const string SitesStyle = "sites.css";
+
     /// <param name="page">Its name, such as <c>report</c>: a template, a style and, where it has data, a script.</param>
     /// <param name="parts">What stands where, as HTML; <c>data</c> as JSON.</param>
-    public static string Fill(string page, IReadOnlyDictionary<string, string> parts)
+    /// <param name="sharedStyle">One that it has in common with another page.</param>
+    public static string Fill(string page, IReadOnlyDictionary<string, string> parts, string? sharedStyle = null)
     {
         var script = parts.ContainsKey("data") ? Read($"{page}.js") : "";
         var all = new Dictionary<string, string>(parts)
         {
-            ["style"] = Read("common.css") + Read($"{page}.css"),
+            ["style"] = Read("common.css") + (sharedStyle is null ? "" : Read(sharedStyle)) + Read($"{page}.css"),
             ["script"] = script,
             // The browser runs this script and no other, whatever a run wrote into the page.
             ["script-hash"] = $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(script)))}'",

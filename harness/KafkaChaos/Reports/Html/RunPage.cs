@@ -53,7 +53,7 @@ internal static class RunPage
             ["facts"] = string.Concat(Facts(run, judgement, started).Select(fact => $"<dt>{Html.Text(fact.Name)}</dt><dd>{Html.Text(fact.Value)}</dd>")),
             ["story"] = string.Concat(StoryLines.Of(data, trial).Select(line => $"""<li data-at="{line.At}">{Html.Moment(line.At)}<span>{Html.Text(line.Text)}</span></li>""")),
             ["data"] = JsonSerializer.Serialize(data, Options),
-        });
+        }, PageTemplate.SitesStyle);
     }
 
     // Of a run that no command began, or an older version. A scenario whose topology is a file of its own is found by its name alone.

@@ -5,17 +5,23 @@ namespace KafkaChaos.Runs;
 /// <summary>What each path below <c>KAFKACHAOS_URL</c> does. Requests come here only after the guards of the server.</summary>
 internal sealed class ControlRoutes(IClusterControl cluster)
 {
+    private readonly LiveRoutes? _live = cluster is ILiveCluster shown ? new(shown) : null;
+
     /// <param name="method">Such as <c>GET</c>. Only <c>POST</c> may change anything.</param>
     /// <param name="path">What follows the token, without slashes at its ends.</param>
     /// <param name="body">Empty unless the method is <c>POST</c>.</param>
-    public async Task<ControlReply> AnswerAsync(string method, string path, byte[] body) => (method, path) switch
+    /// <param name="wantsPage">Whether a browser asks for a page to show.</param>
+    public async Task<ControlReply> AnswerAsync(string method, string path, byte[] body, bool wantsPage) => (method, path) switch
     {
+        ("GET", "") when wantsPage && _live is not null => _live.Page(),
+        ("GET", _) when path.Split('/') is ["view", var target] && _live is not null => await _live.ViewAsync(target),
+        ("POST", "count") when _live is not null => await _live.CountAsync(),
         ("GET", "") => ControlReply.Json(HttpStatusCode.OK, await cluster.SnapshotAsync()),
         ("POST", "steps") => await TakeAsync(body),
         ("POST", "reset") => ControlReply.Of(await cluster.ResetAsync()),
-        (_, "") => ControlReply.Error(HttpStatusCode.MethodNotAllowed, "use GET here, or POST to /steps or /reset"),
-        (_, "steps" or "reset") => ControlReply.Error(HttpStatusCode.MethodNotAllowed, "use POST here"),
-        _ => ControlReply.Error(HttpStatusCode.NotFound, "there are only /steps and /reset"),
+        (_, "") => ControlReply.Error(HttpStatusCode.MethodNotAllowed, "use GET here, or POST to /steps, /reset or /count"),
+        (_, "steps" or "reset" or "count") => ControlReply.Error(HttpStatusCode.MethodNotAllowed, "use POST here"),
+        _ => ControlReply.Error(HttpStatusCode.NotFound, "there are only /steps, /reset and /count"),
     };
 
     private async Task<ControlReply> TakeAsync(byte[] body)

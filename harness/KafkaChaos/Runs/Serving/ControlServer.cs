@@ -91,6 +91,9 @@ internal sealed class ControlServer : IDisposable
             response.ContentLength64 = reply.Body.Length;
             response.Headers["Cache-Control"] = "no-store";
             response.Headers["X-Content-Type-Options"] = "nosniff";
+            response.Headers["Content-Security-Policy"] = "frame-ancestors 'none'";
+            response.Headers["X-Frame-Options"] = "DENY";
+            response.Headers["Referrer-Policy"] = "no-referrer";
 
             // A refused body is not read, and an idle connection would be closed under a client that keeps it.
             response.KeepAlive = false;
@@ -119,7 +122,9 @@ internal sealed class ControlServer : IDisposable
 
         try
         {
-            return await _routes.AnswerAsync(request.HttpMethod, (path.ElementAtOrDefault(2) ?? "").TrimEnd('/'), body);
+            // Java's HttpURLConnection accepts text/html by default, but only a browser asks for XHTML.
+            var wantsPage = request.Headers["Accept"]?.Contains("application/xhtml+xml", StringComparison.OrdinalIgnoreCase) == true;
+            return await _routes.AnswerAsync(request.HttpMethod, (path.ElementAtOrDefault(2) ?? "").TrimEnd('/'), body, wantsPage);
         }
         // Without an answer, the client would wait forever.
         catch (Exception bug)

@@ -38,4 +38,7 @@ internal sealed record StepAnswer(StepOutcome Outcome, string? Error = null)
 {
     /// <summary>The nodes that it went to.</summary>
     public IReadOnlyList<string> Nodes { get; init; } = [];
+
+    /// <summary>What a count found; null for anything else.</summary>
+    public RecordCount? Records { get; init; }
 }

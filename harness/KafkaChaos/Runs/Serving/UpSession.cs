@@ -1,4 +1,5 @@
 using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Reports;
 using KafkaChaos.Scenarios;
@@ -6,7 +7,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Runs;
 
 /// <summary>The run of <c>up</c>: a cluster under a light load, whose steps come from requests until it is ended.</summary>
-internal sealed class UpSession : IClusterControl, IAsyncDisposable
+internal sealed class UpSession : ILiveCluster, IAsyncDisposable
 {
     private static readonly StepAnswer TooLate = new(StepOutcome.TooLate, "up is ending, and takes no more steps");
 
@@ -33,6 +34,12 @@ internal sealed class UpSession : IClusterControl, IAsyncDisposable
 
     /// <summary>The cluster, its history and its folder.</summary>
     public RunStage Stage => _stage;
+
+    public Scenario Scenario => _scenario;
+
+    public Recorder Recorder => _stage.Observers.Recorder;
+
+    public bool IsEnding => _isEnding || Completion.IsCompleted;
 
     /// <summary>Ends when the cluster is removed and judged. That is before <see cref="End"/> if the run is aborted.</summary>
     public Task<RunResult> Completion { get; }
@@ -80,12 +87,21 @@ internal sealed class UpSession : IClusterControl, IAsyncDisposable
         return await _requests.TakeAsync(step, token);
     });
 
-    public Task<StepAnswer> ResetAsync() => OrderAsync(async token =>
+    public Task<StepAnswer> ResetAsync() => OrderAsync(ResetNowAsync);
+
+    public Task<StepAnswer> CountAsync() => OrderAsync(async token =>
     {
-        var undone = await _requests.UndoAllAsync(token);
-        return undone.Outcome == StepOutcome.Done && await RecoverAsync(token) is { } error
-            ? undone with { Outcome = StepOutcome.Failed, Error = error }
-            : undone;
+        var reset = await ResetNowAsync(token);
+        try
+        {
+            return reset.Outcome == StepOutcome.Done
+                ? reset with { Records = await RecordCounter.CountAsync(_scenario, _stage.Access, Recorder, token) }
+                : reset;
+        }
+        catch (Exception failure) when (!Run.IsBug(failure))
+        {
+            return reset with { Outcome = StepOutcome.Failed, Error = RequestedSteps.Describe(failure) };
+        }
     });
 
     /// <summary>Lets the step end that is under way. Then the run undoes all faults, recovers, and is judged.</summary>
@@ -114,6 +130,14 @@ internal sealed class UpSession : IClusterControl, IAsyncDisposable
         var order = _steps.OrderAsync((_, token) => _isEnding ? Task.FromResult(TooLate) : work(token));
         await Task.WhenAny(order, Completion);
         return order.IsCompletedSuccessfully ? await order : TooLate;
+    }
+
+    private async Task<StepAnswer> ResetNowAsync(CancellationToken token)
+    {
+        var undone = await _requests.UndoAllAsync(token);
+        return undone.Outcome == StepOutcome.Done && await RecoverAsync(token) is { } error
+            ? undone with { Outcome = StepOutcome.Failed, Error = error }
+            : undone;
     }
 
     /// <returns>Why the cluster didn't recover; null if it did.</returns>

@@ -24,6 +24,10 @@ internal sealed class Browser
     public static async Task<OpenPage> OpenAsync(string html, int width = 1440, bool isDark = false) =>
         await OpenPage.OpenAsync(await (await Started.Value).NewPageAsync(), Path.Combine(Profile.Value.FullName, $"{Guid.NewGuid()}.html"), html, width, isDark);
 
+    /// <summary>Opens a page of a server on this machine, in a projector's window.</summary>
+    public static async Task<OpenPage> VisitAsync(string url, bool isDark = false) =>
+        await OpenPage.VisitAsync(await (await Started.Value).NewPageAsync(), url, isDark);
+
     [OneTimeTearDown]
     public async Task CloseAsync()
     {

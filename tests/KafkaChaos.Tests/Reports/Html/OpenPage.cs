@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using Deque.AxeCore.Commons;
+using KafkaChaos.Clusters;
 using PuppeteerSharp;
 
 namespace KafkaChaos.Tests.Reports;
@@ -13,24 +14,50 @@ internal sealed partial class OpenPage : IAsyncDisposable
 
     private readonly List<string> _problems = [];
 
-    private OpenPage(IPage page, string file)
+    private OpenPage(IPage page, Func<string, bool> isOwn)
     {
         Page = page;
         page.Console += (_, said) => _problems.Add($"console: {said.Message.Text}");
         page.PageError += (_, thrown) => _problems.Add($"error: {thrown.Message}");
-        page.Request += (_, asked) => _problems.AddRange(asked.Request.Url == $"file://{file}" ? [] : [$"request: {asked.Request.Url}"]);
+        page.Request += (_, asked) => _problems.AddRange(isOwn(asked.Request.Url) ? [] : [$"request: {asked.Request.Url}"]);
     }
 
     public IPage Page { get; }
 
     public static async Task<OpenPage> OpenAsync(IPage page, string file, string html, int width, bool isDark)
     {
-        var open = new OpenPage(page, file);
+        var open = new OpenPage(page, asked => asked == $"file://{file}");
         await File.WriteAllTextAsync(file, html);
         await page.SetViewportAsync(new ViewPortOptions { Width = width, Height = 900, IsMobile = width < 600, HasTouch = width < 600 });
-        await page.EmulateMediaFeaturesAsync([new MediaFeatureValue { MediaFeature = MediaFeature.PrefersColorScheme, Value = isDark ? "dark" : "light" }]);
+        await SetColorsAsync(page, isDark);
         await page.GoToAsync($"file://{file}");
         return open;
+    }
+
+    public static async Task<OpenPage> VisitAsync(IPage page, string url, bool isDark)
+    {
+        var open = new OpenPage(page, asked => asked.StartsWith(url, StringComparison.Ordinal) || asked == "data:,");
+        await page.SetViewportAsync(new ViewPortOptions { Width = 1280, Height = 720 });
+        await SetColorsAsync(page, isDark);
+        await page.GoToAsync(url);
+        return open;
+    }
+
+    /// <summary>Waits until an element has a text.</summary>
+    /// <exception cref="WaitException">It doesn't in time. The message has the page's text.</exception>
+    public Task ShowsAsync(string selector, string text, int seconds = 30) =>
+        Wait.UntilAsync($"{selector} to show \"{text}\"", TimeSpan.FromSeconds(seconds), async _ => new Look(
+            (await TextAsync(selector)).Contains(text, StringComparison.Ordinal), await TextAsync("body")), CancellationToken.None);
+
+    /// <summary>The text of an element, as it is laid out.</summary>
+    public Task<string> TextAsync(string selector) =>
+        Page.EvaluateFunctionAsync<string>("selector => document.querySelector(selector)?.innerText ?? ''", selector);
+
+    /// <summary>Clicks a button as soon as it does something.</summary>
+    public async Task PressAsync(string selector)
+    {
+        await Page.WaitForSelectorAsync($"{selector}[aria-disabled=false]");
+        await Page.ClickAsync(selector);
     }
 
     /// <summary>What a script in the page returns.</summary>
@@ -58,6 +85,9 @@ internal sealed partial class OpenPage : IAsyncDisposable
     }
 
     public async ValueTask DisposeAsync() => await Page.DisposeAsync();
+
+    private static Task SetColorsAsync(IPage page, bool isDark) =>
+        page.EmulateMediaFeaturesAsync([new() { MediaFeature = MediaFeature.PrefersColorScheme, Value = isDark ? "dark" : "light" }]);
 
     [GeneratedRegex(@"/Type\s*/Page\b")]
     private static partial Regex Sheet();

@@ -23,7 +23,10 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
     /// <summary>From the first fault until a poll can have seen what ended the damage.</summary>
     private Span Window => new(_timeline.FirstFault ?? focus.Span.From, Span.Earlier(focus.Span.To + Together, _timeline.Ended));
 
-    public IEnumerable<Happening> All() => [.. OfPartitions(), .. OfQuorum(), .. OfStall()];
+    public IEnumerable<Happening> All() => [.. Changes(), .. OfQuorumLoss(), .. OfStall()];
+
+    /// <summary>Only the changes of leaders and of the ISR, which can be told before a run is over.</summary>
+    public IEnumerable<Happening> Changes() => [.. OfPartitions(), .. OfQuorum()];
 
     private IEnumerable<Happening> OfPartitions()
     {
@@ -107,7 +110,8 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
     private IEnumerable<Happening> OfQuorum()
     {
         var relevance = focus.IsPass || focus.Stall?.Kind == StallKind.Quorum ? Relevance.Effect : Relevance.Detail;
-        var known = _timeline.LeaderAt(Window.From);
+        var known = _timeline.LeaderAt(Window.From)
+            ?? _timeline.Roles.LastOrDefault(role => role.Mode == MemberMode.Leader && role.At <= Window.From);
         foreach (var role in _timeline.Roles.Where(role => role.Mode == MemberMode.Leader && Window.Contains(role.At)))
         {
             if (role.Node != known?.Node && role.Epoch > known?.Epoch)
@@ -117,7 +121,10 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
 
             known = role.Epoch >= known?.Epoch ? role : known;
         }
+    }
 
+    private IEnumerable<Happening> OfQuorumLoss()
+    {
         if (new DamageText(trial).QuorumLostAt is { } lost && lost <= Window.To)
         {
             yield return new(lost, "the quorum was lost", Relevance.Detail);

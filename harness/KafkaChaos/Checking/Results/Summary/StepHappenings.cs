@@ -17,13 +17,18 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
 
     private Topology Topology => trial.Scenario.Topology;
 
+    private IEnumerable<FaultRequested> Requests => trial.History.Of<FaultRequested>().Where(request => request.Nodes.Count > 0);
+
+    /// <summary>Only the steps, which can be told before a run is over.</summary>
+    public IEnumerable<Happening> Requested() =>
+        Requests.Where(request => request.Step >= 0).GroupBy(request => request.Step).SelectMany(OfStep);
+
     public IEnumerable<Happening> All(RunImpact impact)
     {
-        var requests = trial.History.Of<FaultRequested>().Where(request => request.Nodes.Count > 0).ToList();
-        var finalUndos = requests.Where(request => request.Step < 0 && !trial.IsChangedByOthers);
+        var finalUndos = Requests.Where(request => request.Step < 0 && !trial.IsChangedByOthers);
         return
         [
-            .. requests.Where(request => request.Step >= 0).GroupBy(request => request.Step).SelectMany(OfStep),
+            .. Requested(),
             .. finalUndos.Select(OfFinalUndo),
             .. trial.History.Of<RateChanged>().Select(OfRate),
             .. trial.History.Of<ServiceFault>().Select(OfService).DistinctBy(told => (told.Text, (long)told.At.TotalSeconds)),

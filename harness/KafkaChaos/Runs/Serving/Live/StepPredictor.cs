@@ -1,0 +1,96 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>What <c>plan</c> says of the cluster under some faults, in few words. Each detail is the plan's own reason.</summary>
+internal sealed class StepPredictor(Topology topology, Load load)
+{
+    private readonly LossTable _table = new(topology, load.Acks);
+
+    public Consequences Predict(StandingFaults faults)
+    {
+        var down = faults.Down(topology);
+        var row = RowOf(down);
+        var (topics, writable) = row.Topics.Select(cells => (cells.Topics, cells.Writable)).MaxBy(topic => topic.Writable.Answer);
+        var (risked, lost) = Risk(faults);
+        return new(
+            OfQuorum(row.Quorum, down.Except(faults.In(NodeState.Isolated)).ToList()),
+            About(topics, writable.Answer != Answer.Yes, OfWriting(writable)),
+            About(risked, lost.Answer != Answer.No, OfRecords(lost)));
+    }
+
+    /// <summary>Whether acknowledged records can be lost. Yes is the bad answer.</summary>
+    public Answer LosesRecords(StandingFaults faults) => Risk(faults).Cell.Answer;
+
+    /// <summary>Names what is wrong with the cluster besides the nodes that faults took; empty if nothing is.</summary>
+    /// <param name="faults">Those that are open.</param>
+    /// <param name="down">The nodes that are seen to be down.</param>
+    public string Caveat(StandingFaults faults, IReadOnlyList<string> down)
+    {
+        var unready = down.Except(faults.Down(topology)).Count();
+        var nouns = faults.Requests.Where(IsLeftOut).Select(request => FaultKind.Of(request.Fault).Noun).Distinct();
+        var leftOut = nouns.Select(noun => $"the {noun}").ToList();
+        if (unready > 0)
+        {
+            leftOut.Add($"that {Plurals.Count(unready, "node")} {Plurals.Agree(unready, "is", "are")} not ready");
+        }
+
+        return leftOut.Count == 0 ? "" : $"It may be worse: this leaves out {Names.And(leftOut)}.";
+    }
+
+    private static bool IsLeftOut(FaultRequested request) => request.Fault == Fault.Isolate
+        ? request.Others is not null || request.From?.Count != FaultOptions.Isolation.Every.Count
+        : !FaultKind.Of(request.Fault).LosesNodes;
+
+    private static LiveWords OfWriting(Planning.Cell cell) => cell switch
+    {
+        { Answer: Answer.Yes } => LiveWords.Good("Goes on", cell.Reason),
+        { Answer: Answer.No } or { Verdict: TopicRules.Stalls } => LiveWords.Bad("Stops", cell.Reason),
+        _ => LiveWords.Doubtful("May stop", cell.Reason),
+    };
+
+    private static LiveWords OfRecords(Planning.Cell cell) => cell.Answer switch
+    {
+        Answer.No => LiveWords.Good("None lost", cell.Reason),
+        Answer.Yes => LiveWords.Bad("Newest lost", cell.Reason),
+        _ => LiveWords.Doubtful("May be lost", cell.Reason),
+    };
+
+    private LiveWords OfQuorum(Planning.Cell? cell, List<string> stopped) => cell?.Answer switch
+    {
+        null => LiveWords.Unknown("Not known"),
+        Answer.Yes => LiveWords.Good("Survives", cell.Reason),
+        Answer.Conditional => LiveWords.Doubtful("May be lost", cell.Reason),
+
+        // Isolated voters still reach each other, and may keep a quorum that is of no use to the rest.
+        _ when Quorum.Survives(topology, stopped) => LiveWords.Bad("Out of reach", $"Outside the isolation, {cell.Reason}"),
+        _ => LiveWords.Bad("Lost", cell.Reason),
+    };
+
+    // What happened is seen on the run's own topic, so a prediction that is about others must say so.
+    private LiveWords About(IReadOnlyList<string> topics, bool isHarmed, LiveWords words) =>
+        isHarmed && !topics.Any(load.Uses) ? words with { Text = $"{words.Text} in {Names.Some(topics)}" } : words;
+
+    private (IReadOnlyList<string> Topics, Planning.Cell Cell) Risk(StandingFaults faults)
+    {
+        var (down, off) = (faults.Down(topology), faults.In(NodeState.Off));
+        if (off.Count == 0)
+        {
+            return Worst(down, cells => cells.LostByKill);
+        }
+
+        // A node that is only down keeps its page cache, so it can make a loss possible but not certain.
+        var (ofPower, ofAll) = (Worst(off, cells => cells.LostByPowerLoss), Worst(down, cells => cells.LostByPowerLoss));
+        return ofAll.Cell.Answer == Answer.Yes && ofPower.Cell.Answer != Answer.Yes
+            ? (ofAll.Topics, Planning.Cell.When("may", "The replicas without power may have been the whole ISR."))
+            : ofAll;
+    }
+
+    private (IReadOnlyList<string> Topics, Planning.Cell Cell) Worst(
+        IReadOnlyList<string> lost, Func<TopicCells, Planning.Cell> cellOf) =>
+        RowOf(lost).Topics.Select(cells => (cells.Topics, Cell: cellOf(cells))).MinBy(topic => topic.Cell.Answer);
+
+    private PlanRow RowOf(IReadOnlyList<string> lost) => _table.Row(LossKind.Single, Unit.Node, "", lost, 1);
+}

@@ -1,0 +1,58 @@
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Runs;
+
+/// <summary>Measures how long writes stopped, from a fault until they succeed again with nothing broken.</summary>
+/// <param name="since">When the fault was requested.</param>
+/// <param name="lanes">How many partitions are written, or 1 for the quorum.</param>
+internal sealed class WriteGaps(TimeSpan since, int lanes)
+{
+    // Each lane is written five times a second, and a busy machine may delay that a little.
+    private static readonly TimeSpan Notable = TimeSpan.FromSeconds(2);
+
+    private readonly TimeSpan[] _last = [.. Enumerable.Repeat(since, lanes)];
+    private TimeSpan _longest;
+    private TimeSpan? _undone;
+    private TimeSpan? _allUndone;
+    private bool _outlastedUndo;
+
+    private bool IsOver => Array.TrueForAll(_last, last => last > _allUndone);
+
+    public void AddWrite(int lane, TimeSpan at)
+    {
+        if (IsOver)
+        {
+            return;
+        }
+
+        var gap = at - _last[lane];
+        _outlastedUndo |= _undone - _last[lane] > Notable;
+        (_longest, _last[lane]) = (gap > _longest ? gap : _longest, at);
+    }
+
+    /// <param name="at">When it was requested.</param>
+    /// <param name="isLast">Whether it leaves no fault.</param>
+    public void AddUndo(TimeSpan at, bool isLast) => (_undone, _allUndone) = (at, isLast ? at : null);
+
+    /// <summary>How many lanes take no writes now.</summary>
+    public int Stopped(TimeSpan now) => IsOver ? 0 : _last.Count(last => now - last > Notable);
+
+    public LiveWords Describe(TimeSpan now)
+    {
+        if (Stopped(now) is > 0 and var stopped)
+        {
+            var where = stopped < lanes ? $", on {Plurals.Count(stopped)} of {Plurals.Count(lanes, "partition")}" : "";
+            return LiveWords.Bad("Stopped", $"for {Durations.WholeSeconds(now - _last.Min())} so far{where}");
+        }
+
+        return (_outlastedUndo, _longest > Notable) switch
+        {
+            (true, _) => LiveWords.Bad($"Stopped for {Durations.WholeSeconds(_longest)}", "until after the undo"),
+            (_, true) => LiveWords.Doubtful($"Paused for {Durations.WholeSeconds(_longest)}", "and then went on"),
+
+            // A write just after the request may have got through before the fault.
+            _ when !IsOver && _last.Min() - since < Notable => LiveWords.Unknown("Watching"),
+            _ => LiveWords.Good("Went on", $"with no pause over {Durations.WholeSeconds(Notable)}"),
+        };
+    }
+}
