@@ -43,7 +43,7 @@ internal sealed class PartialPartitionTests
         Assert.That(
             WithCut("a-b", partition: 0, at: 15)?.Lasting?.Cause,
             Is.EqualTo("orders/0 waited for all in-sync replicas, but kafka-b-1 could not reach kafka-a-1 (network partition at 12 s). "
-                + "kafka-a-1 had to shrink the ISR. A new leader or ISR takes the controller kafka-b-1, "
+                + "kafka-a-1 had to shrink the ISR. A change of leader or ISR needs the controller kafka-b-1, "
                 + "but kafka-a-1 could not reach kafka-b-1 (network partition at 12 s)."));
         Assert.That(WithCut("a-b", partition: 2, at: 15), Is.Null, "Its leader reaches everybody.");
         Assert.That(WithCut("a-b", partition: 0, at: 11), Is.Null, "The link was not cut yet.");

@@ -119,7 +119,7 @@ internal static class OutageAnswers
         foreach (var summary in new[] { SummaryOf(run.Judge(), Verdict.Passed), SummaryOf(WithoutUndo(run), Verdict.Failed) })
         {
             Assert.That(summary.Sentence, Does.Match($@"^Writing to (orders/.*|\d partitions) ({NeededTheUndo}|stopped until the undo)"));
-            Assert.That(summary.Why, Does.Match(@"ISR takes the controller (\S+), but \S+ could not reach \1"));
+            Assert.That(summary.Why, Does.Match(@"ISR needs the controller (\S+), but \S+ could not reach \1"));
         }
 
         Assert.That(RunPage.Of(run, run.Judge()), Does.Contain("is isolated from zone b").IgnoreCase);

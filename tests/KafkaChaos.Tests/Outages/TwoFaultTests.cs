@@ -152,6 +152,15 @@ internal sealed class TwoFaultTests
         Assert.That((await ReadAsync("follower-hangs-and-leader-dies")).Judge().Impact!.Stalls[0].Why, Does.Not.Contain("may lead"));
     }
 
+    [Test]
+    public async Task Broker_WhoseErrorDoesNotNameZooKeeper_IsStillKeptOutByTheNameFailure()
+    {
+        var (summary, _) = await ResultAsync("broker-restarts-without-zookeepers-name");
+
+        Assert.That(summary.Why, Does.Contain("kafka-mtl-1 did not get ready during the name failure").And.Not.Contain("controller"));
+        Assert.That((summary.Remedy, string.Join(' ', summary.Steps)), Is.EqualTo((Remedies.ResolveNamesFirst, "1 2")));
+    }
+
     [TestCase(SmallSurvivor)]
     [TestCase(StartBeforeDns)]
     public async Task Story_InEveryReport_IsTheSame(string name)

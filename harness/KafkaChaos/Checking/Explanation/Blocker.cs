@@ -129,7 +129,11 @@ internal sealed record Blocker(BlockerKind Kind, string Text, params IReadOnlyLi
         {
             Remedy = () => Remedy() ?? deeper.Remedy(),
             Code = Code ?? deeper.Code,
-            Briefs = [.. Briefs, .. deeper.Briefs],
+
+            // A summary keeps the last sentence, and a mere hint must not displace what was seen.
+            Briefs = deeper.Kind == BlockerKind.Unexplained && Brevity.WordsIn($"{Gist} {deeper.Gist}") > Brevity.GistWords
+                ? Briefs
+                : [.. Briefs, .. deeper.Briefs],
             Preface = Preface,
             Traps = [.. Traps, .. deeper.Traps],
             Partition = Partition ?? deeper.Partition,

@@ -48,7 +48,7 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
         }
 
         var controller = _timeline.NameOf(id);
-        var need = $"A new leader or ISR takes the controller {controller}";
+        var need = $"A change of leader or ISR needs the controller {controller}";
         return Blocker.First([
             _timeline.IsUp(controller, at) ? null : Blocker.Of(need, [_nodes.Outage(controller, at)]),
             Blocker.Of(StalledDualWrite.Of(trial.History, at)),

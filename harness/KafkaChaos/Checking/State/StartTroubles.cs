@@ -66,7 +66,7 @@ internal sealed class StartTroubles(Trial trial)
         // The fault may be on a peer that the error names.
         var suspects = trial.Scenario.Topology.Nodes.Select(node => node.Name)
             .Where(name => name == error.Node || error.Text.Contains(name, StringComparison.Ordinal));
-        if (Hindrance(suspects, at) is not { } lasting)
+        if ((Hindrance(suspects, at) ?? NameFailure(at)) is not { } lasting)
         {
             return AfterLastFault(error.Node, at, $"{StillStarting}, and kept logging {error.Name}");
         }
@@ -80,9 +80,15 @@ internal sealed class StartTroubles(Trial trial)
         };
     }
 
+    private NodeFault? Hindrance(IEnumerable<string> nodes, TimeSpan at) => Hindrances(nodes, at).FirstOrDefault();
+
+    // A new process has to look the voters up, and its error need not say which name failed.
+    private NodeFault? NameFailure(TimeSpan at) => Hindrances(trial.Scenario.Topology.Members.Select(voter => voter.Name), at)
+        .FirstOrDefault(fault => fault.Kind.Enters == NodeState.Unresolved);
+
     // A cache may keep the effect of a fault for a while after its undo.
-    private NodeFault? Hindrance(IEnumerable<string> nodes, TimeSpan at) => nodes.SelectMany(_faults.Ever)
-        .FirstOrDefault(fault => fault.Kind.Degrades && fault.Span.From <= at && at - fault.Kind.NamesCachedFor < fault.Span.To);
+    private IEnumerable<NodeFault> Hindrances(IEnumerable<string> nodes, TimeSpan at) => nodes.SelectMany(_faults.Ever)
+        .Where(fault => fault.Kind.Degrades && fault.Span.From <= at && at - fault.Kind.NamesCachedFor < fault.Span.To);
 
     private Trouble AwaitingOldSession(string node, TimeSpan at, string words)
     {

@@ -70,6 +70,9 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
             from error in trial.History.Of<RepeatedError>()
             where error.At <= focus.Span.To && error.Until >= focus.Span.From && !exited.Contains(error.Node)
             where focus.Trail.Nodes.Contains(error.Node) || (error.Node == leader && error.Name is not null)
+
+            // A message that names no error says nothing if it has to be cut off.
+            where error.Name is not null || Brevity.WordsIn(error.Text) <= QuoteWords
             group error by error.Name ?? error.Text into alike
             orderby alike.First().Name is not null descending, alike.Sum(error => error.Count) descending
             select alike.ToList();
