@@ -161,6 +161,11 @@ internal sealed class TwoFaultTests
         Assert.That((summary.Remedy, string.Join(' ', summary.Steps)), Is.EqualTo((Remedies.ResolveNamesFirst, "1 2")));
     }
 
+    [Test]
+    public async Task Leader_ThatWaitsForItsDiskWithoutAQuorum_IsToldWithThatQuorum() => Assert.That(
+        (await ResultAsync("disk-stalls-during-a-patch")).Summary.Why,
+        Does.Contain("but waited for its disk.").And.Contain("The quorum needs a majority of its 3 voters"));
+
     [TestCase(SmallSurvivor)]
     [TestCase(StartBeforeDns)]
     public async Task Story_InEveryReport_IsTheSame(string name)

@@ -4,10 +4,10 @@ namespace KafkaChaos.Checking;
 internal static class Brevity
 {
     /// <summary>The most words of a <see cref="Reason.Gist"/>.</summary>
-    public const int GistWords = 30;
+    public const int GistWords = 36;
 
     /// <summary>The most words of a summary's why.</summary>
-    public const int WhyWords = 40;
+    public const int WhyWords = 45;
 
     /// <summary>Counts as <c>wc</c> does, so <c>7 s</c> is two words.</summary>
     public static int WordsIn(string text) => Split(text).Length;

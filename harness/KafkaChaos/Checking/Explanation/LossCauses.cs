@@ -35,7 +35,7 @@ internal sealed class LossCauses
     private readonly List<FaultApplied> _dataLosses;
     private readonly HashSet<string> _flushedTopics;
     private readonly Dictionary<string, TimeSpan> _prefilledAt;
-    private readonly Dictionary<(string Partition, bool ByAll, bool OnDisk, int States, int Losses), LossCause?> _known = [];
+    private readonly Dictionary<(string Partition, bool ByAll, bool OnDisk, int States, int Losses, int Holders), LossCause?> _known = [];
 
     public LossCauses(Trial trial, Timeline timeline)
     {
@@ -89,15 +89,24 @@ internal sealed class LossCauses
 
         LossCause? Follow(bool inSync)
         {
-            var key = (log.Name, inSync, isOnDisk, later.Count, losses.Count);
+            IReadOnlyList<int> holders = inSync ? Acknowledging(partition, state, at) : [state.Leader];
+            var key = (log.Name, inSync, isOnDisk, later.Count, losses.Count, holders.Count);
             if (!_known.TryGetValue(key, out var cause))
             {
-                cause = Find(partition, state.Leader, inSync ? state.InSync : [state.Leader], later, losses);
+                cause = Find(partition, state.Leader, holders, later, losses);
                 _known[key] = cause = cause is null ? null : cause with { IsUnreplicated = !inSync };
             }
 
             return cause;
         }
+    }
+
+    // A leader acknowledges what waited for a stuck follower as soon as it has dropped that, and a poll sees it later.
+    private List<int> Acknowledging(PartitionName partition, PartitionState state, TimeSpan at)
+    {
+        var soon = _timeline.StateAt(partition, at + NewsTravels)!;
+        return [.. state.InSync.Where(broker =>
+            broker == state.Leader || soon.InSync.Contains(broker) || CouldCopy(broker, at - Timeline.ClockTolerance))];
     }
 
     // A leader that hasn't heard of its successor yet goes on acknowledging with acks=1.
@@ -133,8 +142,10 @@ internal sealed class LossCauses
         state.InSync.Count > 1 && fault.From > at + NewsTravels && CouldCopy(state, at) && CouldCopy(state, at + NewsTravels);
 
     // Followers copy a record within milliseconds, unless a fault is in their way.
-    private bool CouldCopy(PartitionState state, TimeSpan at) => state.InSync.All(broker =>
-        _timeline.IsUp(broker, at) && !_faults.On(_timeline.NameOf(broker), at).Any(fault => fault.MayHinderBrokers));
+    private bool CouldCopy(PartitionState state, TimeSpan at) => state.InSync.All(broker => CouldCopy(broker, at));
+
+    private bool CouldCopy(int broker, TimeSpan at) =>
+        _timeline.IsUp(broker, at) && !_faults.On(_timeline.NameOf(broker), at).Any(fault => fault.MayHinderBrokers);
 
     private LossCause? Find(
         PartitionName partition, int leader, IReadOnlyList<int> first, List<PartitionState> later, List<FaultApplied> losses)

@@ -285,7 +285,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         var (first, partitions) = (leaders[0].Key, FewPartitionsOf(leaders[0]));
         return new(string.Join(' ', sentences))
         {
-            Gist = $"{first.Node} {Lost([first])}, and then led {partitions} again without these records.",
+            Gist = $"{first.Node} {Lost([first])}, and then led {partitions} again without these records, so its followers dropped them.",
         };
     }
 

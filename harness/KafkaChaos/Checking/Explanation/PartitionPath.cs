@@ -91,7 +91,7 @@ internal sealed class PartitionPath
         var ofFollowers = followers.SelectMany(OfFollower).ToList();
 
         yield return own?.Kind == TroubleKind.Down ? NotReplaced(own) : null;
-        yield return Leads(ofLeader.Where(Stops));
+        yield return Leads(ofLeader.Where(Stops)) is { } stopped ? WithLostQuorum(stopped) : null;
         yield return TooFewInSync(acks);
         yield return StillInSync(ofFollowers.Where(Stops));
         yield return NotTold();
@@ -108,6 +108,12 @@ internal sealed class PartitionPath
         null => null,
         var blocker => Handover.AddTo(blocker, _trial, _partition, _at),
     };
+
+    // Without a quorum, nobody could have replaced the leader. More voters alone would not have moved it, though.
+    private Blocker WithLostQuorum(Blocker leader) =>
+        _quorum.OfStalledWrite() is { Kind: BlockerKind.Broken } quorum && quorum.Troubles.Any(trouble => trouble.Node != _leader)
+            ? leader.Because(quorum) with { Remedy = leader.Remedy }
+            : leader;
 
     private Blocker? TooFewAlive(Acks acks)
     {

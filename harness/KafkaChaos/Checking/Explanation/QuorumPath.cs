@@ -29,6 +29,9 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
     public Blocker? OfWrite() => Voters.Count == 0 ? null
         : MajorityDown() ?? DataGone() ?? MajorityHindered() ?? FullVoter() ?? Elections() ?? LeaderHindered() ?? NoLeader();
 
+    /// <summary>The same, but only if the quorum is known to have accepted no write then.</summary>
+    public Blocker? OfStalledWrite() => MajorityDown() ?? (QuorumStood ? OfWrite() : null);
+
     /// <summary>The same for the probe, which also has to reach a voter that serves it.</summary>
     public Blocker? OfProbe() =>
         Blocker.First([OfWrite(), Access("The probe needs the quorum", voter => _links.ToClient(voter, null, at))]);
@@ -37,7 +40,7 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
     /// <param name="broker">The one that asks for the change; null if the controller acts by itself.</param>
     public Blocker? OfMetadataChange(string? broker)
     {
-        if ((MajorityDown() ?? (QuorumStood ? OfWrite() : null)) is { } quorum)
+        if (OfStalledWrite() is { } quorum)
         {
             return quorum;
         }

@@ -85,9 +85,9 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
         var nodes = NodeNames.Of(trial.Scenario.Topology, errors.Select(error => error.Node));
         var loudest = errors.MaxBy(error => error.Count)!;
 
-        // A long message may name its error only at its end.
-        var isNameCutOff = loudest.Name is { } name && !Quote(loudest.Text).Contains(name, StringComparison.Ordinal);
-        var quote = Quote(isNameCutOff ? loudest.Name! : loudest.Text);
+        // The count is that of the error's name, which may stand in several messages.
+        var isAmidText = loudest.Name is { } name && !loudest.Text.StartsWith(name, StringComparison.Ordinal);
+        var quote = Quote(isAmidText ? loudest.Name! : loudest.Text);
         return new(errors.Min(error => error.At), $"{nodes} logged {quote}{Times(errors.Sum(error => error.Count))}", relevance);
     }
 

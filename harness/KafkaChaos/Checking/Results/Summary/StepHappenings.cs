@@ -73,10 +73,15 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
         ({ Others: { } others }, _) => $" from {NodeNames.Of(Topology, others)}",
         ({ From: [Peers.Clients] }, _) => " from clients",
         ({ From: [Peers.ZooKeeper] }, _) => " from the quorum",
-        (_, FaultOptions.Slowness { BytesPerSecond: { } rate }) => $" to {LinkHealth.Rate(rate)}",
-        (_, FaultOptions.Slowness { Delay: { } delay }) => $" by {Durations.Seconds(delay)}",
+        (_, FaultOptions.Slowness { BytesPerSecond: { } rate }) => $" to {LinkHealth.Rate(rate)}{Toward(request)}",
+        (_, FaultOptions.Slowness { Delay: { } delay }) => $" by {Durations.Seconds(delay)}{Toward(request)}",
         _ => "",
     };
+
+    private string Toward(FaultRequested request) =>
+        NodeFaults.Of(trial).Ever(request.Nodes[0]).FirstOrDefault(fault => fault.Step == request.Step)?.Toward is { } others
+            ? $" toward {NodeNames.Of(Topology, others)}"
+            : "";
 
     private Relevance RelevanceOf(FaultRequested request)
     {
