@@ -42,6 +42,18 @@ public sealed class LiveBoardTests
     }
 
     [Test]
+    public async Task Picture_LeaderHasLostItsFollowers_ShowsNoLeader()
+    {
+        await using var cluster = new FakeLiveCluster(ThreeSites);
+        await TakeAsync(cluster, """{"kill": {"zone": ["c", "e"]}}""");
+
+        var view = await ViewAsync(cluster, "site east");
+
+        Assert.That(view.Quorum.Text, Is.EqualTo("None"));
+        Assert.That(view.Targets.Select(look => look.Text), Has.None.Contain("quorum leader"));
+    }
+
+    [Test]
     public async Task Prediction_LastReplicaKeepsItsPageCache_LossIsNotCertain()
     {
         await using var cluster = new FakeLiveCluster(AAndB);

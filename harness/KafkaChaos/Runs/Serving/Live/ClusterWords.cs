@@ -40,8 +40,7 @@ internal sealed class ClusterWords(Topology topology, ClusterSnapshot snapshot, 
                 : $"{Plurals.Count(Planning.Quorum.Majority(voters.Count))} needed";
             var votes = $"{Plurals.Count(voters.Except(_down).Count())} of {Plurals.Count(voters.Count, "voter")} left, {needed}";
 
-            // A leader says that it leads until it misses its followers.
-            return (Planning.Quorum.Survives(topology, _down), snapshot.QuorumLeader) switch
+            return (HasQuorum, snapshot.QuorumLeader) switch
             {
                 (false, _) => LiveWords.Bad(voters.Intersect(faults.In(NodeState.Isolated)).Any() ? "None in reach" : "None", votes),
                 (_, null) => LiveWords.Doubtful("Being elected", votes),
@@ -49,6 +48,9 @@ internal sealed class ClusterWords(Topology topology, ClusterSnapshot snapshot, 
             };
         }
     }
+
+    // A leader says that it leads until it misses its followers, so the voters are counted, too.
+    private bool HasQuorum => Planning.Quorum.Survives(topology, _down);
 
     public TargetLook LookOf(LiveTarget target)
     {
@@ -73,7 +75,7 @@ internal sealed class ClusterWords(Topology topology, ClusterSnapshot snapshot, 
         string?[] words =
         [
             fault?.Text,
-            node.Name == snapshot.QuorumLeader ? "quorum leader" : null,
+            node.Name == snapshot.QuorumLeader && HasQuorum ? "quorum leader" : null,
             node.Name == snapshot.Controller && node.Name != snapshot.QuorumLeader ? "controller" : null,
             _led.TryGetValue(node.Name, out var count) ? $"leads {Plurals.Count(count)}" : null,
         ];
