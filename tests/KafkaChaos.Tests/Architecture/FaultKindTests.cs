@@ -33,7 +33,9 @@ public sealed class FaultKindTests
     {
         var library = Path.Combine(Repository.Root, "harness", "KafkaChaos");
         var naming = Repository.SourcesBelow(library).Where(file => File.ReadAllText(file).Contains(nameof(Fault.HardRestart), StringComparison.Ordinal)).Select(file => Path.GetFileNameWithoutExtension(file));
-        Assert.That(naming, Is.EquivalentTo((string[])[nameof(Fault), nameof(FaultKind), nameof(FaultProof)]));
+
+        // The interface of up lists the faults that it allows, so that a new one is not allowed by accident.
+        Assert.That(naming, Is.EquivalentTo((string[])[nameof(Fault), nameof(FaultKind), nameof(FaultProof), "StepJson"]));
     }
 
     [TestCase(Fault.FillDisk)]
