@@ -140,6 +140,7 @@ internal sealed class TwoFaultTests
         var (summary, _) = await ResultAsync("last-replica-is-wiped");
 
         Assert.That(summary.Why, Does.StartWith("Only kafka-rack1-1 had them").And.Match("177 of the 508 .* led .* again"));
+        Assert.That(summary.Remedy, Does.Contain("3 brokers").And.Contain("replication to 3"));
     }
 
     [Test]

@@ -89,7 +89,7 @@ internal sealed class LossCauses
 
         LossCause? Follow(bool inSync)
         {
-            IReadOnlyList<int> holders = inSync ? Acknowledging(partition, state, at) : [state.Leader];
+            var holders = inSync ? Acknowledging(partition, state, at) : [state.Leader];
             var key = (log.Name, inSync, isOnDisk, later.Count, losses.Count, holders.Count);
             if (!_known.TryGetValue(key, out var cause))
             {

@@ -51,8 +51,19 @@ internal sealed class LossFixes(Trial trial)
     }
 
     /// <param name="losses">The faults that took the records from the replicas that then led.</param>
-    public static Fix? ForForgetfulLeaders(IEnumerable<FaultApplied> losses) =>
-        losses.Any(loss => loss.Fault.Harm() == DataHarm.Unsynced) ? new(BrokerSetting.Flush) : null;
+    public Fix? ForForgetfulLeaders(IEnumerable<FaultApplied> losses)
+    {
+        var all = losses.ToList();
+        if (all.Exists(loss => loss.Fault.Harm() == DataHarm.Unsynced))
+        {
+            return new(BrokerSetting.Flush);
+        }
+
+        // The last replica in sync leads again even with an empty disk, whatever the minimum. So another must stay up.
+        var first = all[0];
+        var gone = NodeHealth.Of(trial).Down(first.Sent).Union([first.Node]).ToList();
+        return new RemedyFinder(trial, first.Sent).Cures(Topology, Acks.All, gone).ForWrites();
+    }
 
     public Fix? ForOutOfSyncLeader(List<LossCause> causes) => AllowUncleanElections(causes) ? new(new CleanElections()) : null;
 

@@ -210,7 +210,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         Way.Unreplicated => _fixes.WithAcksAll,
         Way.AllCopiesLost => _fixes.ForAllCopies(group.Causes),
         Way.InSyncCopiesLost => _fixes.ForFewInSync(group.Causes),
-        Way.LeaderForgot => LossFixes.ForForgetfulLeaders(group.Causes.Select(LossOfSuccessor)),
+        Way.LeaderForgot => _fixes.ForForgetfulLeaders(group.Causes.Select(LossOfSuccessor)),
         _ => _fixes.ForOutOfSyncLeader(group.Causes),
     };
 
