@@ -195,6 +195,12 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
 
     private Fix? FindFix()
     {
+        // A leader that has lost its data takes the records that the other fixes would keep, too.
+        if (_groups.Values.Any(group => group.Way == Way.LeaderForgot && FixFor(group) is null))
+        {
+            return null;
+        }
+
         var parts = _groups.Values.OrderByDescending(group => group.Records)
             .Select(group => (Fix: FixFor(group), group.NeedsAcksAll))
             .Where(part => part.Fix is not null)
