@@ -109,7 +109,7 @@ internal sealed class UpVerb : Verb
         using var signals = new UpSignals();
         token.ThrowIfCancellationRequested();
         RunResult run;
-        int code;
+        int code, commandCode;
         string? scenario;
         using (view)
         {
@@ -120,7 +120,7 @@ internal sealed class UpVerb : Verb
             await localhost.OpenAsync(session.Stage.Folder.Logs, signals.Abort);
             Say(view, localhost.Notes);
             await (parsed.GetValue(_open) ? OpenAsync(url, signals.Abort) : Task.CompletedTask);
-            var commandCode = await ServeAsync(session, command, new(localhost.Bootstrap, url), signals, view);
+            commandCode = await ServeAsync(session, command, new(localhost.Bootstrap, url), signals, view);
 
             var wasAborted = session.Completion.IsCompleted;
             session.End();
@@ -133,6 +133,12 @@ internal sealed class UpVerb : Verb
         if (scenario is not null && _result.AreForPeople(parsed))
         {
             Console.WriteLine($"To take the same steps again: {Printable.Line(BuiltIns.CommandOf([scenario]))}");
+        }
+
+        // The verdict is only about the cluster, and must not be the last word on tests that failed.
+        if (commandCode != 0)
+        {
+            await Console.Error.WriteLineAsync(FormattableString.Invariant($"Your command failed with exit code {commandCode}."));
         }
 
         return code;

@@ -83,7 +83,16 @@ internal sealed class UpSession : ILiveCluster, IAsyncDisposable
 
     public Task<StepAnswer> TakeAsync(YamlMap request) => OrderAsync(async token =>
     {
-        var step = await UserLeaders.NameAsync(request, _scenario.Topology, SnapshotAsync);
+        YamlMap step;
+        try
+        {
+            step = await UserLeaders.NameAsync(request, _scenario.Topology, SnapshotAsync);
+        }
+        catch (ScenarioException invalid)
+        {
+            return new(StepOutcome.Invalid, invalid.Message);
+        }
+
         return await _requests.TakeAsync(step, token);
     });
 

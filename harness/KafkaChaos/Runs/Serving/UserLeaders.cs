@@ -10,6 +10,7 @@ internal static class UserLeaders
     private const string Key = "leader-of";
 
     /// <summary>Replaces each such target by the node that leads now. All else is left to the language.</summary>
+    /// <exception cref="ScenarioException">Such a topic has no such partition, or nobody leads that.</exception>
     public static async Task<YamlMap> NameAsync(YamlMap request, Topology topology, Func<Task<ClusterSnapshot>> snapshotAsync)
     {
         if (!HasLeader(request))
@@ -35,10 +36,20 @@ internal static class UserLeaders
             .. map.Entries.Select(entry => entry.Value switch
             {
                 YamlScalar partition when entry.Key.Value == Key && YamlEdit.ValueOf(map, "node") is null
-                    && leaders.TryGetValue(partition.Value, out var node) => new YamlEntry(StepJson.Word("node"), StepJson.Word(node)),
+                    && LeaderOf(partition.Value, leaders) is { } node => new YamlEntry(StepJson.Word("node"), StepJson.Word(node)),
                 YamlMap inner => entry with { Value = Replace(inner, leaders) },
                 _ => entry,
             }),
         ],
     };
+
+    // The language doesn't know the test's topics, and would call this one unknown.
+    private static string? LeaderOf(string partition, Dictionary<string, string> leaders)
+    {
+        var topic = partition.Split('/')[0];
+        var isOfTest = leaders.Keys.Any(known => known.StartsWith($"{topic}/", StringComparison.Ordinal));
+        return isOfTest && !leaders.ContainsKey(partition)
+            ? throw new ScenarioException([Problem.Of(StepJson.Source, $"{partition} is no partition of {topic} that has a leader")])
+            : leaders.GetValueOrDefault(partition);
+    }
 }

@@ -41,6 +41,6 @@ public sealed class ClusterSnapshotTests
                 + "{'topic':'orders','partition':0,'leader':'kafka-a-1','replicas':['kafka-a-1','kafka-c-1'],'isr':['kafka-a-1']}]",
             "'faults':[{'step':1,'fault':'power-off','as':'dark','nodes':['kafka-a-1']}]",
         ];
-        Assert.That(parts, Is.All.Matches<string>(part => json.Contains(part, StringComparison.Ordinal)), json);
+        Assert.That(parts.Where(part => !json.Contains(part, StringComparison.Ordinal)), Is.Empty, json);
     }
 }

@@ -85,6 +85,10 @@ public sealed class StepLogTests
         var named = await UserLeaders.NameAsync(Parse("{'kill': {'zone-of': {'leader-of': 'mine/0'}}}"), topology, () => Task.FromResult(snapshot));
 
         Assert.That(YamlText.Of(named), Is.EqualTo($"kill: {{ zone-of: {{ node: {B} }} }}\n"));
+        var beyondTheLast = Parse("{'kill': {'leader-of': 'mine/7'}}");
+        var refusal = await Assert.ThrowsAsync<ScenarioException>(
+            () => UserLeaders.NameAsync(beyondTheLast, topology, () => Task.FromResult(snapshot)));
+        Assert.That(refusal!.Message, Does.Contain("mine/7 is no partition of mine"));
     }
 
     internal static YamlMap Parse(string json) => StepJson.Parse(Encoding.UTF8.GetBytes(json.Replace('\'', '"')));

@@ -80,7 +80,7 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
         var partitions = count == 1 ? $"{changes[0].Partition}" : Plurals.Count(count, "partition");
         var text = changes[0].Turn switch
         {
-            Turn.NewLeader when count == 1 => $"{brokers} became the leader of {partitions}",
+            Turn.NewLeader when changes.Count == 1 => $"{brokers} became the leader of {partitions}",
             Turn.NewLeader => $"{brokers} took over {partitions}",
             Turn.LeaderAgain => $"{brokers} led {partitions} again",
             Turn.NoLeader => $"{partitions} had no leader",

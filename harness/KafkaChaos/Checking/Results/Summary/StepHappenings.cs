@@ -57,10 +57,21 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
     {
         var step = $"step {request.Step + 1}";
         var wasApplied = trial.History.Of<FaultApplied>().Any(applied => applied.Step == request.Step);
-        return wasApplied
-            ? $"{step} {Deed(request)}{Details(request)}"
-            : $"{step} ({FaultKind.Of(request.Fault).Key}) began on {NodesOf(request)}, with no effect seen";
+        if (wasApplied)
+        {
+            return $"{step} {FaultKind.Of(request.Fault).Did} {SitesOf(request) ?? NodesOf(request)}{Details(request)}";
+        }
+
+        // In a history that is still growing, the step may just not be done yet.
+        var isOver = trial.History.Of<RunEnded>().Any() || trial.History.Of<FaultFailed>().Any(failed => failed.Step == request.Step);
+        return $"{step} ({FaultKind.Of(request.Fault).Key}) began on {NodesOf(request)}{(isOver ? ", with no effect seen" : "")}";
     }
+
+    /// <returns>Null unless the step names whole sites.</returns>
+    private string? SitesOf(FaultRequested request) =>
+        trial.Scenario.Steps.ElementAtOrDefault(request.Step)?.Target is Target.Domains { Only: null } sites
+            ? $"{Plurals.Noun(sites.Names.Count, "site")} {Names.Some(sites.Names)}"
+            : null;
 
     private string Deed(FaultRequested request) => $"{FaultKind.Of(request.Fault).Did} {NodesOf(request)}";
 
