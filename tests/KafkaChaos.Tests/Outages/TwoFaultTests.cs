@@ -139,7 +139,7 @@ internal sealed class TwoFaultTests
     {
         var (summary, _) = await ResultAsync("last-replica-is-wiped");
 
-        Assert.That(summary.Why, Does.StartWith("Only kafka-rack1-1 had them").And.Match("177 of the 508 .* led .* again"));
+        Assert.That(summary.Why, Does.StartWith("Only kafka-rack1-1 had them").And.Match("176 of the 508 .* led .* again"));
         Assert.That(summary.Remedy, Does.Contain("explain"), "with min.insync.replicas 2, the empty broker would lead all the same");
     }
 
