@@ -1,4 +1,5 @@
 using System.CommandLine;
+using KafkaChaos.Clusters;
 using KafkaChaos.Monitoring;
 using KafkaChaos.Runs;
 
@@ -19,7 +20,7 @@ internal static class ExportVerb
         verb.Hidden = true;
         verb.SetAction(async (parsed, _) =>
         {
-            RunWatcher.LeaveSession();
+            Signals.LeaveSession();
             using var exporter = new KafkaExporter(KafkaExporter.Access(parsed.GetValue(bootstrap)!), parsed.GetValue(groups)!);
             using var server = MetricsServer.Start(() => exporter.Latest, parsed.GetValue(port));
             await exporter.RunAsync(() => Platforms.Stands(parsed.GetValue(run)!));

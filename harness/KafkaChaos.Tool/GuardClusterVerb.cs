@@ -21,7 +21,7 @@ internal static class GuardClusterVerb
         {
             if (!OperatingSystem.IsWindows())
             {
-                RunWatcher.LeaveSession();
+                Signals.LeaveSession();
             }
 
             var file = await HealingWatcher.WaitForRunAsync(Console.In, Console.Out);

@@ -14,6 +14,21 @@ internal static partial class Signals
         _ = Kill(process, SigTerm);
     }
 
+    /// <param name="process">Its id, or the negative id of a process group.</param>
+    /// <param name="signal">Its number; 0 only asks whether there is such a process.</param>
+    /// <returns>Whether there was one.</returns>
+    public static bool Send(int process, int signal) => Kill(process, signal) == 0;
+
+    /// <summary>Takes this process out of the session of who started it: it does not end with that one's terminal.</summary>
+    public static void LeaveSession()
+    {
+        // It fails only where this process leads a session of its own already.
+        _ = SetSession();
+    }
+
     [LibraryImport("libc", EntryPoint = "kill")]
     private static partial int Kill(int process, int signal);
+
+    [LibraryImport("libc", EntryPoint = "setsid")]
+    private static partial int SetSession();
 }

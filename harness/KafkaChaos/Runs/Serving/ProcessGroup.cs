@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using KafkaChaos.Clusters;
 
 namespace KafkaChaos.Runs;
 
@@ -21,15 +22,15 @@ internal sealed partial class ProcessGroup(int leader)
     /// <summary>Makes this process the leader of a new group, outside of its terminal's.</summary>
     public static ProcessGroup Lead()
     {
-        _ = SetSession();
+        Signals.LeaveSession();
         return new(Environment.ProcessId);
     }
 
     /// <returns>Whether the group has a process.</returns>
-    public bool Send(int signal) => SendSignal(-leader, signal) == 0;
+    public bool Send(int signal) => Signals.Send(-leader, signal);
 
     /// <summary>Also reaches a leader that has yet to make its group. The leader must still run.</summary>
-    public void SendWhileLed(int signal) => _ = Send(signal) || SendSignal(leader, signal) == 0;
+    public void SendWhileLed(int signal) => _ = Send(signal) || Signals.Send(leader, signal);
 
     /// <summary>Asks the processes to end, and kills those that don't.</summary>
     public async Task EndAsync()
@@ -45,12 +46,6 @@ internal sealed partial class ProcessGroup(int leader)
             Send(Kill);
         }
     }
-
-    [LibraryImport("libc", EntryPoint = "kill")]
-    private static partial int SendSignal(int process, int signal);
-
-    [LibraryImport("libc", EntryPoint = "setsid")]
-    private static partial int SetSession();
 
     [LibraryImport("libc", EntryPoint = "getppid")]
     private static partial int GetParent();

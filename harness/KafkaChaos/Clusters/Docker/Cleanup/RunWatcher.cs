@@ -6,7 +6,7 @@ namespace KafkaChaos.Runs;
 /// <summary>A detached process of the same program that removes a run's containers when the run's own process is gone.</summary>
 /// <remarks>It holds the reading end of a pipe. Its end without the word "done" means that the owner died, however it died.</remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class RunWatcher : IAsyncDisposable
+public sealed class RunWatcher : IAsyncDisposable
 {
     private static readonly PosixSignal[] Deaf = [PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP, PosixSignal.SIGQUIT];
 
@@ -38,7 +38,7 @@ public sealed partial class RunWatcher : IAsyncDisposable
     public static async Task<bool> WatchAsync(string run, string lockFile, string log)
     {
         // Deaf to the owner's signals, too: what ends the owner must not end its watcher.
-        LeaveSession();
+        Signals.LeaveSession();
         var deaf = Deaf.Select(signal => PosixSignalRegistration.Create(signal, context => context.Cancel = true)).ToList();
         if (await Console.In.ReadToEndAsync() is { } said && said.Trim() == WatcherProcess.Done)
         {
@@ -55,19 +55,9 @@ public sealed partial class RunWatcher : IAsyncDisposable
         return left.Count == 0;
     }
 
-    /// <summary>Takes this process out of the session of who started it: it does not end with that one's terminal.</summary>
-    internal static void LeaveSession()
-    {
-        // It fails only where this process leads a session of its own already.
-        _ = SetSession();
-    }
-
     /// <summary>The run has cleaned up after itself, or was asked to keep its containers: the watcher has nothing to do.</summary>
     public void Release() => _process.IsReleased = true;
 
     /// <summary>Lets the watcher end; without <see cref="Release"/> it removes what is left first.</summary>
     public ValueTask DisposeAsync() => _process.DisposeAsync();
-
-    [LibraryImport("libc", EntryPoint = "setsid")]
-    private static partial int SetSession();
 }
