@@ -8,9 +8,6 @@ namespace KafkaChaos.Monitoring;
 /// <summary>Serves metrics to Prometheus, at <c>/metrics</c> on this machine's loopback.</summary>
 internal sealed class MetricsServer : IDisposable
 {
-    // Between the search for a free port and its use, another program may take it.
-    private const int Tries = 5;
-
     private readonly HttpListener _listener;
     private readonly Func<IReadOnlyList<MetricFamily>> _read;
 
@@ -27,23 +24,11 @@ internal sealed class MetricsServer : IDisposable
     /// <exception cref="EnvironmentException">The port can't be had.</exception>
     public static MetricsServer Start(Func<IReadOnlyList<MetricFamily>> read, int? port = null)
     {
-        for (var left = port is null ? Tries : 1; ; left--)
-        {
-            var chosen = port ?? FreePort();
-            var listener = new HttpListener { Prefixes = { string.Create(null, $"http://127.0.0.1:{chosen}/metrics/") } };
-            try
-            {
-                listener.Start();
-                return new(listener, chosen, read);
-            }
-            catch (HttpListenerException) when (left > 1)
-            {
-            }
-            catch (HttpListenerException taken)
-            {
-                throw new EnvironmentException("Metrics can't be served.", string.Create(null, $"127.0.0.1:{chosen}"), taken.Message, "a free port", "end what listens there", taken);
-            }
-        }
+        var (listener, chosen) = LoopbackHttp.Listen("/metrics/", port, Refusal);
+        return new(listener, chosen, read);
+
+        static EnvironmentException Refusal(int tried, HttpListenerException taken) => new(
+            "Metrics can't be served.", $"{LoopbackHttp.Host}:{tried}", taken.Message, "a free port", "end what listens there", taken);
     }
 
     /// <summary>A port of the loopback that nobody listens on now.</summary>

@@ -12,10 +12,7 @@ internal sealed class ControlServer : IDisposable
 {
     public const int MaxBodyBytes = 64 * 1024;
 
-    private const string Loopback = "127.0.0.1";
-
-    // Between the search for a free port and its use, another program may take it.
-    private const int Tries = 5;
+    private const string Loopback = LoopbackHttp.Host;
 
     private static readonly TimeSpan BodyTimeout = TimeSpan.FromSeconds(10);
 
@@ -39,24 +36,9 @@ internal sealed class ControlServer : IDisposable
     /// <exception cref="EnvironmentException">No port can be had.</exception>
     public static ControlServer Start(IClusterControl cluster)
     {
-        for (var attempt = 1; ; attempt++)
-        {
-            var port = MetricsServer.FreePort();
-            var listener = new HttpListener { Prefixes = { string.Create(CultureInfo.InvariantCulture, $"http://{Loopback}:{port}/") } };
-            try
-            {
-                listener.Start();
-                return new(listener, port, new(cluster));
-            }
-            catch (HttpListenerException) when (attempt < Tries)
-            {
-            }
-            catch (HttpListenerException refused)
-            {
-                throw new EnvironmentException(
-                    "Steps can't be served.", Loopback, refused.Message, "a free port", "let programs listen on the loopback", refused);
-            }
-        }
+        var (listener, port) = LoopbackHttp.Listen("/", port: null, (_, refused) => new EnvironmentException(
+            "Steps can't be served.", Loopback, refused.Message, "a free port", "let programs listen on the loopback", refused));
+        return new(listener, port, new(cluster));
     }
 
     /// <summary>The address for somebody who reaches this server through another port of a loopback.</summary>
