@@ -163,7 +163,7 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
     {
         var target = await FoundAsync(index, step.Fault, step.Target, token);
         var toward = step.Options?.OtherEnd is { } others ? await FoundAsync(index, step.Fault, others, token) : null;
-        var otherEnd = step.Options is FaultOptions.Isolation ? toward?.Nodes.Except(target.Nodes).ToList() : toward?.Nodes;
+        var otherEnd = OtherEndOf(step.Options, target, toward)?.Nodes;
         await faults.CheckAsync(step.Fault, new Injection(index, step.Options, target.Nodes, otherEnd), token);
         if (step.Fault.StartsProcesses() && faults.Cluster.Members.Any())
         {
@@ -287,6 +287,10 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
         return (NamesOf(now), now.Because);
     }
 
+    // Nodes that are isolated together go on hearing each other, unlike those that are slow together.
+    private static ResolvedTarget? OtherEndOf(FaultOptions? options, ResolvedTarget target, ResolvedTarget? toward) =>
+        options is FaultOptions.Isolation && toward is not null ? toward with { Nodes = [.. toward.Nodes.Except(target.Nodes)] } : toward;
+
     private static IReadOnlyList<string> NamesOf(ResolvedTarget resolution) => [.. resolution.Nodes.Select(node => node.Name)];
 
     /// <summary>Undoes every state that a node is still in. What a migration or a step has retired stays as it is.</summary>
@@ -370,13 +374,7 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
     {
         await faults.Cluster.ReadyAsync(fault, resolution.Nodes, token);
         var isolation = options as FaultOptions.Isolation;
-
-        // Nodes that are isolated together go on hearing each other, unlike those that are slow together.
-        if (isolation is not null && toward is not null)
-        {
-            toward = toward with { Nodes = [.. toward.Nodes.Except(resolution.Nodes)] };
-        }
-
+        toward = OtherEndOf(options, resolution, toward);
         await faults.Open.CheckBeforeAsync(fault, resolution.Nodes, token);
         var blocked = options?.BlockedDirection;
         recorder.Record(new FaultRequested(step, fault, NamesOf(resolution), toward is null ? resolution.Because : $"{resolution.Because}, toward {toward.Because}", faults.Method(fault))

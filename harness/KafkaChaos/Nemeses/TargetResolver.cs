@@ -14,7 +14,7 @@ namespace KafkaChaos.Nemeses;
 public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata, int seed)
 {
     // Such a node may still be named as the holder of a role, until its session ends.
-    private const NodeState Gone = NodeState.Dead | NodeState.Paused | NodeState.Off | NodeState.Cut;
+    internal const NodeState Gone = NodeState.Dead | NodeState.Paused | NodeState.Off | NodeState.Cut;
 
     private readonly Dictionary<string, ResolvedTarget> _named = [];
 

@@ -1,5 +1,6 @@
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Nemeses;
 using KafkaChaos.Probing;
 
 namespace KafkaChaos.Runs;
@@ -44,7 +45,7 @@ internal sealed record ClusterSnapshot(
             [.. open.Select(step => new FaultSnapshot(step.Index + 1, FaultKind.Of(step.Fault).Key, step.Name, step.Nodes))]);
 
         // The metadata names such a node until its session ends.
-        bool IsGone(string node) => (states[node] & (NodeState.Dead | NodeState.Off | NodeState.Paused | NodeState.Cut)) != 0;
+        bool IsGone(string node) => (states[node] & TargetResolver.Gone) != 0;
 
         NodeSnapshot Describe(Node node) => new(
             node.Name,
