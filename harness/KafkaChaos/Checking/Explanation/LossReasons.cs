@@ -195,16 +195,17 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
 
     private Fix? FindFix()
     {
+        var all = _groups.Values.OrderByDescending(group => group.Records)
+            .Select(group => (Fix: FixFor(group), group.Way, group.NeedsAcksAll))
+            .ToList();
+
         // A leader that has lost its data takes the records that the other fixes would keep, too.
-        if (_groups.Values.Any(group => group.Way == Way.LeaderForgot && FixFor(group) is null))
+        if (all.Exists(part => part is { Way: Way.LeaderForgot, Fix: null }))
         {
             return null;
         }
 
-        var parts = _groups.Values.OrderByDescending(group => group.Records)
-            .Select(group => (Fix: FixFor(group), group.NeedsAcksAll))
-            .Where(part => part.Fix is not null)
-            .ToList();
+        var parts = all.FindAll(part => part.Fix is not null);
 
         // No change of the cluster protects a record that only its leader has to have.
         Fix[] acks = parts.Exists(part => part.NeedsAcksAll) ? [_fixes.WithAcksAll] : [];

@@ -42,10 +42,12 @@ internal static class LeadFinding
 
     /// <summary>A loss comes first, but must not hide an outage that broke a limit of the scenario.</summary>
     /// <returns>Null if the lead is no loss, or no such limit was broken.</returns>
-    public static Finding? LimitBeside(Finding lead, Judgement judgement) => judgement.Findings
-        .Where(finding => finding is { Verdict: Verdict.Failed, Fact.IsLimitStated: true } && Outages.Contains(finding.Property))
-        .Where(_ => Losses.Contains(lead.Property))
-        .MinBy(finding => PlaceIn(Outages, finding));
+    public static Finding? LimitBeside(Finding lead, Judgement judgement)
+    {
+        var broken = judgement.Findings.Where(finding =>
+            finding is { Verdict: Verdict.Failed, Fact.IsLimitStated: true } && Outages.Contains(finding.Property));
+        return Losses.Contains(lead.Property) ? broken.MinBy(finding => PlaceIn(Outages, finding)) : null;
+    }
 
     private static int PlaceIn(string[] order, Finding finding) =>
         Array.IndexOf(order, finding.Property) is >= 0 and var place ? place : order.Length;
