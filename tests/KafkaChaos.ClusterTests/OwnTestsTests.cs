@@ -19,7 +19,8 @@ public sealed partial class OwnTestsTests : ClusterTest
     private string[] Up => ["up", "--port", "0", "--runs", Runs];
 
     [Test]
-    public Task PythonExample_ZoneLosesPower_CountsItsRecords() => AssertExamplePassesAsync("/usr/bin/python3", Example("test_zone_loss.py"));
+    public Task PythonExample_ZoneLosesPower_CountsItsRecords() =>
+        AssertExamplePassesAsync("/usr/bin/python3", Example("test_zone_loss.py"));
 
     [Test]
     [OnlyWithAll]

@@ -13,7 +13,8 @@ internal static class DiskEvidence
     private static TimeSpan Deadline { get; } = TimeSpan.FromMinutes(2);
 
     /// <summary>Returns without a word where there is nothing to look for, and says so where the look failed: the run goes on.</summary>
-    public static async Task CollectAsync(Scenario scenario, ICluster cluster, Recorder recorder, RunFolder folder, Action<string> say, CancellationToken token)
+    public static async Task CollectAsync(
+        Scenario scenario, ICluster cluster, Recorder recorder, RunFolder folder, Action<string> say, CancellationToken token)
     {
         var history = recorder.Snapshot();
         if (!IsDue(scenario, history))

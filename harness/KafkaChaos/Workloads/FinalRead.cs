@@ -111,7 +111,8 @@ public sealed class FinalRead
     private void Record(ConsumeResult<Ignore, byte[]> found)
     {
         var value = RecordValue.Read(found.Message.Value, _recorder.NumberedProducers);
-        Keep(new ReadRecord(found.Topic, found.Partition.Value, found.Offset.Value, value?.Producer, value?.Sequence) { At = _recorder.Now });
+        var (partition, offset) = (found.Partition.Value, found.Offset.Value);
+        Keep(new ReadRecord(found.Topic, partition, offset, value?.Producer, value?.Sequence) { At = _recorder.Now });
     }
 
     private void Keep(HistoryEvent found)

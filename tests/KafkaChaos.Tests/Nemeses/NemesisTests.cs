@@ -65,7 +65,9 @@ public sealed class NemesisTests
     {
         _paper.Leader = null;
         var late = await Assert.ThrowsAsync<WaitException>(() => RunAsync(TimeSpan.FromMilliseconds(300), new Step(null, TimeSpan.Zero, Fault.Pause, Leading)));
-        Assert.That(late!.Message, Is.EqualTo("waited 0.3 s for a node to have the role that step 1 aims at; last seen: no ensemble member leads now: zookeeper-a-1 Follower, zookeeper-b-1 Follower, zookeeper-c-1 Follower"));
+        Assert.That(late!.Message, Is.EqualTo(
+            "waited 0.3 s for a node to have the role that step 1 aims at; last seen: "
+            + "no ensemble member leads now: zookeeper-a-1 Follower, zookeeper-b-1 Follower, zookeeper-c-1 Follower"));
     }
 
     [Test]

@@ -69,7 +69,8 @@ public sealed class RunPlanTests
     private async Task<RunPlan> TakeAsync(Expectations expect, params Step[] steps)
     {
         var plan = RunPlan.Of(null!, new Scenario("waits", "", PaperCluster.Topology, null, steps, expect));
-        await plan.Steps.TakeAsync(new(null!, _paper.MakeNemesis(() => new Look(false, "orders/0 in sync 1")), null!, _ => Task.CompletedTask), CancellationToken.None);
+        var nemesis = _paper.MakeNemesis(() => new Look(false, "orders/0 in sync 1"));
+        await plan.Steps.TakeAsync(new(null!, nemesis, null!, _ => Task.CompletedTask), CancellationToken.None);
         return plan;
     }
 }

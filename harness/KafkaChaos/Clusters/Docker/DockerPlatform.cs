@@ -140,7 +140,10 @@ internal sealed class DockerPlatform : IPlatform
             await TryObservingAsync(async () => _prometheus = await PrometheusContainer.CreateAsync(_engine, _run, held));
             var connecting = _hosts.Elsewhere.Count == 0 ? RunNetwork.CreateAsync(_engine, _run, _run.Labels(held), token) : HostNetwork.CreateAsync(_hosts, _run, held, AgentImage.Name, token);
             var topology = _options.Localhost?.Adapt(scenario.Topology) ?? scenario.Topology;
-            _cluster = await Cluster.LaunchAsync(_hosts, topology, _images, _run, held, disks.SelectMany(some => some).ToDictionary(), _prometheus is { Volume: var volume } ? new(volume, _options.JmxRules) : null, connecting, files.Configuration, token);
+            var diskOfNode = disks.SelectMany(ofHost => ofHost).ToDictionary();
+            NodeExporter? exporter = _prometheus is { Volume: var volume } ? new(volume, _options.JmxRules) : null;
+            _cluster = await Cluster.LaunchAsync(
+                _hosts, topology, _images, _run, held, diskOfNode, exporter, connecting, files.Configuration, token);
             _cluster.Clients = new ClientContainers(_engine, scenario, _run, held, _clientImages!);
             await _cluster.Clients.LinkAsync(await connecting, _cluster.Nodes, token);
             await (service?.Network.LinkAsync(_cluster, await connecting, token) ?? Task.CompletedTask);
@@ -188,8 +191,11 @@ internal sealed class DockerPlatform : IPlatform
     public Task<Uri?> StartGrafanaAsync(IReadOnlyDictionary<string, string> files, CancellationToken token) => EngineFailure.ReportAsync(async () =>
         _grafana = _grafanaImage is { } image ? await GrafanaContainer.StartAsync(_engine, image, _run, _held!, files, token) : null);
 
-    public Task GuardAsync(Func<CancellationToken, Task> act, CancellationToken token) =>
-        NetworkGuard.GuardAsync(_cluster ?? throw new InvalidOperationException("not opened"), [.. _hosts.All.Select(host => host.Engine)], act, token);
+    public Task GuardAsync(Func<CancellationToken, Task> act, CancellationToken token)
+    {
+        var cluster = _cluster ?? throw new InvalidOperationException("not opened");
+        return NetworkGuard.GuardAsync(cluster, [.. _hosts.All.Select(host => host.Engine)], act, token);
+    }
 
     public async Task EndFaultsAsync(CancellationToken token)
     {

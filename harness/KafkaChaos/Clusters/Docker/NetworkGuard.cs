@@ -11,7 +11,8 @@ internal static class NetworkGuard
     /// <param name="engines">Whose end is waited for.</param>
     /// <param name="follow">What goes on while both stand.</param>
     /// <exception cref="DisturbedException">One of them went meanwhile.</exception>
-    public static async Task GuardAsync(Cluster cluster, IReadOnlyList<DockerEngine> engines, Func<CancellationToken, Task> follow, CancellationToken token)
+    public static async Task GuardAsync(
+        Cluster cluster, IReadOnlyList<DockerEngine> engines, Func<CancellationToken, Task> follow, CancellationToken token)
     {
         using var standing = CancellationTokenSource.CreateLinkedTokenSource(token);
         var engineEnded = Task.WhenAny(engines.Select(engine => engine.Presence.FollowAsync(engine.EndedAsync, _ => { }, standing.Token))).Unwrap();

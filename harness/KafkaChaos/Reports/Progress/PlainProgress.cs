@@ -26,7 +26,12 @@ public sealed class PlainProgress(TextWriter writer) : IProgressView
         _feed?.Dispose();
         var lines = new PlainLines(scenario);
         Try([$"{scenario.Name}: {Printable.Line(scenario.Question)}"]);
-        _feed = new EventFeed(recorder, Interval, one => Write(lines.Add(one)), lines.Add, now => Write(Label.Length > 0 || !ShowsStatus ? [] : lines.Tick(now)));
+        _feed = new EventFeed(
+            recorder,
+            Interval,
+            recorded => Write(lines.Add(recorded)),
+            lines.Add,
+            now => Write(Label.Length > 0 || !ShowsStatus ? [] : lines.Tick(now)));
     }
 
     public void Dispose() => _feed?.Dispose();

@@ -51,7 +51,11 @@ internal sealed record BatchInput(IReadOnlyList<BatchItem> Items, IReadOnlyList<
         var names = right.ToLookup(file => file.Read.Required.Name);
         return new BatchInput(
             [.. right.Select(file => Item(names[file.Read.Required.Name].Count() == 1 ? file.Read.Required.Name : Path.ChangeExtension(file.Path, null), file.Path, file.Read))],
-            [.. before, .. files.SelectMany(file => file.Read.Problems), .. right.SelectMany(file => Runnable.RefusedSettings(file.Read.Required))]);
+            [
+                .. before,
+                .. files.SelectMany(file => file.Read.Problems),
+                .. right.SelectMany(file => Runnable.RefusedSettings(file.Read.Required)),
+            ]);
     }
 
     /// <summary>Those that a user asks for.</summary>

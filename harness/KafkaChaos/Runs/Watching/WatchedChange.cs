@@ -77,7 +77,8 @@ internal sealed partial class WatchedChange(IReadOnlyList<string> command, Actio
         {
             // A program may listen for Ctrl-C although it was started to ignore it.
             var when = _over.Task.IsCompleted ? " after Ctrl-C, which may have interrupted it" : "";
-            Reservation = string.Create(CultureInfo.InvariantCulture, $"The command {command[0]} ended with exit code {process.ExitCode}{when}.");
+            Reservation = string.Create(
+                CultureInfo.InvariantCulture, $"The command {command[0]} ended with exit code {process.ExitCode}{when}.");
             say(Reservation);
         }
     }

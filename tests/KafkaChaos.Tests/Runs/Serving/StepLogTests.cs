@@ -82,7 +82,8 @@ public sealed class StepLogTests
         var snapshot = new ClusterSnapshot([], null, null, [new("mine", 0, B, [B], [B])], []);
         var topology = UpScenario.Draft(UpScenario.DefaultLayout([]), []).With([]).Required.Topology;
 
-        var named = await UserLeaders.NameAsync(Parse("{'kill': {'zone-of': {'leader-of': 'mine/0'}}}"), topology, () => Task.FromResult(snapshot));
+        var request = Parse("{'kill': {'zone-of': {'leader-of': 'mine/0'}}}");
+        var named = await UserLeaders.NameAsync(request, topology, () => Task.FromResult(snapshot));
 
         Assert.That(YamlText.Of(named), Is.EqualTo($"kill: {{ zone-of: {{ node: {B} }} }}\n"));
         var beyondTheLast = Parse("{'kill': {'leader-of': 'mine/7'}}");
