@@ -1,6 +1,6 @@
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Offline;
+namespace KafkaChaos.Tests.Launcher;
 
 /// <summary>How a nightly job chooses between the archive of its tag and the source.</summary>
 [Platform("Linux")]
@@ -8,9 +8,9 @@ internal sealed class ReleaseDownloadTests
 {
     // The archive's program only prints its arguments, and the source can't be built.
     private const string MakeRelease = """
-        mkdir -p checkout/offline bin kafkachaos "$release"
+        mkdir -p checkout/harness bin kafkachaos "$release"
         cp -R "$home/.ci" "$home/kafkachaos" "$home/global.json" checkout
-        cp -R "$home/offline/launcher" checkout/offline
+        cp -R "$home/harness/launcher" checkout/harness
         printf '#!/bin/sh\necho "released program: $*"\n' >kafkachaos/kafkachaos
         printf '#!/bin/sh\nexit 1\n' >bin/dotnet
         chmod +x kafkachaos/kafkachaos bin/dotnet

@@ -1,7 +1,7 @@
 using System.Globalization;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Offline.Launcher;
+namespace KafkaChaos.Tests.Launcher;
 
 /// <summary>What the launcher does for a verb that needs an engine.</summary>
 [TestFixture]

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Offline.Launcher;
+namespace KafkaChaos.Tests.Launcher;
 
 /// <summary>The launcher must run on macOS, which has bash 3.2 and BSD's tools.</summary>
 internal sealed class PortabilityTests
@@ -9,7 +9,7 @@ internal sealed class PortabilityTests
     private static IEnumerable<string> Scripts =>
     [
         Path.Combine(Repository.Root, "kafkachaos"),
-        .. Directory.GetFiles(Path.Combine(Repository.Root, "offline", "launcher")),
+        .. Directory.GetFiles(Path.Combine(Repository.Root, "harness", "launcher")),
     ];
 
     [TestCase(@"\b(declare|local) -\w*[Agnlu]", "declare -A ahead=()")]

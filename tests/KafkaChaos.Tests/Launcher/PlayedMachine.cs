@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 
-namespace KafkaChaos.Tests.Offline.Launcher;
+namespace KafkaChaos.Tests.Launcher;
 
 /// <summary>A checkout of its own with the real launcher in it, on a machine whose other programs are played by shell scripts.</summary>
 /// <remarks>Each played program writes its name and arguments into <see cref="Calls"/>. No Docker, no network, nothing outside of a temporary folder.</remarks>
@@ -23,7 +23,7 @@ internal sealed class PlayedMachine : IDisposable
     /// <summary>Of a user on Debian without Docker, with a .NET SDK that builds, tests and runs everything.</summary>
     public PlayedMachine()
     {
-        foreach (var folder in new[] { "programs", "home", "run", "log", "checkout/harness", "checkout/tests", "checkout/scenarios", "checkout/offline/packages/ZooKeeperNetEx", "checkout/offline/launcher" })
+        foreach (var folder in new[] { "programs", "home", "run", "log", "checkout/tests", "checkout/scenarios", "checkout/offline/packages/ZooKeeperNetEx", "checkout/harness/launcher" })
         {
             Directory.CreateDirectory(At(folder));
         }
@@ -33,7 +33,7 @@ internal sealed class PlayedMachine : IDisposable
             File.CreateSymbolicLink(At("programs", program), Found(program));
         }
 
-        foreach (var file in Directory.GetFiles(Path.Combine(Repository.Root, "offline", "launcher")).Append(Launcher))
+        foreach (var file in Directory.GetFiles(Path.Combine(Repository.Root, "harness", "launcher")).Append(Launcher))
         {
             Executable(At("checkout", Path.GetRelativePath(Repository.Root, file)), Moved(File.ReadAllText(file)));
         }

@@ -2,7 +2,7 @@ using System.Globalization;
 using KafkaChaos.Clusters;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Offline.Launcher;
+namespace KafkaChaos.Tests.Launcher;
 
 /// <summary><c>./kafkachaos test</c>: its last line and its exit code.</summary>
 [TestFixture]

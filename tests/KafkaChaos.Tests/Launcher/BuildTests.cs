@@ -2,7 +2,7 @@ using System.Globalization;
 using KafkaChaos.Clusters;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Offline.Launcher;
+namespace KafkaChaos.Tests.Launcher;
 
 /// <summary>How the launcher builds.</summary>
 [TestFixture]
