@@ -51,7 +51,7 @@ internal static class AdviseVerb
         answers.AddTo(verb);
         verb.SetAction(parsed =>
         {
-            var paths = parsed.GetValue(file)!.Select(given => given == "-" ? given : BuiltIns.Find(given)).ToList();
+            var paths = parsed.GetValue(file)!.Select(given => given == "-" ? given : BuiltIns.FindTopology(given)).ToList();
             var (source, _) = answers.Open(parsed, paths, remark => remark.Option == ZoneAnswers.Option);
             var read = ScenarioReader.ReadTopologyText(source.Text, source.Path);
             var topology = read.Topology ?? throw new ScenarioException(read.Problems);

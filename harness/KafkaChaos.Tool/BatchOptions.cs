@@ -189,7 +189,7 @@ internal sealed class BatchOptions
     {
         var ofKafka = Split(parsed.GetValue(_versions)).Where(word => VersionWord.Read(word).Kind == NodeKind.Kafka).ToList();
         var version = ofKafka is [var only] ? only : null;
-        return _answers.Layouts(parsed, BuiltIns.FindAll(parsed.GetValue(Topologies) ?? []), version);
+        return _answers.Layouts(parsed, BuiltIns.FindTopologies(parsed.GetValue(Topologies) ?? []), version);
     }
 
     private Shard? ShardOf(ParseResult parsed, IReadOnlyList<BatchItem> suite, bool isComparison)

@@ -50,8 +50,13 @@ internal static partial class BuiltIns
 
     /// <summary>The same of several, with every word that is neither.</summary>
     /// <exception cref="ScenarioException">One is neither.</exception>
-    public static IReadOnlyList<string> FindAll(IReadOnlyList<string> given) =>
-        given.Where(one => Look(one) is null).Select(Unknown).ToList() is { Count: > 0 } unknown ? throw new ScenarioException(unknown) : [.. given.Select(one => Look(one)!)];
+    public static IReadOnlyList<string> FindAll(IReadOnlyList<string> given) => FindAll(given, Unknown);
+
+    /// <summary>As <see cref="Find"/>, where the user means a topology. A scenario stands for its own.</summary>
+    public static string FindTopology(string given) => FindTopologies([given])[0];
+
+    /// <inheritdoc cref="FindTopology"/>
+    public static IReadOnlyList<string> FindTopologies(IReadOnlyList<string> given) => FindAll(given, UnknownTopology);
 
     /// <returns>Null for a word that can only be a name, and is none. A path that leads nowhere is for its reader to refuse.</returns>
     public static string? Look(string given) =>
@@ -77,6 +82,21 @@ internal static partial class BuiltIns
         {
             Meant = NearMiss.Of(given, [.. All.Select(NameOf)]) ?? SubcommandLike(given),
         };
+
+    private static Problem UnknownTopology(string given)
+    {
+        var message = $"there is no such file, and no built-in topology has that name; {ToolName.Here} list shows them";
+        return new("topology", 0, 0, "", message, given, [])
+        {
+            Meant = NearMiss.Of(given, LayoutNames) ?? NearMiss.Of(given, ScenarioNames),
+        };
+    }
+
+    private static List<string> FindAll(IReadOnlyList<string> given, Func<string, Problem> describeUnknown)
+    {
+        var unknown = given.Where(word => Look(word) is null).Select(describeUnknown).ToList();
+        return unknown.Count > 0 ? throw new ScenarioException(unknown) : [.. given.Select(word => Look(word)!)];
+    }
 
     private static string? SubcommandLike(string given)
     {

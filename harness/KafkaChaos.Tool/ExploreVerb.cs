@@ -31,8 +31,8 @@ internal static partial class ExploreVerb
         };
         var within = new Option<string?>("--within")
         {
-            Description = "Break only one site at a time, so the cluster must survive every scenario.",
-            HelpName = "site",
+            Description = "With the word site, break only one site at a time, so the cluster must survive every scenario.",
+            HelpName = "scope",
         };
         within.AcceptOnlyFromAmong("site");
         var to = new Option<string?>("--to") { Description = "A later release of Kafka: some scenarios upgrade brokers to it.", HelpName = "version" };
@@ -51,7 +51,7 @@ internal static partial class ExploreVerb
         answers.AddTo(verb);
         verb.SetAction(async (parsed, token) =>
         {
-            var path = BuiltIns.Find(parsed.GetValue(file)!);
+            var path = BuiltIns.FindTopology(parsed.GetValue(file)!);
             var whole = answers.Layouts(parsed, [path])[0];
             var topology = whole.Read();
             if (topology.Brokers.Any() && topology.Topics.Count == 0)

@@ -12,15 +12,19 @@ internal static class FormatOption
     public const string Json = "json";
     public const string Markdown = "markdown";
 
-    /// <param name="more">The command's formats besides the three that all have.</param>
-    public static Option<string> Create(params IEnumerable<string> more) => Create(more, name => name);
+    private static readonly string[] OfResults = [Table, Json, Markdown];
 
-    public static Option<ReportFormat> ForPlans() => Create([], name => Enum.Parse<ReportFormat>(name, ignoreCase: true));
+    /// <param name="more">The command's formats besides the three that every result has.</param>
+    public static Option<string> Create(params IEnumerable<string> more) => Create([.. OfResults.Union(more)], name => name);
 
-    private static Option<T> Create<T>(IEnumerable<string> more, Func<string, T> convert)
+    public static Option<ReportFormat> ForPlans() => Create(OfResults, name => Enum.Parse<ReportFormat>(name, ignoreCase: true));
+
+    public static Option<string> ForListings() => Create([Table, Json], name => name);
+
+    public static void WriteJson(object answer) => Console.Out.WriteLine(FormattedReport.JsonOf(answer));
+
+    private static Option<T> Create<T>(string[] names, Func<string, T> convert)
     {
-        string[] common = [Table, Json, Markdown];
-        string[] names = [.. common.Union(more)];
         var option = new Option<T>(Name)
         {
             Description = $"Print the result as {string.Join(", ", names[..^1])} or {names[^1]}.",

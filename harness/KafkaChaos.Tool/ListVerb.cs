@@ -10,26 +10,50 @@ internal static class ListVerb
 {
     public static Command Create()
     {
-        var verb = new Verb("list", "Show the built-in scenarios and topologies.", "list");
-        verb.SetAction(_ =>
+        var format = FormatOption.ForListings();
+        var verb = new Verb("list", "Show the built-in scenarios and topologies.", "list") { format };
+        verb.SetAction(parsed =>
         {
-            Console.Out.WriteLine($"Scenarios ({ToolName.Here} run NAME):");
-            foreach (var group in ScenarioGroups.Of(Read(BuiltIns.Scenarios)))
+            if (parsed.GetValue(format) == FormatOption.Json)
             {
-                Write(group.Key, group);
+                WriteJson();
+            }
+            else
+            {
+                WriteText();
             }
 
-            Write("Known bugs, which fail on their own release and run only if you ask for them", Read(BuiltIns.KnownBugs));
-            Console.Out.WriteLine($"\nRehearsals and comparisons ({ToolName.Here} help run NAME):\n");
-            foreach (var subcommand in RunVerb.CreateSubcommands())
-            {
-                Console.Out.WriteLine($"  run {subcommand.Name}\n      {subcommand.Description}");
-            }
-
-            Console.Out.WriteLine($"\nTopologies ({ToolName.Here} plan NAME, or topology: NAME in a scenario):\n\n  {string.Join("\n  ", BuiltIns.LayoutNames)}");
             return ExitCode.Passed;
         });
         return verb;
+    }
+
+    private static void WriteJson() => FormatOption.WriteJson(new
+    {
+        Scenarios = Read(BuiltIns.Scenarios).Select(JsonOf),
+        KnownBugs = Read(BuiltIns.KnownBugs).Select(JsonOf),
+        Topologies = BuiltIns.LayoutNames,
+    });
+
+    private static object JsonOf(Scenario scenario) => new { scenario.Name, scenario.Question, scenario.Tags };
+
+    private static void WriteText()
+    {
+        Console.Out.WriteLine($"Scenarios ({ToolName.Here} run NAME):");
+        foreach (var group in ScenarioGroups.Of(Read(BuiltIns.Scenarios)))
+        {
+            Write(group.Key, group);
+        }
+
+        Write("Known bugs, which fail on their own release and run only if you ask for them", Read(BuiltIns.KnownBugs));
+        Console.Out.WriteLine($"\nRehearsals and comparisons ({ToolName.Here} help run NAME):\n");
+        foreach (var subcommand in RunVerb.CreateSubcommands())
+        {
+            Console.Out.WriteLine($"  run {subcommand.Name}\n      {subcommand.Description}");
+        }
+
+        Console.Out.WriteLine($"\nTopologies ({ToolName.Here} plan NAME, or topology: NAME in a scenario):\n");
+        Console.Out.WriteLine($"  {string.Join("\n  ", BuiltIns.LayoutNames)}");
     }
 
     private static IEnumerable<Scenario> Read(IEnumerable<string> files) =>

@@ -61,7 +61,7 @@ internal sealed class MoveOptions
     /// <exception cref="ScenarioException">The wanted layout is wrong, or no runbook leads there.</exception>
     public int Show(ParseResult parsed, string name, Topology today, ReportFormat format)
     {
-        var path = BuiltIns.Find(parsed.GetValue(_wanted)!);
+        var path = BuiltIns.FindTopology(parsed.GetValue(_wanted)!);
         var read = ScenarioReader.ReadTopology(path);
         var request = new MoveRequest(today, read.Topology ?? throw new ScenarioException(read.Problems))
         {

@@ -72,7 +72,7 @@ internal static class PlanVerb
             // A plan of losses has what is unconfirmed by itself, and for a person nothing may come before its answer.
             var isOfLosses = !upgrade.Asks(parsed) && !move.Asks(parsed) && parsed.GetValue(fix) is null;
             var isForPerson = isOfLosses && parsed.GetValue(format) == ReportFormat.Table;
-            var paths = parsed.GetValue(file)!.Select(given => given == "-" ? given : BuiltIns.Find(given)).ToList();
+            var paths = parsed.GetValue(file)!.Select(given => given == "-" ? given : BuiltIns.FindTopology(given)).ToList();
             var ((path, text), imported) = isForPerson
                 ? answers.OpenQuietly(parsed, paths)
                 : answers.Open(parsed, paths, remark => !(remark.IsUnconfirmed && isOfLosses));

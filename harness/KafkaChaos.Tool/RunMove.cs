@@ -38,7 +38,7 @@ internal sealed class RunMove : RunSubcommand
             throw Refusal($"needs one --topology and --move-to, such as {Example}");
         }
 
-        var wanted = Layout.Read(BuiltIns.Find(path), out var problems) ?? throw new ScenarioException(problems);
+        var wanted = Layout.Read(BuiltIns.FindTopology(path), out var problems) ?? throw new ScenarioException(problems);
         var method = MoveOptions.MethodOf(run.Parsed.GetValue(_method));
         return run.RehearseAsync(Plan(), token);
 

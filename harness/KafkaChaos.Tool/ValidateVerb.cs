@@ -22,23 +22,26 @@ internal static class ValidateVerb
         {
             Description = "Also check this machine: its kernel, Docker, memory and disk.",
         };
+        var format = FormatOption.ForListings();
         var verb = new Verb(
             "validate",
             "Find the errors in scenario files, without running them.",
             "validate my-scenario.yaml",
-            "validate scenarios --topology my-cluster.yaml") { paths, here };
+            "validate scenarios --topology my-cluster.yaml") { paths, here, format };
         var options = new BatchOptions();
         options.AddChoiceTo(verb);
-        verb.SetAction((parsed, token) =>
+        verb.SetAction(async (parsed, token) =>
         {
             var given = parsed.GetValue(paths)!;
-            return ValidateAsync(given, parsed.GetValue(here), files => Forecast(files, given, options, parsed), token);
+            var report = await ValidateAsync(given, parsed.GetValue(here), files => Forecast(files, given, options, parsed), token);
+            report.Write(parsed.GetValue(format)!);
+            return report.IsValid ? ExitCode.Passed : ExitCode.BadInput;
         });
         return verb;
     }
 
-    private static async Task<int> ValidateAsync(
-        IReadOnlyList<string> given, bool here, Action<IReadOnlyList<ScenarioFile>> forecast, CancellationToken token)
+    private static async Task<ValidationReport> ValidateAsync(
+        IReadOnlyList<string> given, bool here, Func<IReadOnlyList<ScenarioFile>, List<RunForecast>> forecast, CancellationToken token)
     {
         var read = ScenarioFiles.Read(given.Select(BuiltIns.Look).OfType<string>());
         read = read with { Files = [.. read.Files.Select(AsWatchFile)] };
@@ -52,10 +55,6 @@ internal static class ValidateVerb
         problems.AddRange(scenarios.SelectMany(ForeseenOf).DistinctBy(problem => problem.ToString()));
         problems.AddRange(read.Files.SelectMany(RefusedSettingsOf).DistinctBy(problem => problem.ToString()));
         Show(problems);
-        foreach (var problem in scenarios.SelectMany(result => NotYet.Of(result.Scenario!)))
-        {
-            Console.Out.WriteLine($"note: can be read and planned, but not yet run: {problem}");
-        }
 
         try
         {
@@ -70,15 +69,14 @@ internal static class ValidateVerb
             await Console.Error.WriteLineAsync(noEngine.Message);
         }
 
-        if (!HaveErrors(problems))
-        {
-            forecast(read.Files);
-        }
-
-        var files = read.Files.ToLookup(file => file.Path);
-        var right = files.Count(file => file.All(one => one.IsRight) && !HaveErrors(problems.Where(problem => problem.File == file.Key)));
-        Console.Out.WriteLine($"{right} of {files.Count} files are valid; errors: {problems.Count(IsError)}, warnings: {problems.Count(problem => !IsError(problem))}");
-        return HaveErrors(problems) ? ExitCode.BadInput : ExitCode.Passed;
+        var files =
+            from file in read.Files
+            group file by file.Path into modes
+            let hasErrors = HaveErrors(problems.Where(problem => problem.File == modes.Key))
+            select (modes.Key, modes.All(mode => mode.IsRight) && !hasErrors);
+        var notes = scenarios.SelectMany(result => NotYet.Of(result.Scenario!))
+            .Select(problem => $"can be read and planned, but not yet run: {problem}");
+        return new([.. files], problems, [.. notes], HaveErrors(problems) ? [] : forecast(read.Files));
     }
 
     private static ScenarioFile AsWatchFile(ScenarioFile file) =>
@@ -87,34 +85,23 @@ internal static class ValidateVerb
             : file;
 
     // Tells what `run` would do with each batch file, and with the scenarios if options change them.
-    private static void Forecast(IReadOnlyList<ScenarioFile> files, string[] given, BatchOptions options, ParseResult parsed)
+    private static List<RunForecast> Forecast(IReadOnlyList<ScenarioFile> files, string[] given, BatchOptions options, ParseResult parsed)
     {
         var scenarios = files.Where(file => file.Scenario is not null).Select(file => (file.Path, file.Scenario!)).ToList();
         if (scenarios.Count > 0 && options.AreIn(parsed))
         {
             // `run` passes over the batch files in a folder of scenarios.
             var found = BatchInput.Of(scenarios, []).AskedForBy(given.Select(BuiltIns.Look).OfType<string>());
-            Forecast("", options.Variants(parsed, found.Items, null).Items);
-            return;
+            return [new(null, options.Variants(parsed, found.Items, null).Items)];
         }
 
-        foreach (var source in files.Select(file => file.Batch).OfType<SourceFile>())
+        return [.. files.Select(file => file.Batch).OfType<SourceFile>().Select(OfBatch)];
+
+        RunForecast OfBatch(SourceFile source)
         {
             var (input, batch) = BatchFile.Read(source, BuiltIns.Named);
-            Forecast($"{source.Path}: ", options.Variants(parsed, input.Items, batch).Items);
+            return new(source.Path, options.Variants(parsed, input.Items, batch).Items);
         }
-    }
-
-    private static void Forecast(string source, IReadOnlyList<BatchItem> items)
-    {
-        foreach (var item in items.OrderBy(item => item.Skipped is not null))
-        {
-            var line = item.Skipped is { } reason ? $"will be skipped: {item.Name}: {reason}" : $"will run: {item.Name}";
-            Console.Out.WriteLine(SafeText.Line(line));
-        }
-
-        var due = items.Count(item => item.Skipped is null);
-        Console.Out.WriteLine(SafeText.Line($"{source}{due} of {items.Count} scenarios will run"));
     }
 
     private static IEnumerable<Problem> RefusedSettingsOf(ScenarioFile file) =>
@@ -175,7 +162,5 @@ internal static class ValidateVerb
         }
     }
 
-    private static bool IsError(Problem problem) => problem.Severity == Severity.Error;
-
-    private static bool HaveErrors(IEnumerable<Problem> problems) => problems.Any(IsError);
+    private static bool HaveErrors(IEnumerable<Problem> problems) => problems.Any(problem => problem.Severity == Severity.Error);
 }

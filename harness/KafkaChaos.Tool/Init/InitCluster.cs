@@ -40,7 +40,7 @@ internal sealed class InitCluster
             return Layout.Read(draft.TopologyPath, out problems) ?? throw new ScenarioException(problems);
         }
 
-        var given = parsed.GetValue(_files)!.Select(path => path == "-" ? path : BuiltIns.Find(path)).ToList();
+        var given = parsed.GetValue(_files)!.Select(path => path == "-" ? path : BuiltIns.FindTopology(path)).ToList();
         var file = given.Count > 0 ? _answers.Open(parsed, given, _ => true).File : Search(parsed, repository, isOptional);
         if (file is null)
         {

@@ -246,7 +246,7 @@ internal sealed class UpVerb : Verb
     private (ScenarioDraft Draft, string? Remark) ReadScenario(ParseResult parsed)
     {
         var releases = ReadReleases(parsed);
-        var paths = BuiltIns.FindAll(parsed.GetValue(_topology) is { } topology ? [topology] : []);
+        var paths = BuiltIns.FindTopologies(parsed.GetValue(_topology) is { } topology ? [topology] : []);
         var kafka = releases.Find(release => release.Kind == NodeKind.Kafka)?.QualifiedVersion;
         var isLinked = LinkedMachine.Current is not null;
         if (_answers.Layouts(parsed, paths, kafka) is [var given])

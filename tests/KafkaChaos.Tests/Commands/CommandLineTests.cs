@@ -128,6 +128,22 @@ public sealed class CommandLineTests
         Assert.That(ended.Code, Is.EqualTo(code));
     }
 
+    [TestCase("needs-docker up --topology three-zone")]
+    [TestCase("needs-docker run --topology three-zone")]
+    [TestCase("plan three-zone")]
+    [TestCase("plan three-zones --move-to three-zone")]
+    [TestCase("advise --voters 3 --brokers 3 three-zone")]
+    public async Task Topology_UnknownName_IsNotCalledAScenario(string line)
+    {
+        using var folder = new ReadersFolder(Repository.Root);
+
+        var ended = await folder.TypeAsync($"./kafkachaos {line}");
+
+        Assert.That(ended.Output, Does.StartWith("topology: there is no such file, and no built-in topology has that name"));
+        Assert.That(ended.Output, Does.Contain("did you mean three-zones?"));
+        Assert.That(ended.Code, Is.EqualTo(64));
+    }
+
     [Test]
     public async Task Format_Json_PrintsWhatTheOlderOptionPrints()
     {

@@ -1,13 +1,10 @@
 using System.Text.Json;
-using KafkaChaos.Histories;
 
 namespace KafkaChaos.Reports;
 
 /// <summary>The result of <c>explain</c> for programs. Its keys are a promise, so they are all written out here.</summary>
 internal static class ExplainJson
 {
-    private static JsonSerializerOptions Options { get; } = new(HistoryFormat.Options) { WriteIndented = true, NewLine = "\n" };
-
     public static string Of(ExplainResult result)
     {
         var json = new
@@ -23,7 +20,7 @@ internal static class ExplainJson
             Notes = ExplainText.Notes(result).ToList(),
             Cancelled = result.IsCancelled,
         };
-        return JsonSerializer.Serialize(json, Options) + "\n";
+        return FormattedReport.JsonOf(json) + "\n";
     }
 
     private static object Run(ControlRun run) => new
