@@ -30,6 +30,21 @@ public sealed class LookBackTests
         Assert.That(output, Does.Contain(answer));
     }
 
+    [TestCase("check packed/own", "PASSED  small\n")]
+    [TestCase("show 39da7a13 --runs packed", "PASSED  small\n")]
+    [TestCase("open packed/own", "packed/own/report.html")]
+    [TestCase("compare packed/own runs/two", "NOT WORSE")]
+    public async Task Command_FolderWithACompressedHistory_TakesItAsARun(string command, string answer)
+    {
+        using var folder = new ReadersFolder(Repository.Root);
+
+        var (code, output) = await folder.TypeAsync(
+            $"mkdir packed && cp -r runs/one/ packed/own && gzip packed/own/history.jsonl && ./kafkachaos {command}");
+
+        Assert.That(output, Does.Contain(answer));
+        Assert.That(code, Is.Zero);
+    }
+
     [Test]
     public async Task ThePageIsOpenedWhereThereIsADesktop()
     {

@@ -8,6 +8,7 @@ namespace KafkaChaos.Checking;
 internal sealed record RunFiles(string Folder, string History)
 {
     private const string HistoryFile = "history.jsonl";
+    private const string CompressedHistoryFile = "history.jsonl.gz";
 
     public string Scenario => Path.Combine(Folder, "scenario.yaml");
 
@@ -25,8 +26,12 @@ internal sealed record RunFiles(string Folder, string History)
         ? In(path)
         : new(Path.GetDirectoryName(Path.GetFullPath(path))!, path);
 
-    /// <param name="folder">That of a run.</param>
-    public static RunFiles In(string folder) => new(folder, Path.Combine(folder, HistoryFile));
+    /// <param name="folder">That of a run. Somebody may have compressed its history since.</param>
+    public static RunFiles In(string folder)
+    {
+        var (plain, compressed) = (Path.Combine(folder, HistoryFile), Path.Combine(folder, CompressedHistoryFile));
+        return new(folder, !File.Exists(plain) && File.Exists(compressed) ? compressed : plain);
+    }
 
     /// <summary>What is not there and what to give; null where all is.</summary>
     /// <param name="scenario">The scenario to judge by; null for the one in the folder.</param>

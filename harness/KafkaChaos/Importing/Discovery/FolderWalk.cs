@@ -15,7 +15,7 @@ internal static partial class FolderWalk
     private static readonly string[] GeneratedFolders = ["node_modules", "vendor", "venv", "obj", "target", "Debug", "Release"];
 
     // A stored run and a checkout of KafkaChaos are full of clusters that aren't the team's.
-    private static readonly string[] MarksOfOurFolders = ["history.jsonl", "KafkaChaos.sln"];
+    private static readonly string[] MarksOfOurFolders = ["history.jsonl", "history.jsonl.gz", "KafkaChaos.sln"];
 
     /// <summary>Empty files are left out, and so are pipes, which have no length.</summary>
     public static List<WalkedFile> Files(string folder)
