@@ -91,6 +91,16 @@ public sealed class ClientComparisonTests
         Assert.That(ClientsPage.Of(table, "."), Does.Contain("new leaders after 6.8 s").And.Contain(lines ?? "Nothing is recommended"));
     }
 
+    [TestCase(null, "This doesn't tell how long the clients pause, because the run is inconclusive.")]
+    [TestCase(6, "The cluster had new leaders after 6 s. The producers' pauses are not proved, because the run is inconclusive.")]
+    public void Headline_InconclusiveRun_ClaimsOnlyWhatWasSeen(int? failover, string expected)
+    {
+        LibraryRows java = new("Java", [new ClientRow("stock", Stock)]);
+        var table = new ClientTable(failover is { } seconds ? S(seconds) : null, [java]) { Doubt = "Someone stopped the run." };
+
+        Assert.That(table.Headline, Is.EqualTo(expected));
+    }
+
     private static Layout Named(string name) => Layout.Read(Path.Combine(Repository.Root, "scenarios", "topologies", $"{name}.yaml"), out _)!;
 
     // The second producer's records lie behind those of the first.

@@ -42,6 +42,9 @@ internal sealed record SpreadColumn(string Name, Topology Topology, Plan Plan, I
         _ => Verdict.Inconclusive,
     };
 
+    /// <summary>Whether its runs showed either harm, or that it keeps writing.</summary>
+    public bool IsProved => Tone != Verdict.Inconclusive || Worst.Waits || !Worst.KeepsQuorum;
+
     /// <summary>The sites that lost nodes.</summary>
     public IReadOnlyList<string> Struck => [.. Topology.Nodes.Where(node => Down.Contains(node.Name)).Select(Topology.DomainOf).Distinct()];
 

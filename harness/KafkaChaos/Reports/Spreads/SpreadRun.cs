@@ -22,9 +22,15 @@ internal sealed record SpreadRun(IReadOnlyList<string> Down, long Acknowledged, 
     /// <summary>How long 99% of them took at most.</summary>
     public TimeSpan SlowWrite { get; init; }
 
-    /// <returns>Null where no site was lost and came back, as in a run that ended before.</returns>
+    /// <returns>Null unless a site was lost and came back, and the run came to its end.</returns>
     public static SpreadRun? Of(RecordedRun run)
     {
+        // A run that is cut off undoes its faults early, and reads no record back.
+        if (RunCauses.Of(run.History) is not null)
+        {
+            return null;
+        }
+
         var (trial, requests) = (run.Judge().Trial!, run.History.Of<FaultRequested>().ToList());
         if (requests is not [var loss, ..] || requests.Find(request => request.Fault.IsUndo()) is not { } undo)
         {

@@ -14,10 +14,23 @@ internal static class SpreadWords
 
     public static string Headline(IReadOnlyList<SpreadColumn> columns)
     {
-        var kept = columns.Count(column => column.Tone == Checking.Verdict.Passed);
-        var losers = columns.Count(column => column.Worst.Lost > 0);
-        return $"{(kept == 0 ? "None" : Plurals.Count(kept))} of {Plurals.Count(columns.Count, "layout")} kept writing "
-            + $"whichever site failed.{(losers == 0 ? "" : $" {Plurals.Count(losers)} lost records.")}";
+        var proved = columns.Where(column => column.IsProved).ToList();
+        if (proved.Count == 0)
+        {
+            return "This doesn't tell which layouts keep writing when a site fails.";
+        }
+
+        var kept = proved.Count(column => column.Tone == Checking.Verdict.Passed);
+        var losers = proved.Count(column => column.Worst.Lost > 0);
+        var open = columns.Count - proved.Count;
+        var keepers = kept == 0 && open == 0 ? "None" : Plurals.Count(kept);
+        string?[] sentences =
+        [
+            $"{keepers} of {Plurals.Count(proved.Count, "layout")} kept writing whichever site failed.",
+            losers == 0 ? null : $"{Plurals.Count(losers)} lost records.",
+            open == 0 ? null : $"{Plurals.Count(open)} more {Plurals.Agree(open, "is", "are")} not proved.",
+        ];
+        return string.Join(' ', sentences.OfType<string>());
     }
 
     /// <summary>How many places a layout has, such as <c>Two sites and a tiebreaker</c>.</summary>

@@ -19,18 +19,32 @@ internal static class ExplorationTable
             var file = Path.Combine(folder, find.File);
             return new ExploredFind(find.Told, file, File.Exists(file) ? File.ReadAllText(file) : "", string.Create(CultureInfo.InvariantCulture, $"{find.Shown} of {Plurals.Count(find.Runs, "run")}"), find.Folder is { } run ? Path.Combine(run, "report.html") : null);
         }).ToList();
-        var (predicted, doubtful) = (seeds.Count(one => one is { Code: ExitCode.Failed, Find: null }), seeds.Count(one => one is { Code: not (ExitCode.Passed or ExitCode.Failed), Find: null }));
-        var headline = $"{Plurals.Count(seeds.Count(one => one.Cells.Count > 0), "random scenario")} found {(finds.Count == 0 ? "nothing that was not predicted" : Plurals.Count(finds.Count, "surprise"))}.{Also(predicted, "lost records, as predicted")}{Also(doubtful, "proved nothing")}{(stopped is null ? "" : $" {stopped}")}";
         var targets = Aim.All(topology).Select(aim => aim.Kind).Distinct().Count();
         var rows = seeds.SelectMany(one => one.Cells).GroupBy(cell => cell.Fault).OrderBy(fault => fault.Key, StringComparer.Ordinal)
             .Select(fault => new ExploredFault(fault.Key, [.. Idea.Moments.Select(moment => fault.Where(cell => cell.While == moment).Select(cell => cell.Aim).Distinct().Count())], targets + (FaultKind.Of(fault.Key).IsRolling ? 1 : 0)));
         var audits = seeds.Select(seed => seed.Audit).OfType<ResultAudit>().ToList();
-        return new(headline, finds, Idea.Moments, [.. rows])
+        return new(HeadlineOf(seeds, finds.Count, stopped), finds, Idea.Moments, [.. rows])
         {
             Explained = ResultAudit.Sum(audits),
             Gaps = [.. audits.Where(audit => audit.Gap is not null).Select(audit => (audit.Gap!, audit.Folder))],
         };
     }
 
-    private static string Also(int runs, string did) => runs > 0 ? string.Create(CultureInfo.InvariantCulture, $" {runs} {did}.") : "";
+    private static string HeadlineOf(IReadOnlyList<ExploredSeed> seeds, int finds, string? stopped)
+    {
+        var hasResult = seeds.ToLookup(seed => seed.Find is not null || seed.Code is ExitCode.Passed or ExitCode.Failed);
+        var judged = hasResult[true].Count(seed => seed.Cells.Count > 0);
+        var inconclusive = hasResult[false].Count();
+        var predicted = seeds.Count(seed => seed is { Code: ExitCode.Failed, Find: null });
+        var found = finds == 0 ? "nothing that was not predicted" : Plurals.Count(finds, "surprise");
+        var isEmpty = judged == 0 && finds == 0;
+        string?[] sentences =
+        [
+            isEmpty ? "No random scenario had a result." : $"{Plurals.Count(judged, "random scenario")} found {found}.",
+            predicted == 0 ? null : $"{Plurals.Count(predicted)} lost records, as predicted.",
+            inconclusive == 0 ? null : $"{Plurals.Count(inconclusive)}{(isEmpty ? "" : " more")} proved nothing.",
+            stopped,
+        ];
+        return string.Join(' ', sentences.OfType<string>());
+    }
 }

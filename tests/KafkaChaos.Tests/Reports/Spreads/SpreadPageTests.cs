@@ -1,4 +1,5 @@
 using KafkaChaos.Checking;
+using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Reports;
@@ -64,7 +65,8 @@ public sealed class SpreadPageTests
     {
         IReadOnlyList<SpreadColumn> columns = [Column(Layouts[0], lost: 812), Column(Layouts[1], lost: 0, waits: true), WithWest(west => west), WithWest(west => west with { Trouble = "Inconclusive. <b>A busy machine.</b>" })];
         var html = SpreadPage.Of(columns, "runs", 1_000_000);
-        Assert.That(html, Does.Contain("<h1>1 of 4 layouts kept writing whichever site failed. 1 lost records.</h1>").And.Contain("&lt;b&gt;A busy").And.Not.Contain("{{"));
+        Assert.That(html, Does.Contain("<h1>1 of 3 layouts kept writing whichever site failed. 1 lost records. 1 more is not proved.</h1>"));
+        Assert.That(html, Does.Contain("&lt;b&gt;A busy").And.Not.Contain("{{"));
         foreach (var (width, isDark) in new[] { (1440, false), (390, true) })
         {
             await using var page = await Browser.OpenAsync(html, width, isDark);
@@ -84,6 +86,37 @@ public sealed class SpreadPageTests
         Assert.That((column.Worst.Name, SpreadWords.Outcome(column)), Is.EqualTo(("west", "Writing stops")));
         Assert.That(SpreadWords.OtherSites(column), Is.EqualTo("Site east: 0 lost, stopped for 13 s."));
         Assert.That(SpreadPage.Of([column], "runs", 1), Does.Not.Match("class=\"[^\"]*passed"));
+    }
+
+    [Test]
+    public void Headline_NoLayoutHasAResult_ClaimsNothing()
+    {
+        var notRun = Column(Layouts[0], lost: 0) with { Sites = [new("east", []) { Trouble = "Site east: not run." }] };
+
+        Assert.That(SpreadWords.Headline([notRun, notRun]), Is.EqualTo("This doesn't tell which layouts keep writing when a site fails."));
+    }
+
+    [Test]
+    public void Headline_OneLayoutLacksAResult_CountsItApart()
+    {
+        IReadOnlyList<SpreadColumn> columns = [Column(Layouts[0], lost: 812), WithWest(west => west with { Runs = [] })];
+
+        Assert.That(
+            SpreadWords.Headline(columns),
+            Is.EqualTo("0 of 1 layout kept writing whichever site failed. 1 lost records. 1 more is not proved."));
+    }
+
+    // A run that is cut off undoes its faults early, and doesn't read the records back.
+    [TestCase(RunEnd.Cancelled)]
+    [TestCase(RunEnd.Aborted)]
+    public void Run_ThatWasCutOffAfterItsUndo_HasNoResult(RunEnd how)
+    {
+        var story = PowerAndNetworkFaultTests.As(Fault.PowerOff, Fault.PowerOn);
+        story.Remove<ReadRecord>();
+        story.Remove<ReadEnded>();
+        story.Change<RunEnded>(_ => true, end => end with { How = how });
+
+        Assert.That(SpreadRun.Of(new RecordedRun(story.Scenario, story.History, new Dictionary<string, string>())), Is.Null);
     }
 
     [Test]

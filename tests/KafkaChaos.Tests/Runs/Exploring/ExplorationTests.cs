@@ -338,6 +338,18 @@ public sealed class ExplorationTests
         Assert.That(Directory.GetFiles(_folder, "seed-*"), Has.Length.EqualTo(1));
     }
 
+    [TestCase(new int[0], "No random scenario had a result.")]
+    [TestCase(new[] { ExitCode.Inconclusive, ExitCode.Environment }, "No random scenario had a result. 2 proved nothing.")]
+    [TestCase(
+        new[] { ExitCode.Passed, ExitCode.Inconclusive },
+        "1 random scenario found nothing that was not predicted. 1 more proved nothing.")]
+    public void Headline_RunsWithoutAResult_AreNotCountedAsClean(int[] codes, string expected)
+    {
+        var seeds = codes.Select((code, seed) => new ExploredSeed(seed, [.. Maker().Of(seed).Cells], code, null)).ToList();
+
+        Assert.That(ExplorationTable.Of(seeds, _folder, _layout.Read(), null).Headline, Is.EqualTo(expected));
+    }
+
     private IdeaMaker Maker(bool withinSite = false) => new(_layout, withinSite, null);
 
     private Exploration Explore(ExplorationLog log, Func<string, Find?> look, Idea? first = null) => new(_layout, Maker(), log, _folder, async (file, token) =>
