@@ -42,6 +42,24 @@ public sealed class StarvationTests
         }
     }
 
+    [TestCase(26.5, true)]
+    [TestCase(43.6, false)]
+    public void Excuse_BrokerExitsAtEachStart_CountsOnlyIfItsOldSessionIsGone(double sessionEnds, bool isExcused)
+    {
+        var story = new Story();
+        story.Remove<BrokerRegistration>(seen => seen.At == S(26.5));
+        story.Add(new BrokerRegistration(2, S(sessionEnds - 0.1), false, null) { At = S(sessionEnds) });
+        foreach (var exit in new[] { 40.5, 42.0, 43.2 })
+        {
+            story.Add(new NodeProcess(Story.Victims[1], ProcessChange.Exited, "exit code 1") { At = S(exit) });
+            story.Add(new NodeProcess(Story.Victims[1], ProcessChange.Started, "running") { At = S(exit + 0.1) });
+        }
+
+        Starve(story, 0.9, 0);
+
+        Assert.That(Timeline.Of(story.Trial).Starvation.ExcuseOf(S(39), S(44), S(3)) is not null, Is.EqualTo(isExcused));
+    }
+
     [Test]
     public void WhatNeverCameIsNotExcusedByIt()
     {

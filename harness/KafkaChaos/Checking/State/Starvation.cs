@@ -92,8 +92,15 @@ internal sealed class Starvation
     private Excuse? ExcuseOf(TimeSpan from, TimeSpan to, TimeSpan latest, TimeSpan bound)
     {
         // What came only after an undo had brought a node back may have waited for that undo, which a busy machine does not delay.
-        var since = _undos.Where(undo => undo.Requested > from && undo.Requested < to && undo.Helps < latest).Select(undo => undo.Requested).DefaultIfEmpty(from).Max();
-        var starved = Of(since, to);
+        var needed = _undos.LastOrDefault(undo => undo.Requested > from && undo.Requested < to && undo.Helps < latest);
+        var starved = Of(needed?.Requested ?? from, to);
+
+        // Nor does it delay the end of an old session, and the broker's failed starts are themselves what keeps it busy.
+        if (needed?.AwaitedOldSession is { } wait && wait.To < to)
+        {
+            starved -= Of(wait.From, wait.To);
+        }
+
         return to - from > bound && to - from - starved <= bound
             ? new(starved, $"the machine was short of CPU or disk for {Durations.Seconds(starved)} of these {Durations.Seconds(to - from)}")
             : null;

@@ -9,6 +9,9 @@ namespace KafkaChaos.Checking;
 /// <param name="Done">When the last of its nodes was seen to be back, and no earlier than it helps.</param>
 internal sealed record Undoing(TimeSpan Requested, TimeSpan Helps, TimeSpan Done)
 {
+    /// <summary>From a broker's first failed start to the last start that its old session outlived; null if none failed so.</summary>
+    public Span? AwaitedOldSession { get; private init; }
+
     public static IReadOnlyList<Undoing> All(History history, Topology topology) =>
         [.. history.Of<FaultRequested>().Where(request => request.Fault.IsUndo()).Select(undo => Of(history, topology, undo))];
 
@@ -17,7 +20,25 @@ internal sealed record Undoing(TimeSpan Requested, TimeSpan Helps, TimeSpan Done
         var nodes = topology.Nodes.Where(node => undo.Nodes.Contains(node.Name)).ToList();
         var helps = nodes.Select(node => Booted(history, undo, node) ?? undo.At).DefaultIfEmpty(undo.At).Min();
         var done = nodes.Select(node => Applied(history, undo, node)?.Seen ?? helps).Append(helps).Max();
-        return new(undo.At, helps, done);
+        var waits = nodes.Where(node => node.IsBroker).Select(broker => OldSessionWait(history, undo, broker));
+        return new(undo.At, helps, done) { AwaitedOldSession = waits.FirstOrDefault(wait => wait is not null) };
+    }
+
+    // On ZooKeeper, a broker exits at each start until the session of its former process has expired.
+    private static Span? OldSessionWait(History history, FaultRequested undo, Node broker)
+    {
+        var change = history.Of<BrokerRegistration>().FirstOrDefault(seen => seen.Broker == broker.Id && seen.At >= undo.At);
+        if (change is not { Registered: false } expiry || Applied(history, undo, broker) is not { } ready || ready.Seen < expiry.At)
+        {
+            return null;
+        }
+
+        var processes = history.Of<NodeProcess>()
+            .Where(process => process.Node == broker.Name && process.At >= undo.At && process.At <= expiry.Since)
+            .ToList();
+        var firstExit = processes.Find(process => process.Change == ProcessChange.Exited);
+        var lastStart = processes.FindLast(process => process.Change == ProcessChange.Started);
+        return firstExit is not null && lastStart is not null && firstExit.At < lastStart.At ? new Span(firstExit.At, lastStart.At) : null;
     }
 
     private static FaultApplied? Applied(History history, FaultRequested undo, Node node) => history.Of<FaultApplied>()
