@@ -49,6 +49,16 @@ internal sealed class OverlappingLossTests
     }
 
     [Test]
+    public void Lost_InThreeGroups_GistNamesTheOtherWay()
+    {
+        var story = Quiet(Acks.Leader).Isolate(14, Peers.Nodes, A).Do(16, Fault.Kill, A).Lead(17, 2, [2, 3]).Lose(10)
+            .Do(17.5, Fault.Heal, A).Do(18, Fault.Start, A).Lead(25, 2, [1, 2, 3]).Do(32, Fault.PowerOff, A, B, C).Lose(40)
+            .Do(33, Fault.PowerOn, A, B, C).Lead(36, 2, [1, 2, 3]).Do(42, Fault.PowerOff, A, B, C).Lose(60);
+
+        Assert.That(LossReasons.OfLost(story.Trial).Reason!.Gist, Does.EndWith("2 of the 3 had every copy on brokers that lost power."));
+    }
+
+    [Test]
     public void Lost_TwoBrokersTakeOver_NamesEachWithItsPartition()
     {
         var story = Quiet(Acks.Leader).Do(16, Fault.Kill, A).Lead(17, 2, [2, 3]).Lose(11)

@@ -128,7 +128,7 @@ internal sealed class TwoFaultTests
     {
         var (summary, text) = await ResultAsync("disk-fills-during-a-patch");
 
-        Assert.That(summary.Why, Does.StartWith("With acks=1").And.Contain("kafka-use1-1").And.Not.Contain("another way"));
+        Assert.That(summary.Why, Does.StartWith("With acks=1").And.Contain("kafka-use1-1").And.Not.Contain(" of the 4 "));
         Assert.That(summary.Steps, Is.EqualTo((int[])[1]));
         Assert.That(text, Does.Not.Contain("unexplained"));
         Assert.That(summary.Sentence, Does.Match(@"^4 of 7,761 .* lost\. .*22\.7 s\. You allow 10 s\.$"));
@@ -139,7 +139,8 @@ internal sealed class TwoFaultTests
     {
         var (summary, _) = await ResultAsync("last-replica-is-wiped");
 
-        Assert.That(summary.Why, Does.StartWith("Only kafka-rack1-1 had them").And.Match("176 of the 508 .* led .* again"));
+        Assert.That(summary.Why, Does.StartWith("Only kafka-rack1-1 had them"));
+        Assert.That(summary.Why, Does.EndWith("176 of the 508 had reached a follower, which had to drop its copies when kafka-rack1-1 led again."));
         Assert.That(summary.Remedy, Does.Contain("explain"), "with min.insync.replicas 2, the empty broker would lead all the same");
     }
 

@@ -174,7 +174,7 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
         new(
             "ReplicationExceedsTheLink",
             "availability",
-            "Give kafka-a-1 and kafka-b-1 well over 0.8 Mbit/s, or send less.",
+            "Give kafka-a-1 and kafka-b-1 well over 800 kbit/s, or send less.",
             Kafka(TwoBrokers, replicas: 2, minInSync: 2) + """
             load: { rate: 100/s, record: 2000B }
             steps:
@@ -265,12 +265,16 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
             "OffsetsNeedEveryReplica",
             "consumer-delay",
             "Set min.insync.replicas to 2 on the brokers.",
-            Kafka(ThreeBrokers, replicas: 3, minInSync: 2, ", min.insync.replicas: 3, offsets.topic.num.partitions: 1") + """
+            Kafka(
+                ThreeBrokers,
+                replicas: 3,
+                minInSync: 2,
+                ", min.insync.replicas: 3, offsets.topic.num.partitions: 1, group.min.session.timeout.ms: 2000") + """
             load:
               producers: { writer: { rate: 20/s } }
-              consumers: { readers: { group: readers, settings: { session.timeout.ms: 6000, heartbeat.interval.ms: 1000 } } }
+              consumers: { readers: { group: readers, settings: { session.timeout.ms: 2000, heartbeat.interval.ms: 500 } } }
             steps:
-              # A new coordinator has to write to the offsets before the group can go on.
+              # The member's session ends before the failover does. So it must join again, which needs a write to the offsets.
               - { after: 1s, as: crash, kill: { group-coordinator: readers } }
               - { after: 30s, start: { same-as: crash } }
             expect: { consumer: { delivered-within: 22s } }

@@ -77,7 +77,7 @@ internal static class AdviceFollower
             (file, _) => file.Set("expect/quorum", "survives")),
         new(
             nameof(Remedies.RaiseBandwidth),
-            @"give [\w, -]+ well over (?<rate>[\d.]+) Mbit/s, or send less",
+            @"give [\w, -]+ well over (?<rate>[\d.]+) (?<unit>[kM]bit/s), or send less",
             DoubleTheRate),
         new(
             nameof(Remedies.RaiseStatedLimit),
@@ -235,8 +235,9 @@ internal static class AdviceFollower
 
     private static void DoubleTheRate(YamlMappingNode file, Match words)
     {
-        var kilobits = (long)(2000 * double.Parse(words.Groups["rate"].Value, CultureInfo.InvariantCulture));
-        file.Faults("slow").ForEach(slow => slow.Set("rate", $"{kilobits}kbit/s"));
+        var doubled = 2 * decimal.Parse(words.Groups["rate"].Value, CultureInfo.InvariantCulture);
+        var rate = string.Create(CultureInfo.InvariantCulture, $"{doubled}{words.Groups["unit"].Value}");
+        file.Faults("slow").ForEach(slow => slow.Set("rate", rate));
     }
 
     private static void RestartInTurn(YamlMappingNode file, Match words)

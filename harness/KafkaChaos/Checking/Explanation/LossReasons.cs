@@ -122,9 +122,8 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
 
     private Reason Describe()
     {
-        var parts = _groups.Values.OrderByDescending(group => group.Records)
-            .Select(group => (Reason: Explain(group), group.Records))
-            .ToList();
+        var groups = _groups.Values.OrderByDescending(group => group.Records).ToList();
+        var parts = groups.ConvertAll(group => (Reason: Explain(group), group.Records));
         if (_removed > 0)
         {
             parts.Insert(0, (RemovedPartitions.Of(trial.History).Why(trial.Scenario)!, _removed));
@@ -142,30 +141,44 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         var advice = Fix is { } fix ? new FixCosts(trial.Scenario, fix).Advice : null;
         return new(string.Join(' ', causes), Remedies.Together(parts.Select(part => part.Reason.Remedy).Append(advice)))
         {
-            Gist = Gist(parts),
+            Gist = parts is [var main, ..]
+                ? Gist(main.Reason, _removed > 0 ? groups : groups[1..])
+                : "Unexplained. No fault was seen to take every copy.",
             Trail = Trail(),
         };
     }
 
-    // The way in which most records went is told, and the next one if there is room. The others are counted.
-    private string Gist(List<(Reason Reason, long Records)> parts)
+    // The main way is explained. The others are named if there is room, and otherwise only counted.
+    private string Gist(Reason main, List<Group> others)
     {
-        if (parts is not [var main, .. var others])
-        {
-            return "Unexplained. No fault was seen to take every copy.";
-        }
-
         var unexplained = Unexplained == 0 ? null : $"{OfAll(Unexplained)} {Agree(Unexplained, "is", "are")} unexplained.";
-        var rest = others.Sum(part => part.Records);
-        var counted = With(rest == 0 ? null : $"{OfAll(rest)} went in another way.");
-        var told = others is [var other] ? With($"{OfAll(rest)} went in another way: {GistOf(other)}") : counted;
-        return Brevity.WordsIn(told) <= Brevity.WhyWords ? told : counted;
+        var named = With(
+            from other in others
+            group other by other.Way into same
+            let causes = same.SelectMany(part => part.Causes).ToList()
+            select $"{OfAll(same.Sum(part => part.Records))} {NameOf(same.Key, causes)}.");
+        return others.Count == 0 || Brevity.WordsIn(named) <= Brevity.WhyWords
+            ? named
+            : With([$"{OfAll(others.Sum(other => other.Records))} went in another way."]);
 
-        string With(string? otherWays) => Brevity.Fit(int.MaxValue, GistOf(main), otherWays, unexplained);
+        string With(IEnumerable<string> otherWays) => Brevity.Fit(int.MaxValue, [main.Gist ?? main.Cause, .. otherWays, unexplained]);
 
         string OfAll(long records) => $"{Count(records)} of the {Count(Records)}";
+    }
 
-        static string GistOf((Reason Reason, long Records) part) => part.Reason.Gist ?? part.Reason.Cause;
+    /// <summary>How records went, in a few words that follow their number.</summary>
+    private string NameOf(Way way, List<LossCause> causes)
+    {
+        var losses = causes.SelectMany(cause => cause.DataLosses).ToList();
+        var leaders = Names.Some([.. causes.Select(cause => cause.Successor).OfType<int>().Distinct().Select(timeline.NameOf)]);
+        return way switch
+        {
+            Way.Unreplicated => "had reached only the leader, which acks=1 allows",
+            Way.AllCopiesLost => $"had every copy on brokers that {Lost(losses)}",
+            Way.InSyncCopiesLost => $"had every in-sync copy on brokers that {Lost(losses)}",
+            Way.LeaderForgot => $"had reached a follower, which had to drop its copies when {leaders} led again",
+            _ => $"had not reached {leaders}, which then led",
+        };
     }
 
     private CauseTrail Trail()

@@ -32,15 +32,6 @@ internal sealed class LinkHealth(Trial trial, TimeSpan wait)
     /// <summary>How long a broker waits for a controller before it asks anew.</summary>
     public static TimeSpan RequestTimeout => TimeSpan.FromSeconds(30);
 
-    public static long Kilobits(double bytes) => (long)Math.Round(bytes / 125);
-
-    /// <summary>Such as <c>600 kbit/s</c> or <c>12.8 Mbit/s</c>.</summary>
-    public static string Rate(double bytesPerSecond) => Kilobits(bytesPerSecond) switch
-    {
-        < 1000 and var kilobits => $"{kilobits} kbit/s",
-        var kilobits => string.Create(CultureInfo.InvariantCulture, $"{kilobits / 1000.0:0.#} Mbit/s"),
-    };
-
     /// <param name="caller">The node that opens the connection.</param>
     /// <param name="callee">The other one.</param>
     /// <param name="at">When.</param>
@@ -90,9 +81,9 @@ internal sealed class LinkHealth(Trial trial, TimeSpan wait)
 
         if (fault.Slowness?.BytesPerSecond is { } limit && RateThrough(fault, at) is var rate && rate > UsableShare * limit)
         {
-            var words = $"had {Kilobits(rate)} kbit/s of uncompressed records to send "
-                + $"over a link limited to {Kilobits(limit)} kbit/s";
-            var brief = $"had {Rate(rate)} to send over a link of {Rate(limit)}";
+            var (needed, allowed) = (LinkRates.Of(rate), LinkRates.Of(limit));
+            var words = $"had {needed} of uncompressed records to send over a link limited to {allowed}";
+            var brief = $"had {needed} to send over a link of {allowed}";
             yield return Trouble.By(fault, TroubleKind.Slow, words) with { NeededRate = rate, Brief = brief };
         }
     }

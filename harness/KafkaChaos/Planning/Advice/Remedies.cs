@@ -1,4 +1,3 @@
-using System.Globalization;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Planning;
@@ -77,11 +76,8 @@ internal static class Remedies
     public static string ReplicateOffsets(int replicas) =>
         $"Set offsets.topic.replication.factor to {replicas}. In a running cluster, also reassign __consumer_offsets.";
 
-    public static string RaiseBandwidth(IReadOnlyList<string> brokers, double bytesPerSecond)
-    {
-        var megabits = (bytesPerSecond / 125_000).ToString("0.##", CultureInfo.InvariantCulture);
-        return $"Give {Names.Some(brokers)} well over {megabits} Mbit/s, or send less.";
-    }
+    public static string RaiseBandwidth(IReadOnlyList<string> brokers, double bytesPerSecond) =>
+        $"Give {Names.Some(brokers)} well over {LinkRates.Of(bytesPerSecond)}, or send less.";
 
     public static string FreeVoterDisk(string voter) => $"Free that disk, or stop {voter}.";
 

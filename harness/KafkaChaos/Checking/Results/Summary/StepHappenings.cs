@@ -85,7 +85,7 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
         ({ From: [Peers.Clients] }, _) => " from clients",
         ({ From: [Peers.Nodes] }, _) => " from its peers",
         ({ From: [Peers.ZooKeeper] }, _) => " from the quorum",
-        (_, FaultOptions.Slowness { BytesPerSecond: { } rate }) => $" to {LinkHealth.Rate(rate)}{Toward(request)}",
+        (_, FaultOptions.Slowness { BytesPerSecond: { } rate }) => $" to {LinkRates.Of(rate)}{Toward(request)}",
         (_, FaultOptions.Slowness { Delay: { } delay }) => $" by {Durations.Seconds(delay)}{Toward(request)}",
         (_, FaultOptions.Slowness { Loss: { } loss }) => FormattableString.Invariant($" by losing {100 * loss:0.#}% of its packets"),
         _ => "",
