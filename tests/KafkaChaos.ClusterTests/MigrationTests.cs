@@ -32,7 +32,7 @@ public sealed class MigrationTests : ClusterTest
               - { when: full-in-sync, within: 60s, migrate: { to: done } }
               - { when: full-in-sync, within: 60s, finalize: { metadata: "3.9" } }
             """));
-        Assert.That(output, Does.Contain("0 of "));
+        Assert.That(output, Does.Match(@"Records lost: 0 of [1-9]"));
     }
 
     // Each restart of the controller raises its epoch, which is then above that of ZooKeeper's.

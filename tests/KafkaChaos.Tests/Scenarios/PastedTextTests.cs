@@ -20,7 +20,7 @@ public sealed class PastedTextTests
     public void WhatComesAlongIsNamed(string text, int line, string words)
     {
         var problem = ScenarioReader.ReadTopologyText(text, "pasted.yaml").Problems.Single();
-        Assert.That((problem.Line, problem.Message), Is.EqualTo((line, problem.Message)));
+        Assert.That(problem.Line, Is.EqualTo(line));
         Assert.That(problem.Message, Does.Contain(words));
     }
 
@@ -50,16 +50,18 @@ public sealed class PastedTextTests
         Assert.That((problem.Message, problem.Given), Is.EqualTo((words, partitions)));
     }
 
-    [TestCase("utf-16")]
-    [TestCase("utf-16BE")]
-    [TestCase("utf-32")]
-    [TestCase("utf-8")]
-    public void EveryEncodingOfUnicodeIsRead(string name)
+    [TestCase("utf-16", true)]
+    [TestCase("utf-16", false)]
+    [TestCase("utf-16BE", true)]
+    [TestCase("utf-16BE", false)]
+    [TestCase("utf-32", true)]
+    [TestCase("utf-8", true)]
+    [TestCase("utf-8", false)]
+    public void EveryEncodingOfUnicodeIsRead(string name, bool hasByteOrderMark)
     {
         var encoding = Encoding.GetEncoding(name);
-        byte[] bare = encoding.GetBytes(Right.Replace("\n", "\r\n", StringComparison.Ordinal));
-        Assert.That(Read([.. encoding.Preamble, .. bare]), Has.Count.Zero);
-        Assert.That(name == "utf-32" ? [] : Read(bare), Has.Count.Zero);
+        var text = encoding.GetBytes(Right.Replace("\n", "\r\n", StringComparison.Ordinal));
+        Assert.That(Read(hasByteOrderMark ? [.. encoding.Preamble, .. text] : text), Is.Empty);
     }
 
     [TestCase("after: 10s", "after: 1,5s", "write 1.5s, with a point")]
