@@ -30,11 +30,12 @@ internal static class ExplainVerb
             }
         });
         var (runs, format) = (Home.RunsOption(), FormatOption.Create());
+        var yes = new Option<bool>("--yes") { Description = "Run the scenario's commands on this machine without asking first." };
         var verb = new Verb(
             Name,
             "Prove the cause of a run's damage and a fix, by running it with changes.",
             "explain",
-            "explain lose-power --max-runs 10 --format markdown") { run, most, runs, format };
+            "explain lose-power --max-runs 10 --format markdown") { run, most, runs, format, yes };
         verb.SetAction(async (parsed, token) =>
         {
             var path = parsed.GetValue(run) is { } given
@@ -45,6 +46,7 @@ internal static class ExplainVerb
             var runner = BatchRunner.Runner(options, verb, _ => ProgressView.Create());
             var explainer = new Explainer(first, parsed.GetValue(most), runner) { Say = Say };
             InputCheck.StopHere(needsDocker: true);
+            await HostConsent.RequireAsync([first.Scenario], parsed.GetValue(yes), token);
             await Platforms.RequireAsync(options, token);
 
             Say(ExplainText.Forecast(Path.GetFileName(first.Folder), explainer.Runs, first.Trial.History.Latest));

@@ -56,6 +56,10 @@ internal static class Guarded
         {
             return Say(ExitCode.Environment, problem.Message);
         }
+        catch (NotAgreedException)
+        {
+            return ExitCode.Cancelled;
+        }
         catch (ScenarioException problem)
         {
             return Say(ExitCode.BadInput, problem.Message);

@@ -37,6 +37,9 @@ internal static class Home
     /// <summary>This program again, as the guard of the command of <c>up</c>.</summary>
     public static IReadOnlyList<string> CommandGuard => Again(UpCommand.GuardName);
 
+    /// <summary>This program again, as the guard of a service's command on this machine.</summary>
+    public static IReadOnlyList<string> ServiceGuard => Again(Clusters.CommandGuard.Argument);
+
     /// <summary>This program again, to run what follows.</summary>
     public static IReadOnlyList<string> Run => Again("run");
 

@@ -7,6 +7,11 @@ if (args is [UpCommand.GuardName, var owner, _, ..])
     return await UpCommand.GuardAsync(owner, args[2..]);
 }
 
+if (args is [CommandGuard.Argument, _, ..])
+{
+    return await CommandGuard.RunAsync(args[1..]);
+}
+
 return args is [LinkedToolContainer.Argument, .. var linked] && ToolImage.IsThis
     ? await LinkedProgram.InvokeAsync(linked)
     : await Guarded.InvokeAsync(new CommandTree(), args);

@@ -18,6 +18,9 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
 
     public bool IsForPeople => shared.Result.AreForPeople(parsed);
 
+    /// <summary>Whether the user has typed all commands of the scenarios, which then need no further consent.</summary>
+    public bool AreCommandsTyped { get; set; }
+
     private bool IsObserved => Options.Monitoring is not null;
 
     /// <summary>Reads what <c>--topology</c> names.</summary>
@@ -75,7 +78,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         return await ShowAsync(plan, result);
     }
 
-    public Task<BatchResult> ExecuteAsync(BatchPlan plan, CancellationToken token)
+    public async Task<BatchResult> ExecuteAsync(BatchPlan plan, CancellationToken token)
     {
         if (Options.Keep && plan.Order.Count > 1)
         {
@@ -84,7 +87,12 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         }
 
         InputCheck.StopHere(needsDocker: true);
-        return BatchRunner.RunAsync(plan, Options, parsed.CommandResult.Command, token);
+        var scenarios = plan.Order.Where(turn => turn.Item.Skipped is null).Select(turn => turn.Item.Read.Scenario).ToList();
+        await HostConsent.RequireAsync(scenarios, AreCommandsTyped || parsed.GetValue(shared.Yes), token);
+
+        // Two such runs would need the same ports of localhost.
+        var usesHost = scenarios.Exists(scenario => scenario?.Service?.UsesHost == true);
+        return await BatchRunner.RunAsync(usesHost ? plan with { AtOnce = 1 } : plan, Options, parsed.CommandResult.Command, token);
     }
 
     public async Task<int> ShowAsync(BatchPlan plan, BatchResult result)
@@ -114,6 +122,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
     {
         Report(read.Problems, hasErrors: read.Scenario is null);
         InputCheck.StopHere(needsDocker: true);
+        await HostConsent.RequireAsync([read.Scenario], parsed.GetValue(shared.Yes), token);
         var options = Options with { Command = BuiltIns.CommandOf([path, .. shared.Again(parsed)]) };
         var result = await WithProgressAsync(view => Run.ExecuteAsync(read, options, view, token));
         NextStepsConsole.Write(result.NextSteps);

@@ -23,6 +23,7 @@ internal sealed class RunService : RunSubcommand
             ServiceScenarios.Name,
             "Check that your own service loses nothing when Kafka fails.",
             "run service docker-compose.yml --service billing --input orders --output invoices",
+            "run service compose.yml --input orders --output invoices -- ./mvnw spring-boot:run",
             "run service --image shop:1.4 --input http://localhost:8080/orders --output orders")
     {
         _service.AddTo(this);
@@ -41,15 +42,18 @@ internal sealed class RunService : RunSubcommand
 
         var given = run.Parsed.GetValue(_write);
         var folder = given ?? Path.Combine(run.Options.Runs, "service-scenarios");
-        var files = new ServiceScenarios(FirstOrDefault(layouts), _service.Read(run.Parsed, given)).Write()
-            .Select(scenario => new SourceFile(Path.Combine(folder, scenario.File), scenario.Text))
-            .ToList();
-        var input =
-            BatchInput.Of([.. files.Select(file => (file.Path, ScenarioReader.ReadText(file.Text, file.Path)))], []);
-        var plan = run.PlanLaidOut(Name, input);
+        var scenarios = new ServiceScenarios(FirstOrDefault(layouts), _service.Read(run.Parsed, given));
+        var (files, input) = Read(scenarios.Write(), folder);
+        var service = input.HasErrors ? throw new ScenarioException(input.Problems) : input.Items[0].Read.Required.Service!;
+
         // What Compose or a missing consent refuses, all four runs would.
-        var service = input.Items[0].Read.Required.Service!;
-        await ServiceProject.ReadAsync(service, token);
+        var project = await ServiceProject.ReadAsync(service, token);
+        if (project.Databases.Count == 0)
+        {
+            (files, input) = Read(scenarios.Write(hasDatabase: false), folder);
+        }
+
+        var plan = run.PlanLaidOut(Name, input);
         foreach (var warning in Warnings(service))
         {
             await Console.Error.WriteLineAsync($"warning: {Printable.Line(warning)}");
@@ -62,10 +66,17 @@ internal sealed class RunService : RunSubcommand
 
         InputCheck.StopHere(needsDocker: true);
         Write([.. files.Zip(input.Items, (file, item) => file with { Text = ServiceSection.WithoutSecrets(item.Read) })], folder);
+        run.AreCommandsTyped = true;
         var code = await run.RunAsync(plan with { EndsAfter = NeverWorked }, token);
         await Console.Error.WriteLineAsync(
             $"Scenarios: {Printable.Line(folder)} (--write FOLDER puts them into your repository)");
         return code;
+    }
+
+    private static (List<SourceFile> Files, BatchInput Input) Read(IEnumerable<(string File, string Text)> scenarios, string folder)
+    {
+        var files = scenarios.Select(scenario => new SourceFile(Path.Combine(folder, scenario.File), scenario.Text)).ToList();
+        return (files, BatchInput.Of([.. files.Select(file => (file.Path, ScenarioReader.ReadText(file.Text, file.Path)))], []));
     }
 
     private static IEnumerable<string> Warnings(TeamService service)
@@ -81,9 +92,9 @@ internal sealed class RunService : RunSubcommand
             yield return "the template has neither {id} nor {uuid}, so the service must copy the id from elsewhere";
         }
 
-        if (ServiceSecrets.AreIn("", $"{service.Input.Url} {service.Input.Value} {service.OutputCommand}"))
+        if (ServiceSecrets.AreIn("", $"{service.Input.Url} {service.Input.Value} {service.OutputCommand} {service.SetUp} {string.Join(' ', service.HostCommand)}"))
         {
-            yield return "the input or the output command has a secret; results hide it, but --write saves it";
+            yield return "the input or a command has a secret; results hide it, but --write saves it";
         }
     }
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
@@ -9,20 +10,23 @@ namespace KafkaChaos.Tool;
 /// <summary>The options of a service. They become the <c>service:</c> of a scenario, whose reader checks them.</summary>
 internal sealed class ServiceOptions
 {
-    private readonly Argument<string[]> _files = new("files")
+    private const string UsualName = "service";
+
+    private readonly Argument<string[]> _words = new("compose-file -- command")
     {
-        Description = "Its Compose file, and overrides of it.",
+        Description = "Its Compose files. After --, the command that starts it on your machine.",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
-    private readonly Option<string?> _name = One("--service", "name", "The service in that file.");
+    private readonly Option<string?> _name = One("--service", "name", "The service in that file, or a name for the command.");
     private readonly Option<string?> _input = One("--input", "topic|url", "The topic that it reads, or its URL.");
-    private readonly Option<string[]> _output = Many("--output", "topics", "The topics that it writes: the main one, then dead letters.");
+    private readonly Option<string[]> _output =
+        Many("--output", "topics", "The topics that it writes, the main one first, or log:NAME. [default: its log]");
     private readonly Option<string?> _template = One("--template", "text|file", "An input, with {id} or {uuid} in it.");
     private readonly Option<string[]> _headers = Many("--header", "name=value", "A header of each input.");
     private readonly Option<string[]> _variables =
         Many("--env", "name=value", "An environment variable on top of its own.");
-    private readonly Option<string?> _image = One("--image", "image", "Its image, in place of a Compose file.");
+    private readonly Option<string?> _image = One("--image", "image", "Its image, if it is in no Compose file.");
 
     // Each of the following has the name of its key.
     private readonly Option[] _ofInput =
@@ -35,8 +39,9 @@ internal sealed class ServiceOptions
 
     private readonly Option[] _ofService =
     [
+        One("--set-up", "command", "A command that runs on your machine before the first input."),
         One("--output-command", "command", "A command that prints the ids that have arrived, such as a query."),
-        One("--output-container", "name", "The service in whose container that command runs."),
+        One("--output-container", "name", "The service in whose container that command runs, or localhost."),
         Many("--with", "names", "More services of the Compose file to start."),
         Many("--brokers", "addresses", "Where it expects Kafka, if its Compose file doesn't show that."),
         One("--group", "id", "Its consumer group, if several read the input."),
@@ -50,9 +55,10 @@ internal sealed class ServiceOptions
 
     public IReadOnlyList<Option> Rare => [_image, _variables, _headers, .. _ofInput, .. _ofService];
 
-    public void AddTo(Command command)
+    public void AddTo(Verb command)
     {
-        command.Add(_files);
+        command.Add(_words);
+        command.ForeignCommand = _words;
         foreach (var option in (Option[])[_name, _input, _output, _template, .. Rare])
         {
             command.Add(option);
@@ -64,30 +70,48 @@ internal sealed class ServiceOptions
     /// <exception cref="ScenarioException">Something is missing.</exception>
     public YamlMap Read(ParseResult parsed, string? folder)
     {
-        var (files, image) = (parsed.GetValue(_files) ?? [], parsed.GetValue(_image));
-        if ((files.Length == 0) == (image is null))
+        var (words, image) = (DashedWords.Read(parsed, _words), parsed.GetValue(_image));
+        var (files, command) = image is null ? words.RequireProgram() : words;
+        if (files.Length == 0 && command.Length == 0 && image is null)
         {
-            throw Refusal("give either a Compose file or --image");
+            throw Refusal("give its Compose file, or --image, or after -- the command that starts it");
         }
 
-        if (files.FirstOrDefault(file => !File.Exists(file)) is { } missing)
+        // On a linked machine, the user's own program has looked for them.
+        if (LinkedMachine.Current is null && files.FirstOrDefault(file => !File.Exists(file)) is { } missing)
         {
-            throw Refusal($"there is no file {missing}");
+            throw Refusal($"there is no file {missing}{(command.Length == 0 ? "; if this is its command, put -- before it" : "")}");
         }
 
-        var name = parsed.GetValue(_name) ?? image?.Split('/')[^1].Split(':', '@')[0]
-            ?? throw Refusal("name the service with --service");
-        var paths =
-            files.Select(file => Name(folder is null ? Path.GetFullPath(file) : Path.GetRelativePath(folder, file)));
-        return Section(
+        var name = parsed.GetValue(_name) ?? NameOf(image, command) ?? throw Refusal("name the service with --service");
+        var section = Section(
         [
             ("name", Name(name)),
-            image is null ? (ServiceReader.ComposeKey, List(paths)) : Entry(parsed, _image),
+            (ServiceReader.ComposeKey, ListOrNull(files.Select(PathOf))),
+            Entry(parsed, _image),
+            (image is null ? ServiceReader.HostCommandKey : ServiceReader.CommandKey, ListOrNull(command)),
             ("env", Pairs(parsed, _variables)),
-            ("input", Input(parsed)),
+            ("input", Input(parsed, isSaved: folder is not null)),
             .. _ofService.Prepend(_output).Select(option => Entry(parsed, option)),
         ]);
+        return ServiceSection.UsesHost(section) ? Set(section, ServiceReader.FolderKey, _ => Name(PathOf("."))) : section;
+
+        string PathOf(string path) => folder is null ? Path.GetFullPath(path) : Path.GetRelativePath(folder, path);
     }
+
+    // Compose names a project after its folder, too.
+    private static string? NameOf(string? image, string[] command)
+    {
+        if (image is not null || command.Length == 0)
+        {
+            return image?.Split('/')[^1].Split(':', '@')[0];
+        }
+
+        var folder = Path.GetFileName(Environment.CurrentDirectory);
+        return ServiceReader.IsName(folder) ? folder : UsualName;
+    }
+
+    private static YamlList? ListOrNull(IEnumerable<string> words) => words.Any() ? List(words.Select(Name)) : null;
 
     private static Option<string?> One(string name, string value, string text) =>
         new(name) { HelpName = value, Description = text };
@@ -132,9 +156,10 @@ internal sealed class ServiceOptions
         return $"${{{variable}}}";
     }
 
-    private YamlMap Input(ParseResult parsed)
+    private YamlMap Input(ParseResult parsed, bool isSaved)
     {
-        var input = parsed.GetValue(_input) ?? throw Refusal("give --input: the topic that the service reads, or its URL");
+        var input = parsed.GetValue(_input)
+            ?? (isSaved ? throw Refusal("give --input: the topic that the service reads, or its URL") : ServiceFeed.UnnamedTopic);
         return Section(
         [
             (input.Contains('/', StringComparison.Ordinal) ? "url" : "topic", Name(input)),

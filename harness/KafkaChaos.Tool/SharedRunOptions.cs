@@ -23,7 +23,7 @@ internal sealed class SharedRunOptions
 
     public Option<bool> Yes { get; } = new("--yes")
     {
-        Description = "If the scenario names a running cluster, break it without asking first.",
+        Description = "Break a running cluster, or run a scenario's commands on this machine, without asking first.",
     };
 
     public BatchOptions Batch { get; } = new();

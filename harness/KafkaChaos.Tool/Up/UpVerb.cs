@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.CommandLine.Parsing;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Importing;
@@ -82,7 +81,7 @@ internal sealed class UpVerb : Verb
     /// <summary>Does on the user's machine what the same command asks for from Docker's.</summary>
     internal async Task<object> AnswerAsync(ParseResult parsed, LinkRequest request, CancellationToken stop) => request switch
     {
-        LinkRequest.RunCommand run => await UpCommand.RunAsync(ReadWords(parsed).Command, Variables(run), stop),
+        LinkRequest.RunCommand run => await UpCommand.RunAsync(DashedWords.Read(parsed, _words).Command, Variables(run), stop),
         LinkRequest.OpenPage page => await OpenHereAsync(page.Url, stop),
         LinkRequest.ReadSecrets => _stack!.SecretValues.ToList(),
         _ => throw new NotSupportedException($"up has no answer to {request.GetType().Name}"),
@@ -93,7 +92,7 @@ internal sealed class UpVerb : Verb
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken token)
     {
-        var (files, command) = ReadWords(parsed);
+        var (files, command) = DashedWords.Read(parsed, _words).RequireProgram();
         var port = _localhost.ReadPort(parsed);
         _stack = await _localhost.ReadStackAsync(parsed, files, token);
         var (draft, remark) = ReadScenario(parsed);
@@ -208,18 +207,6 @@ internal sealed class UpVerb : Verb
         {
             view.Say(line);
         }
-    }
-
-    /// <returns>The words before <c>--</c>, and those after it.</returns>
-    /// <exception cref="ScenarioException">There is no such program.</exception>
-    private (string[] Files, string[] Command) ReadWords(ParseResult parsed)
-    {
-        var words = parsed.GetValue(_words)!;
-        var behindDashes = parsed.Tokens.SkipWhile(token => token.Type != TokenType.DoubleDash).Skip(1).Count();
-        var command = words[^behindDashes..];
-        return command is [var program, ..] && LinkedMachine.Current is null && !UserCommand.IsProgram(program)
-            ? throw new ScenarioException([Problem.Of(program, "there is no such program")])
-            : (words[..^behindDashes], command);
     }
 
     /// <exception cref="ScenarioException">A version is wrong.</exception>

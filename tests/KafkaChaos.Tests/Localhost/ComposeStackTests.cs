@@ -50,10 +50,10 @@ internal sealed class ComposeStackTests
     {
         var stack = Read(Shop);
 
-        Assert.That(stack.KafkaPorts.Select(port => port.Number), Is.EqualTo([7000, 9092]));
-        Assert.That(stack.ZooKeeperPorts.Select(port => port.Number), Is.EqualTo([22181]));
+        Assert.That(stack.Ports.OfKafka.Select(port => port.Number), Is.EqualTo([7000, 9092]));
+        Assert.That(stack.Ports.OfZooKeeper.Select(port => port.Number), Is.EqualTo([22181]));
         Assert.That(
-            stack.ServicePorts.Select(port => (port.Number, port.Target, port.IsTcp)),
+            stack.Ports.OfServices.Select(port => (port.Number, port.Target, port.IsTcp)),
             Is.EqualTo([(15432, 5432, true), (0, 80, true), (8000, 81, true), (53, 53, false)]));
     }
 
@@ -70,7 +70,7 @@ internal sealed class ComposeStackTests
         "ports": [{ "target": 18082, "published": "18082" }, { "target": 7001, "published": "7001" }]
         """, 7001)]
     public void KafkaPorts_OfOtherImages_AreThoseOfClients(string broker, int port) =>
-        Assert.That(Read($$""" "k": { {{broker}} }""").KafkaPorts.Select(found => found.Number), Is.EqualTo([port]));
+        Assert.That(Read($$""" "k": { {{broker}} }""").Ports.OfKafka.Select(found => found.Number), Is.EqualTo([port]));
 
     [TestCase("IN:PLAINTEXT,OUT:SASL_PLAINTEXT", true)]
     [TestCase("CONTROLLER:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL", false)]

@@ -72,7 +72,10 @@ internal sealed class ServiceScenarioTests
             Is.EqualTo([(1, "app.2")]));
     }
 
-    [TestCase("input: { topic: in }", "", "missing")]
+    [TestCase($"{Usual}, host-command: [run]", "", "not with host-command")]
+    [TestCase("input: { topic: in }, output: 'log:db'", "", "the only log is log:app")]
+    [TestCase("input: { topic: in }, output-command: ids, output-container: db", "", "unless it is localhost")]
+    [TestCase($"{Usual}, set-up: seed, folder: nowhere", "", "there is no folder")]
     [TestCase("input: { topic: in }, output: in", "", "can't be an output")]
     [TestCase("input: { topic: in }, output: other", "", "no topic other")]
     [TestCase("input: { topic: in, key: k, value: v }, output: out", "", "could not be found again")]

@@ -92,7 +92,7 @@ public sealed class Cluster : ICluster, IMigration
 
     IServiceContainers? ICluster.Service => Service;
 
-    internal ServiceContainers? Service { get; set; }
+    internal IServiceContainers? Service { get; set; }
 
     ClusterAccess ICluster.Access => Logins?.Access(Bootstrap) ?? new(Bootstrap);
 

@@ -41,6 +41,8 @@ internal sealed class DockerPlatform : IPlatform
     private ClientImages? _clientImages;
     private ComposeProject? _project;
     private StackContainers? _stack;
+    private LocalhostCluster? _servicePorts;
+    private HostedService? _hosted;
     private RunLock? _held;
     private RunWatcher? _watcher;
     private RunHosts _hosts;
@@ -77,6 +79,11 @@ internal sealed class DockerPlatform : IPlatform
         RunAgent.Require(scenario, _options.Agent);
         var stack = _options.Localhost?.Stack is { Started.Count: > 0 } others ? others : null;
         _project = scenario.Service is { } service ? await ServiceProject.ReadAsync(service, token) : stack;
+        if (_project is ServiceProject { Service.UsesHost: true } onHost)
+        {
+            _servicePorts = await HostedService.TakePortsAsync(onHost, scenario.Topology, token);
+        }
+
         if (scenario.Topology.Distances.Count > 0 && Kernel.Read().Of(KernelFeature.PacketQueue) == KernelSupport.Absent)
         {
             _say($"this kernel can't delay packets, so the distance between sites is missing, and the result will be inconclusive; {KernelFeature.PacketQueue.Remedy(KernelSupport.Absent)}");
@@ -139,7 +146,7 @@ internal sealed class DockerPlatform : IPlatform
                 .MakeAsync(scenario with { Topology = host.Part(scenario.Topology) }, host.LosesPower ? Task.FromResult<Agent?>(null) : starting[host.Engine], token)));
             await TryObservingAsync(async () => _prometheus = await PrometheusContainer.CreateAsync(_engine, _run, held));
             var connecting = _hosts.Elsewhere.Count == 0 ? RunNetwork.CreateAsync(_engine, _run, _run.Labels(held), token) : HostNetwork.CreateAsync(_hosts, _run, held, AgentImage.Name, token);
-            var topology = _options.Localhost?.Adapt(scenario.Topology) ?? scenario.Topology;
+            var topology = (_options.Localhost ?? _servicePorts)?.Adapt(scenario.Topology) ?? scenario.Topology;
             var diskOfNode = disks.SelectMany(ofHost => ofHost).ToDictionary();
             NodeExporter? exporter = _prometheus is { Volume: var volume } ? new(volume, _options.JmxRules) : null;
             _cluster = await Cluster.LaunchAsync(
@@ -147,11 +154,7 @@ internal sealed class DockerPlatform : IPlatform
             _cluster.Clients = new ClientContainers(_engine, scenario, _run, held, _clientImages!);
             await _cluster.Clients.LinkAsync(await connecting, _cluster.Nodes, token);
             await (service?.Network.LinkAsync(_cluster, await connecting, token) ?? Task.CompletedTask);
-            if (_project is ServiceProject tested)
-            {
-                _cluster.Service = new ServiceContainers(_engine, tested, service!, _run, () => _agents[_engine], recorder);
-            }
-
+            _cluster.Service = _project is ServiceProject tested ? ServiceOf(tested, service!, _cluster, recorder) : null;
             _stack = _project is ComposeStack ? new StackContainers(_engine, service!, _say) : null;
             _options.Localhost?.Attach(_cluster, _stack);
         }
@@ -224,6 +227,7 @@ internal sealed class DockerPlatform : IPlatform
 
     public async Task<IReadOnlyList<string>> CloseAsync(bool keep, CancellationToken token)
     {
+        await (_hosted?.DisposeAsync() ?? ValueTask.CompletedTask);
         await (_stack?.KeepLogsAsync(token) ?? Task.CompletedTask);
         if (keep)
         {
@@ -251,6 +255,7 @@ internal sealed class DockerPlatform : IPlatform
         using (_prometheus)
         await using (_watcher)
         {
+            await (_servicePorts?.CloseAsync() ?? Task.CompletedTask);
         }
     }
 
@@ -261,6 +266,18 @@ internal sealed class DockerPlatform : IPlatform
         engine.Info.KernelVersion,
         engine.Info.MemTotal,
         images.Values.DistinctBy(image => image.Software).ToDictionary(image => image.Software, image => image.Reference));
+
+    private IServiceContainers ServiceOf(ServiceProject project, ServiceLaunch launch, Cluster cluster, Recorder recorder)
+    {
+        var containers = new ServiceContainers(_engine, project, launch, _run, () => _agents[_engine], recorder, _say);
+        if (_servicePorts is not { } ports)
+        {
+            return containers;
+        }
+
+        _hosted = new(project, containers, ports, () => ports.Open(cluster, launch.Network.AddressOf), recorder);
+        return _hosted;
+    }
 
     // The nodes of all hosts run the same images; the agent's has the programs that join their networks.
     private async Task PrepareHostsAsync(Topology topology, CancellationToken token)

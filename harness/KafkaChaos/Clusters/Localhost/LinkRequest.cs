@@ -4,6 +4,9 @@ namespace KafkaChaos.Clusters;
 
 /// <summary>What the program beside the nodes asks of the one on the user's machine. Each request has a channel of its own.</summary>
 [JsonDerivedType(typeof(Listen), "listen")]
+[JsonDerivedType(typeof(StopListening), "unlisten")]
+[JsonDerivedType(typeof(Connect), "connect")]
+[JsonDerivedType(typeof(OnHost), "host")]
 [JsonDerivedType(typeof(Compose), "compose")]
 [JsonDerivedType(typeof(ReadSecrets), "secrets")]
 [JsonDerivedType(typeof(Print), "print")]
@@ -15,6 +18,14 @@ internal abstract record LinkRequest
 {
     /// <summary>Takes a port, and answers with its number. Each client then gets a channel that begins with the id.</summary>
     public sealed record Listen(int Id, int Port, string Purpose) : LinkRequest;
+
+    public sealed record StopListening(int Port) : LinkRequest;
+
+    /// <summary>Has no answer. The rest of the channel is a connection to that port of the user's <c>localhost</c>.</summary>
+    public sealed record Connect(int Port) : LinkRequest;
+
+    /// <summary>Is answered by <see cref="HostProcesses"/>.</summary>
+    public sealed record OnHost(HostRequest Request) : LinkRequest;
 
     /// <summary>Runs the user's Compose, and answers with its output and its error.</summary>
     public sealed record Compose(IReadOnlyList<string> Arguments, string Input) : LinkRequest;

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Net.Sockets;
 
 namespace KafkaChaos.Clusters;
 
@@ -8,7 +9,7 @@ namespace KafkaChaos.Clusters;
 internal sealed class LinkServer(string? dockerHost, Func<LinkRequest, CancellationToken, Task<object>> answerAsync)
 {
     private readonly ChannelLink _link = new(isFirst: true);
-    private readonly ConcurrentBag<LoopbackListener> _listeners = [];
+    private readonly ConcurrentDictionary<int, LoopbackListener> _listeners = [];
     private readonly ConcurrentDictionary<Task, bool> _answers = [];
 
     /// <summary>Serves until the other program is gone, and what it asked for has ended.</summary>
@@ -21,7 +22,7 @@ internal sealed class LinkServer(string? dockerHost, Func<LinkRequest, Cancellat
         }
         finally
         {
-            foreach (var listener in _listeners)
+            foreach (var listener in _listeners.Values)
             {
                 listener.Dispose();
             }
@@ -43,7 +44,10 @@ internal sealed class LinkServer(string? dockerHost, Func<LinkRequest, Cancellat
         {
             try
             {
-                await channel.WriteMessageAsync(await ReplyAsync(await channel.ReadMessageAsync<LinkRequest>(), channel.Closed));
+                var request = await channel.ReadMessageAsync<LinkRequest>();
+                await (request is LinkRequest.Connect connect
+                    ? ConnectAsync(channel, connect.Port)
+                    : channel.WriteMessageAsync(await ReplyAsync(request, channel.Closed)).AsTask());
             }
             catch (Exception gone) when (gone is IOException or OperationCanceledException && channel.Closed.IsCancellationRequested)
             {
@@ -59,6 +63,8 @@ internal sealed class LinkServer(string? dockerHost, Func<LinkRequest, Cancellat
             var value = request switch
             {
                 LinkRequest.Listen listen => Listen(listen),
+                LinkRequest.StopListening stop => StopListening(stop.Port),
+                LinkRequest.OnHost host => await HostProcesses.AnswerHereAsync(host.Request).WaitAsync(cancellationToken),
                 LinkRequest.Compose compose => await ComposeAsync(compose, cancellationToken),
                 LinkRequest.Print print => await PrintAsync(print.Text),
                 _ => await answerAsync(request, cancellationToken),
@@ -69,6 +75,22 @@ internal sealed class LinkServer(string? dockerHost, Func<LinkRequest, Cancellat
         {
             return new(null, [failed.What, failed.Where, failed.Seen, failed.Expected, failed.Remedy]);
         }
+    }
+
+    private static async Task ConnectAsync(LinkChannel channel, int port)
+    {
+        using var server = new TcpClient { NoDelay = true };
+        try
+        {
+            await server.ConnectAsync("localhost", port, channel.Closed);
+        }
+        catch (SocketException)
+        {
+            // The client sees a reset when its channel is closed.
+            return;
+        }
+
+        await Relay.JoinAsync(channel, new SocketEnd(server.Client));
     }
 
     private static async Task<bool> PrintAsync(string text)
@@ -83,6 +105,13 @@ internal sealed class LinkServer(string? dockerHost, Func<LinkRequest, Cancellat
         return [output, error];
     }
 
+    private bool StopListening(int port)
+    {
+        _listeners.TryRemove(port, out var listener);
+        listener?.Dispose();
+        return listener is not null;
+    }
+
     private int Listen(LinkRequest.Listen listen)
     {
         var listener = LoopbackListener.Start(listen.Port, listen.Purpose, async client =>
@@ -94,7 +123,7 @@ internal sealed class LinkServer(string? dockerHost, Func<LinkRequest, Cancellat
                 await Relay.JoinAsync(client, channel);
             }
         });
-        _listeners.Add(listener);
+        _listeners[listener.Port] = listener;
         return listener.Port;
     }
 }

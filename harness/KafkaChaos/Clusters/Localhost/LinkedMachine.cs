@@ -24,13 +24,24 @@ internal sealed class LinkedMachine
     public TextWriter OpenOutput() => new OutputWriter(this);
 
     /// <inheritdoc cref="LoopbackListener.Start"/>
-    /// <returns>The port's number. It stays open as long as the link does.</returns>
+    /// <returns>The port's number. It stays open until <see cref="LinkRequest.StopListening"/>, or as long as the link does.</returns>
     public Task<int> ListenAsync(int port, string purpose, Func<IRelayEnd, Task> serve, CancellationToken cancellationToken)
     {
         var id = Interlocked.Increment(ref _lastListener);
         _listeners[id] = serve;
         return AskAsync<int>(new LinkRequest.Listen(id, port, purpose), cancellationToken);
     }
+
+    /// <summary>Opens a port here that leads to one of that machine's <c>localhost</c>.</summary>
+    public LoopbackListener RelayTo(int port) => LoopbackListener.Start(0, "the requests", async client =>
+    {
+        using (client)
+        {
+            var channel = _link.Open();
+            await channel.WriteMessageAsync<LinkRequest>(new LinkRequest.Connect(port));
+            await Relay.JoinAsync(client, channel);
+        }
+    });
 
     public async Task<(string Output, string? Error)> ComposeAsync(
         IReadOnlyList<string> arguments, string input, CancellationToken cancellationToken)

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using KafkaChaos.Model;
 
@@ -6,7 +7,8 @@ namespace KafkaChaos.Clusters;
 /// <summary>Makes a run's cluster stand in for a developer's broker on <c>localhost</c>, beside their other services.</summary>
 /// <remarks>
 /// Where clients reach the nodes' own addresses, only their first connection is passed on. On a
-/// <see cref="LinkedMachine"/>, each broker also gets a port, and a listener that advertises it.
+/// <see cref="LinkedMachine"/>, each broker also gets a port, and a listener that advertises it. So it does for a
+/// service on the host, whose connections must be found and broken off.
 /// </remarks>
 internal sealed class LocalhostCluster : IDisposable
 {
@@ -21,10 +23,16 @@ internal sealed class LocalhostCluster : IDisposable
     private ICluster? _cluster;
     private IStackContainers? _containers;
 
-    private LocalhostCluster(ComposeStack? stack, LinkedMachine? user) => (Stack, _user) = (stack, user);
+    private LocalhostCluster(ComposeProject? stack, LinkedMachine? user) => (Stack, _user) = (stack, user);
 
     /// <summary>Null without a Compose file.</summary>
-    public ComposeStack? Stack { get; }
+    public ComposeProject? Stack { get; }
+
+    /// <summary>All ports that lead to a broker.</summary>
+    public IReadOnlyList<int> KafkaPorts => [.. _bootstrap.Concat(_brokers.Values).Select(port => port.Number)];
+
+    /// <summary>Whether any client has come to one of them.</summary>
+    public bool HadKafkaClient => _bootstrap.Exists(port => port.HadClient);
 
     /// <summary>A client's <c>bootstrap.servers</c>.</summary>
     public string Bootstrap => $"localhost:{_bootstrap[0].Number}";
@@ -40,7 +48,7 @@ internal sealed class LocalhostCluster : IDisposable
                 yield return $"{service.Key} is at {Addresses(service)}.";
             }
 
-            foreach (var port in Stack?.ServicePorts.Where(port => !port.IsTcp) ?? [])
+            foreach (var port in Stack?.Ports.OfServices.Where(port => !port.IsTcp) ?? [])
             {
                 yield return $"Port {port.Target} of {port.Service.Name} isn't published, because only TCP is passed on.";
             }
@@ -61,7 +69,7 @@ internal sealed class LocalhostCluster : IDisposable
     /// <param name="cancellationToken">Ends the wait for that machine.</param>
     /// <exception cref="EnvironmentException">A port is taken.</exception>
     public static async Task<LocalhostCluster> TakeAsync(
-        Topology topology, ComposeStack? stack, int? port, LinkedMachine? user, CancellationToken cancellationToken)
+        Topology topology, ComposeProject? stack, int? port, LinkedMachine? user, CancellationToken cancellationToken)
     {
         var localhost = new LocalhostCluster(stack, user);
         try
@@ -71,7 +79,7 @@ internal sealed class LocalhostCluster : IDisposable
         }
         catch
         {
-            localhost.Dispose();
+            await localhost.CloseAsync();
             throw;
         }
     }
@@ -104,9 +112,18 @@ internal sealed class LocalhostCluster : IDisposable
     /// <param name="logs">The folder that gets the services' logs.</param>
     /// <param name="cancellationToken">Ends the wait for the services.</param>
     /// <exception cref="EnvironmentException">A service could not be started.</exception>
-    public async Task OpenAsync(string logs, CancellationToken cancellationToken)
+    public Task OpenAsync(string logs, CancellationToken cancellationToken)
     {
         var cluster = _cluster ?? throw new InvalidOperationException("The cluster has not been launched.");
+        Open(cluster, service => _containers!.AddressOf(service));
+        return _containers?.StartAsync(logs, cancellationToken) ?? Task.CompletedTask;
+    }
+
+    /// <summary>Lets clients in. Call it when the cluster is ready.</summary>
+    /// <param name="cluster">Whose nodes have their addresses.</param>
+    /// <param name="addressOf">Of each service that publishes a port.</param>
+    public void Open(ICluster cluster, Func<ComposeEntry, string> addressOf)
+    {
         _bootstrap.ForEach(port => port.LeadTo(cluster.AllBrokers.Select(ListenerOf)));
         _zooKeeper.ForEach(port => port.LeadTo(cluster.Ensemble.Select(node => IPEndPoint.Parse(node.Endpoint))));
         foreach (var (broker, port) in _brokers)
@@ -116,11 +133,12 @@ internal sealed class LocalhostCluster : IDisposable
 
         foreach (var (published, port) in _services)
         {
-            port.LeadTo([new(IPAddress.Parse(_containers!.AddressOf(published.Service)), published.Target)]);
+            port.LeadTo([new(IPAddress.Parse(addressOf(published.Service)), published.Target)]);
         }
-
-        await (_containers?.StartAsync(logs, cancellationToken) ?? Task.CompletedTask);
     }
+
+    /// <summary>Breaks off all connections, so that nothing which is still under way arrives.</summary>
+    public void ResetConnections() => _taken.ForEach(port => port.ResetConnections());
 
     /// <summary>Lets the user reach a port of this program's own loopback interface.</summary>
     /// <returns>Its number on the user's machine.</returns>
@@ -136,6 +154,9 @@ internal sealed class LocalhostCluster : IDisposable
         return shared.Number;
     }
 
+    /// <summary>Returns when the ports are free for the next run, also on a linked machine.</summary>
+    public Task CloseAsync() => Task.WhenAll(_taken.Select(port => port.CloseAsync()));
+
     public void Dispose() => _taken.ForEach(port => port.Dispose());
 
     private static string Addresses(IEnumerable<UserPort> ports) =>
@@ -145,28 +166,31 @@ internal sealed class LocalhostCluster : IDisposable
     private IPEndPoint ListenerOf(INode broker)
     {
         var own = IPEndPoint.Parse(broker.Endpoint);
-        return _user is null ? own : new(own.Address, KafkaConfiguration.LocalhostPort);
+        return _brokers.Count == 0 ? own : new(own.Address, KafkaConfiguration.LocalhostPort);
     }
 
     private async Task TakePortsAsync(Topology topology, int? chosen, CancellationToken cancellationToken)
     {
-        var published = (Stack?.KafkaPorts ?? []).Select(port => port.Number).Distinct().DefaultIfEmpty(NodeConfiguration.KafkaPort);
+        var published = (Stack?.Ports.OfKafka ?? []).Select(port => port.Number)
+            .Union((Stack?.Brokers ?? []).Select(broker => int.Parse(broker.Split(':')[^1], CultureInfo.InvariantCulture)))
+            .DefaultIfEmpty(NodeConfiguration.KafkaPort);
         foreach (var number in chosen is { } only ? [only] : published)
         {
             _bootstrap.Add(await TakeAsync(number, "Kafka", cancellationToken));
         }
 
-        foreach (var port in Stack?.ZooKeeperPorts.Where(_ => topology.Ensemble.Any()) ?? [])
+        foreach (var port in Stack?.Ports.OfZooKeeper.Where(_ => topology.Ensemble.Any()) ?? [])
         {
             _zooKeeper.Add(await TakeAsync(port.Number, "ZooKeeper", cancellationToken));
         }
 
-        foreach (var port in Stack?.ServicePorts.Where(port => port.IsTcp) ?? [])
+        foreach (var port in Stack?.Ports.OfServices.Where(port => port.IsTcp) ?? [])
         {
             _services.Add((port, await TakeAsync(port.Number, $"the service {port.Service.Name}", cancellationToken)));
         }
 
-        foreach (var broker in topology.Brokers.Where(_ => _user is not null))
+        var relaysBrokers = _user is not null || Stack is ServiceProject { Service.IsOnHost: true };
+        foreach (var broker in topology.Brokers.Where(_ => relaysBrokers))
         {
             _brokers[broker.Name] = await TakeAsync(0, broker.Name, cancellationToken);
         }

@@ -34,7 +34,7 @@ internal sealed class LoopbackListener : IDisposable
         catch (SocketException refused)
         {
             var isTaken = refused.SocketErrorCode == SocketError.AddressAlreadyInUse;
-            const string Another = "choose another port: for Kafka with --port, for a service in its Compose file";
+            const string Another = "choose another port in the Compose file; up also has --port for Kafka";
             throw new EnvironmentException(
                 isTaken ? $"Port {port} is taken, and {purpose} needs it." : $"Port {port} can't be opened for {purpose}.",
                 $"localhost:{port}",

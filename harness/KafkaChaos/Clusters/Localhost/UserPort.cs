@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using KafkaChaos.Agents;
 
@@ -13,14 +14,16 @@ internal sealed class UserPort : IDisposable
     private readonly TaskCompletionSource<IReadOnlyList<IPEndPoint>> _servers =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    private readonly ConcurrentDictionary<IRelayEnd, IRelayEnd?> _serversByClient = [];
+    private readonly LinkedMachine? _user;
     private LoopbackListener? _listener;
     private int _turn;
 
-    private UserPort()
-    {
-    }
+    private UserPort(LinkedMachine? user) => _user = user;
 
     public int Number { get; private set; }
+
+    public bool HadClient => _turn != 0;
 
     /// <param name="number">0 for any that is free.</param>
     /// <param name="purpose">What it is for, such as <c>Kafka</c>.</param>
@@ -30,7 +33,7 @@ internal sealed class UserPort : IDisposable
     public static async Task<UserPort> TakeAsync(
         int number, string purpose, LinkedMachine? user, CancellationToken cancellationToken)
     {
-        var port = new UserPort();
+        var port = new UserPort(user);
         if (user is null)
         {
             port._listener = LoopbackListener.Start(number, purpose, port.ServeAsync);
@@ -47,6 +50,25 @@ internal sealed class UserPort : IDisposable
     /// <summary>From now on, each client gets one of these servers that responds.</summary>
     public void LeadTo(IEnumerable<IPEndPoint> servers) => _servers.SetResult([.. servers]);
 
+    public void ResetConnections()
+    {
+        foreach (var (client, server) in _serversByClient)
+        {
+            server?.Reset();
+            client.Reset();
+        }
+    }
+
+    public async Task CloseAsync()
+    {
+        ResetConnections();
+        Dispose();
+
+        // A machine that is gone has closed it.
+        Task closing = _user?.AskAsync<bool>(new LinkRequest.StopListening(Number), CancellationToken.None) ?? Task.CompletedTask;
+        await closing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
     public void Dispose()
     {
         _listener?.Dispose();
@@ -56,13 +78,23 @@ internal sealed class UserPort : IDisposable
     private async Task ServeAsync(IRelayEnd client)
     {
         var turn = Interlocked.Increment(ref _turn) & ushort.MaxValue;
-        using var server = await ServerChoice.ConnectAsync(await _servers.Task, turn, skipsFrozen: true, ConnectTimeout);
-        if (server is null)
+        _serversByClient[client] = null;
+        try
         {
-            client.Reset();
-            return;
-        }
+            using var server = await ServerChoice.ConnectAsync(await _servers.Task, turn, skipsFrozen: true, ConnectTimeout);
+            if (server is null)
+            {
+                client.Reset();
+                return;
+            }
 
-        await Relay.JoinAsync(client, new SocketEnd(server.Client));
+            var serverEnd = new SocketEnd(server.Client);
+            _serversByClient[client] = serverEnd;
+            await Relay.JoinAsync(client, serverEnd);
+        }
+        finally
+        {
+            _serversByClient.TryRemove(client, out _);
+        }
     }
 }

@@ -21,6 +21,8 @@ internal abstract class ComposeProject(JsonObject model, IReadOnlyList<string> f
 
     public IReadOnlyList<ComposeEntry> Replaced { get; protected init; } = [];
 
+    public PublishedPorts Ports => new(this);
+
     public ServiceSecrets Secrets { get; } = new();
 
     /// <summary>What it is made from, for messages.</summary>
@@ -57,11 +59,7 @@ internal abstract class ComposeProject(JsonObject model, IReadOnlyList<string> f
     protected void FindSecrets()
     {
         var settings = Started.SelectMany(entry => entry.Settings.Concat(ComposeEntry.Pairs(entry.Map("build")["args"])));
-        foreach (var (name, value) in settings)
-        {
-            Secrets.AddSetting(name, value);
-        }
-
+        Secrets.AddSettings(settings);
         foreach (var value in SecretValues)
         {
             Secrets.Add(value);

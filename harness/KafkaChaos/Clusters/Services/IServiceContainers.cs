@@ -2,17 +2,30 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
 
+/// <summary>Where an instance takes its requests.</summary>
+/// <param name="Container">Its name.</param>
+/// <param name="Host">In place of the URL's.</param>
+/// <param name="Port">Null for the URL's.</param>
+internal sealed record InputAddress(string Container, string Host, int? Port = null);
+
 /// <summary>The containers of a team's service, and of those that it depends on, each by its name.</summary>
 internal interface IServiceContainers
 {
     ServiceSecrets Secrets { get; }
+
+    /// <summary>The address at which Kafka has waited in vain for the service; null if it came, or if that is unknown.</summary>
+    string? UnusedKafka => null;
 
     /// <summary>Starts all of them. From then on, their starts, exits and health are recorded.</summary>
     /// <exception cref="EnvironmentException">One could not be started.</exception>
     Task StartAsync(CancellationToken cancellationToken);
 
     /// <summary>The containers behind the host of the input's URL.</summary>
-    IReadOnlyList<(string Container, string Address)> InputAddresses();
+    IReadOnlyList<InputAddress> InputAddresses();
+
+    /// <summary>Proves that the steps reach all processes of the service, as they do in a container.</summary>
+    /// <exception cref="EnvironmentException">They don't.</exception>
+    Task RequireNoStrangerAsync() => Task.CompletedTask;
 
     /// <summary>Whether a container runs, and has had the time to pass its health check since it started.</summary>
     Task<bool> IsReadyAsync(string container, CancellationToken cancellationToken);
@@ -36,6 +49,10 @@ internal interface IServiceContainers
     /// <summary>Runs a shell command in a container.</summary>
     /// <returns>Why it failed; null if it didn't.</returns>
     Task<string?> RunAsync(string container, string command, Action<string> onLine, CancellationToken cancellationToken);
+
+    /// <summary>Passes on the lines that a container has printed since the last call.</summary>
+    /// <exception cref="EnvironmentException">They can't be read.</exception>
+    Task ReadNewLogAsync(string container, Action<string> onLine, CancellationToken cancellationToken);
 
     /// <returns>A recent error in its log or else the last message, without secrets; null if there is none.</returns>
     Task<string?> LastLineAsync(string container, CancellationToken cancellationToken);

@@ -52,7 +52,7 @@ internal sealed record ServicePartition(string Topic, int Partition)
 }
 
 /// <summary>What an output, or the input topic, held at the end.</summary>
-/// <param name="Source">A topic, or <see cref="TeamService.CommandOutput"/>.</param>
+/// <param name="Source">A topic, or another of <see cref="TeamService.Outputs"/>.</param>
 /// <param name="Found">In order.</param>
 /// <param name="Error">Why it could not be read to its end; null if it was.</param>
 internal sealed record ServiceRead(string Source, IReadOnlyList<FoundInputs> Found, string? Error) : HistoryEvent;
@@ -92,11 +92,14 @@ internal enum ServiceChange
     Unhealthy,
 }
 
-/// <summary>What Docker reported of an instance, or of a service that was started with it.</summary>
+/// <summary>What became of the process of an instance, or of a service that was started with it.</summary>
 internal sealed record ServiceProcess(string Instance, ServiceChange Change) : HistoryEvent
 {
     public long? ExitCode { get; init; }
 
     /// <summary>Of an exit, the error in its log, or else the last message.</summary>
     public string? LastLine { get; init; }
+
+    /// <summary>Of a command on the host that a step ended, how many connections to Kafka it held. No other process held one.</summary>
+    public int? Connections { get; init; }
 }

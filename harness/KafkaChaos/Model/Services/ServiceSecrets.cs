@@ -38,6 +38,14 @@ internal sealed partial class ServiceSecrets
         }
     }
 
+    public void AddSettings(IEnumerable<(string Name, string Value)> settings)
+    {
+        foreach (var (name, value) in settings)
+        {
+            AddSetting(name, value);
+        }
+    }
+
     /// <summary>Takes note of each line, because logs are read line by line.</summary>
     public void Add(string secret) => _values.UnionWith(
         secret.Split('\n', StringSplitOptions.TrimEntries).Where(line =>

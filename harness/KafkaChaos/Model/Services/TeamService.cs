@@ -17,6 +17,12 @@ internal sealed record TeamService(string Name, ServiceFeed Input)
     /// <summary>Stands for the command among the outputs. No topic has a space in its name.</summary>
     public const string CommandOutput = "the command's output";
 
+    /// <summary>Stands for the user's machine where a container could be named.</summary>
+    public const string Localhost = "localhost";
+
+    /// <summary>Before a service's name, it makes that one's log an output. No topic has a colon in its name.</summary>
+    public const string LogPrefix = "log:";
+
     /// <summary>Stock clients wait up to 60 s for a dead broker, and 45 s for a dead member of their group.</summary>
     public static readonly TimeSpan DefaultPauseLimit = TimeSpan.FromSeconds(90);
 
@@ -32,7 +38,7 @@ internal sealed record TeamService(string Name, ServiceFeed Input)
         ("docker-socket", ServiceConsent.DockerSocket),
     ];
 
-    /// <summary>Full paths. Later files override earlier ones. Empty with an <see cref="Image"/>.</summary>
+    /// <summary>Full paths. Later files override earlier ones. Only a service that <see cref="IsOutside"/> may have none.</summary>
     public IReadOnlyList<string> ComposeFiles { get; init; } = [];
 
     /// <summary>Services of those files to start beside the ones that it is seen to depend on.</summary>
@@ -42,6 +48,15 @@ internal sealed record TeamService(string Name, ServiceFeed Input)
 
     /// <summary>Replaces the image's command; empty to keep that.</summary>
     public IReadOnlyList<string> Command { get; init; } = [];
+
+    /// <summary>The program and arguments that are the service on the user's machine; empty for a container.</summary>
+    public IReadOnlyList<string> HostCommand { get; init; } = [];
+
+    /// <summary>A shell command that runs on the user's machine before the first input; null if there is none.</summary>
+    public string? SetUp { get; init; }
+
+    /// <summary>The full path at which commands on the user's machine run.</summary>
+    public string Folder { get; init; } = "";
 
     public IReadOnlyDictionary<string, string> Environment { get; init; } = ImmutableDictionary<string, string>.Empty;
 
@@ -58,10 +73,13 @@ internal sealed record TeamService(string Name, ServiceFeed Input)
 
     public IReadOnlyList<string> OutputTopics { get; init; } = [];
 
+    /// <summary>The services whose logs are named as outputs.</summary>
+    public IReadOnlyList<string> NamedLogs { get; init; } = [];
+
     /// <summary>A shell command that prints the ids that have arrived; null if there is none.</summary>
     public string? OutputCommand { get; init; }
 
-    /// <summary>The service in whose container that command runs; null for this one.</summary>
+    /// <summary>The service in whose container that command runs, or <see cref="Localhost"/>; null for this one.</summary>
     public string? OutputContainer { get; init; }
 
     public bool IsExactlyOnce { get; init; }
@@ -71,13 +89,36 @@ internal sealed record TeamService(string Name, ServiceFeed Input)
     /// <summary>How long an input may wait while the cluster could serve, and no step holds the service down.</summary>
     public TimeSpan PauseLimit { get; init; } = DefaultPauseLimit;
 
+    /// <summary>How long it may take for each thing that the warm-up waits for.</summary>
+    public TimeSpan StartLimit => PauseLimit > DefaultPauseLimit ? PauseLimit : DefaultPauseLimit;
+
     public TimeSpan AnswerLimit { get; init; } = DefaultAnswerLimit;
 
     public IReadOnlyList<ServiceConsent> Allowed { get; init; } = [];
 
     public IReadOnlyList<ServiceStep> Steps { get; init; } = [];
 
-    public IReadOnlyList<string> Outputs => OutputCommand is null ? OutputTopics : [.. OutputTopics, CommandOutput];
+    public bool IsOnHost => HostCommand.Count > 0;
+
+    /// <summary>Whether it is no part of its Compose files, and finds their services at the ports that they publish.</summary>
+    public bool IsOutside => IsOnHost || Image is not null;
+
+    /// <summary>Where the output command runs: a service's name, or <see cref="Localhost"/>.</summary>
+    public string OutputPlace => (OutputContainer ?? Name) is var place && place == Name && IsOnHost ? Localhost : place;
+
+    public bool IsOutputOnHost => OutputCommand is not null && OutputPlace == Localhost;
+
+    /// <summary>Whether anything of it runs on the user's machine, which needs the user's consent and ports.</summary>
+    public bool UsesHost => IsOnHost || SetUp is not null || IsOutputOnHost;
+
+    /// <summary>Whether no output is named, so that its own log counts.</summary>
+    public bool IsOutputAssumed => OutputTopics.Count == 0 && NamedLogs.Count == 0 && OutputCommand is null;
+
+    /// <summary>The services whose logs are outputs.</summary>
+    public IReadOnlyList<string> OutputLogs => IsOutputAssumed ? [Name] : NamedLogs;
+
+    public IReadOnlyList<string> Outputs =>
+        [.. OutputTopics, .. OutputLogs.Select(LogOutput), .. OutputCommand is null ? [] : new[] { CommandOutput }];
 
     /// <summary>The first output that isn't named like dead letters. A service that writes none there doesn't work.</summary>
     public string MainOutput => Outputs.FirstOrDefault(
@@ -88,6 +129,9 @@ internal sealed record TeamService(string Name, ServiceFeed Input)
     /// <summary>Such as <c>billing</c> and <c>billing.2</c>.</summary>
     public IReadOnlyList<string> InstanceNames =>
         [.. Enumerable.Range(1, Instances).Select(number => number == 1 ? Name : $"{Name}.{number}")];
+
+    /// <summary>What stands for a service's log among the outputs.</summary>
+    public static string LogOutput(string service) => $"the log of {service}";
 
     /// <returns>Null for a container outside of all zones, as those of other services are.</returns>
     public string? ZoneOf(string container) =>
@@ -102,6 +146,9 @@ internal sealed record ServiceFeed(string? Topic, string? Url)
     public const string DefaultValue = """{"id":"{id}"}""";
     public const double DefaultRate = 10;
     public const double MinRate = 0.1;
+
+    /// <summary>Stands in for an input that the user didn't name. The warm-up then only tells what the service reads.</summary>
+    public const string UnnamedTopic = "kafkachaos-unnamed-input";
 
     public string Method { get; init; } = "POST";
 

@@ -45,7 +45,8 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
         _search = new(_service, cluster, _ledger, recorder);
         _groups = new([.. (scenario.Load?.Consumers ?? []).Select(consumer => consumer.Group).OfType<string>()], recorder);
         _wait = new(_service, _containers, _ledger, recorder);
-        _warmUp = new(scenario, cluster, _ledger, _wait, new(_service, _containers, _ledger, _search, recorder), recorder);
+        var topics = new TopicCheck(_service, new(scenario, cluster, _ledger.Ids, recorder), _containers, _wait);
+        _warmUp = new(scenario, cluster, _ledger, _wait, new(_service, _containers, _ledger, _search, topics, recorder), recorder);
         _operator = new(scenario, _containers, recorder);
     }
 
@@ -59,6 +60,7 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
         _starting = _containers.StartAsync(cancellationToken);
         await _starting;
         _learned = await _warmUp.LearnAsync(cancellationToken);
+        _search.Settle(_warmUp.Row);
     }
 
     public async Task RunAsync(CancellationToken stop, CancellationToken abort)

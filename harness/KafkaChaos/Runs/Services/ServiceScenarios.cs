@@ -57,7 +57,8 @@ internal sealed class ServiceScenarios
         root => new ServiceScenarios(layout, Map(ValueOf(root, ServiceReader.Key))).Move(Map(root), read.Required));
 
     /// <summary>Each scenario's file name and text.</summary>
-    public IReadOnlyList<(string File, string Text)> Write()
+    /// <param name="hasDatabase">Whether a container starts that the service may write to.</param>
+    public IReadOnlyList<(string File, string Text)> Write(bool hasDatabase = true)
     {
         var name = YamlText.Word(_service.Name);
         var leader = $"output-leader: {name}";
@@ -66,6 +67,7 @@ internal sealed class ServiceScenarios
             ? ("its group's", "coordinator", $"group-coordinator: {name}")
             : ("a partition's", "leader", leader);
         var brokers = YamlText.List(_topology.Brokers.Select(broker => broker.Name));
+        var kills = KillsInOutages(name, brokers, hasDatabase);
         return
         [
             Scenario("zone-loses-power", "a zone loses power", $$"""
@@ -76,7 +78,7 @@ internal sealed class ServiceScenarios
                 - { after: 1s, as: outage, kill: { {{dying}} } }
                 - { after: {{Outage(isSilent: false)}}, start: { same-as: outage } }
                 """),
-            Scenario("killed-in-outage", "it is killed while it can't write", KillsInOutages(name, brokers)),
+            kills.Length > 0 ? Scenario("killed-in-outage", "it is killed while it can't write", kills) : KillAtWork(name),
             Scenario("starts-in-outage", "it starts while Kafka is down", $$"""
                 - { after: 1s, stop: { service: {{name}} } }
                 - { after: 0s, as: outage, kill: { node: {{brokers}} } }
@@ -86,10 +88,19 @@ internal sealed class ServiceScenarios
         ];
     }
 
+    private (string File, string Text) KillAtWork(string name) => Scenario("killed", "it is killed", $$"""
+        # Nothing can block a log, so this kill comes without an outage.
+        - { after: 5s, kill: { service: {{name}} } }
+        - { after: 5s, start: { service: {{name}} } }
+        """);
+
     // A service that waits for one write never gets to the next, so each thing that it writes to has its own outage.
-    private string KillsInOutages(string name, string brokers)
+    private string KillsInOutages(string name, string brokers, bool hasDatabase)
     {
-        var writesTopic = _service.MainOutput != TeamService.CommandOutput;
+        var writesTopic = _service.OutputTopics.Contains(_service.MainOutput);
+        var writesDatabase = _service.OutputCommand is null
+            ? !writesTopic && hasDatabase
+            : !writesTopic || (_service.OutputPlace != _service.Name && hasDatabase);
         var afterCommit = $"service: {name}, after: commit";
         var rounds = new List<(string Reason, string Outage, string Kill, string Heal)>();
         if (writesTopic)
@@ -99,7 +110,7 @@ internal sealed class ServiceScenarios
                 $"as: outage, isolate: {{ output-leader: {name}, from: clients }}", afterCommit, "same-as: outage"));
         }
 
-        if (!writesTopic || (_service.OutputContainer ?? _service.Name) != _service.Name)
+        if (writesDatabase)
         {
             rounds.Add((
                 "The service still gets inputs, and can commit them, but its writes to the database wait.",

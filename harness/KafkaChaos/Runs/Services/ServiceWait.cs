@@ -13,21 +13,23 @@ internal sealed class ServiceWait(TeamService service, IServiceContainers contai
     public async Task<bool> ForDueAsync(
         string what, TimeSpan timeout, Func<bool> isDone, CancellationToken cancellationToken)
     {
-        var holds = false;
-        await recorder.RecordIfTimedOutAsync(UntilAsync(what, timeout, () => holds = isDone(), cancellationToken));
-        return holds;
+        var waiting = UntilAsync(what, timeout, _ => Task.FromResult(isDone()), cancellationToken);
+        await recorder.RecordIfTimedOutAsync(waiting);
+        return waiting.IsCompletedSuccessfully && await waiting;
     }
 
     /// <summary>Gives the service the time for something that it doesn't have to do.</summary>
     /// <returns>Whether it was done.</returns>
+    public Task<bool> ForPossibleAsync(string what, TimeSpan timeout, Func<bool> isDone, CancellationToken cancellationToken) =>
+        ForPossibleAsync(what, timeout, _ => Task.FromResult(isDone()), cancellationToken);
+
+    /// <inheritdoc cref="ForPossibleAsync(string, TimeSpan, Func{bool}, CancellationToken)"/>
     public async Task<bool> ForPossibleAsync(
-        string what, TimeSpan timeout, Func<bool> isDone, CancellationToken cancellationToken)
+        string what, TimeSpan timeout, Func<CancellationToken, Task<bool>> isDoneAsync, CancellationToken cancellationToken)
     {
-        var holds = false;
         try
         {
-            await UntilAsync(what, timeout, () => holds = isDone(), cancellationToken);
-            return holds;
+            return await UntilAsync(what, timeout, isDoneAsync, cancellationToken);
         }
         catch (WaitException)
         {
@@ -41,13 +43,17 @@ internal sealed class ServiceWait(TeamService service, IServiceContainers contai
         return alive.Contains(true);
     }
 
-    private Task UntilAsync(string what, TimeSpan timeout, Func<bool> isDone, CancellationToken cancellationToken)
+    private async Task<bool> UntilAsync(
+        string what, TimeSpan timeout, Func<CancellationToken, Task<bool>> isDoneAsync, CancellationToken cancellationToken)
     {
-        return Wait.UntilAsync($"{service.Name} to {what}", timeout, PollAsync, cancellationToken);
+        var isDone = false;
+        await Wait.UntilAsync($"{service.Name} to {what}", timeout, PollAsync, cancellationToken);
+        return isDone;
 
         async Task<Look> PollAsync(CancellationToken cancelled)
         {
-            var isOver = isDone() || !await IsAliveAsync(cancelled);
+            isDone = await isDoneAsync(cancelled);
+            var isOver = isDone || !await IsAliveAsync(cancelled);
             var (accepted, arrived) = ledger.Count();
             return new(isOver, $"{arrived} of {accepted} inputs have arrived");
         }

@@ -16,6 +16,7 @@ internal sealed class ServiceWarmUp(
 
     // Stock consumers commit every 5 s, also without joining a group.
     private static readonly TimeSpan GroupTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan SurveyInterval = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(10);
 
     private readonly TeamService _service = scenario.Service!;
@@ -27,8 +28,7 @@ internal sealed class ServiceWarmUp(
     public int Row => Math.Clamp(InputsPerPartition * MostPartitions, MinRow, MaxRow);
 
     /// <summary>How long it may take for each thing that is learned. No longer commit interval is found.</summary>
-    public TimeSpan Timeout =>
-        _service.PauseLimit > TeamService.DefaultPauseLimit ? _service.PauseLimit : TeamService.DefaultPauseLimit;
+    public TimeSpan Timeout => _service.StartLimit;
 
     private int MostPartitions => scenario.Topology.Topics
         .Where(topic => _service.Topics.Contains(topic.Name))
@@ -50,6 +50,8 @@ internal sealed class ServiceWarmUp(
         ledger.Pace = new(rate);
         _commitsCountFrom = meter.IsEnough ? TimeSpan.Zero : recorder.Now;
         await WaitForCommitsAsync(cancellationToken);
+        await failure.RequireNoUnnamedOutputAsync(cancellationToken);
+        await cluster.Service!.RequireNoStrangerAsync();
 
         var history = recorder.Snapshot();
         var aim = await new OutputAim(scenario, cluster, history).TakeAsync(ledger.TakeRoutes(), cancellationToken);
@@ -67,11 +69,28 @@ internal sealed class ServiceWarmUp(
 
     private async Task<int> FindRowAsync(CancellationToken cancellationToken)
     {
+        if (_service.Input.Topic == ServiceFeed.UnnamedTopic)
+        {
+            throw await failure.NotWorkingAsync(Row, cancellationToken);
+        }
+
         ledger.Pace = new(_service.Input.Rate, MaxBacklog: Row);
-        var timeout = Timeout + _service.Input.ReadyAfter + TimeSpan.FromSeconds(Row / Math.Min(_service.Input.Rate, 1));
+        var deadline = recorder.Now + Timeout + _service.Input.ReadyAfter + TimeSpan.FromSeconds(Row / Math.Min(_service.Input.Rate, 1));
+        if (_service.IsOutputAssumed)
+        {
+            await wait.ForPossibleAsync("show its output", deadline - recorder.Now, LogsInputsAsync, cancellationToken);
+        }
+
         await wait.ForDueAsync(
-            $"finish {Row} inputs in a row", timeout, () => ledger.FindRow(0, Row) is not null, cancellationToken);
+            $"finish {Row} inputs in a row", deadline - recorder.Now, () => ledger.FindRow(0, Row) is not null, cancellationToken);
         return ledger.FindRow(0, Row) ?? throw await failure.NotWorkingAsync(Row, cancellationToken);
+
+        async Task<bool> LogsInputsAsync(CancellationToken cancelled)
+        {
+            await Task.Delay(SurveyInterval, cancelled);
+            await failure.RequireNoUnnamedOutputAsync(cancelled);
+            return ledger.HasOutput;
+        }
     }
 
     private async Task<ThroughputMeter> MeasureThroughputAsync(CancellationToken cancellationToken)

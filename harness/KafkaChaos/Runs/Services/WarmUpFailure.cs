@@ -8,8 +8,26 @@ namespace KafkaChaos.Runs;
 
 /// <summary>Says why a service's warm-up ends the run.</summary>
 internal sealed class WarmUpFailure(
-    TeamService service, IServiceContainers containers, ServiceLedger ledger, OutputSearch search, Recorder recorder)
+    TeamService service,
+    IServiceContainers containers,
+    ServiceLedger ledger,
+    OutputSearch search,
+    TopicCheck topics,
+    Recorder recorder)
 {
+    // A service that has run for a whole warm-up is built, and starts again within this time.
+    private static readonly TimeSpan RestartTimeout = TimeSpan.FromSeconds(30);
+
+    /// <summary>A log may name an input that the service then loses, so it stands in only for an output that isn't there.</summary>
+    /// <exception cref="EnvironmentException">No output is named, and the service writes its inputs to a topic.</exception>
+    public async Task RequireNoUnnamedOutputAsync(CancellationToken cancellationToken)
+    {
+        if (service.IsOutputAssumed && (await topics.LookAsync(cancellationToken)) is var use && use.Written.Values.Contains(true))
+        {
+            throw use.MismatchWith(service)!;
+        }
+    }
+
     public EnvironmentException TooSlow(double throughput)
     {
         var stated = ServiceFeed.RateText(service.Input.Rate);
@@ -34,19 +52,40 @@ internal sealed class WarmUpFailure(
                 $"{exit}, so nothing was judged.", exit.Process.Instance, exit.Log + again, expected, RemedyOf(exit, history));
         }
 
+        // The search may start the service again, so its log is read first.
+        var seen = await DescribeInputsAsync(cancellationToken);
+        var isUnnamed = service.Input.Topic == ServiceFeed.UnnamedTopic;
+        if (containers.UnusedKafka is { } address && service.Input.Topic is not null && !isUnnamed)
+        {
+            return new(
+                $"{service.Name} never connected to Kafka at {address}, so nothing was judged.",
+                service.Name,
+                seen,
+                expected,
+                "name the port at which it expects Kafka with --brokers localhost:PORT; if it was still being built, build it first");
+        }
+
+        var use = ledger.HasOutput
+            ? await topics.LookAsync(cancellationToken)
+            : await topics.SearchAsync(isUnnamed ? service.StartLimit : RestartTimeout, cancellationToken);
         var remedy = ledger.HasOutput
             ? "use a template that it neither rejects nor filters, and name all of its outputs, the main one first"
-            : "read logs/services in the run folder; then check the template, the outputs, and the address of its brokers";
-        return new(
+            : "read logs/services in the run folder; then check the template, and that {id} is in a field that reaches the output";
+        return use.MismatchWith(service) ?? new(
             $"{service.Name} did not pass on its inputs even without a fault, so nothing was judged.",
             service.Name,
-            await DescribeInputsAsync(cancellationToken),
+            $"{use} {seen}",
             expected,
             remedy);
     }
 
     private string RemedyOf(ServiceExit exit, History history)
     {
+        if (service.IsOnHost && exit.Process.ExitCode == 0)
+        {
+            return "give a command that stays in the foreground while the service runs";
+        }
+
         var hadAnswered = history.Of<ServiceInput>().Any(input => input.Status is not null && input.At < exit.Process.At);
         return service.Input.Url is not null && !hadAnswered
             ? "read logs/services in the run folder; if it listens before it is ready, "

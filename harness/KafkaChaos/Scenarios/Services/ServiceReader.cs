@@ -8,6 +8,11 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
 {
     public const string Key = "service";
     public const string ComposeKey = "compose";
+    public const string CommandKey = "command";
+    public const string HostCommandKey = "host-command";
+    public const string SetUpKey = "set-up";
+    public const string FolderKey = "folder";
+    public const string OutputContainerKey = "output-container";
 
     private const int MaxInstances = 12;
 
@@ -24,10 +29,21 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
         "with", new NamesReader("a service or a list of services", ServiceName), "More services of that file to start.");
 
     private static readonly Field<string> Image =
-        new("image", Words.Text("an image"), "Its image, in place of a Compose file.");
+        new("image", Words.Text("an image"), "Its image, if it is in no Compose file.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Command = new(
-        "command", new ListReader<string>("words", Words.Text("a word")), "With image, what replaces the image's command.");
+        CommandKey, new ListReader<string>("words", Words.Text("a word")), "With image, what replaces the image's command.");
+
+    private static readonly Field<IReadOnlyList<Placed<string>>> HostCommand = new(
+        HostCommandKey,
+        new ListReader<string>("words", Words.Text("a word")),
+        "The program and arguments that start it on your machine. A run asks first.");
+
+    private static readonly Field<string> SetUp = new(
+        SetUpKey, Words.Text("a shell command"), "Runs on your machine before the first input, until it succeeds.");
+
+    private static readonly Field<string> Folder = new(
+        FolderKey, Words.Text("a folder"), "Where commands on your machine run; this file's folder by default.");
 
     private static readonly Field<IReadOnlyList<Named<string>>> Variables = new(
         "env",
@@ -53,13 +69,15 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
         new("input", new ServiceFeedReader(), "What it is fed.", Required: true);
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Output = new(
-        "output", new NamesReader("a topic or a list of topics", Words.TopicName), "Its output topics, with dead letters.");
+        "output",
+        new NamesReader("a topic or a list of topics", Words.Matching($"{Words.TopicName.Expected}, or log:NAME", OutputPattern())),
+        "Its output topics, with dead letters. log:NAME is the log of a service; by default, its own log counts.");
 
     private static readonly Field<string> OutputCommand = new(
         "output-command", Words.Text("a shell command"), "Prints the ids that have arrived, as a query of its database does.");
 
     private static readonly Field<string> OutputContainer = new(
-        "output-container", ServiceName, "The service in whose container that command runs; this one by default.");
+        OutputContainerKey, ServiceName, "The service in whose container that command runs, or localhost; this one by default.");
 
     private static readonly Field<bool> ExactlyOnce = new("exactly-once", Words.YesNo, "Whether a duplicate is a failure.");
     private static readonly Field<bool> MayExit =
@@ -78,13 +96,14 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
 
     internal override IReadOnlyList<Field> Fields { get; } =
     [
-        Name, Compose, With, Image, Command, Variables, Brokers, Zone, Instances, Group,
+        Name, Compose, With, Image, Command, HostCommand, SetUp, Folder, Variables, Brokers, Zone, Instances, Group,
         Input, Output, OutputCommand, OutputContainer, ExactlyOnce, MayExit, PauseLimit, AnswerLimit, Allow,
     ];
 
-    internal override IReadOnlyList<Field> ExactlyOneOf { get; } = [Compose, Image];
+    internal override IReadOnlyList<IReadOnlyList<Field>> Ways { get; } = [[Compose], [Image], [HostCommand]];
 
-    internal override IReadOnlyList<IReadOnlyList<Field>> Ways { get; } = [[Output], [OutputCommand]];
+    /// <summary>Whether the text can be the name of a service.</summary>
+    internal static bool IsName(string text) => NamePattern().IsMatch(text);
 
     internal static Dictionary<string, string> Map(Placed<IReadOnlyList<Named<string>>>? entries) => (entries?.Value ?? [])
         .Where(entry => entry.Value is not null)
@@ -93,18 +112,24 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
     protected override TeamService? Build(Section section)
     {
         var (name, input) = (section.Get(Name)?.Value, section.Get(Input)?.Value);
+        var outputs = Values(section.Get(Output))
+            .ToLookup(output => output.StartsWith(TeamService.LogPrefix, StringComparison.Ordinal));
         var service = new TeamService(name ?? "", input ?? new(null, null))
         {
             ComposeFiles = Values(section.Get(Compose)),
             With = Values(section.Get(With)),
             Image = section.Get(Image)?.Value,
             Command = Values(section.Get(Command)),
+            HostCommand = Values(section.Get(HostCommand)),
+            SetUp = section.Get(SetUp)?.Value,
+            Folder = section.Get(Folder)?.Value ?? "",
             Environment = Map(section.Get(Variables)),
             Brokers = Values(section.Get(Brokers)),
             Zones = Values(section.Get(Zone)),
             Instances = section.Get(Instances)?.Value ?? 1,
             Group = section.Get(Group)?.Value,
-            OutputTopics = Values(section.Get(Output)),
+            OutputTopics = [.. outputs[false]],
+            NamedLogs = [.. outputs[true].Select(log => log[TeamService.LogPrefix.Length..])],
             OutputCommand = section.Get(OutputCommand)?.Value,
             OutputContainer = section.Get(OutputContainer)?.Value,
             IsExactlyOnce = section.Get(ExactlyOnce)?.Value ?? false,
@@ -114,6 +139,7 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
             Allowed = Values(section.Get(Allow)),
         };
         CheckKeys(section);
+        CheckPlaces(section, service);
         CheckTopics(section, service);
         CheckCluster(section, service);
         return name is null || input is null ? null : service;
@@ -124,16 +150,43 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
 
     private static void CheckKeys(Section section)
     {
-        (Field Given, Field Needed)[] pairs =
-            [(With, Compose), (Command, Image), (OutputContainer, OutputCommand), (OutputContainer, Compose)];
+        (Field Given, Field Needed)[] pairs = [(With, Compose), (Command, Image), (OutputContainer, OutputCommand)];
         foreach (var (given, needed) in pairs.Where(pair => section.Has(pair.Given) && !section.Has(pair.Needed)))
         {
             section.Error(given, $"only with {needed.Name}");
         }
 
-        if (!section.Has(Output) && !section.Has(OutputCommand))
+        if (!section.Has(Compose) && !section.Has(Image) && !section.Has(HostCommand))
         {
-            section.Error(Output, $"missing; name the topics in which its inputs arrive, or give {OutputCommand.Name}");
+            section.Error($"say how it starts: give {Compose.Name}, {Image.Name} or {HostCommand.Name}");
+        }
+
+        foreach (var field in new Field[] { Image, Zone, Instances }.Where(field => section.Has(field) && section.Has(HostCommand)))
+        {
+            section.Error(field, $"not with {HostCommand.Name}, which runs once, on your machine");
+        }
+    }
+
+    private static void CheckPlaces(Section section, TeamService service)
+    {
+        if (section.Get(HostCommand)?.Value is [])
+        {
+            section.Error(HostCommand, "is empty; give the program and its arguments");
+        }
+
+        if (section.Has(Compose))
+        {
+            return;
+        }
+
+        if (service.OutputPlace != service.Name && service.OutputPlace != TeamService.Localhost)
+        {
+            section.Error(OutputContainer, $"only with {Compose.Name}, unless it is {TeamService.Localhost}");
+        }
+
+        if (service.NamedLogs.Except([service.Name]).Any())
+        {
+            section.Error(Output, $"without {Compose.Name}, the only log is {TeamService.LogPrefix}{service.Name}");
         }
     }
 
@@ -179,6 +232,9 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
 
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9._-]{0,49}\z")]
     private static partial Regex NamePattern();
+
+    [GeneratedRegex(@"^((?!\.{1,2}\z)(?!__)[A-Za-z0-9._-]{1,249}|log:[A-Za-z0-9][A-Za-z0-9._-]{0,49})\z")]
+    private static partial Regex OutputPattern();
 
     [GeneratedRegex(@"^[A-Za-z_][A-Za-z0-9_.:-]*\z")]
     private static partial Regex VariablePattern();

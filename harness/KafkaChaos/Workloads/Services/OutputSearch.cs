@@ -17,13 +17,26 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromMinutes(1);
 
     private readonly ConcurrentDictionary<string, byte[]> _lastSeen = [];
+    private readonly ConcurrentDictionary<string, string?> _errors = [];
+
+    private readonly Dictionary<string, (string Container, LogMentions Mentions)> _logs =
+        service.OutputLogs.ToDictionary(TeamService.LogOutput, container => (container, new LogMentions(ledger.Ids)));
+
     private TaskCompletionSource _interrupted = new();
-    private string? _commandError;
 
     public Task FollowAsync(CancellationToken stop) => Task.WhenAll(service.Outputs.Select(source =>
-        source == TeamService.CommandOutput
-            ? RepeatCommandAsync(stop)
-            : TailOf(source).FollowAsync(record => Arrive(source, Find(source, record.Message), record.Partition), stop)));
+        service.OutputTopics.Contains(source)
+            ? TailOf(source).FollowAsync(record => Arrive(source, Find(source, record.Message), record.Partition), stop)
+            : PollAsync(source, stop)));
+
+    /// <summary>Ends the warm-up, which has shown how often a log names each input.</summary>
+    public void Settle(int row)
+    {
+        foreach (var (_, mentions) in _logs.Values)
+        {
+            mentions.Settle(row);
+        }
+    }
 
     /// <summary>Gives up the command that runs now. One that met an isolated database may hang long after the heal.</summary>
     public void Interrupt() => Interlocked.Exchange(ref _interrupted, new()).SetResult();
@@ -33,11 +46,11 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         Task.WhenAll(service.Topics.Union(service.Outputs).Select(source => ReadAllAsync(source, cancellationToken)));
 
     /// <summary>What each output last showed, in sentences.</summary>
-    public string Describe() => string.Join(' ', service.Outputs.Select(source =>
-        source == TeamService.CommandOutput && _commandError is { } error ? $"The command failed ({error})."
-        : _lastSeen.TryGetValue(source, out var last)
-            ? $"The last in {source} was: {cluster.Service!.Secrets.Excerpt(Encoding.UTF8.GetString(last))}."
-        : $"Nothing was in {source}."));
+    public string Describe() => string.Join(' ', service.Outputs.Select(Describe));
+
+    /// <summary>Where a record may have an id.</summary>
+    public static IEnumerable<byte[]?> PartsOf(Message<byte[]?, byte[]?> record) =>
+        [record.Key, .. record.Headers.Select(header => header.GetValueBytes()), record.Value];
 
     internal static List<FoundInputs> Ranges(IReadOnlyList<int> times)
     {
@@ -57,12 +70,42 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         return ranges;
     }
 
+    private string Describe(string source)
+    {
+        var secrets = cluster.Service!.Secrets;
+        if (_errors.GetValueOrDefault(source) is { } error)
+        {
+            return source == TeamService.CommandOutput ? $"The command failed ({error})." : $"Reading {source} failed ({error}).";
+        }
+
+        if (_logs.TryGetValue(source, out var log))
+        {
+            return log.Mentions.LastError is { } line
+                ? $"Errors in {source} don't count, such as: {secrets.Excerpt(line)}."
+                : $"It looked for their ids in {source}.";
+        }
+
+        return _lastSeen.TryGetValue(source, out var last)
+            ? $"The last in {source} was: {secrets.Excerpt(Encoding.UTF8.GetString(last))}."
+            : $"Nothing was in {source}.";
+    }
+
     private async Task ReadAllAsync(string source, CancellationToken cancellationToken)
     {
         var times = new int[ledger.Sent];
-        var error = await (source == TeamService.CommandOutput
-            ? RunCommandAsync(Count, cancellationToken)
-            : TailOf(source).ReadAllAsync(record => Count(Find(source, record.Message)), ReadTimeout, cancellationToken));
+        string? error;
+        if (_logs.TryGetValue(source, out var log))
+        {
+            error = await ReadLogAsync(source, _ => { }, cancellationToken);
+            times = [.. Enumerable.Range(0, times.Length).Select(log.Mentions.TimesOf)];
+        }
+        else
+        {
+            error = await (source == TeamService.CommandOutput
+                ? RunCommandAsync(Count, cancellationToken)
+                : TailOf(source).ReadAllAsync(record => Count(Find(source, record.Message)), ReadTimeout, cancellationToken));
+        }
+
         recorder.Record(new ServiceRead(source, Ranges(times), error) { At = recorder.Now });
 
         void Count(ICollection<int> numbers)
@@ -74,25 +117,47 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         }
     }
 
-    private async Task RepeatCommandAsync(CancellationToken stop)
+    private async Task PollAsync(string source, CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)
         {
             using var round = CancellationTokenSource.CreateLinkedTokenSource(stop);
-            var running = RunAndRestAsync(round.Token);
+            var running = ReadAndRestAsync(source, round.Token);
             await Task.WhenAny(running, _interrupted.Task);
             await round.CancelAsync();
             await running;
         }
     }
 
-    private async Task RunAndRestAsync(CancellationToken cancellationToken)
+    private async Task ReadAndRestAsync(string source, CancellationToken cancellationToken)
     {
         var began = recorder.Now;
-        var error = await RunCommandAsync(numbers => Arrive(TeamService.CommandOutput, numbers, null), cancellationToken);
-        _commandError = cancellationToken.IsCancellationRequested ? _commandError : error;
+        var error = await (_logs.ContainsKey(source)
+            ? ReadLogAsync(source, Take, cancellationToken)
+            : RunCommandAsync(Take, cancellationToken));
+        if (!cancellationToken.IsCancellationRequested)
+        {
+            _errors[source] = error;
+        }
+
         await Task.Delay(CommandInterval + (RestPerCommandTime * (recorder.Now - began)), cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        void Take(ICollection<int> numbers) => Arrive(source, numbers, null);
+    }
+
+    private async Task<string?> ReadLogAsync(string source, Action<ICollection<int>> take, CancellationToken cancellationToken)
+    {
+        var (container, mentions) = _logs[source];
+        try
+        {
+            await cluster.Service!.ReadNewLogAsync(container, line => take(mentions.Add(line)), cancellationToken);
+            return null;
+        }
+        catch (Exception failed) when (failed is EnvironmentException or OperationCanceledException)
+        {
+            return (failed as EnvironmentException)?.Seen ?? "it was given up";
+        }
     }
 
     private async Task<string?> RunCommandAsync(Action<ICollection<int>> take, CancellationToken cancellationToken)
@@ -102,7 +167,7 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         try
         {
             return await cluster.Service!.RunAsync(
-                service.OutputContainer ?? service.Name,
+                service.OutputPlace,
                 service.OutputCommand!,
                 line => take(Find(TeamService.CommandOutput, [Encoding.UTF8.GetBytes(line)])),
                 limit.Token);
@@ -121,8 +186,7 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         }
     }
 
-    private ICollection<int> Find(string source, Message<byte[]?, byte[]?> record) =>
-        Find(source, [record.Key, .. record.Headers.Select(header => header.GetValueBytes()), record.Value]);
+    private ICollection<int> Find(string source, Message<byte[]?, byte[]?> record) => Find(source, PartsOf(record));
 
     private ICollection<int> Find(string source, IEnumerable<byte[]?> parts)
     {

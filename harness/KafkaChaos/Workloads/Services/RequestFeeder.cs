@@ -16,7 +16,7 @@ internal sealed class RequestFeeder(
 
     private static readonly TimeSpan ReadinessInterval = TimeSpan.FromMilliseconds(200);
 
-    private readonly IReadOnlyList<(string Container, string Address)> _instances = containers.InputAddresses();
+    private readonly IReadOnlyList<InputAddress> _instances = containers.InputAddresses();
     private readonly ConcurrentDictionary<string, bool> _isReady = [];
 
     // A proxy or a redirect would lead out of the run. A connection that is kept could get a request twice.
@@ -40,14 +40,14 @@ internal sealed class RequestFeeder(
 
     protected override async Task<ServiceInput> SendAsync(ServiceInput unanswered, CancellationToken cancellationToken)
     {
-        var (container, address) = _instances[unanswered.Number % _instances.Count];
-        if (!_isReady.GetValueOrDefault(container))
+        var instance = _instances[unanswered.Number % _instances.Count];
+        if (!_isReady.GetValueOrDefault(instance.Container))
         {
-            Ledger.LastRefusal = $"none, because {container} was down or not ready";
+            Ledger.LastRefusal = $"none, because {instance.Container} was down or not ready";
             return unanswered;
         }
 
-        using var request = RequestOf(unanswered.Number, address);
+        using var request = RequestOf(unanswered.Number, instance);
         using var answer = await _client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
         if (!answer.IsSuccessStatusCode)
         {
@@ -68,10 +68,10 @@ internal sealed class RequestFeeder(
         while (!stop.IsCancellationRequested && await timer.WaitForNextTickAsync(CancellationToken.None));
     }
 
-    private HttpRequestMessage RequestOf(int number, string host)
+    private HttpRequestMessage RequestOf(int number, InputAddress instance)
     {
         var url = new Uri(Ledger.Ids.Fill(Feed.Url!, number));
-        var address = new UriBuilder(url) { Host = host };
+        var address = new UriBuilder(url) { Host = instance.Host, Port = instance.Port ?? url.Port };
         var request = new HttpRequestMessage(new HttpMethod(Feed.Method), address.Uri);
         if (request.Method != HttpMethod.Get)
         {

@@ -79,7 +79,7 @@ internal sealed class ServiceLedger(TeamService service, InputIds ids, Recorder 
         }
     }
 
-    /// <param name="partition">Null for the command's output.</param>
+    /// <param name="partition">Null for an output that is no topic.</param>
     public void AddOutput(string source, int number, int? partition)
     {
         lock (_lock)

@@ -67,11 +67,16 @@ internal static class ServiceRiskWords
 
         // A pass must never hide this limit, because a service may give up a write only after a longer wait.
         var untested = $"What it does when a write waits over {wait} was not tested";
-        return new(FactText.Sentences($"{held}.", commits, untested))
+        return new(FactText.Sentences($"{held}.", commits, KilledConnections(atRisk, states), untested))
         {
             Short = $"{(atRisk.Waiting == 0 ? held : waiting)}. {untested}",
         };
     }
+
+    private static string? KilledConnections(InputsAtRisk atRisk, ServiceStates states) =>
+        states.FirstEnd(atRisk.Outage.Span)?.Connections is > 0 and var held
+            ? $"The killed processes held {Count(held, "connection")} to Kafka, and no other process held one."
+            : null;
 
     private static DangerText MissedKill(KillDanger kill, ServiceStates states)
     {

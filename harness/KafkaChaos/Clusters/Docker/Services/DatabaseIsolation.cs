@@ -36,7 +36,13 @@ internal sealed class DatabaseIsolation(ServiceProject project, ServiceLaunch la
             yield return $"-s {other.Address} {NetworkRules.Drop}";
         }
 
-        if (SandboxOf(project.Main) != database)
+        // The rule is in the database's own network namespace, so the host's firewall stays as it is.
+        if (project.Service.IsOnHost)
+        {
+            yield return $"-s {launch.Network.HostAddress} {NetworkRules.Drop}";
+        }
+
+        if (project.Service.IsOnHost || SandboxOf(project.Main) != database)
         {
             yield break;
         }

@@ -17,12 +17,21 @@ internal sealed class ServiceContainers : IServiceContainers
     private readonly ServiceProcessFeed _feed;
     private readonly DatabaseIsolation _database;
     private readonly ServiceReadiness _readiness;
+    private readonly StackReadiness _stack;
     private Task _following = Task.CompletedTask;
 
     /// <param name="agent">Asked for only by a step that isolates the database.</param>
+    /// <param name="say">Told of a container that doesn't get ready.</param>
     public ServiceContainers(
-        DockerEngine engine, ServiceProject project, ServiceLaunch launch, RunIdentity run, Func<Agent> agent, Recorder recorder)
+        DockerEngine engine,
+        ServiceProject project,
+        ServiceLaunch launch,
+        RunIdentity run,
+        Func<Agent> agent,
+        Recorder recorder,
+        Action<string> say)
     {
+        _stack = new(engine, launch, say) { AwaitsPorts = true };
         (_engine, _project, _launch, _logs) = (engine, project, launch, new(engine, launch));
         _feed = new(engine, run, _logs, recorder);
         _database = new(project, launch, agent);
@@ -34,14 +43,20 @@ internal sealed class ServiceContainers : IServiceContainers
     public Task StartAsync(CancellationToken cancellationToken)
     {
         _following = _feed.FollowAsync();
-        return EngineFailure.ReportAsync(() => _launch.StartAsync(cancellationToken));
+        return EngineFailure.ReportAsync(async () =>
+        {
+            await _launch.StartAsync(cancellationToken);
+
+            // A developer starts the service only when its infrastructure is up.
+            await _stack.AwaitAsync(_project.Service.IsOnHost ? _project.Started : [], cancellationToken);
+        });
     }
 
-    public IReadOnlyList<(string Container, string Address)> InputAddresses() =>
+    public IReadOnlyList<InputAddress> InputAddresses() =>
     [
         .. from container in _project.Containers
            where container.Entry == _project.InputOwner
-           select (container.Name, _launch.Network.Places[container.Entry.NetworkOwner ?? container.Name].Address),
+           select new InputAddress(container.Name, _launch.Network.Places[container.Entry.NetworkOwner ?? container.Name].Address),
     ];
 
     public Task<bool> IsReadyAsync(string container, CancellationToken cancellationToken) =>
@@ -95,6 +110,9 @@ internal sealed class ServiceContainers : IServiceContainers
     public async Task<string?> RunAsync(
         string container, string command, Action<string> onLine, CancellationToken cancellationToken) =>
         (await new ServiceCommand(_engine, _launch).RunAsync(container, ["sh", "-c", command], onLine, cancellationToken)).Error;
+
+    public Task ReadNewLogAsync(string container, Action<string> onLine, CancellationToken cancellationToken) =>
+        EngineFailure.ReportAsync(() => _logs.ReadNewAsync(container, onLine, cancellationToken));
 
     public Task<string?> LastLineAsync(string container, CancellationToken cancellationToken) =>
         EngineFailure.ReportAsync(() => _logs.LastLineAsync(container, DateTimeOffset.UtcNow, cancellationToken));

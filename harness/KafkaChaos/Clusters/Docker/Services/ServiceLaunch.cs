@@ -38,6 +38,11 @@ internal sealed class ServiceLaunch(DockerEngine engine, ComposeProject project,
     /// <exception cref="EnvironmentException">One could not be started.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
+        if (project.Started.Count == 0)
+        {
+            return;
+        }
+
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         timeout.CancelAfter(StartTimeout);
         try

@@ -20,8 +20,14 @@ internal sealed class ServiceNetwork(DockerEngine engine, ComposeProject project
     /// <summary>The ports on each sandbox's loopback interface that lead to the cluster.</summary>
     public IEnumerable<int> ForwardedPorts => _expected.KafkaPorts.Concat(_expected.ZooKeeperPorts);
 
+    /// <summary>From which the connections of commands on the user's machine come.</summary>
+    public string HostAddress { get; private set; } = "";
+
+    public string AddressOf(ComposeEntry service) => Places[service.NetworkOwner ?? service.Name].Address;
+
     public async Task LinkAsync(Cluster cluster, RunNetwork network, CancellationToken cancellationToken)
     {
+        HostAddress = cluster.ClientAddress;
         var owners = project.Containers
             .Select(container => container.Entry.NetworkOwner ?? container.Name)
             .Distinct()

@@ -1,0 +1,51 @@
+using KafkaChaos.Clusters;
+using KafkaChaos.Model;
+using KafkaChaos.Runs;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>The user was asked, and didn't agree. The question has said so.</summary>
+internal sealed class NotAgreedException : Exception;
+
+/// <summary>Shows the commands that scenarios would run on this machine, and lets them run if the user agrees.</summary>
+internal static class HostConsent
+{
+    /// <param name="scenarios">All that may run.</param>
+    /// <param name="isGiven">Whether the user has typed those commands, or <c>--yes</c>.</param>
+    /// <param name="token">Ends the question.</param>
+    /// <exception cref="NotAgreedException">The answer was not yes.</exception>
+    public static async Task RequireAsync(IEnumerable<Scenario?> scenarios, bool isGiven, CancellationToken token)
+    {
+        // The program on the user's machine has asked, and runs nothing else.
+        List<TeamService> services = [.. scenarios.Select(scenario => scenario?.Service).OfType<TeamService>().Where(service => service.UsesHost)];
+        if (services.Count == 0 || LinkedMachine.Current is not null)
+        {
+            return;
+        }
+
+        // Whoever is asked must see all, because code could pass for a secret. A log of CI must not.
+        var (warning, secrets) = (Warning(services), new ServiceSecrets());
+        secrets.AddSetting("", warning);
+        if (!await Agreement.GivenAsync(isGiven ? secrets.Hide(warning) : warning, isGiven, Console.In, Console.Error, token))
+        {
+            throw new NotAgreedException();
+        }
+
+        HostProcesses.Current = new(Home.ServiceGuard, [.. services.SelectMany(HostCommand.AllOf)]);
+    }
+
+    internal static string Warning(IEnumerable<TeamService> services)
+    {
+        var lines = services.SelectMany(HostCommand.AllOf).Select(Describe).Distinct().ToList();
+        var subject = Plurals.Agree(lines.Count, "This command runs", "These commands run");
+        return string.Join('\n', [$"{subject} on your machine as you, and can reach your files and your network:", .. lines]);
+    }
+
+    // Variables can make a harmless program run any code, so they are shown.
+    private static string Describe(HostCommand command)
+    {
+        var variables = command.Variables.Select(variable => $"{variable.Key}={FilledCommand.Quoted(variable.Value)}");
+        var line = string.Join(' ', [.. variables, UserCommand.Text(command.Words)]);
+        return $"  {SafeText.Line(line)}  (in {SafeText.Line(command.Folder)})";
+    }
+}

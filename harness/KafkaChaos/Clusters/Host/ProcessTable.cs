@@ -1,0 +1,82 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace KafkaChaos.Clusters;
+
+/// <param name="Id">Of the process.</param>
+/// <param name="Parent">The id of its parent.</param>
+/// <param name="Group">The id of its process group.</param>
+/// <param name="Mark">Its value of <see cref="ProcessFamily.MarkVariable"/>; null if it has none, or is another user's.</param>
+internal sealed record ListedProcess(int Id, int Parent, int Group, string? Mark);
+
+/// <summary>Lists the living processes of this machine: from <c>/proc</c> on Linux, and by <c>ps</c> on macOS.</summary>
+internal static partial class ProcessTable
+{
+    public static List<ListedProcess> Read() => OperatingSystem.IsLinux()
+        ? [.. Ids().Select(ReadFromProc).OfType<ListedProcess>()]
+        : ParsePs(OutputOf("ps", "-axEww", "-o", "pid=,ppid=,pgid=,stat=,command="));
+
+    /// <summary>The processes in <c>/proc</c>.</summary>
+    public static IEnumerable<int> Ids() => Directory.EnumerateDirectories("/proc")
+        .Select(folder => int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var id) ? id : 0)
+        .Where(id => id > 0);
+
+    /// <summary>Reads a part of <c>/proc</c> whose process may have ended, or may be another user's.</summary>
+    /// <returns>Null in those cases.</returns>
+    public static T? TryRead<T>(Func<T?> read)
+        where T : class
+    {
+        try
+        {
+            return read();
+        }
+        catch (Exception hidden) when (hidden is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>What one of the system's own programs prints.</summary>
+    public static string OutputOf(string program, params string[] arguments)
+    {
+        using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true })!;
+        return process.StandardOutput.ReadToEnd();
+    }
+
+    /// <param name="text">A line for each process, whose command is followed by its environment.</param>
+    internal static List<ListedProcess> ParsePs(string text) =>
+    [
+        .. from line in text.Split('\n')
+           let row = PsRow().Match(line)
+           where row.Success
+           select new ListedProcess(Number(row, "id"), Number(row, "parent"), Number(row, "group"), MarkIn(line)),
+    ];
+
+    private static ListedProcess? ReadFromProc(int id)
+    {
+        var row = StatRow().Match(TryRead(() => File.ReadAllText($"/proc/{id}/stat")) ?? "");
+        if (!row.Success)
+        {
+            return null;
+        }
+
+        var environment = TryRead(() => File.ReadAllText($"/proc/{id}/environ")) ?? "";
+        return new(id, Number(row, "parent"), Number(row, "group"), MarkIn(environment));
+    }
+
+    private static int Number(Match row, string column) => int.Parse(row.Groups[column].Value, CultureInfo.InvariantCulture);
+
+    private static string? MarkIn(string environment) => Mark().Match(environment) is { Success: true } found ? found.Groups[1].Value : null;
+
+    // Neither kind of row matches a zombie, which has ended and only waits for its parent.
+    [GeneratedRegex(@"^\s*(?<id>\d+)\s+(?<parent>\d+)\s+(?<group>\d+)\s+[^Z\s]")]
+    private static partial Regex PsRow();
+
+    // The name in parentheses may itself have any character, so the row is matched from its last parenthesis.
+    [GeneratedRegex(@"\) [^ZX] (?<parent>\d+) (?<group>\d+) [^)]*\z")]
+    private static partial Regex StatRow();
+
+    [GeneratedRegex($@"(?:^|[\0 ]){ProcessFamily.MarkVariable}=(\w+)")]
+    private static partial Regex Mark();
+}
