@@ -85,7 +85,8 @@ internal static class ValidateVerb
             : file;
 
     // Tells what `run` would do with each batch file, and with the scenarios if options change them.
-    private static List<RunForecast> Forecast(IReadOnlyList<ScenarioFile> files, string[] given, BatchOptions options, ParseResult parsed)
+    private static List<RunForecast> Forecast(
+        IReadOnlyList<ScenarioFile> files, string[] given, BatchOptions options, ParseResult parsed)
     {
         var scenarios = files.Where(file => file.Scenario is not null).Select(file => (file.Path, file.Scenario!)).ToList();
         if (scenarios.Count > 0 && options.AreIn(parsed))

@@ -66,6 +66,7 @@ internal sealed record ValidationReport(
             problem.Allowed,
         }),
         Notes,
-        Scenarios = Forecasts.SelectMany(forecast => forecast.Items.Select(item => new { item.Name, forecast.BatchFile, item.Skipped })),
+        Scenarios = Forecasts.SelectMany(
+            forecast => forecast.Items, (forecast, item) => new { item.Name, forecast.BatchFile, item.Skipped }),
     };
 }

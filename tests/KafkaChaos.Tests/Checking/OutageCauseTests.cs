@@ -40,7 +40,8 @@ internal sealed class OutageCauseTests
         var finding = Checks.Run("availability", Limited(600).Trial).Single();
 
         Assert.That(finding.Cause, Does.StartWith(
-            "kafka-a-1 led orders/0 and had 1.07 Mbit/s of uncompressed records to send over a link limited to 600 kbit/s (network slowdown at 19 s)."));
+            "kafka-a-1 led orders/0 and had 1.07 Mbit/s of uncompressed records to send "
+            + "over a link limited to 600 kbit/s (network slowdown at 19 s)."));
         Assert.That(finding.Remedy, Is.EqualTo("Give kafka-a-1, kafka-b-1 and kafka-c-1 well over 1.07 Mbit/s, or send less."));
         Assert.That(Why(Limited(2133)), Is.Null);
 

@@ -1,3 +1,4 @@
+using KafkaChaos.Importing;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Commands;
@@ -43,6 +44,29 @@ public sealed class LookBackTests
 
         Assert.That(output, Does.Contain(answer));
         Assert.That(code, Is.Zero);
+    }
+
+    [TestCase("history.jsonl")]
+    [TestCase("history.jsonl.gz")]
+    public void Import_FolderWithAStoredRun_LeavesThatRunOut(string history)
+    {
+        var folder = Directory.CreateTempSubdirectory("kafkachaos-walk-");
+        try
+        {
+            folder.CreateSubdirectory("run");
+            foreach (var file in new[] { "server.properties", "run/server.properties", $"run/{history}" })
+            {
+                File.WriteAllText(Path.Combine(folder.FullName, file), "broker.id=1");
+            }
+
+            var found = FolderWalk.Files(folder.FullName).Select(file => Path.GetRelativePath(folder.FullName, file.Path));
+
+            Assert.That(found, Is.EqualTo((string[])["server.properties"]));
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
     }
 
     [Test]

@@ -140,7 +140,9 @@ internal sealed class TwoFaultTests
         var (summary, _) = await ResultAsync("last-replica-is-wiped");
 
         Assert.That(summary.Why, Does.StartWith("Only kafka-rack1-1 had them"));
-        Assert.That(summary.Why, Does.EndWith("176 of the 508 had reached a follower, which had to drop its copies when kafka-rack1-1 led again."));
+        Assert.That(
+            summary.Why,
+            Does.EndWith("176 of the 508 had reached a follower, which had to drop its copies when kafka-rack1-1 led again."));
         Assert.That(summary.Remedy, Does.Contain("explain"), "with min.insync.replicas 2, the empty broker would lead all the same");
     }
 

@@ -38,7 +38,9 @@ internal sealed record Undoing(TimeSpan Requested, TimeSpan Helps, TimeSpan Done
             .ToList();
         var firstExit = processes.Find(process => process.Change == ProcessChange.Exited);
         var lastStart = processes.FindLast(process => process.Change == ProcessChange.Started);
-        return firstExit is not null && lastStart is not null && firstExit.At < lastStart.At ? new Span(firstExit.At, lastStart.At) : null;
+        return firstExit is not null && lastStart is not null && firstExit.At < lastStart.At
+            ? new Span(firstExit.At, lastStart.At)
+            : null;
     }
 
     private static FaultApplied? Applied(History history, FaultRequested undo, Node node) => history.Of<FaultApplied>()

@@ -65,7 +65,9 @@ public sealed class SpreadPageTests
     {
         IReadOnlyList<SpreadColumn> columns = [Column(Layouts[0], lost: 812), Column(Layouts[1], lost: 0, waits: true), WithWest(west => west), WithWest(west => west with { Trouble = "Inconclusive. <b>A busy machine.</b>" })];
         var html = SpreadPage.Of(columns, "runs", 1_000_000);
-        Assert.That(html, Does.Contain("<h1>1 of 3 layouts kept writing whichever site failed. 1 lost records. 1 more is not proved.</h1>"));
+        Assert.That(
+            html,
+            Does.Contain("<h1>1 of 3 layouts kept writing whichever site failed. 1 lost records. 1 more is not proved.</h1>"));
         Assert.That(html, Does.Contain("&lt;b&gt;A busy").And.Not.Contain("{{"));
         foreach (var (width, isDark) in new[] { (1440, false), (390, true) })
         {
@@ -93,7 +95,9 @@ public sealed class SpreadPageTests
     {
         var notRun = Column(Layouts[0], lost: 0) with { Sites = [new("east", []) { Trouble = "Site east: not run." }] };
 
-        Assert.That(SpreadWords.Headline([notRun, notRun]), Is.EqualTo("This doesn't tell which layouts keep writing when a site fails."));
+        Assert.That(
+            SpreadWords.Headline([notRun, notRun]),
+            Is.EqualTo("This doesn't tell which layouts keep writing when a site fails."));
     }
 
     [Test]
