@@ -7,7 +7,7 @@ namespace KafkaChaos.ClusterTests;
 [OnlyWithAll, NonParallelizable]
 public sealed class KnownBugTests : ClusterTest
 {
-    private static IEnumerable<string> Names() => KnownBug.All.Select(bug => bug.Scenario);
+    private static IEnumerable<string> Names() => KnownBug.Shown.Select(bug => bug.Scenario);
 
     [TestCaseSource(nameof(Names))]
     public async Task Scenario_OnTheAffectedRelease_Fails(string name)
@@ -20,7 +20,7 @@ public sealed class KnownBugTests : ClusterTest
     [TestCaseSource(nameof(Names))]
     public async Task Scenario_OnTheFixedRelease_Passes(string name)
     {
-        var bug = KnownBug.All.Single(known => known.Scenario == name);
+        var bug = KnownBug.Shown.Single(known => known.Scenario == name);
         var version = VersionWord.Of(new(bug.Rule.Software, bug.Fixed));
 
         var (code, output) = await OnceMore.IfInDoubtAsync(() => ToolProcess.RunAsync("run", name, "--version", version, "--runs", Runs), 0);

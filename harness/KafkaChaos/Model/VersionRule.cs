@@ -1,6 +1,7 @@
 namespace KafkaChaos.Model;
 
-/// <summary>What Kafka or ZooKeeper does from some release on. All rules of predictions and checks that depend on a version stand here.</summary>
+/// <summary>What Kafka or ZooKeeper does from some release on.</summary>
+/// <remarks>All rules that depend on a version stand here, but for those of <see cref="KnownBug"/>.</remarks>
 /// <param name="Software">Whose release.</param>
 /// <param name="What">Half a sentence.</param>
 /// <param name="Source">Where it was read.</param>
@@ -110,22 +111,6 @@ internal sealed record VersionRule(NodeKind Software, string What, string Source
 
     public static VersionRule Oracle { get; } = new(
         NodeKind.ZooKeeper, "an oracle can decide for two voters", "ZOOKEEPER-3922, QuorumOracleMaj", new Version(3, 8, 0));
-
-    /// <summary>Ways to lose acknowledged znodes while members synchronize after an election.</summary>
-    public static IReadOnlyList<VersionRule> LossesInSynchronization { get; } =
-    [
-        new(NodeKind.ZooKeeper, "ZOOKEEPER-4643", "Learner.syncWithLeader", new Version(3, 0, 0)) { Until = [new(3, 8, 5), new(3, 9, 3)] },
-        new(NodeKind.ZooKeeper, "ZOOKEEPER-4646", "Learner.syncWithLeader", new Version(3, 0, 0)) { Until = [new(3, 8, 5), new(3, 9, 3)] },
-        new(NodeKind.ZooKeeper, "ZOOKEEPER-4785", "Learner.syncWithLeader", new Version(3, 0, 0)) { Until = [new(3, 8, 5), new(3, 9, 2)] },
-        new(NodeKind.ZooKeeper, "ZOOKEEPER-4925", "release notes of 3.9.4", new Version(3, 9, 3)) { Until = [new(3, 9, 4)] },
-    ];
-
-    /// <summary>What can go wrong while brokers of two releases run side by side.</summary>
-    public static IReadOnlyList<VersionRule> DefectsInUpgrades { get; } =
-    [
-        new(NodeKind.Kafka, "a rolling restart can leave partitions with no replica in sync, so that nobody can write to them", "KAFKA-15353", new Version(3, 5, 0)) { Until = [new(3, 5, 2)] },
-        new(NodeKind.Kafka, "transactional producers can end with an UnsupportedVersionException during a rolling upgrade", "KAFKA-20322", new Version(4, 2, 0)) { Until = [new(4, 2, 1)] },
-    ];
 
     /// <summary>The first release that no longer does it, of each line that was mended; empty where all do.</summary>
     public IReadOnlyList<Version> Until { get; init; } = [];

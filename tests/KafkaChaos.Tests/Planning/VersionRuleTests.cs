@@ -24,19 +24,20 @@ public sealed class VersionRuleTests
     public void AReleaseOfConfluentPlatformIsComparedAsWhatIsInIt(NodeKind kind, string written, string version) =>
         Assert.That(ProjectVersion.Of(kind, written), Is.EqualTo(Version.Parse(version)));
 
-    [TestCase("3.8.4", "ZOOKEEPER-4643 ZOOKEEPER-4646 ZOOKEEPER-4785")]
-    [TestCase("3.8.5", "")]
-    [TestCase("3.9.1", "ZOOKEEPER-4643 ZOOKEEPER-4646 ZOOKEEPER-4785")]
-    [TestCase("3.9.2", "ZOOKEEPER-4643 ZOOKEEPER-4646")]
+    [TestCase("3.8.4", "ZOOKEEPER-4643 ZOOKEEPER-4646 ZOOKEEPER-4785 ZOOKEEPER-4925")]
+    [TestCase("3.8.5", "ZOOKEEPER-4925")]
+    [TestCase("3.8.6", "ZOOKEEPER-4925")]
+    [TestCase("3.9.1", "ZOOKEEPER-4643 ZOOKEEPER-4646 ZOOKEEPER-4785 ZOOKEEPER-4925")]
+    [TestCase("3.9.2", "ZOOKEEPER-4643 ZOOKEEPER-4646 ZOOKEEPER-4925")]
     [TestCase("3.9.3", "ZOOKEEPER-4925")]
     [TestCase("3.9.4", "")]
     [TestCase("3.10.0", "")]
     public void AnEnsembleIsWarnedOfTheLossesOfItsOwnVersion(string version, string losses)
     {
         var notes = string.Join('\n', Of($"zones: {{ a: {{ zookeeper: 3 }} }}\nzookeeper: {{ version: {version} }}").Notes);
-        foreach (var loss in VersionRule.LossesInSynchronization)
+        foreach (var id in KnownBug.All.Select(bug => bug.Id))
         {
-            Assert.That(notes.Contains(loss.What, StringComparison.Ordinal), Is.EqualTo(losses.Split(' ').Contains(loss.What)), loss.What);
+            Assert.That(notes.Contains(id, StringComparison.Ordinal), Is.EqualTo(losses.Split(' ').Contains(id)), id);
         }
     }
 

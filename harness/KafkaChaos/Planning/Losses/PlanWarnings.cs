@@ -36,9 +36,10 @@ internal static class PlanWarnings
         {
             yield return "With forceSync=no, ZooKeeper acknowledges writes before they are on disk, so a power loss can take acknowledged znodes.";
         }
-        else if (Names.And(VersionRule.LossesInSynchronization.Where(loss => loss.Holds(software.Version)).Select(loss => loss.What)) is { Length: > 0 } losses)
+        else if (KnownBug.Of(BugHarm.LostZnodes, software.Version) is [_, ..] bugs)
         {
-            yield return $"{ProjectVersion.Name(NodeKind.ZooKeeper, software.Version)} can lose acknowledged znodes while members synchronize after an election: {losses}. A later release fixes that.";
+            yield return $"{ProjectVersion.Name(NodeKind.ZooKeeper, software.Version)} can lose acknowledged znodes: "
+                + $"{Names.And(bugs.Select(bug => bug.Id))}. {KnownBug.FixOf(bugs)} fixes that.";
         }
     }
 

@@ -12,7 +12,7 @@ internal sealed record FixedBug(string Id, string What, string Fix, string Comma
     /// <param name="topology">The cluster before the upgrade.</param>
     /// <param name="to">The release of Kafka after it.</param>
     public static IEnumerable<FixedBug> Between(Topology topology, string to) =>
-        from bug in KnownBug.All
+        from bug in KnownBug.Shown
         let fix = bug.Rule.Software == NodeKind.Kafka ? OfKafka(bug, topology.Kafka!, to) : OfZooKeeper(bug, topology, to)
         where fix is not null
         select new FixedBug(bug.Id, Names.Sentence(bug.Rule.What), fix, $"{ToolName.Here} run {string.Join(' ', bug.Arguments)}");

@@ -81,18 +81,24 @@ internal static class UpgradeChecks
         var kafka = topology.Kafka!.QualifiedVersion;
         foreach (var version in new[] { kafka, to })
         {
-            foreach (var defect in VersionRule.DefectsInUpgrades.Where(one => one.Holds(version)))
+            foreach (var bug in KnownBug.Of(BugHarm.BrokenUpgrade, version))
             {
-                yield return new(UpgradeUrgency.Changes, $"With {ProjectVersion.Name(NodeKind.Kafka, version)}, {defect.What}.", version == to ? $"Go to {defect.Until[^1]} or later." : $"Kafka {defect.Until[^1]} fixes that. Upgrade when a pause does no harm.", defect.Source);
+                var what = $"With {ProjectVersion.Name(NodeKind.Kafka, version)}, {bug.Rule.What}.";
+                var remedy = version == to
+                    ? $"Go to {bug.Fix.Version} or later."
+                    : $"{bug.Fix} fixes that. Upgrade when a pause does no harm.";
+                yield return new(UpgradeUrgency.Changes, what, remedy, bug.Id);
             }
         }
 
-        if (topology is { ZooKeeper.Version: var zookeeper, HidesVoters: false } && VersionRule.LossesInSynchronization.Where(one => one.Holds(zookeeper)).ToList() is { Count: > 0 } losses)
+        if (topology is { ZooKeeper.Version: var zookeeper, HidesVoters: false }
+            && KnownBug.Of(BugHarm.LostZnodes, zookeeper) is [_, ..] losses)
         {
+            var what = $"{ProjectVersion.Name(NodeKind.ZooKeeper, zookeeper)} can lose acknowledged znodes.";
             var remedy = platform == UpgradePlatform.Kafka
-                ? $"Upgrade ZooKeeper to {VersionRule.LossesInSynchronization.SelectMany(rule => rule.Until).Max()} first, the leader last."
+                ? $"Upgrade ZooKeeper to {KnownBug.FixOf(losses).Version} first, the leader last."
                 : $"{platform.Name} chooses ZooKeeper's release itself. A move to KRaft ends that risk.";
-            yield return new(UpgradeUrgency.Changes, $"{ProjectVersion.Name(NodeKind.ZooKeeper, zookeeper)} can lose acknowledged znodes while members synchronize after an election.", remedy, Names.And(losses.Select(one => one.What)));
+            yield return new(UpgradeUrgency.Changes, what, remedy, Names.And(losses.Select(bug => bug.Id)));
         }
     }
 

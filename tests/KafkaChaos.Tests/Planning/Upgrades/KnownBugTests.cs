@@ -14,12 +14,12 @@ internal sealed class KnownBugTests
     [Test]
     public void Table_AndTheFolder_HaveTheSameScenarios() => Assert.That(
         Directory.GetFiles(Folder, "*.yaml").Select(Path.GetFileNameWithoutExtension),
-        Is.EquivalentTo(KnownBug.All.Select(bug => bug.Scenario)));
+        Is.EquivalentTo(KnownBug.Shown.Select(bug => bug.Scenario)));
 
     [Test]
     public void Scenario_OfEachBug_HasTheAffectedReleaseAndFitsTheFixedOne()
     {
-        foreach (var bug in KnownBug.All)
+        foreach (var bug in KnownBug.Shown)
         {
             var own = BatchInput.Read([Path.Combine(Folder, $"{bug.Scenario}.yaml")]).Items.Single();
             var variants = BatchVariants.WithVersions([own], bug.Arguments[^1].Split(','));
@@ -38,10 +38,14 @@ internal sealed class KnownBugTests
     {
         var manual = File.ReadAllLines(Path.Combine(Repository.Root, "docs", "known-bugs.md"));
 
-        var rows = KnownBug.All.Select(bug =>
+        var rows = KnownBug.Shown.Select(bug =>
             $"| [{bug.Scenario}](../scenarios/known-bugs/{bug.Scenario}.yaml) | {bug.Rule.What} | {bug.Fix} | {bug.Affected} | {bug.Fixed} |");
 
         Assert.That(manual, Is.SupersetOf(rows));
+        foreach (var bug in KnownBug.All.Except(KnownBug.Shown))
+        {
+            Assert.That(manual, Has.Some.Contains(bug.Id));
+        }
     }
 
     [TestCase("kraft", "3.6.0", "3.9.2", true)]
