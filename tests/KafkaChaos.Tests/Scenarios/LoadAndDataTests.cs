@@ -36,6 +36,11 @@ internal sealed class LoadAndDataTests
     [TestCase("500m", "1, settings: { group.coordinator.rebalance.protocols: classic }", "the brokers refuse group.protocol")]
     [TestCase("500m", "1, settings: { log.retention.ms: 5000 }", "can delete the prefill of orders")]
     [TestCase("3GiB", "3GiB, settings: { retention.bytes: 20000000 }", "can delete the prefill of orders")]
+    [TestCase("500m", "1, settings: { group.consumer.session.timeout.ms: 10000 }", "group.consumer.min.session.timeout.ms to 10000")]
+    [TestCase("500m", "1, settings: { group.consumer.session.timeout.ms: 90000 }", "group.consumer.max.session.timeout.ms to 90000")]
+    [TestCase("500m", "1, settings: { group.share.heartbeat.interval.ms: 1000 }", "set group.share.min.heartbeat.interval.ms to 1000")]
+    [TestCase("500m", "1, settings: { replica.lag.time.max.ms: 400 }", "set replica.fetch.wait.max.ms to 400 or less")]
+    [TestCase("500m", "1, settings: { group.consumer.session.timeout.ms: 5000 }", "set group.consumer.heartbeat.interval.ms to 4999")]
     [TestCase("500m", "50m", "from 0.1 to 1024")]
     [TestCase("500m", "half", "such as 2, 0.5 or 500m")]
     [TestCase(", cpu: 500m", "", "no node has a limit")]
@@ -64,6 +69,7 @@ internal sealed class LoadAndDataTests
     public void ConsumerProtocol_WithOurDefaults_IsTakenByTheClient() => Assert.That(Runnable.RefusedSettings(Scenario), Is.Empty);
 
     [TestCase("1", 45)]
+    [TestCase("1, settings: { group.consumer.session.timeout.ms: 10000, group.consumer.min.session.timeout.ms: 10000 }", 10)]
     [TestCase("1, settings: { group.consumer.session.timeout.ms: 60000 }", 60)]
     public void ConsumerProtocol_InLimits_HasTheBrokersSession(string brokers, int seconds)
     {

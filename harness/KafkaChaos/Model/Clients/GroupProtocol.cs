@@ -12,8 +12,9 @@ internal static class GroupProtocol
     /// <summary>The settings that a client refuses with it, and what takes the place of each.</summary>
     public static IReadOnlyDictionary<string, string> Replaced { get; } = new Dictionary<string, string>
     {
-        ["session.timeout.ms"] = $"the brokers' {Session.Name}",
-        ["heartbeat.interval.ms"] = $"the brokers' {Heartbeat.Name}",
+        ["session.timeout.ms"] = $"the brokers' {Session.Name}, and for less than 45 s also group.consumer.min.session.timeout.ms",
+        ["heartbeat.interval.ms"] =
+            $"the brokers' {Heartbeat.Name}, and for less than 5 s also group.consumer.min.heartbeat.interval.ms",
         ["partition.assignment.strategy"] = "group.remote.assignor",
     };
 
