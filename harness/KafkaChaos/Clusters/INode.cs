@@ -46,8 +46,8 @@ public interface INode
     /// <summary>Arguments of Java that give the class path of what it runs, for <see cref="ExecuteAsync"/>.</summary>
     IReadOnlyList<string> ClassPath { get; }
 
-    /// <summary>Arguments of Java by which a program of that class path starts from the image's class-data archive.</summary>
-    internal IReadOnlyList<string> ArchiveFlags => [];
+    /// <summary>Arguments of Java that a program of that class path needs in this image, such as its class-data archive.</summary>
+    internal IReadOnlyList<string> JavaFlags => [];
 
     /// <exception cref="EnvironmentException">The process cannot be found any more.</exception>
     Task<ProcessState> StateAsync(CancellationToken token);

@@ -42,7 +42,7 @@ public sealed partial class LogSegments(ICluster cluster, Recorder recorder)
                     foreach (var batch in Batches(partitions))
                     {
                         var script = Script(batch, ToolOf(broker.Version ?? cluster.Topology.Kafka!.Version));
-                        await broker.ExecuteAsync(["sh", "-c", script, "sh", .. broker.ClassPath, .. broker.ArchiveFlags], file, token);
+                        await broker.ExecuteAsync(["sh", "-c", script, "sh", .. broker.ClassPath, .. broker.JavaFlags], file, token);
                     }
                 }
 

@@ -190,7 +190,7 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
         "-XX:-UsePerfData",
-        .. image.ArchiveFlags,
+        .. image.JavaFlags,
         "-Xshare:auto",
         .. more,
     ];

@@ -79,7 +79,7 @@ public sealed class ClusterNode : INode, ISandbox
 
     IReadOnlyList<string> INode.ClassPath => Image.ClassPath;
 
-    IReadOnlyList<string> INode.ArchiveFlags => Image.ArchiveFlags;
+    IReadOnlyList<string> INode.JavaFlags => Image.JavaFlags;
 
     /// <summary>The control group of its zone: a path below the root of the hierarchy.</summary>
     public string ZoneGroup { get; }

@@ -140,6 +140,8 @@ internal sealed class Sandboxes(DockerEngine engine, RunIdentity run, RunNetwork
         parameters.HostConfig.NetworkMode = "host";
         // Nodes know each other by their hosts file. Who asks for another name is refused at once, also where no packet leaves the node.
         parameters.HostConfig.DNS = ["127.0.0.1"];
+        // Alpine's C library doesn't notice that refusal, and would wait 5 s.
+        parameters.HostConfig.DNSOptions = ["timeout:0", "attempts:1"];
         // It must be the first process: its namespace is the one that others join.
         parameters.HostConfig.Init = false;
         // Whatever the engine's default: what it says is waited for.

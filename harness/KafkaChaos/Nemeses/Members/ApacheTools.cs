@@ -30,7 +30,7 @@ internal sealed class ApacheTools(ICluster cluster)
 
     /// <summary>Starts a small Java with a node's jars.</summary>
     public static string[] Java(INode node, string heap) =>
-        ["java", $"-Xmx{heap}", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", .. node.ClassPath, .. node.ArchiveFlags];
+        ["java", $"-Xmx{heap}", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", .. node.ClassPath, .. node.JavaFlags];
 
     /// <returns>What the tool printed.</returns>
     /// <exception cref="FaultException">It failed.</exception>

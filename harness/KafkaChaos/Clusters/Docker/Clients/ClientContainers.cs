@@ -133,7 +133,7 @@ internal sealed class ClientContainers(
         var java = images.JavaOf(launch.Program);
         IReadOnlyList<string> command = java is null
             ? launch.Command
-            : ["java", .. FrugalJava, .. java.ClassPath, .. java.ArchiveFlags, .. launch.Command];
+            : ["java", .. FrugalJava, .. java.ClassPath, .. java.JavaFlags, .. launch.Command];
         var variables = java?.Environment ?? launch.Environment;
         var parameters = new CreateContainerParameters
         {

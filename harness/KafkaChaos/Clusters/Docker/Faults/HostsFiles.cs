@@ -8,11 +8,12 @@ namespace KafkaChaos.Clusters;
 internal sealed class HostsFiles(Cluster cluster, RunAgents agents) : INodeNames
 {
     // The file is overwritten in place and never gets shorter, so no lookup meets an empty one: Java would remember that.
-    // Docker's own resolver knows host names, too, so it is replaced by one that refuses at once.
+    // Docker's own resolver knows host names, too, so it is replaced by one that refuses at once. Alpine's C library doesn't
+    // notice that refusal, and would wait 5 s for an answer.
     private const string Publish = """
         set -e
         printf "%-$(wc -c </etc/hosts | tr -d ' ')s" "$1" 1<>/etc/hosts
-        echo nameserver 127.0.0.1 >/etc/resolv.conf
+        printf 'nameserver 127.0.0.1\noptions timeout:0 attempts:1\n' >/etc/resolv.conf
         shift
         """;
 

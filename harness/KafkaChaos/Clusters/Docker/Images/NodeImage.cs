@@ -26,8 +26,15 @@ public sealed record NodeImage(string Reference, string Software, IReadOnlyList<
     /// <summary>Variables that its containers get on top of the image's own.</summary>
     internal IReadOnlyDictionary<string, string> Environment { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>Arguments of Java that map the archive at its own address, where nothing in it need be adapted; none where there is no archive.</summary>
-    internal IReadOnlyList<string> ArchiveFlags => Archive is null ? [] : [$"-XX:SharedArchiveFile={Archive}", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"];
+    /// <summary>Arguments that every Java process of this image needs.</summary>
+    /// <remarks>
+    /// An archive is mapped at its own address, where nothing in it need be adapted. Others' images have none, and may have an
+    /// old Java: 11.0.16 and 17.0.2 throw when they read the cgroups of Linux 6.12 (JDK-8287073). They need not read them,
+    /// because each process is given its heap. Java 8 before update 191 doesn't know that option.
+    /// </remarks>
+    internal IReadOnlyList<string> JavaFlags => Archive is null
+        ? ["-XX:+IgnoreUnrecognizedVMOptions", "-XX:-UseContainerSupport"]
+        : [$"-XX:SharedArchiveFile={Archive}", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"];
 
     /// <summary>The image that the project's maintainers publish.</summary>
     public static NodeImage Official(NodeKind kind, string version) => (kind switch
