@@ -26,7 +26,9 @@ internal sealed class DataFiles(string root)
     private List<FileChange> Damage(DamageOrder order, bool addsToEarlier)
     {
         var folders = order.Folders.Select(folder => Path.Combine(root, folder)).Where(Directory.Exists).ToList();
-        var candidates = folders.ConvertAll(folder => FileLayout.FilesIn(folder, order.Format));
+        var candidates = folders.ConvertAll(folder => order.Name is { } name
+            ? FileLayout.Named(folder, name, order.Format)
+            : FileLayout.FilesIn(folder, order.Format));
         var files = candidates.SelectMany(inFolder => Select(inFolder, order.Which)).ToList();
         if (files.Count == 0)
         {

@@ -15,6 +15,9 @@ internal static class FileLayout
     // ZooKeeper's checksum or Kafka's base offset, and then the length of the rest.
     private const int RecordHeader = 12;
 
+    // A line with the version, and one with the number of entries.
+    private const int CheckpointHeader = 2;
+
     /// <summary>The files of a folder that hold a record, the oldest first.</summary>
     public static List<string> FilesIn(string folder, FileFormat format)
     {
@@ -35,8 +38,25 @@ internal static class FileLayout
         ];
     }
 
-    /// <summary>The whole records of a log. A snapshot counts as one.</summary>
-    public static IEnumerable<RecordPlace> RecordsOf(string file, FileFormat format)
+    /// <summary>The file of that name, if the folder has it and it holds a record.</summary>
+    public static List<string> Named(string folder, string name, FileFormat format) =>
+        [.. Directory.EnumerateFiles(folder, name).Where(file => RecordsOf(file, format).Any())];
+
+    /// <summary>The whole records of a log, or the entries of a checkpoint. A snapshot counts as one.</summary>
+    public static IEnumerable<RecordPlace> RecordsOf(string file, FileFormat format) =>
+        format == FileFormat.Checkpoint ? LinesOf(file).Skip(CheckpointHeader) : BinaryRecordsOf(file, format);
+
+    private static IEnumerable<RecordPlace> LinesOf(string file)
+    {
+        var (content, start) = (File.ReadAllBytes(file), 0);
+        while (Array.IndexOf(content, (byte)'\n', start) is >= 0 and var end)
+        {
+            yield return new(start, end + 1 - start);
+            start = end + 1;
+        }
+    }
+
+    private static IEnumerable<RecordPlace> BinaryRecordsOf(string file, FileFormat format)
     {
         using var handle = File.OpenHandle(file);
         var size = RandomAccess.GetLength(handle);

@@ -111,7 +111,7 @@ internal sealed class FaultPairTests : ClusterTest
     {
         var file = ScenarioOf(FaultPairTable.Topology, ["{ after: 1s, add-broker: { zone: d } }"]);
         var faults = FaultKind.All
-            .Where(kind => kind is { IsUndo: false, Fault: not (Fault.SetRate or Fault.Migrate or Fault.Finalize) });
+            .Where(kind => kind is { IsUndo: false, HasNodes: true, Fault: not (Fault.Migrate or Fault.Finalize) });
         var options = new TestClusterOptions { Runs = Runs, Releases = [new(NodeKind.ZooKeeper, Older)] };
         _cluster = await TestCluster.StartAsync(file, [.. faults.Select(kind => kind.Fault)], options);
         _run = RunIn(_cluster.Folder);

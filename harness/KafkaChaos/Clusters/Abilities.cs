@@ -60,6 +60,9 @@ public interface IPower
     /// <returns>By node, when each part of it had taken effect.</returns>
     Task<IReadOnlyDictionary<INode, Effect>> CutAsync(int step, IReadOnlyList<INode> nodes, CancellationToken token);
 
+    /// <summary>Waits until the disks of nodes without power can be mounted again, with what they had kept.</summary>
+    Task AwaitDisksAsync(int step, IReadOnlyList<INode> nodes, CancellationToken token) => Task.CompletedTask;
+
     /// <summary>Ends the silence; starts nothing.</summary>
     /// <returns>By node, how many packets left it while it was off; null where nobody counted them.</returns>
     Task<IReadOnlyDictionary<INode, long?>> RestoreAsync(int step, IReadOnlyList<INode> nodes, CancellationToken token);

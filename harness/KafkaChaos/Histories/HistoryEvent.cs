@@ -81,6 +81,7 @@ namespace KafkaChaos.Histories;
 [JsonDerivedType(typeof(DiskMeasured), "disk")]
 [JsonDerivedType(typeof(FetchSourceChanged), "fetch-source")]
 [JsonDerivedType(typeof(RateChanged), "rate")]
+[JsonDerivedType(typeof(LeadersElected), "leaders-elected")]
 [JsonDerivedType(typeof(NodeUsage), "node-usage")]
 [JsonDerivedType(typeof(TopicPrefilled), "prefill")]
 [JsonDerivedType(typeof(LogsLoaded), "logs-loaded")]

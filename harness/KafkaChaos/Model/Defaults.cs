@@ -6,6 +6,9 @@ namespace KafkaChaos.Model;
 /// <summary>What settings are where a scenario leaves them out. Plans, runs and verdicts all ask here.</summary>
 internal static class Defaults
 {
+    /// <summary>Whether the controller moves leaders back by itself. Left out, it doesn't, so that only steps move them.</summary>
+    public const string AutoRebalance = "auto.leader.rebalance.enable";
+
     public static IReadOnlyList<SettingDefault> ZooKeeper { get; } =
     [
         new("tickTime", "2000", "3000"),
@@ -21,7 +24,7 @@ internal static class Defaults
     [
         new("replica.lag.time.max.ms", "30000") { Earlier = "10000" },
         new("unclean.leader.election.enable", "false"),
-        new("auto.leader.rebalance.enable", "false", "true"),
+        new(AutoRebalance, "false", "true"),
         new("auto.create.topics.enable", "false", "true"),
         new("min.insync.replicas", "1"),
         new("offsets.topic.num.partitions", "50"),

@@ -11,8 +11,10 @@ namespace KafkaChaos.Nemeses;
 /// <param name="cluster">Where the nodes are.</param>
 /// <param name="starter">Starts nodes, and says when they serve.</param>
 /// <param name="undamaged">Starts the nodes of which nobody has to see whether they refuse.</param>
+/// <param name="states">Says which nodes are without power.</param>
 /// <param name="recorder">Gets what was seen.</param>
-internal sealed partial class DamageFaults(ICluster cluster, SupervisedStart starter, NodeStarter undamaged, Recorder recorder)
+internal sealed partial class DamageFaults(
+    ICluster cluster, SupervisedStart starter, NodeStarter undamaged, NodeStates states, Recorder recorder)
 {
     private const int LogLines = 1000;
     private const int MostNamed = 3;
@@ -29,8 +31,19 @@ internal sealed partial class DamageFaults(ICluster cluster, SupervisedStart sta
     public Task DamageAsync(Injection due, CancellationToken token) => Task.WhenAll(due.Nodes.Select(async node =>
     {
         var sent = recorder.Now;
-        var changes = await Files.DamageAsync(due.Step, node, due.Required<FaultOptions.FileDamage>(), IsDamaged(node), token);
+        if (states[node.Name].HasFlag(NodeState.Off))
+        {
+            await cluster.Power!.AwaitDisksAsync(due.Step, [node], token);
+        }
+
+        var damage = due.Required<FaultOptions.FileDamage>();
+        var changes = await Files.DamageAsync(due.Step, node, damage, IsDamaged(node), token);
         _damaged[node] = false;
+        if (damage.IsOfCheckpoint)
+        {
+            starter.OnProbation[node] = true;
+        }
+
         Record(changes);
 
         var more = changes.Count > MostNamed ? $"; {changes.Count - MostNamed} more files" : "";
@@ -44,13 +57,18 @@ internal sealed partial class DamageFaults(ICluster cluster, SupervisedStart sta
     {
         var sent = recorder.Now;
         var waits = due.Options is not FaultOptions.Replacement { WaitForInSync: false };
-        var (started, seen) = await (IsDamaged(node) ? TryStartAsync(due.Step, node, token) : undamaged.StartAsync(node, waits, token));
+        var (started, seen) = await StartAsync(due.Step, node, waits, token);
         recorder.Record(new FaultApplied(due.Step, Fault.Start, node.Name, sent, recorder.Now, started, seen)
         {
             At = recorder.Now,
             Unready = undamaged.IsUnready(node),
         });
     }));
+
+    /// <summary>The same for one node, without a record of the step.</summary>
+    /// <exception cref="NotServingException">It does not serve for another reason.</exception>
+    public Task<(TimeSpan Started, string Seen)> StartAsync(int step, INode node, bool waitsForSlowDisk, CancellationToken token) =>
+        IsDamaged(node) ? TryStartAsync(step, node, token) : undamaged.StartAsync(node, waitsForSlowDisk, token);
 
     /// <exception cref="NotServingException">A node does not serve even with its original files.</exception>
     public Task RepairAsync(Injection due, Func<INode, FaultRequested> request, CancellationToken token) =>
@@ -69,7 +87,7 @@ internal sealed partial class DamageFaults(ICluster cluster, SupervisedStart sta
                 }
             }
 
-            if (_damaged.TryRemove(node, out _))
+            if (Forget(node))
             {
                 var restored = await Files.RestoreAsync(due.Step, node, token);
                 Record(restored);
@@ -101,7 +119,7 @@ internal sealed partial class DamageFaults(ICluster cluster, SupervisedStart sta
         {
             undamaged.Forget(node);
             var served = await starter.StartAsync(node, token);
-            _damaged.TryRemove(node, out _);
+            Forget(node);
             return served;
         }
         catch (NotServingException exited) when (exited.ExitCode is { } code && IsDamaged(node))
@@ -112,6 +130,13 @@ internal sealed partial class DamageFaults(ICluster cluster, SupervisedStart sta
             recorder.Record(new StartRefused(step, node.Name, code) { At = recorder.Now, Error = ErrorIn([.. log]) });
             return (recorder.OnClock(started), $"it refused to start on its damaged files, exit code {code}");
         }
+    }
+
+    /// <returns>Whether the node had damaged files until now.</returns>
+    private bool Forget(INode node)
+    {
+        starter.OnProbation.TryRemove(node, out _);
+        return _damaged.TryRemove(node, out _);
     }
 
     private void Record(IEnumerable<FileChanged> changes)

@@ -20,9 +20,9 @@ internal sealed class FaultInjectors
         Starter = new NodeStarter(cluster, starter, states, recorder);
         Disks = new DiskFaults(cluster, starter, states, recorder);
         Names = new NameFaults(cluster, starter, Starter, states, recorder);
-        (_damage, _heldDisks) = (new(cluster, starter, Starter, recorder), new(cluster, Starter, states, recorder));
+        (_damage, _heldDisks) = (new(cluster, starter, Starter, states, recorder), new(cluster, Starter, states, recorder));
         AddProcessFaults(states, recorder);
-        AddPowerFaults(new PowerFault(cluster, Starter, recorder));
+        AddPowerFaults(new PowerFault(cluster, Starter, _damage, recorder), states);
         AddNetworkFaults(new NetworkFaults(cluster, Starter, states, recorder));
         AddDiskFaults();
         AddFileFaults(recorder);
@@ -75,11 +75,7 @@ internal sealed class FaultInjectors
             new(Injector.Docker, $"SIGTERM by {FaultMeans.ParallelCalls.Text}"),
             async (due, token) =>
                 await stop.ApplyAsync(due.Step, await Disks.SkipExitedAsync(Fault.Stop, due, token), due.Options?.GraceOfStop, token));
-        _all[Fault.Start] = new(new(Injector.Docker, Start), _damage.StartAsync)
-        {
-            StaysBroken = _damage.IsDamaged,
-            Objection = (_, node) => FaultPairs.OfStart(states[node.Name]) is { } why ? $"it {why}" : null,
-        };
+        _all[Fault.Start] = Starting(new(Injector.Docker, Start), _damage.StartAsync, states);
         _all[Fault.Pause] = new(
             ByAgentIfAny("control groups frozen"),
             (due, token) => pause.ApplyAsync(due.Step, due.Nodes, token))
@@ -93,17 +89,26 @@ internal sealed class FaultInjectors
         FaultMeans ByAgentIfAny(string how) => _cluster.OneInstant is null ? FaultMeans.ParallelCalls : FaultMeans.OfAgent(how);
     }
 
-    private void AddPowerFaults(PowerFault power)
+    private void AddPowerFaults(PowerFault power, NodeStates states)
     {
         _all[Fault.PowerOff] = new(
             FaultMeans.OfAgent(
                 $"control groups frozen, disks shut without a flush (EXT4_IOC_SHUTDOWN; this kernel {WriteBack.Told(WriteBack.Age)}), "
                 + "every packet dropped and every queue emptied, SIGKILL to every process, thawed"),
             (due, token) => power.ApplyAsync(due.Step, due.Nodes, token));
-        _all[Fault.PowerOn] = new(
+        _all[Fault.PowerOn] = Starting(
             FaultMeans.OfAgent($"packets pass again; {Start} on the recovered disk"),
-            (due, token) => power.UndoAsync(due.Step, due.Nodes, token));
+            (due, token) => power.UndoAsync(due.Step, due.Nodes, token),
+            states);
     }
+
+    // A node that is started may refuse its damaged files.
+    private FaultInjector Starting(FaultMeans means, Func<Injection, CancellationToken, Task> start, NodeStates states) =>
+        new(means, start)
+        {
+            StaysBroken = _damage.IsDamaged,
+            Objection = (_, node) => FaultPairs.OfStart(states[node.Name]) is { } why ? $"it {why}" : null,
+        };
 
     private void AddNameFaults()
     {

@@ -68,7 +68,13 @@ public sealed partial class Faults
         if (fault.IsUndo())
         {
             await _failures.RecordingAsync(step, fault, NamesOf(nodes), () => _injectors[fault].InjectAsync(due, token));
-            Note(fault, options, [.. nodes.Where(node => !_injectors[fault].StaysBroken(node))]);
+            Note(fault, options, nodes);
+
+            // A node that has refused its files has its power back, but no process.
+            foreach (var node in nodes.Where(_injectors[fault].StaysBroken))
+            {
+                _states[node.Name] |= NodeState.Dead | NodeState.Damaged;
+            }
         }
         else
         {

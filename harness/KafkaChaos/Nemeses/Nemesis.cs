@@ -43,10 +43,17 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
     internal (IReadOnlyList<ServiceStep> Steps, Func<ServiceStep, CancellationToken, Task> TakeAsync) Service { get; init; } =
         ([], (_, _) => Task.CompletedTask);
 
+    /// <summary>Elects the preferred leaders for the step of an index. That needs a client, which this module doesn't have.</summary>
+    internal Func<int, CancellationToken, Task> ElectLeaders { get; init; } =
+        (_, _) => throw new FaultException("no leaders can be elected here");
+
     /// <summary>What faults have left the nodes in.</summary>
     internal NodeStates States => faults.States;
 
     private static TimeSpan AbortTimeout { get; } = TimeSpan.FromSeconds(30);
+
+    // A group hears only by its next heartbeat that its coordinator has moved.
+    private static TimeSpan HoldOfLastElection { get; } = TimeSpan.FromSeconds(5);
 
     // Several looks of an observer.
     private static TimeSpan ObserverLag { get; } = TimeSpan.FromSeconds(1);
@@ -107,12 +114,9 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
             await WaitAsync(step.When, wait, $"step {index + 1}", token);
             var early = !ready.IsCompleted;
             await ready;
-            if (step.Options is FaultOptions.NewRate change)
+            if (!step.Fault.HasNodes())
             {
-                // The producer follows the history, so both have the same moment for the change.
-                recorder.Record(new RateChanged(index, change.Producer, change.Rate) { At = recorder.Now });
-                var usualHold = index == steps.Count - 1 ? FaultOptions.NewRate.HoldOfLastStep : TimeSpan.Zero;
-                await PassAsync(change.Hold ?? usualHold, token);
+                await TakeWithoutNodesAsync(index, step, isLast: index == steps.Count - 1, token);
                 continue;
             }
 
@@ -171,6 +175,21 @@ public sealed class Nemesis(TargetResolver targets, Func<Condition, Cancellation
         }
 
         return NamesOf(target);
+    }
+
+    // The load ends soon after the last step, whose effect would otherwise hardly be seen.
+    private async Task TakeWithoutNodesAsync(int index, Step step, bool isLast, CancellationToken token)
+    {
+        if (step.Options is FaultOptions.NewRate change)
+        {
+            // The producer follows the history, so both have the same moment for the change.
+            recorder.Record(new RateChanged(index, change.Producer, change.Rate) { At = recorder.Now });
+            await PassAsync(change.Hold ?? (isLast ? FaultOptions.NewRate.HoldOfLastStep : TimeSpan.Zero), token);
+            return;
+        }
+
+        await ElectLeaders(index, token);
+        await PassAsync(isLast ? HoldOfLastElection : TimeSpan.Zero, token);
     }
 
     private async Task TakeServiceStepsAsync(int before, CancellationToken token)

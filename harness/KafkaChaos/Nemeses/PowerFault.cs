@@ -6,9 +6,10 @@ namespace KafkaChaos.Nemeses;
 
 /// <summary>Takes the power from machines: silence on the network, and what was not on their disks is gone; and gives it back.</summary>
 /// <param name="cluster">Where the nodes are.</param>
-/// <param name="starter">Starts the nodes again.</param>
+/// <param name="starter">Knows which nodes are still starting.</param>
+/// <param name="damage">Starts the nodes again, whose files a step may have damaged meanwhile.</param>
 /// <param name="recorder">Gets what was seen.</param>
-internal sealed class PowerFault(ICluster cluster, NodeStarter starter, Recorder recorder)
+internal sealed class PowerFault(ICluster cluster, NodeStarter starter, DamageFaults damage, Recorder recorder)
 {
     private IPower Power => cluster.Power ?? throw new FaultException("no power can be taken here");
 
@@ -42,7 +43,7 @@ internal sealed class PowerFault(ICluster cluster, NodeStarter starter, Recorder
         var left = await Power.RestoreAsync(step, nodes, token);
         await Task.WhenAll(nodes.Select(async node =>
         {
-            var (started, seen) = await starter.StartAsync(node, waitsForSlowDisk: true, token);
+            var (started, seen) = await damage.StartAsync(step, node, waitsForSlowDisk: true, token);
             recorder.Record(new FaultApplied(step, Fault.PowerOn, node.Name, sent, recorder.Now, started, $"{(left[node] is { } packets ? $"{packets}" : "an unknown number of")} packets left it while it was off; {seen}")
             {
                 At = recorder.Now,

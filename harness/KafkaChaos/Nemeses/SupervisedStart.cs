@@ -25,6 +25,9 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
     // Twice is no accident any more.
     private const int MostEnds = 2;
 
+    // A broker with a torn checkpoint file was seen to exit 0.7 s after its registration.
+    private static readonly TimeSpan Probation = TimeSpan.FromSeconds(5);
+
     private static readonly string[] Excusable = ["NodeExists", "ZooKeeperClientTimeoutException", "Timed out waiting for connection"];
 
     // Where its last session still stands, a broker itself asks again until then.
@@ -44,6 +47,10 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
     private readonly ConcurrentDictionary<INode, bool> _onDisk = new();
 
     private readonly ConcurrentDictionary<INode, bool> _withoutNames = new();
+
+    /// <summary>The brokers that have only started once they still serve after <see cref="Probation"/>.</summary>
+    /// <remarks>A broker reads some files only when it is told of its partitions, and by then it looks ready.</remarks>
+    internal ConcurrentDictionary<INode, bool> OnProbation { get; } = new();
 
     /// <summary>How long a node may take to serve once nothing stands in its way; ducktape's limit for a broker.</summary>
     internal TimeSpan StartAllowance { get; init; } = TimeSpan.FromSeconds(60);
@@ -144,6 +151,7 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
     {
         var (attempts, ends, own) = (1, 0, true);
         var seen = "";
+        TimeSpan? servesSince = null;
         using var served = CancellationTokenSource.CreateLinkedTokenSource(token);
         var exit = node.ExitAsync(served.Token);
         try
@@ -170,11 +178,18 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
                     await node.StartAsync(cancelled);
                     (ends, own) = excusable ? (ends, own) : (ends + 1, last is not null);
                     attempts++;
+                    servesSince = null;
                     exit = node.ExitAsync(served.Token);
                     return new Look(false, $"exited with {code}, started again");
                 }
 
                 var look = await readiness.LookAsync(node, cancelled);
+                servesSince = look.Holds ? servesSince ?? recorder.Now : null;
+                if (OnProbation.ContainsKey(node) && recorder.Now - servesSince < Probation)
+                {
+                    return new Look(false, "it serves, but may not have read its damaged files yet");
+                }
+
                 if (look.Holds && ends > 0)
                 {
                     throw await NotServingAsync(node, $"its process exited by itself, and serves now that it was started once more ({look.Seen})", null, null, cancelled);

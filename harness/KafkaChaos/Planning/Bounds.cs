@@ -23,6 +23,7 @@ public sealed record PlannedOutage(Outage Outage, Prediction Prediction);
 public sealed record Bounds(Bound QuorumElected, Bound LeadersElected, Bound Unavailable, Bound Recovered)
 {
     private const string DeliveredWithin = "delivered within";
+    private const string UnavailableAtMost = "unavailable at most";
 
     // Seen: 0.5 s from a session's end to the last partition's new leader.
     private static readonly TimeSpan Controller = TimeSpan.FromSeconds(2);
@@ -68,9 +69,7 @@ public sealed record Bounds(Bound QuorumElected, Bound LeadersElected, Bound Una
                 .AddIfAny("prefilled data", Prefill.Allowance(topology));
         }
 
-        var controller = new ExplainedTime()
-            .Add("controller", Controller)
-            .AddIfAny($"{counts.Partitions} partitions", counts.ElectionTime);
+        var controller = ElectionBy(counts);
 
         // Where no node is lost, as with slow networks alone, a quorum may still have to elect.
         ExplainedTime quorum = plans.Count == 0 && members.Count > 0 ? times.Write(silent: false) : new(), leaders = new();
@@ -108,7 +107,7 @@ public sealed record Bounds(Bound QuorumElected, Bound LeadersElected, Bound Una
         return new Bounds(
             quorum.Bound("quorum elected within"),
             leaders.Bound("leaders elected within"),
-            stalls.Unavailable.Bound("unavailable at most"),
+            stalls.Unavailable.Bound(UnavailableAtMost),
             recovery.Bound("recovered within"))
         { Stalls = stalls, Delivered = stalls.Delivered.Bound(DeliveredWithin) };
 
@@ -118,6 +117,25 @@ public sealed record Bounds(Bound QuorumElected, Bound LeadersElected, Bound Una
             outage.Muted || outage.CutsFollowers || (outage.ChangesMembers && brokers.Count > 0)
             || outage.Nodes.Any(brokers.Contains);
     }
+
+    /// <summary>The same with room for the preferred elections that were seen at these times.</summary>
+    internal Bounds WithReturns(Topology topology, IEnumerable<TimeSpan> returns)
+    {
+        var (stalls, election) = (Stalls!, ElectionBy(new PartitionCounts(topology)));
+        foreach (var at in returns.Distinct())
+        {
+            stalls.AddReturn(at, election);
+        }
+
+        return this with
+        {
+            Unavailable = stalls.Unavailable.Bound(UnavailableAtMost),
+            Delivered = stalls.Delivered.Bound(DeliveredWithin),
+        };
+    }
+
+    private static ExplainedTime ElectionBy(PartitionCounts counts) =>
+        new ExplainedTime().Add("controller", Controller).AddIfAny($"{counts.Partitions} partitions", counts.ElectionTime);
 
     /// <summary>How long a quorum that survives a fault may take until a client writes through it again.</summary>
     /// <param name="silent">See <see cref="Outage.Silent"/>.</param>

@@ -69,6 +69,9 @@ public sealed record ClusterSettings(
     /// <summary>Whether <c>unclean.leader.election.enable</c> is on, with an effect or without.</summary>
     public bool AsksForUncleanElections => Kafka.GetValueOrDefault("unclean.leader.election.enable") == "true";
 
+    /// <summary>Whether the controller gives partitions back to their preferred leaders by itself.</summary>
+    internal bool RebalancesLeaders => Kafka.GetValueOrDefault(Defaults.AutoRebalance) == "true";
+
     /// <summary>Whether a replica that is not in sync can come to lead.</summary>
     public bool HasUncleanElections => HasUncleanElectionsWith(null);
 

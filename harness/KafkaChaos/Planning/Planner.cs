@@ -70,7 +70,8 @@ public static class Planner
         Scenario scenario,
         ClusterSettings settings,
         IReadOnlyList<Outage> outages,
-        IReadOnlyList<PartitionReplicas> replicas)
+        IReadOnlyList<PartitionReplicas> replicas,
+        IReadOnlyList<TimeSpan>? leaderReturns = null)
     {
         var acks = scenario.Load?.Acks ?? Acks.All;
         var strictest = scenario.Load?.StrictestAcks ?? Acks.All;
@@ -80,7 +81,7 @@ public static class Planner
                 Predict(
                     outage.Layout?.Topology ?? scenario.Topology, strictest, outage.Nodes, outage.Layout?.Replicas ?? replicas)))
             .ToList();
-        var bounds = Bounds.Of(scenario, settings, plans);
+        var bounds = Bounds.Of(scenario, settings, plans).WithReturns(scenario.Topology, leaderReturns ?? []);
         var said = plans.SelectMany(plan => plan.Prediction.Because).Distinct().ToList();
 
         var brokers = scenario.Topology.Brokers.Any();

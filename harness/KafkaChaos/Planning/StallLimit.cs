@@ -4,6 +4,7 @@ namespace KafkaChaos.Planning;
 internal sealed class StallLimit
 {
     private readonly List<(TimeSpan From, TimeSpan Until)> _stalls = [];
+    private readonly List<(TimeSpan At, TimeSpan Allowed)> _returns = [];
     private TimeSpan? _chain;
 
     /// <param name="usual">At all other times.</param>
@@ -30,10 +31,25 @@ internal sealed class StallLimit
         _stalls.Add((outage.Began, outage.Began + (stall.Total > lasts ? stall.Total : lasts)));
     }
 
+    /// <summary>A preferred election. It adds nothing to the time that an outage is allowed.</summary>
+    /// <param name="at">When it was seen.</param>
+    /// <param name="stall">What may follow from it.</param>
+    public void AddReturn(TimeSpan at, ExplainedTime stall)
+    {
+        Longest = ExplainedTime.Larger(Longest, stall);
+        _returns.Add((at, stall.Total));
+    }
+
     /// <summary>The longest that a wait may last that began and ended then: what lies before and behind the outages is no longer than usual.</summary>
     public TimeSpan Of(TimeSpan from, TimeSpan to)
     {
-        var during = _stalls.Where(one => one.From < to && one.Until > from).ToList();
-        return during.Count > 0 && during.Min(one => one.From) - from <= Usual && to - during.Max(one => one.Until) <= Usual ? Longest.Total : Usual;
+        var during = _stalls.Where(stall => stall.From < to && stall.Until > from).ToList();
+        if (during.Count > 0 && during.Min(stall => stall.From) - from <= Usual && to - during.Max(stall => stall.Until) <= Usual)
+        {
+            return Longest.Total;
+        }
+
+        var elections = _returns.Where(election => (from - election.At).Duration() <= Usual);
+        return elections.Select(election => election.Allowed).Append(Usual).Max();
     }
 }

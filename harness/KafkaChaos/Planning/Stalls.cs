@@ -132,6 +132,17 @@ internal sealed class Stalls
         }
     }
 
+    /// <summary>A preferred election, after all outages.</summary>
+    /// <param name="at">When it was seen.</param>
+    /// <param name="moved">Until the brokers know of it. No session has to end first.</param>
+    public void AddReturn(TimeSpan at, ExplainedTime moved)
+    {
+        foreach (var lane in _lanes)
+        {
+            lane.Limit.AddReturn(at, moved.Add(lane.Rejoins ?? new()).Add(lane.Own?.AfterLoss ?? new()).Add(lane.Client));
+        }
+    }
+
     /// <summary>A topic as one kind of client sees it.</summary>
     private sealed record Lane(TopicLayout Topic, ExplainedTime Client)
     {

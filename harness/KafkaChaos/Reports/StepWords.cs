@@ -8,9 +8,13 @@ namespace KafkaChaos.Reports;
 internal static class StepWords
 {
     /// <summary>Such as <c>kill the zone of the ZooKeeper leader</c>.</summary>
-    public static string Of(Step step) => step.Options is FaultOptions.NewRate change
-        ? FormattableString.Invariant($"{Of(step.Fault)} of {change.Producer} to {change.Rate}/s")
-        : $"{Of(step.Fault)} {Of(step.Target)}";
+    public static string Of(Step step) => step switch
+    {
+        { Options: FaultOptions.NewRate change } =>
+            FormattableString.Invariant($"{Of(step.Fault)} of {change.Producer} to {change.Rate}/s"),
+        { Fault: Fault.ElectLeaders } => Of(step.Fault),
+        _ => $"{Of(step.Fault)} {Of(step.Target)}",
+    };
 
     public static string Of(Fault fault) => FaultKind.Of(fault).Key;
 

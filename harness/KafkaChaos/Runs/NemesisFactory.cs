@@ -26,6 +26,7 @@ internal sealed class NemesisFactory(
             Migration = observers.Metadata is MigratingMetadata migrating ? MigrationOf(migrating) : null,
             Membership = new(observers.Metadata, [MetadataProbe.Topic]),
             Observed = (step, target) => new Targets(TrialSoFar(), step, _recorder.Now).Of(target),
+            ElectLeaders = (step, token) => new PreferredElection(observers).TakeAsync(step, VacancyTimeout(), token),
             IsSeenUp = observers.State.IsUp,
             Service = (scenario.Service?.Steps ?? [], (step, token) => service!.TakeAsync(step, token)),
         };

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using KafkaChaos.Clusters;
@@ -9,6 +10,11 @@ namespace KafkaChaos.Workloads;
 /// <remarks>Who asks for committed records only would be told the end of those.</remarks>
 internal sealed class LogEnds(ClusterAccess access, Topology topology) : IDisposable
 {
+    private static readonly TimeSpan Backoff = TimeSpan.FromMilliseconds(100);
+
+    private static readonly ErrorCode[] OfMovingLeader =
+        [ErrorCode.NotLeaderForPartition, ErrorCode.OffsetNotAvailable, ErrorCode.FencedLeaderEpoch, ErrorCode.UnknownLeaderEpoch];
+
     private readonly IAdminClient _client = new AdminClientBuilder(ClientSettings.Bounded(new AdminClientConfig(), access, "kafkachaos-log-ends"))
         .SetLogHandler((_, _) => { })
         .Build();
@@ -35,22 +41,40 @@ internal sealed class LogEnds(ClusterAccess access, Topology topology) : IDispos
             return [];
         }
 
-        var answers = await Task.WhenAll(Partitions.Select(partition => AskAsync(partition, what, patience))).WaitAsync(token);
+        var answers = await Task.WhenAll(Partitions.Select(partition => AskAsync(partition, what, patience, token))).WaitAsync(token);
         return answers.Where(answer => answer.Offset is not null).ToDictionary(answer => answer.Partition, answer => answer.Offset!.Value);
     }
 
-    private async Task<(TopicPartition Partition, long? Offset)> AskAsync(TopicPartition partition, OffsetSpec what, TimeSpan patience)
+    // Kafka may move a leader back at any time. The old one then refuses, and so does the new one until its followers fetch.
+    private async Task<(TopicPartition Partition, long? Offset)> AskAsync(
+        TopicPartition partition, OffsetSpec what, TimeSpan patience, CancellationToken token)
+    {
+        var (began, timeout) = (Stopwatch.GetTimestamp(), patience < RequestTimeout ? patience : RequestTimeout);
+        var answer = await AskOnceAsync(partition, what, timeout);
+        while (answer.IsMoving && timeout - Stopwatch.GetElapsedTime(began) - Backoff is { Ticks: > 0 } left)
+        {
+            await Task.Delay(Backoff, token);
+            answer = await AskOnceAsync(partition, what, left);
+        }
+
+        return (partition, answer.Offset);
+    }
+
+    private async Task<(long? Offset, bool IsMoving)> AskOnceAsync(TopicPartition partition, OffsetSpec what, TimeSpan timeout)
     {
         try
         {
             var answer = await _client.ListOffsetsAsync(
                 [new TopicPartitionOffsetSpec { TopicPartition = partition, OffsetSpec = what }],
-                new ListOffsetsOptions { IsolationLevel = IsolationLevel.ReadUncommitted, RequestTimeout = patience < RequestTimeout ? patience : RequestTimeout });
-            return (partition, ListedOffset.Of(answer.ResultInfos[0].TopicPartitionOffsetError));
+                new ListOffsetsOptions { IsolationLevel = IsolationLevel.ReadUncommitted, RequestTimeout = timeout });
+            var offset = ListedOffset.Of(answer.ResultInfos[0].TopicPartitionOffsetError);
+            return (offset, IsMoving: offset is null);
         }
-        catch (KafkaException)
+        catch (KafkaException refused)
         {
-            return (partition, null);
+            var answers = (refused as ListOffsetsException)?.Result.ResultInfos ?? [];
+            var errors = answers.Select(answer => answer.TopicPartitionOffsetError.Error.Code).Append(refused.Error.Code);
+            return (null, errors.Any(OfMovingLeader.Contains));
         }
     }
 }

@@ -52,21 +52,29 @@ public sealed class TopicSetup(ICluster cluster)
         return requests;
     }
 
-    internal async Task ElectPreferredLeadersAsync()
+    /// <returns>The answer for each partition that had another leader.</returns>
+    /// <exception cref="EnvironmentException">The brokers did not answer.</exception>
+    internal async Task<List<TopicPartitionError>> ElectPreferredLeadersAsync()
     {
         var options = new ElectLeadersOptions { RequestTimeout = Timeout, OperationTimeout = Timeout };
+        List<TopicPartitionError> answers = [];
         try
         {
-            await SetupRequest.AskAsync(cluster.Access, (admin, _) => admin.ElectLeadersAsync(ElectionType.Preferred, null, options), Timeout);
+            await SetupRequest.AskAsync(cluster.Access, ElectAsync, Timeout);
         }
-        catch (ElectLeadersException)
+        catch (ElectLeadersException partly)
         {
-            // Every partition that its preferred leader leads already is an "error" of its own: nothing was to be done.
+            answers = partly.Results.TopicPartitions;
         }
         catch (KafkaException silent)
         {
             throw Silent("elect leaders", silent);
         }
+
+        return answers.FindAll(answer => answer.Error.Code != ErrorCode.ElectionNotNeeded);
+
+        async Task ElectAsync(IAdminClient admin, bool isAgain) =>
+            answers = (await admin.ElectLeadersAsync(ElectionType.Preferred, null, options)).TopicPartitions;
     }
 
     /// <exception cref="EnvironmentException">The cluster refused a topic.</exception>

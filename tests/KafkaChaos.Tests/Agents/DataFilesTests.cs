@@ -104,6 +104,24 @@ internal sealed class DataFilesTests
     }
 
     [Test]
+    public void Damage_TornCheckpoint_EndsInsideItsLastEntry()
+    {
+        Write("data/replication-offset-checkpoint", [.. "0\n2\norders 0 17\norders 1 23\n"u8]);
+
+        var change = TearCheckpoint().Changes.Single();
+
+        Assert.That(Read(change.Path), Is.EqualTo("0\n2\norders 0 17\norders"u8.ToArray()));
+    }
+
+    [Test]
+    public void Damage_CheckpointWithoutAnEntry_ChangesNothingAndSaysSo()
+    {
+        Write("data/replication-offset-checkpoint", [.. "0\n0\n"u8]);
+
+        Assert.That(TearCheckpoint().Error, Does.StartWith("it has no such file"));
+    }
+
+    [Test]
     public void Damage_TooFewFiles_ChangesNothingAndSaysSo()
     {
         Damage(FileFormat.ZooKeeperLog, FileSelection.Newest, FileEdit.Missing);
@@ -124,6 +142,12 @@ internal sealed class DataFilesTests
 
     private FileAnswer Damage(FileFormat format, FileSelection which, FileEdit how, bool addsToEarlier = false) =>
         new DataFiles(_root).Answer(new(new(["data/version-2"], format, which, how, AsAfterCrash: false), addsToEarlier));
+
+    private FileAnswer TearCheckpoint()
+    {
+        var order = new DamageOrder(["data/"], FileFormat.Checkpoint, FileSelection.Newest, FileEdit.Torn, AsAfterCrash: false);
+        return new DataFiles(_root).Answer(new(order with { Name = "replication-offset-checkpoint" }, AddsToEarlier: false));
+    }
 
     private Dictionary<string, string> Contents() => Directory.GetFiles(Path.Combine(_root, "data"), "*", SearchOption.AllDirectories)
         .ToDictionary(file => file, file => Convert.ToBase64String(File.ReadAllBytes(file)));

@@ -20,10 +20,10 @@ public sealed class FaultKindTests
     private static string[] Document { get; } = File.ReadAllLines(Path.Combine(Repository.Root, "docs", "faults.md"));
 
     // The fake engine runs no commands in containers. NameFaultTests does the same for the faults that need them,
-    // and the cluster tests' MoveTests for the changes of the members. SetRateTests has the one that goes to no node.
+    // and the cluster tests' MoveTests for the changes of the members. Those that go to no node have tests of their own.
     private static IEnumerable<Fault> WithoutCommands =>
-        Enum.GetValues<Fault>().Except([Fault.NewAddress, Fault.HideName, Fault.RestoreName, Fault.SetRate])
-            .Where(fault => !fault.ChangesMembers());
+        Enum.GetValues<Fault>().Except([Fault.NewAddress, Fault.HideName, Fault.RestoreName])
+            .Where(fault => fault.HasNodes() && !fault.ChangesMembers());
 
     [Test]
     public void EveryFaultHasOneRow() => Assert.That(FaultKind.All.Select(kind => kind.Fault), Is.EquivalentTo(Enum.GetValues<Fault>()));
@@ -171,6 +171,7 @@ public sealed class FaultKindTests
         Fault.RemoveBroker => ["was not seen to leave"],
         Fault.RebuildQuorum => ["was not seen to have a leader"],
         Fault.SetRate => ["is a node"],
+        Fault.ElectLeaders => ["no effect"],
 
         // Their stops and starts have proofs of their own, and the check `placement` judges where replicas are.
         Fault.MakeDynamic or Fault.AnnounceVoters or Fault.Reassign => [],

@@ -91,6 +91,20 @@ public sealed class DiskInjectorTests : AgentFixture
     }
 
     [Test]
+    public async Task PowerOn_NodeRefusesDamagedFiles_HasPowerAndIsRepairedAtTheEnd()
+    {
+        await DamageAsync(exitCode: 1, Fault.PowerOff);
+
+        await DoAsync(Fault.PowerOn, Voter);
+        await UndoAsync();
+
+        Assert.That(Paper.Recorded<StartRefused>().Single().Node, Is.EqualTo(Voter));
+        Assert.That(
+            Paper.Recorded<FaultApplied>().Select(applied => applied.Fault),
+            Is.EqualTo((Fault[])[Fault.PowerOff, Fault.Damage, Fault.PowerOn, Fault.Repair]));
+    }
+
+    [Test]
     public async Task Start_NodeRefusesDamagedFiles_StaysDownUntilTheEndRestoresThem()
     {
         await DamageAsync(exitCode: 1);
@@ -159,9 +173,9 @@ public sealed class DiskInjectorTests : AgentFixture
         Assert.That(DamageFaults.ErrorIn(log[..1]), Is.Null);
     }
 
-    private async Task DamageAsync(long? exitCode = null)
+    private async Task DamageAsync(long? exitCode = null, Fault after = Fault.Kill)
     {
-        await DoAsync(Fault.Kill, Voter);
+        await DoAsync(after, Voter);
         await DoAsync(Fault.Damage, EmptyLog, Voter);
         foreach (var code in Enumerable.Repeat(exitCode, 2).OfType<long>())
         {

@@ -41,7 +41,7 @@ internal static class FaultPairTable
 
     /// <summary>The steps that one cluster can take again and again.</summary>
     public static IReadOnlyList<FaultForm> Repeatable { get; } =
-        [.. FaultKind.All.Where(kind => !kind.IsUndo && !IsOneWay(kind) && kind.Fault != Fault.SetRate).Select(StepOf)];
+        [.. FaultKind.All.Where(kind => !kind.IsUndo && !IsOneWay(kind) && kind.HasNodes).Select(StepOf)];
 
     /// <summary>Whether a step changes the cluster for good.</summary>
     public static bool IsOneWay(FaultKind kind) => kind.Fault.ChangesMembers() || kind.Fault is Fault.Migrate or Fault.Finalize;

@@ -47,6 +47,9 @@ internal sealed record Blocker(BlockerKind Kind, string Text, params IReadOnlyLi
     /// <summary>The earlier faults without which these troubles would not have been in the way.</summary>
     public IReadOnlyList<NodeFault> Traps { get; init; } = [];
 
+    /// <summary>The preferred election that had a part in it; null if none had.</summary>
+    public LeaderReturn? Return { get; init; }
+
     /// <summary>The partition that could not take the request; null if it waited for something else.</summary>
     public PartitionName? Partition { get; init; }
 
@@ -70,7 +73,7 @@ internal sealed record Blocker(BlockerKind Kind, string Text, params IReadOnlyLi
     }
 
     public CauseTrail Trail => new(
-        [.. Faults.Select(fault => fault.Step).Distinct()],
+        [.. Faults.Select(fault => fault.Step).Union(Return?.Election is { } election ? [election.Step] : [])],
         [.. Troubles.Select(trouble => trouble.Node).Concat(Traps.Select(fault => fault.Node)).Distinct()],
         Partition?.ToString());
 
@@ -136,6 +139,7 @@ internal sealed record Blocker(BlockerKind Kind, string Text, params IReadOnlyLi
                 : [.. Briefs, .. deeper.Briefs],
             Preface = Preface,
             Traps = [.. Traps, .. deeper.Traps],
+            Return = Return ?? deeper.Return,
             Partition = Partition ?? deeper.Partition,
         };
 

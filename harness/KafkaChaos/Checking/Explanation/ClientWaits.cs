@@ -6,7 +6,7 @@ namespace KafkaChaos.Checking;
 
 /// <summary>Explains a time in which the cluster could serve, by a setting of the client that allows for it.</summary>
 /// <remarks>A wait that is longer than every such setting is not the client's in part. It stays unexplained.</remarks>
-internal sealed class ClientWaits(Trial trial, Stall stall)
+internal sealed class ClientWaits(Trial trial, Stall stall, RequestPath path)
 {
     public const string TuneClient = "Read what `run clients` recommends for this library.";
 
@@ -32,6 +32,7 @@ internal sealed class ClientWaits(Trial trial, Stall stall)
         var reconnect = retry + library.Reconnect.In(client.Settings);
         return GaveUp(wait)
             ?? Starting(client, wait)
+            ?? (before?.Span.To > stall.Span.From ? null : AfterReturn(client, wait, retry))
             ?? Rebalancing(client, wait, before)
             ?? (waited > Settling ? Unanswered(client, waited.Value, retry, unresponsive) : null)
             ?? (waited <= retry ? Follows(before!, Waits(client, library.Retry, "had to retry")) : null)
@@ -89,6 +90,31 @@ internal sealed class ClientWaits(Trial trial, Stall stall)
         var (starting, setting) = ($"was starting while its bootstrap server {silent.Node}", client.Library.Connect);
         var brief = Waits(client, setting, $"{starting} {silent.Brief}");
         return Waits(client, setting, $"{starting} {silent.Words}", silent) with { Briefs = brief.Briefs };
+    }
+
+    // All went well until the election, so no earlier fault is to blame, however long the stall is.
+    private Blocker? AfterReturn(ClientTimeouts client, Span wait, TimeSpan retry)
+    {
+        var onset = new Span(stall.Span.From - Settling, stall.Span.From + client.Interval + Timeline.ClockTolerance);
+        var moves =
+            from partition in path.Partitions
+            from move in LeaderReturns.Of(trial).All
+            where move.IsOf(partition) && move.State.At >= onset.From && move.State.Since <= onset.To
+            select (Partition: partition, Move: move);
+        if (moves.FirstOrDefault() is not ({ } moved, { } election))
+        {
+            return null;
+        }
+
+        var news = $"The {election.Noun} moved {moved} back to {_timeline.NameOf(election.State.Leader)}.";
+        var isCoordinator = TopicClass.IsInternal(moved.Topic);
+        var followed = Rebalancing(client, wait, before: null)
+            ?? (wait.Length <= (isCoordinator ? 2 * retry : retry) ? Waits(client, client.Library.Retry, "had to retry") : null);
+        return (followed?.After(news, news) ?? new(BlockerKind.Unexplained, $"{news} That should not take so long.")) with
+        {
+            Return = election,
+            Partition = moved,
+        };
     }
 
     private Blocker? Rebalancing(ClientTimeouts client, Span wait, StallPiece? before)

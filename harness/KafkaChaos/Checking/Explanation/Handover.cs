@@ -15,6 +15,16 @@ internal sealed record Handover(NodeFault Fault, PartitionName Partition, TimeSp
         var timeline = Timeline.Of(trial);
         var trouble = blocker.Troubles[0];
 
+        if (ReturnTo(trial, partition, trouble, at) is { } move)
+        {
+            return blocker with
+            {
+                Text = $"{blocker.Text} The {move.Noun} at {Durations.Seconds(move.Began)} had made it the leader.",
+                Briefs = [$"The {move.Noun} moved {partition} back to {trouble.Node}, which {trouble.Brief}."],
+                Return = move,
+            };
+        }
+
         // Every partition adds to the load of a link.
         var inherited = trouble.NeededRate is null ? [partition] : timeline.Partitions;
         var ownSteps = blocker.Faults.Select(fault => fault.Step).ToHashSet();
@@ -39,6 +49,12 @@ internal sealed record Handover(NodeFault Fault, PartitionName Partition, TimeSp
         };
     }
 
+    // An election before the trouble only restored what a run begins with.
+    private static LeaderReturn? ReturnTo(Trial trial, PartitionName partition, Trouble trouble, TimeSpan at) =>
+        LeaderReturns.Of(trial).All.LastOrDefault(move =>
+            move.IsOf(partition) && move.State.At <= at && Timeline.Of(trial).NameOf(move.State.Leader) == trouble.Node
+            && trouble.Faults.Any(fault => fault.Span.From < move.State.Since));
+
     private static Handover? Find(Trial trial, PartitionName partition, string leader, TimeSpan at)
     {
         var timeline = Timeline.Of(trial);
@@ -51,8 +67,9 @@ internal sealed record Handover(NodeFault Fault, PartitionName Partition, TimeSp
 
         // A former leader that is back in sync has left no trap behind.
         var (before, after) = (led[last], led[last + 1]);
+        var isForced = LeaderReturns.Of(trial).Find(after) is null;
         var fault = NodeFaults.Of(trial).Ever(timeline.NameOf(before.Leader))
-            .LastOrDefault(candidate => Deposed(candidate, after));
+            .LastOrDefault(candidate => isForced && Deposed(candidate, after));
         var hasRecovered = fault?.Span.To <= at && led[^1].InSync.Contains(before.Leader);
         return fault is null || hasRecovered ? null : new(fault, partition, after.At);
 

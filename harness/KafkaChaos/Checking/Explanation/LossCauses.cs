@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Checking;
 
 /// <summary>How an acknowledged record was lost.</summary>
-/// <param name="Fault">The fault that took it.</param>
+/// <param name="Fault">The fault that took it, or the preferred election.</param>
 /// <param name="Partition">Where it stood.</param>
 /// <param name="At">When it was gone: the last broker that had it lost its data, or another came to lead.</param>
 /// <param name="Holders">All brokers that ever had it.</param>
@@ -20,6 +20,9 @@ internal sealed record LossCause(
 {
     /// <summary>Whether only the leader had it, and the in-sync followers would have kept it.</summary>
     public bool IsUnreplicated { get; init; }
+
+    /// <summary>Whether a preferred election took it, so that the successor had got over all earlier faults.</summary>
+    public bool IsByElection { get; init; }
 }
 
 /// <summary>Finds the fault after which no broker had an acknowledged record, or one led that didn't have it.</summary>
@@ -30,6 +33,7 @@ internal sealed class LossCauses
 
     private readonly Timeline _timeline;
     private readonly NodeFaults _faults;
+    private readonly LeaderReturns _returns;
     private readonly Dictionary<int, FaultSpan> _spans;
     private readonly Dictionary<string, int> _ids;
     private readonly List<FaultApplied> _dataLosses;
@@ -39,7 +43,7 @@ internal sealed class LossCauses
 
     public LossCauses(Trial trial, Timeline timeline)
     {
-        (_timeline, _faults) = (timeline, NodeFaults.Of(trial));
+        (_timeline, _faults, _returns) = (timeline, NodeFaults.Of(trial), LeaderReturns.Of(trial));
         _spans = FaultSpan.All(trial.History).ToDictionary(span => span.Step);
         _ids = trial.Scenario.Topology.Brokers.ToDictionary(broker => broker.Name, broker => broker.Id);
         _prefilledAt = trial.History.Of<TopicPrefilled>().ToDictionary(fill => fill.Topic, fill => fill.At);
@@ -161,14 +165,16 @@ internal sealed class LossCauses
                 taken.Add(loss);
                 if (holders.Count == 0)
                 {
-                    return Cause(loss.Step, at, null);
+                    return ByStep(loss.Step, at, null);
                 }
             }
             else if (change is PartitionState { Leader: >= 0 } state)
             {
                 if (!holders.Contains(state.Leader))
                 {
-                    return StepThatDeposed(leader, at) is { } step ? Cause(step, at, state.Leader) : null;
+                    return _returns.Find(state) is { } election
+                        ? Cause(election.Span, at, state.Leader) with { IsByElection = true }
+                        : ByStep(StepThatDeposed(leader, at), at, state.Leader);
                 }
 
                 holders.UnionWith(state.InSync);
@@ -179,8 +185,10 @@ internal sealed class LossCauses
 
         return null;
 
-        LossCause? Cause(int step, TimeSpan at, int? successor) =>
-            _spans.TryGetValue(step, out var fault) ? new(fault, partition, at, everHad, successor, taken) : null;
+        LossCause Cause(FaultSpan fault, TimeSpan at, int? successor) => new(fault, partition, at, everHad, successor, taken);
+
+        LossCause? ByStep(int? step, TimeSpan at, int? successor) =>
+            step is { } index && _spans.TryGetValue(index, out var fault) ? Cause(fault, at, successor) : null;
     }
 
     /// <summary>The last step that hit the leader. Failing that, the only fault so far.</summary>

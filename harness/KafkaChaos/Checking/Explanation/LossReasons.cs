@@ -190,10 +190,11 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
             from cause in causes
             from replica in (cause.Partition.Replicas ?? []).Except(cause.Holders)
             from fault in NodeHealth.Of(trial).After(timeline.NameOf(replica), cause.At, "").Faults
+            where !cause.IsByElection || fault.Span.Contains(cause.At)
             select fault.Step;
         var steps = causes.SelectMany(cause => cause.DataLosses.Select(loss => loss.Step).Prepend(cause.Fault.Step));
         var nodes = causes.SelectMany(cause => cause.Holders).Distinct().Select(timeline.NameOf);
-        return new([.. steps.Union(traps)], [.. nodes], causes.FirstOrDefault()?.Partition.ToString())
+        return new([.. steps.Union(traps).Except([FaultSpan.NoStep])], [.. nodes], causes.FirstOrDefault()?.Partition.ToString())
         {
             LostAt = causes.Count == 0 ? null : new Span(causes.Min(cause => cause.At), causes.Max(cause => cause.At)),
         };

@@ -57,7 +57,7 @@ internal sealed class StallExplainer
         // A client may still wait for what was in its way before this stall began.
         var earlier = pieces is [{ IsExplained: false }, ..] ? Cut(path, new Span(span.From - ordinary, span.From)) : [];
         var causes = earlier.FindAll(piece => piece.IsExplained && piece.Span.To > _timeline.Began);
-        var waits = new ClientWaits(_trial, stall);
+        var waits = new ClientWaits(_trial, stall, path);
         var explained = new List<StallPiece>();
         foreach (var piece in pieces)
         {

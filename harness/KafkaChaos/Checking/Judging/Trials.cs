@@ -39,12 +39,14 @@ public static class Trials
         var hasMigrated = modes.All.Count > 1;
         var outages = RecordedOutages.Of(scenario, modes, history);
         var replicas = new ReplicaHistory(history).AllAt(TimeSpan.MaxValue);
+        var returns = new LeaderReturns(scenario, history).All.Select(move => move.State.At).ToList();
         var plans = modes.All.Select(mode => Planner.FillWithStalls(
             scenario.Expect,
             scenario with { Topology = mode.Topology },
             hasMigrated ? settings with { IsKRaft = mode.Topology.IsKRaft } : settings,
             hasMigrated ? [.. outages.Where(outage => modes.SinceWhen(outage.Began) == mode.Since)] : outages,
-            replicas)).ToList();
+            replicas,
+            returns)).ToList();
         var derivations = plans is [var only] ? only.Derivations : [.. plans.SelectMany(plan => plan.Derivations).Distinct()];
         return (plans.Select(plan => plan.Expect).Aggregate(Wider), derivations, plans.ConvertAll(plan => plan.Bounds));
     }

@@ -10,6 +10,9 @@ namespace KafkaChaos.Checking;
 /// <param name="Until">When the last of its nodes was seen to be brought back, by an undo or, where a fault ends by itself as a restart does, by its own end; null where that was not seen.</param>
 internal sealed record FaultSpan(int Step, string What, TimeSpan From, TimeSpan? Until)
 {
+    /// <summary>Stands for the step of something that Kafka did by itself.</summary>
+    public const int NoStep = int.MinValue;
+
     public string Name => $"step {Step + 1}";
 
     /// <summary>In the order of their effects; one a step.</summary>
@@ -54,7 +57,7 @@ internal sealed record FaultSpan(int Step, string What, TimeSpan From, TimeSpan?
         return FaultKind.Of((whole ?? part).Fault);
     }
 
-    public override string ToString() => $"{Name} ({What})";
+    public override string ToString() => Step == NoStep ? $"the {What}" : $"{Name} ({What})";
 
     private static FaultSpan Of(History history, FaultRequested request, List<FaultApplied> applied)
     {

@@ -152,11 +152,13 @@ internal sealed class Timeline
     /// <param name="partition">Which.</param>
     /// <param name="dead">Brokers that the fault took.</param>
     /// <param name="fault">When that was requested.</param>
+    /// <param name="until">Changes of the state from then on don't count; null if all do.</param>
     /// <returns>The poll that saw the last of it, and the poll before; null if none did, or the state has changed since.</returns>
-    public (TimeSpan At, TimeSpan Since)? Reinstated(PartitionName partition, IReadOnlySet<int> dead, TimeSpan fault)
+    public (TimeSpan At, TimeSpan Since)? Reinstated(
+        PartitionName partition, IReadOnlySet<int> dead, TimeSpan fault, TimeSpan? until = null)
     {
         if (StateAt(partition, fault) is not { } before
-            || StatesAfter(partition, fault).Any(state => state.LeaderEpoch > before.LeaderEpoch))
+            || StatesAfter(partition, fault).Any(state => state.LeaderEpoch > before.LeaderEpoch && !(state.At >= until)))
         {
             return null;
         }

@@ -68,6 +68,7 @@ internal static class HistoryRules
         DiskMeasured disk => Negative("used", disk.Used) ?? Negative("free", disk.Free) ?? Negative("sync", disk.Sync ?? TimeSpan.Zero),
         NodeUsage usage => Order(("since", usage.Since), ("at", usage.At)),
         TopicPrefilled fill => Negative("records", fill.Records) ?? Order(("began", fill.Began), ("at", fill.At)),
+        LeadersElected election => Negative("step", election.Step) ?? Order(("sent", election.Sent), ("at", election.At)),
         RateChanged { Rate: <= 0 } change => $"seen rate {change.Rate}, expected more than 0",
         RoundTripMeasured trip => Negative("took", trip.Took) ?? Order(("measured", trip.Measured), ("at", trip.At)),
         ReplicaLog log => Negative("partition", log.Partition) ?? Negative("start", log.Start ?? 0),

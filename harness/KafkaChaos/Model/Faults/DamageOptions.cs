@@ -11,6 +11,15 @@ public enum DataFile
 
     /// <summary>A snapshot of ZooKeeper's tree, or of KRaft's metadata.</summary>
     Snapshot,
+
+    /// <summary>A broker's file of that name, with the high watermark of each partition.</summary>
+    ReplicationOffsetCheckpoint,
+
+    /// <summary>A broker's file of that name, with the offset up to which each partition is on disk.</summary>
+    RecoveryPointOffsetCheckpoint,
+
+    /// <summary>The file of that name in a broker's partitions, with the first offset of each leader epoch.</summary>
+    LeaderEpochCheckpoint,
 }
 
 /// <summary>Which of the files of one log are hit. Only files with a record count.</summary>

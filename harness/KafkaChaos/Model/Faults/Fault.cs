@@ -110,4 +110,7 @@ public enum Fault
 
     /// <summary>A producer of the load writes at another rate. It goes to no node.</summary>
     SetRate,
+
+    /// <summary>Partitions go back to their preferred leaders. It goes to no node.</summary>
+    ElectLeaders,
 }

@@ -24,6 +24,9 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
     /// <summary>The noun with its article, such as <c>a power loss</c> or <c>an upgrade</c>.</summary>
     public string WithArticle => $"{(Noun[0] is 'a' or 'e' or 'i' or 'o' or 'u' ? "an" : "a")} {Noun}";
 
+    /// <summary>Whether it goes to nodes. One that doesn't has an event and a proof of its own, and no request.</summary>
+    public bool HasNodes { get; init; } = true;
+
     /// <summary>What makes it better: without them it is done node by node.</summary>
     public Ability Prefers { get; init; }
 
@@ -121,7 +124,8 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
         { Noun = "power loss", Did = "powered off", Done = "lost power", Already = "is off",
           Undo = Fault.PowerOn, NotWhile = NodeState.Damaged,
           IsAbrupt = true, IsSilent = true, Harm = DataHarm.Unsynced, Lost = "power" },
-        new(Fault.PowerOn, "power-on", "The undo of power-off.", NodeState.Well, NodeState.Off, Ability.OneInstant | Ability.Network | Ability.Disks)
+        new(Fault.PowerOn, "power-on", "The undo of power-off.",
+            NodeState.Well, NodeState.Off | NodeState.Damaged, Ability.OneInstant | Ability.Network | Ability.Disks)
         { Noun = "power-on", Did = "powered on", Done = "has power again", Turn = 40 },
         new(Fault.Isolate, "isolate", "Packets between the target and others are dropped.", NodeState.Isolated, NodeState.Well, Ability.Network)
         { Noun = "network partition", Did = "isolated", Done = "is isolated", Already = "is isolated at least so", Undo = Fault.Heal, IsAbrupt = true, IsSilent = true },
@@ -162,11 +166,11 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
         },
         new(Fault.ReleaseDisk, "release-disk", "The undo of stall-disk and slow-disk.", NodeState.Well, DiskHeld, Ability.Disks)
         { Noun = "disk release", Did = "released the disk of", Done = "has a working disk again", Turn = 10, MayComeLate = true },
-        new(Fault.Damage, "damage", "Files of a stopped node are torn, changed, emptied or removed.",
+        new(Fault.Damage, "damage", "Files of a node that is down are torn, changed, emptied or removed.",
             NodeState.Damaged, NodeState.Well, Ability.Disks)
         {
             Noun = "file damage", Did = "damaged files of", Done = "has damaged files", Already = "has damaged files",
-            Undo = Fault.Repair, Running = false, NotWhile = Frozen | NodeState.Full,
+            Undo = Fault.Repair, Running = false, NotWhile = NodeState.Paused | NodeState.Full,
             Harm = DataHarm.Files, Lost = "part of its files", MayExit = true,
         },
         new(Fault.Repair, "repair",
@@ -214,7 +218,10 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, NodeSt
         OfMembers(Fault.RebuildQuorum, "rebuild-quorum", "Has these voters go on without the others, which are down.",
             "rebuild of the quorum", "rebuilt the quorum from", "is in the rebuilt quorum"),
         new(Fault.SetRate, "set-rate", "A producer writes at another rate.", NodeState.Well, NodeState.Well, Ability.None)
-        { Noun = "rate change", Did = "set the rate of", Done = "has another rate" },
+        { Noun = "rate change", Did = "set the rate of", Done = "has another rate", HasNodes = false },
+        new(Fault.ElectLeaders, "elect-leaders", "Partitions go back to their preferred leaders.",
+            NodeState.Well, NodeState.Well, Ability.None)
+        { Noun = "preferred election", Did = "moved leaders back to", Done = "leads its partitions again", HasNodes = false },
     ];
 
     private static readonly Dictionary<Fault, FaultKind> ByFault = All.ToDictionary(kind => kind.Fault);

@@ -36,6 +36,9 @@ public static class FaultKinds
     /// <summary>Whether it is the undo of one that brought processes to a stand.</summary>
     internal static bool LetsRun(this Fault fault) => (FaultKind.Of(fault).Undoes & (Stopped | NodeState.Damaged | NodeState.Paused)) != 0;
 
+    /// <inheritdoc cref="FaultKind.HasNodes"/>
+    internal static bool HasNodes(this Fault fault) => FaultKind.Of(fault).HasNodes;
+
     /// <inheritdoc cref="FaultKind.Degrades"/>
     internal static bool Degrades(this Fault fault) => FaultKind.Of(fault).Degrades;
 

@@ -164,7 +164,14 @@ public abstract record FaultOptions
         public StartOutcome? Outcome { get; init; }
 
         /// <summary>Whether a crash alone can leave a log like this.</summary>
-        internal bool IsOfCrash => File != DataFile.Snapshot && Which == FileChoice.Newest && How is DamageKind.Torn or DamageKind.Empty;
+        internal bool IsOfCrash =>
+            File is DataFile.Log or DataFile.MetadataLog && Which == FileChoice.Newest && How is DamageKind.Torn or DamageKind.Empty;
+
+        /// <summary>Whether it hits a checkpoint file. Only brokers have them, and each folder has only one of a kind.</summary>
+        internal bool IsOfCheckpoint => File is not (DataFile.Log or DataFile.MetadataLog or DataFile.Snapshot);
+
+        /// <summary>Whether each partition of a broker has such files of its own.</summary>
+        internal bool IsOfPartitions => File is DataFile.Log or DataFile.LeaderEpochCheckpoint;
 
         /// <summary>A node must get over what a crash leaves. With other damage, it may as well refuse to start.</summary>
         internal StartOutcome RequiredOutcome => Outcome ?? (IsOfCrash ? StartOutcome.Starts : StartOutcome.Either);

@@ -8,7 +8,7 @@ internal static class FaultPairs
     public static string? Of(FaultKind kind, NodeState state) =>
         Because(state & kind.NotWhile, $"which rules out {kind.WithArticle}") ?? kind.Fault switch
         {
-            Fault.Start => OfStart(state),
+            Fault.Start or Fault.PowerOn => OfStart(state),
             Fault.Pause => Because(state & NodeState.Full, "which ends the process that a pause needs"),
             _ => null,
         };

@@ -19,7 +19,7 @@ internal sealed class UntestableExpectations
         [
             .. from step in scenario.Steps
                let nodes = targets.Take(step).SelectMany(set => set).ToList()
-               where !step.Fault.IsUndo() && step.Fault != Fault.SetRate
+               where !step.Fault.IsUndo() && step.Fault.HasNodes()
                let isOpen = nodes.Count == 0 || step.Fault is Fault.Migrate or Fault.Isolate || step.Fault.ChangesMembers()
                select (FaultKind.Of(step.Fault), isOpen ? scenario.Topology.Nodes : nodes),
         ];

@@ -65,6 +65,11 @@ internal static class StoryLines
             yield return (FaultBands.Milliseconds(undo.At), $"{label} {deed}");
         }
 
+        foreach (var round in LeaderReturns.Of(trial).Rounds(Timeline.Of(trial).Partitions))
+        {
+            yield return (FaultBands.Milliseconds(round[0].Began), ReturnWords.Sentence(round, trial).TrimEnd('.'));
+        }
+
         foreach (var change in history.Of<RateChanged>())
         {
             var text = FormattableString.Invariant($"The rate of {change.Producer} is now {change.Rate}/s");

@@ -37,6 +37,7 @@ internal sealed class Sentences(NotableChange story)
         FaultRequested requested => [new(one.At, OfRequest(requested))],
         RateChanged { Step: var step } =>
             [new(one.At, $"step {step + 1} of {story.Steps.Steps.Count}: {StepWords.Of(story.Steps.Steps[step])}")],
+        LeadersElected election => [new(election.Sent, OfElection(election))],
         TopicPrefilled fill => [new(one.At, $"{fill.Topic} is prefilled")],
         StartRefused refused => [new(one.At, $"{refused.Node} refuses to start ({Printable.Line(refused.Error ?? $"exit code {refused.ExitCode}")})")],
         FaultApplied applied when applied.Fault.StartsProcesses() && story.Nodes.HasRefused(applied.Node) => [],
@@ -81,6 +82,10 @@ internal sealed class Sentences(NotableChange story)
         var what = $"{StepWords.Of(requested.Fault)} {nodes}{because}";
         return requested.Step < 0 ? $"undo: {what}" : $"step {requested.Step + 1} of {story.Steps.Steps.Count}: {what}";
     }
+
+    private string OfElection(LeadersElected election) =>
+        $"step {election.Step + 1} of {story.Steps.Steps.Count}: {StepWords.Of(Fault.ElectLeaders)} "
+        + $"({Plurals.Count(election.Elected, "partition")} moved)";
 
     // Only the proof says whether a node is ready, because another fault may keep it from that.
     private Told OfEffect(FaultApplied applied)

@@ -36,6 +36,9 @@ internal sealed class StepBoard(IReadOnlyList<Step> steps)
                 Add(new FaultRequested(change.Step, Fault.SetRate, [change.Producer], "", "") { At = change.At });
                 Settle(change.Step, Fault.SetRate, change.Producer);
                 break;
+            case LeadersElected election:
+                Add(new FaultRequested(election.Step, Fault.ElectLeaders, [], "", "") { At = election.Sent });
+                break;
             case FaultApplied applied:
                 Settle(applied.Step, applied.Fault, applied.Node);
                 break;

@@ -39,10 +39,12 @@ internal sealed class FaultOmission
     private bool DependsOnOmitted(ScriptStep step)
     {
         var needsDeadNode = step.Kind is { IsUndo: false, Running: false }
-            && step.Nodes.Any(node => !_now[node].HasFlag(NodeState.Dead));
+            && step.Nodes.Any(node => (_now[node] & (NodeState.Dead | NodeState.Off)) == 0);
+        var needsMovedLeader = step.Step.Fault == Fault.ElectLeaders
+            && !_kept.Exists(kept => kept is { OfService: null, Kind.HasNodes: true });
         var lastMove = _kept.FindLast(kept => kept.Step.Fault == Fault.Reassign);
         var isMoving = lastMove?.Step.Options is FaultOptions.Reassignment { Waits: false };
-        return needsDeadNode || (step.EndsReassignment && !isMoving);
+        return needsDeadNode || needsMovedLeader || (step.EndsReassignment && !isMoving);
     }
 
     private void Take(ScriptStep step, bool isOmitted)

@@ -25,7 +25,7 @@ internal sealed record ScriptStep(Step Step, IReadOnlyList<string> Nodes)
     public FaultKind Kind => FaultKind.Of(Step.Fault);
 
     /// <summary>Whether it is something to leave out: no undo, and taken in the first run.</summary>
-    public bool IsFault => !Kind.IsUndo && !EndsReassignment && (Nodes.Count > 0 || Step.Fault == Fault.SetRate);
+    public bool IsFault => !Kind.IsUndo && !EndsReassignment && (Nodes.Count > 0 || !Kind.HasNodes);
 
     /// <summary>The step as it was read, and its text. A step that hasn't changed is written as the user wrote it.</summary>
     private (Step Step, YamlNode Text)? Source { get; init; }

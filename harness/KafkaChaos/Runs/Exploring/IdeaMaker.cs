@@ -32,7 +32,7 @@ internal sealed class IdeaMaker(Layout layout, bool withinSite, string? release)
     [
         .. from kind in FaultKind.All
            where !kind.IsUndo && kind.Needs is not (Ability.Releases or Ability.Members)
-           where kind.Fault is not (Fault.Finalize or Fault.SetRate)
+           where kind.HasNodes && kind.Fault != Fault.Finalize
            select kind.Fault,
         .. release is null ? Array.Empty<Fault>() : [Fault.Upgrade],
     ];

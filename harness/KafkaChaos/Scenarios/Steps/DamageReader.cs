@@ -21,7 +21,7 @@ internal sealed class DamageReader() : FaultReader(How, FileField, Which, Partit
         "which", Choice<FileChoice>(), "Which of these files, by their age; newest where left out.");
 
     private static readonly Field<Target.LeaderOf> Partition = new(
-        "partition", new LeaderOfReader(), "The one partition whose log is hit; those of every topic where left out.");
+        "partition", new LeaderOfReader(), "The one partition whose files are hit; those of every topic where left out.");
 
     private static readonly Field<StartOutcome> Outcome = new(
         "outcome",
@@ -53,9 +53,13 @@ internal sealed class DamageReader() : FaultReader(How, FileField, Which, Partit
             Partition = section.Get(Partition)?.Value,
             Outcome = section.Get(Outcome)?.Value,
         };
-        if (section.Has(Partition) && file != DataFile.Log)
+        if (section.Has(Partition) && !damage.IsOfPartitions)
         {
-            section.Error(Partition, "belongs to file: log; leave it out");
+            section.Error(Partition, "belongs to file: log and leader-epoch-checkpoint; leave it out");
+        }
+        else if (damage is { IsOfCheckpoint: true, Which: not FileChoice.Newest })
+        {
+            section.Error(Which, "there is only one such file; leave it out");
         }
         else if (target is not null && PossibleNodes.Of(target, section.Reading) is { } reach)
         {
@@ -68,9 +72,13 @@ internal sealed class DamageReader() : FaultReader(How, FileField, Which, Partit
     private static void RequireFiles(Section section, FaultOptions.FileDamage damage, PossibleNodes reach)
     {
         var all = section.Reading.Places!.Nodes;
-        var (field, lacking, what) = damage.Partition is not null
-            ? (Partition, all.Where(node => !node.IsBroker), "partitions")
-            : ((Field)FileField, all.Where(node => damage.File != DataFile.Log && node.IsBroker && !all.Any(other => other.IsController)), "metadata");
+        var hasMetadata = all.Any(node => node.IsController);
+        var (field, lacking, what) = damage switch
+        {
+            { Partition: not null } => ((Field)Partition, all.Where(node => !node.IsBroker), "partitions"),
+            { IsOfCheckpoint: true } => (FileField, all.Where(node => !node.IsBroker), "partitions"),
+            _ => (FileField, all.Where(node => damage.File != DataFile.Log && node.IsBroker && !hasMetadata), "metadata"),
+        };
         var names = lacking.Select(node => node.Name).Where(reach.Nodes.Contains).ToList();
         if (names.Count > 0 && (reach.Exact || names.Count == reach.Nodes.Count))
         {

@@ -24,6 +24,7 @@ internal class FaultReader(params IReadOnlyList<Field> own) : SectionReader<Aime
         { Fault: Fault.Migrate } => new MigrationReader(),
         { Fault: Fault.Finalize } => new FinalizeReader(),
         { Fault: Fault.SetRate } => new SetRateReader(),
+        { Fault: Fault.ElectLeaders } => new ElectLeadersReader(),
         { Fault: Fault.MakeDynamic or Fault.AnnounceVoters } => new WholeQuorumReader(kind.Fault),
         { Fault: Fault.AddVoter } => new AddVoterReader(),
         { Fault: Fault.Reassign } => new ReassignReader(),

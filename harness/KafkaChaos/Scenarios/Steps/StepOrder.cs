@@ -84,9 +84,10 @@ internal sealed class StepOrder
             return $"no earlier step {string.Join(" or ", kind.UndoneFaults.Select(fault => fault.Did))} {string.Join(", ", Names(without))}";
         }
 
-        if (subjects.Where(subject => kind is { IsUndo: false, Running: false } && !subject.Maybe.HasFlag(NodeState.Dead)).ToList() is { Count: > 0 } up)
+        if (kind is { IsUndo: false, Running: false } && subjects.FindAll(subject => (subject.Maybe & Down) == 0) is [_, ..] up)
         {
-            return $"no earlier step killed or stopped {string.Join(", ", Names(up))}, and {kind.WithArticle} needs a node that is down";
+            return $"no earlier step killed, stopped or powered off {string.Join(", ", Names(up))}, "
+                + $"and {kind.WithArticle} needs a node that is down";
         }
 
         // Its nodes come back together or not at all.

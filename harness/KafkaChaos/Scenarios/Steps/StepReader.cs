@@ -88,7 +88,7 @@ internal sealed class StepReader : SectionReader<Step>
     private static void Check(Section section, Fault fault, Field<Aimed> field, Aimed aimed, PossibleNodes? reach)
     {
         var steps = section.Reading.Steps;
-        var objection = fault.ChangesMembers() || fault == Fault.SetRate
+        var objection = fault.ChangesMembers() || !fault.HasNodes()
             ? null
             : steps.Order.Take(fault, aimed.Options, reach, section.Reading.Places);
         var lost = steps.Hosts.Take(fault, reach, section.Reading.Launched);

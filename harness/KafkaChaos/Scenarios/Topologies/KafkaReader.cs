@@ -34,7 +34,7 @@ internal sealed class KafkaReader : SectionReader<PlacedKafka>
     ];
 
     /// <summary>Settings that predictions are derived from.</summary>
-    internal static readonly IReadOnlyList<string> Flags = ["unclean.leader.election.enable"];
+    internal static readonly IReadOnlyList<string> Flags = ["unclean.leader.election.enable", Defaults.AutoRebalance];
 
     private static readonly Field<string> Version = new("version", Words.Version, "The Kafka release.", Required: true);
 
@@ -110,19 +110,7 @@ internal sealed class KafkaReader : SectionReader<PlacedKafka>
         }
 
         CheckControllers(section, metadata.Value, release, controllerVersion);
-        if (metadata.Value == MetadataMode.KRaft && settings?.Value.Keys.Where(name => name.StartsWith("zookeeper.", StringComparison.Ordinal)).Order(StringComparer.Ordinal).ToList() is { Count: > 0 } idle)
-        {
-            var unread = $"with metadata: kraft nothing reads {string.Join(", ", idle)}; leave {(idle.Count == 1 ? "it" : "them")} out";
-            if (section.Reading.StartsNothing)
-            {
-                section.Warn(Settings, unread);
-            }
-            else
-            {
-                section.Error(Settings, unread);
-            }
-        }
-
+        CheckSettings(section, settings?.Value ?? new Dictionary<string, string>(), metadata.Value, release);
         return new PlacedKafka(
             new KafkaSoftware(release, metadata.Value, settings?.Value ?? new Dictionary<string, string>())
             {
@@ -136,6 +124,31 @@ internal sealed class KafkaReader : SectionReader<PlacedKafka>
                 RackNames = RacksReader.Of(racks, section.Reading.Places, section.KeyOf(RacksField), section.Reading.Problems),
             },
             hardware);
+    }
+
+    private static void CheckSettings(
+        Section section, IReadOnlyDictionary<string, string> settings, MetadataMode metadata, string release)
+    {
+        var objections = SettingOrder.Objections(settings, release).ToList();
+        var idle = settings.Keys.Where(name => name.StartsWith("zookeeper.", StringComparison.Ordinal))
+            .Order(StringComparer.Ordinal).ToList();
+        if (metadata == MetadataMode.KRaft && idle.Count > 0)
+        {
+            var them = idle.Count == 1 ? "it" : "them";
+            objections.Add($"with metadata: kraft nothing reads {string.Join(", ", idle)}; leave {them} out");
+        }
+
+        foreach (var objection in objections)
+        {
+            if (section.Reading.StartsNothing)
+            {
+                section.Warn(Settings, objection);
+            }
+            else
+            {
+                section.Error(Settings, objection);
+            }
+        }
     }
 
     private static void CheckControllers(Section section, MetadataMode metadata, string brokers, string? controllers)

@@ -35,7 +35,6 @@ internal static class OwnedSettings
         ["advertised.host.name"] = Address,
         ["advertised.listeners"] = Address,
         ["advertised.port"] = Address,
-        ["auto.leader.rebalance.enable"] = "it is always false, so that leaders move for a fault and for nothing else",
         ["broker.id"] = Identity,
         ["broker.id.generation.enable"] = Identity,
         ["broker.rack"] = "it is the zone, or what racks says",

@@ -27,7 +27,7 @@ internal sealed class TopicReader : SectionReader<TopicLayout>
 
     private static readonly Field<IReadOnlyDictionary<string, string>> Settings = new(
         "settings",
-        new SettingsReader("the topic", OwnedSettings.Topic, [], KafkaReader.Flags),
+        new SettingsReader("the topic", OwnedSettings.Topic, [], ["unclean.leader.election.enable"]),
         "The topic's own settings, such as unclean.leader.election.enable or flush.messages.");
 
     private static readonly Field<bool> Idle = new(

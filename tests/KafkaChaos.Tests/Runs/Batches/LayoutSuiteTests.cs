@@ -23,7 +23,7 @@ public sealed class LayoutSuiteTests
         lose-a-zone-under-every-kind-of-client lose-a-zone-under-transactions lose-power-of-each-site-in-turn
         lose-the-controller lose-the-quorum-leader-three-times replace-the-disks-of-a-zone restart-one-node-at-a-time
         restart-without-waiting shut-a-zone-down slow-down-the-link-between-sites lose-power-under-stock-clients
-        lose-the-coordinator-of-a-group lose-the-coordinator-of-transactions raise-the-load
+        lose-the-coordinator-of-a-group lose-the-coordinator-of-transactions raise-the-load move-leaders-back
         """;
 
     private const string Stock = "cut-a-leader-off-from-zookeeper lose-each-site-in-turn lose-one-zone-of-three";

@@ -27,7 +27,7 @@ internal static class Bite
             return new StepFact(effect, doubts) { NotTested = doubts.Contains(StepDoubt.NotHeld) };
         }
 
-        return RateProof.Of(trial, index) is { } rate ? rate : new UnreachedStepFact(index);
+        return RateProof.Of(trial, index) ?? ElectionProof.Of(trial, index) ?? (Fact)new UnreachedStepFact(index);
     }
 
     private static IEnumerable<StepDoubt> DoubtsOf(StepEffect effect)

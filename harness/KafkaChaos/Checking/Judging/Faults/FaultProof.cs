@@ -31,6 +31,7 @@ internal static class FaultProof
         Fault.Damage => Needs(ChangedAFile, NodeGap.NoFileChanged),
         Fault.Wipe => (applied, _) => OfWipe(applied),
         Fault.SetRate => (applied, _) => new ProofGap.OnNode(applied.Node, NodeGap.NotAProducer),
+        Fault.ElectLeaders => (applied, _) => new ProofGap.OnNode(applied.Node, NodeGap.NoEffectSeen),
         _ when fault.ChangesMembers() => MemberProof.Of,
         _ => throw new ArgumentOutOfRangeException(nameof(fault), fault, null),
     };

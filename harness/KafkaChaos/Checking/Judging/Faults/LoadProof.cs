@@ -30,7 +30,9 @@ internal sealed class LoadProof(Trial trial)
         return GapAround(new Span(from, applied.Max(fault => fault.Effect)), isFirst);
     }
 
-    private ProofGap.OfLoad? GapAround(Span effect, bool needsSuccess)
+    /// <param name="effect">When something was done to the cluster.</param>
+    /// <param name="needsSuccess">Whether a write must have succeeded before it, and not only been due.</param>
+    public ProofGap.OfLoad? GapAround(Span effect, bool needsSuccess)
     {
         if (_timeline.Began is not { } began || effect.From < began)
         {

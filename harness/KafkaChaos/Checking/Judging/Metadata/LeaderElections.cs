@@ -21,6 +21,9 @@ internal sealed record PartitionFailover(PartitionName Partition, PartitionState
     /// <summary>When a poll saw it led again; null if none did.</summary>
     public TimeSpan? SeenAt { get; init; }
 
+    /// <summary>Whether a preferred election moved it before the loss was noticed, so that no failover was timed.</summary>
+    public bool WasPreempted { get; init; }
+
     /// <summary>Whether it had a leader again only after an undo.</summary>
     public bool NeededUndo { get; init; }
 
@@ -90,9 +93,11 @@ internal sealed class LeaderElections
         var until = _timeline.After(Loss).FirstOrDefault()?.Requested.At ?? _timeline.End;
         return sessions.Stood(Loss, _timeline.NameOf(before.Leader))
             && _timeline.StatesAfter(partition, Loss.Requested.At)
-                .TakeWhile(state => state.At <= until)
+                .TakeWhile(state => state.At <= until && !IsReturn(state))
                 .All(state => state.Leader == before.Leader && state.LeaderEpoch == before.LeaderEpoch);
     }
+
+    private bool IsReturn(PartitionState state) => LeaderReturns.Of(_trial).Find(state) is not null;
 
     private PartitionFailover Follow(PartitionName partition, PartitionState before, IReadOnlySet<int> lost)
     {
@@ -101,7 +106,11 @@ internal sealed class LeaderElections
         var changes = _timeline.StatesAfter(partition, Loss.Requested.At).Select(state => (state.At, state.Leader < 0));
         var after = _timeline.StatesAfter(partition, _aftermath.LastVacated(changes))
             .FirstOrDefault(state => state.LeaderEpoch > before.LeaderEpoch && _aftermath.CanTakeOver(state.Leader, state.At));
-        var poll = after is null ? _timeline.Reinstated(partition, lost, Loss.Requested.At) : (after.At, after.Since);
+
+        // A preferred election may come long after the old leader has taken the partition over as it was.
+        var reinstated = after is null || IsReturn(after) ? _timeline.Reinstated(partition, lost, Loss.Requested.At, after?.At) : null;
+        after = reinstated?.At < after?.At ? null : after;
+        var poll = after is null ? reinstated : (after.At, after.Since);
         if (poll is not (var at, var since))
         {
             return failover;
@@ -111,6 +120,7 @@ internal sealed class LeaderElections
         {
             NewLeader = after is null ? oldLeader : _timeline.NameOf(after.Leader),
             After = after,
+            WasPreempted = after is not null && IsReturn(after),
             Took = Bracket.From(failover.Effect, since, at),
             SeenAt = at,
             NeededUndo = Standstills.Of(_trial).NeededUndo(failover.Effect, at),

@@ -81,7 +81,9 @@ internal sealed record PassNeed(NeedKind Kind, Func<Trial, bool> IsMet, string? 
 
     public static PassNeed LeaderFailover { get; } = new(
         NeedKind.LeaderFailover,
-        trial => LeaderElections.All(trial).Any(elections => elections.Failovers.Count + elections.InternalFailovers.Count > 0));
+        trial => LeaderElections.All(trial)
+            .SelectMany(elections => elections.Failovers.Concat(elections.InternalFailovers))
+            .Any(failover => !failover.WasPreempted));
 
     public static PassNeed BrokerRestart { get; } = new(NeedKind.BrokerRestart, trial => Absence.All(trial.History).Count > 0);
 

@@ -23,15 +23,16 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
     /// <summary>From the first fault until a poll can have seen what ended the damage.</summary>
     private Span Window => new(_timeline.FirstFault ?? focus.Span.From, Span.Earlier(focus.Span.To + Together, _timeline.Ended));
 
+    private IEnumerable<PartitionName> Partitions => _timeline.Partitions.Concat(_timeline.InternalPartitions.Where(IsInFocus));
+
     public IEnumerable<Happening> All() => [.. Changes(), .. OfQuorumLoss(), .. OfStall()];
 
     /// <summary>Only the changes of leaders and of the ISR, which can be told before a run is over.</summary>
-    public IEnumerable<Happening> Changes() => [.. OfPartitions(), .. OfQuorum()];
+    public IEnumerable<Happening> Changes() => [.. OfPartitions(), .. OfReturns(), .. OfQuorum()];
 
     private IEnumerable<Happening> OfPartitions()
     {
-        var partitions = _timeline.Partitions.Concat(_timeline.InternalPartitions.Where(IsInFocus));
-        foreach (var alike in partitions.SelectMany(ChangesOf).GroupBy(change => change.Turn))
+        foreach (var alike in Partitions.SelectMany(ChangesOf).GroupBy(change => change.Turn))
         {
             var changes = alike.OrderBy(change => change.At).ToList();
             while (changes is [var first, ..])
@@ -43,6 +44,20 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
         }
     }
 
+    private IEnumerable<Happening> OfReturns() => LeaderReturns.Of(trial).Rounds(Partitions)
+        .Select(round => new Happening(round[0].Began, ReturnWords.Clause(round, trial), RelevanceOf(round)));
+
+    private Relevance RelevanceOf(IReadOnlyList<LeaderReturn> round)
+    {
+        var isAtOnset = (round[0].State.At - focus.Span.From).Duration() <= Together;
+        if (isAtOnset || (round[0].Election is { } election && focus.Trail.Steps.Contains(election.Step)))
+        {
+            return Relevance.Cause;
+        }
+
+        return focus.IsPass || focus.Span.Contains(round[0].State.At) ? Relevance.Context : Relevance.Background;
+    }
+
     private bool IsInFocus(PartitionName partition) => $"{partition}" == focus.Trail.Partition;
 
     private IEnumerable<Change> ChangesOf(PartitionName partition)
@@ -51,7 +66,8 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
         var lastLeader = before?.Leader;
         foreach (var state in _timeline.StatesAfter(partition, Window.From).TakeWhile(state => state.At <= Window.To))
         {
-            foreach (var (turn, broker) in before is null ? [] : TurnsBetween(before, state, lastLeader))
+            var isReturn = LeaderReturns.Of(trial).Find(state) is not null;
+            foreach (var (turn, broker) in before is null || isReturn ? [] : TurnsBetween(before, state, lastLeader))
             {
                 yield return new(state.At, turn, _timeline.NameOf(broker), partition);
             }

@@ -17,6 +17,7 @@ internal static class BiteWords
             fact.Say(WhatItDid(effect) + WithoutAgent(effect), FiguresOf(effect), EvidenceOf(effect)),
         StepFact step => InDoubt(step, trial.History),
         RateFact rate => OfRate(rate, trial.History),
+        ElectionFact election => ReturnWords.Describe(election, trial),
         UnreachedStepFact unreached => NeverReached(unreached, trial),
         _ => throw new ArgumentOutOfRangeException(nameof(fact), fact, null),
     };

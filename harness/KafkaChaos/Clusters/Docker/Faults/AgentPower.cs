@@ -42,6 +42,9 @@ internal sealed class AgentPower(Cluster cluster, RunAgents agents, Recorder rec
         return left;
     }
 
+    public Task AwaitDisksAsync(int step, IReadOnlyList<INode> nodes, CancellationToken token) =>
+        UnmountedAsync(step, AgentProcesses.Own(nodes), token);
+
     // Where it is mounted still, a node would get the file system that was shut, and an error for everything it writes.
     private async Task UnmountedAsync(int step, IReadOnlyList<ClusterNode> nodes, CancellationToken token)
     {
@@ -56,7 +59,7 @@ internal sealed class AgentPower(Cluster cluster, RunAgents agents, Recorder rec
         catch (WaitException late)
         {
             throw new EnvironmentException(
-                "The power can't come back: the disks that lost it are still in use.", string.Join(", ", nodes.Select(node => node.Name)), late.Message, "disks that nobody has mounted once their containers have ended",
+                "The disks that lost their power are still in use.", string.Join(", ", nodes.Select(node => node.Name)), late.Message, "disks that nobody has mounted once their containers have ended",
                 "look for a program that made a mount namespace of its own during the run (lsns -t mnt), and end it");
         }
     }

@@ -28,6 +28,7 @@ internal sealed class FileEditor(Topology topology, RunIdentity run, Recorder re
         var isSnapshot = damage.File == DataFile.Snapshot;
         var (format, folders) = node switch
         {
+            _ when damage.IsOfCheckpoint => (FileFormat.Checkpoint, damage.IsOfPartitions ? PartitionsOf(topology, damage) : [""]),
             { Kind: NodeKind.ZooKeeper } => (isSnapshot ? FileFormat.ZooKeeperSnapshot : FileFormat.ZooKeeperLog, ["version-2"]),
             { IsBroker: true } when damage.File == DataFile.Log => (FileFormat.KafkaSegment, PartitionsOf(topology, damage)),
             _ => (isSnapshot ? FileFormat.KRaftSnapshot : FileFormat.KafkaSegment, (IEnumerable<string>)["__cluster_metadata-0"]),
@@ -38,7 +39,10 @@ internal sealed class FileEditor(Topology topology, RunIdentity run, Recorder re
             format,
             Enum.Parse<FileSelection>(damage.Which.ToString()),
             Enum.Parse<FileEdit>(damage.How.ToString()),
-            damage.IsOfCrash);
+            damage.IsOfCrash)
+        {
+            Name = damage.IsOfCheckpoint ? JsonNamingPolicy.KebabCaseLower.ConvertName(damage.File.ToString()) : null,
+        };
     }
 
     private static IEnumerable<string> PartitionsOf(Topology topology, FaultOptions.FileDamage damage) =>
@@ -59,8 +63,7 @@ internal sealed class FileEditor(Topology topology, RunIdentity run, Recorder re
                 node.Name,
                 error,
                 "the files that the step names",
-                "let the load run longer first, or make files smaller: snapCount for ZooKeeper, log.segment.bytes for "
-                    + "partitions, metadata.log.max.record.bytes.between.snapshots for KRaft's snapshots");
+                RemedyFor(order.Damage));
         }
 
         return
@@ -76,6 +79,12 @@ internal sealed class FileEditor(Topology topology, RunIdentity run, Recorder re
             }),
         ];
     }
+
+    private static string RemedyFor(DamageOrder? damage) => damage?.Format == FileFormat.Checkpoint
+        ? "let the load run longer first: Kafka writes high watermarks every 5 s, and recovery points every 60 s "
+            + "(log.flush.offset.checkpoint.interval.ms)"
+        : "let the load run longer first, and for 60 s before a power loss, or make files smaller: snapCount for ZooKeeper, "
+            + "log.segment.bytes for partitions, metadata.log.max.record.bytes.between.snapshots for KRaft's snapshots";
 
     private async Task<(string Output, string Errors)> OutputAsync(ClusterNode node, FileOrder order, CancellationToken token)
     {

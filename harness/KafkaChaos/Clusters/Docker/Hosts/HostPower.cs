@@ -42,6 +42,9 @@ internal sealed class HostPower(Cluster cluster, RunHosts hosts, IPower agents, 
         return alone.Count == 0 ? left : left.Concat(await agents.RestoreAsync(step, alone, token)).ToDictionary();
     }
 
+    public Task AwaitDisksAsync(int step, IReadOnlyList<INode> nodes, CancellationToken token) =>
+        agents.AwaitDisksAsync(step, nodes, token);
+
     /// <summary>Gives the hosts of these nodes their power back where they have none, and waits until nodes can be started there.</summary>
     /// <exception cref="EnvironmentException">One does not come back.</exception>
     public Task ReturnAsync(IReadOnlyList<INode> nodes, CancellationToken token) =>
