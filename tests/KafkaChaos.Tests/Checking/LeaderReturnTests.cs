@@ -1,6 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Tests.Outages;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.Moment;
 
@@ -62,6 +63,17 @@ internal sealed class LeaderReturnTests
 
         Assert.That(reason.Gist, Does.EndWith($"kafka-b-1 took over orders/1 without it, {cause}."));
         Assert.That(reason.Trail!.Steps, Is.EqualTo(isAutomatic ? [] : (int[])[2]));
+    }
+
+    [Test]
+    public async Task Lost_InARealRunWithAShutdownAndARebalance_GoesToEachInPart()
+    {
+        var folder = Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Checking", "leaders-move-back");
+        var run = await StoredOutages.ReadFileAsync(Path.Combine(folder, "history.jsonl.gz"));
+
+        var losses = LossReasons.OfLost(run.Judge().Trial!);
+
+        Assert.That((losses.Records, losses.TakenBy(0), losses.TakenBy(FaultSpan.NoStep)), Is.EqualTo((17L, 5L, 12L)));
     }
 
     [Test]

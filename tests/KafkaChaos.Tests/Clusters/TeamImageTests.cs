@@ -43,6 +43,11 @@ public sealed class TeamImageTests
         Assert.That(TeamImage.Of(topology, topology.Releases.Single())?.Name, Is.EqualTo("confluentinc/cp-kafka:7.9.2"));
     }
 
+    [Test]
+    public void Java_OfAnImageThatOthersBuilt_DoesNotReadItsCgroups() => Assert.That(
+        NodeConfiguration.Java(new NodeImage("confluentinc/cp-kafka:7.3.0", "Kafka", [], Archive: null), []),
+        Has.Member("-XX:-UseContainerSupport"));
+
     [TestCase("team/kafka", "with its tag or digest")]
     [TestCase("'team/kafka:1; reboot'", "with its tag or digest")]
     [TestCase("{ name: 'a:1', java: '/x/$(id)/java' }", "ends in /java")]

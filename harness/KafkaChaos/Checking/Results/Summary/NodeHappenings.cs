@@ -47,7 +47,7 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
         var nodes = exits.Select(exit => exit.Node).Distinct().ToList();
         var names = NodeNames.Of(trial.Scenario.Topology, nodes);
         var times = exits.Count > nodes.Count ? Times(exits.Count) : "";
-        var why = ExitErrors.RootCauseOf(trial, exits[0]) is { } error ? $": {Quote(error)}" : $" ({exits[0].Detail})";
+        var why = CommonError(exits) is { } error ? $": {Quote(error)}" : $" ({exits[0].Detail})";
         var restarted = UnaskedRestart.All(trial).FirstOrDefault(restart => restart.Exits.Intersect(exits).Any())?.At;
         var isPrompt = restarted - exits[0].At <= PromptRestart;
         var restartedAtOnce = isPrompt ? $", and KafkaChaos restarted {Plurals.Agree(nodes.Count, "it", "them")}" : "";
@@ -58,6 +58,14 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
         {
             yield return new(later, $"KafkaChaos restarted {names}", Relevance.Detail);
         }
+    }
+
+    // ZooKeeper and Kafka may exit by one type of exception, and for reasons that have nothing in common.
+    private string? CommonError(List<NodeProcess> exits)
+    {
+        var nodes = trial.Scenario.Topology.Nodes.Where(node => exits.Exists(exit => exit.Node == node.Name));
+        var errors = exits.Select(exit => ExitErrors.RootCauseOf(trial, exit)).Distinct().ToList();
+        return errors.Count > 1 && nodes.DistinctBy(node => node.Kind).Count() > 1 ? ErrorName(exits[0]) : errors[0];
     }
 
     // What a node logs around its exit follows from the error that its exit is told with.
