@@ -47,6 +47,7 @@ internal static class ExplainVerb
             var explainer = new Explainer(first, parsed.GetValue(most), runner) { Say = Say };
             InputCheck.StopHere(needsDocker: true);
             await HostConsent.RequireAsync([first.Scenario], parsed.GetValue(yes), token);
+            Elsewhere.Continues(first.Folder, options.Runs);
             await Platforms.RequireAsync(options, token);
 
             Say(ExplainText.Forecast(Path.GetFileName(first.Folder), explainer.Runs, first.Trial.History.Latest));

@@ -75,8 +75,10 @@ internal static partial class ExploreVerb
             var first = parsed.GetValue(seed) is { } number ? maker.Of(number) : null;
             InputCheck.StopHere(needsDocker: true);
             var all = Path.GetFullPath(parsed.GetValue(runs)!);
-            await Platforms.RequireAsync(Home.Options(all, keep: false, agent: true), token);
             var folder = Path.Combine(all, $"{Name}-{layout.Name}");
+            Elsewhere.Continues(folder, folder);
+            await Platforms.RequireAsync(Home.Options(all, keep: false, agent: true), token);
+            await Platforms.GetLinkedImagesAsync(topology, parsed.GetValue(to), Home.Files, Say, token);
             var log = ExplorationLog.Open(folder);
             var (began, known) = (Stopwatch.GetTimestamp(), Finds());
             var process = new ScenarioProcess(Home.Run, folder) { Progress = Say };

@@ -32,6 +32,9 @@ internal static class Guarded
         using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         using var hungUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, HangUp);
+
+        // Nobody is left to read a result when the program on the user's machine is gone.
+        _ = LinkedMachine.Current?.Gone.ContinueWith(_ => stop.Cancel(), TaskScheduler.Default);
         try
         {
             var acting = Task.Run(() => isCheck

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using KafkaChaos.Clusters;
 using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
@@ -39,6 +40,9 @@ internal static class Home
 
     /// <summary>This program again, as the guard of a service's command on this machine.</summary>
     public static IReadOnlyList<string> ServiceGuard => Again(Clusters.CommandGuard.Argument);
+
+    /// <summary>This program again, to start a command in a session of its own.</summary>
+    public static IReadOnlyList<string> SessionStarter => Again(OwnSession.Argument);
 
     /// <summary>This program again, to run what follows.</summary>
     public static IReadOnlyList<string> Run => Again("run");

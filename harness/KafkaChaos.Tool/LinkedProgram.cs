@@ -1,4 +1,5 @@
 using KafkaChaos.Clusters;
+using KafkaChaos.Model;
 using Microsoft.Win32.SafeHandles;
 
 namespace KafkaChaos.Tool;
@@ -12,10 +13,12 @@ internal static class LinkedProgram
         var user = new LinkedMachine(Open(0, FileAccess.Read), Open(1, FileAccess.Write));
         LinkedMachine.Current = user;
         Console.SetOut(user.OpenOutput());
+        SavedText.OpenInput = () => File.OpenRead(ToolContainer.InputCopy);
         var code = await Guarded.InvokeAsync(new CommandTree(), arguments);
 
         // Nobody may be left to fetch the results.
-        Task fetching = user.AskAsync<bool>(new LinkRequest.Finish(code), CancellationToken.None);
+        var summary = File.Exists(ToolContainer.SummaryFile) ? await File.ReadAllTextAsync(ToolContainer.SummaryFile) : "";
+        Task fetching = user.AskAsync<bool>(new LinkRequest.Finish(code, summary), CancellationToken.None);
         await fetching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return code;
     }

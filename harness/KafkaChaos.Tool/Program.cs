@@ -12,6 +12,12 @@ if (args is [CommandGuard.Argument, _, ..])
     return await CommandGuard.RunAsync(args[1..]);
 }
 
+if (args is [OwnSession.Argument, _, ..])
+{
+    return await OwnSession.RunAsync(args[1..]);
+}
+
+OwnSession.Substitute = () => Home.SessionStarter;
 return args is [LinkedToolContainer.Argument, .. var linked] && ToolImage.IsThis
     ? await LinkedProgram.InvokeAsync(linked)
     : await Guarded.InvokeAsync(new CommandTree(), args);

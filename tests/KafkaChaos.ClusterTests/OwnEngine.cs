@@ -45,12 +45,13 @@ internal sealed class OwnEngine : IAsyncDisposable
     public static Task<OwnEngine> StartAsync(string? machine = null, params string[] options) =>
         LaunchAsync(machine, ["dockerd", .. options]);
 
-    /// <summary>The same on a machine of another name, for which some folders are empty.</summary>
+    /// <summary>The same on a machine of another name, for which some folders are empty. There, it has the default socket, too.</summary>
     /// <remarks>It has a copy of all mounts, which would hold the disks of other tests' runs.</remarks>
     public static Task<OwnEngine> StartWithoutFilesAsync(params string[] hidden)
     {
-        var hide = string.Concat(hidden.Select(folder => $"mount -t tmpfs none {NodeConfiguration.Quoted(folder)}; "));
-        return LaunchAsync("far", ["unshare", "--mount", "sh", "-ec", $"cd /; {hide}exec \"$@\"", "sh", "dockerd"]);
+        var hide = string.Concat(hidden.Append("/run").Select(folder => $"mount -t tmpfs none {NodeConfiguration.Quoted(folder)}; "));
+        string[] dockerd = ["dockerd", "--host", "unix:///var/run/docker.sock"];
+        return LaunchAsync("far", ["unshare", "--mount", "sh", "-ec", $"cd /; {hide}exec \"$@\"", "sh", .. dockerd]);
     }
 
     /// <summary>The same with <see cref="NewerDocker"/>.</summary>

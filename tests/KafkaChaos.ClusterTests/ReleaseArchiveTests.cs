@@ -87,6 +87,22 @@ internal sealed class ReleaseArchiveTests : ClusterTest
         Assert.That(output, Does.Contain("Docker is on another machine").And.Contain("PASSED"));
     }
 
+    // No Mac runs it here. Apple's processors start only a program that has a signature.
+    [Test]
+    [OnlyWithAll]
+    public Task Archive_ForMacOS_IsSignedAndCarriesTheBuildForLinux() => Bash.RunAsync(
+        Runs,
+        """
+        "$built/clone/.ci/release" release --runtime osx-arm64 --stand-in-for-tests
+        tar -xzf release/kafkachaos-osx-arm64.tar.gz
+        cd kafkachaos/lib
+        bytes() { od -An -v -tx1 "$@" | tr -d ' \n'; }
+        [ "$(bytes -N8 ../kafkachaos)" = cffaedfe0c000001 ]
+        [[ $(bytes ../kafkachaos) == *fade0cc0* ]]
+        for program in linux/KafkaChaos.Tool linux/KafkaChaos.Agent; do [ "$(bytes -j18 -N2 $program)" = b700 ]; done
+        """,
+        ("built", Built));
+
     [TestCase("KafkaChaos.dll")]
     [TestCase("KafkaChaos.Tool.dll")]
     [TestCase("KafkaChaos.Agent.dll")]

@@ -1,10 +1,13 @@
 using System.Runtime.Versioning;
+using System.Text.RegularExpressions;
 using KafkaChaos.Clusters;
+using KafkaChaos.Model;
+using KafkaChaos.Tests;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
 
-/// <summary>An engine on another machine than the shell. Here it is one in another network, and the shell's machine has another name.</summary>
+/// <summary>An engine on another machine than the shell. Here it is one in another network, with the same kernel.</summary>
 [OnlyWithAll]
 [SupportedOSPlatform("linux")]
 public sealed class ToolContainerTests : ClusterTest
@@ -32,7 +35,7 @@ public sealed class ToolContainerTests : ClusterTest
         File.SetUnixFileMode(Path.GetDirectoryName(new Uri(engine.Address).AbsolutePath)!, (UnixFileMode)0b111_001_001);
         string[] desk =
         [
-            "unshare", "--uts", "sh", "-c", "hostname desk; exec \"$@\"", "sh", .. user.As,
+            .. user.As,
             "env", $"DOCKER_HOST={engine.Address}", $"ContainerBaseImage={runtime}", $"DOTNET_CONTAINER_INSECURE_REGISTRIES={registry.Address}",
         ];
 
@@ -86,13 +89,108 @@ public sealed class ToolContainerTests : ClusterTest
         using var killed = ToolProcess.Start(variables, [.. up, "sh", "-c", "echo the command runs; exec sleep 600"]);
         await killed.PrintedAsync("the command runs");
         killed.Signal(Signal.Kill);
-        await Wait.UntilAsync("the engine to be empty", TimeSpan.FromMinutes(1), async _ =>
-        {
-            var left = await LeftOnAsync(engine);
-            return new Look(left.Length == 0, left);
-        }, CancellationToken.None);
+        await EmptiedAsync(engine);
         return true;
     });
+
+    [Test]
+    public Task Run_OnAnEngineWithoutTheUsersFilesAndSocket_HasThemAndLeavesNothing() => Lanes.AloneAsync(async () =>
+    {
+        const string PackZooKeeper = """
+            mkdir dist
+            tar --create --gzip --dereference --file "dist/$archive" --directory "$jars/../.." zookeeper-3.9.4/lib
+            (cd dist && sha512sum "$archive" >"$archive.sha512")
+            docker save "$base" | docker --host "$engine" load
+            """;
+        var jars = Distributions.Of(ToolProcess.Home).Find(NodeKind.ZooKeeper, "3.9.4");
+        Assume.That(jars, Is.Not.Null, $"This test needs the jars of ZooKeeper 3.9.4 in {Distributions.Variable}.");
+        await using var registry = await LoopbackRegistry.StartAsync();
+        var runtime = $"{registry.Address}/dotnet/runtime:10.0";
+        await PushRuntimeAsync(runtime);
+        await using var engine = await OwnEngine.StartWithoutFilesAsync(Runs, ToolProcess.Home);
+        var archive = new ReleaseArchive(new(NodeKind.ZooKeeper, "3.9.4")).Name;
+        await Bash.RunAsync(
+            Runs, PackZooKeeper, ("archive", archive), ("jars", jars!), ("base", OwnImage.Offline), ("engine", engine.Address));
+        var socket = File.CreateSymbolicLink(Path.Combine(Runs, "docker.sock"), new Uri(engine.Address).AbsolutePath);
+        var summary = Path.Combine(Runs, "summary.md");
+        var variables = new Dictionary<string, string>
+        {
+            ["DOCKER_HOST"] = $"unix://{socket.FullName}",
+            ["ContainerBaseImage"] = runtime,
+            ["DOTNET_CONTAINER_INSECURE_REGISTRIES"] = registry.Address,
+            [Distributions.Variable] = Path.Combine(Runs, "dist"),
+            [ToolContainer.SummaryVariable] = summary,
+        };
+
+        // Only a run that doesn't pass is kept, and can be explained.
+        var slow = Scenario(Topologies.OneMember + """
+            steps:
+              - { after: 1s, as: outage, stop: { zone: a } }
+              - { after: 2s, start: { same-as: outage } }
+              - { after: 2s, restart: { zone: a } }
+            expect: { quorum: lost, recovered-within: 1ms }
+            """);
+        Assert.That(await EndAsync([1, 2], "run", slow, "--keep", "--runs", Results), Does.Contain("kafkachaos/apache-zookeeper"));
+        Assert.That(await File.ReadAllTextAsync(summary), Does.StartWith("### "));
+        var kept = await PassAsync("clean");
+        Assert.That(kept, Does.Contain("is kept"));
+        await PassAsync("clean", Regex.Match(kept, "run ([0-9a-f]{8})").Groups[1].Value);
+        Assert.That(await LeftOnAsync(engine), Is.Empty);
+
+        await EndAsync([0, 1, 2], "explain", "--max-runs", "2", "--runs", Results);
+        Assert.That(Directory.GetFiles(Results, "verdict.json", SearchOption.AllDirectories), Has.Some.Contains("/explain/"));
+
+        // Without the earlier seed that passed, an exploration that starts no run is inconclusive.
+        var layout = Path.Combine(Runs, "one.yaml");
+        await File.WriteAllTextAsync(layout, "zones: { a: { zookeeper: 3 } }\nzookeeper: { version: 3.9.4 }\n");
+        var explored = Directory.CreateDirectory(Path.Combine(Results, "explore-one")).FullName;
+        await File.WriteAllTextAsync(Path.Combine(explored, "explored.jsonl"), """{"seed":1,"cells":[],"code":0}""" + "\n");
+        await PassAsync("explore", layout, "--for", "0s", "--runs", Results);
+
+        var waiting = Scenario(Topologies.NothingYet);
+        using (var tool = await StartLoadAsync())
+        {
+            tool.Signal(Signal.Kill);
+            await EmptiedAsync(engine);
+        }
+
+        using (var tool = await StartLoadAsync())
+        {
+            Assert.That(await PassAsync("clean"), Does.Contain("goes on"));
+
+            // Both programs die, as when a laptop's virtual machine runs out of memory while its terminal is closed.
+            var container = await Command.DockerAsync("", "--host", engine.Address, "ps", "--quiet", "--filter", "name=kafkachaos-tool");
+            await Command.TryAsync("", "/", "sh", "-c", $"kill -STOP {tool.Id}");
+            await Command.DockerAsync("", "--host", engine.Address, "kill", container.Trim());
+            tool.Signal(Signal.Kill);
+            Assert.That(await PassAsync("clean"), Does.Contain("whose program is gone").And.Contain("nothing of any run"));
+            await EmptiedAsync(engine);
+        }
+
+        return true;
+
+        Task<string> PassAsync(params string[] arguments) => EndAsync([0], arguments);
+
+        async Task<string> EndAsync(int[] codes, params string[] arguments)
+        {
+            using var tool = ToolProcess.Start(variables, arguments);
+            Assert.That(codes, Does.Contain(await tool.ExitAsync()), tool.Output);
+            return tool.Output;
+        }
+
+        async Task<ToolProcess> StartLoadAsync()
+        {
+            var tool = ToolProcess.Start(variables, "run", waiting, "--runs", Results);
+            await tool.PrintedAsync("load");
+            return tool;
+        }
+    });
+
+    private static Task EmptiedAsync(OwnEngine engine) => Wait.UntilAsync("the engine to be empty", TimeSpan.FromMinutes(1), async _ =>
+    {
+        var left = await LeftOnAsync(engine);
+        return new Look(left.Length == 0, left);
+    }, CancellationToken.None);
 
     private static async Task<string> LeftOnAsync(OwnEngine engine) =>
         await Command.DockerAsync("", "--host", engine.Address, "ps", "--all", "--quiet")

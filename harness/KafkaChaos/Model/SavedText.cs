@@ -11,11 +11,14 @@ internal static class SavedText
 
     private const int LongestMark = 4;
 
+    /// <summary>Opens what <see cref="StandardInput"/> stands for.</summary>
+    public static Func<Stream> OpenInput { get; set; } = Console.OpenStandardInput;
+
     /// <summary>The file's text in UTF-8, without a mark.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">The file may not be read.</exception>
     public static Stream Open(string path) =>
-        Decode(path == StandardInput ? Console.OpenStandardInput() : File.OpenRead(path));
+        Decode(path == StandardInput ? OpenInput() : File.OpenRead(path));
 
     /// <summary>The same of a stream, which is closed with the result.</summary>
     /// <exception cref="InvalidDataException">On reading, where it is packed and damaged.</exception>

@@ -33,6 +33,23 @@ internal static class Platforms
         }
     }
 
+    /// <summary>In a <see cref="LinkedToolContainer"/>, gets images for child processes, which can't ask the user's machine.</summary>
+    /// <param name="topology">Of their runs.</param>
+    /// <param name="upgrade">A further version of Kafka that they run; null for none.</param>
+    /// <param name="home">The project's folder.</param>
+    /// <param name="say">Told what takes time.</param>
+    /// <param name="token">Ends a pull or a build.</param>
+    public static async Task GetLinkedImagesAsync(
+        Topology topology, string? upgrade, string home, Action<string> say, CancellationToken token)
+    {
+        if (LinkedMachine.Current is not null)
+        {
+            using var engine = await DockerEngine.ConnectAsync(token);
+            var releases = upgrade is null ? topology.Releases : [.. topology.Releases, new Release(NodeKind.Kafka, upgrade)];
+            await ImageSource.GetAllAsync(engine, topology, releases, home, say, token);
+        }
+    }
+
     /// <summary>Finds out which steps this machine certainly can't take.</summary>
     /// <returns>A function that says what is missing for a step and what brings it, or null if nothing is.</returns>
     /// <exception cref="EnvironmentException">There is none that a run could use.</exception>

@@ -18,4 +18,11 @@ internal sealed class ToolContainerEnvironmentTests
 
         Assert.That(forwarded, isForwarded ? Is.EqualTo([$"{name}=a=b"]) : Is.Empty);
     }
+
+    [TestCase("tcp://docker:2375", true, null, "/var/run/docker.sock")]
+    [TestCase("unix:///home/me/.docker/desktop/docker.sock", false, "", "/var/run/docker.sock /home/me/.docker/desktop/docker.sock")]
+    [TestCase("unix:///run/second.sock", true, null, "/run/second.sock /var/run/docker.sock")]
+    [TestCase("unix:///run/second.sock", true, "/run/user/501/docker.sock", "/run/user/501/docker.sock")]
+    public void Sockets_OfAnEngineElsewhere_BeginWithTheLikeliest(string address, bool hasSameKernel, string? stated, string paths) =>
+        Assert.That(string.Join(' ', ToolContainer.Sockets(new Uri(address), hasSameKernel, stated)), Is.EqualTo(paths));
 }

@@ -11,7 +11,13 @@ internal static class ContainerFiles
     /// <param name="id">The container's, which need not run.</param>
     /// <param name="files">By full path.</param>
     /// <param name="token">Ends the copy.</param>
-    public static async Task PutAsync(IContainerOperations containers, string id, IReadOnlyDictionary<string, byte[]> files, CancellationToken token)
+    public static Task PutAsync(
+        IContainerOperations containers, string id, IReadOnlyDictionary<string, byte[]> files, CancellationToken token) =>
+        PutAsync(containers, id, files, OwnImage.Everybody, token);
+
+    /// <summary>The same with other permissions.</summary>
+    public static async Task PutAsync(
+        IContainerOperations containers, string id, IReadOnlyDictionary<string, byte[]> files, UnixFileMode mode, CancellationToken token)
     {
         await using var packed = OwnImage.Unnamed();
         using (var archive = new TarWriter(packed, TarEntryFormat.Pax, leaveOpen: true))
@@ -19,7 +25,7 @@ internal static class ContainerFiles
             foreach (var (path, content) in files)
             {
                 using var data = new MemoryStream(content);
-                OwnImage.Write(archive, path.TrimStart('/'), data);
+                OwnImage.Write(archive, path.TrimStart('/'), data, mode);
             }
         }
 

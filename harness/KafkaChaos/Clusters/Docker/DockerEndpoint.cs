@@ -41,6 +41,11 @@ public sealed record DockerEndpoint(Uri Address, Version ApiVersion)
             }
         }
 
+        if (OperatingSystem.IsWindows())
+        {
+            throw NeedsLinux();
+        }
+
         throw new EnvironmentException(
             "No Docker engine answers.",
             string.Join(", ", Candidates()),
@@ -52,6 +57,14 @@ public sealed record DockerEndpoint(Uri Address, Version ApiVersion)
                 ? "run as a member of the socket's group (usually: sudo usermod -aG docker $USER, then log in again), or as root"
                 : "start Docker (systemctl start docker), install it (Debian, Ubuntu: apt-get install docker.io), or set DOCKER_HOST");
     }
+
+    /// <summary>The refusal of a command that needs containers on Windows.</summary>
+    internal static EnvironmentException NeedsLinux() => new(
+        "On Windows, this command needs WSL 2, because it uses containers.",
+        Environment.MachineName,
+        Environment.OSVersion.VersionString,
+        "Linux or macOS",
+        "install WSL 2 (wsl --install), turn on its integration in Docker Desktop, and run KafkaChaos for Linux there");
 
     /// <summary>The engine at one address.</summary>
     /// <param name="text">A <c>unix://</c> or <c>tcp://</c> address.</param>

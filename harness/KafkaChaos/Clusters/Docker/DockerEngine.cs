@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Globalization;
 using System.Net;
 using Docker.DotNet;
 using Docker.DotNet.Models;
@@ -12,6 +13,9 @@ public sealed class DockerEngine : IDisposable
 {
     // It takes milliseconds, and on a busy machine a while.
     private static readonly TimeSpan Answer = TimeSpan.FromSeconds(2);
+
+    // A command connects several times, and one probe of each engine is enough.
+    private static readonly ConcurrentDictionary<(DockerEndpoint Endpoint, string Id), bool> Reached = new();
 
     internal DockerEngine(DockerEndpoint endpoint, IDockerClient client, SystemInfoResponse info)
     {
@@ -34,7 +38,12 @@ public sealed class DockerEngine : IDisposable
     internal EngineAccess Access { get; }
 
     /// <summary>Whether it runs on another machine, whose files and processes this program does not see.</summary>
-    internal bool IsElsewhere { get; private init; }
+    /// <remarks>Until <see cref="LocateAsync"/>, this is only known of an engine with another kernel.</remarks>
+    internal bool IsElsewhere { get; private set; }
+
+    /// <summary>Whether it runs on the same release of Linux as this program. If not, it is certainly elsewhere.</summary>
+    internal bool HasSameKernel =>
+        OperatingSystem.IsLinux() && Info.OSType == "linux" && Info.KernelVersion == ReadKernel("osrelease");
 
     /// <summary>How far its wall clock is ahead of this machine's.</summary>
     internal TimeSpan Ahead { get; set; }
@@ -51,20 +60,33 @@ public sealed class DockerEngine : IDisposable
     /// <summary>For each run that is being removed, an image that its nodes ran here.</summary>
     internal ConcurrentDictionary<string, string> NodeImageOfRun { get; } = new();
 
-    private static (string Name, string Kernel) Machine { get; } = (Read("hostname"), Read("osrelease"));
-
     /// <exception cref="EnvironmentException">No engine answers, it is too old, or its containers' addresses cannot be reached from here.</exception>
-    public static async Task<DockerEngine> ConnectAsync(CancellationToken token)
+    public static Task<DockerEngine> ConnectAsync(CancellationToken token) => ConnectAsync(_ => Task.CompletedTask, token);
+
+    /// <param name="checkAsync">Throws if an engine that may be on this machine can't be used at all.</param>
+    /// <param name="token">Ends the search.</param>
+    internal static async Task<DockerEngine> ConnectAsync(Func<DockerEngine, Task> checkAsync, CancellationToken token)
     {
-        var engine = await ConnectAnywhereAsync(await DockerEndpoint.FindAsync(token), token);
-        if (!engine.IsElsewhere)
+        if (OperatingSystem.IsWindows())
         {
-            return engine;
+            throw DockerEndpoint.NeedsLinux();
         }
 
-        using (engine)
+        var engine = await ConnectAnywhereAsync(await DockerEndpoint.FindAsync(token), token);
+        try
         {
-            throw new EngineElsewhereException(engine.Endpoint, engine.Info, Machine);
+            if (engine.HasSameKernel)
+            {
+                await checkAsync(engine);
+            }
+
+            await engine.LocateAsync(token);
+            return engine.IsElsewhere ? throw new EngineElsewhereException(engine.Endpoint, engine.Info) : engine;
+        }
+        catch
+        {
+            engine.Dispose();
+            throw;
         }
     }
 
@@ -77,8 +99,31 @@ public sealed class DockerEngine : IDisposable
         TestcontainersSettings.WaitStrategyInterval = TimeSpan.FromMilliseconds(20);
         var client = new EngineAccess(endpoint).GetDockerClientBuilder().Build();
         var info = await client.System.GetSystemInfoAsync(token);
-        return new DockerEngine(endpoint, client, info) { IsElsewhere = info.OSType != "linux" || (info.Name, info.KernelVersion) != Machine };
+        var engine = new DockerEngine(endpoint, client, info);
+        engine.IsElsewhere = !engine.HasSameKernel;
+        return engine;
     }
+
+    /// <summary>Decides <see cref="IsElsewhere"/> by whether its containers can be reached.</summary>
+    internal async Task LocateAsync(CancellationToken token)
+    {
+        if (!HasSameKernel || Reached.ContainsKey((Endpoint, Info.ID)))
+        {
+            return;
+        }
+
+        // An engine that makes no network must still be cleaned up. Then its name is the only hint.
+        var isReached = await NetworkProbe.ReachesAsync(this, token);
+        IsElsewhere = !(isReached ?? Info.Name == ReadKernel("hostname"));
+        if (isReached == true)
+        {
+            Reached[(Endpoint, Info.ID)] = true;
+        }
+    }
+
+    /// <summary>How old something of the engine was when this program connected, by the engine's own clock.</summary>
+    internal TimeSpan AgeOf(DateTime created) =>
+        DateTimeOffset.Parse(Info.SystemTime, CultureInfo.InvariantCulture).UtcDateTime - created.ToUniversalTime();
 
     /// <summary>Removes a container, whatever it does, with the volumes that its image declares; one that is not there need not be.</summary>
     internal async Task RemoveAsync(string name)
@@ -145,5 +190,5 @@ public sealed class DockerEngine : IDisposable
         Tunnel?.Dispose();
     }
 
-    private static string Read(string fact) => OperatingSystem.IsLinux() ? File.ReadAllText($"/proc/sys/kernel/{fact}").Trim() : $"{Environment.MachineName}, {Environment.OSVersion.VersionString}";
+    private static string ReadKernel(string fact) => File.ReadAllText($"/proc/sys/kernel/{fact}").Trim();
 }

@@ -129,7 +129,6 @@ internal sealed class DockerPlatform : IPlatform
     {
         var held = _held ?? throw new InvalidOperationException("not prepared");
         _watcher = _options.Watcher is { } command ? RunWatcher.Start(command, _engine.Endpoint, _run, held, files.WatcherLog) : null;
-        await (LinkedMachine.Current?.AskAsync<bool>(new LinkRequest.Guard(Run), token) ?? Task.CompletedTask);
         if (_hosts.Elsewhere.Count > 0)
         {
             await HostSwarm.MarkAsync(_hosts, _run, held, token);
@@ -231,7 +230,7 @@ internal sealed class DockerPlatform : IPlatform
         await (_stack?.KeepLogsAsync(token) ?? Task.CompletedTask);
         if (keep)
         {
-            _held?.Keep();
+            await (_held is null ? Task.CompletedTask : _cleaner.KeepAsync(_run, _held));
             NextSteps = [.. new[] { ("Grafana", _grafana), ("Prometheus", _prometheus?.Address) }.Where(one => one.Item2 is not null).Select(one => new NextStep(one.Item1, one.Item2!.ToString())), .. await KeptCluster.NextStepsAsync(_cluster, _engine, Run, token)];
             _say($"the cluster of run {Run} is left up{(_frozen.Count > 0 ? $"; its nodes {string.Join(", ", _frozen)} were frozen, and have been thawed" : "")}");
         }

@@ -6,13 +6,20 @@ namespace KafkaChaos.Clusters;
 /// <remarks>Its port proxy could be, and accepts connections for dead nodes: a verdict over that would be about the proxy.</remarks>
 /// <param name="endpoint">The engine.</param>
 /// <param name="info">What it says of itself.</param>
-/// <param name="here">The same of this machine: its name and kernel.</param>
-internal sealed class EngineElsewhereException(DockerEndpoint endpoint, SystemInfoResponse info, (string Name, string Kernel) here) : EnvironmentException(
-    "Docker runs on another machine, or this program in a network of its own.",
+internal sealed class EngineElsewhereException(DockerEndpoint endpoint, SystemInfoResponse info) : EnvironmentException(
+    "This program can't reach Docker's containers, because Docker runs in a virtual machine, or in another network.",
     endpoint.Address.ToString(),
     $"{info.Name} ({info.OperatingSystem}, kernel {info.KernelVersion})",
-    $"an engine on {here.Name} (kernel {here.Kernel}), so that clients reach the containers' own addresses",
-    "run KafkaChaos on the machine that runs the engine; in a container, with --network host")
+    "Docker Engine on the same Linux machine, in the same network",
+    ToolImage.IsThis ? ForAnotherSocket : ForTheLibrary)
 {
+    private const string ForAnotherSocket =
+        $"set {ToolContainer.SocketVariable} to the path that your engine's socket has on Docker's own machine";
+
+    // The tool hands its command over instead.
+    private const string ForTheLibrary =
+        "the .NET library can't use such an engine. Have `kafkachaos up -- COMMAND` start the cluster for your tests, "
+        + "or run them on Docker's machine, in a container with --network host";
+
     public DockerEndpoint Endpoint { get; } = endpoint;
 }

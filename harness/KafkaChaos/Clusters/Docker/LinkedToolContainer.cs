@@ -6,7 +6,10 @@ namespace KafkaChaos.Clusters;
 
 /// <summary>A <see cref="ToolContainer"/> that reaches back to this machine, by a link over its standard input and output.</summary>
 /// <remarks>Its input ends with this program, however that dies. It then removes its run and ends, and Docker removes it.</remarks>
-internal sealed class LinkedToolContainer(DockerEndpoint endpoint, string results)
+/// <param name="endpoint">The engine.</param>
+/// <param name="results">A folder that the command makes or adds to, by full path; null for none.</param>
+/// <param name="home">The project's folder, for building images.</param>
+internal sealed class LinkedToolContainer(DockerEndpoint endpoint, string? results, string? home)
 {
     /// <summary>The first argument of the program in the container.</summary>
     public const string Argument = "linked";
@@ -14,7 +17,6 @@ internal sealed class LinkedToolContainer(DockerEndpoint endpoint, string result
     private static readonly TimeSpan RemovalTimeout = TimeSpan.FromMinutes(1);
 
     private Func<Task>? _interruptAsync;
-    private string? _run;
     private int? _exitCode;
 
     /// <summary>Sends the program there a Ctrl-C, if it runs.</summary>
@@ -33,8 +35,7 @@ internal sealed class LinkedToolContainer(DockerEndpoint endpoint, string result
     {
         using var engine = await DockerEngine.ConnectAnywhereAsync(endpoint, cancellationToken);
         var containers = engine.Client.Containers;
-        var parameters = Linked(await ToolContainer.PrepareAsync(engine, [Argument, .. arguments], cancellationToken));
-        var id = (await containers.CreateContainerAsync(parameters, CancellationToken.None)).ID;
+        var id = await ToolContainer.CreateAsync(engine, [Argument, .. arguments], cancellationToken);
         using (var stream = await StartAsync(engine, id, files, cancellationToken))
         {
             _interruptAsync = () => containers.KillContainerAsync(id, new() { Signal = "SIGINT" }, CancellationToken.None);
@@ -44,7 +45,7 @@ internal sealed class LinkedToolContainer(DockerEndpoint endpoint, string result
         _interruptAsync = null;
         await Wait.UntilAsync("Docker to remove the container of KafkaChaos", RemovalTimeout, IsRemovedAsync, CancellationToken.None)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return _exitCode ?? throw await CleanUpAsync(engine);
+        return _exitCode ?? throw await CleanUpAsync(engine, id);
 
         async Task<Look> IsRemovedAsync(CancellationToken cancelled) => new(await engine.InspectAsync(id, cancelled) is null, "");
 
@@ -52,11 +53,12 @@ internal sealed class LinkedToolContainer(DockerEndpoint endpoint, string result
         {
             switch (request)
             {
-                case LinkRequest.Guard guard:
-                    _run = guard.Run;
-                    return true;
+                case LinkRequest.FindDistribution wanted:
+                    return Distributions.Of(home).Find(wanted.Kind, wanted.Version) ?? "";
+                case LinkRequest.BuildImage wanted:
+                    return await new ImageSource(engine, home, Console.Error.WriteLine).AnswerAsync(wanted, abandoned);
                 case LinkRequest.Finish finish:
-                    await ToolContainer.FetchAsync(containers, id, results);
+                    await KeepAsync(containers, id, finish.Summary);
                     _exitCode = finish.ExitCode;
                     return true;
                 default:
@@ -65,25 +67,29 @@ internal sealed class LinkedToolContainer(DockerEndpoint endpoint, string result
         }
     }
 
-    private async Task<EnvironmentException> CleanUpAsync(DockerEngine engine)
+    private async Task KeepAsync(IContainerOperations containers, string id, string summary)
     {
-        var left = _run is null ? [] : await new Cleaner(engine).RemoveAsync(_run, ownerDied: true, CancellationToken.None);
+        if (results is not null)
+        {
+            await ToolContainer.FetchAsync(containers, id, results);
+        }
+
+        if (summary.Length > 0 && Environment.GetEnvironmentVariable(ToolContainer.SummaryVariable) is { Length: > 0 } file)
+        {
+            await File.AppendAllTextAsync(file, summary);
+        }
+    }
+
+    // The watchers of the container's runs have ended with it.
+    private static async Task<EnvironmentException> CleanUpAsync(DockerEngine engine, string container)
+    {
+        var left = await new Cleaner(engine).RemoveRunsOfAsync(container, CancellationToken.None);
         return new(
             "KafkaChaos ended on Docker's machine without a result.",
             engine.Info.Name,
             $"its container ended; {(left.Count == 0 ? "its run was removed" : $"not removed: {string.Join(", ", left)}")}",
             "a container that runs to its end",
             "give Docker more memory, or find out who ended the container");
-    }
-
-    private static CreateContainerParameters Linked(CreateContainerParameters parameters)
-    {
-        (parameters.OpenStdin, parameters.StdinOnce, parameters.AttachStdin) = (true, true, true);
-        parameters.HostConfig!.AutoRemove = true;
-
-        // Docker would write every record of the user's clients into a log.
-        parameters.HostConfig.LogConfig = new LogConfig { Type = "none" };
-        return parameters;
     }
 
     private static async Task<MultiplexedStream> StartAsync(
@@ -94,7 +100,7 @@ internal sealed class LinkedToolContainer(DockerEndpoint endpoint, string result
         MultiplexedStream? stream = null;
         try
         {
-            await ContainerFiles.PutAsync(containers, id, files, cancellationToken);
+            await ToolContainer.PutAsync(engine, id, files, cancellationToken);
             stream = await containers.AttachContainerAsync(id, attach, cancellationToken);
             await containers.StartContainerAsync(id, new ContainerStartParameters(), CancellationToken.None);
             return stream;

@@ -113,7 +113,10 @@ internal sealed record RunNetwork
     }
 
     /// <summary>Whether a run's bridge is there, as seen from this program's network namespace. The engine lets anybody remove the network: it does not know of sandboxes that link themselves.</summary>
-    public static bool Stands(RunIdentity run) => Directory.Exists($"/proc/sys/net/ipv4/conf/{BridgeOf(run)}");
+    public static bool Stands(RunIdentity run) => HasInterface(BridgeOf(run));
+
+    /// <summary>Whether this program's network namespace has an interface of that name.</summary>
+    public static bool HasInterface(string name) => Directory.Exists($"/proc/sys/net/ipv4/conf/{name}");
 
     // An interface's name has 15 characters at most.
     private static string BridgeOf(RunIdentity run) => $"kc-{run.Id}";

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
 
@@ -11,7 +12,8 @@ namespace KafkaChaos.Clusters;
 [JsonDerivedType(typeof(ReadSecrets), "secrets")]
 [JsonDerivedType(typeof(Print), "print")]
 [JsonDerivedType(typeof(RunCommand), "command")]
-[JsonDerivedType(typeof(Guard), "guard")]
+[JsonDerivedType(typeof(FindDistribution), "distribution")]
+[JsonDerivedType(typeof(BuildImage), "image")]
 [JsonDerivedType(typeof(OpenPage), "open")]
 [JsonDerivedType(typeof(Finish), "finish")]
 internal abstract record LinkRequest
@@ -38,15 +40,25 @@ internal abstract record LinkRequest
     /// <summary>Runs the command that the user typed, and answers with its exit code.</summary>
     public sealed record RunCommand(string Bootstrap, string Url) : LinkRequest;
 
-    /// <summary>Has this run removed if the container ends without <see cref="Finish"/>, for its watcher ends with it.</summary>
-    public sealed record Guard(string Run) : LinkRequest;
+    /// <summary>Answers with the folder from which the user's machine would build an image, or with no text.</summary>
+    public sealed record FindDistribution(NodeKind Kind, string Version) : LinkRequest;
+
+    /// <summary>Builds an image from the user's distributions and downloads. The answer is an <see cref="ImageBuild"/>.</summary>
+    public sealed record BuildImage(NodeKind Kind, string Version, bool StandIn) : LinkRequest;
 
     /// <summary>Opens the live page in the user's browser, and answers whether it could.</summary>
     public sealed record OpenPage(string Url) : LinkRequest;
 
     /// <summary>Has the results fetched, which go with the container.</summary>
-    public sealed record Finish(int ExitCode) : LinkRequest;
+    /// <param name="ExitCode">Of the command.</param>
+    /// <param name="Summary">What it has for the summary of a job of GitHub Actions.</param>
+    public sealed record Finish(int ExitCode, string Summary) : LinkRequest;
 }
+
+/// <summary>What came of <see cref="LinkRequest.BuildImage"/>.</summary>
+/// <param name="Reference">Null if there is no image.</param>
+/// <param name="Refusals">Why not, for each way that was tried.</param>
+internal sealed record ImageBuild(string? Reference, IReadOnlyList<string> Refusals);
 
 /// <summary>The answer to a <see cref="LinkRequest"/>.</summary>
 /// <param name="Value">Unless it failed.</param>

@@ -20,9 +20,6 @@ internal static class UserCommand
     // Of a program that has ended: one that it left behind may hold its output open for ever.
     private static readonly TimeSpan LastWords = TimeSpan.FromSeconds(1);
 
-    // Ctrl-C reaches all that belongs to the terminal, and would end the command that heals.
-    private const string OwnSession = "setsid";
-
     // The command begins only after a line on its input, so it can't begin before its process id is on disk.
     private static readonly string[] AfterSignal = ["sh", "-c", "read -r go && exec \"$@\" 2>&1", "sh"];
 
@@ -34,7 +31,12 @@ internal static class UserCommand
     public static void Require(IReadOnlyCollection<CommandTemplate> commands, string what, string where)
     {
         var problem = $"A command that {what} can't be started.";
-        var programs = commands.Select(command => command.Program).Append(OwnSession).Distinct();
+        if (OperatingSystem.IsWindows())
+        {
+            throw new EnvironmentException(problem, where, "Windows", "Linux or macOS", "run KafkaChaos for Linux in WSL 2");
+        }
+
+        var programs = commands.Select(command => command.Program).Append(OwnSession.Starter[0]).Distinct();
         if (programs.Where(program => !IsProgram(program)).ToList() is { Count: > 0 } missing)
         {
             var seen = $"no program {string.Join(", ", missing)}";
@@ -69,7 +71,8 @@ internal static class UserCommand
     public static async Task RunAsync(FilledCommand command, string purpose, CommandLimits limits, CancellationToken token)
     {
         // CliWrap would wait until the output is closed, and a broker that the command starts may keep it open.
-        using var process = Process.Start(new ProcessStartInfo(OwnSession, [.. AfterSignal, .. command.Words])
+        string[] words = [.. OwnSession.Starter, .. AfterSignal, .. command.Words];
+        using var process = Process.Start(new ProcessStartInfo(words[0], words[1..])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

@@ -8,6 +8,8 @@ namespace KafkaChaos.Clusters;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Cleaner(DockerEngine engine)
 {
+    private const string KeptLabel = "kafkachaos.kept";
+
     // What a program asked the engine for before it died may appear after a first empty look: two seconds of emptiness.
     private const int EmptyLooksAfterADeath = 20;
 
@@ -26,15 +28,61 @@ public sealed class Cleaner(DockerEngine engine)
         var unlabelled = ControlGroups.Of(null).Select(path => (Run: ControlGroups.RunOf(path), Name: $"control group {path}")).Concat(DiskTraces.Of(null))
             .Select(trace => new Thing(Kind.Other, trace.Run, trace.Name, null, null, null, _ => Task.CompletedTask)).ToList();
         var things = await LabelledAsync(null, token);
-        return [.. things.Concat(unlabelled).GroupBy(thing => thing.Run).Select(run => new RunTrace(
-            run.Key,
-            run.Select(thing => thing.Lock).FirstOrDefault(path => path is not null) ?? RunLock.Find(run.Key),
-            run.Select(thing => thing.Owner).FirstOrDefault(owner => owner is not null),
-            [.. run.Select(thing => thing.Name)])
+        var traces = new List<RunTrace>();
+        foreach (var run in things.Concat(unlabelled).GroupBy(thing => thing.Run))
         {
-            Machine = run.Select(thing => thing.Machine).FirstOrDefault(machine => machine is not null && machine != Environment.MachineName),
-        })];
+            traces.Add(await TraceAsync(run, token));
+        }
+
+        return traces;
     }
+
+    /// <summary>Keeps a run from being removed as a dead one.</summary>
+    internal async Task KeepAsync(RunIdentity run, RunLock held)
+    {
+        held.Keep();
+        if (ToolContainer.Current is not null)
+        {
+            var labels = new Dictionary<string, string>(run.Labels(held)) { [KeptLabel] = "1" };
+            await engine.Client.Volumes.CreateAsync(new() { Name = $"{run.Name}-kept", Labels = labels }, CancellationToken.None);
+        }
+    }
+
+    /// <summary>Removes the runs of a <see cref="ToolContainer"/> that has ended, except those that are kept.</summary>
+    /// <returns>What could not be removed.</returns>
+    internal async Task<IReadOnlyList<string>> RemoveRunsOfAsync(string container, CancellationToken token)
+    {
+        var things = await LabelledAsync(null, token);
+        var runs = things.Where(thing => thing.Container == container).GroupBy(thing => thing.Run);
+        var left = new List<string>();
+        foreach (var run in runs.Where(run => !run.Any(thing => thing.IsKeptMark)))
+        {
+            left.AddRange(await RemoveAsync(run.Key, ownerDied: true, token));
+        }
+
+        return left;
+    }
+
+    private async Task<RunTrace> TraceAsync(IGrouping<string, Thing> run, CancellationToken token)
+    {
+        var container = First(thing => thing.Container);
+        var hasOtherContainer = container is not null && container != ToolContainer.Current;
+        var names = run.Select(thing => thing.Name).ToList();
+        return new(run.Key, First(thing => thing.Lock) ?? RunLock.Find(run.Key), First(thing => thing.Owner), names)
+        {
+            Machine = First(thing => thing.Machine == Environment.MachineName ? null : thing.Machine),
+            ContainerRuns = hasOtherContainer ? await RunsAsync(container!, First(thing => thing.Owner), token) : null,
+            IsMarkedAsKept = run.Any(thing => thing.IsKeptMark),
+        };
+
+        string? First(Func<Thing, string?> part) => run.Select(part).FirstOrDefault(value => value is not null);
+    }
+
+    // With several hosts, the container may be another engine's. Its kernel has another boot id then.
+    private async Task<bool?> RunsAsync(string container, string? owner, CancellationToken token) =>
+        owner?.StartsWith(RunIdentity.BootId(), StringComparison.Ordinal) == true
+            ? (await engine.InspectAsync(container, token))?.State?.Running == true
+            : null;
 
     /// <summary>Removes all that a run left.</summary>
     /// <param name="run">The run's id.</param>
@@ -183,7 +231,11 @@ public sealed class Cleaner(DockerEngine engine)
         labels.TryGetValue(RunIdentity.LockLabel, out var path) ? path : null,
         labels.TryGetValue(RunIdentity.OwnerLabel, out var owner) ? owner : null,
         labels.TryGetValue(RunIdentity.MachineLabel, out var machine) ? machine : null,
-        remove);
+        remove)
+    {
+        Container = labels.TryGetValue(RunIdentity.ContainerLabel, out var container) ? container : null,
+        IsKeptMark = labels.ContainsKey(KeptLabel),
+    };
 
     private enum Kind
     {
@@ -200,5 +252,10 @@ public sealed class Cleaner(DockerEngine engine)
         Shared,
     }
 
-    private sealed record Thing(Kind Kind, string Run, string Name, string? Lock, string? Owner, string? Machine, Func<CancellationToken, Task> Remove);
+    private sealed record Thing(Kind Kind, string Run, string Name, string? Lock, string? Owner, string? Machine, Func<CancellationToken, Task> Remove)
+    {
+        public string? Container { get; init; }
+
+        public bool IsKeptMark { get; init; }
+    }
 }

@@ -17,6 +17,9 @@ public sealed record RunIdentity(string Id, string Owner)
     /// <summary>Of the machine that has the lock: a run may have nodes on others.</summary>
     internal const string MachineLabel = "kafkachaos.machine";
 
+    /// <summary>Names the <see cref="ToolContainer"/> that owns the run. Whether that lives, the engine can tell.</summary>
+    internal const string ContainerLabel = "kafkachaos.container";
+
     public const string DomainLabel = "kafkachaos.domain";
     public const string ZoneLabel = "kafkachaos.zone";
     public const string NodeLabel = "kafkachaos.node";
@@ -32,16 +35,26 @@ public sealed record RunIdentity(string Id, string Owner)
     }
 
     /// <summary>Labels that everything of the run carries.</summary>
-    public Dictionary<string, string> Labels(RunLock held) => new()
+    public Dictionary<string, string> Labels(RunLock held)
     {
-        [RunLabel] = Id,
-        [OwnerLabel] = Owner,
-        [LockLabel] = held.Path,
-        [MachineLabel] = Environment.MachineName,
-    };
+        var labels = new Dictionary<string, string>
+        {
+            [RunLabel] = Id,
+            [OwnerLabel] = Owner,
+            [LockLabel] = held.Path,
+            [MachineLabel] = Environment.MachineName,
+        };
+        if (ToolContainer.Current is { } container)
+        {
+            labels[ContainerLabel] = container;
+        }
+
+        return labels;
+    }
 
     /// <summary>Where this program runs: the boot of the machine, and the mount namespace in which lock files can be seen.</summary>
     public static string Place() => $"{BootId()}:{new FileInfo("/proc/self/ns/mnt").LinkTarget?.Trim('m', 'n', 't', ':', '[', ']')}";
 
-    public static string BootId() => File.ReadAllText("/proc/sys/kernel/random/boot_id").Trim();
+    public static string BootId() =>
+        OperatingSystem.IsLinux() ? File.ReadAllText("/proc/sys/kernel/random/boot_id").Trim() : Environment.MachineName;
 }

@@ -11,6 +11,12 @@ public sealed record RunTrace(string Run, string Lock, string? Owner, IReadOnlyL
     /// <summary>Where its program runs; null for this machine.</summary>
     internal string? Machine { get; init; }
 
+    /// <summary>Whether its program's <see cref="ToolContainer"/> still runs; null if it had none, or this program's.</summary>
+    internal bool? ContainerRuns { get; init; }
+
+    /// <summary>Whether the engine has the mark that keeps it, because its lock file went with a container.</summary>
+    internal bool IsMarkedAsKept { get; init; }
+
     /// <summary>Who started it.</summary>
     public string User => RunLock.UserOf(Lock);
 
@@ -18,13 +24,16 @@ public sealed record RunTrace(string Run, string Lock, string? Owner, IReadOnlyL
     public bool IsOfAnother => User != Environment.UserName;
 
     /// <summary>Whether the run goes on: its program holds its lock, in this boot of the machine.</summary>
-    public bool Alive => IsOfThisBoot && RunLock.IsHeld(Lock);
+    public bool Alive => ContainerRuns ?? (IsOfThisBoot && RunLock.IsHeld(Lock));
 
     /// <summary>Whether its program ran where it has lock files of its own, such as in a container or on another machine: from here nobody can tell whether it lives.</summary>
-    public bool Elsewhere => Machine is not null || (Owner is not null && IsOfThisBoot && !Owner.StartsWith(RunIdentity.Place(), StringComparison.Ordinal));
+    public bool Elsewhere => ContainerRuns is null && (Machine is not null || IsOfAnotherMountNamespace);
 
     /// <summary>Whether a user asked to keep its containers.</summary>
-    public bool Kept => RunLock.IsKept(Lock);
+    public bool Kept => IsMarkedAsKept || RunLock.IsKept(Lock);
+
+    private bool IsOfAnotherMountNamespace =>
+        Owner is not null && IsOfThisBoot && !Owner.StartsWith(RunIdentity.Place(), StringComparison.Ordinal);
 
     private bool IsOfThisBoot => Owner?.StartsWith(RunIdentity.BootId(), StringComparison.Ordinal) ?? true;
 }

@@ -45,7 +45,8 @@ public sealed class RunWatcher : IAsyncDisposable
             return true;
         }
 
-        using var engine = await DockerEngine.ConnectAsync(CancellationToken.None);
+        var endpoint = await DockerEndpoint.FindAsync(CancellationToken.None);
+        using var engine = await DockerEngine.ConnectAnywhereAsync(endpoint, CancellationToken.None);
         var left = await new Cleaner(engine).RemoveAsync(run, ownerDied: true, CancellationToken.None);
         RunLock.Forget(lockFile);
         await File.AppendAllTextAsync(log, left.Count == 0

@@ -15,6 +15,7 @@ internal static class HostConnection
             var endpoint = await DockerEndpoint.AtAsync(tunnel?.Address ?? address, address, token);
             var engine = await EngineFailure.ReportAsync(() => DockerEngine.ConnectAnywhereAsync(endpoint, token));
             engine.Tunnel = tunnel;
+            await EngineFailure.ReportAsync(() => engine.LocateAsync(token));
             engine.Ahead = engine.IsElsewhere ? await AheadAsync(engine, token) : TimeSpan.Zero;
             return engine;
         }

@@ -28,8 +28,11 @@ internal sealed record AgentProgram(string Assembly, string Framework)
 
     private static string Dependencies => $"{FrameworkName}.deps.json";
 
-    /// <summary>As this program was started.</summary>
-    public static AgentProgram Here { get; } = new(typeof(AgentRequest).Assembly.Location, Path.GetDirectoryName(typeof(object).Assembly.Location) ?? "");
+    /// <summary>As this program was started. The archive for macOS has a build for Linux in the folder <c>linux</c>.</summary>
+    public static AgentProgram Here { get; } =
+        Path.Combine(AppContext.BaseDirectory, "linux") is var linux && File.Exists(Path.Combine(linux, Name))
+            ? new(Path.Combine(linux, $"{Name}.dll"), linux)
+            : new(typeof(AgentRequest).Assembly.Location, Path.GetDirectoryName(typeof(object).Assembly.Location) ?? "");
 
     private string Root => Path.GetFullPath(Path.Combine(Framework, "..", "..", ".."));
 

@@ -131,6 +131,16 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
         return await IsHereAsync(official, token) ? official : await BuiltHereAsync(kind, version, built, token);
     }
 
+    /// <summary>Builds an image for the program that runs on Docker's machine.</summary>
+    internal async Task<ImageBuild> AnswerAsync(LinkRequest.BuildImage wanted, CancellationToken token)
+    {
+        var (kind, version, standIn) = wanted;
+        var refusals = new List<string>();
+        var source = new ImageSource(engine, home, say) { StandIn = standIn };
+        var image = await source.BuildAsync(kind, version, NodeImage.Built(kind, version), refusals, token);
+        return new(image?.Reference, refusals);
+    }
+
     /// <summary>What may be pulled, and what may be built; null where the flavour excludes it.</summary>
     internal static (NodeImage? Official, NodeImage? Built) Ways(ImageMirror mirror, NodeKind kind, string version, ImageFlavour flavour) => (
         flavour is ImageFlavour.Any or ImageFlavour.Official ? mirror.Official(kind, version) : null,
@@ -159,6 +169,15 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
 
     private async Task<NodeImage?> BuildAsync(NodeKind kind, string version, NodeImage built, List<string> refusals, CancellationToken token)
     {
+        // Only the user's machine has their distributions, and keeps downloads.
+        if (LinkedMachine.Current is { } user)
+        {
+            var build = await user.AskAsync<ImageBuild>(new LinkRequest.BuildImage(kind, version, StandIn), token);
+            refusals.AddRange(build.Refusals);
+            NodeImage[] possible = [built, NodeImage.OfArchive(kind, version), NodeImage.Debian];
+            return possible.FirstOrDefault(image => image.Reference == build.Reference);
+        }
+
         if (Distributions.Find(kind, version) is not null)
         {
             var (done, output) = await Build([kind == NodeKind.Kafka ? "kafka" : "zookeeper", version], token);

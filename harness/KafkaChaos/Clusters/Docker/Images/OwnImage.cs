@@ -36,7 +36,9 @@ internal sealed class OwnImage(DockerEngine engine, string? home, Action<string>
     /// <summary>What npm itself reads.</summary>
     public const string NpmRegistry = "npm_config_registry";
 
-    private const UnixFileMode Everybody = UnixFileMode.UserRead | UnixFileMode.GroupRead | UnixFileMode.OtherRead | UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
+    /// <summary>Lets every user read and execute a file.</summary>
+    public const UnixFileMode Everybody = UnixFileMode.UserRead | UnixFileMode.GroupRead | UnixFileMode.OtherRead
+        | UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
     // Of older programs, which others on this machine may still use.
     private const int OthersKept = 4;
@@ -95,8 +97,8 @@ internal sealed class OwnImage(DockerEngine engine, string? home, Action<string>
     }
 
     /// <summary>Adds a file for a recipe to copy.</summary>
-    public static void Write(TarWriter context, string path, Stream content) =>
-        context.WriteEntry(new PaxTarEntry(TarEntryType.RegularFile, path) { DataStream = content, Mode = Everybody, ModificationTime = DateTimeOffset.UnixEpoch });
+    public static void Write(TarWriter context, string path, Stream content, UnixFileMode mode = Everybody) =>
+        context.WriteEntry(new PaxTarEntry(TarEntryType.RegularFile, path) { DataStream = content, Mode = mode, ModificationTime = DateTimeOffset.UnixEpoch });
 
     /// <summary>Removes those that older programs made.</summary>
     /// <param name="engine">Has them.</param>

@@ -39,12 +39,13 @@ internal static class ToolImage
     private static async Task BuildOnDebianAsync(DockerEngine engine, Action<string> say, CancellationToken token)
     {
         var needed = RuntimeOf(engine.Info.Architecture);
-        if (needed != RuntimeInformation.RuntimeIdentifier)
+        var own = RuntimeOf(RuntimeInformation.ProcessArchitecture == Architecture.Arm64 ? "arm64" : "x64");
+        if (needed != own)
         {
             throw new EnvironmentException(
                 CannotBeMade,
                 engine.Info.Name,
-                $"Docker runs on {needed}, and this archive is for {RuntimeInformation.RuntimeIdentifier}",
+                $"Docker runs on {needed}, and this archive is for {own}",
                 "the same kind of processor on both machines",
                 $"run the archive for {needed} on Docker's machine, or run KafkaChaos from a clone");
         }
@@ -70,10 +71,11 @@ internal static class ToolImage
 
     private static void WriteOwnFiles(TarWriter context)
     {
-        foreach (var path in Directory.EnumerateFiles(AppContext.BaseDirectory, "*", SearchOption.AllDirectories))
+        var folder = AgentProgram.Here.Framework;
+        foreach (var path in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories))
         {
             using var file = File.OpenRead(path);
-            OwnImage.Write(context, $"app/{Path.GetRelativePath(AppContext.BaseDirectory, path)}", file);
+            OwnImage.Write(context, $"app/{Path.GetRelativePath(folder, path)}", file);
         }
     }
 

@@ -8,7 +8,7 @@ internal static class EngineFacts
     /// <summary>The subject of the fact about the engine's control groups.</summary>
     public const string Groups = "control groups";
 
-    private const string Needed = "Docker Engine 20.10 or newer (API 1.41), on this machine's own Linux kernel";
+    private const string Needed = "Docker Engine 20.10 or newer (API 1.41)";
 
     /// <summary>Connects to the engine as a run does.</summary>
     /// <returns>The engine, which the caller disposes of; or null and the fact that says why there is none.</returns>

@@ -70,6 +70,9 @@ internal static class ImageFacts
     {
         var image = engine is null ? null : await new ImageSource(engine, home, _ => { }).FindAsync(kind, version, flavour, token);
         var distributions = Distributions.Of(home);
-        return Of(kind, version, image?.Reference, distributions.Find(kind, version), distributions.Searched);
+        var folder = LinkedMachine.Current is { } user
+            ? await user.AskAsync<string>(new LinkRequest.FindDistribution(kind, version), token)
+            : distributions.Find(kind, version);
+        return Of(kind, version, image?.Reference, folder is "" ? null : folder, distributions.Searched);
     }
 }
