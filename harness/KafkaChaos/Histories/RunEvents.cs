@@ -109,6 +109,9 @@ public sealed record MachinePressure(TimeSpan Cpu, TimeSpan Io) : HistoryEvent
 {
     /// <summary>How long its processors were idle or ran only niced work, added up; null if that is unknown.</summary>
     public TimeSpan? Idle { get; init; }
+
+    /// <summary>True if the kernel doesn't measure these waits. They are then a low estimate, since the first sample.</summary>
+    public bool? Estimated { get; init; }
 }
 
 /// <summary>What a node had on its disk.</summary>

@@ -4,14 +4,42 @@ using KafkaChaos.Histories;
 namespace KafkaChaos.Observing;
 
 /// <summary>Records how long something on this machine, which is the engine's, waited for a processor or a disk.</summary>
-/// <remarks>By <c>/proc/pressure</c>, which any user may read. Kernels before 4.20, and those that leave it out or off, say nothing: then nothing is recorded.</remarks>
+/// <remarks>
+/// By <c>/proc/pressure</c>, which any user may read. Where the kernel leaves that out or off, by a <see cref="PressureEstimate"/>.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PressureSampler(Recorder recorder)
 {
     private static TimeSpan Interval { get; } = TimeSpan.FromMilliseconds(500);
 
+    private static TimeSpan QueueInterval { get; } = TimeSpan.FromMilliseconds(25);
+
     /// <summary>Records a sample twice a second until cancelled.</summary>
-    public async Task RunAsync(CancellationToken stop)
+    public Task RunAsync(CancellationToken stop) => Waited("cpu") is null || Waited("io") is null
+        ? Task.Factory.StartNew(() => Estimate(stop), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
+        : MeasureAsync(stop);
+
+    // This has a thread of its own, because a timer would wake two, and they would be counted.
+    private void Estimate(CancellationToken stop)
+    {
+        if (Times() is not { } start)
+        {
+            return;
+        }
+
+        var estimate = new PressureEstimate(start, recorder.Now);
+        recorder.Record(estimate.Close(start, estimate.Since));
+        while (!stop.WaitHandle.WaitOne(QueueInterval))
+        {
+            estimate.Observe(Read("/proc/loadavg", PressureEstimate.ParseRunnable) ?? 0);
+            if (recorder.Now - estimate.Since >= Interval && Times() is { } times)
+            {
+                recorder.Record(estimate.Close(times, recorder.Now));
+            }
+        }
+    }
+
+    private async Task MeasureAsync(CancellationToken stop)
     {
         using var timer = new PeriodicTimer(Interval);
         try
@@ -20,7 +48,8 @@ public sealed class PressureSampler(Recorder recorder)
             {
                 if (Waited("cpu") is { } cpu && Waited("io") is { } io)
                 {
-                    recorder.Record(new MachinePressure(cpu, io) { At = recorder.Now, Idle = Read("/proc/stat", ParseIdle) });
+                    var (now, times) = (recorder.Now, Times());
+                    recorder.Record(new MachinePressure(cpu, io) { At = now, Idle = times?.Idle + times?.Nice });
                 }
             }
             while (await timer.WaitForNextTickAsync(stop));
@@ -32,15 +61,9 @@ public sealed class PressureSampler(Recorder recorder)
 
     private static TimeSpan? Waited(string resource) => Read($"/proc/pressure/{resource}", Parse);
 
-    /// <param name="text">It begins with <c>cpu</c> and the user, nice, system and idle times, in 1/100 s.</param>
-    internal static TimeSpan? ParseIdle(string text) =>
-        text.Split(' ', 6, StringSplitOptions.RemoveEmptyEntries) is ["cpu", _, var nice, _, var idle, _]
-        && long.TryParse(nice, CultureInfo.InvariantCulture, out var niceTicks)
-        && long.TryParse(idle, CultureInfo.InvariantCulture, out var idleTicks)
-            ? TimeSpan.FromMilliseconds(10 * (niceTicks + idleTicks))
-            : null;
+    private static ProcessorTimes? Times() => Read("/proc/stat", ProcessorTimes.Parse);
 
-    private static TimeSpan? Read(string path, Func<string, TimeSpan?> parse)
+    private static T? Read<T>(string path, Func<string, T?> parse)
     {
         try
         {
@@ -48,7 +71,7 @@ public sealed class PressureSampler(Recorder recorder)
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
-            return null;
+            return default;
         }
     }
 

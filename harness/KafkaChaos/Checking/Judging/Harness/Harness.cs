@@ -30,6 +30,9 @@ internal sealed record HarnessFact(Span Load) : Fact(Harness.Property, Verdict.P
     /// <summary>For how long the machine was short of CPU or disk; null if that was not measured.</summary>
     public required TimeSpan? Starved { get; init; }
 
+    /// <summary>Whether that time is an estimate, because the kernel doesn't measure it.</summary>
+    public bool IsStarvedEstimated { get; init; }
+
     /// <summary>The sample at which the wall clock had moved most; null if that was not measured.</summary>
     public required HarnessLag? WorstDrift { get; init; }
 
@@ -75,6 +78,7 @@ internal static class Harness
             AllowedLag = TimeoutOfNodes(trial) / 4,
             LongestSampleGap = times.Prepend(load.From).Zip(times.Append(load.To), (from, to) => to - from).Max(),
             Starved = timeline.Starvation.IsKnown(load.From, load.To) ? timeline.Starvation.Of(load.From, load.To) : null,
+            IsStarvedEstimated = trial.History.Of<MachinePressure>().Any(sample => sample.Estimated == true),
             WorstDrift = trial.History.Of<HarnessLag>().Where(sample => sample.ClockDrift is not null)
                 .MaxBy(sample => sample.ClockDrift!.Value.Duration()),
             PollGaps = timeline.ObserverGaps.Blind,

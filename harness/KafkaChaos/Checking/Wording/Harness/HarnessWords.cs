@@ -79,7 +79,7 @@ internal static class HarnessWords
             ? $"the machine was short of CPU or disk for {Seconds(starved)} of the {Seconds(fact.Load.Length)} load"
             : "not measured: a time over its limit counts against the cluster, however busy the machine was";
         yield return new(fact.WorstLag.At, "harness timer", $"fired {Milliseconds(fact.WorstLag.Lag)} late");
-        yield return new(fact.Load.To, "/proc/pressure", pressure);
+        yield return new(fact.Load.To, fact.IsStarvedEstimated ? "estimate from /proc/loadavg" : "/proc/pressure", pressure);
         if (fact.WorstDrift is { ClockDrift: { } drift } sample)
         {
             yield return new(sample.At, "wall clock", $"moved by {Milliseconds(drift)}");
