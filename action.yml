@@ -36,6 +36,14 @@ runs:
       uses: actions/setup-dotnet@v5
       with:
         dotnet-version: 10.0.x
+    # Old releases of Kafka have no image, and Apache's server throttles those who download them every night.
+    - id: downloads
+      if: inputs.merge != 'true'
+      uses: actions/cache/restore@v5
+      with:
+        path: .kafkachaos-downloads
+        key: kafkachaos-downloads
+        restore-keys: kafkachaos-downloads-
     # Inputs are passed as variables, so that no shell reads them as code.
     - shell: bash
       env:
@@ -47,3 +55,10 @@ runs:
         KAFKACHAOS_OPTIONS: ${{ inputs.options }}
         KAFKACHAOS_RUNS: ${{ inputs.runs }}
       run: KAFKACHAOS_PIPELINE="$GITHUB_RUN_ID" exec bash "$GITHUB_ACTION_PATH/.ci/nightly"
+    - if: >-
+        always() && hashFiles('.kafkachaos-downloads/*.sha512') != '' &&
+        !endsWith(steps.downloads.outputs.cache-matched-key, hashFiles('.kafkachaos-downloads/*.sha512'))
+      uses: actions/cache/save@v5
+      with:
+        path: .kafkachaos-downloads
+        key: kafkachaos-downloads-${{ hashFiles('.kafkachaos-downloads/*.sha512') }}

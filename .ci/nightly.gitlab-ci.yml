@@ -24,6 +24,12 @@ kafkachaos:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   parallel: 4
   timeout: 2 hours
+  variables:
+    KAFKACHAOS_INSTALL_COMPOSE: "true"
+  cache:
+    key: kafkachaos-downloads-$CI_NODE_INDEX
+    paths: [.kafkachaos-downloads]
+    when: always
   script:
     # Docker's storage doesn't work on a container's own file system, and the folder of builds is a volume.
     - export KAFKACHAOS_DOCKER_DATA="$CI_BUILDS_DIR/kafkachaos-docker-$CI_PROJECT_ID-$CI_CONCURRENT_ID"

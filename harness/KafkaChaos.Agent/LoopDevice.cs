@@ -6,6 +6,9 @@ namespace KafkaChaos.Agents;
 /// <summary>A loop device (loop(4)) with LO_FLAGS_AUTOCLEAR: the kernel detaches it at its last close.</summary>
 internal sealed partial class LoopDevice : ILoopDevice
 {
+    /// <summary>Where the agent sees the engine's <c>/dev</c>.</summary>
+    public const string EngineDevices = "/engine-dev";
+
     private const uint GetFree = 0x4C82;
     private const uint SetFile = 0x4C00;
     private const uint SetStatus = 0x4C04;
@@ -51,7 +54,9 @@ internal sealed partial class LoopDevice : ILoopDevice
             var device = Open(path, FileAccess.ReadWrite);
             if (Control(device, SetFile, backing.DangerousGetHandle()) == 0)
             {
-                return new LoopDevice(number, Cleared(device, path));
+                var attached = new LoopDevice(number, Cleared(device, path));
+                ShowToEngine(number);
+                return attached;
             }
 
             var refused = LastError.Refusal($"{path} does not take {file} (LOOP_SET_FD)");
@@ -88,10 +93,17 @@ internal sealed partial class LoopDevice : ILoopDevice
         return device;
     }
 
+    // An engine in a container, as in a job of GitLab, has only the devices that existed when that container started.
+    // Elsewhere the kernel has made the node already, and this fails. If it is missing, the engine's mount says so.
+    private static void ShowToEngine(int number) =>
+        _ = MakeNode($"{EngineDevices}/loop{number}", BlockDevice | OwnerReadsAndWrites, DeviceNumber(LoopMajor, number));
+
+    private static ulong DeviceNumber(int major, int minor) => (ulong)((minor & 0xFF) | (major << 8) | ((minor & ~0xFF) << 12));
+
     // A container's /dev does not show what the machine's does.
     private static void Node(string path, int kind, int major, int minor)
     {
-        var device = (ulong)((minor & 0xFF) | (major << 8) | ((minor & ~0xFF) << 12));
+        var device = DeviceNumber(major, minor);
         if (!File.Exists(path) && MakeNode(path, (uint)(kind | OwnerReadsAndWrites), device) != 0 && !File.Exists(path))
         {
             throw LastError.Refusal($"cannot make {path}");

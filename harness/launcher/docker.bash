@@ -98,6 +98,20 @@ install_docker() {
   return 3
 }
 
+has_compose() { docker compose version >/dev/null 2>&1 || [[ $(docker-compose version --short 2>/dev/null) == [2-9]* ]]; }
+
+# For the container of a CI job. Only a service's Compose file needs it, so the suite goes on without it.
+install_compose() {
+  local log=$state/log/compose-install.log package=docker-compose
+  if has_compose; then return; fi
+  # Ubuntu's docker-compose is Compose 1.
+  if grep -qs '^ID=ubuntu' /etc/os-release; then package='docker-compose-v2'; fi
+  if [ "$(id -u)" = 0 ] && is_debian; then
+    step "installing $package" "$log" apt_install "$package" docker-buildx? || true
+  fi
+  has_compose || say "Docker Compose 2 could not be installed, so a service's Compose file can't run"
+}
+
 # In a session of its own, so that an interrupted launcher does not leave dpkg half done. Where systemd does not run, run level 1
 # keeps the package's own script from starting a daemon: start_docker does it, detached from us. A package with a "?" is installed
 # where the distribution has it: docker-cli is one of its own from Debian 13 on.

@@ -19,7 +19,7 @@ internal sealed class NightlyTemplateTests : ClusterTest
 
     private static YamlNode ReleaseStep => GitHubAction["runs"]["steps"][0];
 
-    private static YamlNode ActionStep => GitHubAction["runs"]["steps"][2];
+    private static YamlNode ActionStep => GitHubAction["runs"]["steps"][3];
 
     private string Team => Path.Combine(Runs, "team");
 

@@ -54,6 +54,19 @@ internal sealed class OwnEngine : IAsyncDisposable
         return LaunchAsync("far", ["unshare", "--mount", "sh", "-ec", $"cd /; {hide}exec \"$@\"", "sh", .. dockerd]);
     }
 
+    /// <summary>The same with a <c>/dev</c> that gets no new devices, as a container has it.</summary>
+    /// <remarks>It has a copy of all mounts, too.</remarks>
+    public static Task<OwnEngine> StartWithFixedDevicesAsync()
+    {
+        const string Script = """
+            mount -t tmpfs none /mnt
+            cp -a /dev/null /dev/zero /dev/full /dev/random /dev/urandom /dev/tty /dev/fd /mnt
+            mount --move /mnt /dev
+            exec "$@"
+            """;
+        return LaunchAsync(null, ["unshare", "--mount", "sh", "-ec", Script, "sh", "dockerd"]);
+    }
+
     /// <summary>The same with <see cref="NewerDocker"/>.</summary>
     public static async Task<OwnEngine> StartNewerAsync(string? machine = null, params string[] options) =>
         await LaunchAsync(machine, [.. await NewerDocker.CommandAsync(), .. options]);

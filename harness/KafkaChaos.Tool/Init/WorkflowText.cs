@@ -9,6 +9,7 @@ namespace KafkaChaos.Tool;
 internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revision)
 {
     private const string SuiteVariable = "KAFKACHAOS_SCENARIOS";
+    private const string DownloadsHash = "hashFiles('.kafkachaos-downloads/*.sha512')";
 
     /// <summary>Those that the team must set in its CI system.</summary>
     public IEnumerable<string> MissingVariables =>
@@ -30,13 +31,13 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
             steps:
               - uses: actions/checkout@v5
               # The cache carries the results of earlier nights, which runs/suite.html shows.
-              - uses: actions/cache/restore@v4
+              - uses: actions/cache/restore@v5
                 with: { path: runs/suite.json, key: nights, restore-keys: nights- }
               {{{(ActionStep() ?? FetchSteps()).ReplaceLineEndings("\n      ")}}}
-              - uses: actions/cache/save@v4
+              - uses: actions/cache/save@v5
                 if: always()
                 with: { path: runs/suite.json, key: "nights-${{ github.run_id }}-${{ github.run_attempt }}" }
-              - uses: actions/upload-artifact@v4
+              - uses: actions/upload-artifact@v6
                 if: always()
                 with: { name: kafkachaos, path: runs, overwrite: true }
 
@@ -72,12 +73,15 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
             """;
     }
 
-    private string FetchSteps() => $$"""
+    private string FetchSteps() => $$$"""
         - uses: actions/setup-dotnet@v5 # Only needed if the revision has no released archive.
           with: { dotnet-version: 10.0.x }
+        - id: downloads # Old releases of Kafka have no image, and are downloaded from Apache.
+          uses: actions/cache/restore@v5
+          with: { path: .kafkachaos-downloads, key: kafkachaos-downloads, restore-keys: kafkachaos-downloads- }
         - name: Run the suite
           env:
-            {{string.Join("\n    ", Variables.Select(Assignment))}}
+            {{{string.Join("\n    ", Variables.Select(Assignment))}}}
             KAFKACHAOS_OPTIONS: --repeat-inconclusive 1
           run: |
             tool=$RUNNER_TEMP/kafkachaos
@@ -85,5 +89,10 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
             git -C "$tool" fetch --quiet --depth 1 -- "${KAFKACHAOS_REPOSITORY:?}" "${KAFKACHAOS_REF:?}"
             git -C "$tool" checkout --quiet FETCH_HEAD
             exec bash "$tool/.ci/nightly"
+        - uses: actions/cache/save@v5
+          if: >-
+            always() && {{{DownloadsHash}}} != '' &&
+            !endsWith(steps.downloads.outputs.cache-matched-key, {{{DownloadsHash}}})
+          with: { path: .kafkachaos-downloads, key: "kafkachaos-downloads-${{ {{{DownloadsHash}}} }}" }
         """;
 }

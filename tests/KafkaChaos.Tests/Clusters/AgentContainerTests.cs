@@ -34,7 +34,7 @@ public sealed class AgentContainerTests
         Assert.That(host.NetworkMode, Is.EqualTo("none"));
         Assert.That((host.PidMode, host.CgroupnsMode), Is.EqualTo(("host", "host")));
         Assert.That(host.DeviceCgroupRules, Is.EqualTo(devices ? (string[])["b 7:* rwm", "c 10:237 rwm"] : []));
-        Assert.That(host.Binds, Has.Count.EqualTo(devices ? 2 : 1));
+        Assert.That(host.Binds, Has.Count.EqualTo(devices ? 3 : 1));
         // Under the run's name, by which the files behind its loop devices are known.
         Assert.That(host.Binds, devices ? Has.One.EqualTo($"kafkachaos-{run.Id}-disks:/kafkachaos-{run.Id}-disks") : Has.None.Contains("-disks"));
         Assert.That(host.SecurityOpt, Is.EqualTo((string[])["no-new-privileges"]));

@@ -21,6 +21,9 @@ internal sealed class ApacheServer : IDisposable
     /// <summary>Of each longer file it sends only as much, and hangs up.</summary>
     public int CutOffAfter { get; set; } = int.MaxValue;
 
+    /// <summary>It answers the next requests with these, such as <c>503 Busy</c>.</summary>
+    public Queue<string> Refusals { get; } = [];
+
     public string Address => $"http://{_listener.LocalEndpoint}";
 
     public void Dispose() => _listener.Dispose();
@@ -47,6 +50,12 @@ internal sealed class ApacheServer : IDisposable
         var path = (await reader.ReadLineAsync())!.Split(' ')[1].TrimStart('/');
         while (await reader.ReadLineAsync() is { Length: > 0 })
         {
+        }
+
+        if (Refusals.TryDequeue(out var status))
+        {
+            await stream.WriteAsync(Encoding.ASCII.GetBytes($"HTTP/1.1 {status}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"));
+            return;
         }
 
         var found = Files.TryGetValue(path, out var file);

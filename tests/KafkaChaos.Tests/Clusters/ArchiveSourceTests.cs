@@ -119,5 +119,41 @@ public sealed class ArchiveSourceTests
     public async Task AMirrorThatIsNoAddressIsNamed() =>
         Assert.That((await Assert.ThrowsAsync<EnvironmentException>(() => new ArchiveSource(null, _ => { }) { Mirror = "apache.example.com/dist" }.OpenAsync(Kafka, CancellationToken.None)))!.Message, Does.Contain("KAFKACHAOS_APACHE_MIRROR").And.Contain("apache.example.com/dist"));
 
-    private Task<(Stream? Archive, string? Missing)> OpenAsync() => new ArchiveSource(_folder, _ => { }) { Mirror = _apache.Address }.OpenAsync(Kafka, CancellationToken.None);
+    [TestCase("429 Slow down", 2, true)]
+    [TestCase("503 Busy", 2, true)]
+    [TestCase("503 Busy", 3, false)]
+    [TestCase("403 Forbidden", 1, false)]
+    public async Task Download_FromABusyServer_IsTriedThreeTimes(string status, int times, bool succeeds)
+    {
+        Enumerable.Repeat(status, times).ToList().ForEach(_apache.Refusals.Enqueue);
+
+        var (archive, missing) = await OpenAsync();
+
+        await using (archive)
+        {
+            Assert.That(missing, succeeds ? Is.Null : Does.Contain(status[..3]));
+        }
+    }
+
+    [Test]
+    public async Task Download_WithACache_IsRepeatedOnlyIfItsCopyIsDamaged()
+    {
+        var cache = Path.Combine(_folder, "cache");
+        var source = new ArchiveSource(null, _ => { }) { Mirror = _apache.Address, Cache = cache };
+        await AssertIsWholeAsync();
+        await File.WriteAllBytesAsync(Path.Combine(cache, Kafka.Name), Content[..100]);
+        await AssertIsWholeAsync();
+        _apache.Files.Clear();
+        await AssertIsWholeAsync();
+
+        async Task AssertIsWholeAsync()
+        {
+            await using var archive = (await source.OpenAsync(Kafka, CancellationToken.None)).Archive;
+            Assert.That(await SHA512.HashDataAsync(archive!), Is.EqualTo(SHA512.HashData(Content)));
+        }
+    }
+
+    private Task<(Stream? Archive, string? Missing)> OpenAsync() =>
+        new ArchiveSource(_folder, _ => { }) { Mirror = _apache.Address, RetryDelay = TimeSpan.Zero }
+            .OpenAsync(Kafka, CancellationToken.None);
 }

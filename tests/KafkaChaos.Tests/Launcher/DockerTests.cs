@@ -63,6 +63,27 @@ internal sealed class DockerTests
         Assert.That(session, Is.EqualTo(daemon), "it must lead a session of its own");
     }
 
+    [TestCase("ubuntu", "docker-compose-v2", true)]
+    [TestCase("debian", "docker-compose", true)]
+    [TestCase("ubuntu", "docker-compose-v2", false)]
+    public async Task Run_InAJobOfGitLab_InstallsComposeOrGoesOnWithoutIt(string distribution, string package, bool isAvailable)
+    {
+        var template = await File.ReadAllLinesAsync(Path.Combine(Repository.Root, ".ci", "nightly.gitlab-ci.yml"));
+        var variable = template.Single(line => line.Contains("COMPOSE", StringComparison.Ordinal)).Trim().Split(": ");
+        _machine.Is($"{distribution}\nID_LIKE=debian");
+        _machine.IsRoot();
+        _machine.Plays("docker", "[ $1 != compose ] || [ -e $machine/compose ]");
+        _machine.Plays("apt-cache", "exit 100");
+        _machine.Plays("apt-get", isAvailable ? "touch $machine/compose" : "exit 100");
+
+        var ended = await PlayedMachine.EndAsync(
+            _machine.Start("env", $"{variable[0]}={variable[1].Trim('"')}", _machine.At("checkout/kafkachaos"), "run", "x.yaml"));
+
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "the tool ran\n")), ended.Errors);
+        Assert.That(_machine.Calls, Has.Some.Match($"^apt-get install .* {package}$"));
+        Assert.That(ended.Errors, isAvailable ? Does.Not.Contain("could not be installed") : Does.Contain("could not be installed"));
+    }
+
     [Test]
     public async Task Where_an_engine_answers_the_tool_is_started_once_and_at_once()
     {

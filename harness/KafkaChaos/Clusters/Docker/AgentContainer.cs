@@ -159,7 +159,7 @@ public sealed class AgentContainer : IAgentLines
             SecurityOpt = ["no-new-privileges", .. labels ? new[] { "label=disable" } : []],
             ReadonlyRootfs = true,
             Tmpfs = new Dictionary<string, string> { ["/tmp"] = "", ["/run"] = "" },
-            Binds = [$"{ControlGroups.Root}:{ControlGroups.Root}", .. rights.HasFlag(AgentRights.Disks) ? new[] { $"{DiskVolume(run)}:/{DiskVolume(run)}" } : []],
+            Binds = [$"{ControlGroups.Root}:{ControlGroups.Root}", .. rights.HasFlag(AgentRights.Disks) ? DiskBinds(run) : []],
             DeviceCgroupRules = rights.HasFlag(AgentRights.Disks) ? ["b 7:* rwm", "c 10:237 rwm"] : [],
             RestartPolicy = new RestartPolicy { Name = RestartPolicyKind.No },
         },
@@ -168,6 +168,10 @@ public sealed class AgentContainer : IAgentLines
     private static string NameOf(RunIdentity run) => $"{run.Name}-agent";
 
     private static string DiskVolume(RunIdentity run) => $"{run.Name}-disks";
+
+    // The engine's devices are only there to be added to. The cgroup's rules keep the agent from opening other disks.
+    private static string[] DiskBinds(RunIdentity run) =>
+        [$"{DiskVolume(run)}:/{DiskVolume(run)}", $"/dev:{Agents.LoopDevice.EngineDevices}"];
 
     // SIGKILL to processes of other users, control groups whoever owns them; then other namespaces, packet rules, devices.
     private static IEnumerable<string> Capabilities(AgentRights rights) => new (AgentRights Of, string Name)[]

@@ -14,6 +14,11 @@ internal sealed class ArchiveSource(string? folder, Action<string> say)
     /// <summary>Names another place that has what Apache has, in the same folders.</summary>
     public const string Variable = "KAFKACHAOS_APACHE_MIRROR";
 
+    /// <summary>Names a folder that keeps the downloads, such as the cache of a CI job.</summary>
+    public const string CacheVariable = "KAFKACHAOS_DOWNLOADS";
+
+    private const int MaxAttempts = 3;
+
     private const string Apache = "https://archive.apache.org/dist";
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
@@ -27,6 +32,12 @@ internal sealed class ArchiveSource(string? folder, Action<string> say)
     /// <summary>How long nothing may be heard of a download.</summary>
     internal TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(1);
 
+    /// <summary>The wait before the second attempt. That before the third is twice as long.</summary>
+    internal TimeSpan RetryDelay { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>Keeps the downloads; null if no folder does.</summary>
+    internal string? Cache { get; init; } = Environment.GetEnvironmentVariable(CacheVariable) is { Length: > 0 } named ? named : null;
+
     /// <returns>The archive, which ends with its stream; or why there is none.</returns>
     /// <exception cref="EnvironmentException">There is one, and it cannot be trusted; or the download broke off.</exception>
     public async Task<(Stream? Archive, string? Missing)> OpenAsync(ReleaseArchive archive, CancellationToken token)
@@ -36,9 +47,35 @@ internal sealed class ArchiveSource(string? folder, Action<string> say)
             return (await OpenFileAsync(archive, path, token), null);
         }
 
+        if (await OpenCachedAsync(archive, token) is { } cached)
+        {
+            return (cached, null);
+        }
+
+        for (var attempt = 1; ; attempt++)
+        {
+            var (download, failure) = await TryDownloadAsync(archive, token);
+            if (failure is null)
+            {
+                return (download, null);
+            }
+
+            if (!failure.MayPass || attempt == MaxAttempts)
+            {
+                var here = folder is null ? "" : $"no {archive.Name} in {folder}; ";
+                return failure.IsCutOff ? throw Broken(archive, failure) : (null, $"{here}{failure.Address}: {failure.Seen}");
+            }
+
+            var delay = RetryDelay * attempt;
+            say($"{archive.Release}: {failure.Seen}; trying again in {Durations.WholeSeconds(delay)}");
+            await Task.Delay(delay, token);
+        }
+    }
+
+    private async Task<(Stream? Archive, Failure? Failure)> TryDownloadAsync(ReleaseArchive archive, CancellationToken token)
+    {
         var address = AddressOf(archive);
         var asked = address + ReleaseArchive.SumEnding;
-        var here = folder is null ? "" : $"no {archive.Name} in {folder}; ";
         try
         {
             using var limit = Limited(token);
@@ -50,11 +87,50 @@ internal sealed class ArchiveSource(string? folder, Action<string> say)
         }
         catch (HttpRequestException refused)
         {
-            return (null, $"{here}{asked}: {(refused.StatusCode == HttpStatusCode.NotFound ? "not found" : refused.Message)}");
+            var isCutOff = refused.HttpRequestError == HttpRequestError.ResponseEnded;
+            var isBusy = refused.StatusCode is HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError;
+            var seen = refused.StatusCode == HttpStatusCode.NotFound ? "not found" : refused.Message;
+            return (null, new(asked, seen, MayPass: isCutOff || isBusy, isCutOff));
         }
         catch (OperationCanceledException) when (!token.IsCancellationRequested)
         {
-            return (null, $"{here}{asked}: no answer");
+            return (null, new(asked, "no answer", MayPass: true, IsCutOff: false));
+        }
+    }
+
+    // A job may have been ended while it wrote or saved its cache, so a damaged archive is downloaded again.
+    private async Task<Stream?> OpenCachedAsync(ReleaseArchive archive, CancellationToken token)
+    {
+        var path = Cache is null ? null : Path.Combine(Cache, archive.Name);
+        try
+        {
+            return File.Exists(path) ? await OpenFileAsync(archive, path, token) : null;
+        }
+        catch (EnvironmentException)
+        {
+            say($"{archive.Release}: {path} doesn't match its checksum");
+            return null;
+        }
+    }
+
+    private async Task KeepAsync(ReleaseArchive archive, FileStream download, string published, CancellationToken token)
+    {
+        if (Cache is null)
+        {
+            return;
+        }
+
+        try
+        {
+            var path = Path.Combine(Directory.CreateDirectory(Cache).FullName, archive.Name);
+            await using var copy = File.Create(path);
+            download.Position = 0;
+            await download.CopyToAsync(copy, token);
+            await File.WriteAllTextAsync(path + ReleaseArchive.SumEnding, published, token);
+        }
+        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
+        {
+            say($"{archive.Release}: the download can't be kept in {Cache}: {refused.Message}");
         }
     }
 
@@ -91,7 +167,7 @@ internal sealed class ArchiveSource(string? folder, Action<string> say)
             var (buffer, began, said) = (new byte[1 << 17], Stopwatch.GetTimestamp(), TimeSpan.Zero);
             using var sum = IncrementalHash.CreateHash(HashAlgorithmName.SHA512);
             await using var body = await content.ReadAsStreamAsync(token);
-            while (await ReadAsync(body, buffer, why => Broken(archive, address, $"{ByteSize.Text(file.Length)}{whole}: {why}"), token) is var read and > 0)
+            while (await ReadAsync(body, buffer, CutOff, token) is var read and > 0)
             {
                 sum.AppendData(buffer, 0, read);
                 await file.WriteAsync(buffer.AsMemory(0, read), token);
@@ -103,8 +179,12 @@ internal sealed class ArchiveSource(string? folder, Action<string> say)
             }
 
             Check(archive, address, sum.GetHashAndReset(), published);
+            await KeepAsync(archive, file, published, token);
             file.Position = 0;
             return file;
+
+            HttpRequestException CutOff(string why) =>
+                new(HttpRequestError.ResponseEnded, $"{ByteSize.Text(file.Length)}{whole}: {why}");
         }
         catch
         {
@@ -114,7 +194,7 @@ internal sealed class ArchiveSource(string? folder, Action<string> say)
     }
 
     // Only what fails here is the download's: a full disk is another matter.
-    private async Task<int> ReadAsync(Stream body, byte[] buffer, Func<string, EnvironmentException> broken, CancellationToken token)
+    private async Task<int> ReadAsync(Stream body, byte[] buffer, Func<string, HttpRequestException> broken, CancellationToken token)
     {
         using var limit = Limited(token);
         try
@@ -131,8 +211,8 @@ internal sealed class ArchiveSource(string? folder, Action<string> say)
         }
     }
 
-    private static EnvironmentException Broken(ReleaseArchive archive, string address, string seen) => new(
-        $"The download of {archive.Release} broke off.", address, seen, "the whole archive",
+    private static EnvironmentException Broken(ReleaseArchive archive, Failure failure) => new(
+        $"The download of {archive.Release} broke off.", failure.Address, failure.Seen, "the whole archive",
         $"try again; or name another server in {Variable}; or save the archive and its {ReleaseArchive.SumEnding} file in the folder that {Distributions.Variable} names");
 
     private static void Check(ReleaseArchive archive, string place, byte[] sum, string published)
@@ -159,4 +239,6 @@ internal sealed class ArchiveSource(string? folder, Action<string> say)
         Uri.TryCreate(Mirror, UriKind.Absolute, out var address) && address.Scheme is "http" or "https"
             ? $"{Mirror.TrimEnd('/')}/{archive.Path}"
             : throw new EnvironmentException("The mirror of Apache's releases cannot be understood.", $"the environment variable {Variable}", $"\"{Mirror}\"", "an address such as https://apache.example.com/dist", $"correct {Variable}, or unset it to download from {Apache}");
+
+    private sealed record Failure(string Address, string Seen, bool MayPass, bool IsCutOff);
 }
