@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 
@@ -10,16 +11,32 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
     public const string Option = "--forward";
     public const string Listening = "listening";
 
+    /// <summary>Before a route, it says that the server gets no connection but those of clients.</summary>
+    public const string Plain = "plain:";
+
+    // Linux's TCP_INFO begins with the state of the connection.
+    private const int TcpInfo = 11;
+    private const byte Established = 1;
+
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(10);
+
+    // The kernel repeats a request for a connection after this time.
+    private static readonly TimeSpan LateConnection = TimeSpan.FromSeconds(1);
+
+    /// <summary>An idle connection would block a server with one thread, and a database would count it as a failed login.</summary>
+    public bool IsPlain { get; init; }
 
     /// <param name="route">Such as <c>127.0.0.1:29092=10.0.0.1:9092,10.0.0.2:9092</c>.</param>
     public static PortForwarder Listen(string route)
     {
-        var addresses = route.Split(['=', ','], StringSplitOptions.RemoveEmptyEntries).Select(IPEndPoint.Parse).ToList();
+        var isPlain = route.StartsWith(Plain, StringComparison.Ordinal);
+        var addresses = route[(isPlain ? Plain.Length : 0)..].Split(['=', ','], StringSplitOptions.RemoveEmptyEntries)
+            .Select(IPEndPoint.Parse)
+            .ToList();
         var listener = new TcpListener(addresses[0]);
         listener.Start();
-        return new(listener, addresses[1..]);
+        return new(listener, addresses[1..]) { IsPlain = isPlain };
     }
 
     /// <summary>Listens while a server does, so that a script which waits for the port sees an outage.</summary>
@@ -27,7 +44,7 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
     {
         var accepting = AcceptAsync(cancellationToken);
         // Without servers, it stands for a ZooKeeper that the cluster doesn't need.
-        while (servers.Count > 0)
+        while (servers.Count > 0 && !IsPlain)
         {
             using var witness = await ServerChoice.ConnectAsync(servers, turn: 0, skipsFrozen: false, ConnectTimeout);
             if (witness is null)
@@ -48,6 +65,13 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
         await accepting;
     }
 
+    private static bool IsOpen(TcpClient client)
+    {
+        Span<byte> state = stackalloc byte[1];
+        client.Client.GetRawSocketOption((int)ProtocolType.Tcp, TcpInfo, state);
+        return state[0] == Established;
+    }
+
     private async Task AcceptAsync(CancellationToken cancellationToken)
     {
         listener.Start();
@@ -60,8 +84,11 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
     private async Task ForwardAsync(TcpClient accepted, int turn)
     {
         using var client = accepted;
+        var waited = Stopwatch.StartNew();
         using var server = await ServerChoice.ConnectAsync(servers, turn, skipsFrozen: true, ConnectTimeout);
-        if (server is not null)
+
+        // What a killed client wrote while its server was cut off must not arrive after the heal, which would hide its loss.
+        if (server is not null && (waited.Elapsed < LateConnection || IsOpen(client)))
         {
             client.NoDelay = true;
             var (near, far) = (client.GetStream(), server.GetStream());

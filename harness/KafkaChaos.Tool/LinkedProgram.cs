@@ -12,6 +12,7 @@ internal static class LinkedProgram
         // The console's own streams would wait for the lock of Console.Out, whose holder waits for the link.
         var user = new LinkedMachine(Open(0, FileAccess.Read), Open(1, FileAccess.Write));
         LinkedMachine.Current = user;
+        UserEnvironment.Remote = user.Variable;
         Console.SetOut(user.OpenOutput());
         SavedText.OpenInput = () => File.OpenRead(ToolContainer.InputCopy);
         var code = await Guarded.InvokeAsync(new CommandTree(), arguments);

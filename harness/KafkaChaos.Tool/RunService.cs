@@ -42,21 +42,24 @@ internal sealed class RunService : RunSubcommand
 
         var given = run.Parsed.GetValue(_write);
         var folder = given ?? Path.Combine(run.Options.Runs, "service-scenarios");
-        var scenarios = new ServiceScenarios(FirstOrDefault(layouts), _service.Read(run.Parsed, given));
-        var (files, input) = Read(scenarios.Write(), folder);
-        var service = input.HasErrors ? throw new ScenarioException(input.Problems) : input.Items[0].Read.Required.Service!;
+        await RequireServiceAsync(run.Parsed, token);
+        var (layout, section) = (FirstOrDefault(layouts), _service.Read(run.Parsed, given));
+        var service = Read(new ServiceScenarios(layout, section), folder).Input.Items[0].Read.Required.Service!;
 
         // What Compose or a missing consent refuses, all four runs would.
         var project = await ServiceProject.ReadAsync(service, token);
-        if (project.Databases.Count == 0)
-        {
-            (files, input) = Read(scenarios.Write(hasDatabase: false), folder);
-        }
-
+        var scenarios = new ServiceScenarios(layout, section, project);
+        var (files, input) = Read(scenarios, folder);
         var plan = run.PlanLaidOut(Name, input);
-        foreach (var warning in Warnings(service))
+
+        // The program on the user's machine has come this far, too, before it has handed over.
+        if (UserEnvironment.IsHere)
         {
-            await Console.Error.WriteLineAsync($"warning: {Printable.Line(warning)}");
+            var warnings = Warnings(service).Select(warning => $"warning: {warning}");
+            foreach (var line in new ServiceOverview(project, scenarios.IsKillPlain).Lines().Concat(warnings))
+            {
+                await Console.Error.WriteLineAsync(Printable.Line(line));
+            }
         }
 
         if (given is not null)
@@ -73,10 +76,11 @@ internal sealed class RunService : RunSubcommand
         return code;
     }
 
-    private static (List<SourceFile> Files, BatchInput Input) Read(IEnumerable<(string File, string Text)> scenarios, string folder)
+    private static (List<SourceFile> Files, BatchInput Input) Read(ServiceScenarios scenarios, string folder)
     {
-        var files = scenarios.Select(scenario => new SourceFile(Path.Combine(folder, scenario.File), scenario.Text)).ToList();
-        return (files, BatchInput.Of([.. files.Select(file => (file.Path, ScenarioReader.ReadText(file.Text, file.Path)))], []));
+        var files = scenarios.Write().Select(scenario => new SourceFile(Path.Combine(folder, scenario.File), scenario.Text)).ToList();
+        var input = BatchInput.Of([.. files.Select(file => (file.Path, ScenarioReader.ReadText(file.Text, file.Path)))], []);
+        return input.HasErrors ? throw new ScenarioException(input.Problems) : (files, input);
     }
 
     private static IEnumerable<string> Warnings(TeamService service)
@@ -104,6 +108,15 @@ internal sealed class RunService : RunSubcommand
     {
         Directory.CreateDirectory(folder);
         files.ForEach(file => WholeFile.Write(file.Path, file.Text));
+    }
+
+    private async Task RequireServiceAsync(ParseResult parsed, CancellationToken token)
+    {
+        if (_service.FilesWithoutService(parsed) is [_, ..] files && files.All(File.Exists))
+        {
+            var model = await ComposeModel.ReadAsync(files, token);
+            throw Refusal(MissingService.Explain(null, ComposeEntry.AllIn(model.Json), string.Join(", ", files)).Summary);
+        }
     }
 
     private int WriteOnly(List<SourceFile> files, string folder)

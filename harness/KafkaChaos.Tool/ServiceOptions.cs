@@ -65,6 +65,12 @@ internal sealed class ServiceOptions
         }
     }
 
+    /// <summary>The full paths of the Compose files, if nothing says which service is meant.</summary>
+    public IReadOnlyList<string> FilesWithoutService(ParseResult parsed) =>
+        DashedWords.Read(parsed, _words) is (var files, []) && (parsed.GetValue(_name) ?? parsed.GetValue(_image)) is null
+            ? [.. files.Select(Path.GetFullPath)]
+            : [];
+
     /// <param name="parsed">With the options.</param>
     /// <param name="folder">Where paths start; null for full paths.</param>
     /// <exception cref="ScenarioException">Something is missing.</exception>
@@ -152,7 +158,11 @@ internal sealed class ServiceOptions
         var letters = name.ToUpperInvariant().Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : '_');
         var variable = $"SERVICE_{string.Concat(letters)}";
         Environment.SetEnvironmentVariable(variable, value);
-        Console.Error.WriteLine($"The scenarios take the secret in {name} from the environment variable {variable}.");
+        if (UserEnvironment.IsHere)
+        {
+            Console.Error.WriteLine($"The scenarios take the secret in {name} from the environment variable {variable}.");
+        }
+
         return $"${{{variable}}}";
     }
 

@@ -54,6 +54,7 @@ internal static class ValidateVerb
         scenarios = [.. scenarios.Where(result => result.Running is null)];
         problems.AddRange(scenarios.SelectMany(ForeseenOf).DistinctBy(problem => problem.ToString()));
         problems.AddRange(read.Files.SelectMany(RefusedSettingsOf).DistinctBy(problem => problem.ToString()));
+        problems.AddRange(await ProjectProblemsAsync(read.Files, token));
         Show(problems);
 
         try
@@ -109,6 +110,35 @@ internal static class ValidateVerb
         file.Scenario is { Scenario: { } scenario, Running: null }
             ? Runnable.RefusedSettings(scenario).Select(problem => problem with { File = file.Path })
             : [];
+
+    // A file that has both metadata modes is read twice, with the same service.
+    private static async Task<List<Problem>> ProjectProblemsAsync(IEnumerable<ScenarioFile> files, CancellationToken token)
+    {
+        var problems = new List<Problem>();
+        foreach (var file in files.DistinctBy(file => file.Path))
+        {
+            if (file.Scenario?.Scenario?.Service is not { ComposeFiles.Count: > 0 } service)
+            {
+                continue;
+            }
+
+            var place = Problem.Of(file.Path, "") with { Key = $"{ServiceReader.Key}.{ServiceReader.ComposeKey}" };
+            try
+            {
+                await ServiceProject.ReadAsync(service, token);
+            }
+            catch (ComposeMissingException)
+            {
+                problems.Add(place with { Message = "not checked, because Docker Compose is missing", Severity = Severity.Warning });
+            }
+            catch (EnvironmentException refused)
+            {
+                problems.Add(place with { Message = refused.Summary });
+            }
+        }
+
+        return problems;
+    }
 
     private static IEnumerable<Problem> UntestableOf(ScenarioFile file)
     {

@@ -69,6 +69,11 @@ internal sealed class LocalhostOptions
             yield return remark;
         }
 
+        foreach (var change in stack.Changes)
+        {
+            yield return change;
+        }
+
         if (stack.HasSecureListener)
         {
             yield return "The file's broker has TLS or authentication, and this cluster has neither.";

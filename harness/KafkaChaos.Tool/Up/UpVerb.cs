@@ -83,7 +83,6 @@ internal sealed class UpVerb : Verb
     {
         LinkRequest.RunCommand run => await UpCommand.RunAsync(DashedWords.Read(parsed, _words).Command, Variables(run), stop),
         LinkRequest.OpenPage page => await OpenHereAsync(page.Url, stop),
-        LinkRequest.ReadSecrets => _stack!.SecretValues.ToList(),
         _ => throw new NotSupportedException($"up has no answer to {request.GetType().Name}"),
     };
 

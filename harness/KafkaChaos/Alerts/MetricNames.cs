@@ -1,4 +1,4 @@
-using KafkaChaos.Scenarios;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Alerts;
 

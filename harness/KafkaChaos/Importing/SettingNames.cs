@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;

@@ -42,7 +42,7 @@ internal sealed class ComposeStackTests
 
         Assert.That(stack.Replaced.Select(entry => entry.Name), Is.EqualTo(["zk", "bus"]));
         Assert.That(stack.Started.Select(entry => entry.Name), Is.EqualTo(["topics", "shell", "db"]));
-        Assert.That(stack.Started.Where(ComposeStack.IsSetUp).Select(entry => entry.Name), Is.EqualTo(["topics"]));
+        Assert.That(stack.SetUpJobs.Select(entry => entry.Name), Is.EqualTo(["topics"]));
     }
 
     [Test]
@@ -118,5 +118,5 @@ internal sealed class ComposeStackTests
         ReplacedBroker.Of(Read(Shop))!.Under([new(NodeKind.Kafka, asked)]), Is.EqualTo(new ReplacedBroker(mode, null, null)));
 
     private static ComposeStack Read(string services, params ServiceConsent[] allowed) =>
-        new(JsonNode.Parse($$"""{ "services": { {{services}} } }""")!.AsObject(), ["/team/compose.yml"], allowed);
+        new(ComposeModel.Survey(JsonNode.Parse($$"""{ "services": { {{services}} } }""")!.AsObject()), ["/team/compose.yml"], allowed);
 }

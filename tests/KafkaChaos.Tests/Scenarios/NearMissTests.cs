@@ -1,4 +1,4 @@
-using KafkaChaos.Scenarios;
+using KafkaChaos.Model;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Scenarios;

@@ -43,4 +43,24 @@ internal sealed class PortForwarderTests
         await Wait.UntilAsync(
             "the port to close", TimeSpan.FromMinutes(1), _ => Task.FromResult(new Look(socket.IsClosed, "")), cancellationToken);
     }
+
+    [Test]
+    [CancelAfter(60_000)]
+    public async Task PlainRoute_ToAServerWithOneThread_GivesItOnlyTheClientsConnection(CancellationToken cancellationToken)
+    {
+        using var front = new TcpListener(IPAddress.Loopback, 0);
+        using var back = new TcpListener(IPAddress.Loopback, 0);
+        front.Start();
+        back.Start();
+        _ = new PortForwarder(front, [(IPEndPoint)back.LocalEndpoint]) { IsPlain = true }.RunAsync(cancellationToken);
+        using var client = new TcpClient();
+        var received = new byte[1];
+
+        await client.ConnectAsync((IPEndPoint)front.LocalEndpoint, cancellationToken);
+        await client.GetStream().WriteAsync("a"u8.ToArray(), cancellationToken);
+        using var first = await back.AcceptTcpClientAsync(cancellationToken);
+        await first.GetStream().ReadExactlyAsync(received, cancellationToken);
+
+        Assert.That(received, Is.EqualTo("a"u8.ToArray()));
+    }
 }

@@ -66,6 +66,7 @@ internal sealed class ServiceProjectTests
             $"container:{name}", new Dictionary<string, string> { ["postgres"] = "p", ["redis"] = "r" });
 
         Assert.That(model.ToJsonString(), Does.Not.Match("prod|ports|external|\"bus\""));
+        Assert.That(isolated.WriteBuilds().ToJsonString(), Does.Contain("/src").And.Not.Contain("prod"));
         Assert.That((string?)model["services"]!["app.2"]!["image"], Is.EqualTo("kafkachaos-service/app:0badcafe"));
         Assert.That((string?)model["services"]!["db"]!["network_mode"], Is.EqualTo("container:db"));
         Assert.That((string?)model["volumes"]!["data"]!["labels"]!["run"], Is.EqualTo("1"));
@@ -79,7 +80,8 @@ internal sealed class ServiceProjectTests
     [TestCase("\"pid\": \"host\"", "privileged")]
     [TestCase("\"cap_add\": [\"NET_ADMIN\"]", "privileged")]
     [TestCase("\"key_of_a_later_release\": 1", "privileged")]
-    [TestCase("""  "volumes": [{ "type": "bind", "source": "/srv/data" }]""", "host-folders")]
+    [TestCase("\"ipc\": \"container:prod\"", "privileged")]
+    [TestCase("""  "post_start": [{ "command": ["id"], "privileged": true }]""", "privileged")]
     [TestCase("""  "volumes": [{ "type": "bind", "source": "/var/run/docker.sock", "read_only": true }]""", "docker-socket")]
     [TestCase("""  "volumes": [{ "type": "bind", "source": "/", "read_only": true }]""", "docker-socket")]
     public void Risk_WithoutItsOwnConsent_IsRefused(string setting, string word)
@@ -107,5 +109,6 @@ internal sealed class ServiceProjectTests
 
     private static string Only(string setting) => $$"""{ "services": { "app": { "image": "app", {{setting}} } } }""";
 
-    private static ServiceProject Read(string json, TeamService service) => new(service, JsonNode.Parse(json)!.AsObject());
+    private static ServiceProject Read(string json, TeamService service) =>
+        new(service, ComposeModel.Survey(JsonNode.Parse(json)!.AsObject()) with { MissingDockerfiles = [] });
 }

@@ -9,7 +9,8 @@ namespace KafkaChaos.Clusters;
 [JsonDerivedType(typeof(Connect), "connect")]
 [JsonDerivedType(typeof(OnHost), "host")]
 [JsonDerivedType(typeof(Compose), "compose")]
-[JsonDerivedType(typeof(ReadSecrets), "secrets")]
+[JsonDerivedType(typeof(ReadProject), "project")]
+[JsonDerivedType(typeof(ReadVariable), "variable")]
 [JsonDerivedType(typeof(Print), "print")]
 [JsonDerivedType(typeof(RunCommand), "command")]
 [JsonDerivedType(typeof(FindDistribution), "distribution")]
@@ -32,8 +33,11 @@ internal abstract record LinkRequest
     /// <summary>Runs the user's Compose, and answers with its output and its error.</summary>
     public sealed record Compose(IReadOnlyList<string> Arguments, string Input) : LinkRequest;
 
-    /// <summary>Answers with the values that must be hidden in the logs of the user's services.</summary>
-    public sealed record ReadSecrets : LinkRequest;
+    /// <summary>Answers with the <see cref="ComposeModel"/> of the user's files.</summary>
+    public sealed record ReadProject(IReadOnlyList<string> Files) : LinkRequest;
+
+    /// <summary>Answers with a list that has the value of the user's environment variable, or null.</summary>
+    public sealed record ReadVariable(string Name) : LinkRequest;
 
     public sealed record Print(string Text) : LinkRequest;
 

@@ -66,6 +66,8 @@ internal sealed class LinkServer(string? dockerHost, Func<LinkRequest, Cancellat
                 LinkRequest.StopListening stop => StopListening(stop.Port),
                 LinkRequest.OnHost host => await HostProcesses.AnswerHereAsync(host.Request).WaitAsync(cancellationToken),
                 LinkRequest.Compose compose => await ComposeAsync(compose, cancellationToken),
+                LinkRequest.ReadProject project => await ComposeModel.ReadHereAsync(project.Files, cancellationToken),
+                LinkRequest.ReadVariable variable => new[] { Environment.GetEnvironmentVariable(variable.Name) },
                 LinkRequest.Print print => await PrintAsync(print.Text),
                 _ => await answerAsync(request, cancellationToken),
             };

@@ -9,6 +9,7 @@ internal sealed class LinkedMachine
 {
     private readonly ChannelLink _link = new(isFirst: false);
     private readonly ConcurrentDictionary<int, Func<IRelayEnd, Task>> _listeners = [];
+    private readonly ConcurrentDictionary<string, string?> _variables = [];
     private int _lastListener;
 
     public LinkedMachine(Stream input, Stream output) =>
@@ -50,8 +51,9 @@ internal sealed class LinkedMachine
         return (answer[0]!, answer[1]);
     }
 
-    public Task<string[]> SecretsAsync(CancellationToken cancellationToken) =>
-        AskAsync<string[]>(new LinkRequest.ReadSecrets(), cancellationToken);
+    /// <summary>An environment variable of the user; null if it isn't set. Only the first call for a name waits.</summary>
+    public string? Variable(string name) => _variables.GetOrAdd(name, _ =>
+        AskAsync<string?[]>(new LinkRequest.ReadVariable(name), CancellationToken.None).GetAwaiter().GetResult()[0]);
 
     /// <exception cref="EnvironmentException">It failed there.</exception>
     /// <exception cref="OperationCanceledException">The token was canceled, or that program is gone.</exception>

@@ -34,13 +34,28 @@ internal sealed partial record ComposeEntry(string Name, JsonObject Definition)
     /// <summary>The service whose network namespace it joins; null if it has its own.</summary>
     public string? NetworkOwner => Text("network_mode")?.Split(':', 2) is ["service", var owner] ? owner : null;
 
-    /// <summary>Also true of a job that creates topics with Kafka's image. The run's topology has the topics.</summary>
-    public bool IsBroker => HasBrokerSettings || (BrokerImage().IsMatch(Image ?? "") && !IsZooKeeper);
+    /// <summary>Its entrypoint and command, in one text.</summary>
+    public string CommandLine => string.Join(' ', Texts("entrypoint").Concat(Texts("command")));
+
+    /// <summary>The services whose images its build uses.</summary>
+    public IEnumerable<string> BuildDependencies =>
+        from context in Pairs(Map("build")["additional_contexts"])
+        let parts = context.Value.Split(':', 2)
+        where parts is ["service", _]
+        select parts[1];
+
+    /// <summary>Also true of a job that uses only the tools in it.</summary>
+    public bool HasBrokerImage => BrokerImage().IsMatch(Image ?? "");
 
     public bool HasBrokerSettings => Variables.Any(variable => BrokerVariable().IsMatch(variable.Name));
 
     public bool IsZooKeeper => ZooKeeperImage().IsMatch(Image ?? "")
         || Texts("command").Any(word => word.Contains("zookeeper-server-start", StringComparison.Ordinal));
+
+    public bool HasReplicas => $"{Map("deploy")["replicas"] ?? Text("scale")}" != "0";
+
+    public static List<ComposeEntry> AllIn(JsonObject project) =>
+        [.. (project["services"] as JsonObject ?? []).Select(entry => new ComposeEntry(entry.Key, entry.Value!.AsObject()))];
 
     /// <summary>Compose doubles each dollar sign in what it prints, and reads it back that way.</summary>
     public static string Escape(string text) => text.Replace("$", "$$", StringComparison.Ordinal);

@@ -1,8 +1,16 @@
+using System.ComponentModel;
 using System.Diagnostics;
 using System.Text;
-using System.Text.Json.Nodes;
 
 namespace KafkaChaos.Clusters;
+
+/// <summary>This machine has no Docker Compose.</summary>
+internal sealed class ComposeMissingException() : EnvironmentException(
+    "Docker Compose is missing.",
+    "docker compose and docker-compose, in PATH",
+    "neither of them, or only Compose 1",
+    "Compose 2.20 or later",
+    "install it (https://docs.docker.com/compose/install/); run service also takes an image in place of the file");
 
 /// <summary>Runs Docker Compose, as Docker's plugin or as a program of its own.</summary>
 internal static class ComposeProgram
@@ -28,40 +36,25 @@ internal static class ComposeProgram
         exit "$code"
         """;
 
-    /// <summary>The files as Compose understands them, with their variables, includes and overrides resolved.</summary>
-    /// <param name="files">Later ones override earlier ones.</param>
-    /// <param name="allProfiles">Whether it also has the services of profiles that <c>COMPOSE_PROFILES</c> doesn't name.</param>
-    /// <param name="cancellationToken">Ends Compose.</param>
-    /// <exception cref="EnvironmentException">Compose is missing, or refuses them.</exception>
-    public static async Task<JsonObject> ReadAsync(
-        IReadOnlyList<string> files, bool allProfiles, CancellationToken cancellationToken)
-    {
-        string[] profiles = allProfiles ? ["--profile=*"] : [];
-        string[] arguments = [.. files.Select(file => $"--file={file}"), .. profiles, "config", "--format=json"];
-        var (output, error) = await RunAsync(arguments, "", null, cancellationToken);
-        return error is null ? JsonNode.Parse(output)!.AsObject() : throw new EnvironmentException(
-            "Docker Compose can't read the service's file.",
-            string.Join(", ", files),
-            error,
-            "a file that `docker compose config` accepts",
-            "correct the file, or set the variables that it needs");
-    }
-
     /// <param name="arguments">Of Compose.</param>
     /// <param name="input">One line for its standard input.</param>
     /// <param name="dockerHost">Null if it needs no engine.</param>
     /// <param name="cancellationToken">Ends Compose.</param>
     /// <returns>What it printed, and its last lines if it failed.</returns>
-    public static async Task<(string Output, string? Error)> RunAsync(
-        IEnumerable<string> arguments, string input, string? dockerHost, CancellationToken cancellationToken)
-    {
-        // Only the user's own Compose has their files, variables and logins.
-        if (LinkedMachine.Current is { } user)
-        {
-            return await user.ComposeAsync([.. arguments], input, cancellationToken);
-        }
+    /// <remarks>It is always the user's own, because only that has their files, variables and logins.</remarks>
+    public static Task<(string Output, string? Error)> RunAsync(
+        IReadOnlyList<string> arguments, string input, string? dockerHost, CancellationToken cancellationToken) =>
+        LinkedMachine.Current?.ComposeAsync(arguments, input, cancellationToken)
+            ?? RunHereAsync(arguments, input, dockerHost, cancellationToken);
 
-        var start = new ProcessStartInfo("sh", ["-c", Script, "sh", "--ansi=never", .. arguments])
+    /// <inheritdoc cref="RunAsync"/>
+    public static async Task<(string Output, string? Error)> RunHereAsync(
+        IReadOnlyList<string> arguments, string input, string? dockerHost, CancellationToken cancellationToken)
+    {
+        // Windows has no sh. There, Compose comes with Docker Desktop, as a program of its own, too.
+        var isDirect = OperatingSystem.IsWindows();
+        string[] words = isDirect ? ["docker-compose"] : ["sh", "-c", Script, "sh"];
+        var start = new ProcessStartInfo(words[0], [.. words[1..], "--ansi=never", .. arguments])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
@@ -74,7 +67,7 @@ internal static class ComposeProgram
             start.Environment.Remove("DOCKER_CONTEXT");
         }
 
-        using var compose = Process.Start(start)!;
+        using var compose = Start(start);
         var output = compose.StandardOutput.ReadToEndAsync(cancellationToken);
         var errors = compose.StandardError.ReadToEndAsync(cancellationToken);
         await using (var pipe = compose.StandardInput.BaseStream)
@@ -82,7 +75,17 @@ internal static class ComposeProgram
             // Without Compose nobody reads it, which the exit code tells.
             await pipe.WriteAsync(Encoding.UTF8.GetBytes($"{input}\n"), cancellationToken).AsTask()
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (isDirect)
+            {
+                pipe.Close();
+            }
+
             await compose.WaitForExitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        if (isDirect)
+        {
+            compose.Kill(entireProcessTree: true);
         }
 
         await compose.WaitForExitAsync(CancellationToken.None);
@@ -90,14 +93,21 @@ internal static class ComposeProgram
         return compose.ExitCode switch
         {
             0 => (await output, null),
-            NotInstalled => throw new EnvironmentException(
-                "Docker Compose is missing.",
-                "docker compose and docker-compose, in PATH",
-                "neither of them, or only Compose 1",
-                "Compose 2.20 or later",
-                "install it (https://docs.docker.com/compose/install/); run service also takes an image in place of the file"),
+            NotInstalled => throw new ComposeMissingException(),
             _ => ("", Summary($"{await output}\n{await errors}")),
         };
+    }
+
+    private static Process Start(ProcessStartInfo start)
+    {
+        try
+        {
+            return Process.Start(start)!;
+        }
+        catch (Win32Exception)
+        {
+            throw new ComposeMissingException();
+        }
     }
 
     // The last line says what failed, so it comes first.

@@ -4,14 +4,16 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Clusters;
 
 /// <summary>Which services of a team's project a run starts, and which its cluster replaces.</summary>
-/// <param name="model">As Compose prints it.</param>
+/// <param name="model">Its files.</param>
 /// <param name="files">Full paths.</param>
 /// <param name="allowed">What the user has agreed to.</param>
-internal abstract class ComposeProject(JsonObject model, IReadOnlyList<string> files, IReadOnlyList<ServiceConsent> allowed)
+internal abstract class ComposeProject(ComposeModel model, IReadOnlyList<string> files, IReadOnlyList<ServiceConsent> allowed)
 {
-    private const int MaxSecretBytes = 1024 * 1024;
+    private readonly List<string> _changes = [];
 
-    public JsonObject Model => model;
+    public JsonObject Model => model.Json;
+
+    public IReadOnlyDictionary<string, HostPath> Paths => model.Paths;
 
     public IReadOnlyList<string> Files => files;
 
@@ -20,6 +22,19 @@ internal abstract class ComposeProject(JsonObject model, IReadOnlyList<string> f
     public IReadOnlyList<ComposeEntry> Started { get; protected init; } = [];
 
     public IReadOnlyList<ComposeEntry> Replaced { get; protected init; } = [];
+
+    /// <summary>Those of the started that set Kafka up.</summary>
+    public IReadOnlyList<ComposeEntry> TopicJobs { get; protected init; } = [];
+
+    /// <summary>Those of them whose end can be waited for.</summary>
+    public IEnumerable<ComposeEntry> SetUpJobs => TopicJobs.Where(job => !ComposeRoles.IsEndless(job));
+
+    /// <summary>The services whose images are built: for those that start, and for each other.</summary>
+    public IReadOnlyList<ComposeEntry> Builds => WithAll(
+        Started.Select(BuilderOf).OfType<ComposeEntry>(), (user, other) => user.BuildDependencies.Contains(other.Name));
+
+    /// <summary>What the started services get in place of what their files say, a sentence each.</summary>
+    public IReadOnlyList<string> Changes => _changes;
 
     public PublishedPorts Ports => new(this);
 
@@ -36,14 +51,16 @@ internal abstract class ComposeProject(JsonObject model, IReadOnlyList<string> f
 
     public virtual IEnumerable<(string Name, ComposeEntry Entry)> Containers => Started.Select(entry => (entry.Name, entry));
 
-    /// <summary>The values of Compose's <c>secrets</c>, which are in the files and variables of this machine.</summary>
-    public IEnumerable<string> SecretValues =>
-        from secret in Started.SelectMany(entry => entry.Items("secrets"))
-        from source in ComposeEntry.Pairs(Model["secrets"]?[$"{secret["source"]}"])
-        select ReadSecret(source.Name, source.Value);
+    protected IReadOnlyList<ComposeEntry> All { get; } = ComposeEntry.AllIn(model.Json);
 
-    protected IReadOnlyList<ComposeEntry> All { get; } =
-        [.. (model["services"] as JsonObject ?? []).Select(entry => new ComposeEntry(entry.Key, entry.Value!.AsObject()))];
+    protected ComposeRoles Roles => new(All);
+
+    /// <summary>Whether Compose starts it. If not, the files don't describe it.</summary>
+    public virtual bool IsOfFiles(ComposeEntry entry) => true;
+
+    /// <summary>The service that builds its image, which may be another one; null if it is pulled.</summary>
+    public ComposeEntry? BuilderOf(ComposeEntry entry) => All.Prepend(entry)
+        .FirstOrDefault(other => IsOfFiles(entry) && other.Definition.ContainsKey("build") && other.Image == entry.Image);
 
     /// <returns>Null for a container outside of all zones.</returns>
     public virtual string? ZoneOf(string container) => null;
@@ -55,21 +72,52 @@ internal abstract class ComposeProject(JsonObject model, IReadOnlyList<string> f
         where names[0] == entry.Name
         select names[^1]);
 
-    /// <summary>Learns what to hide in the logs of the services that start.</summary>
-    protected void FindSecrets()
+    /// <summary>Some services, followed by those that they need, directly or not.</summary>
+    protected List<ComposeEntry> WithAll(IEnumerable<ComposeEntry> some, Func<ComposeEntry, ComposeEntry, bool> needs)
     {
-        var settings = Started.SelectMany(entry => entry.Settings.Concat(ComposeEntry.Pairs(entry.Map("build")["args"])));
-        Secrets.AddSettings(settings);
-        foreach (var value in SecretValues)
+        var found = some.Distinct().ToList();
+        for (var next = 0; next < found.Count; next++)
         {
-            Secrets.Add(value);
+            var user = found[next];
+            found.AddRange(All.Except(found).ToList().FindAll(other => needs(user, other)));
+        }
+
+        return found;
+    }
+
+    /// <summary>Makes the services that start safe to run, and learns what to hide in their logs.</summary>
+    /// <exception cref="EnvironmentException">One needs a consent, or can't be built.</exception>
+    protected void Prepare()
+    {
+        RequireDockerfiles();
+        ServiceRisks.Require(this);
+        _changes.AddRange(allowed.Contains(ServiceConsent.HostFolders) ? [] : HostMounts.Protect(Started, Paths));
+        Secrets.AddSettings(Started.SelectMany(entry => entry.Settings));
+        Secrets.AddSettings(Builds.SelectMany(entry => ComposeEntry.Pairs(entry.Map("build")["args"])));
+        foreach (var secret in Started.SelectMany(entry => entry.Items("secrets")))
+        {
+            Secrets.Add(model.Secrets.GetValueOrDefault($"{secret["source"]}", ""));
         }
     }
 
-    private static string ReadSecret(string kind, string place) => kind switch
+    private void RequireDockerfiles()
     {
-        "environment" => Environment.GetEnvironmentVariable(place) ?? "",
-        "file" when new FileInfo(place) is { Exists: true, Length: > 0 and < MaxSecretBytes } => File.ReadAllText(place),
-        _ => "",
-    };
+        foreach (var entry in Builds.Where(entry => model.MissingDockerfiles.ContainsKey(entry.Name)))
+        {
+            var path = model.MissingDockerfiles[entry.Name];
+            if (entry.Image is null)
+            {
+                throw new EnvironmentException(
+                    $"The service {entry.Name} can't be built.",
+                    Source,
+                    $"there is no file {path}",
+                    "its Dockerfile",
+                    "correct its build, or start it by a command after --");
+            }
+
+            // Compose, too, builds an image that has a name only if it can't be pulled.
+            entry.Definition.Remove("build");
+            _changes.Add($"There is no file {path}, so the image {entry.Image} is used as it is.");
+        }
+    }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using KafkaChaos.Model;
 
@@ -8,13 +7,13 @@ namespace KafkaChaos.Clusters;
 internal sealed partial class ComposeStack : ComposeProject
 {
     /// <exception cref="EnvironmentException">A service needs a consent.</exception>
-    public ComposeStack(JsonObject model, IReadOnlyList<string> files, IReadOnlyList<ServiceConsent> allowed)
-        : base(model, files, allowed)
+    public ComposeStack(ComposeModel model, IReadOnlyList<string> files, IReadOnlyList<ServiceConsent> allowed)
+        : base(WithoutInactive(model), files, allowed)
     {
-        Replaced = [.. All.Where(IsReplaced)];
-        Started = [.. All.Except(Replaced).Where(HasReplicas)];
-        ServiceRisks.Require(this);
-        FindSecrets();
+        Replaced = [.. All.Where(Roles.IsServer)];
+        Started = [.. All.Except(Replaced).Where(entry => entry.HasReplicas)];
+        TopicJobs = [.. Started.Where(Roles.IsTopicJob)];
+        Prepare();
     }
 
     public override string Subject => "the services of the Compose file";
@@ -28,38 +27,18 @@ internal sealed partial class ComposeStack : ComposeProject
         IEnumerable<string> paths, IReadOnlyList<ServiceConsent> allowed, CancellationToken cancellationToken)
     {
         List<string> files = [.. paths.Select(Path.GetFullPath)];
-        var stack = new ComposeStack(await ComposeProgram.ReadAsync(files, allProfiles: false, cancellationToken), files, allowed);
-        foreach (var secret in LinkedMachine.Current is { } user ? await user.SecretsAsync(cancellationToken) : [])
-        {
-            stack.Secrets.Add(secret);
-        }
-
-        return stack;
+        return new(await ComposeModel.ReadAsync(files, cancellationToken), files, allowed);
     }
 
-    public static bool IsReplaced(ComposeEntry entry) => !IsJob(entry) && (entry.IsBroker || entry.IsZooKeeper || StartsKafka(entry));
+    private static ComposeModel WithoutInactive(ComposeModel model)
+    {
+        foreach (var name in model.Inactive)
+        {
+            model.Json["services"]!.AsObject().Remove(name);
+        }
 
-    public static bool HasReplicas(ComposeEntry entry) => $"{entry.Map("deploy")["replicas"] ?? entry.Text("scale")}" != "0";
-
-    /// <summary>Whether it runs Kafka's tools and then ends, as one that creates topics does.</summary>
-    public static bool IsSetUp(ComposeEntry entry) => IsJob(entry) && !Endless().IsMatch(CommandOf(entry));
-
-    // It has a broker's image, but only for the tools in it.
-    private static bool IsJob(ComposeEntry entry) => entry is { IsBroker: true, HasBrokerSettings: false }
-        && CommandOf(entry).Length > 0
-        && !StartsKafka(entry)
-        && !PublishedPort.Of(entry).Any(port => PublishedPorts.IsUsual(port.Target));
-
-    private static bool StartsKafka(ComposeEntry entry) => ServerCommand().IsMatch(CommandOf(entry));
-
-    private static string CommandOf(ComposeEntry entry) =>
-        string.Join(' ', entry.Texts("entrypoint").Concat(entry.Texts("command")));
-
-    [GeneratedRegex(@"kafka-server-start|\bredpanda\s+start\b|/docker/run\b")]
-    private static partial Regex ServerCommand();
-
-    [GeneratedRegex(@"\bsleep (inf|\d{3})|\btail -[fF]|\bwhile (true|:)|console-consumer|connect-(distributed|standalone)|^\S*\b(ba)?sh$(?<!\.sh)")]
-    private static partial Regex Endless();
+        return model;
+    }
 
     [GeneratedRegex(@"\b(SASL_PLAINTEXT|SASL_SSL)://|\bSSL://|\b(?!SSL:|SASL_)\w+:(SSL|SASL_)")]
     private static partial Regex Secure();

@@ -30,12 +30,17 @@ internal sealed partial class ExpectedAddresses
                 && (brokerNames.Contains(address.Host) || IsOfKafka(address))),
             .. project.Brokers.SelectMany(broker => Find(("", broker))),
         ];
-        var zooKeeperPorts = used.Where(address => zooKeeperNames.Contains(address.Host)).Select(address => address.Port);
+        var zooKeeperPorts = used.Where(address => zooKeeperNames.Contains(address.Host)).Select(address => address.Port)
+            .Concat(ForImage(project.Ports.OfZooKeeper));
 
         Hosts = [.. brokerNames.Concat(zooKeeperNames).Concat(kafka.Select(address => address.Host))
             .Except(taken).Where(NeedsEntry)];
-        KafkaPorts = [.. kafka.Select(address => address.Port).Union([UsualKafkaPort])];
+        KafkaPorts = [.. kafka.Select(address => address.Port).Union([UsualKafkaPort, .. ForImage(project.Ports.OfKafka)])];
         ZooKeeperPorts = zooKeeperNames.Count == 0 ? [] : [.. zooKeeperPorts.Append(UsualZooKeeperPort).Except(KafkaPorts)];
+
+        // An image outside the files knows only the ports that they publish.
+        IEnumerable<int> ForImage(IEnumerable<PublishedPort> ports) =>
+            ports.Select(port => port.Number).Where(number => number > 0 && project is ServiceProject { Service.Image: not null });
     }
 
     public IReadOnlyList<string> Hosts { get; }

@@ -16,6 +16,9 @@ internal interface IServiceContainers
     /// <summary>The address at which Kafka has waited in vain for the service; null if it came, or if that is unknown.</summary>
     string? UnusedKafka => null;
 
+    /// <summary>Whether a job of the Compose files sets Kafka up.</summary>
+    bool HasTopicJobs => false;
+
     /// <summary>Starts all of them. From then on, their starts, exits and health are recorded.</summary>
     /// <exception cref="EnvironmentException">One could not be started.</exception>
     Task StartAsync(CancellationToken cancellationToken);

@@ -20,7 +20,7 @@ internal sealed class IsolatedProject(ComposeProject project, string run, IReadO
     [
         "attach", "container_name", "develop", "dns", "dns_opt", "dns_search", "domainname", "env_file", "expose",
         "external_links", "extra_hosts", "hostname", "label_file", "labels", "links", "logging", "mac_address",
-        "network_mode", "networks", "ports", "profiles", "pull_policy", "scale", "tty",
+        "network_mode", "networks", "ports", "profiles", "pull_policy", "pull_refresh_after", "scale", "tty",
     ];
 
     public static IReadOnlyList<string> FileKinds { get; } = ["configs", "secrets"];
@@ -38,11 +38,11 @@ internal sealed class IsolatedProject(ComposeProject project, string run, IReadO
     public JsonObject Write(Func<string, string> networkMode, IReadOnlyDictionary<string, string> images)
     {
         var services = new JsonObject();
-        foreach (var (name, entry) in project.Containers)
+        foreach (var (name, entry) in project.Containers.Where(container => project.IsOfFiles(container.Entry)))
         {
             services[name] = Isolate(name, entry);
             services[name]!["network_mode"] = networkMode(entry.NetworkOwner ?? name);
-            services[name]!["image"] = BuilderOf(entry) is { } builder ? ImageOf(builder) : images[entry.Image!];
+            services[name]!["image"] = project.BuilderOf(entry) is { } builder ? ImageOf(builder) : images[entry.Image!];
         }
 
         // A volume's name, driver and options may all lead to real data.
@@ -50,18 +50,33 @@ internal sealed class IsolatedProject(ComposeProject project, string run, IReadO
             .Where(volume => (string?)volume["type"] == "volume")
             .Select(volume => (string?)volume["source"]).OfType<string>().Distinct()
             .Select(volume => KeyValuePair.Create<string, JsonNode?>(volume, new JsonObject { ["labels"] = Map(labels) }));
-        var model = new JsonObject { ["name"] = Name, ["services"] = services, ["volumes"] = new JsonObject(volumes) };
-        foreach (var kind in FileKinds.Where(project.Model.ContainsKey))
-        {
-            model[kind] = project.Model[kind]!.DeepClone();
-        }
-
+        var model = ProjectOf(services);
+        model["volumes"] = new JsonObject(volumes);
         return model;
     }
 
-    /// <summary>The service that builds its image, which may be another one; null if it is pulled.</summary>
-    public ComposeEntry? BuilderOf(ComposeEntry entry) => project.Started.Prepend(entry)
-        .FirstOrDefault(other => other.Definition.ContainsKey("build") && other.Image == entry.Image);
+    /// <summary>A project that only builds the images. It may have services that never start.</summary>
+    public JsonObject WriteBuilds()
+    {
+        var services = new JsonObject();
+        foreach (var entry in project.Builds)
+        {
+            services[entry.Name] = WithImage(entry, ImageOf(entry));
+            services[entry.Name]!["build"] = Without(entry.Map("build"), key => key is "tags" or "cache_to");
+        }
+
+        return ProjectOf(services);
+    }
+
+    /// <summary>A project that only pulls the image of a service, under this name.</summary>
+    public JsonObject WritePull(ComposeEntry entry, string image) => ProjectOf(new() { [entry.Name] = WithImage(entry, image) });
+
+    private static JsonObject WithImage(ComposeEntry entry, string image)
+    {
+        var service = Without(entry.Definition, key => key != "platform");
+        service["image"] = image;
+        return service;
+    }
 
     private static JsonObject Map(IReadOnlyDictionary<string, string> values) =>
         new(values.Select(pair => KeyValuePair.Create<string, JsonNode?>(pair.Key, ComposeEntry.Escape(pair.Value))));
@@ -71,24 +86,60 @@ internal sealed class IsolatedProject(ComposeProject project, string run, IReadO
 
     private string ImageOf(ComposeEntry builder) => $"{Repository}/{builder.Name.ToLowerInvariant()}:{run}";
 
+    private JsonObject ProjectOf(JsonObject services)
+    {
+        var model = new JsonObject { ["name"] = Name, ["services"] = services };
+        foreach (var kind in FileKinds.Where(project.Model.ContainsKey))
+        {
+            model[kind] = project.Model[kind]!.DeepClone();
+        }
+
+        return model;
+    }
+
+    private bool IsAbsent(string service) => !project.Started.Any(entry => entry.Name == service && project.IsOfFiles(entry));
+
     private JsonObject Isolate(string name, ComposeEntry entry)
     {
-        var copy = Without(entry.Definition, key => Drops(key) || key == "build");
+        var copy = Without(entry.Definition, key => Drops(key) || key == "build" || SharesWithAbsent(entry, key));
         copy["container_name"] = ContainerOf(name);
         copy["labels"] = Map(LabelsOf(name));
-        copy["depends_on"] =
-            Without(entry.Map("depends_on"), other => project.Started.All(started => started.Name != other));
+        copy["depends_on"] = DependenciesOf(entry);
         copy["deploy"] = Without(entry.Map("deploy"), key => key is not ("resources" or "restart_policy"));
         copy["logging"] = new JsonObject
         {
             ["driver"] = "json-file",
             ["options"] = new JsonObject { ["max-size"] = MaxLogSize, ["max-file"] = MaxLogFiles },
         };
-        if (name == entry.Name && entry.Definition.ContainsKey("build"))
+        (copy["volumes_from"] as JsonArray)?.RemoveAll(source => IsAbsent($"{source}".Split(':')[0]));
+
+        // Compose 2.26 to 2.40 print "unlimited" as a text, and read it only as a number.
+        if (entry.Text("memswap_limit") == "-1")
         {
-            copy["build"] = Without(entry.Map("build"), key => key is "tags" or "cache_to");
+            copy["memswap_limit"] = -1;
+        }
+
+        foreach (var (variable, value) in TopicToolShim.Variables.Where(_ => project.TopicJobs.Contains(entry)))
+        {
+            (copy["environment"] ??= new JsonObject())[variable] ??= ComposeEntry.Escape(value);
         }
 
         return copy;
+    }
+
+    private bool SharesWithAbsent(ComposeEntry entry, string key) =>
+        key is "ipc" or "pid" && entry.Text(key)?.Split(':', 2) is ["service", var owner] && IsAbsent(owner);
+
+    private JsonObject DependenciesOf(ComposeEntry entry)
+    {
+        var dependencies = Without(entry.Map("depends_on"), IsAbsent);
+
+        // Tools without a shim fail on a topic that the run has already. Compose still waits for their end.
+        foreach (var onJob in project.TopicJobs.Select(job => dependencies[job.Name]).OfType<JsonObject>())
+        {
+            onJob["required"] = false;
+        }
+
+        return dependencies;
     }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
@@ -16,16 +15,22 @@ internal static class ServiceRisks
         "stop_grace_period", "stop_signal", "storage_opt", "sysctls", "tmpfs", "ulimits", "user", "volumes", "working_dir",
     ];
 
+    // Every container has all but two of them anyway.
     private static readonly string[] HarmlessCapabilities =
-        ["CHOWN", "IPC_LOCK", "NET_BIND_SERVICE", "SETGID", "SETUID", "SYS_NICE"];
+    [
+        "AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "IPC_LOCK", "KILL", "MKNOD", "NET_BIND_SERVICE", "NET_RAW",
+        "SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT", "SYS_NICE",
+    ];
 
     /// <exception cref="EnvironmentException">It names every risk at once.</exception>
     public static void Require(ComposeProject project)
     {
+        var ofBuilds = project.Builds.Where(entry => entry.Map("build").Any(option => option.Key is "privileged" or "entitlements"))
+            .Select(entry => new Risk($"{entry.Name} has a privileged build", ServiceConsent.Privileged));
         var open = project.Started
-            .SelectMany(entry =>
-                Of(entry, project.Model), (entry, risk) => risk with { Text = $"{entry.Name} {risk.Text}" })
-            .Where(risk => risk.Consent is not { } consent || !project.Allowed.Contains(consent))
+            .SelectMany(entry => Of(entry, project), (entry, risk) => risk with { Text = $"{entry.Name} {risk.Text}" })
+            .Concat(ofBuilds)
+            .Where(risk => risk.IsOpenIn(project))
             .ToList();
         if (open.Count == 0)
         {
@@ -46,13 +51,15 @@ internal static class ServiceRisks
             remedy);
     }
 
-    private static IEnumerable<Risk> Of(ComposeEntry entry, JsonObject model)
+    /// <summary>Whether a project that starts this service is refused.</summary>
+    public static bool AreOpen(ComposeEntry entry, ComposeProject project) => Of(entry, project).Any(risk => risk.IsOpenIn(project));
+
+    private static IEnumerable<Risk> Of(ComposeEntry entry, ComposeProject project)
     {
-        var binds = entry.Items("volumes").Where(volume => (string?)volume["type"] == "bind")
-            .Select(volume => OfMount(volume["source"], isWritable: (bool?)volume["read_only"] != true));
-        var files = IsolatedProject.FileKinds.SelectMany(
-            entry.Items, (kind, use) => OfMount(model[kind]?[$"{use["source"]}"]?["file"], isWritable: false));
-        return entry.Definition.Select(setting => OfKey(entry, setting.Key)).Concat(binds).Concat(files).OfType<Risk>();
+        // A socket takes requests even through a read-only mount.
+        var sockets = HostMounts.PathsOf(entry, project.Model).Where(path => project.Paths[path] == HostPath.Socket)
+            .Select(path => new Risk($"reaches a socket in {path}", ServiceConsent.DockerSocket));
+        return entry.Definition.Select(setting => OfKey(entry, setting.Key)).OfType<Risk>().Concat(sockets);
     }
 
     private static Risk? OfKey(ComposeEntry entry, string key) => key switch
@@ -63,40 +70,27 @@ internal static class ServiceRisks
             entry.Texts(key).Any(IsOtherContainer) ? new("uses the volumes of another container", null) : null,
         "provider" or "models" => new($"has {key}", null),
         "use_api_socket" => new($"has {key}", ServiceConsent.DockerSocket),
-        "cap_add" when !entry.Texts(key).Except(HarmlessCapabilities).Any() => null,
+        "cap_add" when entry.Texts(key).All(IsHarmlessCapability) => null,
+        "ipc" or "pid" or "cgroup" when entry.Text(key)?.Split(':')[0] is "private" or "shareable" or "none" or "service" => null,
+        "post_start" or "pre_stop" when entry.Items(key).All(hook => (bool?)hook["privileged"] != true) => null,
+        "privileged" when entry.Text(key) == "false" => null,
+        "runtime" when entry.Text(key) == "runc" => null,
+        "isolation" when entry.Text(key) == "default" => null,
         "security_opt" when entry.Texts(key).All(option =>
             option.StartsWith("no-new-privileges", StringComparison.Ordinal)) => null,
-        "build" when entry.Map(key).Any(option => option.Key is "privileged" or "entitlements") =>
-            new("has a privileged build", ServiceConsent.Privileged),
         _ when Harmless.Contains(key) || IsolatedProject.Drops(key) => null,
         _ => new($"has {key}", ServiceConsent.Privileged),
     };
 
-    private static Risk? OfMount(JsonNode? source, bool isWritable)
-    {
-        if (source is null)
-        {
-            return null;
-        }
-
-        var path = Path.GetFullPath(ComposeEntry.Unescape(source));
-        var target = Path.Exists(path) && path != "/"
-            ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName
-            : null;
-        // A socket takes requests even through a read-only mount.
-        return MayHoldSocket(path) || MayHoldSocket(target ?? path)
-            ? new($"reaches a socket in {path}", ServiceConsent.DockerSocket)
-            : isWritable ? new($"can write to {path}, which lacks :ro", ServiceConsent.HostFolders)
-            : null;
-    }
-
-    private static bool MayHoldSocket(string path) => path.EndsWith(".sock", StringComparison.Ordinal)
-        || path.Split('/', StringSplitOptions.RemoveEmptyEntries) is [] or ["var"] or ["run", ..] or ["var", "run", ..]
-        || Path.Exists(Path.Combine(path, "docker.sock"));
+    private static bool IsHarmlessCapability(string name) =>
+        HarmlessCapabilities.Contains(name.ToUpperInvariant().Replace("CAP_", "", StringComparison.Ordinal));
 
     private static bool IsOtherContainer(string value) => value.StartsWith("container:", StringComparison.Ordinal);
 
     /// <param name="Text">Follows the service's name.</param>
     /// <param name="Consent">Null if none allows it.</param>
-    private sealed record Risk(string Text, ServiceConsent? Consent);
+    private sealed record Risk(string Text, ServiceConsent? Consent)
+    {
+        public bool IsOpenIn(ComposeProject project) => Consent is not { } consent || !project.Allowed.Contains(consent);
+    }
 }

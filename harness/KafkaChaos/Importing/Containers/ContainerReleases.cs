@@ -1,3 +1,4 @@
+using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;

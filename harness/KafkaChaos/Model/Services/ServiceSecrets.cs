@@ -13,9 +13,9 @@ internal sealed partial class ServiceSecrets
 
     private readonly HashSet<string> _values = [];
 
-    /// <summary>Replaces each <c>${NAME}</c> for which this program has an environment variable.</summary>
+    /// <summary>Replaces each <c>${NAME}</c> for which the user has an environment variable.</summary>
     public static string Expand(string text) =>
-        Variable().Replace(text, found => Environment.GetEnvironmentVariable(found.Groups[1].Value) ?? found.Value);
+        Variable().Replace(text, found => UserEnvironment.Variable(found.Groups[1].Value) ?? found.Value);
 
     public static bool AreIn(string name, string value)
     {

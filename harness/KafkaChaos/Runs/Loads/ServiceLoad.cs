@@ -57,10 +57,13 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
     public async Task WarmUpAsync(CancellationToken cancellationToken)
     {
         WaitReporter.Current = new(_recorder);
-        _starting = _containers.StartAsync(cancellationToken);
+        _starting = StartAsync(cancellationToken);
         await _starting;
         _learned = await _warmUp.LearnAsync(cancellationToken);
         _search.Settle(_warmUp.Row);
+
+        // Nobody has waited for a job that goes on when it has created its topics.
+        await ReplicateAsync(cancellationToken);
     }
 
     public async Task RunAsync(CancellationToken stop, CancellationToken abort)
@@ -126,6 +129,21 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
     public Task FinalReadAsync(CancellationToken cancellationToken) => _search.ReadAllAsync(cancellationToken);
 
     public void Dispose() => _operator.Dispose();
+
+    private async Task StartAsync(CancellationToken cancellationToken)
+    {
+        await _containers.StartAsync(cancellationToken);
+        await ReplicateAsync(cancellationToken);
+    }
+
+    private async Task ReplicateAsync(CancellationToken cancellationToken)
+    {
+        if (_containers.HasTopicJobs || _service.SetUp is not null)
+        {
+            using var leaders = new PartitionLeaders(_cluster);
+            await leaders.ReplicateAsync(cancellationToken);
+        }
+    }
 
     private Task FollowGroupsAsync(CancellationToken stop)
     {

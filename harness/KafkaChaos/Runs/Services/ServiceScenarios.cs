@@ -1,3 +1,5 @@
+using KafkaChaos.Clusters;
+using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 using static KafkaChaos.Scenarios.YamlEdit;
@@ -10,6 +12,7 @@ internal sealed class ServiceScenarios
     public const string Name = "service";
 
     private const string WithoutSecurity = "The cluster ran without TLS, authentication and ACLs.";
+    private const string WithMoreReplicas = "Topics that were created with too few replicas got as many as the others.";
     private const int MaxPartitions = 12;
     private const int MaxReplicas = 3;
 
@@ -20,12 +23,16 @@ internal sealed class ServiceScenarios
     private readonly TeamService _service;
     private readonly Layout _layout;
     private readonly Topology _topology;
+    private readonly ServiceProject? _project;
+    private ProjectTopics _created;
 
     /// <param name="layout">The cluster.</param>
     /// <param name="section">What stands below <c>service:</c>. Its paths start at the scenarios' folder.</param>
+    /// <param name="project">What its Compose files have; null if they haven't been read.</param>
     /// <exception cref="ScenarioException">The section is wrong, or the layout has no brokers.</exception>
-    public ServiceScenarios(Layout layout, YamlMap section)
+    public ServiceScenarios(Layout layout, YamlMap section, ServiceProject? project = null)
     {
+        (_project, _created) = (project, project is null ? new([], [], HasUnread: false) : ProjectTopics.Of(project));
         var reading = new Reading($"run {Name}");
         var service = new ServiceReader().Read(section, "", reading)?.Value;
         (_layout, _section, _topology) = (layout, section, layout.Read() with { Exists = false });
@@ -38,6 +45,28 @@ internal sealed class ServiceScenarios
             throw new ScenarioException([Problem.Of(layout.Name, "has no brokers, so no service can use it")]);
         }
     }
+
+    /// <summary>Whether no output can be blocked, so that the third scenario only kills the service.</summary>
+    public bool IsKillPlain => !WritesTopic && !WritesDatabase && _service.Input.Url is null;
+
+    private bool WritesTopic => _service.OutputTopics.Contains(_service.MainOutput);
+
+    private bool WritesDatabase
+    {
+        get
+        {
+            var hasDatabase = _project is not { Databases.Count: 0 };
+            return _service.OutputCommand is null
+                ? !WritesTopic && hasDatabase
+                : !WritesTopic || (_service.OutputPlace != _service.Name && hasDatabase);
+        }
+    }
+
+    private List<string> NotChecked =>
+    [
+        .. _topology.Security is null ? [] : new[] { WithoutSecurity },
+        .. _project is { TopicJobs.Count: > 0 } || _service.SetUp is not null ? new[] { WithMoreReplicas } : [],
+    ];
 
     /// <summary>The section of a service that reads one topic.</summary>
     public static YamlMap Section(string composeFile, string service, string input, IEnumerable<string> outputs) =>
@@ -57,8 +86,7 @@ internal sealed class ServiceScenarios
         root => new ServiceScenarios(layout, Map(ValueOf(root, ServiceReader.Key))).Move(Map(root), read.Required));
 
     /// <summary>Each scenario's file name and text.</summary>
-    /// <param name="hasDatabase">Whether a container starts that the service may write to.</param>
-    public IReadOnlyList<(string File, string Text)> Write(bool hasDatabase = true)
+    public IReadOnlyList<(string File, string Text)> Write()
     {
         var name = YamlText.Word(_service.Name);
         var leader = $"output-leader: {name}";
@@ -67,7 +95,6 @@ internal sealed class ServiceScenarios
             ? ("its group's", "coordinator", $"group-coordinator: {name}")
             : ("a partition's", "leader", leader);
         var brokers = YamlText.List(_topology.Brokers.Select(broker => broker.Name));
-        var kills = KillsInOutages(name, brokers, hasDatabase);
         return
         [
             Scenario("zone-loses-power", "a zone loses power", $$"""
@@ -78,7 +105,9 @@ internal sealed class ServiceScenarios
                 - { after: 1s, as: outage, kill: { {{dying}} } }
                 - { after: {{Outage(isSilent: false)}}, start: { same-as: outage } }
                 """),
-            kills.Length > 0 ? Scenario("killed-in-outage", "it is killed while it can't write", kills) : KillAtWork(name),
+            IsKillPlain
+                ? KillAtWork(name)
+                : Scenario("killed-in-outage", "it is killed while it can't write", KillsInOutages(name, brokers)),
             Scenario("starts-in-outage", "it starts while Kafka is down", $$"""
                 - { after: 1s, stop: { service: {{name}} } }
                 - { after: 0s, as: outage, kill: { node: {{brokers}} } }
@@ -95,22 +124,18 @@ internal sealed class ServiceScenarios
         """);
 
     // A service that waits for one write never gets to the next, so each thing that it writes to has its own outage.
-    private string KillsInOutages(string name, string brokers, bool hasDatabase)
+    private string KillsInOutages(string name, string brokers)
     {
-        var writesTopic = _service.OutputTopics.Contains(_service.MainOutput);
-        var writesDatabase = _service.OutputCommand is null
-            ? !writesTopic && hasDatabase
-            : !writesTopic || (_service.OutputPlace != _service.Name && hasDatabase);
         var afterCommit = $"service: {name}, after: commit";
         var rounds = new List<(string Reason, string Outage, string Kill, string Heal)>();
-        if (writesTopic)
+        if (WritesTopic)
         {
             rounds.Add((
                 "No failover ends this outage. The service still gets inputs, and can commit them, but its writes wait.",
                 $"as: outage, isolate: {{ output-leader: {name}, from: clients }}", afterCommit, "same-as: outage"));
         }
 
-        if (writesDatabase)
+        if (WritesDatabase)
         {
             rounds.Add((
                 "The service still gets inputs, and can commit them, but its writes to the database wait.",
@@ -133,7 +158,8 @@ internal sealed class ServiceScenarios
             """));
     }
 
-    // Every broker leads a part of each. The input has one partition more, so that a key's input and output differ.
+    // A service may write to the partition that it has read from, so topics without a number of the team's get the same.
+    // Without any, every broker leads a part of each.
     private List<TopicLayout> Topics
     {
         get
@@ -142,20 +168,34 @@ internal sealed class ServiceScenarios
             var replicas = Math.Min(brokers, MaxReplicas);
             var usual = _topology.Topics.MaxBy(topic => topic.Replication)
                 ?? new("", 1, replicas, Math.Max(1, replicas - 1));
+            var names = _service.Topics.Union(_created.OfBrokers.Select(topic => topic.Name)).DefaultIfEmpty("kafkachaos");
+            var partitions = _service.Topics.Max(OwnPartitions) ?? Math.Min(brokers, MaxPartitions);
             return
             [
-                .. from name in _service.Topics.DefaultIfEmpty("kafkachaos")
+                .. from name in names
                    let model = _topology.Topics.FirstOrDefault(topic => topic.Name == name) ?? usual
-                   let partitions = Math.Min(brokers, MaxPartitions) + (name == _service.Input.Topic ? 1 : 0)
-                   select model with { Name = name, Partitions = partitions },
+                   select model with { Name = name, Partitions = OwnPartitions(name) ?? partitions },
             ];
         }
     }
 
     private static YamlMap Parse(string text) => (YamlMap)YamlDocument.Parse(text, $"{Name}.yaml", new Problems())!;
 
+    // A layout that has all topics of the service describes its production. Another may share a name by chance.
+    private int? OwnPartitions(string topic)
+    {
+        var laidOut = _topology.Topics.FirstOrDefault(own => own.Name == topic);
+        var isOfService = !_service.Topics.Except(_topology.Topics.Select(own => own.Name)).Any();
+        var filesHaveNumber = _service.Topics.Any(name => _created.PartitionsOf(name) is not null);
+        var followsLayout = laidOut?.Placement is not null || isOfService || !filesHaveNumber;
+        return (followsLayout ? laidOut?.Partitions : null) ?? _created.PartitionsOf(topic);
+    }
+
     private YamlMap Move(YamlMap root, Scenario own)
     {
+        // The service may need all topics of its scenario, and as many partitions.
+        var topics = own.Topology.Topics.Select(topic => new FoundTopic(topic.Name, topic.Partitions, null));
+        _created = _created with { OfBrokers = [.. topics] };
         var waits = new LayoutWaits(own, _topology);
         var brokers = own.Topology.Brokers.Select(broker => broker.Name).ToHashSet();
         var moved = Set(root, "topology", _ => WrittenTopology());
@@ -189,7 +229,7 @@ internal sealed class ServiceScenarios
             $"{ServiceReader.Key}:\n{YamlText.Indented(_section).TrimEnd()}",
             $"{RootReader.StepsKey}:\n  {steps.ReplaceLineEndings("\n  ")}",
             $"topology:\n{YamlText.Indented(WrittenTopology()).TrimEnd()}",
-            _topology.Security is null ? null : $"{RootReader.NotCheckedKey}: {WithoutSecurity}",
+            NotChecked.Count == 0 ? null : $"{RootReader.NotCheckedKey}: {YamlText.List(NotChecked.Select(YamlText.Word))}",
         ];
         return ($"{_service.Name}-{name}.yaml", string.Concat(lines.OfType<string>().Select(line => $"{line}\n")));
     }

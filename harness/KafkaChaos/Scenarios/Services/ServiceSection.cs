@@ -68,7 +68,7 @@ internal static class ServiceSection
             }
 
             var full = Path.GetFullPath(Path.Combine(Path.GetDirectoryName(reading.File) ?? "", path));
-            if (!(isFolder ? Directory.Exists(full) : File.Exists(full)))
+            if (UserEnvironment.IsHere && !(isFolder ? Directory.Exists(full) : File.Exists(full)))
             {
                 reading.Problems.Error(paths.At, $"{ServiceReader.Key}.{key}", $"there is no {(isFolder ? "folder" : "file")} {full}");
             }

@@ -1,3 +1,5 @@
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Scenarios;
 
 /// <summary>The settings that a topic can have. Each takes the values of the broker's setting that it overrides.</summary>

@@ -6,7 +6,7 @@ using KafkaChaos.Probing;
 
 namespace KafkaChaos.Workloads;
 
-/// <summary>Finds and changes the leaders of a service's partitions, while the cluster is healthy.</summary>
+/// <summary>Finds and changes the leaders and replicas of a service's partitions, while the cluster is healthy.</summary>
 internal sealed class PartitionLeaders(ICluster cluster) : IDisposable
 {
     // Confluent.Kafka lacks this request. Kafka has it from 2.4 on.
@@ -46,7 +46,54 @@ internal sealed class PartitionLeaders(ICluster cluster) : IDisposable
         }
     }
 
+    /// <summary>Gives the topics that others have created as many replicas as the topology's have.</summary>
+    /// <remarks>A job that is written for one broker asks for one replica. A fault would stop or lose that one.</remarks>
+    /// <exception cref="WaitException">The cluster didn't add them.</exception>
+    public async Task ReplicateAsync(CancellationToken cancellationToken)
+    {
+        var topics = cluster.Topology.Topics;
+        var wanted = topics.Select(topic => topic.Replication).DefaultIfEmpty().Max();
+        var zones = cluster.Brokers.ToDictionary(broker => broker.Node.Id, broker => broker.Node.Zone);
+        var asked = new HashSet<ServicePartition>();
+        await Wait.UntilAsync("other topics to have all their replicas", SetupRequest.Patience, LookAsync, cancellationToken);
+
+        async Task<Look> LookAsync(CancellationToken cancelled)
+        {
+            var lacking = (
+                from topic in _admin.GetMetadata(SetupRequest.Patience).Topics
+                where IsOfOthers(topic.Topic)
+                from partition in topic.Partitions
+                where partition.InSyncReplicas.Length < wanted
+                select (Name: new ServicePartition(topic.Topic, partition.PartitionId), partition.Replicas)).ToList();
+            foreach (var (name, replicas) in lacking.Where(partition => partition.Replicas.Length < wanted))
+            {
+                if (!asked.Contains(name) && await ReorderAsync(name, Spread(replicas, wanted, zones, name.Partition), cancelled))
+                {
+                    asked.Add(name);
+                }
+            }
+
+            return new(lacking.Count == 0, lacking is [var first, ..] ? $"{first.Name} has too few in sync" : "");
+        }
+
+        bool IsOfOthers(string topic) =>
+            !topic.StartsWith("__", StringComparison.Ordinal) && topic != MetadataProbe.Topic && topics.All(own => own.Name != topic);
+    }
+
     public void Dispose() => _admin.Dispose();
+
+    /// <summary>Adds replicas, each in a zone that has the fewest. The partition's number chooses among equal brokers.</summary>
+    internal static List<int> Spread(IEnumerable<int> replicas, int wanted, IReadOnlyDictionary<int, string> zones, int partition)
+    {
+        var spread = replicas.ToList();
+        while (spread.Count < Math.Min(wanted, zones.Count))
+        {
+            spread.Add(zones.Keys.Except(spread).MinBy(broker =>
+                (spread.Count(replica => zones[replica] == zones[broker]), (broker + partition) % zones.Count)));
+        }
+
+        return spread;
+    }
 
     // On ZooKeeper, only the controller takes the request.
     private async Task<bool> ReorderAsync(

@@ -1,5 +1,5 @@
 using KafkaChaos.Histories;
-using KafkaChaos.Scenarios;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 

@@ -18,6 +18,7 @@ internal sealed class ServiceContainers : IServiceContainers
     private readonly DatabaseIsolation _database;
     private readonly ServiceReadiness _readiness;
     private readonly StackReadiness _stack;
+    private readonly Action<string> _say;
     private Task _following = Task.CompletedTask;
 
     /// <param name="agent">Asked for only by a step that isolates the database.</param>
@@ -31,7 +32,7 @@ internal sealed class ServiceContainers : IServiceContainers
         Recorder recorder,
         Action<string> say)
     {
-        _stack = new(engine, launch, say) { AwaitsPorts = true };
+        (_stack, _say) = (new(engine, launch, say) { AwaitsPorts = true }, say);
         (_engine, _project, _launch, _logs) = (engine, project, launch, new(engine, launch));
         _feed = new(engine, run, _logs, recorder);
         _database = new(project, launch, agent);
@@ -39,6 +40,8 @@ internal sealed class ServiceContainers : IServiceContainers
     }
 
     public ServiceSecrets Secrets => _project.Secrets;
+
+    public bool HasTopicJobs => _project.TopicJobs.Count > 0;
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
@@ -48,7 +51,9 @@ internal sealed class ServiceContainers : IServiceContainers
             await _launch.StartAsync(cancellationToken);
 
             // A developer starts the service only when its infrastructure is up.
-            await _stack.AwaitAsync(_project.Service.IsOnHost ? _project.Started : [], cancellationToken);
+            var awaited = _project.Service.IsOutside ? _project.Started.Where(_project.IsOfFiles) : _project.SetUpJobs;
+            await _stack.AwaitAsync(awaited, cancellationToken);
+            await _launch.StartImageAsync(_say, cancellationToken);
         });
     }
 

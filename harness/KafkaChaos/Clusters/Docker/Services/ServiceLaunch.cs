@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Docker.DotNet;
 using Docker.DotNet.Models;
 using KafkaChaos.Model;
@@ -21,24 +22,27 @@ internal sealed class ServiceLaunch(DockerEngine engine, ComposeProject project,
     /// <exception cref="EnvironmentException">One can't be pulled or built.</exception>
     public async Task GetImagesAsync(ClientImages images, Action<string> say, CancellationToken cancellationToken)
     {
-        var pulled = project.Started.Where(entry => Isolated.BuilderOf(entry) is null).ToList();
-        foreach (var entry in pulled)
+        var pulled = project.Started.Where(entry => project.BuilderOf(entry) is null).OrderByDescending(IsPulledAnew);
+        foreach (var entry in pulled.DistinctBy(entry => entry.Image))
         {
-            _images[entry.Image!] =
-                await images.PullAsync(WithTag(entry.Image!), $"service {entry.Name}", say, cancellationToken);
+            _images[entry.Image!] = await PullAsync(entry, images, say, cancellationToken);
         }
 
-        if (pulled.Count < project.Started.Count)
+        if (project.Builds is [_, ..] builds)
         {
-            say($"Docker Compose builds {string.Join(", ", project.Started.Except(pulled).Select(entry => entry.Name))}");
-            await ComposeAsync("build", ["build"], _ => "none", cancellationToken);
+            say($"Docker Compose builds {string.Join(", ", builds.Select(entry => entry.Name))}");
+            if (await ComposeAsync(["build"], Isolated.WriteBuilds(), cancellationToken) is { } error)
+            {
+                throw Failure("build", error);
+            }
         }
     }
 
+    /// <summary>Starts the services of the Compose files.</summary>
     /// <exception cref="EnvironmentException">One could not be started.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        if (project.Started.Count == 0)
+        if (!project.Started.Any(project.IsOfFiles))
         {
             return;
         }
@@ -47,13 +51,11 @@ internal sealed class ServiceLaunch(DockerEngine engine, ComposeProject project,
         timeout.CancelAfter(StartTimeout);
         try
         {
-            await (project is ServiceProject { Service.Image: { } image } alone
-                ? Task.WhenAll(alone.Service.InstanceNames.Select(instance => StartAsync(alone, instance, _images[image])))
-                : ComposeAsync("start", ["up", "--detach", "--no-build", "--pull=never"], Network.ModeOf, timeout.Token));
-        }
-        catch (DockerApiException refused)
-        {
-            throw Failure("start", EngineFailure.Said(refused));
+            string[] command = ["up", "--detach", "--no-build", "--pull=never"];
+            if (await ComposeAsync(command, Isolated.Write(Network.ModeOf, _images), timeout.Token) is { } error)
+            {
+                throw Failure("start", error);
+            }
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -62,20 +64,76 @@ internal sealed class ServiceLaunch(DockerEngine engine, ComposeProject project,
         }
     }
 
+    /// <summary>Starts the instances of a service that is only an image, if the project has one.</summary>
+    /// <exception cref="EnvironmentException">One could not be started.</exception>
+    public async Task StartImageAsync(Action<string> say, CancellationToken cancellationToken)
+    {
+        if (project is not ServiceProject { Service.Image: { } name } alone)
+        {
+            return;
+        }
+
+        try
+        {
+            var exposed = (await engine.Client.Images.InspectImageAsync(_images[name], cancellationToken)).Config?.ExposedPorts;
+            foreach (var port in alone.PortsForImage.Where(port => exposed?.ContainsKey($"{port.Number}/tcp") == true))
+            {
+                say($"warning: {name} exposes port {port.Number}, but can't listen there, because it leads to {port.Service.Name}");
+            }
+
+            await Task.WhenAll(alone.Service.InstanceNames.Select(instance => StartAsync(alone, instance, _images[name])));
+        }
+        catch (DockerApiException refused)
+        {
+            throw Failure("start", EngineFailure.Said(refused));
+        }
+    }
+
+    // The engine's copy may be old, or for another processor.
+    private static bool IsPulledAnew(ComposeEntry entry) => entry.Text("platform") is not null
+        || entry.Text("pull_policy") is not (null or "never" or "missing" or "if_not_present" or "build");
+
     // Without one, Docker's API pulls every tag.
     private static string WithTag(string image) =>
         image.Split('/')[^1].Contains(':', StringComparison.Ordinal) ? image : $"{image}:latest";
 
-    private async Task ComposeAsync(
-        string purpose, string[] command, Func<string, string> networkMode, CancellationToken cancellationToken)
+    /// <returns>The name under which the engine has the image.</returns>
+    private async Task<string> PullAsync(
+        ComposeEntry entry, ClientImages images, Action<string> say, CancellationToken cancellationToken)
     {
-        var folder = Path.GetDirectoryName(project.Files[0]);
-        string[] arguments = [$"--project-name={Isolated.Name}", $"--project-directory={folder}", "--file=-", .. command];
-        var model = Isolated.Write(networkMode, _images).ToJsonString();
-        if (await ComposeProgram.RunAsync(arguments, model, engine.Endpoint.Variable.Value, cancellationToken) is (_, { } error))
+        var image = WithTag(entry.Image!);
+        var served = ImageMirror.Parse(Environment.GetEnvironmentVariable(ImageMirror.Variable)).Serving(image);
+        if (IsPulledAnew(entry))
         {
-            throw Failure(purpose, error);
+            say($"Docker Compose pulls {served}");
+            if (await PullByComposeAsync() is not { } error)
+            {
+                return served;
+            }
+
+            say($"warning: {served} can't be pulled, so Docker's copy is used if it has one: {project.Secrets.Excerpt(error)}");
         }
+
+        try
+        {
+            return await images.PullAsync(image, $"service {entry.Name}", say, cancellationToken);
+        }
+        catch (EnvironmentException) when (LinkedMachine.Current is not null && !IsPulledAnew(entry))
+        {
+            // Only the user's own machine has their logins.
+            return await PullByComposeAsync() is { } error ? throw Failure("pull an image of", error) : served;
+        }
+
+        Task<string?> PullByComposeAsync() => ComposeAsync(["pull", "--quiet"], Isolated.WritePull(entry, served), cancellationToken);
+    }
+
+    /// <returns>Why it failed; null if it didn't.</returns>
+    private async Task<string?> ComposeAsync(string[] command, JsonObject model, CancellationToken cancellationToken)
+    {
+        var folder = project.Files.Take(1).Select(file => $"--project-directory={Path.GetDirectoryName(file)}");
+        string[] arguments = [$"--project-name={Isolated.Name}", .. folder, "--file=-", .. command];
+        var dockerHost = engine.Endpoint.Variable.Value;
+        return (await ComposeProgram.RunAsync(arguments, model.ToJsonString(), dockerHost, cancellationToken)).Error;
     }
 
     private async Task StartAsync(ServiceProject alone, string instance, string image)

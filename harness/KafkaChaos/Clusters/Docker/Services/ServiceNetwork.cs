@@ -53,13 +53,19 @@ internal sealed class ServiceNetwork(DockerEngine engine, ComposeProject project
             .. _expected.KafkaPorts.Select(port => Route(port, ((ICluster)cluster).AllBrokers)),
             .. _expected.ZooKeeperPorts.Select(port => Route(port, cluster.Ensemble)),
         ];
-        await Task.WhenAll(owners.Select(owner => ForwardAsync(owner, routes, cancellationToken)));
+        await Task.WhenAll(owners.Select(owner => ForwardAsync(owner, [.. routes, .. PublishedRoutes(owner)], cancellationToken)));
     }
 
     public string ModeOf(string container) => $"container:{Places[container].Id}";
 
     private static string Route(int port, IEnumerable<INode> nodes) =>
         $"{Loopback}:{port}={string.Join(',', nodes.Select(node => node.Endpoint))}";
+
+    // An image that stands in for a program on the developer's machine finds the other services as that program would.
+    private IEnumerable<string> PublishedRoutes(string owner) =>
+        from port in project is ServiceProject tested && tested.Service.InstanceNames.Contains(owner) ? tested.PortsForImage : []
+        where !ForwardedPorts.Contains(port.Number)
+        select $"{PortForwarder.Plain}{Loopback}:{port.Number}={AddressOf(port.Service)}:{port.Target}";
 
     private IEnumerable<(string Name, string Address)> ExtraHosts() =>
         from line in project.Started.SelectMany(entry => entry.Texts("extra_hosts"))

@@ -22,7 +22,7 @@ internal sealed class StackReadiness(DockerEngine engine, ServiceLaunch launch, 
 
     private async Task AwaitReadyAsync(ComposeEntry service, CancellationToken cancellationToken)
     {
-        var isJob = ComposeStack.IsSetUp(service);
+        var isJob = launch.Project.SetUpJobs.Contains(service);
         string? trouble = null;
         try
         {
@@ -48,7 +48,10 @@ internal sealed class StackReadiness(DockerEngine engine, ServiceLaunch launch, 
                 { Health.Status: "unhealthy" } => "is unhealthy",
                 _ => null,
             };
-            var isSettled = trouble is not null || state is not { Running: true };
+
+            // With `restart: always`, a job that has done its work never stays down.
+            var isDone = isJob && state is { Restarting: true, ExitCode: 0 };
+            var isSettled = trouble is not null || isDone || state is not { Running: true };
             return new(isSettled || (!isJob && await IsReadyAsync(service, cancelled)), "");
         }
     }

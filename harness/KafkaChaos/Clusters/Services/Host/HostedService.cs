@@ -20,6 +20,8 @@ internal sealed class HostedService(
 
     public ServiceSecrets Secrets => project.Secrets;
 
+    public bool HasTopicJobs => containers.HasTopicJobs;
+
     public string? UnusedKafka => _instance is null || localhost.HadKafkaClient ? null : localhost.Bootstrap;
 
     /// <summary>Takes the ports that the service's commands use.</summary>

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Scenarios;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Reflection;
 using System.Text.RegularExpressions;
 using Confluent.Kafka;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Scenarios;
 

@@ -1,4 +1,4 @@
-namespace KafkaChaos.Scenarios;
+namespace KafkaChaos.Model;
 
 /// <summary>Finds what was probably meant by a mistyped word.</summary>
 internal static class NearMiss

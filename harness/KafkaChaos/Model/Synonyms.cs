@@ -1,4 +1,4 @@
-namespace KafkaChaos.Scenarios;
+namespace KafkaChaos.Model;
 
 /// <summary>Words that people use for what the language calls otherwise, or in one place so and in another so.</summary>
 internal static class Synonyms

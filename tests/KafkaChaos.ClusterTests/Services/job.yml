@@ -1,0 +1,19 @@
+# As teams write it for one broker: the job knows neither that "parcels" exists, nor that there are three brokers.
+services:
+  queue:
+    image: confluentinc/cp-kafka:7.9.0
+    environment:
+      KAFKA_ADVERTISED_LISTENERS: INTERNAL://queue:19092
+
+  topics:
+    image: kafkachaos/kafka:3.9.2
+    command: sh /topics.sh
+    volumes: ["./topics.sh:/topics.sh", "./kafka-topics.sh:/opt/kafka/bin/kafka-topics.sh:ro"]
+
+  shipping:
+    image: kafkachaos/services:bookworm
+    command: python -u /same-partition.py
+    stop_signal: SIGKILL
+    volumes: ["./same-partition.py:/same-partition.py", "./labels:/labels"]
+    depends_on:
+      topics: { condition: service_completed_successfully }
