@@ -54,4 +54,12 @@ var up = new Command("up", "The start of up, its throughput by localhost, and wh
 up.SetAction((parsed, token) => parsed.GetValue(minutes) > 0
     ? UpBenchmark.MeasureMemoryAsync(parsed.GetValue(minutes), token)
     : UpBenchmark.RunAsync(parsed.GetValue(upPairs), parsed.GetValue(apart), token));
-return await Guarded.InvokeAsync(new RootCommand("Measure KafkaChaos side by side with what it is compared to.") { start, up, plan, folder, advise, faults, latency, power, load, check, signals, partitions }, args);
+var verdicts = Counts.Option("--rounds", "How many times.", 3);
+var service = new Command("service", "The time to the first verdict of run service.") { verdicts };
+service.SetAction((parsed, token) => ServiceBenchmark.RunAsync(parsed.GetValue(verdicts), token));
+if (args is [ServiceBenchmark.RelayCommand, var bootstrap])
+{
+    ServiceBenchmark.Relay(bootstrap);
+}
+
+return await Guarded.InvokeAsync(new RootCommand("Measure KafkaChaos side by side with what it is compared to.") { start, up, service, plan, folder, advise, faults, latency, power, load, check, signals, partitions }, args);

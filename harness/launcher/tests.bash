@@ -83,6 +83,8 @@ install_second_tier_tools() {
   command -v ip >/dev/null || packages+=(iproute2)
   command -v java >/dev/null || packages+=(default-jre-headless)
   [ -d /usr/lib/python3/dist-packages/kafka ] || packages+=(python3-kafka)
+  [ -d /usr/lib/python3/dist-packages/confluent_kafka ] || packages+=(python3-confluent-kafka)
+  [ -d /usr/lib/python3/dist-packages/pg8000 ] || packages+=(python3-pg8000)
   if [ "$tier" = all ]; then
     command -v javac >/dev/null || packages+=(default-jdk-headless)
     command -v npm >/dev/null || packages+=(npm)

@@ -12,6 +12,8 @@ from confluent_kafka import OFFSET_END, Consumer, KafkaError, KafkaException, Pr
 BUG = os.environ.get("BUG", "none")
 PARTITION_BY = os.environ.get("PARTITION_BY", "id")
 DATABASE_HOST = os.environ.get("DATABASE_HOST")
+DATABASE_PORT = int(os.environ.get("DATABASE_PORT", 5432))
+HTTP_PORT = int(os.environ.get("HTTP_PORT", 8080))
 SECONDS_PER_INPUT = float(os.environ.get("SECONDS_PER_INPUT", 0))
 COMMIT_SECONDS = float(os.environ.get("COMMIT_SECONDS", 1))
 KAFKA = {
@@ -53,7 +55,7 @@ class Requests(BaseHTTPRequestHandler):
 
 
 def serve() -> None:
-    threading.Thread(target=ThreadingHTTPServer(("", 8080), Requests).serve_forever).start()
+    threading.Thread(target=ThreadingHTTPServer((os.environ.get("HTTP_HOST", ""), HTTP_PORT), Requests).serve_forever).start()
     while True:
         producer.poll(1)
 
@@ -63,7 +65,7 @@ def to_topic(parcel: bytes) -> None:
 
 
 def to_database():
-    database = pg8000.connect(user="postgres", host=DATABASE_HOST)
+    database = pg8000.connect(user="postgres", host=DATABASE_HOST, port=DATABASE_PORT)
     database.autocommit = True
     cursor = database.cursor()
     cursor.execute("CREATE TABLE IF NOT EXISTS shipped (id text PRIMARY KEY)")

@@ -16,6 +16,7 @@ public sealed class CommandLineTests
     [TestCase("run --move-to move --rollbacks move --topology move", "run move")]
     [TestCase("run --only spread spread --throughput 1MB/s --yes", "run spread")]
     [TestCase("run clients --platform msk --no-agent", "run clients")]
+    [TestCase("run service compose.yml --input orders -- ./gradlew -q run --args=--help", "run service")]
     [TestCase("run --only upgrade", "run")]
     [TestCase("run scenarios --skip clients", "run")]
     [TestCase("run a.yaml upgrade", "run")]

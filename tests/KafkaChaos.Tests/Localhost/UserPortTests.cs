@@ -117,6 +117,35 @@ internal sealed class UserPortTests(bool isLinked)
         await stalled;
     }
 
+    [Test]
+    public async Task Port_Closed_BreaksItsConnectionsOffAndCanBeTakenAgain(CancellationToken cancellationToken)
+    {
+        using var server = new EchoServer();
+        using var port = await TakeAsync(0, server.Address);
+        using var client = await ConnectAsync(port, cancellationToken);
+        await client.Client.SendAsync(new byte[1], cancellationToken);
+        await client.Client.ReceiveAsync(new byte[1], cancellationToken);
+
+        await port.CloseAsync();
+
+        await Assert.ThrowsAsync<SocketException>(async () => await client.Client.ReceiveAsync(new byte[1], cancellationToken));
+        using var again = await TakeAsync(port.Number, server.Address);
+        using var next = await ConnectAsync(again, cancellationToken);
+        await AssertEchoesAsync(next, 1, cancellationToken);
+    }
+
+    [Test]
+    public async Task Request_ToTheUsersMachine_ReachesItsLocalhost(CancellationToken cancellationToken)
+    {
+        using var service = new EchoServer();
+        using var relay = _user?.RelayTo(service.Address.Port);
+        using var client = new TcpClient();
+
+        await client.ConnectAsync(IPAddress.Loopback, relay?.Port ?? service.Address.Port, cancellationToken);
+
+        await AssertEchoesAsync(client, 200_000, cancellationToken);
+    }
+
     private static Socket Refusing()
     {
         var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);

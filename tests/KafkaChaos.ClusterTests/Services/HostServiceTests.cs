@@ -1,0 +1,123 @@
+using System.Net;
+using System.Net.Sockets;
+using KafkaChaos.Checking;
+using KafkaChaos.Clusters;
+using KafkaChaos.Histories;
+using NUnit.Framework;
+
+namespace KafkaChaos.ClusterTests;
+
+/// <summary>A service that is a command on this machine, beside a Compose file with only its infrastructure.</summary>
+internal sealed class HostServiceTests : ClusterTest
+{
+    private const string Records = "--input parcels --output shipped";
+
+    // Its writes of the outage are in the relay's socket when it dies. They must not arrive after the heal.
+    [Test]
+    public async Task Service_ThatCommitsEarly_LosesInputsAndLeavesNoProcess()
+    {
+        var plant = new HostedPlant(Runs);
+
+        using var tool = await plant.StartAsync("killed-in-outage", $"{Records} --env BUG=commits-early");
+
+        var run = await ReadAsync(plant, tool, exitCode: 1);
+        Assert.That(run.Judge().Findings.Single(finding => finding.Verdict == Verdict.Failed).Cause, Does.Contain("committed offset"));
+        Assert.That(run.History.Of<ServiceProcess>().Single(end => end.Change == ServiceChange.Ended).Connections, Is.GreaterThan(1));
+        Assert.That(plant.Processes.Select(IsAlive), Is.EqualTo([false, false]));
+        Assert.That(tool.Output.Split("can reach your files and your network"), Has.Length.EqualTo(2));
+    }
+
+    [OnlyWithAll]
+    [TestCase("answers-early", 1)]
+    [TestCase("none", 0)]
+    public async Task Service_WithRequestsASetUpAndAQueryOnTheHost_FailsOnlyWithItsBug(string bug, int exitCode)
+    {
+        var plant = new HostedPlant(Runs);
+        var database = $"import pg8000; cursor = pg8000.connect(user='postgres', port={plant.DatabasePort}).cursor()";
+
+        // The set-up fails until the service has made its table.
+        using var tool = await plant.StartAsync(
+            "killed-in-outage",
+            $"{plant.Requests} --env BUG={bug} --env DATABASE_HOST=localhost",
+            "--set-up", $"/usr/bin/python3 -c \"{database}; cursor.execute('select * from shipped'); print('is set up')\"",
+            "--output-command", $"/usr/bin/python3 -c \"{database}; cursor.execute('select id from shipped'); print(cursor.fetchall())\"");
+
+        await ReadAsync(plant, tool, exitCode);
+        var log = Directory.GetFiles(plant.Results, "shipping.set-up.log", SearchOption.AllDirectories).Single();
+        Assert.That(await File.ReadAllTextAsync(log), Does.EndWith("is set up\n"));
+    }
+
+    [Test]
+    [OnlyWithAll]
+    public async Task Service_BesideAnotherClientOfKafka_IsNotJudged()
+    {
+        var plant = new HostedPlant(Runs);
+        using var tool = await plant.StartAsync("killed-in-outage", Records);
+        await tool.PrintedAsync("shipping runs");
+
+        using var stranger = new TcpClient("localhost", plant.KafkaPort);
+
+        await ReadAsync(plant, tool, exitCode: 2);
+        Assert.That(tool.Output, Does.Contain("a kill would prove nothing").And.Contain($"{Environment.ProcessId})"));
+    }
+
+    [OnlyWithAll]
+    [TestCase("--input parcels", "--output shipped")]
+    [TestCase("--output shipped", "--input parcels")]
+    [TestCase("--input parcel --output shipped", "--input parcels")]
+    public async Task WarmUp_WithAMissingOrWrongTopic_NamesTheRealOne(string options, string remedy)
+    {
+        var plant = new HostedPlant(Runs);
+
+        using var tool = await plant.StartAsync("starts-in-outage", options);
+
+        await ReadAsync(plant, tool, exitCode: 2);
+        Assert.That(tool.Output, Does.Contain($"Use {remedy}"));
+    }
+
+    [Test]
+    public async Task Port_OfKafkaTheDatabaseOrTheRequests_IsRefusedIfTaken([Range(0, 2)] int which)
+    {
+        var plant = new HostedPlant(Runs);
+        var port = new[] { plant.KafkaPort, plant.DatabasePort, plant.HttpPort }[which];
+        using var other = new TcpListener(IPAddress.Loopback, port);
+        other.Start();
+
+        using var tool = await plant.StartAsync("starts-in-outage", $"{plant.Requests} --output shipped");
+
+        Assert.That(await tool.ExitAsync(), Is.EqualTo(3), tool.Output);
+        Assert.That(tool.Output, Does.Contain($"Port {port} is taken").And.Not.Contain("starting the cluster"));
+    }
+
+    [Test]
+    [OnlyWithAll]
+    public async Task Tool_Killed_LeavesNoProcessOfTheService()
+    {
+        var plant = new HostedPlant(Runs);
+        using var tool = await plant.StartAsync("starts-in-outage", Records);
+        await tool.PrintedAsync("has members");
+        var trace = (await tool.TraceAsync(Engine))!;
+        Assert.That(plant.Processes.Select(IsAlive), Is.EqualTo([true]));
+
+        tool.Signal(Signal.Kill);
+
+        await Wait.UntilAsync("the guard and the watcher to remove everything", TimeSpan.FromMinutes(1), PollAsync, CancellationToken.None);
+
+        async Task<Look> PollAsync(CancellationToken cancellationToken)
+        {
+            List<string> left = [.. plant.Processes.Where(IsAlive), .. await new Cleaner(Engine).LeftoversAsync(trace.Run, cancellationToken)];
+            return new(left.Count == 0, string.Join(", ", left));
+        }
+    }
+
+    // A process that has ended has no folder, also while nobody has collected it.
+    private static bool IsAlive(string process) => Directory.Exists($"/proc/{process}/cwd");
+
+    private static async Task<RecordedRun> ReadAsync(HostedPlant plant, ToolProcess tool, int exitCode)
+    {
+        Assert.That(await tool.ExitAsync(), Is.EqualTo(exitCode), tool.Output);
+        var run = await RecordedRun.ReadAsync(Directory.GetDirectories(plant.Results, "*-shipping-*").Single(), CancellationToken.None);
+        Assert.That(run.History.Of<LeftoverAudit>().Single().Items, Is.Empty);
+        return run;
+    }
+}

@@ -1,0 +1,61 @@
+using System.Diagnostics;
+using KafkaChaos.Runs;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Services;
+
+/// <summary>A file alone runs nothing on the user's machine. The tool asks before it looks for Docker.</summary>
+[Platform("Linux")]
+[CancelAfter(120_000)]
+internal sealed class HostConsentTests
+{
+    [TestCase("host-command: [touch, ran], env: { LD_PRELOAD: evil.so }", "LD_PRELOAD=evil.so touch ran", "")]
+    [TestCase("image: app, set-up: touch ran", "sh -c 'touch ran'", "y\n")]
+    [TestCase("image: app, output-command: touch ran, output-container: localhost", "sh -c 'touch ran'", "no\n")]
+    public async Task Run_OfAFileWithAHostCommand_ShowsItAndEndsWithoutAYes(
+        string keys, string shown, string answer, CancellationToken cancellationToken)
+    {
+        var folder = Directory.CreateTempSubdirectory("kafkachaos-consent-");
+        try
+        {
+            await File.WriteAllTextAsync(Path.Combine(folder.FullName, "app.yaml"), ScenarioWith(keys), cancellationToken);
+
+            // A folder is a batch, which takes another way than one file.
+            var (code, output) = await RunAsync(folder.FullName, answer.Length == 0 ? "app.yaml" : ".", answer, cancellationToken);
+
+            Assert.That(code, Is.EqualTo(ExitCode.Cancelled), output);
+            Assert.That(output, Does.Contain("can reach your files and your network").And.Contain($"  {shown}  (in {folder.FullName})"));
+            Assert.That(folder.GetFileSystemInfos().Select(entry => entry.Name), Is.EqualTo(["app.yaml"]));
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    private static string ScenarioWith(string keys) => $$"""
+        question: Does it?
+        service: { name: app, input: { topic: in }, {{keys}} }
+        steps: [{ after: 1s, kill: { service: app } }]
+        topology:
+          zones: { a: { combined: 1 } }
+          kafka: { version: 4.3.1, metadata: kraft }
+          topics: { in: { partitions: 1, replication: 1, min.insync.replicas: 1 } }
+        """;
+
+    private static async Task<(int Code, string Errors)> RunAsync(
+        string folder, string scenarios, string answer, CancellationToken cancellationToken)
+    {
+        using var tool = Process.Start(new ProcessStartInfo("dotnet", [typeof(Tool.Home).Assembly.Location, "run", scenarios, "--runs", "runs"])
+        {
+            WorkingDirectory = folder,
+            RedirectStandardInput = true,
+            RedirectStandardError = true,
+        })!;
+        await tool.StandardInput.WriteAsync(answer);
+        tool.StandardInput.Close();
+        var errors = await tool.StandardError.ReadToEndAsync(cancellationToken);
+        await tool.WaitForExitAsync(cancellationToken);
+        return (tool.ExitCode, errors);
+    }
+}

@@ -1,0 +1,187 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Globalization;
+using KafkaChaos.Clusters;
+using KafkaChaos.Model;
+using KafkaChaos.Tests.Localhost;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Services;
+
+/// <summary>Real commands on this machine, below the tool's real guard.</summary>
+[Platform("Linux")]
+[CancelAfter(60_000)]
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+internal sealed class HostProcessTests
+{
+    // Each prints its id: a child, one in a session of its own, and an orphan that has also dropped its environment.
+    private const string Tree = """
+        sleep 600 & echo $!
+        setsid sleep 600 & echo $!
+        (setsid env -i sleep 600 & echo $!)
+        """;
+
+    private static readonly string[] Guard = ["dotnet", typeof(Tool.Home).Assembly.Location, CommandGuard.Argument];
+
+    private readonly ConcurrentQueue<string> _lines = [];
+    private HostProcesses _host = new(Guard, []);
+    private Task<int> _exit = Task.FromResult(0);
+    private int _number;
+
+    [TearDown]
+    public Task KillAsync() => EndAsync(Fault.Kill);
+
+    [Test]
+    public async Task Kill_OfACommand_EndsAllThatItStartedWithoutAShutdown(CancellationToken cancellationToken)
+    {
+        await StartAsync($"trap 'echo shutdown' TERM HUP; {Tree}\nwait", lines: 3, cancellationToken);
+        var children = _lines.ToList();
+        Assert.That(children.Select(StateOf), Has.None.Null);
+
+        Assert.That(await EndAsync(Fault.Kill), Is.EqualTo(137));
+
+        Assert.That(children.Select(StateOf), Has.All.Null);
+        Assert.That(_lines, Does.Not.Contain("shutdown"));
+    }
+
+    [Test]
+    public async Task Exit_OfACommand_EndsWhatItLeftBehind(CancellationToken cancellationToken)
+    {
+        await StartAsync($"{Tree}\nexit 7", lines: 3, cancellationToken);
+
+        Assert.That(await _exit, Is.EqualTo(7));
+        Assert.That(_lines.Select(StateOf), Has.All.Null);
+    }
+
+    [Test]
+    public async Task Stop_OfAWrapperThatEndsAtOnce_WaitsForItsChildsShutdown(CancellationToken cancellationToken)
+    {
+        const string Service = "trap 'sleep 1; echo flushed; exit' TERM; echo ready; while :; do sleep 600 & wait; done";
+        await StartAsync($"sh -c \"{Service}\" & wait", lines: 1, cancellationToken);
+
+        await EndAsync(Fault.Stop);
+
+        Assert.That(_lines, Does.Contain("flushed"));
+    }
+
+    [Test]
+    public async Task Pause_OfACommand_FreezesAllItsProcessesUntilTheResume(CancellationToken cancellationToken)
+    {
+        await StartAsync($"{Tree}\nwait", lines: 3, cancellationToken);
+
+        await _host.AnswerAsync(new HostRequest.Apply(_number, Fault.Pause));
+        await UntilAsync(() => _lines.All(child => StateOf(child) == 'T'), cancellationToken);
+        await _host.AnswerAsync(new HostRequest.Apply(_number, Fault.Resume));
+
+        await UntilAsync(() => _lines.All(child => StateOf(child) == 'S'), cancellationToken);
+    }
+
+    // A daemon that was there before starts the process, as Gradle's does.
+    [TestCase(true, 2, 0)]
+    [TestCase(false, 1, 1)]
+    public async Task Users_WithADaemonsChild_HaveItAsOwnOnlyIfItGotTheCommandsEnvironment(
+        bool passesEnvironment, int connections, int strangers, CancellationToken cancellationToken)
+    {
+        using var kafka = new EchoServer();
+        var connect = $"exec 3<>/dev/tcp/127.0.0.1/{kafka.Address.Port}";
+        await StartAsync($"{connect}; echo ${ProcessFamily.MarkVariable}; sleep 600 & wait", lines: 1, cancellationToken);
+        var start = new ProcessStartInfo("bash", ["-c", $"{connect}; echo; read -r"])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        };
+        start.Environment[ProcessFamily.MarkVariable] = passesEnvironment ? _lines.Single() : null;
+        using var child = Process.Start(start)!;
+        await child.StandardOutput.ReadLineAsync(cancellationToken);
+
+        var users = (PortUsers)await _host.AnswerAsync(new HostRequest.FindUsers(_number, [kafka.Address.Port], null));
+        await EndAsync(Fault.Kill);
+
+        Assert.That(users.Connections, Is.EqualTo(connections));
+        Assert.That(users.Strangers, Is.EqualTo(Enumerable.Repeat($"bash (process {child.Id})", strangers)));
+        Assert.That(StateOf($"{child.Id}") is null, Is.EqualTo(passesEnvironment));
+        child.StandardInput.Close();
+    }
+
+    [Test]
+    public async Task Users_WithAnotherListenerAtTheInputsPort_NameIt(CancellationToken cancellationToken)
+    {
+        using var other = new EchoServer();
+        await StartAsync("echo ready; sleep 600", lines: 1, cancellationToken);
+
+        var users = (PortUsers)await _host.AnswerAsync(new HostRequest.FindUsers(_number, [], other.Address.Port));
+
+        Assert.That(users.Strangers, Has.One.EndsWith($"(process {Environment.ProcessId})"));
+    }
+
+    [Test]
+    public async Task Start_OfAnotherCommandThanTheAgreedOne_IsRefused()
+    {
+        var host = new HostProcesses(Guard, [HostCommand.OfShell("true", "/")]);
+
+        var refusal = await Assert.ThrowsAsync<EnvironmentException>(
+            () => host.AnswerAsync(new HostRequest.Start(HostCommand.OfShell("true; false", "/"))));
+
+        Assert.That(refusal!.What, Does.Contain("nobody has agreed"));
+    }
+
+    [Test]
+    public void Processes_AsPsListsThem_HaveTheirMarksAndNoZombie() => Assert.That(
+        ProcessTable.ParsePs($"""
+              501     1   501 Ss   /usr/bin/java -jar a b.jar HOME=/Users/kim {ProcessFamily.MarkVariable}=ab12 LANG=C
+              502   501   501 Z    (sh)
+            70001   501   777 R+   vim OLD_{ProcessFamily.MarkVariable}=ab12
+            """),
+        Is.EqualTo(new ListedProcess[] { new(501, 1, 501, "ab12"), new(70001, 501, 777, null) }));
+
+    [Test]
+    public void Sockets_AsLsofListsThem_AreThoseOfTheRunsPorts()
+    {
+        string[] lines =
+        [
+            "p7", "cjava", "f5", "n[::1]:50001->[::1]:9092", "f6", "n*:8080", "f7", "n10.0.0.2:50002->10.0.0.9:9092",
+            "p8", "ckafkachaos", "f9", "n[::1]:9092->[::1]:50001", "f10", "n127.0.0.1:9092", "f11", "n*:18080",
+        ];
+
+        var owners = new SocketTable([9092], 8080).ParseLsof(string.Join('\n', lines));
+
+        Assert.That(owners.Select(owner => $"{owner} {owner.IsListener}"), Is.EqualTo(["java (process 7) False", "java (process 7) True"]));
+    }
+
+    /// <returns>Null if it has ended, also while nobody has collected it.</returns>
+    private static char? StateOf(string process) =>
+        ProcessTable.TryRead(() => File.ReadAllText($"/proc/{int.Parse(process, CultureInfo.InvariantCulture)}/stat")) is { } stat
+        && stat[stat.LastIndexOf(')') + 2] is not 'Z' and var state
+            ? state
+            : null;
+
+    private static Task UntilAsync(Func<bool> holds, CancellationToken cancellationToken) =>
+        Wait.UntilAsync("the processes", TimeSpan.FromMinutes(1), _ => Task.FromResult(new Look(holds(), "")), cancellationToken);
+
+    private async Task StartAsync(string script, int lines, CancellationToken cancellationToken)
+    {
+        var command = new HostCommand(["bash", "-c", script], "/", new Dictionary<string, string>());
+        _host = new(Guard, [command]);
+        _number = (int)await _host.AnswerAsync(new HostRequest.Start(command));
+        _exit = FollowAsync();
+        await UntilAsync(() => _lines.Count >= lines, cancellationToken);
+    }
+
+    private async Task<int> EndAsync(Fault fault)
+    {
+        await _host.AnswerAsync(new HostRequest.Apply(_number, fault));
+        return await _exit;
+    }
+
+    private async Task<int> FollowAsync()
+    {
+        HostOutput output;
+        do
+        {
+            output = (HostOutput)await _host.AnswerAsync(new HostRequest.Read(_number));
+            output.Lines.ToList().ForEach(line => _lines.Enqueue(line.Text));
+        }
+        while (output.ExitCode is null);
+        return output.ExitCode.Value;
+    }
+}
