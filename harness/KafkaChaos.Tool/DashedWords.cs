@@ -18,7 +18,28 @@ internal sealed record DashedWords(string[] Files, string[] Command)
 
     /// <summary>On a linked machine, the user's own program has looked.</summary>
     /// <exception cref="ScenarioException">The user's machine lacks the command's program.</exception>
-    public DashedWords RequireProgram() => Command is [var program, ..] && LinkedMachine.Current is null && !UserCommand.IsProgram(program)
-        ? throw new ScenarioException([Problem.Of(program, "there is no such program")])
-        : this;
+    public DashedWords RequireProgram()
+    {
+        if (Command is [var program, ..] && LinkedMachine.Current is null && ProblemOf(program) is { } problem)
+        {
+            throw new ScenarioException([Problem.Of(program, problem)]);
+        }
+
+        return this;
+    }
+
+    private static string? ProblemOf(string program)
+    {
+        if (!UserCommand.IsProgram(program))
+        {
+            return "there is no such program";
+        }
+
+        // A wrapper such as gradlew often loses this mode on its way through Windows or a zip file.
+        const UnixFileMode Executable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
+        var isPath = Path.GetFileName(program) != program;
+        return isPath && !OperatingSystem.IsWindows() && (File.GetUnixFileMode(program) & Executable) == 0
+            ? "is not executable; use chmod +x, or put sh before it"
+            : null;
+    }
 }

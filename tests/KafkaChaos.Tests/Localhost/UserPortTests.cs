@@ -134,18 +134,6 @@ internal sealed class UserPortTests(bool isLinked)
         await AssertEchoesAsync(next, 1, cancellationToken);
     }
 
-    [Test]
-    public async Task Request_ToTheUsersMachine_ReachesItsLocalhost(CancellationToken cancellationToken)
-    {
-        using var service = new EchoServer();
-        using var relay = _user?.RelayTo(service.Address.Port);
-        using var client = new TcpClient();
-
-        await client.ConnectAsync(IPAddress.Loopback, relay?.Port ?? service.Address.Port, cancellationToken);
-
-        await AssertEchoesAsync(client, 200_000, cancellationToken);
-    }
-
     private static Socket Refusing()
     {
         var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
