@@ -37,6 +37,7 @@ namespace KafkaChaos.Histories;
 [JsonDerivedType(typeof(ServiceProcess), "service-process")]
 [JsonDerivedType(typeof(OffsetCommitted), "offset-committed")]
 [JsonDerivedType(typeof(GroupChanged), "group-changed")]
+[JsonDerivedType(typeof(GroupIdle), "group-idle")]
 [JsonDerivedType(typeof(FaultRequested), "fault-requested")]
 [JsonDerivedType(typeof(FaultApplied), "fault-applied")]
 [JsonDerivedType(typeof(NameResolved), "name-resolved")]

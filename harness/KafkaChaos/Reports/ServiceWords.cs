@@ -16,6 +16,7 @@ internal static class ServiceWords
         ServiceProcess { Change: ServiceChange.Exited } exit => $"{exit.Instance} exited with code {exit.ExitCode}",
         ServiceProcess health =>
             $"{health.Instance} is {(health.Change == ServiceChange.Healthy ? "healthy" : "unhealthy")}",
+        GroupIdle idle => Printable.Line($"group {idle.Group} has nothing to read"),
         GroupChanged change => Printable.Line($"group {change.Group} has {(change.HasMembers ? "members" : "no member")}"),
         ServiceWorked worked => $"the service works: {worked.Count} inputs in a row have arrived",
         ServiceLearned learned => $"the service gets inputs at {ServiceFeed.RateText(learned.Rate)}"

@@ -66,6 +66,9 @@ internal sealed record OffsetCommitted(string Group, string Topic, int Partition
 /// <summary>A group that is not the run's own got its first member, or lost its last one.</summary>
 internal sealed record GroupChanged(string Group, bool HasMembers) : HistoryEvent;
 
+/// <summary>The warm-up has shown that such a group has no record to read, so it plays no part in the way of a request.</summary>
+internal sealed record GroupIdle(string Group) : HistoryEvent;
+
 /// <summary>
 /// The run is about to kill, stop, start, pause or resume an instance, for a step or with its zone. Or it has isolated or
 /// healed the container of the service's database.

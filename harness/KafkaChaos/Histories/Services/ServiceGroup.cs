@@ -8,7 +8,9 @@ internal static class ServiceGroup
     /// <returns>Null if none was seen.</returns>
     public static string? Of(TeamService service, History history) => service.Group
         ?? history.Of<OffsetCommitted>().FirstOrDefault(commit => commit.Topic == (service.Input.Topic ?? commit.Topic))?.Group
-        ?? history.Of<GroupChanged>().FirstOrDefault()?.Group;
+        ?? history.Of<GroupChanged>().Select(change => change.Group)
+            .Except(history.Of<GroupIdle>().Select(idle => idle.Group))
+            .FirstOrDefault();
 
     /// <returns>The longest time between two commits of one partition; null until a partition has two.</returns>
     public static TimeSpan? CommitInterval(string? group, History history, TimeSpan since = default) => history

@@ -46,7 +46,8 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
         _groups = new([.. (scenario.Load?.Consumers ?? []).Select(consumer => consumer.Group).OfType<string>()], recorder);
         _wait = new(_service, _containers, _ledger, recorder);
         var topics = new TopicCheck(_service, new(scenario, cluster, _ledger.Ids, recorder), _containers, _wait);
-        _warmUp = new(scenario, cluster, _ledger, _wait, new(_service, _containers, _ledger, _search, topics, recorder), recorder);
+        var failure = new WarmUpFailure(_service, _containers, _ledger, _search, topics, recorder);
+        _warmUp = new(scenario, cluster, _ledger, _wait, topics, failure, recorder);
         _operator = new(scenario, _containers, recorder);
     }
 

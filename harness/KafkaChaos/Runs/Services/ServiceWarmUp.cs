@@ -7,7 +7,13 @@ namespace KafkaChaos.Runs;
 
 /// <summary>Learns what a service does without a fault, so that the faults can aim at it.</summary>
 internal sealed class ServiceWarmUp(
-    Scenario scenario, ICluster cluster, ServiceLedger ledger, ServiceWait wait, WarmUpFailure failure, Recorder recorder)
+    Scenario scenario,
+    ICluster cluster,
+    ServiceLedger ledger,
+    ServiceWait wait,
+    TopicCheck topics,
+    WarmUpFailure failure,
+    Recorder recorder)
 {
     // So many in a row reach every partition, and show that no filter drops some.
     private const int InputsPerPartition = 8;
@@ -138,6 +144,8 @@ internal sealed class ServiceWarmUp(
                 "show a group", needsInterval ? Timeout : GroupTimeout, () => Group is not null, cancellationToken);
         }
 
+        await RecordIdleGroupsAsync(cancellationToken);
+
         // A group without offsets may skip to the end after a restart, which production's group would not.
         var fed = ledger.LastOffsets.Keys.ToList();
         var hasCommitted = Group is not null
@@ -149,6 +157,20 @@ internal sealed class ServiceWarmUp(
         }
 
         bool KnowsInterval() => CommitInterval is not null && recorder.Snapshot().Of<OffsetCommitted>().Last().At > paced;
+    }
+
+    // Some producers, such as that of NestJS, always have a group for replies. It never commits, so nobody must wait for that.
+    private async Task RecordIdleGroupsAsync(CancellationToken cancellationToken)
+    {
+        if (_service.Input.Url is null || Group is null || !(await topics.LookAsync(cancellationToken)).AreGroupsIdle)
+        {
+            return;
+        }
+
+        foreach (var group in recorder.Snapshot().Of<GroupChanged>().Select(change => change.Group).Distinct().ToList())
+        {
+            recorder.Record(new GroupIdle(group) { At = recorder.Now });
+        }
     }
 
     private bool HasCommitted(List<int> fed)
