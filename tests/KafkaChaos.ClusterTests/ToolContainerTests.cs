@@ -186,6 +186,48 @@ public sealed class ToolContainerTests : ClusterTest
         }
     });
 
+    [Test]
+    public Task RunService_OnAnEngineWithoutTheUsersFiles_BuildsTheExampleAndRunsAHostCommand() => Lanes.AloneAsync(async () =>
+    {
+        await using var registry = await LoopbackRegistry.StartAsync();
+        var runtime = $"{registry.Address}/dotnet/runtime:10.0";
+        await PushRuntimeAsync(runtime);
+        await using var engine = await OwnEngine.StartWithoutFilesAsync(Runs, ToolProcess.Home);
+        Assert.That((await Command.TryAsync("", "/", "env", [.. engine.Inside, "ip", "link", "set", "lo", "up"])).Code, Is.Zero);
+        await EngineImages.CopyAsync(Engine, engine.Address, Path.Combine(ToolProcess.Home, "scenarios", "lose-one-zone-of-three.yaml"));
+        var variables = new Dictionary<string, string>(await PlantedService.Variables.Value)
+        {
+            ["DOCKER_HOST"] = engine.Address,
+            ["ContainerBaseImage"] = runtime,
+            ["DOTNET_CONTAINER_INSECURE_REGISTRIES"] = registry.Address,
+        };
+        await Bash.RunAsync(
+            Runs, "docker save \"$image\" | docker --host \"$engine\" load", ("image", PlantedService.Image), ("engine", engine.Address));
+
+        // Its base images come from the user's variables, and its code from the user's folder.
+        using var example = ToolProcess.Start(variables,
+        [
+            "run", "service", Path.Combine(ToolProcess.Home, "docs/examples/billing/docker-compose.yml"), "--service", "billing",
+            "--input", "orders", "--output", "invoices", "--only", "billing-killed-in-outage", "--pause-at-most", "25s", "--runs", Results,
+        ]);
+        Assert.That(await example.ExitAsync(), Is.EqualTo(1), example.Output);
+        Assert.That(example.Output, Does.Contain("Docker is on another machine").And.Contain("billing committed offset"));
+
+        // The second run needs the ports of the first.
+        var plant = new HostedPlant(Runs) { Variables = variables };
+        using var tool = await plant.StartAsync(
+            "starts-in-outage",
+            $"{plant.Requests} --output-container store --only shipping-coordinator-dies --env DATABASE_HOST=localhost",
+            "--output-command", "psql -h 127.0.0.1 -U postgres -Atc 'select id from shipped'",
+            "--set-up", $"touch '{Runs}/is-set-up'");
+        Assert.That(await tool.ExitAsync(), Is.Zero, tool.Output);
+        Assert.That(tool.Output, Does.Contain("Run 2 of 2"));
+        Assert.That(tool.Output.Split("can reach your files and your network"), Has.Length.EqualTo(2));
+        Assert.That(File.Exists(Path.Combine(Runs, "is-set-up")));
+        Assert.That(await LeftOnAsync(engine), Is.Empty);
+        return true;
+    });
+
     private static Task EmptiedAsync(OwnEngine engine) => Wait.UntilAsync("the engine to be empty", TimeSpan.FromMinutes(1), async _ =>
     {
         var left = await LeftOnAsync(engine);

@@ -18,7 +18,7 @@ internal sealed class HostedPlant(string runs)
     public string Requests => $"--input http://localhost:{HttpPort}/ --env INPUT=http --env HTTP_PORT={HttpPort}";
 
     /// <summary>On top of the tool's usual environment.</summary>
-    public Dictionary<string, string> Variables { get; } = [];
+    public Dictionary<string, string> Variables { get; init; } = [];
 
     /// <summary>The ids of its processes so far.</summary>
     public IEnumerable<string> Processes => File.ReadAllLines(ProcessFile);
