@@ -32,7 +32,8 @@ internal sealed record DashedWords(string[] Files, string[] Command)
     {
         if (!UserCommand.IsProgram(program))
         {
-            return "there is no such program";
+            var needsShell = program is "cd" or "export" or "source" || program.AsSpan().ContainsAny(" =");
+            return $"there is no such program{(needsShell ? "; no shell reads the command, so write: -- sh -c 'COMMAND'" : "")}";
         }
 
         // A wrapper such as gradlew often loses this mode on its way through Windows or a zip file.

@@ -46,6 +46,8 @@ internal static class HostConsent
     {
         var variables = command.Variables.Select(variable => $"{variable.Key}={FilledCommand.Quoted(variable.Value)}");
         var line = string.Join(' ', [.. variables, UserCommand.Text(command.Words)]);
-        return $"  {SafeText.Line(line)}  (in {SafeText.Line(command.Folder)})";
+
+        // In one line, whatever follows a comment would look like a part of it.
+        return $"  {SafeText.Lines(line).ReplaceLineEndings("\n    ")}  (in {SafeText.Line(command.Folder)})";
     }
 }

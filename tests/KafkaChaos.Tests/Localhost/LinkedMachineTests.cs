@@ -19,11 +19,11 @@ internal sealed class LinkedMachineTests
         using var relay = new LinkedMachine(fromUser.Reader.AsStream(), toUser.Writer.AsStream()).RelayTo(service.Address.Port);
         using var client = new TcpClient();
         await client.ConnectAsync(IPAddress.Loopback, relay.Port, cancellationToken);
+        using var answer = new StreamReader(client.GetStream());
 
         await client.Client.SendAsync("order"u8.ToArray(), cancellationToken);
         client.Client.Shutdown(SocketShutdown.Send);
 
-        using var answer = new StreamReader(client.GetStream());
         Assert.That(await answer.ReadToEndAsync(cancellationToken), Is.EqualTo("order"));
         await toUser.Writer.CompleteAsync();
         await serving;

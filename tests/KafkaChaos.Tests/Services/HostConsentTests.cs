@@ -11,6 +11,8 @@ internal sealed class HostConsentTests
 {
     [TestCase("host-command: [touch, ran], env: { LD_PRELOAD: evil.so }", "LD_PRELOAD=evil.so touch ran", "")]
     [TestCase("image: app, set-up: touch ran", "sh -c 'touch ran'", "y\n")]
+    [TestCase("""image: app, set-up: "# Seed it.\ntouch ran" """, "sh -c '# Seed it.\n    touch ran'", "")]
+    [TestCase("host-command: [touch, '', ' ran ']", "touch '' ' ran '", "")]
     [TestCase("image: app, output-command: touch ran, output-container: localhost", "sh -c 'touch ran'", "no\n")]
     public async Task Run_OfAFileWithAHostCommand_ShowsItAndEndsWithoutAYes(
         string keys, string shown, string answer, CancellationToken cancellationToken)

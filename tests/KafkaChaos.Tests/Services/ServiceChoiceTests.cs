@@ -79,6 +79,19 @@ internal sealed class ServiceChoiceTests
         ]));
     }
 
+    [TestCase("""  "image": "team/shop", "environment": { "BUS": "kafka:9092" }""", false)]
+    [TestCase("""  "image": "team/shop", "depends_on": { "kafka": {} }""", false)]
+    [TestCase("""  "image": "team/shop", "environment": { "SPRING_KAFKA_BOOTSTRAP_SERVERS": "x:1" }""", false)]
+    [TestCase("""  "image": "team/prices" """, true)]
+    [TestCase("""  "image": "debezium/connect", "depends_on": { "kafka": {} }""", true)]
+    public void Service_BesideACommandOnTheHost_StartsOnlyIfItCanBeNoCopyOfThat(string other, bool starts)
+    {
+        var services = $$""" "other": { {{other}} }, {{Broker}}""";
+
+        Assert.That(NamesOf(Read(services, OnHost).Started), Is.EqualTo(starts ? "other" : ""));
+        Assert.That(NamesOf(Read(services, OnHost with { With = ["other"] }).Started), Is.EqualTo("other"));
+    }
+
     [Test]
     public void Dashboard_ThatIsNamed_Starts() => Assert.That(
         NamesOf(Read(Infrastructure, OnHost with { With = ["ui"], Allowed = [ServiceConsent.Privileged] }).Started),

@@ -73,6 +73,7 @@ internal sealed class ServiceScenarioTests
     }
 
     [TestCase($"{Usual}, host-command: [run]", "", "not with host-command")]
+    [TestCase($"{Usual}, host-command: [/usr/bin/docker, run, app]", "", "no step could end the container")]
     [TestCase("input: { topic: in }, output: 'log:db'", "", "the only log is log:app")]
     [TestCase("input: { topic: in }, output-command: ids, output-container: db", "", "unless it is localhost")]
     [TestCase($"{Usual}, set-up: seed, folder: nowhere", "", "there is no folder")]

@@ -31,6 +31,11 @@ internal sealed partial class ComposeRoles(IReadOnlyList<ComposeEntry> all)
     public bool IsInfrastructure(ComposeEntry entry) => IsServer(entry) || IsJob(entry) || IsDashboard(entry)
         || entry.HasBrokerImage || ProductImage().IsMatch(entry.Image ?? "") || ProductImage().IsMatch(entry.Name);
 
+    /// <summary>Whether it is one of the team's own programs, and uses Kafka.</summary>
+    public bool IsApplication(ComposeEntry entry) => !IsInfrastructure(entry)
+        && (entry.Settings.Any(setting => KafkaSetting().IsMatch(setting.Name))
+            || all.Where(IsServer).Any(server => entry.Dependencies.Contains(server.Name) || server.HostNames.Any(entry.Addresses)));
+
     private static bool HasKafkaAddressOf(ComposeEntry broker, ComposeEntry user) => user.Settings
         .SelectMany(setting => KafkaAddress().Matches(setting.Value))
         .Any(address => broker.HostNames.Contains(address.Groups["host"].Value));
@@ -66,6 +71,9 @@ internal sealed partial class ComposeRoles(IReadOnlyList<ComposeEntry> all)
     [GeneratedRegex(@"(?<![\w.-]|https?://)(?<host>[\w.-]+):\d?909[2-4]\b")]
     private static partial Regex KafkaAddress();
 
+    [GeneratedRegex("kafka|bootstrap.?servers", RegexOptions.IgnoreCase)]
+    private static partial Regex KafkaSetting();
+
     [GeneratedRegex(@"kafka-topics.*\s--create\b|\btopic create\b", RegexOptions.Singleline)]
     private static partial Regex TopicCreation();
 
@@ -89,6 +97,7 @@ internal sealed partial class ComposeRoles(IReadOnlyList<ComposeEntry> all)
         + "redis(-stack(-server)?)?|valkey|"
         + "cassandra|scylla|elasticsearch|opensearch|logstash|clickhouse-server|mssql/server|neo4j|influxdb|memcached|rabbitmq|minio|"
         + "localstack|keycloak|mailhog|mailpit|maildev|zipkin|all-in-one|loki|tempo|opentelemetry-collector(-contrib)?|"
+        + "busybox|alpine|(kafka-?)?connect|debezium|apicurio-[a-z-]+|karapace|"
         + "(cp-)?schema-registry|(cp-)?ksqldb-[a-z]+|cp-[a-z-]+|debezium/[a-z-]+)([:@][^/]*)?$")]
     private static partial Regex ProductImage();
 }

@@ -122,7 +122,10 @@ internal sealed class ServiceProject : ComposeProject
 
     private bool Uses(ComposeEntry user, ComposeEntry other) => IsOfFiles(user)
         ? user.Dependencies.Contains(other.Name) || other.HostNames.Any(user.Addresses)
-        : IsUp(other) && !ComposeRoles.IsDashboard(other) && !IsIdleRisk(other);
+        : IsUp(other) && !ComposeRoles.IsDashboard(other) && !IsIdleRisk(other) && !MayBeCopy(other);
+
+    // No step would touch a copy under another name, and it could deliver what the service loses.
+    private bool MayBeCopy(ComposeEntry entry) => Service.IsOutside && Roles.IsApplication(entry);
 
     // A service outside the files can't reach it, so a refusal would cost the user a consent for nothing.
     private bool IsIdleRisk(ComposeEntry entry) =>
@@ -139,6 +142,7 @@ internal sealed class ServiceProject : ComposeProject
         _ when !IsActive(entry) => "its profile isn't active",
         { HasReplicas: false } => "no replicas",
         _ when ComposeRoles.IsDashboard(entry) => "a dashboard",
+        _ when MayBeCopy(entry) => $"it uses Kafka, and could do the work of {Main.Name}",
         _ when IsIdleRisk(entry) => "it could touch something outside the run",
         _ => $"{Main.Name} doesn't use it",
     };
@@ -181,10 +185,14 @@ internal sealed class ServiceProject : ComposeProject
         return new(missing.What, Source, missing.Seen + unread, missing.Expected, missing.Remedy);
     }
 
-    private ComposeEntry Hosting(Uri url) => url.IsLoopback
-        ? Main
-        : All.FirstOrDefault(entry => entry.HostNames.Contains(url.Host, StringComparer.OrdinalIgnoreCase))
-            ?? throw Unknown(url.Host, "use a service's name as the host of the input's URL, because requests stay within the run");
+    private ComposeEntry Hosting(Uri url)
+    {
+        var remedy = Service.IsOutside
+            ? $"use http://localhost:{url.Port}{url.AbsolutePath} as the input"
+            : "use a service's name as the host of the input's URL, because requests stay within the run";
+        var owner = url.IsLoopback ? Main : All.FirstOrDefault(entry => entry.HostNames.Contains(url.Host, StringComparer.OrdinalIgnoreCase));
+        return owner ?? throw Unknown(url.Host, remedy);
+    }
 
     private EnvironmentException Unknown(string name, string remedy) =>
         Refusal($"There is no service {name}.{MissingService.Suggestion(name, [.. All.Select(entry => entry.Name)])}", remedy);

@@ -71,7 +71,8 @@ internal sealed class ServiceOverview(ServiceProject project, bool isKillPlain)
     private string Ports()
     {
         var named = _service.Brokers.Select(broker => broker.Split(':')[^1]);
-        var kafka = project.Ports.OfKafka.Select(port => $"{port.Number}").Union(named)
+        var kafka = project.Ports.OfKafka.Select(port => port.Number == 0 ? "ANY (see KAFKA_BOOTSTRAP_SERVERS)" : $"{port.Number}")
+            .Union(named)
             .DefaultIfEmpty($"{NodeConfiguration.KafkaPort}");
         var others = project.Ports.OfServices.Where(port => port is { IsTcp: true, Number: > 0 })
             .GroupBy(port => port.Service.Name, port => $"{port.Number}")
@@ -83,6 +84,11 @@ internal sealed class ServiceOverview(ServiceProject project, bool isKillPlain)
 
     private string Output() => _service.IsOutputAssumed
         ? $"{_service.MainOutput}, because no output is named"
-        : Names.And(_service.Outputs.Select(output =>
-            output == TeamService.CommandOutput ? $"what the output command prints on {_service.OutputPlace}" : output));
+        : Names.And(_service.Outputs.Select(Describe));
+
+    private string Describe(string output) => output switch
+    {
+        TeamService.CommandOutput => $"what the output command prints on {_service.OutputPlace}",
+        _ => _service.OutputTopics.Contains(output) ? $"the topic {output}" : output,
+    };
 }

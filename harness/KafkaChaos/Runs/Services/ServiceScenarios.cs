@@ -12,7 +12,7 @@ internal sealed class ServiceScenarios
     public const string Name = "service";
 
     private const string WithoutSecurity = "The cluster ran without TLS, authentication and ACLs.";
-    private const string WithMoreReplicas = "Topics that were created with too few replicas got as many as the others.";
+    private const string WithMoreReplicas = "Topics with few replicas: the run added some to those that the set-up had created.";
     private const int MaxPartitions = 12;
     private const int MaxReplicas = 3;
 

@@ -36,7 +36,7 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
 
     private static readonly Field<IReadOnlyList<Placed<string>>> HostCommand = new(
         HostCommandKey,
-        new ListReader<string>("words", Words.Text("a word")),
+        new ListReader<string>("words", new ScalarReader<string>("a word", ParseArgument)),
         "The program and arguments that start it on your machine. A run asks first.");
 
     private static readonly Field<string> SetUp = new(
@@ -145,6 +145,13 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
         return name is null || input is null ? null : service;
     }
 
+    // A program must get each argument as it was typed, even an empty one.
+    private static bool ParseArgument(string text, out string value, out string refusal)
+    {
+        (value, refusal) = (text, "");
+        return !text.Contains('\0', StringComparison.Ordinal);
+    }
+
     private static List<T> Values<T>(Placed<IReadOnlyList<Placed<T>>>? list) =>
         [.. (list?.Value ?? []).Select(item => item.Value)];
 
@@ -169,9 +176,14 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
 
     private static void CheckPlaces(Section section, TeamService service)
     {
-        if (section.Get(HostCommand)?.Value is [])
+        if (section.Get(HostCommand)?.Value is [] or [{ Value: "" }, ..])
         {
             section.Error(HostCommand, "is empty; give the program and its arguments");
+        }
+
+        if (service.HostCommand is [var program, ..] && Path.GetFileName(program) is "docker" or "docker-compose" or "podman")
+        {
+            section.Error(HostCommand, $"no step could end the container that {program} starts; give its Compose file or its image");
         }
 
         if (section.Has(Compose))
