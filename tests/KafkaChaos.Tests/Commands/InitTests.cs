@@ -108,6 +108,7 @@ public sealed class InitTests
             {setup}
             echo "$compose" > compose.yml
             kafkachaos init --service billing --input orders --output invoices,dead-letters
+            touch Dockerfile
             kafkachaos validate resilience
             """);
 
