@@ -40,15 +40,12 @@ internal static class Elsewhere
             }
 
             var container = new LinkedToolContainer(elsewhere.Endpoint, Continued?.Results ?? runs, Home.Files);
-            if (parsed.CommandResult.Command is UpVerb up)
-            {
-                // The program there decides what a signal means, as it would here.
-                using var signals = new UpSignals { Received = container.Interrupt };
-                return await container.RunAsync(arguments, files, (request, stop) => up.AnswerAsync(parsed, request, stop), token);
-            }
 
-            await using var interrupting = token.Register(container.Interrupt);
-            return await container.RunAsync(arguments, files, Refuse, token);
+            // The program there decides what each signal means, as it would here. It misses one that comes while it starts.
+            using var signals = new UpSignals { Received = container.Interrupt };
+            return parsed.CommandResult.Command is UpVerb up
+                ? await container.RunAsync(arguments, files, (request, stop) => up.AnswerAsync(parsed, request, stop), token)
+                : await container.RunAsync(arguments, files, Refuse, token);
         }
     }
 

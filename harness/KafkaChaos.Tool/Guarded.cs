@@ -13,7 +13,7 @@ internal static class Guarded
     // These end by themselves, when they have removed what they made. The others have nothing to remove, and may be too busy to notice that they are to end.
     private static readonly string[] CleaningUp =
     [
-        RunVerb.Name, UpScenario.Name, WatchVerb.Name, ExploreVerb.Name, "clean", "doctor",
+        RunVerb.Name, UpScenario.Name, WatchVerb.Name, ExploreVerb.Name, ExplainVerb.Name, "clean", "doctor",
         GuardVerb.Name, GuardClusterVerb.Name, ExportVerb.Name,
     ];
 
