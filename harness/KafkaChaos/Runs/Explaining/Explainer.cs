@@ -35,7 +35,7 @@ internal sealed class Explainer
         _omissions = omissions.Count > 2 ? [.. omissions.OrderByDescending(omission => omission.Fault.IsInWhy)] : omissions;
         _fixes = [.. candidates.All().Select(fix => (Fix: fix, Controls: _controls.With(fix))).Where(CanBeTried)];
         _advised = _fixes.Find(fix => fix.Fix == candidates.Advised).Fix;
-        var all = 1 + _omissions.Count + _fixes.Sum(fix => fix.Controls.Count);
+        var all = 1 + _omissions.Count(omission => HasSteps(omission.Control)) + _fixes.Sum(fix => fix.Controls.Count);
         Runs = Math.Min(mostRuns, all);
         _runner = new(first, _controls.Aim, mostRuns, run);
         var row = new ControlRun(ControlKind.First, "the first run", first.Damage) { Folder = first.Folder };
@@ -94,6 +94,9 @@ internal sealed class Explainer
         return _result;
     }
 
+    // Without its only fault, a scenario may have nothing left to run.
+    private static bool HasSteps(Control control) => control.Read.Scenario is not { Steps.Count: 0, BreaksOnlyService: false };
+
     // A change that the scenario has already leaves its text as it is.
     private bool CanBeTried((Fix Fix, IReadOnlyList<Control> Controls) candidate) =>
         candidate.Controls.All(control => control.Read.Scenario is not null)
@@ -107,7 +110,7 @@ internal sealed class Explainer
         var forFix = _result.Fixes.Count == 0 && _omissions.Count > 1 ? _fixes.FirstOrDefault().Controls?.Count ?? 0 : 0;
         var reserve = Math.Clamp(_runner.Left - 2, 0, forFix);
         var untried = new List<Control>();
-        foreach (var (place, (fault, control)) in _omissions.Index())
+        foreach (var (place, (fault, control)) in _omissions.Index().Where(entry => HasSteps(entry.Item.Control)))
         {
             if (!_runner.HasRoom(reserve + 1, token))
             {

@@ -42,6 +42,18 @@ internal sealed class ExplainerTests
     }
 
     [Test]
+    public async Task Run_OfTheOnlyFault_StartsNoScenarioWithoutSteps()
+    {
+        const string Steps = "\nsteps: [ { after: 2s, as: outage, kill: { node: A } }, { after: 9s, start: { same-as: outage } } ]";
+        var first = First(ThreeNodes + Steps) with { Folder = _folder };
+
+        var result = await ExplainAsync(first, scenario => Judged(scenario, Stalled(30), null), mostRuns: 50);
+
+        Assert.That(result.Repeated, Is.Not.Empty);
+        Assert.That(result.NotTried, Is.Empty);
+    }
+
+    [Test]
     public async Task Run_Ends_HasTheSameAnswerInEveryFormat()
     {
         var result = await ExplainAsync(Move(), TwoReplicasStop);
@@ -271,7 +283,7 @@ internal sealed class ExplainerTests
 
         Task<RunResult> Run(BatchItem item, int number, CancellationToken stop)
         {
-            _ran.Add(item.Read.Required);
+            _ran.Add(Runnable.RequireWithSteps(item.Read));
             var folder = new RunFolder(Path.Combine(Files, $"{number}"));
             return Task.FromResult(new RunResult(cluster(item.Read.Required), folder, Cancelled: false));
         }
