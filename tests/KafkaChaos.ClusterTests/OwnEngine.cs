@@ -45,7 +45,7 @@ internal sealed class OwnEngine : IAsyncDisposable
     public static Task<OwnEngine> StartAsync(string? machine = null, params string[] options) =>
         LaunchAsync(machine, ["dockerd", .. options]);
 
-    /// <summary>The same on a machine of another name, for which some folders are empty. There, it has the default socket, too.</summary>
+    /// <summary>The same on a machine of another name, for which some folders are empty, and the default socket is its own.</summary>
     /// <remarks>It has a copy of all mounts, which would hold the disks of other tests' runs.</remarks>
     public static Task<OwnEngine> StartWithoutFilesAsync(params string[] hidden)
     {

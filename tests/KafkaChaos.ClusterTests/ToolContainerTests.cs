@@ -159,7 +159,8 @@ public sealed class ToolContainerTests : ClusterTest
             Assert.That(await PassAsync("clean"), Does.Contain("goes on"));
 
             // Both programs die, as when a laptop's virtual machine runs out of memory while its terminal is closed.
-            var container = await Command.DockerAsync("", "--host", engine.Address, "ps", "--quiet", "--filter", "name=kafkachaos-tool");
+            var container = await Command.DockerAsync(
+                "", "--host", engine.Address, "ps", "--quiet", "--filter", "name=kafkachaos-tool");
             await Command.TryAsync("", "/", "sh", "-c", $"kill -STOP {tool.Id}");
             await Command.DockerAsync("", "--host", engine.Address, "kill", container.Trim());
             tool.Signal(Signal.Kill);

@@ -17,7 +17,8 @@ internal static class ContainerFiles
 
     /// <summary>The same with other permissions.</summary>
     public static async Task PutAsync(
-        IContainerOperations containers, string id, IReadOnlyDictionary<string, byte[]> files, UnixFileMode mode, CancellationToken token)
+        IContainerOperations containers, string id, IReadOnlyDictionary<string, byte[]> files,
+        UnixFileMode mode, CancellationToken token)
     {
         await using var packed = OwnImage.Unnamed();
         using (var archive = new TarWriter(packed, TarEntryFormat.Pax, leaveOpen: true))

@@ -65,7 +65,8 @@ internal static class ToolContainer
         {
             try
             {
-                await engine.Client.Containers.CreateContainerAsync(Parameters(image, name, arguments, socket), CancellationToken.None);
+                var parameters = Parameters(image, name, arguments, socket);
+                await engine.Client.Containers.CreateContainerAsync(parameters, CancellationToken.None);
                 return name;
             }
             catch (DockerApiException missing) when (missing.StatusCode == HttpStatusCode.BadRequest)
