@@ -49,6 +49,20 @@ internal sealed class HostServiceTests : ClusterTest
 
     [Test]
     [OnlyWithAll]
+    public async Task Service_WithAGroupForRepliesThatNeverCome_IsTestedWithoutItsCommits()
+    {
+        var plant = new HostedPlant(Runs);
+
+        // The group has joined when the first request comes.
+        using var tool = await plant.StartAsync(
+            "killed-in-outage", $"{plant.Requests} --output shipped --env AWAITS_REPLIES=yes --ready-after 8s");
+
+        var run = await ReadAsync(plant, tool, exitCode: 0);
+        Assert.That(run.History.Of<GroupIdle>().Select(idle => idle.Group), Is.EqualTo(["replies"]));
+    }
+
+    [Test]
+    [OnlyWithAll]
     public async Task Service_BesideAnotherClientOfKafka_IsNotJudged()
     {
         var plant = new HostedPlant(Runs);

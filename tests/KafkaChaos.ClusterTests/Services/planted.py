@@ -54,6 +54,13 @@ class Requests(BaseHTTPRequestHandler):
         self.end_headers()
 
 
+def await_replies() -> None:
+    consumer = Consumer({**KAFKA, "group.id": "replies", "allow.auto.create.topics": True})
+    consumer.subscribe(["replies"])
+    while True:
+        consumer.poll(1)
+
+
 def serve() -> None:
     threading.Thread(target=ThreadingHTTPServer((os.environ.get("HTTP_HOST", ""), HTTP_PORT), Requests).serve_forever).start()
     while True:
@@ -126,4 +133,6 @@ if os.environ.get("INPUT") != "http":
 else:
     if DATABASE_HOST:
         threading.Thread(target=relay).start()
+    if "AWAITS_REPLIES" in os.environ:
+        threading.Thread(target=await_replies).start()
     serve()

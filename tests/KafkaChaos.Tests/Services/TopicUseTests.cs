@@ -31,12 +31,6 @@ internal sealed class TopicUseTests
     public void Mismatch_OfATopicOnTheWayToADatabase_IsNone() =>
         Assert.That(Relay.MismatchWith(new("app", new(null, "http://app/")) { OutputCommand = "ids" }), Is.Null);
 
-    [TestCase("replies", true)]
-    [TestCase("replies invoices", false)]
-    [TestCase("", false, Description = "A group of the new protocol shows no subscription.")]
-    public void Groups_OfAServiceThatTakesRequests_AreIdleOnlyIfNoneHasRecordsToRead(string read, bool areIdle) => Assert.That(
-        (Relay with { Read = read.Split(' ', StringSplitOptions.RemoveEmptyEntries) }).AreGroupsIdle, Is.EqualTo(areIdle));
-
     [TestCase("0001" + "00000002" + "000161" + "00026263" + "ffffffff", "a bc")]
     [TestCase("", "")]
     public void Subscription_OfAMember_HasItsTopics(string hex, string topics) =>

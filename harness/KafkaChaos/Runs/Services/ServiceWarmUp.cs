@@ -162,12 +162,8 @@ internal sealed class ServiceWarmUp(
     // Some producers, such as that of NestJS, always have a group for replies. It never commits, so nobody must wait for that.
     private async Task RecordIdleGroupsAsync(CancellationToken cancellationToken)
     {
-        if (_service.Input.Url is null || Group is null || !(await topics.LookAsync(cancellationToken)).AreGroupsIdle)
-        {
-            return;
-        }
-
-        foreach (var group in recorder.Snapshot().Of<GroupChanged>().Select(change => change.Group).Distinct().ToList())
+        var mayBeIdle = _service.Input.Url is not null && Group is not null;
+        foreach (var group in mayBeIdle ? await topics.IdleGroupsAsync(cancellationToken) : [])
         {
             recorder.Record(new GroupIdle(group) { At = recorder.Now });
         }

@@ -12,6 +12,13 @@ internal sealed class TopicCheck(TeamService service, TopicSurvey survey, IServi
     public async Task<TopicUse> LookAsync(CancellationToken cancellationToken) =>
         new(survey.Read(), await survey.WrittenAsync(cancellationToken));
 
+    /// <summary>The groups that have subscribed to no topic with records, as one for replies has.</summary>
+    public async Task<IEnumerable<string>> IdleGroupsAsync(CancellationToken cancellationToken)
+    {
+        var written = await survey.WrittenAsync(cancellationToken);
+        return survey.Subscriptions().Where(group => !group.Value.Exists(written.ContainsKey)).Select(group => group.Key);
+    }
+
     /// <summary>Also finds a topic that the service would read if it existed. That starts the service again.</summary>
     /// <param name="timeout">For that start.</param>
     /// <param name="cancellationToken">Ends the wait.</param>

@@ -9,9 +9,6 @@ namespace KafkaChaos.Runs;
 /// <param name="Written">With whether each has an input's id.</param>
 internal sealed record TopicUse(IReadOnlyList<string> Read, IReadOnlyDictionary<string, bool> Written)
 {
-    /// <summary>Whether its groups wait only for topics without records, as one for replies does.</summary>
-    public bool AreGroupsIdle => Read.Count > 0 && !Read.Any(Written.ContainsKey);
-
     public override string ToString() => $"In the warm-up, it read {Listed(Read)}, and wrote to {Listed([.. Written.Keys])}.";
 
     /// <returns>Null if the topics that the user has named, or has left out, are not the problem.</returns>

@@ -19,12 +19,17 @@ internal sealed partial class TopicSurvey(Scenario scenario, ICluster cluster, I
     /// <summary>The topics that a group has subscribed to, or has committed offsets of.</summary>
     public List<string> Read()
     {
+        var committed = recorder.Snapshot().Of<OffsetCommitted>().Select(commit => commit.Topic);
+        return OfService(Subscriptions().Values.SelectMany(topics => topics).Concat(committed));
+    }
+
+    /// <summary>The topics of each group that has settled. A group of the new consumer protocol doesn't show them.</summary>
+    public Dictionary<string, List<string>> Subscriptions()
+    {
         using var admin = Admin();
-        var subscribed = admin.ListGroups(Timeout)
-            .Where(group => group.ProtocolType == "consumer")
-            .SelectMany(group => group.Members)
-            .SelectMany(member => TopicsIn(member.MemberMetadata));
-        return OfService(subscribed.Concat(recorder.Snapshot().Of<OffsetCommitted>().Select(commit => commit.Topic)));
+        return admin.ListGroups(Timeout)
+            .Where(group => group is { ProtocolType: "consumer", State: "Stable" })
+            .ToDictionary(group => group.Group, group => group.Members.SelectMany(member => TopicsIn(member.MemberMetadata)).ToList());
     }
 
     /// <summary>The topics that have records, except the input, and whether an input's id is in them.</summary>
@@ -67,7 +72,7 @@ internal sealed partial class TopicSurvey(Scenario scenario, ICluster cluster, I
         return OfService(answers.Select(answer => answer.Groups["topic"].Value));
     }
 
-    /// <param name="subscription">Of the consumer protocol: a version, and an array of topics. It is empty in a rebalance.</param>
+    /// <param name="subscription">Of the consumer protocol: a version, and an array of topics.</param>
     internal static List<string> TopicsIn(byte[] subscription)
     {
         var reader = new KafkaReader(subscription, "a subscription");
