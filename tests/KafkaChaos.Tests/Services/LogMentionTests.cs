@@ -28,7 +28,29 @@ internal sealed class LogMentionTests
         Assert.That(log.TimesOf(5), Is.EqualTo(times));
     }
 
+    [TestCase("Thu Dec 31 11:59:59 PM INFO [worker-beef] order {id} is stored, declined", 1)]
+    [TestCase("Fri Jan 01 12:00:01 AM INFO [worker-cafe] order {id} is stored, postponed", 1)]
+    [TestCase("INFO [worker-1] giving up on order {id}: database unavailable", 0)]
+    [TestCase("      order {id} is lost", 0)]
+    [TestCase("StoreTimeout: order {id}", 0)]
+    [TestCase("""{"level":50,"msg":"INFO [worker-1] order {id} is stored"}""", 0)]
+    public void Line_AfterTheWarmUp_CountsOnlyWithTheWordsThatAllOfItsInputsHad(string line, int times)
+    {
+        var log = new LogMentions(Ids);
+        foreach (var number in Enumerable.Range(0, Row))
+        {
+            var outcome = number % 2 == 0 ? "approved" : "declined";
+            log.Add($"Thu Dec 31 11:59:{number} PM INFO [worker-beef] order {Ids.Of(number)} is stored, {outcome}");
+        }
+
+        log.Settle(Row);
+        log.Add(Ids.Fill(line, 100));
+
+        Assert.That(log.TimesOf(100), Is.EqualTo(times));
+    }
+
     [TestCase("sent", 0)]
+    [TestCase("sent sent", 0)]
     [TestCase("sent failed", 0)]
     [TestCase("sent received", 1)]
     [TestCase("sent received sent received", 2)]

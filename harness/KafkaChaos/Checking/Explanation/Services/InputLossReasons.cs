@@ -77,6 +77,7 @@ internal sealed class InputLossReasons(Trial trial, InputFates fates)
         var (id, outputs) = (fates.Ids.Of(input.Number), Names.And(usual));
         var partition = $"{_states.Service.Input.Topic}/{input.Partition}";
         var commit = _states.Commits[input.Partition].FirstOrDefault(candidate => candidate.Offset > input.Offset);
+        var written = _states.Service.OutputTopics.Count > 0 ? "acknowledged, with acks=all" : "written";
         var (deed, remedy) = (input.Status, commit) switch
         {
             ({ } status, _) => (
@@ -85,7 +86,7 @@ internal sealed class InputLossReasons(Trial trial, InputFates fates)
             (_, not null) => (
                 $"{Name} committed offset {commit.Offset} of {partition} at {Seconds(commit.At)}, "
                     + $"before the input at offset {input.Offset} had reached {outputs}.",
-                "Commit an offset only when its output is acknowledged, with acks=all, and never skip a failed write."),
+                $"Commit an offset only when its output is {written}, and never skip a failed write."),
             _ => (
                 $"{Name} went on with {partition}, although the input at offset {input.Offset} had not reached {outputs}.",
                 "Let it resume from the last input whose output is acknowledged."),

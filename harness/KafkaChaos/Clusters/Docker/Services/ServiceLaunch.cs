@@ -167,7 +167,7 @@ internal sealed class ServiceLaunch(DockerEngine engine, ComposeProject project,
     }
 
     private EnvironmentException Failure(string purpose, string seen) => new(
-        $"Docker could not {purpose} {project.Subject}.",
+        $"Docker could not {purpose} {(project is ServiceProject { Service.IsOnHost: true } ? "the containers of " : "")}{project.Subject}.",
         project.Source,
         project.Secrets.Hide(seen),
         "a service that also runs without KafkaChaos",
