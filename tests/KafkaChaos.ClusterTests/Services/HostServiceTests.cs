@@ -33,7 +33,7 @@ internal sealed class HostServiceTests : ClusterTest
     public async Task Service_WithRequestsASetUpAndAQueryOnTheHost_FailsOnlyWithItsBug(string bug, int exitCode)
     {
         var plant = new HostedPlant(Runs);
-        var database = $"import pg8000; cursor = pg8000.connect(user='postgres', port={plant.DatabasePort}).cursor()";
+        var database = $"import os, pg8000; cursor = pg8000.connect('postgres', os.environ['DATABASE_HOST'], port={plant.DatabasePort}).cursor()";
 
         // The set-up fails until the service has made its table.
         using var tool = await plant.StartAsync(
@@ -76,17 +76,18 @@ internal sealed class HostServiceTests : ClusterTest
     }
 
     [OnlyWithAll]
-    [TestCase("--input parcels", "--output shipped")]
-    [TestCase("--output shipped", "--input parcels")]
-    [TestCase("--input parcel --output shipped", "--input parcels")]
-    public async Task WarmUp_WithAMissingOrWrongTopic_NamesTheRealOne(string options, string remedy)
+    [TestCase("--input parcels", "Use --output shipped")]
+    [TestCase("--output shipped", "Use --input parcels")]
+    [TestCase("--input parcel --output shipped", "Use --input parcels")]
+    [TestCase("--input parcels --output-command false", "The output command failed")]
+    public async Task WarmUp_WithAMissingOrWrongOption_SaysWhichIsRight(string options, string message)
     {
         var plant = new HostedPlant(Runs);
 
         using var tool = await plant.StartAsync("starts-in-outage", options);
 
         await ReadAsync(plant, tool, exitCode: 2);
-        Assert.That(tool.Output, Does.Contain($"Use {remedy}"));
+        Assert.That(tool.Output, Does.Contain(message));
     }
 
     [Test]

@@ -117,10 +117,11 @@ internal sealed class HostProcessTests
     [Test]
     public async Task Start_OfAnotherCommandThanTheAgreedOne_IsRefused()
     {
-        var host = new HostProcesses(Guard, [HostCommand.OfShell("true", "/")]);
+        var service = ComposeProjects.App with { Folder = "/" };
+        var host = new HostProcesses(Guard, [HostCommand.OfShell("true", service)]);
 
         var refusal = await Assert.ThrowsAsync<EnvironmentException>(
-            () => host.AnswerAsync(new HostRequest.Start(HostCommand.OfShell("true; false", "/"))));
+            () => host.AnswerAsync(new HostRequest.Start(HostCommand.OfShell("true; false", service))));
 
         Assert.That(refusal!.What, Does.Contain("nobody has agreed"));
     }

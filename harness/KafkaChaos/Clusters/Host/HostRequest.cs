@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using KafkaChaos.Model;
 
@@ -29,13 +30,15 @@ internal abstract record HostRequest
 /// <param name="Variables">On top of the user's own.</param>
 internal sealed record HostCommand(IReadOnlyList<string> Words, string Folder, IReadOnlyDictionary<string, string> Variables)
 {
-    public static HostCommand OfShell(string line, string folder) => new(["sh", "-c", line], folder, new Dictionary<string, string>());
+    /// <summary>A migration or a query needs the addresses that the service has, unless those are a container's.</summary>
+    public static HostCommand OfShell(string line, TeamService service) =>
+        new(["sh", "-c", line], service.Folder, service.IsOnHost ? service.Environment : ImmutableDictionary<string, string>.Empty);
 
-    /// <summary>All that a service would run there, without the variables.</summary>
+    /// <summary>All that a service would run there.</summary>
     public static IEnumerable<HostCommand> AllOf(TeamService service)
     {
         string?[] lines = [service.SetUp, service.IsOutputOnHost ? service.OutputCommand : null];
-        var ofShell = lines.OfType<string>().Select(line => OfShell(line, service.Folder));
+        var ofShell = lines.OfType<string>().Select(line => OfShell(line, service));
         return service.IsOnHost ? ofShell.Prepend(new(service.HostCommand, service.Folder, service.Environment)) : ofShell;
     }
 

@@ -55,7 +55,8 @@ internal sealed class ServiceWait(TeamService service, IServiceContainers contai
             isDone = await isDoneAsync(cancelled);
             var isOver = isDone || !await IsAliveAsync(cancelled);
             var (accepted, arrived) = ledger.Count();
-            return new(isOver, $"{arrived} of {accepted} inputs have arrived");
+            var failure = ledger.CommandError is { } error ? $", and the output command failed ({error})" : "";
+            return new(isOver, $"{arrived} of {accepted} inputs have arrived{failure}");
         }
     }
 }

@@ -44,12 +44,9 @@ internal sealed class WarmUpFailure(
     {
         await containers.AwaitExitsAsync(cancellationToken);
         var expected = $"the ids of {row} inputs in a row in its outputs";
-        var history = recorder.Snapshot();
-        if (ServiceExit.InWarmUp(service, history) is [var exit, ..] exits)
+        if (ExitOrCommandFailure(expected) is { } evident)
         {
-            var again = exits.Count > 1 ? $" There were {exits.Count} exits in all." : "";
-            return new(
-                $"{exit}, so nothing was judged.", exit.Process.Instance, exit.Log + again, expected, RemedyOf(exit, history));
+            return evident;
         }
 
         // The search may start the service again, so its log is read first.
@@ -79,8 +76,36 @@ internal sealed class WarmUpFailure(
             remedy);
     }
 
+    // A job may have failed without any harm, so another container's exit comes last.
+    private EnvironmentException? ExitOrCommandFailure(string expected)
+    {
+        var history = recorder.Snapshot();
+        var exits = ServiceExit.InWarmUp(service, history);
+        var own = exits.FirstOrDefault(exit => service.InstanceNames.Contains(exit.Process.Instance));
+        if (own is null && ledger.CommandError is { } error)
+        {
+            var remedy = service.IsOutputOnHost && !service.IsOnHost
+                ? "correct the command; on your machine, it finds only the ports that a Compose file publishes"
+                : "correct the command, which must print the ids that have arrived";
+            return new("The output command failed, so nothing was judged.", service.OutputPlace, $"Its last try: {error}", expected, remedy);
+        }
+
+        if ((own ?? exits.ElementAtOrDefault(0)) is not { } first)
+        {
+            return null;
+        }
+
+        var again = exits.Count > 1 ? $" There were {exits.Count} exits in all." : "";
+        return new($"{first}, so nothing was judged.", first.Process.Instance, first.Log + again, expected, RemedyOf(first, history));
+    }
+
     private string RemedyOf(ServiceExit exit, History history)
     {
+        if (!service.InstanceNames.Contains(exit.Process.Instance))
+        {
+            return $"read logs/services in the run folder; {service.Name} may need that container";
+        }
+
         if (service.IsOnHost && exit.Process.ExitCode == 0)
         {
             return "give a command that stays in the foreground while the service runs";

@@ -17,7 +17,6 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromMinutes(1);
 
     private readonly ConcurrentDictionary<string, byte[]> _lastSeen = [];
-    private readonly ConcurrentDictionary<string, string?> _errors = [];
 
     private readonly Dictionary<string, (string Container, LogMentions Mentions)> _logs =
         service.OutputLogs.ToDictionary(TeamService.LogOutput, container => (container, new LogMentions(ledger.Ids)));
@@ -73,11 +72,6 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
     private string Describe(string source)
     {
         var secrets = cluster.Service!.Secrets;
-        if (_errors.GetValueOrDefault(source) is { } error)
-        {
-            return source == TeamService.CommandOutput ? $"The command failed ({error})." : $"Reading {source} failed ({error}).";
-        }
-
         if (_logs.TryGetValue(source, out var log))
         {
             return log.Mentions.LastError is { } line
@@ -135,9 +129,9 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         var error = await (_logs.ContainsKey(source)
             ? ReadLogAsync(source, Take, cancellationToken)
             : RunCommandAsync(Take, cancellationToken));
-        if (!cancellationToken.IsCancellationRequested)
+        if (source == TeamService.CommandOutput && !cancellationToken.IsCancellationRequested)
         {
-            _errors[source] = error;
+            ledger.CommandError = error;
         }
 
         await Task.Delay(CommandInterval + (RestPerCommandTime * (recorder.Now - began)), cancellationToken)

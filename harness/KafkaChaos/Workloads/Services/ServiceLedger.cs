@@ -46,6 +46,9 @@ internal sealed class ServiceLedger(TeamService service, InputIds ids, Recorder 
     /// <summary>Why the last input that was not accepted wasn't; null if all were.</summary>
     public string? LastRefusal { get; set; }
 
+    /// <summary>Why the output command failed when it last ran; null if it didn't.</summary>
+    public string? CommandError { get; set; }
+
     public int NextNumber()
     {
         lock (_lock)

@@ -58,7 +58,7 @@ internal sealed class HostInstance(ServiceProject project, LocalhostCluster loca
         return strangers.Count == 0 ? connections : throw new EnvironmentException(
             $"A process that the command of {_service.Name} didn't start uses the run's ports, so a kill would prove nothing.",
             _service.Name,
-            $"{string.Join(", ", strangers)} {Plurals.Agree(strangers.Count, "has", "have")} a connection to Kafka, or takes the requests.",
+            $"A connection to Kafka, or the port of the requests, belongs to {string.Join(", ", strangers)}.",
             "only processes that the command started",
             "end that program; if it starts the service for the command, start the service itself (Gradle: --no-daemon)");
     }

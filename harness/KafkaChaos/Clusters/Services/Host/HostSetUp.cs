@@ -22,7 +22,7 @@ internal sealed class HostSetUp(ServiceProject project)
     /// <exception cref="EnvironmentException">It never succeeded.</exception>
     public async Task RunAsync(Func<CancellationToken, Task<bool>> isAliveAsync, CancellationToken cancellationToken)
     {
-        var command = HostCommand.OfShell(_service.SetUp!, _service.Folder);
+        var command = HostCommand.OfShell(_service.SetUp!, _service);
         var trying = Stopwatch.StartNew();
         await Wait.UntilAsync("the set-up command to succeed", Timeout, TryAsync, cancellationToken);
 

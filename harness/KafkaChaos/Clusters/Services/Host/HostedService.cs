@@ -88,7 +88,7 @@ internal sealed class HostedService(
         }
 
         var errors = new HostLog(Secrets);
-        var code = await HostRun.RunAsync(HostCommand.OfShell(command, _service.Folder), Take, cancellationToken);
+        var code = await HostRun.RunAsync(HostCommand.OfShell(command, _service), Take, cancellationToken);
         return code == 0 ? null : $"exit code {code}: {errors.LastLine ?? "no message"}";
 
         void Take(HostLine line)
