@@ -12,7 +12,7 @@ internal sealed class ServiceScenarios
     public const string Name = "service";
 
     private const string WithoutSecurity = "The cluster ran without TLS, authentication and ACLs.";
-    private const string WithMoreReplicas = "Topics with few replicas: the run added some to those that the set-up had created.";
+    private const string WithMoreReplicas = "Topics with few replicas: if a job or the set-up creates any, the run adds more.";
     private const int MaxPartitions = 12;
     private const int MaxReplicas = 3;
 
