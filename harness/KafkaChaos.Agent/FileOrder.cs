@@ -14,7 +14,8 @@ internal sealed record FileOrder(DamageOrder? Damage, bool AddsToEarlier)
 /// <param name="Which">Of each folder's files.</param>
 /// <param name="How">What is done to each.</param>
 /// <param name="AsAfterCrash">Whether Kafka's marker of a clean shutdown goes, too.</param>
-internal sealed record DamageOrder(IReadOnlyList<string> Folders, FileFormat Format, FileSelection Which, FileEdit How, bool AsAfterCrash)
+internal sealed record DamageOrder(
+    IReadOnlyList<string> Folders, FileFormat Format, FileSelection Which, FileEdit How, bool AsAfterCrash)
 {
     /// <summary>Of a checkpoint, the name of its file; else null.</summary>
     public string? Name { get; init; }

@@ -62,4 +62,8 @@ if (args is [ServiceBenchmark.RelayCommand, var bootstrap])
     ServiceBenchmark.Relay(bootstrap);
 }
 
-return await Guarded.InvokeAsync(new RootCommand("Measure KafkaChaos side by side with what it is compared to.") { start, up, service, plan, folder, advise, faults, latency, power, load, check, signals, partitions }, args);
+var all = new RootCommand("Measure KafkaChaos side by side with what it is compared to.")
+{
+    start, up, service, plan, folder, advise, faults, latency, power, load, check, signals, partitions,
+};
+return await Guarded.InvokeAsync(all, args);

@@ -16,8 +16,10 @@ internal static class HostConsent
     /// <exception cref="NotAgreedException">The answer was not yes.</exception>
     public static async Task RequireAsync(IEnumerable<Scenario?> scenarios, bool isGiven, CancellationToken token)
     {
-        // The program on the user's machine has asked, and runs nothing else.
-        List<TeamService> services = [.. scenarios.Select(scenario => scenario?.Service).OfType<TeamService>().Where(service => service.UsesHost)];
+        var all = scenarios.Select(scenario => scenario?.Service).OfType<TeamService>();
+        var services = all.Where(service => service.UsesHost).ToList();
+
+        // With a linked machine, the user's own program has asked, and runs nothing else.
         if (services.Count == 0 || LinkedMachine.Current is not null)
         {
             return;

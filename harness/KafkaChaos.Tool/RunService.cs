@@ -96,7 +96,8 @@ internal sealed class RunService : RunSubcommand
             yield return "the template has neither {id} nor {uuid}, so the service must copy the id from elsewhere";
         }
 
-        if (ServiceSecrets.AreIn("", $"{service.Input.Url} {service.Input.Value} {service.OutputCommand} {service.SetUp} {string.Join(' ', service.HostCommand)}"))
+        string?[] texts = [service.Input.Url, service.Input.Value, service.OutputCommand, service.SetUp, .. service.HostCommand];
+        if (ServiceSecrets.AreIn("", string.Join(' ', texts)))
         {
             yield return "the input or a command has a secret; results hide it, but --write saves it";
         }

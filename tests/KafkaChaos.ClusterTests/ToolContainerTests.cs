@@ -195,21 +195,23 @@ public sealed class ToolContainerTests : ClusterTest
         await PushRuntimeAsync(runtime);
         await using var engine = await OwnEngine.StartWithoutFilesAsync(Runs, ToolProcess.Home);
         Assert.That((await Command.TryAsync("", "/", "env", [.. engine.Inside, "ip", "link", "set", "lo", "up"])).Code, Is.Zero);
-        await EngineImages.CopyAsync(Engine, engine.Address, Path.Combine(ToolProcess.Home, "scenarios", "lose-one-zone-of-three.yaml"));
+        await EngineImages.CopyAsync(
+            Engine, engine.Address, Path.Combine(ToolProcess.Home, "scenarios", "lose-one-zone-of-three.yaml"));
         var variables = new Dictionary<string, string>(await PlantedService.Variables.Value)
         {
             ["DOCKER_HOST"] = engine.Address,
             ["ContainerBaseImage"] = runtime,
             ["DOTNET_CONTAINER_INSECURE_REGISTRIES"] = registry.Address,
         };
-        await Bash.RunAsync(
-            Runs, "docker save \"$image\" | docker --host \"$engine\" load", ("image", PlantedService.Image), ("engine", engine.Address));
+        const string CopyImage = "docker save \"$image\" | docker --host \"$engine\" load";
+        await Bash.RunAsync(Runs, CopyImage, ("image", PlantedService.Image), ("engine", engine.Address));
 
         // Its base images come from the user's variables, and its code from the user's folder.
         using var example = ToolProcess.Start(variables,
         [
             "run", "service", Path.Combine(ToolProcess.Home, "docs/examples/billing/docker-compose.yml"), "--service", "billing",
-            "--input", "orders", "--output", "invoices", "--only", "billing-killed-in-outage", "--pause-at-most", "25s", "--runs", Results,
+            "--input", "orders", "--output", "invoices", "--only", "billing-killed-in-outage",
+            "--pause-at-most", "25s", "--runs", Results,
         ]);
         Assert.That(await example.ExitAsync(), Is.EqualTo(1), example.Output);
         Assert.That(example.Output, Does.Contain("Docker is on another machine").And.Contain("billing committed offset"));

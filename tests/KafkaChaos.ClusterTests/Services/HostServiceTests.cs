@@ -33,14 +33,15 @@ internal sealed class HostServiceTests : ClusterTest
     public async Task Service_WithRequestsASetUpAndAQueryOnTheHost_FailsOnlyWithItsBug(string bug, int exitCode)
     {
         var plant = new HostedPlant(Runs);
-        var database = $"import os, pg8000; cursor = pg8000.connect('postgres', os.environ['DATABASE_HOST'], port={plant.DatabasePort}).cursor()";
+        var connect = $"pg8000.connect('postgres', os.environ['DATABASE_HOST'], port={plant.DatabasePort})";
+        var query = $"import os, pg8000; cursor = {connect}.cursor(); cursor.execute('select id from shipped')";
 
         // The set-up fails until the service has made its table.
         using var tool = await plant.StartAsync(
             "killed-in-outage",
             $"{plant.Requests} --env BUG={bug} --env DATABASE_HOST=localhost",
-            "--set-up", $"/usr/bin/python3 -c \"{database}; cursor.execute('select * from shipped'); print('is set up')\"",
-            "--output-command", $"/usr/bin/python3 -c \"{database}; cursor.execute('select id from shipped'); print(cursor.fetchall())\"");
+            "--set-up", $"/usr/bin/python3 -c \"{query}; print('is set up')\"",
+            "--output-command", $"/usr/bin/python3 -c \"{query}; print(cursor.fetchall())\"");
 
         await ReadAsync(plant, tool, exitCode);
         var log = Directory.GetFiles(plant.Results, "shipping.set-up.log", SearchOption.AllDirectories).Single();
@@ -116,11 +117,12 @@ internal sealed class HostServiceTests : ClusterTest
 
         tool.Signal(Signal.Kill);
 
-        await Wait.UntilAsync("the guard and the watcher to remove everything", TimeSpan.FromMinutes(1), PollAsync, CancellationToken.None);
+        await Wait.UntilAsync("everything to be removed", TimeSpan.FromMinutes(1), PollAsync, CancellationToken.None);
 
         async Task<Look> PollAsync(CancellationToken cancellationToken)
         {
-            List<string> left = [.. plant.Processes.Where(IsAlive), .. await new Cleaner(Engine).LeftoversAsync(trace.Run, cancellationToken)];
+            var ofEngine = await new Cleaner(Engine).LeftoversAsync(trace.Run, cancellationToken);
+            List<string> left = [.. plant.Processes.Where(IsAlive), .. ofEngine];
             return new(left.Count == 0, string.Join(", ", left));
         }
     }
@@ -131,7 +133,8 @@ internal sealed class HostServiceTests : ClusterTest
     private static async Task<RecordedRun> ReadAsync(HostedPlant plant, ToolProcess tool, int exitCode)
     {
         Assert.That(await tool.ExitAsync(), Is.EqualTo(exitCode), tool.Output);
-        var run = await RecordedRun.ReadAsync(Directory.GetDirectories(plant.Results, "*-shipping-*").Single(), CancellationToken.None);
+        var folder = Directory.GetDirectories(plant.Results, "*-shipping-*").Single();
+        var run = await RecordedRun.ReadAsync(folder, CancellationToken.None);
         Assert.That(run.History.Of<LeftoverAudit>().Single().Items, Is.Empty);
         return run;
     }

@@ -26,7 +26,8 @@ internal sealed class HostConsentTests
             var (code, output) = await RunAsync(folder.FullName, answer.Length == 0 ? "app.yaml" : ".", answer, cancellationToken);
 
             Assert.That(code, Is.EqualTo(ExitCode.Cancelled), output);
-            Assert.That(output, Does.Contain("can reach your files and your network").And.Contain($"  {shown}  (in {folder.FullName})"));
+            Assert.That(output, Does.Contain("can reach your files and your network"));
+            Assert.That(output, Does.Contain($"  {shown}  (in {folder.FullName})"));
             Assert.That(folder.GetFileSystemInfos().Select(entry => entry.Name), Is.EqualTo(["app.yaml"]));
         }
         finally
@@ -48,7 +49,8 @@ internal sealed class HostConsentTests
     private static async Task<(int Code, string Errors)> RunAsync(
         string folder, string scenarios, string answer, CancellationToken cancellationToken)
     {
-        using var tool = Process.Start(new ProcessStartInfo("dotnet", [typeof(Tool.Home).Assembly.Location, "run", scenarios, "--runs", "runs"])
+        string[] arguments = [typeof(Tool.Home).Assembly.Location, "run", scenarios, "--runs", "runs"];
+        using var tool = Process.Start(new ProcessStartInfo("dotnet", arguments)
         {
             WorkingDirectory = folder,
             RedirectStandardInput = true,

@@ -146,7 +146,8 @@ internal sealed class HostProcessTests
 
         var owners = new SocketTable([9092], 8080).ParseLsof(string.Join('\n', lines));
 
-        Assert.That(owners.Select(owner => $"{owner} {owner.IsListener}"), Is.EqualTo(["java (process 7) False", "java (process 7) True"]));
+        Assert.That(
+            owners.Select(owner => $"{owner} {owner.IsListener}"), Is.EqualTo(["java (process 7) False", "java (process 7) True"]));
     }
 
     /// <returns>Null if it has ended, also while nobody has collected it.</returns>

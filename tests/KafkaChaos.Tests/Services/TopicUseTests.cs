@@ -7,7 +7,8 @@ namespace KafkaChaos.Tests.Services;
 
 internal sealed class TopicUseTests
 {
-    private static readonly TopicUse Relay = new(["orders"], new Dictionary<string, bool> { ["invoices"] = true, ["metrics"] = false });
+    private static readonly TopicUse Relay =
+        new(["orders"], new Dictionary<string, bool> { ["invoices"] = true, ["metrics"] = false });
 
     [TestCase("order", "invoices", "use --input orders")]
     [TestCase(ServiceFeed.UnnamedTopic, "invoices", "use --input orders")]

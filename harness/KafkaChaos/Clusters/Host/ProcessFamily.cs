@@ -28,7 +28,8 @@ internal sealed class ProcessFamily(int guard, string mark)
     {
         var children = table.ToLookup(process => process.Parent, process => process.Id);
         var members = new HashSet<int>();
-        var open = new Stack<int>(table.Where(process => process.Group == guard || process.Mark == mark).Select(process => process.Id));
+        var evident = table.Where(process => process.Group == guard || process.Mark == mark);
+        var open = new Stack<int>(evident.Select(process => process.Id));
         while (open.TryPop(out var id))
         {
             foreach (var child in members.Add(id) ? children[id] : [])

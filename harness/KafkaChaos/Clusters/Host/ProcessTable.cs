@@ -67,7 +67,8 @@ internal static partial class ProcessTable
 
     private static int Number(Match row, string column) => int.Parse(row.Groups[column].Value, CultureInfo.InvariantCulture);
 
-    private static string? MarkIn(string environment) => Mark().Match(environment) is { Success: true } found ? found.Groups[1].Value : null;
+    private static string? MarkIn(string environment) =>
+        Mark().Match(environment) is { Success: true } found ? found.Groups[1].Value : null;
 
     // Neither kind of row matches a zombie, which has ended and only waits for its parent.
     [GeneratedRegex(@"^\s*(?<id>\d+)\s+(?<parent>\d+)\s+(?<group>\d+)\s+[^Z\s]")]

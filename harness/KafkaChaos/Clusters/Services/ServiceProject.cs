@@ -190,7 +190,9 @@ internal sealed class ServiceProject : ComposeProject
         var remedy = Service.IsOutside
             ? $"use http://localhost:{url.Port}{url.AbsolutePath} as the input"
             : "use a service's name as the host of the input's URL, because requests stay within the run";
-        var owner = url.IsLoopback ? Main : All.FirstOrDefault(entry => entry.HostNames.Contains(url.Host, StringComparer.OrdinalIgnoreCase));
+        var owner = url.IsLoopback
+            ? Main
+            : All.FirstOrDefault(entry => entry.HostNames.Contains(url.Host, StringComparer.OrdinalIgnoreCase));
         return owner ?? throw Unknown(url.Host, remedy);
     }
 

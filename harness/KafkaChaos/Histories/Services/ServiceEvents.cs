@@ -103,6 +103,6 @@ internal sealed record ServiceProcess(string Instance, ServiceChange Change) : H
     /// <summary>Of an exit, the error in its log, or else the last message.</summary>
     public string? LastLine { get; init; }
 
-    /// <summary>Of a command on the host that a step ended, how many connections to Kafka it held. No other process held one.</summary>
+    /// <summary>Of a command on the host that a step ended, how many connections to Kafka it alone held.</summary>
     public int? Connections { get; init; }
 }

@@ -81,7 +81,8 @@ internal sealed class ServiceWarmUp(
         }
 
         ledger.Pace = new(_service.Input.Rate, MaxBacklog: Row);
-        var deadline = recorder.Now + Timeout + _service.Input.ReadyAfter + TimeSpan.FromSeconds(Row / Math.Min(_service.Input.Rate, 1));
+        var rowTime = TimeSpan.FromSeconds(Row / Math.Min(_service.Input.Rate, 1));
+        var deadline = recorder.Now + Timeout + _service.Input.ReadyAfter + rowTime;
         if (_service.IsOutputAssumed)
         {
             await wait.ForPossibleAsync("show its output", deadline - recorder.Now, LogsInputsAsync, cancellationToken);

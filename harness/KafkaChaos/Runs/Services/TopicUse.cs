@@ -34,7 +34,9 @@ internal sealed record TopicUse(IReadOnlyList<string> Read, IReadOnlyDictionary<
         }
 
         var orLog = service.IsOutputAssumed ? $", or --output {TeamService.LogPrefix}{name} if only its log counts" : "";
-        return Mismatch($"{name} writes its inputs to {Names.And(unnamed)}, which no output names", $"use --output {string.Join(',', unnamed)}{orLog}");
+        return Mismatch(
+            $"{name} writes its inputs to {Names.And(unnamed)}, which no output names",
+            $"use --output {string.Join(',', unnamed)}{orLog}");
 
         EnvironmentException Mismatch(string what, string remedy) =>
             new($"{what}, so nothing was judged.", name, ToString(), "the topics that it really uses", remedy);

@@ -87,7 +87,8 @@ internal sealed class WarmUpFailure(
             var remedy = service.IsOutputOnHost && !service.IsOnHost
                 ? "correct the command; on your machine, it finds only the ports that a Compose file publishes"
                 : "correct the command, which must print the ids that have arrived";
-            return new("The output command failed, so nothing was judged.", service.OutputPlace, $"Its last try: {error}", expected, remedy);
+            return new(
+                "The output command failed, so nothing was judged.", service.OutputPlace, $"Its last try: {error}", expected, remedy);
         }
 
         if ((own ?? exits.ElementAtOrDefault(0)) is not { } first)

@@ -65,7 +65,8 @@ internal sealed partial class LogMentions(InputIds ids)
     {
         lock (_lock)
         {
-            return _inputs.GetValueOrDefault(number) is { HasArrived: true } input ? Math.Max(1, input.Lines / (_usual?.Lines ?? 1)) : 0;
+            var input = _inputs.GetValueOrDefault(number);
+            return input is { HasArrived: true } ? Math.Max(1, input.Lines / (_usual?.Lines ?? 1)) : 0;
         }
     }
 

@@ -38,7 +38,8 @@ internal sealed partial class TopicSurvey(Scenario scenario, ICluster cluster, I
         using var admin = Admin();
         var partitions = admin.GetMetadata(Timeout).Topics.ToDictionary(topic => topic.Topic, topic => topic.Partitions.Count);
         var written = new Dictionary<string, bool>();
-        foreach (var topic in OfService(partitions.Keys).Where(topic => topic != scenario.Service!.Input.Topic && partitions[topic] > 0))
+        var others = OfService(partitions.Keys).Where(topic => topic != scenario.Service!.Input.Topic);
+        foreach (var topic in others.Where(topic => partitions[topic] > 0))
         {
             var found = new HashSet<int>();
             await new TopicTail(cluster.Access, topic, partitions[topic]).ReadAllAsync(Take, Timeout, cancellationToken);

@@ -19,6 +19,9 @@ internal sealed class ServiceLaunch(DockerEngine engine, ComposeProject project,
 
     public ServiceNetwork Network { get; } = new(engine, project, run, held);
 
+    private string Subject =>
+        project is ServiceProject { Service.IsOnHost: true } ? $"the containers of {project.Subject}" : project.Subject;
+
     /// <exception cref="EnvironmentException">One can't be pulled or built.</exception>
     public async Task GetImagesAsync(ClientImages images, Action<string> say, CancellationToken cancellationToken)
     {
@@ -167,7 +170,7 @@ internal sealed class ServiceLaunch(DockerEngine engine, ComposeProject project,
     }
 
     private EnvironmentException Failure(string purpose, string seen) => new(
-        $"Docker could not {purpose} {(project is ServiceProject { Service.IsOnHost: true } ? "the containers of " : "")}{project.Subject}.",
+        $"Docker could not {purpose} {Subject}.",
         project.Source,
         project.Secrets.Hide(seen),
         "a service that also runs without KafkaChaos",

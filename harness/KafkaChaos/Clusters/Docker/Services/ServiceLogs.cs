@@ -32,7 +32,8 @@ internal sealed partial class ServiceLogs(DockerEngine engine, ServiceLaunch lau
     /// <summary>Passes on the lines since the last call, with their secrets. They include those of earlier starts.</summary>
     public async Task ReadNewAsync(string container, Action<string> onLine, CancellationToken cancellationToken)
     {
-        var read = _lastStamps.Where(last => last.Key.Container == container).ToDictionary(last => last.Key.IsError, last => last.Value);
+        var read = _lastStamps.Where(last => last.Key.Container == container)
+            .ToDictionary(last => last.Key.IsError, last => last.Value);
         var since = read.Values.Max(StringComparer.Ordinal) is { } latest
             ? Seconds(DateTimeOffset.Parse(latest, CultureInfo.InvariantCulture) - Overlap)
             : null;

@@ -30,7 +30,8 @@ internal sealed class StackReadiness(DockerEngine engine, ServiceLaunch launch, 
         }
         catch (WaitException)
         {
-            trouble = $"{(isJob ? "has not ended" : "has not passed its health check or opened a port")} after {Durations.WholeSeconds(ReadyTimeout)}";
+            var lack = isJob ? "has not ended" : "has not passed its health check or opened a port";
+            trouble = $"{lack} after {Durations.WholeSeconds(ReadyTimeout)}";
         }
 
         if (trouble is not null)

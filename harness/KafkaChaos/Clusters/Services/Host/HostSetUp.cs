@@ -3,7 +3,7 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
 
-/// <summary>Runs a service's set-up command. It is repeated until it succeeds, because what it talks to may still be starting.</summary>
+/// <summary>Repeats a service's set-up command until it succeeds, because what it talks to may still be starting.</summary>
 internal sealed class HostSetUp(ServiceProject project)
 {
     // A shell has these codes for a program that it can't run, which no further try changes.
