@@ -47,7 +47,8 @@ public sealed class IdeaMakerTests
         var faults = scenarios.SelectMany(scenario => scenario.Steps).Select(step => step.Fault).ToHashSet();
 
         // A migration needs controllers beside ZooKeeper, which no topology file may have.
-        Assert.That(faults, Is.EquivalentTo(Enum.GetValues<Fault>().Except([Fault.Migrate])));
+        // An election of preferred leaders breaks nothing, and proves something only after certain other faults.
+        Assert.That(faults, Is.EquivalentTo(Enum.GetValues<Fault>().Except([Fault.Migrate, Fault.ElectLeaders])));
     }
 
     [Test]
