@@ -60,13 +60,16 @@ internal static class ServiceBenchmark
             "--", .. program.SkipLast(1), typeof(ServiceBenchmark).Assembly.Location, RelayCommand, bootstrap,
         ];
         var began = Stopwatch.GetTimestamp();
-        using var tool = Process.Start(new ProcessStartInfo(words[0], words[1..]) { RedirectStandardError = true })!;
-        var progress = await tool.StandardError.ReadToEndAsync(cancellationToken);
+        var start = new ProcessStartInfo(words[0], words[1..]) { RedirectStandardOutput = true, RedirectStandardError = true };
+        using var tool = Process.Start(start)!;
+        var printed = await Task.WhenAll(
+            tool.StandardError.ReadToEndAsync(cancellationToken), tool.StandardOutput.ReadToEndAsync(cancellationToken));
         await tool.WaitForExitAsync(cancellationToken);
         var took = Stopwatch.GetElapsedTime(began);
         if (tool.ExitCode != ExitCode.Passed)
         {
-            throw new EnvironmentException("The run didn't pass.", runs.FullName, progress, "exit code 0", "see what it said");
+            throw new EnvironmentException(
+                "The run didn't pass.", runs.FullName, string.Concat(printed), "exit code 0", "see what it said");
         }
 
         runs.Delete(recursive: true);

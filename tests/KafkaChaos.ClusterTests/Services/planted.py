@@ -55,7 +55,10 @@ class Requests(BaseHTTPRequestHandler):
 
 
 def await_replies() -> None:
-    consumer = Consumer({**KAFKA, "group.id": "replies", "allow.auto.create.topics": True})
+    # This creates the topic, without which the consumer would join no group.
+    while not producer.list_topics("replies").topics["replies"].partitions:
+        pass
+    consumer = Consumer({**KAFKA, "group.id": "replies"})
     consumer.subscribe(["replies"])
     while True:
         consumer.poll(1)
