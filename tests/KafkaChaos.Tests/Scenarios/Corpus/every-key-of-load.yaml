@@ -13,6 +13,6 @@ load:
 steps:
   - { after: 2s, restart: { group-coordinator: billing } }
   - { after: 2s, restart: { transaction-coordinator: payments } }
-  - { when: full-in-sync, elect-leaders: {} }
+  - { when: full-in-sync, within: 60s, elect-leaders: {} }
   - { after: 2s, set-rate: { producer: payments, rate: 300/s, hold: 20s } }
 expect: { capacity: exceeded }
