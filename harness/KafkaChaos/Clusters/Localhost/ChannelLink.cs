@@ -61,6 +61,19 @@ internal sealed class ChannelLink(bool isFirst)
         return channel;
     }
 
+    /// <summary>Carries a client's connection over a new channel, and closes the client when it has ended.</summary>
+    /// <param name="client">Has connected at this end.</param>
+    /// <param name="destination">The first message, which tells the other end where the connection goes.</param>
+    public async Task RelayAsync<T>(IRelayEnd client, T destination)
+    {
+        using (client)
+        {
+            var channel = Open();
+            await channel.WriteMessageAsync(destination);
+            await Relay.JoinAsync(client, channel);
+        }
+    }
+
     public void Send(LinkFrame kind, int channel, ReadOnlySpan<byte> payload = default)
     {
         var frame = GC.AllocateUninitializedArray<byte>(HeaderBytes + payload.Length);

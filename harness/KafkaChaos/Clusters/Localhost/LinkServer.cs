@@ -116,15 +116,7 @@ internal sealed class LinkServer(string? dockerHost, Func<LinkRequest, Cancellat
 
     private int Listen(LinkRequest.Listen listen)
     {
-        var listener = LoopbackListener.Start(listen.Port, listen.Purpose, async client =>
-        {
-            using (client)
-            {
-                var channel = _link.Open();
-                await channel.WriteMessageAsync(listen.Id);
-                await Relay.JoinAsync(client, channel);
-            }
-        });
+        var listener = LoopbackListener.Start(listen.Port, listen.Purpose, client => _link.RelayAsync(client, listen.Id));
         _listeners[listener.Port] = listener;
         return listener.Port;
     }

@@ -34,15 +34,8 @@ internal sealed class LinkedMachine
     }
 
     /// <summary>Opens a port here that leads to one of that machine's <c>localhost</c>.</summary>
-    public LoopbackListener RelayTo(int port) => LoopbackListener.Start(0, "the requests", async client =>
-    {
-        using (client)
-        {
-            var channel = _link.Open();
-            await channel.WriteMessageAsync<LinkRequest>(new LinkRequest.Connect(port));
-            await Relay.JoinAsync(client, channel);
-        }
-    });
+    public LoopbackListener RelayTo(int port) =>
+        LoopbackListener.Start(0, "the requests", client => _link.RelayAsync<LinkRequest>(client, new LinkRequest.Connect(port)));
 
     public async Task<(string Output, string? Error)> ComposeAsync(
         IReadOnlyList<string> arguments, string input, CancellationToken cancellationToken)
