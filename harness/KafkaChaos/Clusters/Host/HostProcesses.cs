@@ -12,8 +12,8 @@ internal sealed class HostProcesses(IReadOnlyList<string> guard, IReadOnlyList<H
     private readonly ConcurrentDictionary<int, GuardedCommand> _running = [];
     private int _lastNumber;
 
-    /// <summary>Null until the user has agreed to something. No file can set it.</summary>
-    public static HostProcesses? Current { get; set; }
+    /// <summary>It refuses every command until the user has agreed to some. No file can set it.</summary>
+    public static HostProcesses Current { get; set; } = new([], []);
 
     /// <summary>Asks the user's machine, whether that is this one or a <see cref="LinkedMachine"/>.</summary>
     /// <exception cref="EnvironmentException">A command is not agreed to, or its folder is missing.</exception>
@@ -21,7 +21,7 @@ internal sealed class HostProcesses(IReadOnlyList<string> guard, IReadOnlyList<H
         ? await user.AskAsync<T>(new LinkRequest.OnHost(request), CancellationToken.None)
         : (T)await AnswerHereAsync(request);
 
-    public static Task<object> AnswerHereAsync(HostRequest request) => (Current ?? new([], [])).AnswerAsync(request);
+    public static Task<object> AnswerHereAsync(HostRequest request) => Current.AnswerAsync(request);
 
     /// <summary>Refuses before anything starts what would be refused later.</summary>
     /// <exception cref="EnvironmentException">A command is not agreed to, or its folder is missing.</exception>
@@ -29,7 +29,7 @@ internal sealed class HostProcesses(IReadOnlyList<string> guard, IReadOnlyList<H
     {
         foreach (var command in LinkedMachine.Current is null ? HostCommand.AllOf(service) : [])
         {
-            (Current ?? new([], [])).Require(command);
+            Current.Require(command);
         }
     }
 

@@ -31,13 +31,19 @@ internal sealed class HostRun
         }
         catch (OperationCanceledException)
         {
-            await run.ApplyAsync(Fault.Kill);
-            await run.Exit;
+            await run.KillAsync();
             throw;
         }
     }
 
     public Task ApplyAsync(Fault fault) => HostProcesses.AskAsync<bool>(new HostRequest.Apply(_number, fault));
+
+    /// <summary>Returns when all its processes have ended.</summary>
+    public async Task KillAsync()
+    {
+        await ApplyAsync(Fault.Kill);
+        await Exit;
+    }
 
     public Task<PortUsers> FindUsersAsync(IReadOnlyList<int> kafkaPorts, int? inputPort) =>
         HostProcesses.AskAsync<PortUsers>(new HostRequest.FindUsers(_number, kafkaPorts, inputPort));

@@ -13,9 +13,6 @@ internal sealed class ProcessFamily(int guard, string mark)
 {
     public const string MarkVariable = "KAFKACHAOS_COMMAND";
 
-    private const int SigKill = 9;
-    private const int SigTerm = 15;
-
     // Docker gives a container as long.
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
@@ -60,7 +57,7 @@ internal sealed class ProcessFamily(int guard, string mark)
     /// <summary>Asks all members to end, and gives them the time for it.</summary>
     public Task StopAsync()
     {
-        Send(SigTerm);
+        Send(Signals.SigTerm);
         Thaw();
         return WaitForEndAsync(Members());
     }
@@ -69,7 +66,7 @@ internal sealed class ProcessFamily(int guard, string mark)
     public Task KillAsync()
     {
         var frozen = Freeze();
-        frozen.ForEach(id => Signals.Send(id, SigKill));
+        frozen.ForEach(id => Signals.Send(id, Signals.SigKill));
         return WaitForEndAsync(frozen);
     }
 

@@ -104,7 +104,7 @@ internal sealed class HostInstance(ServiceProject project, LocalhostCluster loca
             run = await LaunchAsync();
         }
 
-        await (await ending is { } fault ? EndByStepAsync(run, fault) : KillAsync(run));
+        await (await ending is { } fault ? EndByStepAsync(run, fault) : run.KillAsync());
     }
 
     private async Task EndByStepAsync(HostRun run, Fault fault)
@@ -127,11 +127,5 @@ internal sealed class HostInstance(ServiceProject project, LocalhostCluster loca
         localhost.ResetConnections();
         recorder.Record(
             new ServiceProcess(_service.Name, ServiceChange.Ended) { At = recorder.Now, ExitCode = code, Connections = connections });
-    }
-
-    private static async Task KillAsync(HostRun run)
-    {
-        await run.ApplyAsync(Fault.Kill);
-        await run.Exit;
     }
 }
