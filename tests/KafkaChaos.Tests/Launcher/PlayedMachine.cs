@@ -23,7 +23,12 @@ internal sealed class PlayedMachine : IDisposable
     /// <summary>Of a user on Debian without Docker, with a .NET SDK that builds, tests and runs everything.</summary>
     public PlayedMachine()
     {
-        foreach (var folder in new[] { "programs", "home", "run", "log", "checkout/tests", "checkout/scenarios", "checkout/offline/packages/ZooKeeperNetEx", "checkout/harness/launcher" })
+        string[] folders =
+        [
+            "programs", "home", "run", "log",
+            "checkout/tests", "checkout/scenarios", "checkout/offline/packages/ZooKeeperNetEx", "checkout/harness/launcher",
+        ];
+        foreach (var folder in folders)
         {
             Directory.CreateDirectory(At(folder));
         }

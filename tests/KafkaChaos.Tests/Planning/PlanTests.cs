@@ -129,7 +129,9 @@ public sealed class PlanTests
     public void OtherNotes()
     {
         var three = Sketch.Of("a=east:1/1 b=west:1/1 c=north:1/1", Sketch.Topic(3, 3));
-        Assert.That(three.Plan().Notes, Has.Some.Contains("no less than the replication of 3").And.Some.Contains("Kafka moves leaders back by itself").And.None.Contains("4925"));
+        Assert.That(three.Plan().Notes, Has.Some.Contains("no less than the replication of 3")
+            .And.Some.Contains("Kafka moves leaders back by itself")
+            .And.None.Contains("4925"));
         Assert.That((three with { ZooKeeper = new ZooKeeperSoftware("3.9.3", Sketch.None) }).Plan().Notes, Has.Some.Contains("4925"));
         var six = Sketch.Of("a=east:1/2 b=west:1/2 c=north:1/2", Sketch.Topic(3, 3));
         Assert.That(six.WithoutRacks().Plan().Notes, Has.Some.StartsWith("Rack awareness is off, so several replicas"));

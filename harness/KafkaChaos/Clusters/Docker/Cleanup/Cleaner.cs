@@ -252,7 +252,8 @@ public sealed class Cleaner(DockerEngine engine)
         Shared,
     }
 
-    private sealed record Thing(Kind Kind, string Run, string Name, string? Lock, string? Owner, string? Machine, Func<CancellationToken, Task> Remove)
+    private sealed record Thing(
+        Kind Kind, string Run, string Name, string? Lock, string? Owner, string? Machine, Func<CancellationToken, Task> Remove)
     {
         public string? Container { get; init; }
 

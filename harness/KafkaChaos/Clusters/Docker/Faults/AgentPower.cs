@@ -59,7 +59,10 @@ internal sealed class AgentPower(Cluster cluster, RunAgents agents, Recorder rec
         catch (WaitException late)
         {
             throw new EnvironmentException(
-                "The disks that lost their power are still in use.", string.Join(", ", nodes.Select(node => node.Name)), late.Message, "disks that nobody has mounted once their containers have ended",
+                "The disks that lost their power are still in use.",
+                string.Join(", ", nodes.Select(node => node.Name)),
+                late.Message,
+                "disks that nobody has mounted once their containers have ended",
                 "look for a program that made a mount namespace of its own during the run (lsns -t mnt), and end it");
         }
     }

@@ -98,7 +98,12 @@ internal sealed class OwnImage(DockerEngine engine, string? home, Action<string>
 
     /// <summary>Adds a file for a recipe to copy.</summary>
     public static void Write(TarWriter context, string path, Stream content, UnixFileMode mode = Everybody) =>
-        context.WriteEntry(new PaxTarEntry(TarEntryType.RegularFile, path) { DataStream = content, Mode = mode, ModificationTime = DateTimeOffset.UnixEpoch });
+        context.WriteEntry(new PaxTarEntry(TarEntryType.RegularFile, path)
+        {
+            DataStream = content,
+            Mode = mode,
+            ModificationTime = DateTimeOffset.UnixEpoch,
+        });
 
     /// <summary>Removes those that older programs made.</summary>
     /// <param name="engine">Has them.</param>
