@@ -104,7 +104,7 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
 
             // A batch keeps every verdict to its end, and must not keep every history with it.
             var verdict = result.Judgement.WithoutTrial();
-            return result.Cancelled ? null : new BatchRun(round, outcome, summary, time.GetElapsedTime(began), verdict);
+            return WasCutShort(result) ? null : new BatchRun(round, outcome, summary, time.GetElapsedTime(began), verdict);
         }
         catch (Exception) when (token.IsCancellationRequested)
         {
@@ -122,6 +122,10 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
 
         BatchRun NotStarted(RunSummary summary) => new(round, BatchOutcome.NotStarted, summary, time.GetElapsedTime(began), null);
     }
+
+    // A signal that comes while the cluster is removed must not take a finished run's failure out of the suite.
+    private static bool WasCutShort(RunResult result) => result.Cancelled
+        && !result.Judgement.Findings.Any(finding => finding is { Property: Completed.Property, Verdict: Verdict.Passed });
 
     private BatchResult SoFar(bool cancelled)
     {

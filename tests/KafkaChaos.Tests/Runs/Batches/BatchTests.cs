@@ -67,6 +67,23 @@ public sealed class BatchTests
     }
 
     [Test]
+    public async Task Run_CancelledAfterItsFinalRead_KeepsItsVerdict()
+    {
+        using var stop = new CancellationTokenSource();
+        var runs = new FakeRuns().With("b", () =>
+        {
+            stop.Cancel();
+            var failed = Judgement("b", Finding("completed", Verdict.Passed), Finding("lost", Verdict.Failed));
+            return Result(failed, cancelled: true);
+        });
+
+        var result = await runs.RunAsync(Plan, token: stop.Token);
+
+        BatchOutcome[] outcomes = [BatchOutcome.Passed, BatchOutcome.Failed, BatchOutcome.NotRun];
+        Assert.That(result.Entries.Select(entry => entry.Outcome), Is.EqualTo(outcomes));
+    }
+
+    [Test]
     public async Task FailFastEndsWithTheFirstFailure()
     {
         var runs = new FakeRuns().With("a", Verdict.Inconclusive).With("b", Verdict.Failed);
