@@ -49,13 +49,13 @@ internal static class RunVerb
     {
         if (root.Subcommands.FirstOrDefault(command => command.Name == Name) is not { } run)
         {
-            return root.Parse(arguments);
+            return root.Parse(arguments, ResponseFiles.IfTheyExist);
         }
 
         // The parser would take a subcommand's name for the subcommand wherever it stands.
         var subcommands = run.Subcommands.Cast<RunSubcommand>().ToList();
         run.Subcommands.Clear();
-        var parsed = root.Parse(arguments);
+        var parsed = root.Parse(arguments, ResponseFiles.IfTheyExist);
         subcommands.ForEach(run.Add);
 
         var words = parsed.CommandResult.Command == run ? parsed.GetResult(run.Arguments[0])?.Tokens ?? [] : [];

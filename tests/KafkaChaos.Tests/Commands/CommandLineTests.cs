@@ -36,6 +36,31 @@ public sealed class CommandLineTests
         Assert.That(NameOf(parsed.CommandResult.Command), Is.EqualTo(command));
     }
 
+    [Test]
+    public void Parse_ValueThatBeginsWithAnAtSign_StaysText()
+    {
+        var parsed = Parse("run service compose.yml --template @order:{id}");
+
+        Assert.That(UsageErrors.Of(parsed), Is.Empty);
+        Assert.That(parsed.GetValue<string>("--template"), Is.EqualTo("@order:{id}"));
+    }
+
+    [Test]
+    public void Parse_FileOfArguments_IsRead()
+    {
+        var file = Path.GetTempFileName();
+        try
+        {
+            File.WriteAllText(file, "upgrade --from 3.6.0 --to 3.9.2");
+
+            Assert.That(NameOf(Parse($"run @{file}").CommandResult.Command), Is.EqualTo("run upgrade"));
+        }
+        finally
+        {
+            File.Delete(file);
+        }
+    }
+
     [TestCase("plan three-zones --json", "plan has no option --json. Did you mean --format json?")]
     [TestCase("run --topolgy=three-zones", "run has no option --topolgy. Did you mean --topology?")]
     [TestCase("run upgrade --form 3.6.0", "run upgrade has no option --form. Did you mean --from?")]
