@@ -117,6 +117,16 @@ internal sealed class StallTests
     }
 
     [Test]
+    public void Impact_OfZooKeeperAlone_NamesTheStallOfTheQuorum()
+    {
+        var stall = new StallResult(StallKind.Quorum, "quorum probe", null, S(6), S(3.6), "");
+
+        Assert.That(
+            new RunImpact { LostRecords = 0, Stalls = [stall] }.ToString(),
+            Is.EqualTo("No acknowledged Kafka record was at risk. Longest stall of the quorum: 3.6 s."));
+    }
+
+    [Test]
     public void Rehearsal_WithOneRecordASecondInEachOf60Partitions_ShowsThePause()
     {
         var story = new Story(partitions: 60, interval: 1);

@@ -51,8 +51,25 @@ public sealed record RunImpact
     public ServiceResult? Service { get; init; }
 
     /// <summary>The three numbers in one line, after those of a service.</summary>
-    public override string ToString() =>
-        Service is null ? DescribeLoad() : AcknowledgedRecords == 0 ? $"{Service}" : $"{Service} {DescribeLoad()}";
+    public override string ToString()
+    {
+        if (Service is not null)
+        {
+            return AcknowledgedRecords == 0 ? $"{Service}" : $"{Service} {DescribeLoad()}";
+        }
+
+        var hasLoad = AcknowledgedRecords > 0 || LongestWriteStall is not null || LongestReadStall is not null;
+        return hasLoad ? DescribeLoad() : DescribeWithoutLoad();
+    }
+
+    // Of ZooKeeper alone, the three numbers would read as if nothing had been measured.
+    private string DescribeWithoutLoad()
+    {
+        const string NoRecords = "No acknowledged Kafka record was at risk.";
+        return Stalls.FirstOrDefault(stall => stall.Kind == StallKind.Quorum) is { } longest
+            ? $"{NoRecords} Longest stall of the quorum: {Describe(longest.Length, StallKind.Quorum)}."
+            : NoRecords;
+    }
 
     private string DescribeLoad() =>
         $"Records lost: {DescribeLoss()}. Longest stall: writing {Describe(LongestWriteStall, StallKind.Write)}, "
