@@ -29,6 +29,7 @@ public sealed class ApiTests
     [TestCase("c0600d3", 4)]
     [TestCase("1cc10792", 8)]
     [TestCase("611f2048", 10)]
+    [TestCase("010b2a48", 13)]
     public void Api_OfAnEarlierCommit_IsStillThereWithItsEnumValues(string commit, int itsFormat)
     {
         var promised = File.ReadAllLines(Path.Combine(FirstVersion.Folder, "..", commit, "api.txt"));
