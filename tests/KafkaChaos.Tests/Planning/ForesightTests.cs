@@ -75,6 +75,27 @@ public sealed class ForesightTests
     }
 
     [Test]
+    public void Loss_OfOneProducerWithAcks1_NamesOnlyItsTopic()
+    {
+        var scenario = Sample.Read("""
+            question: Which topic loses records?
+            topology:
+              zones: { a: { combined: 1 }, b: { combined: 1 }, c: { combined: 1 } }
+              kafka: { version: 3.9.2, metadata: kraft }
+              topics:
+                payments: { partitions: 3, replication: 3, min.insync.replicas: 2 }
+                clicks: { partitions: 3, replication: 3, min.insync.replicas: 2 }
+            load:
+              producers:
+                till: { topic: payments, rate: 60/s, acks: all }
+                web: { topic: clicks, rate: 60/s, acks: 1 }
+            steps: [{ after: 5s, as: x, kill: { zone: a } }, { after: 60s, start: { same-as: x } }]
+            """).Required;
+
+        Assert.That(Told(scenario), Does.Contain("predicts a loss in clicks: "));
+    }
+
+    [Test]
     public void ATopicWithoutAReplicaLeftSaysNothingOfTheOthers()
     {
         var text = KRaft.Replace("topic: orders, ", "", StringComparison.Ordinal).Replace("STEPS", "  [{ after: 5s, as: x, kill: { zone: a } }, { after: 3s, start: { same-as: x } }]", StringComparison.Ordinal);

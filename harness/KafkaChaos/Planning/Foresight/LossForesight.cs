@@ -5,7 +5,7 @@ namespace KafkaChaos.Planning;
 /// <summary>Steps that take records, by the rules of `plan`, in a scenario that allows no loss.</summary>
 internal sealed class LossForesight(Scenario scenario)
 {
-    private readonly LossTable _table = new(scenario.Topology, scenario.Load?.Acks ?? Acks.All);
+    private readonly Dictionary<Acks, LossTable> _tables = [];
     private readonly Spread _spread = new(scenario.Topology);
     private readonly bool _allowed = scenario.Expect.Lost is { Bound: > 0 } or { Comparison: Comparison.AtLeast };
 
@@ -43,10 +43,30 @@ internal sealed class LossForesight(Scenario scenario)
             return null;
         }
 
-        var row = _table.Row(LossKind.Single, Unit.Node, "", lost, 1);
-        var worst = row.Topics.FirstOrDefault(topic => (kind.TakesData ? topic.LostByPowerLoss : topic.LostByKill).Answer == Answer.Yes);
-        return worst is null ? null
-            : $"expect allows no lost record, and `plan` predicts a loss in {Names.Some(worst.Topics)}: {(kind.TakesData ? worst.LostByPowerLoss : worst.LostByKill).Reason} If you want to see that loss, give expect.producer.lost, such as {{ at-least: 1 }}";
+        return topology.Topics.GroupBy(topic => WeakestAcks(scenario.Load, topic.Name), topic => topic.Name)
+            .OrderBy(topics => topics.Key)
+            .Select(topics => LossIn([.. topics], topics.Key, lost, kind.TakesData))
+            .FirstOrDefault(warning => warning is not null);
+    }
+
+    private static Acks WeakestAcks(Load load, string topic) =>
+        load.Producers.Where(producer => producer.Writes(topic)).Min(producer => (Acks?)producer.Acks) ?? load.StrictestAcks;
+
+    private string? LossIn(HashSet<string> topics, Acks acks, List<string> lost, bool takesData)
+    {
+        if (!_tables.TryGetValue(acks, out var table))
+        {
+            _tables[acks] = table = new(scenario.Topology, acks);
+        }
+
+        var warnings =
+            from alike in table.Row(LossKind.Single, Unit.Node, "", lost, 1).Topics
+            let loss = takesData ? alike.LostByPowerLoss : alike.LostByKill
+            let names = alike.Topics.Where(topics.Contains).ToList()
+            where loss.Answer == Answer.Yes && names.Count > 0
+            select $"expect allows no lost record, and `plan` predicts a loss in {Names.Some(names)}: {loss.Reason} "
+                + "If you want to see that loss, give expect.producer.lost, such as { at-least: 1 }";
+        return warnings.FirstOrDefault();
     }
 
     // Those that are down have fallen behind, so that the wiped ones are the whole in-sync set.
