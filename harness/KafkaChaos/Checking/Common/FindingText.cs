@@ -75,7 +75,9 @@ internal static class FindingText
     };
 
     /// <summary>Flaws that are not held against the limit.</summary>
-    public static string Beside(long counted) => counted > 0 ? $" Another {Plurals.Count(counted)} {(counted == 1 ? "is" : "are")} expected here." : "";
+    public static string Beside(long counted) => counted > 0
+        ? $" The limit leaves out {Plurals.Count(counted)} of them, which the scenario brings about."
+        : "";
 
     public static string Fault(Model.Fault fault) => FaultKind.Of(fault).Noun;
 
