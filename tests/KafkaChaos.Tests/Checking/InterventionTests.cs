@@ -58,6 +58,18 @@ internal sealed class InterventionTests
     }
 
     [Test]
+    public void Broker_ThatRefusesItsDamagedFiles_IsNotToldAsRestarted()
+    {
+        var story = WithRestart(exited: 41);
+        AddExit(story, 48);
+        story.Add(new StartRefused(1, Broker, 1) { At = S(48.1), Error = Error });
+
+        Assert.That(
+            Terminal(story.Judge()),
+            Does.Contain($"{Broker} refused to start on the damaged files: \"{Error}\"").And.Not.Contain("restarted it"));
+    }
+
+    [Test]
     public void Broker_ThatExitsForGood_HasItsErrorInTheResult()
     {
         var story = new Story();

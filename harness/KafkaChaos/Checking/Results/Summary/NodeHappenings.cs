@@ -48,16 +48,30 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
         var names = NodeNames.Of(trial.Scenario.Topology, nodes);
         var times = exits.Count > nodes.Count ? Times(exits.Count) : "";
         var why = CommonError(exits) is { } error ? $": {Quote(error)}" : $" ({exits[0].Detail})";
+        var relevance = exits[0].At <= focus.Span.To ? Relevance.Cause : Relevance.Context;
+        if (nodes.TrueForAll(node => HasRefusedDamage(exits.Last(exit => exit.Node == node))))
+        {
+            // A restart is not what brought these nodes back.
+            yield return new(exits[0].At, $"{names} refused to start on the damaged files{why}", relevance);
+            yield break;
+        }
+
         var restarted = UnaskedRestart.All(trial).FirstOrDefault(restart => restart.Exits.Intersect(exits).Any())?.At;
         var isPrompt = restarted - exits[0].At <= PromptRestart;
         var restartedAtOnce = isPrompt ? $", and KafkaChaos restarted {Plurals.Agree(nodes.Count, "it", "them")}" : "";
-        var text = $"{names} exited{times}{why}{restartedAtOnce}";
-        yield return new(exits[0].At, text, exits[0].At <= focus.Span.To ? Relevance.Cause : Relevance.Context);
+        yield return new(exits[0].At, $"{names} exited{times}{why}{restartedAtOnce}", relevance);
 
         if (restarted is { } later && !isPrompt)
         {
             yield return new(later, $"KafkaChaos restarted {names}", Relevance.Detail);
         }
+    }
+
+    private bool HasRefusedDamage(NodeProcess exit)
+    {
+        var nextStart = UnplannedExits.Starts(trial, exit.Node).FirstOrDefault(start => start.At > exit.At)?.At;
+        return trial.History.Of<StartRefused>()
+            .Any(refused => refused.Node == exit.Node && refused.At >= exit.At && !(refused.At > nextStart));
     }
 
     // ZooKeeper and Kafka may exit by one type of exception, and for reasons that have nothing in common.
