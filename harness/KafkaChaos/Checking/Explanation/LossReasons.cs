@@ -142,29 +142,34 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         return new(string.Join(' ', causes), Remedies.Together(parts.Select(part => part.Reason.Remedy).Append(advice)))
         {
             Gist = parts is [var main, ..]
-                ? Gist(main.Reason, _removed > 0 ? groups : groups[1..])
+                ? Gist(main.Reason, _removed > 0 ? null : groups[0], groups)
                 : "Unexplained. No fault was seen to take every copy.",
             Trail = Trail(),
         };
     }
 
     // The main way is explained. The others are named if there is room, and otherwise only counted.
-    private string Gist(Reason main, List<Group> others)
+    private string Gist(Reason main, Group? explained, List<Group> groups)
     {
+        var others = groups.FindAll(group => group != explained);
         var unexplained = Unexplained == 0 ? null : $"{OfAll(Unexplained)} {Agree(Unexplained, "is", "are")} unexplained.";
         var named = With(
             from other in others
             group other by other.Way into same
             let causes = same.SelectMany(part => part.Causes).ToList()
-            select $"{OfAll(same.Sum(part => part.Records))} {NameOf(same.Key, causes)}.");
+            let how = same.Key == explained?.Way ? $"went the same way after {FaultsOf(causes)}" : NameOf(same.Key, causes)
+            select $"{OfAll(same.Sum(part => part.Records))} {how}.");
         return others.Count == 0 || Brevity.WordsIn(named) <= Brevity.WhyWords
             ? named
-            : With([$"{OfAll(others.Sum(other => other.Records))} went in another way."]);
+            : With([$"{OfAll(others.Sum(other => other.Records))} had another cause."]);
 
         string With(IEnumerable<string> otherWays) => Brevity.Fit(int.MaxValue, [main.Gist ?? main.Cause, .. otherWays, unexplained]);
 
         string OfAll(long records) => $"{Count(records)} of the {Count(Records)}";
     }
+
+    private static string FaultsOf(List<LossCause> causes) =>
+        causes.DistinctBy(cause => cause.Fault.Step).ToList() is [var only] ? $"the {only.Fault.What}" : "other faults";
 
     /// <summary>How records went, in a few words that follow their number.</summary>
     private string NameOf(Way way, List<LossCause> causes)
