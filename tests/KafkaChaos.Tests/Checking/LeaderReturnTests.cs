@@ -32,6 +32,19 @@ internal sealed class LeaderReturnTests
     }
 
     [Test]
+    public void Bite_PartitionThatMovedGotNoRecordAroundIt_IsInconclusive()
+    {
+        var bite = Checks.Run("bite", WithRareRecords().Trial).Last();
+
+        Assert.That(bite.Verdict, Is.EqualTo(Verdict.Inconclusive));
+        Assert.That(bite.Cause, Is.EqualTo("The partitions that moved got no record within 5 s of that."));
+    }
+
+    [Test]
+    public void LongestStall_OfAProducerThatRarelyWrites_LeavesOutItsInterval() =>
+        Assert.That(ClientImpact.Of(WithRareRecords().Trial).LongestWriteStall, Is.EqualTo(TimeSpan.Zero));
+
+    [Test]
     public void Bite_KafkaWasFasterThanTheStep_PassesAndSaysSo()
     {
         var bite = Checks.Run("bite", Returned(Automatic(Electing(new Story(), elected: 0)), at: 46.05).Trial).Last();
@@ -74,6 +87,7 @@ internal sealed class LeaderReturnTests
         var losses = LossReasons.OfLost(run.Judge().Trial!);
 
         Assert.That((losses.Records, losses.TakenBy(0), losses.TakenBy(FaultSpan.NoStep)), Is.EqualTo((17L, 5L, 12L)));
+        Assert.That(losses.Reason!.Gist, Does.Contain("election. 5 of the 17 went the same way after the shutdown"));
     }
 
     [Test]
@@ -138,6 +152,15 @@ internal sealed class LeaderReturnTests
         story.Add(new PartitionState(Story.Topic, 0, S(20.9), 1, 1, [1, 2, 3], 1) { At = S(21) });
 
         Assert.That(PassNeed.LeaderFailover.IsMet(story.Trial), Is.False);
+    }
+
+    // A partition gets a record every five minutes, and none is due from 30 s on.
+    private static Story WithRareRecords()
+    {
+        var story = Returned(Electing(new Story(), elected: 1));
+        story.Scenario = story.Scenario with { Load = new Load(new ProducerLoad(0.01, Acks.All, true, 100)) };
+        story.Remove<SendOperation>(send => send.Partition == 1 && send.Invoked > S(30));
+        return story;
     }
 
     private static Story Returned(Story story, double at = Moved)

@@ -14,7 +14,7 @@ internal sealed class ClientImpact
         var hasLoad = trial.Scenario.Load is not null && Timeline.Of(trial).Began is not null;
         var readers = hasLoad ? Consumption.Of(trial).Delays : [];
 
-        LongestWriteStall = writers.Max(pauses => (TimeSpan?)pauses.Longest.Length);
+        LongestWriteStall = writers.Max(pauses => (TimeSpan?)WaitIn(trial, pauses.Writer, pauses.Longest));
         LongestReadStall = readers.Max(delays => (TimeSpan?)delays.Longest);
         QuorumStalls = [.. OfQuorum()];
         Stalls = [.. writers.SelectMany(OfWriter), .. readers.SelectMany(OfReader), .. QuorumStalls, .. OfService()];
@@ -31,6 +31,14 @@ internal sealed class ClientImpact
     public IReadOnlyList<Stall> QuorumStalls { get; }
 
     public static ClientImpact Of(Trial trial) => RunAnalysis.PartOf(trial, run => new ClientImpact(run));
+
+    /// <summary>The length of a pause, unless it is mostly the time in which a slow producer had nothing to send.</summary>
+    public static TimeSpan WaitIn(Trial trial, PartitionWriter writer, ProducerPause pause)
+    {
+        var usual = ClientTimeouts.Of(writer.Load, trial.Scenario.Topology).Interval;
+        var isIdleTime = usual > LongWaits.Notable && pause.Length <= usual + LongWaits.Notable;
+        return isIdleTime ? Span.Later(pause.Length - usual, TimeSpan.Zero) : pause.Length;
+    }
 
     private List<Stall> OfWriter(ProducerPauses pauses)
     {

@@ -85,7 +85,7 @@ internal sealed class Sentences(NotableChange story)
 
     private string OfElection(LeadersElected election) =>
         $"step {election.Step + 1} of {story.Steps.Steps.Count}: {StepWords.Of(Fault.ElectLeaders)} "
-        + $"({Plurals.Count(election.Elected, "partition")} moved)";
+        + $"({Plurals.Count(election.Elected, "partition")} moved, internal topics included)";
 
     // Only the proof says whether a node is ready, because another fault may keep it from that.
     private Told OfEffect(FaultApplied applied)

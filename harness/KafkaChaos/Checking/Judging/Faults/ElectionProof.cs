@@ -9,11 +9,18 @@ namespace KafkaChaos.Checking;
 /// <param name="Gap">Why the load is not proved to have run then; null if it is.</param>
 /// <param name="LongestPause">Of the producers of these partitions, around the move; null if none asked for acknowledgements.</param>
 internal sealed record ElectionFact(LeadersElected Election, IReadOnlyList<LeaderReturn> Moves, ProofGap? Gap, TimeSpan? LongestPause)
-    : Fact(Bite.Property, Moves.Count > 0 && Gap is null ? Verdict.Passed : Verdict.Inconclusive);
+    : Fact(Bite.Property, Moves.Count > 0 && Gap is null ? Verdict.Passed : Verdict.Inconclusive)
+{
+    /// <summary>Whether leaders moved back, but only of partitions that nobody wrote to at that time.</summary>
+    public bool MovedOnlyIdle { get; init; }
+}
 
 /// <summary>A step that elects the preferred leaders counts only if a poll saw a partition under load move back.</summary>
 internal static class ElectionProof
 {
+    /// <summary>How close to its move a partition must be written to.</summary>
+    public static readonly TimeSpan Nearby = TimeSpan.FromSeconds(5);
+
     // Brokers hear of a new leader a moment after the poller.
     private static readonly TimeSpan NewsTravels = TimeSpan.FromMilliseconds(500);
 
@@ -25,10 +32,11 @@ internal static class ElectionProof
             return null;
         }
 
-        var moves = MovesOf(trial, election);
+        var all = MovesOf(trial, election);
+        var moves = all.FindAll(move => IsUnderLoad(trial, move));
         if (moves.Count == 0)
         {
-            return new(election, moves, null, null);
+            return new(election, moves, null, null) { MovedOnlyIdle = all.Count > 0 };
         }
 
         var gap = new LoadProof(trial).GapAround(new Span(moves[0].State.Since, moves[^1].State.At), needsSuccess: false);
@@ -52,6 +60,21 @@ internal static class ElectionProof
         return moves.FindAll(move => move.Election == election) is [_, ..] own ? own : moves;
     }
 
+    private static bool IsUnderLoad(Trial trial, LeaderReturn move)
+    {
+        // With acks=0, no acknowledgement can show the load.
+        var producers = trial.Scenario.Load?.Producers ?? [];
+        if (producers.Any(producer => producer.Acks == Acks.None && producer.Writes(move.State.Topic)))
+        {
+            return true;
+        }
+
+        var (from, to) = (move.State.Since - Nearby, move.State.At + Nearby);
+        var wasWritten = ProducerPauses.Of(trial, out _)
+            .Any(measured => move.IsOf(measured.Writer.Partition) && measured.Writer.Acknowledged(from, to).Count > 0);
+        return wasWritten || LongestPause(trial, [move]) > LongWaits.Notable;
+    }
+
     private static TimeSpan? LongestPause(Trial trial, List<LeaderReturn> moves)
     {
         var pauses =
@@ -60,7 +83,7 @@ internal static class ElectionProof
             where move.IsOf(measured.Writer.Partition)
             from pause in measured.All
             where pause.To > move.State.Since && pause.From < move.State.At + NewsTravels
-            select (TimeSpan?)pause.Length;
+            select (TimeSpan?)ClientImpact.WaitIn(trial, measured.Writer, pause);
         return pauses.Max();
     }
 }

@@ -8,6 +8,10 @@ namespace KafkaChaos.Checking;
 /// <summary>The words for leaders that move back, and of <see cref="ElectionProof"/>.</summary>
 internal static class ReturnWords
 {
+    private static readonly Reason Idle = new(
+        $"The partitions that moved got no record within {Seconds(ElectionProof.Nearby)} of that.",
+        "Raise the rate of their producer.");
+
     /// <summary>Such as <c>step 3 moved 2 leaders back to kafka-a-1</c>.</summary>
     /// <param name="round">The moves of one election.</param>
     /// <param name="trial">Names the brokers.</param>
@@ -27,11 +31,13 @@ internal static class ReturnWords
     {
         var (election, moves) = (fact.Election, fact.Moves);
         var step = $"Step {election.Step + 1} (elect-leaders)";
-        var answer = $"the brokers elected {Count(election.Elected, "leader")}, and refused {Count(election.Refused)}";
+        var answer = $"the brokers elected {Count(election.Elected, "leader")}, internal topics included, "
+            + $"and refused {Count(election.Refused)}";
         Evidence[] evidence = [new(election.Sent, "nemesis", answer) { On = [election, .. moves.Select(move => move.State)] }];
         if (moves.Count == 0)
         {
-            return fact.Say($"{step} moved no leader of a partition under load.", evidence: evidence).For(WhyNoneMoved(election));
+            return fact.Say($"{step} moved no leader of a partition under load.", evidence: evidence)
+                .For(fact.MovedOnlyIdle ? Idle : WhyNoneMoved(election));
         }
 
         if (fact.Gap is { } gap)
