@@ -10,6 +10,7 @@ namespace KafkaChaos.Tests.Commands;
 
 /// <summary><c>init</c> in a team's repository, without a terminal.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+[SecondTier]
 public sealed class InitTests
 {
     private const string Compose = """

@@ -4,6 +4,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Commands;
 
 /// <summary>The commands that look back at stored runs, as a user types them.</summary>
+[SecondTier]
 public sealed class LookBackTests
 {
     private readonly ReadersFolder _folder = new(Repository.Root);

@@ -3,6 +3,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Commands;
 
 /// <summary>The tool as a process: its help, and the names of built-in files.</summary>
+[SecondTier]
 public sealed class VerbTests
 {
     private readonly ReadersFolder _folder = new(Repository.Root);
