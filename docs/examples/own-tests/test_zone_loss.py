@@ -2,6 +2,7 @@
 # kafkachaos up -- python3 test_zone_loss.py
 import json, os, unittest, urllib.request, uuid
 from kafka import KafkaConsumer, KafkaProducer
+from kafka.errors import KafkaTimeoutError
 
 SERVERS = os.environ["KAFKA_BOOTSTRAP_SERVERS"]
 
@@ -12,6 +13,16 @@ def post(path, body):
     urllib.request.urlopen(request).close()
 
 
+def send(producer, topic, value, tries=5):
+    try:
+        producer.send(topic, value, partition=0).get(timeout=120)
+    except KafkaTimeoutError:
+        # kafka-python may ask the dead broker for the new leader. It then gives the record up, despite its retries.
+        if tries == 1:
+            raise
+        send(producer, topic, value, tries - 1)
+
+
 class ZoneLossTest(unittest.TestCase):
     def test_every_record_survives(self):
         self.addCleanup(post, "reset", {})
@@ -20,7 +31,7 @@ class ZoneLossTest(unittest.TestCase):
         for number in range(100):
             if number == 50:
                 post("steps", {"power-off": {"zone-of": {"leader-of": f"{topic}/0"}}})
-            producer.send(topic, b"%d" % number, partition=0).get(timeout=120)
+            send(producer, topic, b"%d" % number)
         post("reset", {})
 
         consumer = KafkaConsumer(topic, bootstrap_servers=SERVERS, auto_offset_reset="earliest", consumer_timeout_ms=5000)
