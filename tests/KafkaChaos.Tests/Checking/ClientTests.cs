@@ -111,7 +111,9 @@ public sealed class ClientTests
         story.Add(story.Read(2, 5) with { Offset = 900 });
         RecordTests.Swap(story, 2, 8, 12);
         story.Passes();
-        Assert.That(story.Find("duplicated").Statement, Does.StartWith("1 of 223 records is at more than one offset").And.Contain("The limit leaves out 1 of them"));
+        Assert.That(
+            story.Find("duplicated").Statement,
+            Does.StartWith("1 of 223 records is at more than one offset").And.Contain("The limit leaves out 1 of them"));
 
         // A limit of the scenario's own is for all of them.
         story.Scenario = story.Scenario with { Expect = new Expectations(Duplicated: Limit.AtMost(0L)) };
