@@ -14,12 +14,13 @@ internal static class Remarks
     /// <summary>What a single result adds if it has room: the answers that its scenario asks for, and its own limits.</summary>
     public static IEnumerable<string> OfResult(Judgement judgement, IReadOnlyList<TimelineEntry> timeline)
     {
-        // Of several findings of a check, the one that came nearest to its limit is told.
+        // Of several findings on one subject, the one that came nearest to its limit is told.
         var answers =
             from finding in judgement.Findings
             where finding.HasPassed
             where finding.Alerts is not null || (judgement.Verdict == Verdict.Passed && IsAnswer(finding, judgement))
-            group finding by finding.Property into alike
+            group finding by (finding.Property, Fate: FateWithoutFault(finding)) into alike
+            orderby alike.Key.Fate is not null
             select alike.MaxBy(ShareOfLimit)!.Statement;
 
         // A timeline leaves out what KafkaChaos did before the first step.
@@ -33,6 +34,10 @@ internal static class Remarks
     /// <summary>Says if the times of a pass are shorter than with stock settings.</summary>
     public static IEnumerable<string> OfTuning(Judgement judgement) =>
         judgement is { Verdict: Verdict.Passed, RestsOn: { } restsOn } ? [$"Measured with {restsOn}."] : [];
+
+    // Dead alerts, and those that fired before any fault, must not take the place of what a fault has fired.
+    private static AlertFate? FateWithoutFault(Finding finding) =>
+        finding.Alerts is [{ Fate: AlertFate.Dead or AlertFate.Unexplained } alert, ..] ? alert.Fate : null;
 
     private static double ShareOfLimit(Finding finding) =>
         finding.Measured is { Limit: > 0 } measured ? measured.Seen / measured.Limit : -1;

@@ -1,5 +1,6 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
+using KafkaChaos.Reports;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.Moment;
 
@@ -66,6 +67,18 @@ public sealed class AlertTests
     {
         var alerts = Watched(Raised("NodeDown", 12, 12, null)).Judge().Findings.SelectMany(finding => finding.Alerts ?? []);
         Assert.That(alerts, Does.Contain(new AlertOutcome("NodeDown", AlertFate.Unexplained, null, null, null)));
+    }
+
+    [Test]
+    public void Result_WithADeadAlertAndOneBeforeTheFault_StillBeginsWithTheFaultsAlerts()
+    {
+        var judgement = Watched(Raised("ForMany", 12, 12, 14), Raised("NodeDown", 22, 22, 44)).Judge();
+
+        var notes = Remarks.OfResult(judgement, []).ToList();
+
+        Assert.That(notes, Has.Count.EqualTo(3));
+        Assert.That(notes[0], Does.Contain("NodeDown fired after 2 s"));
+        Assert.That(notes, Has.Member("Without a fault, ForMany fired.").And.One.Contains("Misspelled"));
     }
 
     [Test]
