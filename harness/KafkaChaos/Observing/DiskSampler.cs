@@ -17,11 +17,15 @@ internal sealed partial class DiskSampler(ICluster cluster, Recorder recorder)
 
     private const string Size = $"du -sk {NodeConfiguration.Data}; df -Pk {NodeConfiguration.Data}";
 
-    // BusyBox's dd lacks dsync, so there each write gets a dd of its own.
-    internal static readonly string Sync = string.Create(CultureInfo.InvariantCulture, $"""
-        ; f={NodeConfiguration.Data}/kafkachaos-sync; export LC_ALL=C
-        if dd if=/dev/zero of=$f count=0 oflag=dsync 2>/dev/null; then dd if=/dev/zero of=$f bs=4096 count={Writes} oflag=dsync
-        else for i in $(seq {Writes}); do dd if=/dev/zero of=$f bs=4096 count=1 seek=$i conv=fsync; done; fi 2>&1
+    // BusyBox's dd lacks dsync, and may print no time. There each write gets a dd of its own, and a round without
+    // syncs shows what those processes cost.
+    internal static readonly string Sync = string.Create(CultureInfo.InvariantCulture, $$"""
+        ; f={{NodeConfiguration.Data}}/kafkachaos-sync; export LC_ALL=C
+        now() { read -r seconds idle </proc/uptime; echo "$seconds"; }
+        round() { for i in $(seq {{Writes}}); do dd if=/dev/zero of=$f bs=4096 count=1 seek=$i conv=$1 || return; done; now; }
+        if dd if=/dev/zero of=$f count=0 oflag=dsync 2>/dev/null
+        then dd if=/dev/zero of=$f bs=4096 count={{Writes}} oflag=dsync 2>&1
+        else echo uptimes $(exec 2>/dev/null; now; round notrunc; round fsync); fi
         rm -f $f
         """);
 
@@ -55,9 +59,24 @@ internal sealed partial class DiskSampler(ICluster cluster, Recorder recorder)
         ? new(node, Kilobytes(sizes.Groups["used"]), Kilobytes(sizes.Groups["free"])) { At = default, Sync = SyncIn(said) }
         : null;
 
-    private static TimeSpan? SyncIn(string output) => Copied().Matches(output) is { Count: > 0 } times
-        ? TimeSpan.FromSeconds(times.Sum(time => double.Parse(time.Groups[1].Value, CultureInfo.InvariantCulture)) / Writes)
-        : null;
+    private static TimeSpan? SyncIn(string output)
+    {
+        if (Copied().Match(output) is { Success: true } copied)
+        {
+            return TimeSpan.FromSeconds(Seconds(copied.Groups[1]) / Writes);
+        }
+
+        if (Uptimes().Match(output) is not { Success: true, Groups: var uptimes })
+        {
+            return null;
+        }
+
+        var withoutSyncs = Seconds(uptimes[2]) - Seconds(uptimes[1]);
+        var withSyncs = Seconds(uptimes[3]) - Seconds(uptimes[2]);
+        return TimeSpan.FromSeconds(Math.Max(0, withSyncs - withoutSyncs) / Writes);
+    }
+
+    private static double Seconds(Group number) => double.Parse(number.Value, CultureInfo.InvariantCulture);
 
     private static long Kilobytes(Group number) => long.Parse(number.Value, CultureInfo.InvariantCulture) * 1024;
 
@@ -66,4 +85,7 @@ internal sealed partial class DiskSampler(ICluster cluster, Recorder recorder)
 
     [GeneratedRegex(@"copied, ([\d.e+-]+) s")]
     private static partial Regex Copied();
+
+    [GeneratedRegex(@"uptimes ([\d.]+) ([\d.]+) ([\d.]+)")]
+    private static partial Regex Uptimes();
 }

@@ -29,7 +29,8 @@ public sealed class DiskTests
 
     [TestCase("20+0 records out\n81920 bytes (82 kB, 80 KiB) copied, 0.0492 s, 1.7 MB/s\n", 2.46)]
     [TestCase("81920 bytes (80.0KB) copied, 4.92e-02 seconds, 1.6MB/s\n", 2.46)]
-    [TestCase("4096 bytes (4.0KB) copied, 0.020000 seconds, 200KB/s\n4096 bytes (4.0KB) copied, 0.030000 seconds, 133KB/s\n", 2.5)]
+    [TestCase("uptimes 100.25 100.5 101\n", 12.5)]
+    [TestCase("uptimes 100.25 100.75 101\n", 0)]
     [TestCase("dd: invalid output flag: dsync\n", null)]
     public void WhatTheNodesToolsPrintIsRead(string dd, double? milliseconds)
     {
@@ -41,12 +42,13 @@ public sealed class DiskTests
     [Platform("Linux")]
     public async Task Sync_WithOrWithoutDsync_IsMeasured([Values] bool hasDsync)
     {
-        var dd = hasDsync ? ":" : """dd() { [[ $* != *dsync* ]] && command dd "$@"; }""";
+        // Debian's BusyBox also prints no time.
+        var dd = hasDsync ? ":" : """dd() { [[ $* != *dsync* ]] && command dd status=noxfer "$@"; }""";
         var script = DiskSampler.Sync.Replace($"{KafkaChaos.Clusters.NodeConfiguration.Data}/", "$$-", StringComparison.Ordinal);
 
         var output = await Bash.RunAsync(Path.GetTempPath(), dd + script);
 
-        Assert.That(DiskSampler.Read("kafka-a-1", Sizes + output)!.Sync, Is.GreaterThan(TimeSpan.Zero));
+        Assert.That(DiskSampler.Read("kafka-a-1", Sizes + output)!.Sync, Is.Not.Null, output);
     }
 
     [Test]
