@@ -45,9 +45,20 @@ public static class ScenarioReader
     public static ReadResult Read(string path)
     {
         var problems = new Problems();
-        return SourceFile.Open(path, Position.Whole(path), "", problems) is { } file
-            ? ReadText(file.Text, path)
-            : new ReadResult(null, "", problems.InOrder());
+        if (SourceFile.Open(path, Position.Whole(path), "", problems) is not { } file)
+        {
+            return new ReadResult(null, "", problems.InOrder());
+        }
+
+        var read = ReadText(file.Text, path);
+        if (read.Scenario is not null || ReadOwnTopology(file.Text, path).Topology is null)
+        {
+            return read;
+        }
+
+        var message = $"is a topology, not a scenario; see what it survives with {ToolName.Here} plan FILE, "
+            + $"or run a scenario on it with {ToolName.Here} run SCENARIO --topology FILE";
+        return new ReadResult(null, file.Text, [Problem.Of(path, message)]);
     }
 
     /// <summary>Reads text once for each metadata mode that it has a topology for. The one on KRaft is named for it.</summary>

@@ -67,6 +67,15 @@ public sealed class VerbTests
     }
 
     [Test]
+    public async Task Topology_InPlaceOfAScenario_IsAnsweredWithHowToUseIt([Values("run", "doctor")] string verb)
+    {
+        var (code, output) = await _folder.TypeAsync($"./kafkachaos {verb} three-zones");
+
+        Assert.That(code, Is.EqualTo(64), output);
+        Assert.That(output, Does.Contain("is a topology").And.Contain("--topology").And.Not.Contain("unknown key"));
+    }
+
+    [Test]
     public async Task Validate_ExpectationThatNoRunCanTest_Warns()
     {
         const string Scenario = "{ question: Who leads, topology: three-zones, load: { rate: 9/s }, "
