@@ -11,6 +11,22 @@ internal static class ZooKeeperResources
     private static readonly string[] HeapVariables = ["ZOO_HEAP_SIZE", "ZK_SERVER_HEAP", "ZK_HEAP_SIZE"];
     private static readonly string[] LevelVariables = ["ZOOKEEPER_LOG4J_ROOT_LOGLEVEL", "ZOO_LOG_LEVEL", "ZOO_LOG4J_PROP", "ZK_LOG_LEVEL"];
 
+    // ZooKeeper's zkEnv.sh sources them in this order.
+    private static readonly string[] VariableFiles = ["zookeeper-env.sh", "java.env"];
+
+    /// <param name="configuration">The path of a server's <c>zoo.cfg</c>. Its variables are in the same folder.</param>
+    public static DeployedResources OfServer(string configuration)
+    {
+        var folder = Path.GetDirectoryName(configuration) ?? "";
+        var variables = new ComposeVariables(shell: _ => null);
+        foreach (var path in VariableFiles.Select(name => Path.Combine(folder, name)))
+        {
+            variables.Add(new(path, ImportContext.TextOf(path) ?? ""));
+        }
+
+        return OfVariables(variables.ValueOf);
+    }
+
     /// <param name="container">Runs ZooKeeper.</param>
     /// <param name="variables">Its environment, with what its script sets.</param>
     public static DeployedResources OfContainer(Container container, IReadOnlyDictionary<string, string> variables)

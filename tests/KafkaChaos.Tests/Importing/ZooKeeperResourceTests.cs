@@ -73,7 +73,25 @@ public sealed class ZooKeeperResourceTests
 
         var warnings = string.Join(' ', Imported.Of(("compose.yaml", compose)).Plan.Warnings);
 
-        Assert.That(warnings, Does.Contain("the heap of 8.59 GB is larger than the memory of 1.07 GB").And.Contain("log level is TRACE"));
+        Assert.That(warnings, Does.Contain("the heap of 8 GiB is larger than the memory of 1 GiB").And.Contain("log level is TRACE"));
+    }
+
+    [TestCase("", "export JVMFLAGS=\"-Xms1g -Xmx8g $JVMFLAGS\"\r\n# JVMFLAGS=-Xmx2g")]
+    [TestCase("ZK_SERVER_HEAP=8192", "")]
+    [TestCase("SIZE=8g\nexport SERVER_JVMFLAGS=-Xmx2g", "SERVER_JVMFLAGS=\"$SERVER_JVMFLAGS -Xmx${SIZE}\"")]
+    public void Heap_InTheFilesBesideAZooCfg_IsThatOfAllItsMembers(string ofScript, string ofJava)
+    {
+        const string Configuration = """
+            dataDir=/var/lib/zookeeper
+            server.1=zk1:2888:3888
+            server.2=zk2:2888:3888
+            server.3=zk3:2888:3888
+            """;
+        (string, string)[] files = [("zoo.cfg", Configuration), ("zookeeper-env.sh", ofScript), ("java.env", ofJava)];
+
+        var ensemble = Imported.OfPaths(Imported.OnlySites, ["zoo.cfg"], files).Topology.Ensemble;
+
+        Assert.That(ensemble.Select(node => node.Resources.Heap), Is.EqualTo(Enumerable.Repeat(8 * GiB, 3)));
     }
 
     [Test]

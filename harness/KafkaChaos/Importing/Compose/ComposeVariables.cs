@@ -21,6 +21,8 @@ internal sealed partial class ComposeVariables(Func<string, string?> shell)
         }
     }
 
+    public string? ValueOf(string name) => shell(name) ?? _fromFiles.GetValueOrDefault(name);
+
     /// <summary>A variable without a value stays a reference, so that nobody takes the setting for one that is left out.</summary>
     public string ValueOrReference(string name)
     {
@@ -68,8 +70,6 @@ internal sealed partial class ComposeVariables(Func<string, string?> shell)
 
         return filled.ToString();
     }
-
-    private string? ValueOf(string name) => shell(name) ?? _fromFiles.GetValueOrDefault(name);
 
     private string ValueIn(Match line) =>
         line.Groups["single"] is { Success: true } literal ? literal.Value.Replace("\\'", "'", StringComparison.Ordinal)

@@ -55,7 +55,10 @@ internal static class PropertiesReader
     private static Server Read(Source file, string name)
     {
         var settings = file.Root is { } root ? root.Values() : JavaProperties.Parse(file.File.Text);
-        return (IsKafka(settings) ? Kafka(settings, name) : ZooKeeper(settings, name)) with { File = Path.GetFileName(file.Path) };
+        var server = IsKafka(settings)
+            ? Kafka(settings, name)
+            : ZooKeeper(settings, name) with { Resources = ZooKeeperResources.OfServer(file.Path) };
+        return server with { File = Path.GetFileName(file.Path) };
     }
 
     // With dynamicConfigFile, the members of an ensemble are in a file of their own.

@@ -29,7 +29,9 @@ internal sealed record Ensemble(IReadOnlyList<Server> Servers)
                 return new FoundNode(own?.Name ?? named?.Host ?? $"zookeeper-{member.Id}", member.Observes ? NodeRole.Observer : NodeRole.Voter)
                 {
                     Zone = own?.Zone,
-                    Resources = own?.Resources,
+
+                    // Teams copy one zoo.cfg, with the files beside it, to all members.
+                    Resources = (own ?? (Servers is [var only] ? only : null))?.Resources,
                     Fleet = own?.Fleet,
                     Limits = own?.Limits ?? PlaceLimits.None,
                     Machine = own?.Machine ?? named?.Host,

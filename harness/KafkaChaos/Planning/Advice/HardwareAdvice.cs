@@ -85,5 +85,10 @@ internal static class HardwareAdvice
 
     private static bool Near(long bytes, double gigabytes) => bytes >= 0.95 * gigabytes * Gb && bytes <= 1.05 * gigabytes * Gib;
 
-    private static string Show(long bytes) => (bytes / Gb).ToString("0.##", CultureInfo.InvariantCulture) + " GB";
+    // A size is shown in the unit in which it was written, so that 2Gi doesn't come back as 2.15 GB.
+    private static string Show(long bytes)
+    {
+        var (unit, name) = bytes % 1_000_000 == 0 ? (Gb, "GB") : (Gib, "GiB");
+        return string.Create(CultureInfo.InvariantCulture, $"{bytes / unit:0.##} {name}");
+    }
 }
