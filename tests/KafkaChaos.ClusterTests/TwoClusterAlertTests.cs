@@ -46,6 +46,21 @@ public sealed class TwoClusterAlertTests : ClusterTest
         var faults = Metrics.SelectMany(metric => metric.Faults).ToList();
         Assert.That(faults.Select(fault => fault.Alert).Distinct(), Is.EquivalentTo(AlertRules.Own.Alerts));
         var cases = faults.SelectMany(fault => new[] { Case(fault, "prod"), Case(fault, Clusters) }).Append(Case(default));
+
+        await AssertPromtoolPassesAsync(cases);
+    }
+
+    [Test]
+    public Task Cluster_WithAllBrokersDead_HasNoController()
+    {
+        var healthy = Metrics.Select(metric => metric.In("staging", default));
+        var dead = new Metric("up{job='kafka'}", "0").In("prod", default);
+
+        return AssertPromtoolPassesAsync([Case([.. healthy, dead], [("KafkaNodeDown", "prod"), ("KafkaNoController", "prod")])]);
+    }
+
+    private async Task AssertPromtoolPassesAsync(IEnumerable<object> cases)
+    {
         var tests = new { rule_files = (string[])["alerts.yaml"], evaluation_interval = "5s", tests = cases };
         var folder = Directory.CreateDirectory(Path.Combine(Runs, "rules")).FullName;
         await File.WriteAllTextAsync(Path.Combine(folder, "alerts.yaml"), DashboardFolder.Files["prometheus/alerts.yaml"]);
@@ -59,19 +74,23 @@ public sealed class TwoClusterAlertTests : ClusterTest
         Assert.That(output, Does.Contain("SUCCESS"));
     }
 
-    private static object Case((string Alert, string Values) fault, params string[] broken) => new
+    private static object Case((string Alert, string Values) fault, params string[] broken) => Case(
+        Clusters.SelectMany(_ => Metrics, (cluster, metric) => metric.In(cluster, broken.Contains(cluster) ? fault : default)),
+        broken.Select(cluster => (fault.Alert, cluster)));
+
+    private static object Case(IEnumerable<object> series, IEnumerable<(string Alert, string Cluster)> firing) => new
     {
         // This is Prometheus' default, with which a range of a minute has only one sample.
         interval = "60s",
-        input_series = Clusters.SelectMany(
-            _ => Metrics, (cluster, metric) => metric.In(cluster, broken.Contains(cluster) ? fault : default)),
+        input_series = series,
         promql_expr_test = new[]
         {
             new
             {
                 expr = "count by (alertname, cluster) (ALERTS{alertstate='firing'})",
                 eval_time = "270s",
-                exp_samples = broken.Select(cluster => new { labels = $"{{alertname='{fault.Alert}',cluster='{cluster}'}}", value = 1 }),
+                exp_samples = firing.Select(fired =>
+                    new { labels = $"{{alertname='{fired.Alert}',cluster='{fired.Cluster}'}}", value = 1 }),
             },
         },
     };

@@ -23,11 +23,11 @@ groups:
         labels: { severity: warning }
         annotations: { summary: '{{ $value }} partitions have replicas that are not in sync.' }
       # A failover takes seconds: whoever waits longer never hears of it.
-      # If all dedicated controllers are dead, nobody has their metric, so the brokers supply the 0.
+      # If all controllers are dead, nobody has their metric, so the brokers or their dead targets supply the 0.
       - alert: KafkaNoController
         expr: >-
           (sum by (cluster) (kafka_controller_kafkacontroller_activecontrollercount)
-          or 0 * count by (cluster) (kafka_server_replicamanager_leadercount)) < 1
+          or 0 * count by (cluster) (kafka_server_replicamanager_leadercount or up{job="kafka"})) < 1
         labels: { severity: critical }
         annotations: { summary: No broker or controller leads the cluster. }
       - alert: KafkaSeveralControllers
