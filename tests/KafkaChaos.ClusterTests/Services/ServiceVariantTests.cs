@@ -30,7 +30,7 @@ internal sealed class ServiceVariantTests : ClusterTest
         await TestContext.Out.WriteLineAsync($"{judgement.Verdict}: {risk.Statement}");
         if (judgement.Verdict == Verdict.Inconclusive)
         {
-            Assert.That(judgement.Findings.Select(finding => finding.Cause), Has.Some.Contains("The service filters"));
+            Assert.That(RunSummary.Of(judgement).Why, Does.Contain("The service filters"));
         }
         else if (variant.Check is null)
         {
