@@ -59,6 +59,7 @@ internal sealed class ServiceTests : ClusterTest
     [TestCase($"{Records} --env BUG=needs-kafka", "starts-in-outage", "service-exits", "can't start during an outage")]
     [TestCase($"{Records} --env BUG=commits-early --env WAITS=True", "killed-in-outage", "service-lost", "committed offset")]
     [TestCase($"{Records} --env BUG=finishes-later --env RECORDS=2", "killed-in-outage", "service-lost", "committed offset")]
+    [TestCase($"{Records} --env BUG=remembers-early --env RECORDS=2", "killed-in-outage", "service-lost", "committed offset")]
     [TestCase($"{Records} --env BUG=skips --env GIVES_UP_SECONDS=120", "long-outage", "service-lost", "committed offset")]
     [TestCase("--service rsyslog --input parcels --output shipped --pause-at-most 25s",
         "killed-in-outage", "service-lost", "committed offset")]

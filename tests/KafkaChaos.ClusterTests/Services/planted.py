@@ -23,6 +23,7 @@ RECORDS = int(os.environ.get("RECORDS", 1))
 GIVES_UP_SECONDS = int(os.environ.get("GIVES_UP_SECONDS", 0))
 READS = os.environ.get("READS", "parcels")
 WRITES = os.environ.get("WRITES", "shipped")
+STEPS = ["done", "billed", "sent"]
 KAFKA = {
     "bootstrap.servers": os.environ["QUEUE"],
     "socket.timeout.ms": 5000,
@@ -84,8 +85,8 @@ def require_delivery(error, _) -> None:
             os._exit(5)
 
 
-def write(parcel: bytes) -> None:
-    value = "done" if WRITES == "shipped" else parcel
+def write(parcel: bytes, step: int = 0) -> None:
+    value = STEPS[step] if WRITES == "shipped" else parcel
     producer.produce(WRITES, value, key=key_of(parcel), headers={"cause": parcel}, on_delivery=require_delivery)
     if WAITS:
         producer.flush()
@@ -93,11 +94,23 @@ def write(parcel: bytes) -> None:
 
 def to_topic(parcel: bytes) -> None:
     write(parcel)
-    for _ in range(1, RECORDS):
+    for step in range(1, RECORDS):
         if BUG == "finishes-later":
-            threading.Timer(2, write, [parcel]).start()
-        else:
-            write(parcel)
+            threading.Timer(2, write, [parcel, step]).start()
+        elif BUG != "remembers-early":
+            write(parcel, step)
+
+
+def bill_once(parcels: list[bytes]) -> None:
+    """Notes each parcel as billed before it writes the bill. After a restart, it repeats only the first record."""
+    producer.flush()
+    with open("/tmp/billed", "a+b") as billed:
+        billed.seek(0)
+        known = set(billed.read().splitlines())
+        billed.writelines(parcel + b"\n" for parcel in parcels)
+    time.sleep(2 if parcels else 0)
+    for parcel in set(parcels) - known:
+        write(parcel, 1)
 
 
 def to_database():
@@ -141,6 +154,8 @@ def relay() -> None:
             work()
             if not FILTERS or zlib.crc32(record.value()) % 50:
                 ship(record.value())
+        if BUG == "remembers-early":
+            bill_once([record.value() for record in records])
         if BUG != "commits-early":
             producer.flush(0 if DATABASE_HOST else -1)
             store(consumer, records)

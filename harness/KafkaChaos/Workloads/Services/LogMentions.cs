@@ -37,7 +37,7 @@ internal sealed partial class LogMentions(InputIds ids)
             return [];
         }
 
-        var words = Word().Matches(line).Select(word => word.Value).Where(word => !Varying().IsMatch(word)).ToList();
+        var words = StableWords.In(line).ToList();
         lock (_lock)
         {
             return [.. named.Where(number => ArrivesWith(number, words))];
@@ -94,16 +94,6 @@ internal sealed partial class LogMentions(InputIds ids)
             + """(?!"?\s*[:=]\s*(null|<?nil|none|false|""))|"level":\s?[456]0\b|^[EWF]\d{4}\s""",
         RegexOptions.IgnoreCase)]
     private static partial Regex Error();
-
-    [GeneratedRegex(@"[\p{L}\d]+")]
-    private static partial Regex Word();
-
-    // Numbers, ids and dates may stay the same for a whole warm-up, and change later.
-    [GeneratedRegex(
-        @"\d|^([a-f]{4,}|[ap]m|(mon|tues?|wed(nes)?|thu(rs)?|fri|sat(ur)?|sun)(day)?|"
-            + "(jan|febr?)(uary)?|mar(ch)?|apr(il)?|may|june?|july?|aug(ust)?|oct(ober)?|(sept?|nov|dec)(ember)?)$",
-        RegexOptions.IgnoreCase)]
-    private static partial Regex Varying();
 
     /// <summary>What the lines about one input add up to.</summary>
     private sealed class Mentions

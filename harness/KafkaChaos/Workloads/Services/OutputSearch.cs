@@ -21,16 +21,21 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
     private readonly Dictionary<string, (string Container, LogMentions Mentions)> _logs =
         service.OutputLogs.ToDictionary(TeamService.LogOutput, container => (container, new LogMentions(ledger.Ids)));
 
+    // A topic is read once, and the output command anew with each poll.
+    private readonly ConcurrentDictionary<string, RecordTally> _lastReads = [];
+
     private TaskCompletionSource _interrupted = new();
 
-    public Task FollowAsync(CancellationToken stop) => Task.WhenAll(service.Outputs.Select(source =>
-        service.OutputTopics.Contains(source)
-            ? TailOf(source).FollowAsync(record => Arrive(source, record), stop)
-            : PollAsync(source, stop)));
+    // It is null during the warm-up.
+    private Dictionary<string, RecordPattern?>? _patterns;
 
-    /// <summary>Ends the warm-up, which has shown how often a log names each input.</summary>
+    public Task FollowAsync(CancellationToken stop) => Task.WhenAll(service.Outputs.Select(source =>
+        service.OutputTopics.Contains(source) ? FollowTopicAsync(source, stop) : PollAsync(source, stop)));
+
+    /// <summary>Ends the warm-up, which has shown the records of each input, and how often a log names it.</summary>
     public void Settle(int row)
     {
+        _patterns = _lastReads.ToDictionary(read => read.Key, read => read.Value.Learn(ledger.FirstRow));
         foreach (var (_, mentions) in _logs.Values)
         {
             mentions.Settle(row);
@@ -96,11 +101,15 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
             error = await ReadLogAsync(source, _ => { }, cancellationToken);
             times = [.. Enumerable.Range(0, times.Length).Select(log.Mentions.TimesOf)];
         }
+        else if (source == TeamService.CommandOutput)
+        {
+            error = await RunCommandAsync(Count, cancellationToken);
+        }
         else
         {
-            error = await (source == TeamService.CommandOutput
-                ? RunCommandAsync(Count, cancellationToken)
-                : TailOf(source).ReadAllAsync(record => Count(Find(source, record.Message)), ReadTimeout, cancellationToken));
+            var tally = new RecordTally();
+            error = await TailOf(source).ReadAllAsync(
+                record => Count(Find(source, PartsOf(record.Message), tally)), ReadTimeout, cancellationToken);
         }
 
         recorder.Record(new ServiceRead(source, Ranges(times), error) { At = recorder.Now });
@@ -167,11 +176,18 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         limit.CancelAfter(ReadTimeout);
         try
         {
-            return await cluster.Service!.RunAsync(
+            var tally = new RecordTally();
+            var error = await cluster.Service!.RunAsync(
                 service.OutputPlace,
                 service.OutputCommand!,
-                line => take(Find(TeamService.CommandOutput, [Encoding.UTF8.GetBytes(line)])),
+                line => take(Find(TeamService.CommandOutput, [Encoding.UTF8.GetBytes(line)], tally)),
                 limit.Token);
+            if (error is null)
+            {
+                _lastReads[TeamService.CommandOutput] = tally;
+            }
+
+            return error;
         }
         catch (OperationCanceledException)
         {
@@ -179,17 +195,21 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         }
     }
 
-    private void Arrive(string topic, ConsumeResult<byte[]?, byte[]?> record)
+    private Task FollowTopicAsync(string topic, CancellationToken stop)
     {
-        foreach (var number in Find(topic, record.Message))
+        var tally = _lastReads[topic] = new();
+        return TailOf(topic).FollowAsync(Arrive, stop);
+
+        void Arrive(ConsumeResult<byte[]?, byte[]?> record)
         {
-            ledger.AddRecord(topic, number, record.Partition);
+            foreach (var number in Find(topic, PartsOf(record.Message), tally))
+            {
+                ledger.AddRecord(topic, number, record.Partition);
+            }
         }
     }
 
-    private ICollection<int> Find(string source, Message<byte[]?, byte[]?> record) => Find(source, PartsOf(record));
-
-    private ICollection<int> Find(string source, IEnumerable<byte[]?> parts)
+    private ICollection<int> Find(string source, IEnumerable<byte[]?> parts, RecordTally tally)
     {
         // A record counts once. A command may print all of its rows in one line.
         ICollection<int> numbers = source == TeamService.CommandOutput ? new List<int>() : new HashSet<int>();
@@ -199,6 +219,11 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
             _lastSeen[source] = part;
         }
 
-        return numbers;
+        if (_patterns is null)
+        {
+            return tally.Add(numbers, parts, pattern: null);
+        }
+
+        return _patterns.GetValueOrDefault(source) is { } pattern ? tally.Add(numbers, parts, pattern) : numbers;
     }
 }

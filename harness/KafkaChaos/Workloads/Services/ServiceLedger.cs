@@ -42,6 +42,9 @@ internal sealed class ServiceLedger(TeamService service, InputIds ids, Recorder 
     /// <summary>How many have no outcome yet.</summary>
     public int Unanswered => Sent - _answered;
 
+    /// <summary>The inputs that show what is usual. The warm-up must have recorded them.</summary>
+    public IEnumerable<int> FirstRow => Enumerable.Range(_sample!.First, _sample.Count);
+
     public bool HasOutput => _lastArrived >= 0;
 
     /// <summary>How many have reached the main output.</summary>
