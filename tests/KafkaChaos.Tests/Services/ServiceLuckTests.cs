@@ -89,6 +89,22 @@ internal sealed class ServiceLuckTests
         IEnumerable<FoundInputs> Gone() => during.Select(number => new FoundInputs(number, 1, 0));
     }
 
+    [TestCase(false, Verdict.Failed)]
+    [TestCase(true, Verdict.Inconclusive)]
+    public async Task Inputs_WithOneOfTwoRecords_AreExplainedOnlyByAFilterThatLeavesOne(bool leavesOne, Verdict verdict)
+    {
+        const string Name = "skips-and-filters";
+        var filtered = LossControl.Of((await StoredServices.ReadAsync(Name)).Judge().Trial!).Unprovoked;
+
+        // One of them stays as it is, so that there is a filter of either kind.
+        var judgement = await StoredServices.JudgeAsync(Name, happened =>
+            leavesOne && happened is ServiceInput input && filtered.Skip(1).Any(other => other.Number == input.Number)
+                ? [input, new ServiceOutput("shipped", input.Number) { At = input.At }]
+                : [happened]);
+
+        Assert.That(judgement.Verdict, Is.EqualTo(verdict));
+    }
+
     [TestCase(0, 3, 0.1, 1)]
     [TestCase(2, 3, 0.1, 0.028)]
     [TestCase(2, 2, 1, 1)]

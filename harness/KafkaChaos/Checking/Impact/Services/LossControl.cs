@@ -8,17 +8,28 @@ internal sealed class LossControl
     /// <summary>Below this chance, a filter doesn't explain a loss.</summary>
     public const double Unlikely = 0.001;
 
+    // A filter that drops whole inputs doesn't explain those that have some of their records, so each kind has a count.
+    private readonly List<LossCount> _kinds;
+
     private LossControl(Trial trial, InputFates fates)
     {
         var (until, since) = (CalmUntil(trial, fates), CalmSince(trial, fates));
         var accepted = fates.Inputs.Where(input => input.Outcome == Outcome.Ok).ToList();
         Exposed = accepted.Count(input => !IsCalm(input));
         Calm = accepted.Count - Exposed;
-        Unprovoked = [.. fates.Lost.Where(input => IsCalm(input) && WasSkipped(input))];
+        Unprovoked = [.. fates.Lost.Where(IsUnprovoked)];
+        _kinds =
+        [
+            .. from input in fates.Lost
+               group input by fates.Outputs.HadAnyRecord(input.Number) into alike
+               select new LossCount(alike.Count(), alike.Count(IsUnprovoked)),
+        ];
         Missing = fates.Lost.Count - Unprovoked.Count;
         Stuck = fates.Stuck.Count(input => !IsCalm(input));
 
         bool IsCalm(ServiceInput input) => input.At < until || input.Invoked >= since;
+
+        bool IsUnprovoked(ServiceInput input) => IsCalm(input) && WasSkipped(input);
 
         // No filter takes a record out of a topic.
         bool WasSkipped(ServiceInput input) => fates.Outputs.Times(trial.Scenario.Service!.Input.Topic, input.Number) != 0
@@ -41,10 +52,11 @@ internal sealed class LossControl
     public int Stuck { get; }
 
     /// <summary>The chance that a filter would drop so many of the exposed inputs, and so few of the others.</summary>
-    public double ChanceOfFilter => BinomialTail(Missing, Missing + Unprovoked.Count, (double)Exposed / (Exposed + Calm));
+    public double ChanceOfFilter => _kinds.Select(ChanceOf).Append(1).Min();
 
     /// <summary>Whether inputs go missing without a fault, and no more of them did with one.</summary>
-    public bool ShowsFilter => Unprovoked.Count > 0 && ChanceOfFilter >= Unlikely;
+    public bool ShowsFilter =>
+        _kinds.Count > 0 && _kinds.TrueForAll(kind => kind.Unprovoked > 0) && ChanceOfFilter >= Unlikely;
 
     public static LossControl Of(Trial trial) => RunAnalysis.PartOf(trial, run => new LossControl(run, InputFates.Of(run)!));
 
@@ -67,6 +79,9 @@ internal sealed class LossControl
         return sum;
     }
 
+    private double ChanceOf(LossCount kind) =>
+        BinomialTail(kind.Lost - kind.Unprovoked, kind.Lost, (double)Exposed / (Exposed + Calm));
+
     // An input from just before the first fault may still have been under way.
     private static TimeSpan CalmUntil(Trial trial, InputFates fates)
     {
@@ -86,4 +101,6 @@ internal sealed class LossControl
         var worksAgain = fates.Inputs.FirstOrDefault(input => input.Number >= row?.First)?.Invoked ?? TimeSpan.MaxValue;
         return ServiceStates.Of(trial).Exits.Select(exit => exit.At).Append(worksAgain).Max();
     }
+
+    private readonly record struct LossCount(int Lost, int Unprovoked);
 }

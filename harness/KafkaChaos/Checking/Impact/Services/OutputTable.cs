@@ -8,6 +8,7 @@ internal sealed class OutputTable
     private readonly Dictionary<string, TimeSpan?[]> _seen;
     private readonly Dictionary<string, (TimeSpan At, int[] Times)> _final = [];
     private readonly IReadOnlyDictionary<string, int>? _records;
+    private readonly HashSet<int> _begun;
 
     /// <param name="history">Of the run.</param>
     /// <param name="outputs">The service's.</param>
@@ -16,6 +17,7 @@ internal sealed class OutputTable
     {
         _seen = outputs.ToDictionary(output => output, _ => new TimeSpan?[inputs]);
         _records = history.Of<ServiceLearned>().FirstOrDefault()?.Records;
+        _begun = [.. history.Of<ServiceOutput>().Select(output => output.Number)];
         var complete = history.Of<ServiceOutput>().Where(output => (output.Times ?? 1) >= RecordsIn(output.Source));
         foreach (var output in complete.Where(output => output.Number < inputs))
         {
@@ -38,6 +40,9 @@ internal sealed class OutputTable
 
     /// <summary>How many records an input must have there.</summary>
     public int RecordsIn(string output) => _records?.GetValueOrDefault(output, 1) ?? 1;
+
+    /// <summary>Whether any output was ever seen to have a record of an input.</summary>
+    public bool HadAnyRecord(int number) => _begun.Contains(number);
 
     public TimeSpan? FirstSeen(string output, int number) => _seen[output][number];
 
