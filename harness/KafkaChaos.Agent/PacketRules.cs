@@ -76,7 +76,7 @@ internal sealed class PacketRules(FreezerHierarchy hierarchy, string table = Pac
             .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
             .Where(words => words.Length > 2)
             .ToLookup(words => words[2], words => long.Parse(words[0], CultureInfo.InvariantCulture));
-        return (met["DROP"].Sum(), met["NFQUEUE"].Sum());
+        return (met["DROP"].Sum() + met["REJECT"].Sum(), met["NFQUEUE"].Sum());
     }
 
     /// <summary>Whether the kernel has as many rules of a name as were set.</summary>

@@ -20,6 +20,7 @@ internal static class ServiceWords
         GroupChanged change => Printable.Line($"group {change.Group} has {(change.HasMembers ? "members" : "no member")}"),
         ServiceSampled { InValue: false } => "the sample's value has no marker, as if compressed, so the id is only in its key or a header",
         ServiceSampled { InKey: false } => "the sample's key has no marker, so the inputs take all partitions in turn",
+        ServiceAbsent { Arrived: 0 } absent => $"the outputs are the service's own: while it was frozen, 0 of {absent.Sent} inputs arrived",
         ServiceAbsent absent => $"{absent.Arrived} of {absent.Sent} inputs arrived while the service was frozen",
         ServiceWorked worked => $"the service works: {worked.Count} inputs in a row have arrived",
         ServiceLearned learned => $"the service gets inputs at {ServiceFeed.RateText(learned.Rate)}"

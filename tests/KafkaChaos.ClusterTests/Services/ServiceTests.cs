@@ -80,6 +80,24 @@ internal sealed class ServiceTests : ClusterTest
     }
 
     [OnlyWithAll]
+    [TestCase("skips", false, 1)]
+    [TestCase("skips", true, 1)]
+    [TestCase("none", false, 0)]
+    public async Task Service_WhoseDatabaseIsDown_FailsOnlyIfItSkipsFailedWrites(string bug, bool sharesNetwork, int exitCode)
+    {
+        string[] shared = sharesNetwork ? [PlantedService.PathOf("shared-network.yml")] : [];
+
+        var judgement = await Service.JudgeAsync(
+            "long-outage",
+            exitCode,
+            $"{PlantedService.Records} --env BUG={bug} --outage 25s --pause-at-most 45s",
+            [PlantedService.Database[0], .. shared, .. PlantedService.Database.Skip(1)]);
+
+        Assert.That(judgement.Service.Lost > 0, Is.EqualTo(exitCode == 1));
+        Assert.That(VerdictWords.Notes(judgement), Has.One.StartsWith("Writes to the database failed"));
+    }
+
+    [OnlyWithAll]
     [TestCase("commits-early", 1)]
     [TestCase("none", 0)]
     public async Task Chain_FromItsFirstInputToItsLastOutput_FailsOnlyWithABugInItsMiddle(string bug, int exitCode)

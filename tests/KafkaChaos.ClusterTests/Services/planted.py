@@ -113,6 +113,22 @@ def bill_once(parcels: list[bytes]) -> None:
         write(parcel, 1)
 
 
+def to_database_or_nowhere():
+    """Skips a parcel that it can't insert, and connects anew for the next one."""
+    insert = to_database()
+
+    def ship(parcel: bytes) -> None:
+        nonlocal insert
+        try:
+            insert = insert or to_database()
+            insert(parcel)
+        except Exception as error:
+            print("could not write:", error, flush=True)
+            insert = None
+
+    return ship
+
+
 def to_database():
     database = pg8000.connect(user="postgres", host=DATABASE_HOST, port=DATABASE_PORT)
     database.autocommit = True
@@ -143,7 +159,9 @@ def join() -> Consumer:
 
 
 def relay() -> None:
-    ship = to_database() if DATABASE_HOST else to_topic
+    ship = to_topic
+    if DATABASE_HOST:
+        ship = to_database_or_nowhere() if BUG == "skips" else to_database()
     consumer = join()
     batch = 5 if SECONDS_PER_INPUT else 1000
     if WAITS:

@@ -67,6 +67,7 @@ public sealed class RequestHandlerNetworkTests(int version, bool systemd) : Requ
             Chain kc-cut1-in (1 references)
                 pkts      bytes target     prot opt in     out     source               destination
                    9      720 RETURN     0    --  lo     *       0.0.0.0/0            0.0.0.0/0
+                   4      240 REJECT     6    --  *      *       10.0.0.2             0.0.0.0/0            reject-with tcp-reset
                    5      300 DROP       0    --  *      *       10.0.0.2             0.0.0.0/0
 
             """);
@@ -76,7 +77,7 @@ public sealed class RequestHandlerNetworkTests(int version, bool systemd) : Requ
                    2      120 DROP       0    --  *      *       0.0.0.0/0            10.0.0.2
 
             """);
-        Assert.That(Do(new AgentRequest.CountPackets("cut1", Lines(One))).Met, Is.EqualTo(new Dictionary<string, PacketsMet> { [One] = new(7, 0, 0) }));
+        Assert.That(Do(new AgentRequest.CountPackets("cut1", Lines(One))).Met, Is.EqualTo(new Dictionary<string, PacketsMet> { [One] = new(11, 0, 0) }));
         Did($"{Enter} iptables-nft -w -nvxL kc-cut1-in", $"{Enter} iptables-nft -w -nvxL kc-cut1-out");
     }
 

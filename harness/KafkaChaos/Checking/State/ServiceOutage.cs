@@ -15,6 +15,9 @@ internal sealed record ServiceOutage(Span Span, IReadOnlyList<string> Hit, Step?
     /// <summary>When the first of its nodes was asked to come back; null if none was, and for the database.</summary>
     public TimeSpan? Undone { get; init; }
 
+    /// <summary>Whether it made writes to the database fail at once.</summary>
+    public bool ResetsConnections { get; init; }
+
     /// <summary>Whether no failover ends it, so that writes wait for as long as it lasts.</summary>
     public bool BlocksWrites => Step is null || OutputCuts.IsCut(Step);
 
@@ -25,7 +28,7 @@ internal sealed record ServiceOutage(Span Span, IReadOnlyList<string> Hit, Step?
 
     /// <summary>In the order in which they began.</summary>
     public static IReadOnlyList<ServiceOutage> All(Trial trial) =>
-        [.. OfCluster(trial).Concat(OfDatabase(trial.History)).OrderBy(outage => outage.Span.From)];
+        [.. OfCluster(trial).Concat(OfDatabase(trial)).OrderBy(outage => outage.Span.From)];
 
     private static IEnumerable<ServiceOutage> OfCluster(Trial trial) =>
         from fault in FaultSpan.All(trial.History)
@@ -39,11 +42,14 @@ internal sealed record ServiceOutage(Span Span, IReadOnlyList<string> Hit, Step?
             Undone = action.Undone,
         };
 
-    public static IEnumerable<ServiceOutage> OfDatabase(History history) =>
-        from isolation in history.Of<ServiceFault>()
+    public static IEnumerable<ServiceOutage> OfDatabase(Trial trial) =>
+        from isolation in trial.History.Of<ServiceFault>()
         where isolation.Fault == Fault.Isolate
         group isolation by isolation.ServiceStep into step
         let began = step.Last().At
-        let heal = history.Of<ServiceFault>().FirstOrDefault(fault => fault.Fault == Fault.Heal && fault.At >= began)
-        select new ServiceOutage(new(began, heal?.At ?? TimeSpan.MaxValue), [.. step.Select(fault => fault.Instance)], null);
+        let heal = trial.History.Of<ServiceFault>().FirstOrDefault(fault => fault.Fault == Fault.Heal && fault.At >= began)
+        select new ServiceOutage(new(began, heal?.At ?? TimeSpan.MaxValue), [.. step.Select(fault => fault.Instance)], null)
+        {
+            ResetsConnections = trial.Scenario.Service?.Steps.ElementAtOrDefault(step.Key ?? -1)?.ResetsConnections == true,
+        };
 }

@@ -34,8 +34,10 @@ internal interface IServiceContainers
     Task<bool> IsReadyAsync(string container, CancellationToken cancellationToken);
 
     /// <summary>Drops the packets between the service and the containers that may hold its output.</summary>
+    /// <param name="resets">Whether each is answered with a TCP reset.</param>
+    /// <param name="cancellationToken">Ends the request.</param>
     /// <returns>Those containers. There are none if the service runs alone.</returns>
-    Task<IReadOnlyList<string>> IsolateDatabaseAsync(CancellationToken cancellationToken);
+    Task<IReadOnlyList<string>> IsolateDatabaseAsync(bool resets, CancellationToken cancellationToken);
 
     /// <returns>For each of those containers, how many packets were dropped.</returns>
     Task<IReadOnlyDictionary<string, long>> HealDatabaseAsync(CancellationToken cancellationToken);

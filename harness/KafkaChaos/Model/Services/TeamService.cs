@@ -208,6 +208,9 @@ internal sealed record ServiceStep(int Before, TimeSpan After, Fault Fault, IRea
     /// <summary>Of a start; null if the step ends when the process runs.</summary>
     public ServiceStartWait? Wait { get; init; }
 
+    /// <summary>Whether an isolated database resets each connection, as a stopped one does, so that writes fail.</summary>
+    public bool ResetsConnections { get; init; }
+
     public bool IsOfDatabase => Fault is Fault.Isolate or Fault.Heal;
 
     /// <summary>How much of the wait before a step of the cluster belongs to the service's steps.</summary>

@@ -113,14 +113,14 @@ internal sealed class ServiceScenarios
                 """),
             IsKillPlain
                 ? KillAtWork(name)
-                : Scenario("killed-in-outage", "it is killed while it can't write", KillsInOutages(name, Cuts(name, brokers))),
+                : Scenario("killed-in-outage", "it is killed while it can't write", KillsInOutages(name, Cuts(name, brokers, isLong: false))),
             Scenario("starts-in-outage", "it starts while Kafka is down", $$"""
                 - { after: 1s, stop: { service: {{name}} } }
                 - { after: 0s, as: outage, kill: { node: {{brokers}} } }
                 - { after: 0s, start: { service: {{name}}, wait: startup } }
                 - { after: 15s, start: { same-as: outage } }
                 """),
-            .. IsKillPlain ? [] : new[] { Outlive(name, Cuts(name, brokers)) },
+            .. IsKillPlain ? [] : new[] { Outlive(name, Cuts(name, brokers, isLong: true)) },
         ];
     }
 
@@ -131,7 +131,7 @@ internal sealed class ServiceScenarios
         """);
 
     // A service that waits for one write never gets to the next, so each thing that it writes to has its own outage.
-    private List<Cut> Cuts(string name, string brokers)
+    private List<Cut> Cuts(string name, string brokers, bool isLong)
     {
         var afterCommit = $"service: {name}, after: commit";
         var rounds = new List<Cut>();
@@ -144,9 +144,11 @@ internal sealed class ServiceScenarios
 
         if (WritesDatabase)
         {
+            // Most drivers wait forever for a silent database, so only an error shows what a service does when a write fails.
+            var (fate, option) = isLong ? ("fail", ", connections: reset") : ("wait", "");
             rounds.Add(new(
-                "The service still gets inputs, and can commit them, but its writes to the database wait.",
-                $"isolate: {{ service: {name}, from: database }}", afterCommit, $"service: {name}"));
+                $"The service still gets inputs, and can commit them, but its writes to the database {fate}.",
+                $"isolate: {{ service: {name}, from: database{option} }}", afterCommit, $"service: {name}"));
         }
 
         if (_service.Input.Url is not null)

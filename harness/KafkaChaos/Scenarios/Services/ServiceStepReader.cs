@@ -18,6 +18,11 @@ internal sealed class ServiceStepReader : SectionReader<ServiceStep>
     private static readonly Field<bool> FromDatabase = new(
         "from", Words.Choice(("database", true)), "The container that holds its output.", Required: true);
 
+    private static readonly Field<bool> Resets = new(
+        "connections",
+        Words.Choice(("hang", false), ("reset", true)),
+        "Whether the service's writes wait, which is the default, or fail at once.");
+
     private static readonly Field<int> Instance = new("instance", Units.Count(1, 99), "One of its instances; all by default.");
 
     private static readonly IReadOnlyList<Field<ServiceStep>> Faults =
@@ -27,7 +32,7 @@ internal sealed class ServiceStepReader : SectionReader<ServiceStep>
         Of(Fault.Start, "Starts the service again.", Instance, Wait),
         Of(Fault.Pause, "Freezes the service.", Instance),
         Of(Fault.Resume, "Thaws the service.", Instance),
-        Of(Fault.Isolate, "Drops the packets between the service and its database.", FromDatabase),
+        Of(Fault.Isolate, "Drops the packets between the service and its database.", FromDatabase, Resets),
         Of(Fault.Heal, "Lets the service reach its database again."),
     ];
 
@@ -125,6 +130,7 @@ internal sealed class ServiceStepReader : SectionReader<ServiceStep>
         {
             var (number, wait) = (Option(section, Instance), Option(section, Wait));
             var isAfterCommit = Option(section, AfterCommit) ?? false;
+            var resets = Option(section, Resets) ?? false;
 
             // It has only one word, so it is read only to refuse any other.
             _ = Option(section, FromDatabase);
@@ -142,6 +148,7 @@ internal sealed class ServiceStepReader : SectionReader<ServiceStep>
             return new(0, TimeSpan.Zero, fault, number is { } only ? [service.InstanceNames[only - 1]] : service.InstanceNames)
             {
                 IsAfterCommit = isAfterCommit,
+                ResetsConnections = resets,
                 Wait = wait,
             };
         }

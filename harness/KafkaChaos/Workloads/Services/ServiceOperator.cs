@@ -24,7 +24,7 @@ internal sealed class ServiceOperator(Scenario scenario, IServiceContainers cont
         var index = scenario.Service!.Steps.Index().First(entry => ReferenceEquals(entry.Item, step)).Index;
         return step.Fault switch
         {
-            Fault.Isolate => IsolateDatabaseAsync(index, cancellationToken),
+            Fault.Isolate => IsolateDatabaseAsync(index, step.ResetsConnections, cancellationToken),
             Fault.Heal => HealDatabaseAsync(index, cancellationToken),
             _ => ChangeAsync(
                 _instances.FindAll(instance => step.Instances.Contains(instance.Name)),
@@ -62,10 +62,10 @@ internal sealed class ServiceOperator(Scenario scenario, IServiceContainers cont
 
     public void Dispose() => _acting.Dispose();
 
-    private async Task IsolateDatabaseAsync(int step, CancellationToken cancellationToken)
+    private async Task IsolateDatabaseAsync(int step, bool resets, CancellationToken cancellationToken)
     {
         _isDatabaseIsolated = true;
-        foreach (var container in await containers.IsolateDatabaseAsync(cancellationToken))
+        foreach (var container in await containers.IsolateDatabaseAsync(resets, cancellationToken))
         {
             recorder.Record(new ServiceFault(container, Fault.Isolate) { At = recorder.Now, ServiceStep = step });
         }

@@ -20,7 +20,7 @@ service:
 steps:
   - { after: 1s, hard-restart: { not-group-coordinator: billing } }
   - { after: 1s, isolate: { output-leader: billing, from: clients } }
-  - { after: 1s, isolate: { service: billing, from: database } }
+  - { after: 1s, isolate: { service: billing, from: database, connections: reset } }
   - { after: 1s, kill: { service: billing, after: commit } }
   - { after: 1s, heal: { service: billing } }
   - { after: 1s, start: { service: billing, wait: outputs } }

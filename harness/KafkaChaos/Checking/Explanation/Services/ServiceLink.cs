@@ -36,7 +36,7 @@ internal sealed class ServiceLink(Trial trial)
     }
 
     private Blocker? WithoutDatabase(TimeSpan at) =>
-        ServiceOutage.OfDatabase(trial.History).FirstOrDefault(outage => outage.Span.Contains(at)) is { } cut
+        ServiceOutage.OfDatabase(trial).FirstOrDefault(outage => outage.Span.Contains(at)) is { } cut
             ? Blocker.Of(new Reason($"{Name} was cut off from {Names.And(cut.Hit)}.", "Let its database fail over."))
             : null;
 

@@ -14,7 +14,8 @@ internal sealed class ServicePauses
         var (fates, service) = (InputFates.Of(trial)!, trial.Scenario.Service!);
         var whole = Stall.Of(service, new Span(fates.Inputs[0].Invoked, fates.End));
         _outages = [.. StallExplainer.Of(trial).Explain(whole).Pieces.Where(piece => piece.Blocker.Kind != BlockerKind.Client)];
-        var backoffs = ServiceOutage.All(trial).Where(cut => cut.BlocksWrites && cut.Span.To < fates.End)
+        var backoffs = ServiceOutage.All(trial)
+            .Where(cut => cut is { BlocksWrites: true, ResetsConnections: false } && cut.Span.To < fates.End)
             .Select(cut => new Span(cut.Span.To, cut.Span.To + OutputCuts.Backoff(trial.Scenario)));
         _excused = [.. _outages.Select(outage => outage.Span), .. backoffs];
         var waits = fates.Waits.Where(wait => service.Input.Topic is null || wait.Input.Outcome == Outcome.Ok)

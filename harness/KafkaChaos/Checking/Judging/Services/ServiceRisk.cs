@@ -75,7 +75,7 @@ internal static class ServiceRisk
     private static IEnumerable<NoDatabaseDanger> OfNoDatabase(Trial trial, InputFates fates)
     {
         var isMeant = OutputCuts.IsLong(trial.Scenario) && trial.Scenario.Service!.Steps.Any(step => step.IsOfDatabase);
-        return isMeant && !ServiceOutage.OfDatabase(trial.History).Any() ? [new(fates.End)] : [];
+        return isMeant && !ServiceOutage.OfDatabase(trial).Any() ? [new(fates.End)] : [];
     }
 
     private static IEnumerable<DowntimeDanger> OfDowntimes(Trial trial, InputFates fates)

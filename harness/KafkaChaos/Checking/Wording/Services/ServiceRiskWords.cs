@@ -45,7 +45,7 @@ internal static class ServiceRiskWords
             Short = $"No input was waiting when {states.Service.Name} was killed without a broker",
         },
         StartDanger start => Start(start),
-        OutlivedDanger { Wait: var wait } => Outlived(wait),
+        OutlivedDanger(var reach, var wait) => Outlived(reach.Outage, wait),
         NoDatabaseDanger =>
             new($"Nothing blocked the output of {states.Service.Name}", new("No other container could be cut off.", NameDatabase)),
         OutageDanger { HasMissed: true, Reach: var reach } => MissedOutage(reach, states.Service.Name),
@@ -90,10 +90,16 @@ internal static class ServiceRiskWords
             ? $"The killed processes held {Count(held, "connection")} to Kafka, and no other process held one."
             : null;
 
-    private static DangerText Outlived(TimeSpan wait)
+    private static DangerText Outlived(ServiceOutage outage, TimeSpan wait)
     {
-        var who = wait < StockRetries ? ", as in librdkafka and KafkaJS," : "";
-        return new($"Writes were blocked for {Seconds(wait)}. Longer retries{who} were not tested; --outage sets the time");
+        var (writes, untested) = outage switch
+        {
+            { ResetsConnections: true } => ("Writes to the database failed", "Longer retries"),
+            { Step: null } => ("Writes to the database hung", "Its errors and longer retries"),
+            _ when wait < StockRetries => ("Writes were blocked", "Longer retries, as in librdkafka and KafkaJS,"),
+            _ => ("Writes were blocked", "Longer retries"),
+        };
+        return new($"{writes} for {Seconds(wait)}. {untested} were not tested; --outage sets the time");
     }
 
     private static DangerText LuckyKill(EarlyCommits early, string service)
@@ -102,7 +108,7 @@ internal static class ServiceRiskWords
         var cause = early.TurnedUp > 0
             ? $"{Count(early.TurnedUp, "input")} that it had committed without an output turned up before its restart."
             : "It usually commits before its output is there, but held no such input then.";
-        return new($"The kill of {service} spared the inputs that it commits early", new(cause, Remedy, ReasonCodes.LuckyKill));
+        return new($"By lucky timing, the kill of {service} put no committed input at risk", new(cause, Remedy, ReasonCodes.LuckyKill));
     }
 
     private static DangerText MissedKill(KillDanger kill, ServiceStates states)

@@ -8,13 +8,17 @@ internal sealed class DatabaseIsolation(ServiceProject project, ServiceLaunch la
 {
     private const string RuleName = "database";
 
+    // On a shared loopback interface, the resets themselves meet these rules.
+    private static readonly string[] Resetting =
+        ["-p tcp --tcp-flags RST RST -j RETURN", "-p tcp -j REJECT --reject-with tcp-reset", NetworkRules.Drop];
+
     private List<ClientSandbox> Sandboxes => [.. project.Databases.Select(SandboxOf).Distinct()];
 
     private List<string> Groups => Sandboxes.ConvertAll(sandbox => sandbox.SandboxGroup);
 
-    public async Task<IReadOnlyList<string>> ApplyAsync(CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<string>> ApplyAsync(bool resets, CancellationToken cancellationToken)
     {
-        var rules = Sandboxes.ConvertAll(sandbox => new SandboxRules(sandbox.SandboxGroup, [.. RulesOf(sandbox)], []));
+        var rules = Sandboxes.ConvertAll(sandbox => new SandboxRules(sandbox.SandboxGroup, RulesOf(sandbox, resets), []));
         await agent().DoAsync(new AgentRequest.SetRules(RuleName, rules, Last: false), cancellationToken);
         return [.. project.Databases.Select(database => database.Name)];
     }
@@ -29,31 +33,24 @@ internal sealed class DatabaseIsolation(ServiceProject project, ServiceLaunch la
 
     private ClientSandbox SandboxOf(ComposeEntry entry) => launch.Network.Places[entry.NetworkOwner ?? entry.Name];
 
-    private IEnumerable<string> RulesOf(ClientSandbox database)
+    private List<string> RulesOf(ClientSandbox database, bool resets)
     {
-        foreach (var other in launch.Network.Places.Values.Except([database]))
-        {
-            yield return $"-s {other.Address} {NetworkRules.Drop}";
-        }
-
-        // The rule is in the database's own network namespace, so the host's firewall stays as it is.
+        var sources = launch.Network.Places.Values.Except([database]).Select(other => $"-s {other.Address}").ToList();
+        var exceptions = new List<string>();
         if (project.Service.IsOnHost)
         {
-            yield return $"-s {launch.Network.HostAddress} {NetworkRules.Drop}";
+            // The rule is in the database's own network namespace, so the host's firewall stays as it is.
+            sources.Add($"-s {launch.Network.HostAddress}");
         }
-
-        if (project.Service.IsOnHost || SandboxOf(project.Main) != database)
+        else if (SandboxOf(project.Main) == database)
         {
-            yield break;
+            // In a shared network namespace, the database and the way to Kafka are both on the loopback interface.
+            sources.Add("-i lo");
+            exceptions.AddRange(launch.Network.ForwardedPorts.SelectMany(port =>
+                new[] { $"-i lo -p tcp --dport {port} -j RETURN", $"-i lo -p tcp --sport {port} -j RETURN" }));
         }
 
-        // In a shared network namespace, the database and the way to Kafka are both on the loopback interface.
-        foreach (var port in launch.Network.ForwardedPorts)
-        {
-            yield return $"-i lo -p tcp --dport {port} -j RETURN";
-            yield return $"-i lo -p tcp --sport {port} -j RETURN";
-        }
-
-        yield return $"-i lo {NetworkRules.Drop}";
+        var actions = resets ? Resetting : [NetworkRules.Drop];
+        return [.. exceptions, .. sources.SelectMany(_ => actions, (source, action) => $"{source} {action}")];
     }
 }

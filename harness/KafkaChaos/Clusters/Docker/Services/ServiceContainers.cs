@@ -68,8 +68,8 @@ internal sealed class ServiceContainers : IServiceContainers
     public Task<bool> IsReadyAsync(string container, CancellationToken cancellationToken) =>
         EngineFailure.ReportAsync(() => _readiness.IsReadyAsync(container, cancellationToken));
 
-    public Task<IReadOnlyList<string>> IsolateDatabaseAsync(CancellationToken cancellationToken) =>
-        _database.ApplyAsync(cancellationToken);
+    public Task<IReadOnlyList<string>> IsolateDatabaseAsync(bool resets, CancellationToken cancellationToken) =>
+        _database.ApplyAsync(resets, cancellationToken);
 
     public Task<IReadOnlyDictionary<string, long>> HealDatabaseAsync(CancellationToken cancellationToken) =>
         _database.RemoveAsync(cancellationToken);

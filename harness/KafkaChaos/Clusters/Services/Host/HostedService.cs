@@ -64,8 +64,8 @@ internal sealed class HostedService(
     public async Task<bool> IsReadyAsync(string container, CancellationToken cancellationToken) =>
         OnHost(container)?.IsReady ?? await containers.IsReadyAsync(container, cancellationToken);
 
-    public Task<IReadOnlyList<string>> IsolateDatabaseAsync(CancellationToken cancellationToken) =>
-        containers.IsolateDatabaseAsync(cancellationToken);
+    public Task<IReadOnlyList<string>> IsolateDatabaseAsync(bool resets, CancellationToken cancellationToken) =>
+        containers.IsolateDatabaseAsync(resets, cancellationToken);
 
     public Task<IReadOnlyDictionary<string, long>> HealDatabaseAsync(CancellationToken cancellationToken) =>
         containers.HealDatabaseAsync(cancellationToken);
