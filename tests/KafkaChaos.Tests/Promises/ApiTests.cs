@@ -30,6 +30,7 @@ public sealed class ApiTests
     [TestCase("1cc10792", 8)]
     [TestCase("611f2048", 10)]
     [TestCase("010b2a48", 13)]
+    [TestCase("36c979c2", 15)]
     public void Api_OfAnEarlierCommit_IsStillThereWithItsEnumValues(string commit, int itsFormat)
     {
         var promised = File.ReadAllLines(Path.Combine(FirstVersion.Folder, "..", commit, "api.txt"));
