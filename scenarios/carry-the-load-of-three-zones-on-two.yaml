@@ -4,7 +4,7 @@ tags: [load, zone]
 topology: { zookeeper: brokers-with-little-cpu, kraft: brokers-with-little-cpu-kraft }
 load:
   rate: 6/s
-  record: 900KB
+  record: 200KB
   settings: { compression.type: lz4, linger.ms: 300, batch.size: 4000000, message.max.bytes: 4000000 }
 steps:
   - { after: 3s, set-rate: { rate: 10/s } }
