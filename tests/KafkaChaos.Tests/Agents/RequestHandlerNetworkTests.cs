@@ -77,7 +77,8 @@ public sealed class RequestHandlerNetworkTests(int version, bool systemd) : Requ
                    2      120 DROP       0    --  *      *       0.0.0.0/0            10.0.0.2
 
             """);
-        Assert.That(Do(new AgentRequest.CountPackets("cut1", Lines(One))).Met, Is.EqualTo(new Dictionary<string, PacketsMet> { [One] = new(11, 0, 0) }));
+        var met = Do(new AgentRequest.CountPackets("cut1", Lines(One))).Met;
+        Assert.That(met, Is.EqualTo(new Dictionary<string, PacketsMet> { [One] = new(11, 0, 0) }));
         Did($"{Enter} iptables-nft -w -nvxL kc-cut1-in", $"{Enter} iptables-nft -w -nvxL kc-cut1-out");
     }
 

@@ -113,7 +113,10 @@ internal sealed class ServiceScenarios
                 """),
             IsKillPlain
                 ? KillAtWork(name)
-                : Scenario("killed-in-outage", "it is killed while it can't write", KillsInOutages(name, Cuts(name, brokers, isLong: false))),
+                : Scenario(
+                    "killed-in-outage",
+                    "it is killed while it can't write",
+                    KillsInOutages(name, Cuts(name, brokers, isLong: false))),
             Scenario("starts-in-outage", "it starts while Kafka is down", $$"""
                 - { after: 1s, stop: { service: {{name}} } }
                 - { after: 0s, as: outage, kill: { node: {{brokers}} } }
