@@ -8,14 +8,14 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Checking;
 
-/// <summary>docs/contributing/checks.md says what is judged.</summary>
+/// <summary>docs/check-rules.md says what is judged.</summary>
 public sealed partial class ChecksPageTests
 {
     // Real runs, for the checks that no history builder reaches.
     private static readonly string[] StoredRuns =
         ["Services/correct", "Services/blocks", "Outages/load-outgrows-the-heap", "Rehearsals/removed-topic-setting"];
 
-    private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "contributing", "checks.md"));
+    private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "check-rules.md"));
 
     [Test]
     public async Task EveryPropertyOfAVerdictHasASectionAndNoOther()

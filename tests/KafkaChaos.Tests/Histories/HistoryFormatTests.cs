@@ -9,14 +9,14 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Histories;
 
-/// <summary>docs/contributing/history-events.md says what is read.</summary>
+/// <summary>docs/history-events.md says what is read.</summary>
 public sealed partial class HistoryFormatTests
 {
     private static readonly string[] Conclusive = ["completed", "producer", "unseen", "moved", "duplicated", "reordered", "inconsistent-offsets", "aborted-read", "phantom", "unknown"];
 
     private static readonly string[] Failed = ["lost"];
 
-    private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "contributing", "history-events.md"));
+    private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "history-events.md"));
 
     private static IEnumerable<JsonDerivedTypeAttribute> Types => typeof(HistoryEvent).GetCustomAttributes<JsonDerivedTypeAttribute>();
 

@@ -175,7 +175,7 @@ public sealed class VendorTests
     [Test]
     public void Manual_EachVendor_HasItsDefaultsAndSource()
     {
-        var rows = File.ReadAllLines(Path.Combine(Repository.Root, "docs", "contributing", "import.md"));
+        var rows = File.ReadAllLines(Path.Combine(Repository.Root, "docs", "import-rules.md"));
         var vendors = typeof(Vendor).GetProperties(BindingFlags.Public | BindingFlags.Static).Select(property => (Vendor)property.GetValue(null)!);
 
         var missing = vendors.Where(vendor => !rows.Any(row => row.Contains(vendor.Name, StringComparison.Ordinal)

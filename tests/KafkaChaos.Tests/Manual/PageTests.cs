@@ -7,13 +7,16 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Manual;
 
-/// <summary>README.md and docs/: links lead somewhere, examples are right, and no key of the language is missing.</summary>
+/// <summary>The manual and the READMEs: links lead somewhere, examples are right, and no key of the language is missing.</summary>
 public sealed partial class PageTests
 {
     private static IEnumerable<string> Pages =>
     [
         .. Directory.GetFiles(Repository.Root, "*.md"),
         .. Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories),
+        .. ReadmesBelow("harness"),
+        .. ReadmesBelow("offline"),
+        .. ReadmesBelow("scenarios"),
     ];
 
     private static readonly string[] PagesOfTheLanguage =
@@ -28,7 +31,7 @@ public sealed partial class PageTests
         var broken = from page in Pages
                      from Match link in Link().Matches(File.ReadAllText(page))
                      where !Exists(page, link.Groups[1].Value, link.Groups[2].Value)
-                     select $"{Path.GetFileName(page)}: {link.Value}";
+                     select $"{Path.GetRelativePath(Repository.Root, page)}: {link.Value}";
         Assert.That(broken, Is.Empty);
     }
 
@@ -49,13 +52,14 @@ public sealed partial class PageTests
         Assert.That(keys.Where(key => !Regex.IsMatch(text, $"[`{{ ,]{Regex.Escape(key)}[`:]")), Is.Empty);
     }
 
-    [Test]
-    public void Readme_EveryPageForUsers_IsLinked()
+    [TestCase("docs")]
+    [TestCase("docs/contributing")]
+    public void Index_EveryPageOfItsFolder_IsLinked(string folder)
     {
-        var links = Link().Matches(Read("../README.md")).Select(link => link.Groups[1].Value);
-        var pages = Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md");
+        var index = Path.GetFullPath(Path.Combine(Repository.Root, folder, "README.md"));
+        var pages = Directory.GetFiles(Path.GetDirectoryName(index)!, "*.md").Where(page => page != index);
 
-        Assert.That(pages.Select(page => $"docs/{Path.GetFileName(page)}").Except(links), Is.Empty);
+        Assert.That(pages.Except(LinkedFrom(index)), Is.Empty);
     }
 
     [Test]
@@ -69,6 +73,17 @@ public sealed partial class PageTests
 
         Assert.That(MissingFrom("signals.md", alerts.Except([AlertRules.OfOldClients])), Is.Empty);
     }
+
+    private static IEnumerable<string> ReadmesBelow(string folder)
+    {
+        var root = Path.GetFullPath(Path.Combine(Repository.Root, folder));
+        return Directory.GetFiles(root, "README.md", SearchOption.AllDirectories)
+            .Where(page => !page[root.Length..].Split(Path.DirectorySeparatorChar).Any(part => part is "bin" or "obj"));
+    }
+
+    private static IEnumerable<string> LinkedFrom(string page) =>
+        Link().Matches(File.ReadAllText(page))
+            .Select(link => Path.GetFullPath(Path.Combine(Path.GetDirectoryName(page)!, link.Groups[1].Value)));
 
     private static string Read(string page) => File.ReadAllText(Path.Combine(Repository.Root, "docs", page));
 

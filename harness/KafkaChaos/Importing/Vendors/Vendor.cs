@@ -1,7 +1,7 @@
 namespace KafkaChaos.Importing;
 
 /// <summary>What an image, a chart, an operator or a provider sets unless it is told otherwise.</summary>
-/// <remarks>Only settings that predictions or time limits depend on are listed. docs/contributing/import.md has the same table.</remarks>
+/// <remarks>Only settings that predictions or time limits depend on are listed. docs/import-rules.md has the same table.</remarks>
 /// <param name="Name">As the subject of a sentence.</param>
 /// <param name="Source">Where the values were read.</param>
 /// <param name="Part">Which software the settings are for.</param>
