@@ -11,11 +11,6 @@ internal static class Platforms
     /// <exception cref="EnvironmentException">There is none that a run could use.</exception>
     public static async Task<IPlatform> ChooseAsync(RunOptions options, Action<string> say, CancellationToken token)
     {
-        if (options.Running is { } running)
-        {
-            return new RunningPlatform(running, say);
-        }
-
         var docker = new DockerOptions(options.Runs, options.Home, options.Agent, options.Watcher)
         {
             Observe = options.Monitoring is not null,
@@ -62,15 +57,6 @@ internal static class Platforms
             ? $"{certain.Missing}; {certain.Remedy}"
             : null;
     }
-
-    /// <summary>Finds the way in which the nodes of a running cluster are broken.</summary>
-    /// <exception cref="EnvironmentException">It isn't there.</exception>
-    public static async Task<INodeControl> ControlAsync(ClusterPlace cluster, CancellationToken token) =>
-        cluster.Kubernetes is { } place ? await KubernetesControl.ConnectAsync(place, token) : cluster.Containers is { } labels ? await ContainerControl.ConnectAsync(labels, token) : new CommandControl(cluster.Commands!);
-
-    /// <summary>Finds the pods that may be nodes of a cluster, each with its zone.</summary>
-    /// <exception cref="EnvironmentException">Kubernetes doesn't tell.</exception>
-    public static Task<IReadOnlyList<(string Name, string Zone)>> PodsAsync(KubernetesPlace place, CancellationToken token) => PodSearch.FindAsync(place, token);
 
     /// <summary>Whether this machine has room for a run of a topology now.</summary>
     public static bool HasRoomFor(Topology topology) => MachineRoom.Look().Holds(topology);

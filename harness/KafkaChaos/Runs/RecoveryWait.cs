@@ -36,7 +36,7 @@ internal sealed class RecoveryWait(Scenario scenario, RunObservers observers)
         }
 
         await Wait.UntilAsync("the cluster to be healthy and to accept writes again", timeout, PollAsync, token);
-        await observers.FinishAsync(timeout, token);
+        await (observers.Further?.FinishAsync(timeout, token) ?? Task.CompletedTask);
 
         async Task<Look> PollAsync(CancellationToken cancelled)
         {
@@ -50,7 +50,7 @@ internal sealed class RecoveryWait(Scenario scenario, RunObservers observers)
                 Conditions.Observed(_state, _cluster),
                 new(!_cluster.HasProbe || _state.Written > quorumWrites, "no quorum write succeeded"),
                 .. UnacknowledgedSince(acknowledged).Select(partition => new Look(false, $"{partition} acknowledged nothing")),
-                .. observers.AwayBrokers.Select(broker => new Look(false, $"{broker} is away")),
+                .. (observers.Further?.AwayBrokers ?? []).Select(broker => new Look(false, $"{broker} is away")),
             ];
             var unmet = conditions.Where(condition => !condition.Holds).Select(condition => condition.Seen).ToList();
             return new Look(unmet.Count == 0, string.Join("; ", unmet));

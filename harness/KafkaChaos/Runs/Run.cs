@@ -43,7 +43,7 @@ public static class Run
         // 1. Prepare.
         Runnable.Require(plan);
         options = options.For(plan.Scenario);
-        await using var setup = await RunSetup.MakeAsync(plan.Read, options, view.Say, token);
+        await using var setup = await RunSetup.MakeAsync(plan, options, view.Say, token);
         var (platform, folder, recorder) = setup;
         var ending = await BeginHistoryAsync(plan, setup, view);
 

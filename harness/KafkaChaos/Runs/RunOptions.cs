@@ -23,9 +23,6 @@ public sealed record RunOptions(string Runs, string? Home, bool Keep, bool Agent
     /// <summary>How it is watched as a team's own monitoring would; null for not at all.</summary>
     internal MonitorOptions? Monitoring { get; init; }
 
-    /// <summary>The cluster that it attaches to; null where it starts one.</summary>
-    internal RunningOptions? Running { get; init; }
-
     /// <summary>Null unless the cluster is to answer on the user's <c>localhost</c>.</summary>
     internal LocalhostCluster? Localhost { get; init; }
 

@@ -49,7 +49,7 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
             // 3. Create the topics.
             await CreateTopicsAsync(observers.State, survey, token);
             await SetLogLevelsAsync(token);
-            await observers.WaitForBaselineAsync(token);
+            await (observers.Further?.WaitForBaselineAsync(token) ?? Task.CompletedTask);
 
             // 4. and 7. The load surrounds the steps and the recovery.
             using var clients = new ClientLoad(_scenario, cluster, observers.State, recorder, folder.Logs);

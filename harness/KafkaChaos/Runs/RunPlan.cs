@@ -1,3 +1,4 @@
+using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
@@ -9,8 +10,13 @@ namespace KafkaChaos.Runs;
 /// <param name="Steps">Takes them.</param>
 internal sealed record RunPlan(ReadResult Read, Scenario Scenario, IStepSource Steps)
 {
+    /// <summary>Attaches to a cluster that runs already, and is disposed of by the run. Without one, Docker launches it.</summary>
+    public IPlatform? Platform { get; init; }
+
+    public Func<RunObservers, IFurtherObserver>? CreateObserver { get; init; }
+
     /// <summary>Whether somebody else runs the cluster and changes it, so that what happens must be seen from outside.</summary>
-    public bool IsWatched { get; init; }
+    public bool IsWatched => Platform is not null;
 
     /// <summary>The run of a scenario's own steps.</summary>
     public static RunPlan Of(ReadResult read, Scenario scenario) => new(read, scenario, new ScenarioSteps(scenario));

@@ -11,7 +11,7 @@ namespace KafkaChaos.Clusters;
 /// <item>takes the start of a node that runs, the resume of one that isn't frozen and the heal of one that isn't cut off as done: healing asks again;</item>
 /// <item>throws an <see cref="EnvironmentException"/> for all that it can't do or that fails.</item>
 /// </list>
-/// Another way in is one more class, a key of <c>cluster:</c> that asks for it, and a line in <c>Runs/Platforms.cs</c>.
+/// Another way in is one more class, a key of <c>cluster:</c> that asks for it, and a line in <c>NodeControls</c>.
 /// </remarks>
 internal interface INodeControl : IDisposable
 {

@@ -62,7 +62,7 @@ internal sealed class Experiment : IDisposable
         var run = Guid.NewGuid().ToString("N")[..8];
         var ids = BrokenScenario.IdsOf(cluster, told, path);
         var final = BrokenScenario.Of(read, told, ids, $"{RunningPlatform.TopicPrefix}{run}");
-        var control = await Platforms.ControlAsync(cluster, token);
+        var control = await NodeControls.ConnectAsync(cluster, token);
         try
         {
             var topology = final.Required.Topology;
@@ -105,8 +105,9 @@ internal sealed class Experiment : IDisposable
         ClusterHealth.Require(told, _access.Bootstrap);
         var running = _running with { Safeguards = _running.Safeguards with { Watcher = watcher } };
         var scenario = _read.Required;
-        var options = new RunOptions(runs, null, false, false, null) { Running = running, Command = command };
-        return await Run.ExecuteAsync(RunPlan.Of(_read, scenario) with { IsWatched = true }, options, view, token);
+        var options = new RunOptions(runs, null, false, false, null) { Command = command };
+        var plan = OutsideObserver.Attach(RunPlan.Of(_read, scenario), running, view.Say);
+        return await Run.ExecuteAsync(plan, options, view, token);
     }
 
     public void Dispose() => _running.Breaking!.Control.Dispose();

@@ -22,7 +22,7 @@ internal static class FoundNodes
         }
 
         var told = await Watch.AskAsync(cluster.Access(path, Environment.GetEnvironmentVariable), token);
-        var pods = await Platforms.PodsAsync(place, token);
+        var pods = await PodSearch.FindAsync(place, token);
         return Of(read, path, told, pods);
     }
 

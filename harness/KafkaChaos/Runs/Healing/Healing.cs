@@ -110,7 +110,7 @@ internal sealed class Healing(SourceFile file, Action<string> say)
     {
         const string Missing = "nothing says how nodes are healed; give the file of the run";
         return Place.SaysHowToBreak
-            ? Platforms.ControlAsync(Place, token)
+            ? NodeControls.ConnectAsync(Place, token)
             : throw new ScenarioException([new Problem(file.Path, 0, 0, RootReader.ClusterKey, Missing, null, [])]);
     }
 

@@ -127,7 +127,7 @@ internal sealed class LostJournal(SourceFile file, Action<string> say)
     // A selector also finds pods that are no nodes, and only the claim says which are.
     private async Task<IEnumerable<BreakableNode>> ListedAsync(ClaimOwner? owner, CancellationToken token) =>
         Place is { Nodes.Count: 0, Kubernetes: { Selector: not null } place }
-            ? (await Platforms.PodsAsync(place, token))
+            ? (await PodSearch.FindAsync(place, token))
                 .Where(pod => owner?.Nodes.ContainsKey(pod.Name) == true)
                 .Select(pod => new BreakableNode(pod.Name, pod.Zone, pod.Name, null, null) { Namespace = place.Namespace })
             : Place.Nodes;
