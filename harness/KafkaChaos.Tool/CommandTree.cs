@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 
@@ -34,6 +35,16 @@ internal sealed class CommandTree : RootCommand
         ("Work with a running cluster", [WatchVerb.Create(), HealVerb.Create(), DashboardsVerb.Create()]),
         ("Get help", [HelpVerb.Create(), CompletionVerb.Create(), SchemaVerb.Create()]),
     ];
+
+    /// <summary>Whether a command calls <see cref="InputCheck.StopHere"/> when it has read its input.</summary>
+    public static bool ChecksInput(ParseResult parsed) =>
+        VerbOf(parsed) is RunVerb.Name or UpScenario.Name or ExplainVerb.Name or ExploreVerb.Name;
+
+    /// <summary>Whether a canceled command ends by itself, when it has removed what it made.</summary>
+    /// <remarks>The others have nothing to remove, and may be too busy to notice that they are to end.</remarks>
+    public static bool CleansUp(ParseResult parsed) =>
+        VerbOf(parsed) is RunVerb.Name or UpScenario.Name or WatchVerb.Name or ExploreVerb.Name or ExplainVerb.Name
+            or "clean" or "doctor" or GuardVerb.Name or GuardClusterVerb.Name or ExportVerb.Name;
 
     /// <summary>The words that lead to a command, such as <c>run upgrade</c>; none for the root.</summary>
     public static string[] PathOf(Command command) =>

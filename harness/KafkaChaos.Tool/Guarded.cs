@@ -10,13 +10,6 @@ namespace KafkaChaos.Tool;
 /// <summary>Ends every failure in one message and the right exit code.</summary>
 internal static class Guarded
 {
-    // These end by themselves, when they have removed what they made. The others have nothing to remove, and may be too busy to notice that they are to end.
-    private static readonly string[] CleaningUp =
-    [
-        RunVerb.Name, UpScenario.Name, WatchVerb.Name, ExploreVerb.Name, ExplainVerb.Name, "clean", "doctor",
-        GuardVerb.Name, GuardClusterVerb.Name, ExportVerb.Name,
-    ];
-
     public static async Task<int> InvokeAsync(RootCommand root, string[] args)
     {
         var isCheck = args is [InputCheck.Name, _, ..];
@@ -40,7 +33,7 @@ internal static class Guarded
             var acting = Task.Run(() => isCheck
                 ? InputCheck.InvokeAsync(parsed, configuration, stop.Token)
                 : Elsewhere.InvokeAsync(parsed, args, configuration, stop.Token));
-            return await (CleaningUp.Contains(CommandTree.VerbOf(parsed)) ? acting : acting.WaitAsync(stop.Token));
+            return await (CommandTree.CleansUp(parsed) ? acting : acting.WaitAsync(stop.Token));
         }
         catch (Exception problem) when (stop.IsCancellationRequested && (problem is OperationCanceledException or EnvironmentException { MayPass: true } || EngineFailure.Is(problem)))
         {

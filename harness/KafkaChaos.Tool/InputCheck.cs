@@ -9,14 +9,11 @@ internal static class InputCheck
 {
     public const string Name = "needs-docker";
 
-    // These call StopHere when they have read their input. No other command is invoked for a check.
-    private static readonly string[] Checkable = [RunVerb.Name, UpScenario.Name, ExplainVerb.Name, ExploreVerb.Name];
-
     private static bool IsOn { get; set; }
 
     public static async Task<int> InvokeAsync(ParseResult parsed, InvocationConfiguration configuration, CancellationToken token)
     {
-        if (!Checkable.Contains(CommandTree.VerbOf(parsed)))
+        if (!CommandTree.ChecksInput(parsed))
         {
             return ExitCode.Environment;
         }
