@@ -7,6 +7,10 @@ internal static class Repository
 {
     public static string Root { get; } = Path.GetFullPath(Path.Combine(Path.GetDirectoryName(Here())!, "..", ".."));
 
+    /// <summary>The C# files of the library and the tool.</summary>
+    public static IEnumerable<string> LibraryAndTool =>
+        ((string[])["KafkaChaos", "KafkaChaos.Tool"]).SelectMany(name => SourcesBelow(Path.Combine(Root, "harness", name)));
+
     /// <summary>C# files, without what a build makes.</summary>
     public static IEnumerable<string> SourcesBelow(string folder) =>
         Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)

@@ -31,8 +31,7 @@ public sealed class FaultKindTests
     [Test]
     public void AFaultMadeOfOthersIsNamedByItsRowAndItsProofAlone()
     {
-        var library = Path.Combine(Repository.Root, "harness", "KafkaChaos");
-        var naming = Repository.SourcesBelow(library).Where(file => File.ReadAllText(file).Contains(nameof(Fault.HardRestart), StringComparison.Ordinal)).Select(file => Path.GetFileNameWithoutExtension(file));
+        var naming = Repository.LibraryAndTool.Where(file => File.ReadAllText(file).Contains(nameof(Fault.HardRestart), StringComparison.Ordinal)).Select(file => Path.GetFileNameWithoutExtension(file));
 
         // The interface of up lists the faults that it allows, so that a new one is not allowed by accident.
         Assert.That(naming, Is.EquivalentTo((string[])[nameof(Fault), nameof(FaultCatalog), nameof(FaultProof), "StepJson"]));

@@ -52,7 +52,7 @@ public sealed partial class RoomTests
     [Test]
     public void OnlyClustersKnowsDocker()
     {
-        var wrong = from file in Repository.SourcesBelow(Library)
+        var wrong = from file in Repository.LibraryAndTool
                     where !file.StartsWith(Path.Combine(Library, "Clusters"), StringComparison.Ordinal)
                     where Docker().IsMatch(File.ReadAllText(file))
                     select Path.GetRelativePath(Library, file);
@@ -108,30 +108,30 @@ public sealed partial class RoomTests
 
     [Test]
     public void Wording_OfAnyCheck_NeverChoosesHostOverloaded() => Assert.That(
-        FilesWith(@"\bPollReasons\b|\.Overloaded\(|\bHostOverloaded\b(?! =>)", Path.Combine(Library, "Checking", "Wording")),
+        FilesWith(
+            @"\bPollReasons\b|\.Overloaded\(|\bHostOverloaded\b(?! =>)",
+            Repository.SourcesBelow(Path.Combine(Library, "Checking", "Wording"))),
         Is.Empty);
 
     [Test]
-    public void FaultEvents_InTheLibrary_HaveNoMoreReadersThanBefore()
+    public void FaultEvents_InTheLibraryAndTheTool_HaveNoMoreReadersThanBefore()
     {
         const string Event = @"Fault(Requested|Applied)\b";
 
-        var readers = FilesWith($@"\bOf(Type)?<{Event}|\b(is|as|or|not|case) {Event}|^ +{Event}( [a-z{{].*)? =>", Library);
+        var readers = FilesWith(
+            $@"\bOf(Type)?<{Event}|\b(is|as|or|not|case) {Event}|^ +{Event}( [a-z{{].*)? =>",
+            Repository.LibraryAndTool);
 
         Assert.That(readers, Has.Count.EqualTo(15), $"Ask FaultLedger. This number may only fall: {string.Join(' ', readers)}");
     }
 
-    private static List<string?> FilesWith(string pattern, string folder) =>
-    [
-        .. Repository.SourcesBelow(folder)
-            .Where(file => Regex.IsMatch(Code(file), pattern, RegexOptions.Multiline))
-            .Select(Path.GetFileName),
-    ];
+    private static List<string?> FilesWith(string pattern, IEnumerable<string> files) =>
+        [.. files.Where(file => Regex.IsMatch(Code(file), pattern, RegexOptions.Multiline)).Select(Path.GetFileName)];
 
     [TestCase(@"\bRunData\.", "RunPage.cs")]
     [TestCase(@"ConditionalWeakTable<(Trial|History|RecordedRun|object)\b", "RunAnalysis.cs")]
     public void Measurements_OfARun_HaveOneOwner(string use, string owner) => Assert.That(
-        Repository.SourcesBelow(Library).Where(file => Regex.IsMatch(Code(file), use)).Select(Path.GetFileName),
+        Repository.LibraryAndTool.Where(file => Regex.IsMatch(Code(file), use)).Select(Path.GetFileName),
         Is.EqualTo((string[])[owner]));
 
     // A property, parameter, method or enum member may have the name of a type.

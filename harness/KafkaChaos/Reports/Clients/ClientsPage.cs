@@ -17,7 +17,7 @@ internal static class ClientsPage
     {
         var longest = table.Libraries.SelectMany(library => library.Rows).Max(row => row.Tally.Pause);
         var run = table.Report is { } page ? $"""<a href="{Html.Address(Path.GetRelativePath(folder, page))}">The run</a>""" : "The run";
-        return PageTemplate.Fill("clients", new Dictionary<string, string>
+        return PageTemplate.Fill(typeof(ClientsPage), "clients", new Dictionary<string, string>
         {
             ["title"] = Html.Text(table.Headline),
             ["headline"] = Html.Text(table.Headline),

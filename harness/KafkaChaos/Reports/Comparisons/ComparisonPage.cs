@@ -11,7 +11,7 @@ internal static class ComparisonPage
     {
         var sides = ComparisonWords.Sides(comparison).Concat(ComparisonWords.Differences(comparison).Select(text => (Label: "differs", Text: text)));
         var worse = string.Concat(ComparisonWords.Worse(comparison).Select(text => $"<li>{Html.Text(text)}</li>"));
-        return PageTemplate.Fill("compare", new Dictionary<string, string>
+        return PageTemplate.Fill(typeof(ComparisonPage), "compare", new Dictionary<string, string>
         {
             ["title"] = Html.Text($"{ComparisonWords.Verdict(comparison)}: {comparison.Groups[^1].Runs[0].Title}"),
             ["verdict"] = Html.Class(comparison.Verdict),

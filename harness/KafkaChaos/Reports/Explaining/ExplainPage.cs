@@ -10,7 +10,7 @@ internal static class ExplainPage
     public static string Of(ExplainResult result, string folder)
     {
         var (table, answer) = (new ExplainTable(result), ExplainText.Answer(result));
-        return PageTemplate.Fill("explain", new Dictionary<string, string>
+        return PageTemplate.Fill(typeof(ExplainPage), "explain", new Dictionary<string, string>
         {
             ["title"] = Html.Text($"Explained: {result.Scenario}"),
             ["question"] = Html.Text(result.Question),

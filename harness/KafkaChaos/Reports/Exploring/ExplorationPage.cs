@@ -5,15 +5,16 @@ internal static class ExplorationPage
 {
     /// <param name="summary">What is shown.</param>
     /// <param name="folder">Where the page will be, for its links.</param>
-    public static string Of(ExplorationSummary summary, string folder) => PageTemplate.Fill("explore", new Dictionary<string, string>
-    {
-        ["title"] = Html.Text(summary.Headline),
-        ["headline"] = Html.Text(summary.Headline),
-        ["finds"] = string.Concat(summary.Finds.Select(find => Find(find, folder))),
-        ["gaps"] = Gaps(summary, folder),
-        ["moments"] = string.Concat(summary.Moments.Select(moment => $"<th>{Html.Text(moment)}</th>")),
-        ["rows"] = string.Concat(summary.Rows.Select(row => $"<tr><th scope=\"row\">{Html.Text(row.Fault)}</th>{string.Concat(row.Tried.Select(tried => $"<td>{Html.Text(ExplorationConsole.Told(tried, row.Targets))}</td>"))}</tr>\n")),
-    });
+    public static string Of(ExplorationSummary summary, string folder) =>
+        PageTemplate.Fill(typeof(ExplorationPage), "explore", new Dictionary<string, string>
+        {
+            ["title"] = Html.Text(summary.Headline),
+            ["headline"] = Html.Text(summary.Headline),
+            ["finds"] = string.Concat(summary.Finds.Select(find => Find(find, folder))),
+            ["gaps"] = Gaps(summary, folder),
+            ["moments"] = string.Concat(summary.Moments.Select(moment => $"<th>{Html.Text(moment)}</th>")),
+            ["rows"] = string.Concat(summary.Rows.Select(row => $"<tr><th scope=\"row\">{Html.Text(row.Fault)}</th>{string.Concat(row.Tried.Select(tried => $"<td>{Html.Text(ExplorationConsole.Told(tried, row.Targets))}</td>"))}</tr>\n")),
+        });
 
     private static string Gaps(ExplorationSummary summary, string folder)
     {

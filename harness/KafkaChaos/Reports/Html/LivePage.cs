@@ -30,7 +30,7 @@ internal sealed class LivePage(Topology topology, string layoutName)
             ["marks"] = string.Concat(Enum.GetValues<Verdict>().Select(verdict => Html.Mark(verdict))) + Html.UntestedMark,
             ["data"] = "",
         };
-        return PageTemplate.Fill("live", parts, PageTemplate.SitesStyle);
+        return PageTemplate.Fill(typeof(LivePage), "live", parts, PageTemplate.SitesStyle);
     }
 
     private string Site(IGrouping<string, Zone> site)

@@ -24,7 +24,7 @@ internal static class RunPage
         var started = trial.History.Of<RunStarted>().FirstOrDefault();
         var open = judgement.Findings.Where(finding => finding.Verdict != Verdict.Passed).OrderByDescending(finding => finding.Verdict).ToList();
         var passed = judgement.Findings.Where(finding => finding.HasPassed).ToList();
-        return PageTemplate.Fill("report", new Dictionary<string, string>
+        return PageTemplate.Fill(typeof(RunPage), "report", new Dictionary<string, string>
         {
             ["title"] = Html.Text($"{Html.Word(judgement)}: {judgement.Scenario}"),
             ["verdict"] = Html.Class(VerdictWords.Tone(judgement)),

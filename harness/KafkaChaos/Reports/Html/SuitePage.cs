@@ -29,7 +29,7 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
             .ToList();
         var marked = nights.TakeLast(MarkedNights).ToList();
         var headline = BatchOutcomes.Headline([.. Last.Runs.Select(run => run.Outcome)], passedToo: false);
-        return PageTemplate.Fill("suite", new Dictionary<string, string>
+        return PageTemplate.Fill(typeof(SuitePage), "suite", new Dictionary<string, string>
         {
             ["title"] = Html.Text(headline),
             ["suite"] = Html.Text(Last.Suite),

@@ -14,7 +14,7 @@ internal static class SpreadPage
     {
         var headline = SpreadWords.Headline(columns);
         var width = columns.Max(column => SpreadPicture.WidthOf(column.Topology));
-        return PageTemplate.Fill("spread", new Dictionary<string, string>
+        return PageTemplate.Fill(typeof(SpreadPage), "spread", new Dictionary<string, string>
         {
             ["title"] = Html.Text(headline),
             ["headline"] = Html.Text(headline),

@@ -9,16 +9,17 @@ internal static class UpgradePage
 {
     /// <param name="table">What is shown.</param>
     /// <param name="folder">Where the page will be, for the links to its runs.</param>
-    public static string Of(UpgradeTable table, string folder) => PageTemplate.Fill("upgrade", new Dictionary<string, string>
-    {
-        ["title"] = Html.Text(table.Headline),
-        ["headline"] = Html.Text(table.Headline),
-        ["runs"] = string.Concat(table.Runs.Select(run => Run(run, folder))),
-        ["subject"] = Html.Text(table.Subject),
-        ["columns"] = string.Concat(table.Columns.Select(column => $"<th class=\"back\">{Html.Text(column.PageTitle)}</th>")),
-        ["rows"] = string.Concat(table.Rows.Select(row => Row(row, table.Columns))),
-        ["footer"] = Html.Text(string.Join(' ', [.. table.NotChecked, table.WritesTold, "Times are this machine's own."])),
-    });
+    public static string Of(UpgradeTable table, string folder) =>
+        PageTemplate.Fill(typeof(UpgradePage), "upgrade", new Dictionary<string, string>
+        {
+            ["title"] = Html.Text(table.Headline),
+            ["headline"] = Html.Text(table.Headline),
+            ["runs"] = string.Concat(table.Runs.Select(run => Run(run, folder))),
+            ["subject"] = Html.Text(table.Subject),
+            ["columns"] = string.Concat(table.Columns.Select(column => $"<th class=\"back\">{Html.Text(column.PageTitle)}</th>")),
+            ["rows"] = string.Concat(table.Rows.Select(row => Row(row, table.Columns))),
+            ["footer"] = Html.Text(string.Join(' ', [.. table.NotChecked, table.WritesTold, "Times are this machine's own."])),
+        });
 
     private static string Run(UpgradeRun run, string folder)
     {
