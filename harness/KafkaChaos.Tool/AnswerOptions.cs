@@ -1,8 +1,5 @@
 using System.CommandLine;
 using KafkaChaos.Importing;
-using KafkaChaos.Model;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using KafkaChaos.Clusters;
-using KafkaChaos.Reports;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

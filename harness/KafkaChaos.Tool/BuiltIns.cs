@@ -1,8 +1,5 @@
 using System.Text.RegularExpressions;
 using KafkaChaos.Clusters;
-using KafkaChaos.Model;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using KafkaChaos.Clusters;
-using KafkaChaos.Model;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

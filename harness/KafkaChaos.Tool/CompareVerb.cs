@@ -1,8 +1,5 @@
 using System.CommandLine;
 using KafkaChaos.Checking;
-using KafkaChaos.Reports;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

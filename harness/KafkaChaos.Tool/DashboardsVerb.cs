@@ -1,7 +1,5 @@
 using System.CommandLine;
-using KafkaChaos.Model;
 using KafkaChaos.Monitoring;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

@@ -1,10 +1,5 @@
 using System.CommandLine;
 using KafkaChaos.Clusters;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Reports;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

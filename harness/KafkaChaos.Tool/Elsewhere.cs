@@ -2,8 +2,6 @@ using System.Collections.Concurrent;
 using System.CommandLine;
 using System.Text;
 using KafkaChaos.Clusters;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

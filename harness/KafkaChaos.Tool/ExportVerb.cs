@@ -1,7 +1,6 @@
 using System.CommandLine;
 using KafkaChaos.Clusters;
 using KafkaChaos.Monitoring;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

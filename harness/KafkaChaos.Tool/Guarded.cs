@@ -2,8 +2,6 @@ using System.CommandLine;
 using System.Runtime.InteropServices;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

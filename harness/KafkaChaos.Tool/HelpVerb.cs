@@ -1,7 +1,5 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
-using KafkaChaos.Model;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

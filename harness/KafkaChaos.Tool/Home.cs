@@ -1,6 +1,5 @@
 using System.CommandLine;
 using KafkaChaos.Clusters;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

@@ -1,6 +1,4 @@
 using KafkaChaos.Clusters;
-using KafkaChaos.Model;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using KafkaChaos.Importing;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

@@ -1,7 +1,4 @@
 using System.CommandLine;
-using KafkaChaos.Model;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

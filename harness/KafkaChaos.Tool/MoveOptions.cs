@@ -1,9 +1,4 @@
 using System.CommandLine;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Reports;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

@@ -1,11 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using KafkaChaos.Importing;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Reports;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

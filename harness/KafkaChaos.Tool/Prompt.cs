@@ -1,5 +1,3 @@
-using KafkaChaos.Model;
-
 namespace KafkaChaos.Tool;
 
 /// <summary>Asks the user at a terminal.</summary>

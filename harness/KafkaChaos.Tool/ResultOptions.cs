@@ -1,7 +1,5 @@
 using System.CommandLine;
 using KafkaChaos.Checking;
-using KafkaChaos.Reports;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

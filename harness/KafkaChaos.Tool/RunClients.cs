@@ -1,6 +1,4 @@
 using System.CommandLine;
-using KafkaChaos.Reports;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

@@ -1,10 +1,6 @@
 using System.CommandLine;
 using KafkaChaos.Clusters;
 using KafkaChaos.Importing;
-using KafkaChaos.Model;
-using KafkaChaos.Reports;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

@@ -1,6 +1,4 @@
 using System.CommandLine;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

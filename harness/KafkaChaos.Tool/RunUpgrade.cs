@@ -1,8 +1,4 @@
 using System.CommandLine;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

@@ -1,5 +1,3 @@
-using KafkaChaos.Model;
-
 namespace KafkaChaos.Tool;
 
 /// <summary>Sorts scenarios by the question that they answer, which their tags tell.</summary>

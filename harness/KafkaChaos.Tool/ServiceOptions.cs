@@ -1,8 +1,5 @@
 using System.CommandLine;
 using KafkaChaos.Clusters;
-using KafkaChaos.Model;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 using static KafkaChaos.Scenarios.YamlEdit;
 
 namespace KafkaChaos.Tool;

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

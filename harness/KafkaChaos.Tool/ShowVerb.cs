@@ -1,9 +1,6 @@
 using System.CommandLine;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
-using KafkaChaos.Model;
-using KafkaChaos.Reports;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using KafkaChaos.Model;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

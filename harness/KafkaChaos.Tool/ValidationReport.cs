@@ -1,7 +1,3 @@
-using KafkaChaos.Model;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
-
 namespace KafkaChaos.Tool;
 
 /// <summary>What <c>run</c> would do with some scenarios.</summary>

@@ -1,8 +1,6 @@
 using System.CommandLine;
 using System.Runtime.InteropServices;
 using KafkaChaos.Clusters;
-using KafkaChaos.Reports;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

@@ -1,6 +1,4 @@
 using KafkaChaos.Importing;
-using KafkaChaos.Model;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

@@ -1,8 +1,4 @@
 using KafkaChaos.Importing;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

@@ -1,6 +1,4 @@
 using System.CommandLine;
-using KafkaChaos.Model;
-using KafkaChaos.Runs;
 
 namespace KafkaChaos.Tool;
 

@@ -1,5 +1,3 @@
-using KafkaChaos.Scenarios;
-
 namespace KafkaChaos.Tool;
 
 /// <summary>The workflows that run a suite every night, and plan its layout for every pull request.</summary>

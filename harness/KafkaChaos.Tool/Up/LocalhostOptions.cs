@@ -1,9 +1,6 @@
 using System.CommandLine;
 using System.Net;
 using KafkaChaos.Clusters;
-using KafkaChaos.Model;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 

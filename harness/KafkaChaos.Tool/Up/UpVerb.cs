@@ -2,10 +2,6 @@ using System.CommandLine;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Importing;
-using KafkaChaos.Model;
-using KafkaChaos.Reports;
-using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Tool;
 
