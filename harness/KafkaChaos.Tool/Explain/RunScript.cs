@@ -1,11 +1,8 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Scenarios;
 using static KafkaChaos.Scenarios.YamlEdit;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Reads the steps of a run as they were taken, and writes them again after an edit.</summary>
 internal sealed class RunScript(ExplainedRun run)

@@ -1,6 +1,6 @@
 using KafkaChaos.Checking;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>The result of <c>explain</c> as one page, which needs no server, no network and no script.</summary>
 internal static class ExplainPage

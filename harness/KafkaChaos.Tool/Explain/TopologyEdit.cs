@@ -1,9 +1,7 @@
 using System.Globalization;
-using KafkaChaos.Model;
-using KafkaChaos.Scenarios;
 using static KafkaChaos.Scenarios.YamlEdit;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Writes the difference between two topologies into the text of the first, and leaves the rest as it is.</summary>
 internal sealed class TopologyEdit(Topology before, Topology after)

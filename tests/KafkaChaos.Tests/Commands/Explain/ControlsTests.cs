@@ -1,13 +1,13 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
-using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Outages;
+using KafkaChaos.Tool;
 using NUnit.Framework;
-using static KafkaChaos.Tests.Runs.Explaining.FakeRuns;
+using static KafkaChaos.Tests.Commands.Explaining.FakeRuns;
 
-namespace KafkaChaos.Tests.Runs.Explaining;
+namespace KafkaChaos.Tests.Commands.Explaining;
 
 /// <summary>Each scenario that <c>explain</c> runs differs from the first in one thing only.</summary>
 internal sealed class ControlsTests

@@ -1,10 +1,6 @@
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Reports;
-using KafkaChaos.Scenarios;
 using static KafkaChaos.Scenarios.YamlEdit;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>A scenario that differs from the first run's in one thing.</summary>
 /// <param name="Kind">What it is for.</param>

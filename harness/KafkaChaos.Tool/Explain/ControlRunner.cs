@@ -1,8 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
-using KafkaChaos.Reports;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Runs controls within a budget, and decides whether each proves anything.</summary>
 /// <param name="first">The run that they are compared with.</param>

@@ -1,7 +1,6 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Model;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A value of the table.</summary>
 /// <param name="Text">As it is shown.</param>

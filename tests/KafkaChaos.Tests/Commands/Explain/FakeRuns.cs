@@ -3,10 +3,10 @@ using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
-using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 
-namespace KafkaChaos.Tests.Runs.Explaining;
+namespace KafkaChaos.Tests.Commands.Explaining;
 
 /// <summary>Runs without containers: their histories have only the steps, and a test says what the clients suffered.</summary>
 internal static class FakeRuns

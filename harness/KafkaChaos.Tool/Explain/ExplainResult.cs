@@ -1,6 +1,6 @@
 using KafkaChaos.Checking;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>What a run of <c>explain</c> is for.</summary>
 internal enum ControlKind

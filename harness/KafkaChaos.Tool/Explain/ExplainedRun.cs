@@ -1,10 +1,6 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Reports;
-using KafkaChaos.Scenarios;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>A stored run with damage that <c>explain</c> can run again.</summary>
 /// <param name="Folder">The run's.</param>

@@ -6,10 +6,11 @@ using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using NUnit.Framework;
-using static KafkaChaos.Tests.Runs.Explaining.FakeRuns;
+using static KafkaChaos.Tests.Commands.Explaining.FakeRuns;
 
-namespace KafkaChaos.Tests.Runs.Explaining;
+namespace KafkaChaos.Tests.Commands.Explaining;
 
 /// <summary>What <c>explain</c> runs and concludes. A function stands for the cluster.</summary>
 internal sealed class ExplainerTests

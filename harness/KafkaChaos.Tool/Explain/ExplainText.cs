@@ -1,8 +1,6 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>The sentences of <c>explain</c>, which all of its formats share.</summary>
 internal static class ExplainText

@@ -1,8 +1,4 @@
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Scenarios;
-
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Sends the faults that hit zones or sites to each place of a new layout in turn.</summary>
 internal sealed class FaultPlaces

@@ -1,11 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Reports;
-using KafkaChaos.Scenarios;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Proves the cause and the fix of a run's damage: repeats it, leaves out each fault, and tries fixes.</summary>
 internal sealed class Explainer
