@@ -2,8 +2,8 @@ using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Reports;
-using KafkaChaos.Runs;
 using KafkaChaos.Tests.Outages;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.Moment;
 

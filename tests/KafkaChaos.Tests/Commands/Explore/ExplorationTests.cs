@@ -1,9 +1,10 @@
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Runs;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>Random scenarios on a layout, without a cluster: what their runs come to is decided by their text.</summary>
 public sealed class ExplorationTests

@@ -1,7 +1,4 @@
-using KafkaChaos.Model;
-using KafkaChaos.Scenarios;
-
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Where a fault of a random scenario goes.</summary>
 /// <param name="Kind">For the table of what was tried, such as <c>zone</c>.</param>

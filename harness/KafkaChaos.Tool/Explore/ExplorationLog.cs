@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>One random scenario that ran, as the folder keeps it.</summary>
 /// <param name="Seed">It comes from this.</param>
@@ -14,8 +14,8 @@ internal sealed record ExploredSeed(int Seed, IReadOnlyList<Cell> Cells, int Cod
 }
 
 /// <summary>The smallest scenario that still shows a find.</summary>
-/// <param name="Kind">See <see cref="Runs.Find"/>.</param>
-/// <param name="Told">See <see cref="Runs.Find"/>.</param>
+/// <param name="Kind">See <see cref="Find"/>.</param>
+/// <param name="Told">See <see cref="Find"/>.</param>
 /// <param name="File">The scenario's, beside the log.</param>
 /// <param name="Steps">How many it has.</param>
 /// <param name="Shown">In how many of its runs.</param>

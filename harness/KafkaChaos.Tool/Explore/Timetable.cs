@@ -1,7 +1,4 @@
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Puts the faults of a random scenario in an order in time. <see cref="DryRun"/> tells whether that works.</summary>
 /// <param name="layout">Its timeouts decide how long an outage must last.</param>

@@ -1,9 +1,7 @@
 using System.Globalization;
 using KafkaChaos.Importing;
-using KafkaChaos.Model;
-using KafkaChaos.Reports;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Sums up what a folder has of all explorations of a layout.</summary>
 internal static class ExplorationTable

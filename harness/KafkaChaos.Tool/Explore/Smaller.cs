@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
-using KafkaChaos.Model;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>What a random scenario can do without.</summary>
 internal static class Smaller

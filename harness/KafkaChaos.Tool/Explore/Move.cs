@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>One fault of a random scenario.</summary>
 /// <param name="Fault">What is done.</param>

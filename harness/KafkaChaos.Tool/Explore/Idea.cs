@@ -1,9 +1,7 @@
 using System.Globalization;
 using System.Text;
-using KafkaChaos.Model;
-using KafkaChaos.Scenarios;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>A random scenario before it is written: its parts can be left out one by one.</summary>
 /// <param name="Seed">It comes from this.</param>

@@ -1,8 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>What nobody expected of a run.</summary>
 /// <param name="Kind">The check that objected, or <see cref="Error"/>.</param>

@@ -1,7 +1,6 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Reports;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>What became of one run of a random scenario.</summary>
 /// <param name="Code">The exit code of the program that ran it.</param>

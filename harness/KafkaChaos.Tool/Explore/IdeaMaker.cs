@@ -1,10 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Scenarios;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Makes random scenarios for a layout: the same seed always makes the same one.</summary>
 /// <param name="layout">On which they run.</param>

@@ -1,4 +1,4 @@
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Chooses among a few.</summary>
 internal static class Dice

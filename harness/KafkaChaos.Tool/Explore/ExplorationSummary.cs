@@ -1,4 +1,4 @@
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>What random scenarios showed of a layout.</summary>
 /// <param name="Headline">One sentence.</param>

@@ -1,8 +1,6 @@
 using System.Globalization;
-using KafkaChaos.Model;
-using KafkaChaos.Scenarios;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Runs random scenarios on a layout one after the other, and looks for the smallest that shows each find.</summary>
 /// <param name="layout">On which they run.</param>

@@ -3,10 +3,11 @@ using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Tests.Checking;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.Moment;
 
-namespace KafkaChaos.Tests.Runs;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>What of a run counts as a find.</summary>
 public sealed class AttemptTests

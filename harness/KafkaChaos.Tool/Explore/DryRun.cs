@@ -1,8 +1,6 @@
-using KafkaChaos.Model;
 using KafkaChaos.Nemeses;
-using KafkaChaos.Planning;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Follows a random scenario on paper, and finds a step that could not take effect or would wait in vain.</summary>
 internal sealed class DryRun
