@@ -6,7 +6,7 @@ using System.Text.RegularExpressions;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
-using KafkaChaos.Runs;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;

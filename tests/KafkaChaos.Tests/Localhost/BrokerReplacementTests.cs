@@ -2,8 +2,8 @@ using System.Text.Json;
 using KafkaChaos.Clusters;
 using KafkaChaos.Importing;
 using KafkaChaos.Model;
-using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Localhost;

@@ -1,8 +1,8 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
-using KafkaChaos.Runs;
 using KafkaChaos.Tests.Outages;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Planning;

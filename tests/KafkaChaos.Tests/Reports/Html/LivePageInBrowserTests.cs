@@ -1,7 +1,8 @@
 using System.Collections.Concurrent;
 using System.Text;
 using KafkaChaos.Runs;
-using KafkaChaos.Tests.Runs.Serving;
+using KafkaChaos.Tests.Commands;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Reports;

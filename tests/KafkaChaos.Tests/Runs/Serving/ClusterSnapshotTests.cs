@@ -2,8 +2,8 @@ using System.Net;
 using System.Text;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
-using KafkaChaos.Runs;
 using KafkaChaos.Tests.Nemeses;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Runs.Serving;

@@ -1,5 +1,6 @@
 using KafkaChaos.Histories;
 using KafkaChaos.Runs;
+using KafkaChaos.Tests.Commands;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Runs.Serving;

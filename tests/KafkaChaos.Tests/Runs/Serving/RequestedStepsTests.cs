@@ -2,6 +2,7 @@ using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Tests.Nemeses;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Runs.Serving;

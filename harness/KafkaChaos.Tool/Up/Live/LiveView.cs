@@ -1,4 +1,4 @@
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>All that the live page shows at one moment, in words. Its size has a limit, however long the session is.</summary>
 internal sealed record LiveView

@@ -3,9 +3,10 @@ using System.Text.Json;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Runs.Serving;
+namespace KafkaChaos.Tests.Commands;
 
 public sealed class LiveBoardTests
 {

@@ -6,7 +6,7 @@ using System.Text;
 using KafkaChaos.Clusters;
 using KafkaChaos.Monitoring;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>The HTTP interface of <c>up</c>. It keeps out other machines, other users, and the pages of a browser.</summary>
 internal sealed class ControlServer : IDisposable

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>The answer to a request.</summary>
 internal sealed record ControlReply(HttpStatusCode Status, string ContentType, byte[] Body)

@@ -4,9 +4,10 @@ using System.Net.NetworkInformation;
 using System.Text;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Runs.Serving;
+namespace KafkaChaos.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 public sealed class ControlServerTests : IDisposable

@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A site, a zone or a node in the live page's picture. One that has nodes can be chosen for a fault.</summary>
 internal sealed record LiveTarget(Unit Unit, string Name, IReadOnlyList<string> Nodes)

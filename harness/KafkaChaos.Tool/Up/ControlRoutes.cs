@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>What each path below <c>KAFKACHAOS_URL</c> does. Requests come here only after the guards of the server.</summary>
 internal sealed class ControlRoutes(IClusterControl cluster)

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text;
-using KafkaChaos.Runs;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Runs.Serving;
+namespace KafkaChaos.Tests.Commands;
 
 public sealed class LiveRoutesTests
 {

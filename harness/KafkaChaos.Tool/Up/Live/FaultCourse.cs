@@ -1,7 +1,6 @@
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>What was predicted for a fault, and what has happened since.</summary>
 /// <param name="request">The fault.</param>

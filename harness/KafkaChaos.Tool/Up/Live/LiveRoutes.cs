@@ -1,9 +1,8 @@
 using System.Globalization;
 using System.Net;
 using System.Text;
-using KafkaChaos.Reports;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Answers the requests of the live page.</summary>
 internal sealed class LiveRoutes(ILiveCluster cluster)

@@ -1,9 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>What <c>plan</c> says of the cluster under some faults, in few words. Each detail is the plan's own reason.</summary>
 internal sealed class StepPredictor(Scenario scenario)

@@ -1,9 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
-using KafkaChaos.Reports;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>The timeline of a result, for a history that is still growing.</summary>
 /// <remarks>

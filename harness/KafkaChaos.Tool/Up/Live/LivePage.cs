@@ -1,7 +1,6 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Model;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>The page of <c>up</c> without its state: the report's picture of the sites, in which each place can be chosen.</summary>
 internal sealed class LivePage(Topology topology, string layoutName)

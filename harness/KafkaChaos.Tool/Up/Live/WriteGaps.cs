@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Measures how long writes stopped, from a fault until they succeed again with nothing broken.</summary>
 /// <param name="since">When the fault was requested.</param>

@@ -1,9 +1,6 @@
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Reports;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Says how the nodes, the quorum and the controller are now.</summary>
 internal sealed class ClusterWords(Topology topology, ClusterSnapshot snapshot, FaultLedger faults)

@@ -4,9 +4,10 @@ using System.Text.Json;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Runs.Serving;
+namespace KafkaChaos.Tests.Commands;
 
 [SecondTier]
 public sealed class GeneratedRequestTests

@@ -1,8 +1,6 @@
-using KafkaChaos.Model;
-using KafkaChaos.Scenarios;
 using static KafkaChaos.Scenarios.YamlEdit;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Writes the scenario of <c>up</c>: a cluster with a light load, whose steps come later.</summary>
 internal static class UpScenario

@@ -1,8 +1,6 @@
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
-using KafkaChaos.Reports;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>The live page's buttons for one target: the steps that they post, and what <c>plan</c> predicts after those.</summary>
 internal sealed class LiveActions(LiveTarget target, FaultLedger faults, StepPredictor predictor)

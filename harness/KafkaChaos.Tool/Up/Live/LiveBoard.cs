@@ -1,10 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Reports;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Follows a run's history for the live page, whoever asks for the steps.</summary>
 /// <remarks>A view reads only the events since the view before. Without an open page, nothing is done.</remarks>

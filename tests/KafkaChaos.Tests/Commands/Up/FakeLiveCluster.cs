@@ -3,8 +3,9 @@ using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 
-namespace KafkaChaos.Tests.Runs.Serving;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>A cluster of <c>up</c> without containers. Its steps are validated and recorded, and take effect at once.</summary>
 internal sealed class FakeLiveCluster : ILiveCluster, IAsyncDisposable

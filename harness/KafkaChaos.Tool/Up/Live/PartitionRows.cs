@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>A line of the live page's table: one partition, or several that fare alike.</summary>
 internal sealed record PartitionRow(string Tone, string Name, ReplicaWord Leader, IReadOnlyList<ReplicaWord> Isr);
