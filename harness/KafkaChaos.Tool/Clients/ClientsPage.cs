@@ -1,7 +1,6 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Model;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A comparison of clients as one page (<c>clients.html</c>). It needs no server, no network and no script.</summary>
 internal static class ClientsPage

@@ -1,6 +1,6 @@
 using KafkaChaos.Checking;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>One producer of a comparison.</summary>
 /// <param name="Settings"><c>stock</c>, <c>yours</c>, or what was changed.</param>

@@ -1,9 +1,7 @@
 using System.Globalization;
 using KafkaChaos.Checking;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Which changes of a client's settings are tried, and whether the run proved one.</summary>
 internal static class ClientAdvice

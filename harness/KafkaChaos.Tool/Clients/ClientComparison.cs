@@ -1,10 +1,8 @@
 using System.Collections.Immutable;
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
-using KafkaChaos.Reports;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>A producer of <c>run clients</c>.</summary>
 /// <param name="Name">In the load.</param>

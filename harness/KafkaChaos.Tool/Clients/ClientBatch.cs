@@ -1,10 +1,7 @@
 using System.Globalization;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Scenarios;
 using static KafkaChaos.Scenarios.YamlEdit;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Writes the scenario of <c>run clients</c>: every library, with and without changes, in one loss of a zone.</summary>
 internal static class ClientBatch

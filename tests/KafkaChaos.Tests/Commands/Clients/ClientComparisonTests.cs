@@ -1,14 +1,14 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
-using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Checking;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.Moment;
 
-namespace KafkaChaos.Tests.Runs;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>What <c>run clients</c> runs, and what it recommends.</summary>
 public sealed class ClientComparisonTests

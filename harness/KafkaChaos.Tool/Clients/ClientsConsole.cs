@@ -1,8 +1,7 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Model;
 using Spectre.Console;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A comparison of clients for a terminal: a line for each producer, and what to set.</summary>
 internal static class ClientsConsole
