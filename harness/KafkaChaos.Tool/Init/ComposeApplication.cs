@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using KafkaChaos.Scenarios;
+using KafkaChaos.Importing;
 
-namespace KafkaChaos.Importing;
+namespace KafkaChaos.Tool;
 
 /// <summary>A Compose service that is no node of a cluster.</summary>
 /// <param name="Files">Its Compose file, and that file's override.</param>
