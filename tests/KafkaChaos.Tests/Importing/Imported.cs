@@ -1,9 +1,9 @@
 using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
-using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 
 namespace KafkaChaos.Tests.Importing;
 

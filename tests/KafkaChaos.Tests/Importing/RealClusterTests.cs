@@ -2,6 +2,7 @@ using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Tests.Planning;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Importing;

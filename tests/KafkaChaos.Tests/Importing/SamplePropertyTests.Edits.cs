@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Importing.Imported;
 using static KafkaChaos.Tests.Importing.TeamFiles;

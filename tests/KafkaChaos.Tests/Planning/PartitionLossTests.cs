@@ -2,6 +2,7 @@ using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Planning.Sketch;
 

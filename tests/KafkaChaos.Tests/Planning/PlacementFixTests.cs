@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
-using KafkaChaos.Reports;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Planning.Sketch;
 

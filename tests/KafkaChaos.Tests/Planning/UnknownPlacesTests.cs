@@ -1,5 +1,6 @@
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Planning;

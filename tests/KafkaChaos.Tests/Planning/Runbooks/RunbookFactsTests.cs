@@ -2,8 +2,8 @@ using System.Diagnostics;
 using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
-using KafkaChaos.Reports;
 using KafkaChaos.Runs;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Planning.TeamLayouts;
 

@@ -1,7 +1,4 @@
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>The plan of a team's own files on one screen: the answer, what it rests on, and what to do next.</summary>
 internal static class PlanBrief

@@ -1,10 +1,11 @@
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
-using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tests.Planning;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Planning;
+namespace KafkaChaos.Tests.Commands;
 
 internal sealed class AdvisedLayoutTests
 {

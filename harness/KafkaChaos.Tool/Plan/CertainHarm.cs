@@ -1,7 +1,6 @@
 using System.Globalization;
-using KafkaChaos.Model;
 
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>Finds the harm that a loss does whatever the unknown values of a topology really are.</summary>
 /// <remarks>

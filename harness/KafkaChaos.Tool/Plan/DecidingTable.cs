@@ -1,7 +1,4 @@
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>The values that decide a plan, each with its source, so that a person can check them at a glance.</summary>
 /// <param name="topology">As it was imported.</param>

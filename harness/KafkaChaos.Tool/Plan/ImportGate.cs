@@ -1,9 +1,6 @@
 using KafkaChaos.Importing;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Scenarios;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Decides <c>--must-survive</c> for a team's files, which may say more than the topology that was imported.</summary>
 /// <param name="unit">What may be lost.</param>

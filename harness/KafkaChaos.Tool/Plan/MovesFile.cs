@@ -1,9 +1,7 @@
 using System.Globalization;
 using System.Text;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>How to run and undo a <see cref="ReassignmentFile"/>.</summary>
 internal static class MovesFile

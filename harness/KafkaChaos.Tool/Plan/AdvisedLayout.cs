@@ -1,9 +1,6 @@
 using System.Globalization;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Scenarios;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Writes a layout anew with the nodes and replicas that <c>advise</c> found. Everything else stays.</summary>
 internal static class AdvisedLayout

@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>Whether a layout survives the loss of any one machine, zone or site, as a pipeline asks it.</summary>
 /// <param name="Answer"><see cref="Answer.Conditional"/> if an unknown value could change it.</param>
