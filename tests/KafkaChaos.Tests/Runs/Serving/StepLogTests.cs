@@ -102,7 +102,7 @@ public sealed class StepLogTests
         _log.NoteAwaited(new Condition.WritesSucceed());
         Take("{'power-on': {'zone': 'b'}}", B);
 
-        Assert.That(KafkaChaos.Planning.Foresight.Of(ScenarioReader.ReadText(_saved, "scenario.yaml").Required), Is.Empty);
+        Assert.That(Tool.Foresight.Of(ScenarioReader.ReadText(_saved, "scenario.yaml").Required), Is.Empty);
         Assert.That(SavedSteps()[1..3], Is.EqualTo((string[])
         [
             "{ after: 17000ms, resume: { zone: [a] } }",

@@ -1,10 +1,10 @@
 using KafkaChaos.Model;
-using KafkaChaos.Planning;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Scenarios;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Planning;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>What a run would only tell at its end.</summary>
 public sealed class ForesightTests

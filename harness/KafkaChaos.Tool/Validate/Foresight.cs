@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>What can be told of a step before the run.</summary>
 /// <param name="Step">Its place among the scenario's steps, from 0.</param>

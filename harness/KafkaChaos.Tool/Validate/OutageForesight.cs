@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>Outages that end before a run can tell whether the cluster copes with them.</summary>
 /// <param name="scenario">Its steps.</param>

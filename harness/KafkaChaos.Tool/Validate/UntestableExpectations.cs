@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>Finds the stated expectations that no run of a scenario can test, whoever leads.</summary>
 internal sealed class UntestableExpectations

@@ -1,13 +1,11 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>Steps that take records, by the rules of `plan`, in a scenario that allows no loss.</summary>
 internal sealed class LossForesight(Scenario scenario)
 {
     private readonly Dictionary<Acks, LossTable> _tables = [];
-    private readonly Spread _spread = new(scenario.Topology);
-    private readonly bool _allowed = scenario.Expect.Lost is { Bound: > 0 } or { Comparison: Comparison.AtLeast };
+    private readonly Planning.Spread _spread = new(scenario.Topology);
+    private readonly bool _allowed = scenario.Expect.Lost is { Bound: > 0 } or { Comparison: Model.Comparison.AtLeast };
 
     // Only a crash costs a replica its place among the eligible leaders.
     private readonly bool _crashesOnce =
