@@ -4,6 +4,7 @@ using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.FaultStory;
 using static KafkaChaos.Tests.Checking.Moment;

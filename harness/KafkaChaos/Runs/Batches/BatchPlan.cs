@@ -54,7 +54,7 @@ internal sealed record BatchPlan(string Name, IReadOnlyList<BatchItem> Items)
 {
     public const long UsualThroughput = 1_000_000;
 
-    /// <summary>Whether it compares layouts: see <see cref="Spread"/>.</summary>
+    /// <summary>Whether it compares layouts, as <c>run spread</c> does.</summary>
     public bool IsSpread { get; init; }
 
     /// <summary>What the user's producers write, in bytes a second: a comparison of layouts computes with it.</summary>

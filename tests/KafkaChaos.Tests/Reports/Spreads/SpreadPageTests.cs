@@ -2,9 +2,9 @@ using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
-using KafkaChaos.Reports;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Checking;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Reports;

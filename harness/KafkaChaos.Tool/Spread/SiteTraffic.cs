@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>What goes from one site to another while a cluster does its work, as a share of what producers write.</summary>
 /// <param name="Copies">To followers that are not in their leader's site.</param>

@@ -1,10 +1,6 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Reports;
-using KafkaChaos.Scenarios;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>A batch that compares layouts by the loss of each of their sites. Each run passes if what is predicted for its layout comes true.</summary>
 internal static class Spread

@@ -1,8 +1,6 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>One accident on several layouts as one page (<c>spread.html</c>), for people who decide where servers are. It needs no server, no network and no script.</summary>
 internal static class SpreadPage

@@ -1,8 +1,6 @@
 using System.Globalization;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>What a spread says of a layout, for people who have never seen ZooKeeper.</summary>
 internal static class SpreadWords

@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Text;
-using KafkaChaos.Model;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A layout as a drawing: houses are sites, columns are zones. What has no power is dark and crossed out.</summary>
 internal static class SpreadPicture

@@ -1,8 +1,7 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Model;
 using Spectre.Console;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A spread for a terminal: a line for each site of each layout, the worst first.</summary>
 internal static class SpreadConsole

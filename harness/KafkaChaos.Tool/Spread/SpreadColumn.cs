@@ -1,8 +1,6 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>One layout of a spread, which is judged by its worst site.</summary>
 /// <param name="Name">Of its file.</param>

@@ -1,4 +1,4 @@
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>What the loss of one site did to a layout.</summary>
 /// <param name="Name">The site's name.</param>

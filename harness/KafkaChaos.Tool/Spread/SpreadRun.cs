@@ -1,7 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>What the loss of a site did to a layout in one run.</summary>
 /// <param name="Down">The nodes that were lost.</param>

@@ -1,8 +1,8 @@
-using KafkaChaos.Planning;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Planning;
+namespace KafkaChaos.Tests.Commands;
 
 public sealed class SiteTrafficTests
 {
