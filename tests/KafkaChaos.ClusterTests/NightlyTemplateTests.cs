@@ -1,7 +1,7 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
-using KafkaChaos.Reports;
 using KafkaChaos.Tests;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using YamlDotNet.RepresentationModel;
 

@@ -1,6 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Reports;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Promises;

@@ -1,8 +1,8 @@
 using System.Xml.Linq;
 using KafkaChaos.Checking;
 using KafkaChaos.Reports;
-using KafkaChaos.Runs;
 using KafkaChaos.Tests.Checking;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Reports.Sample;
 

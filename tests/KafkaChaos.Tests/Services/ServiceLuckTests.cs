@@ -3,7 +3,7 @@ using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
-using KafkaChaos.Tests.Runs;
+using KafkaChaos.Tests.Commands;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Services;

@@ -57,7 +57,7 @@ internal sealed record BatchResult(string Name, DateTimeOffset Started, TimeSpan
     /// <summary>How many runs there were to be, and how many of them ended.</summary>
     public (int Planned, int Ended) Runs { get; init; }
 
-    /// <summary>The <see cref="NightNews"/>; empty until it is kept beside the earlier nights.</summary>
+    /// <summary>What is new tonight; empty until it is kept beside the earlier nights.</summary>
     public IReadOnlyList<string> News { get; init; } = [];
 
     /// <summary>What its verdicts say nothing about, a sentence each.</summary>

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using KafkaChaos.Checking;
 using KafkaChaos.Reports;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Reports.Sample;
 

@@ -1,7 +1,7 @@
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using NUnit.Framework;
-using static KafkaChaos.Tests.Runs.FakeRuns;
+using static KafkaChaos.Tests.Commands.FakeRuns;
 
 namespace KafkaChaos.Tests.Runs;
 

@@ -1,6 +1,6 @@
 using KafkaChaos.Runs;
 using NUnit.Framework;
-using static KafkaChaos.Tests.Runs.FakeRuns;
+using static KafkaChaos.Tests.Commands.FakeRuns;
 
 namespace KafkaChaos.Tests.Runs;
 

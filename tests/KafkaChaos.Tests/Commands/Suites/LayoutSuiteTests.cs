@@ -6,7 +6,7 @@ using KafkaChaos.Scenarios;
 using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Runs;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>What the built-in suite becomes on layouts that it wasn't written for.</summary>
 public sealed class LayoutSuiteTests

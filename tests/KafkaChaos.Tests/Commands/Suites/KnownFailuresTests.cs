@@ -1,10 +1,11 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
+using KafkaChaos.Tool;
 using NUnit.Framework;
-using static KafkaChaos.Tests.Runs.FakeRuns;
+using static KafkaChaos.Tests.Commands.FakeRuns;
 
-namespace KafkaChaos.Tests.Runs;
+namespace KafkaChaos.Tests.Commands;
 
 public sealed class KnownFailuresTests
 {

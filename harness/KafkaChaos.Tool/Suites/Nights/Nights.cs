@@ -1,7 +1,7 @@
 using System.Text.Json;
 using KafkaChaos.Histories;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A scenario of one night.</summary>
 /// <param name="Name">As the batch named it.</param>

@@ -1,7 +1,6 @@
 using KafkaChaos.Histories;
-using KafkaChaos.Reports;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>What a batch keeps beside its runs.</summary>
 /// <param name="runs">The folder that keeps runs.</param>

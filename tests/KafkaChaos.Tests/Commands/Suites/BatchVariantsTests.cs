@@ -1,9 +1,10 @@
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Runs;
+namespace KafkaChaos.Tests.Commands;
 
 public sealed class BatchVariantsTests
 {

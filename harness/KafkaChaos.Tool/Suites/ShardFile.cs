@@ -1,10 +1,8 @@
 using System.Text.Json;
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
-using KafkaChaos.Reports;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>The results of one shard so far (<c>shard-2-of-4.json</c>).</summary>
 /// <param name="Suite">The name of the whole suite.</param>

@@ -1,9 +1,8 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Model;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A batch for a person: a line for each scenario, the worst first, with the reason of those that did not pass.</summary>
 internal static class BatchConsole

@@ -1,7 +1,4 @@
-using KafkaChaos.Model;
-using KafkaChaos.Scenarios;
-
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Decides which scenarios run on a layout: every question that applies to it, and each only once.</summary>
 /// <param name="layout">Takes the place of the scenarios' own topologies.</param>

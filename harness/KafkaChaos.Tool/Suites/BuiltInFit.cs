@@ -1,7 +1,4 @@
-using KafkaChaos.Model;
-using KafkaChaos.Scenarios;
-
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Something that a scenario's name or question says about the cluster.</summary>
 /// <param name="What">Completes "It needs ...".</param>

@@ -1,9 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
-using KafkaChaos.Reports;
-using KafkaChaos.Scenarios;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Runs scenarios, each with a cluster of its own.</summary>
 /// <param name="plan">What is run.</param>

@@ -4,9 +4,11 @@ using KafkaChaos.Importing;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Tests.Outages;
+using KafkaChaos.Tests.Reports;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Reports;
+namespace KafkaChaos.Tests.Commands;
 
 internal sealed class NightNewsTests
 {

@@ -1,8 +1,6 @@
 using System.Globalization;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>The last nights of a suite as one page (<c>suite.html</c>): what is new since the night before. It needs no server, no network and no script.</summary>
 /// <param name="nights">Of one suite, the oldest first; at least one.</param>

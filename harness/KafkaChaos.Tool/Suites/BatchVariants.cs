@@ -1,7 +1,4 @@
-using KafkaChaos.Model;
-using KafkaChaos.Scenarios;
-
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Scenarios of a batch with other versions and on other layouts.</summary>
 internal static class BatchVariants

@@ -1,8 +1,7 @@
 using System.Globalization;
 using KafkaChaos.Checking;
-using KafkaChaos.Reports;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Weighs a verdict by what is known to fail.</summary>
 internal static class KnownFailures

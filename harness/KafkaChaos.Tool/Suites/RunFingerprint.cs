@@ -1,8 +1,4 @@
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Scenarios;
-
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>A text that is equal for scenarios that do the same to the same nodes, whatever they call it.</summary>
 internal static class RunFingerprint

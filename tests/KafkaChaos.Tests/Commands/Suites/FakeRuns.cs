@@ -2,8 +2,9 @@ using KafkaChaos.Checking;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 
-namespace KafkaChaos.Tests.Runs;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>Runs that end as they are told, without a cluster.</summary>
 internal sealed class FakeRuns

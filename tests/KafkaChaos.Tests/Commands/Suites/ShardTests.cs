@@ -3,9 +3,10 @@ using KafkaChaos.Clusters;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Tests.Promises;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Runs;
+namespace KafkaChaos.Tests.Commands;
 
 internal sealed class ShardTests
 {

@@ -1,7 +1,4 @@
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>One scenario through the nights of its suite.</summary>
 /// <param name="Name">As the batch named it.</param>

@@ -1,8 +1,9 @@
 using KafkaChaos.Histories;
 using KafkaChaos.Reports;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Reports;
+namespace KafkaChaos.Tests.Commands;
 
 public sealed class SuitePageTests
 {

@@ -6,7 +6,7 @@ using KafkaChaos.Tests.Outages;
 using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Runs;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>The keys that <c>init</c> writes into a suite: the import, the limits and the rotation.</summary>
 internal sealed class NightlySuiteTests

@@ -1,7 +1,6 @@
 using System.Globalization;
-using KafkaChaos.Planning;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>What earlier nights add to the last one. Every summary of a suite begins with it, and it fails nothing.</summary>
 internal static class NightNews

@@ -1,8 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
-using KafkaChaos.Reports;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Joins the results of shards into that of their suite. Whatever lacks a result could not start.</summary>
 internal static class ShardMerge
