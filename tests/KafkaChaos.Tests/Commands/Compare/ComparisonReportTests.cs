@@ -2,10 +2,11 @@ using System.Text.Json;
 using KafkaChaos.Checking;
 using KafkaChaos.Reports;
 using KafkaChaos.Tests.Promises;
+using KafkaChaos.Tool;
 using NUnit.Framework;
-using static KafkaChaos.Tests.Reports.Compared;
+using static KafkaChaos.Tests.Commands.Compared;
 
-namespace KafkaChaos.Tests.Reports;
+namespace KafkaChaos.Tests.Commands;
 
 public sealed class ComparisonReportTests
 {

@@ -2,7 +2,7 @@ using KafkaChaos.Checking;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A comparison for a person: what is compared, what got worse, and every figure.</summary>
 internal static class ComparisonConsole

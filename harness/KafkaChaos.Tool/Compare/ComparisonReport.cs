@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 using KafkaChaos.Histories;
 using Spectre.Console;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>The formats of a comparison.</summary>
 internal static class ComparisonReport

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>What a comparison takes from a run. All runs are judged by this version, whichever recorded them.</summary>
 /// <param name="Name">Its folder.</param>

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A comparison as one page, which needs no server, no network and no script.</summary>
 internal static class ComparisonPage

@@ -1,10 +1,10 @@
 using System.Globalization;
 using KafkaChaos.Checking;
-using KafkaChaos.Reports;
+using KafkaChaos.Tool;
 using NUnit.Framework;
-using static KafkaChaos.Tests.Reports.Compared;
+using static KafkaChaos.Tests.Commands.Compared;
 
-namespace KafkaChaos.Tests.Reports;
+namespace KafkaChaos.Tests.Commands;
 
 public sealed class ComparisonTests
 {

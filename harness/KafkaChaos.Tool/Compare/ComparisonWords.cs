@@ -1,8 +1,7 @@
 using System.Globalization;
 using KafkaChaos.Checking;
-using KafkaChaos.Model;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A comparison in sentences and cells, the same in every format.</summary>
 internal static class ComparisonWords

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A comparison as Markdown, as for a pull request.</summary>
 internal static class ComparisonMarkdown

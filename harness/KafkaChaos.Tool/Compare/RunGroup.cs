@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using KafkaChaos.Checking;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>One side of a comparison: runs whose differences are noise.</summary>
 /// <param name="Label">Such as <c>before</c>.</param>

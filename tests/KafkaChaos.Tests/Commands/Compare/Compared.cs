@@ -1,7 +1,8 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Reports;
+using KafkaChaos.Tool;
 
-namespace KafkaChaos.Tests.Reports;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>Runs to compare, which differ in what a test says.</summary>
 internal static class Compared
