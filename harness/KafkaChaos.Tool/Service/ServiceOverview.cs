@@ -1,9 +1,7 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Importing;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Says what a run will do with a service and its Compose files.</summary>
 /// <param name="project">Of the service.</param>

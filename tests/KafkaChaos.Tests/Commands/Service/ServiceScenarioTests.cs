@@ -2,10 +2,11 @@ using System.Text;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using KafkaChaos.Workloads;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Services;
+namespace KafkaChaos.Tests.Commands;
 
 internal sealed class ServiceScenarioTests
 {

@@ -1,10 +1,8 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Importing;
-using KafkaChaos.Model;
-using KafkaChaos.Scenarios;
 using static KafkaChaos.Scenarios.YamlEdit;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Writes the failures that <c>run service</c> tries, as ordinary scenarios.</summary>
 internal sealed class ServiceScenarios

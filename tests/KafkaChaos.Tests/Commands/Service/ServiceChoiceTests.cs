@@ -1,10 +1,10 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
-using KafkaChaos.Runs;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Services.ComposeProjects;
 
-namespace KafkaChaos.Tests.Services;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>Which services of a file start, and what the user is told of that.</summary>
 internal sealed class ServiceChoiceTests
