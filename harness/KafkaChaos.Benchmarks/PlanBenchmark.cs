@@ -6,6 +6,7 @@ using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using Spectre.Console;
 
 namespace KafkaChaos.Benchmarks;

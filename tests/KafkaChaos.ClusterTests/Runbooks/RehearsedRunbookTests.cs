@@ -4,6 +4,7 @@ using KafkaChaos.Histories;
 using KafkaChaos.Planning;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;

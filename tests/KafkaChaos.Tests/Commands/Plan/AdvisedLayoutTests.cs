@@ -1,7 +1,6 @@
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Scenarios;
-using KafkaChaos.Tests.Planning;
 using KafkaChaos.Tool;
 using NUnit.Framework;
 

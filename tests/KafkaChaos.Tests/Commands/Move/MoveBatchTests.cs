@@ -4,9 +4,10 @@ using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Members;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>What the rehearsal of a move makes of two layouts, and what it says of its runs.</summary>
 internal sealed class MoveBatchTests

@@ -5,9 +5,9 @@ using KafkaChaos.Planning;
 using KafkaChaos.Runs;
 using KafkaChaos.Tool;
 using NUnit.Framework;
-using static KafkaChaos.Tests.Planning.TeamLayouts;
+using static KafkaChaos.Tests.Commands.TeamLayouts;
 
-namespace KafkaChaos.Tests.Planning;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>A runbook says of a cluster only what its topology says, and checks the rest.</summary>
 internal sealed class RunbookFactsTests

@@ -1,9 +1,6 @@
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Scenarios;
 using static KafkaChaos.Scenarios.YamlEdit;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Rehearses the runbook of a move: the whole way and a power loss of each site, and the way with losses.</summary>
 internal sealed class MoveBatch

@@ -1,7 +1,6 @@
-using KafkaChaos.Model;
 using static KafkaChaos.Planning.Instructions;
 
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>The stages that reassign partitions and change topics, with the files for <c>kafka-reassign-partitions</c>.</summary>
 internal sealed class ReplicaStages

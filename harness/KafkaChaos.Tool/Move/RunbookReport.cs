@@ -1,7 +1,4 @@
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A move's runbook as text, Markdown or JSON.</summary>
 internal static class RunbookReport

@@ -1,8 +1,7 @@
-using KafkaChaos.Model;
 using static KafkaChaos.Planning.Instructions;
 using static KafkaChaos.Planning.MoveFacts;
 
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>The stages that change KRaft's controllers.</summary>
 internal sealed class KRaftStages(MoveFacts facts)

@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>Puts the stages of a move in order, and tells what the cluster survives after each.</summary>
 /// <remarks>The replicas move first, and then the votes.</remarks>

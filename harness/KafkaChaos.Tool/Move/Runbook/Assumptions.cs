@@ -1,7 +1,6 @@
-using KafkaChaos.Model;
 using static KafkaChaos.Planning.Instructions;
 
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>Stage 0: read-only commands that prove what the other stages take for granted.</summary>
 internal static class Assumptions

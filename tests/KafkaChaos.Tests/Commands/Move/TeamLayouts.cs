@@ -3,8 +3,9 @@ using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 
-namespace KafkaChaos.Tests.Planning;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>Clusters with two voters in zone a, and the layouts with one in each of three zones.</summary>
 internal static class TeamLayouts
@@ -21,7 +22,7 @@ internal static class TeamLayouts
         {
             Zones = ["zk1=a", "zk2=b", "zk3=a"], SameSite = ["none"], Topics = ["orders:3:3:2"], Version = "3.9.2", ZooKeeperVersion = "3.9.4",
         };
-        var folder = Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Planning", "Runbooks", "today");
+        var folder = Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Commands", "Move", "today");
         return Parse(Import.Read([folder], answers, _ => null).Text);
     }
 

@@ -1,7 +1,4 @@
-using KafkaChaos.Planning;
-using KafkaChaos.Reports;
-
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>What the rehearsal of a move runs, and what its runs showed.</summary>
 /// <param name="Runbook">What it follows.</param>

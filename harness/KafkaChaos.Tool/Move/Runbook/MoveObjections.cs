@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>Why no runbook can be written for a move. Each reason says what to do instead.</summary>
 internal static class MoveObjections

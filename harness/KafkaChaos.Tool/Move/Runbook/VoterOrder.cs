@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>Finds the order of changes with the fewest fragile quorums on the way, and of those the shortest.</summary>
 /// <remarks>Only one voter changes at a time, so that every old majority meets every new one.</remarks>
