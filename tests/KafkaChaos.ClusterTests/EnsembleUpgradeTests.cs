@@ -1,6 +1,6 @@
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
-using KafkaChaos.Tests.Planning;
+using KafkaChaos.Tests.Commands;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;

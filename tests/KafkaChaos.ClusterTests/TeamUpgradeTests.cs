@@ -1,9 +1,9 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
-using KafkaChaos.Planning;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
-using KafkaChaos.Tests.Planning;
+using KafkaChaos.Tests.Commands;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;

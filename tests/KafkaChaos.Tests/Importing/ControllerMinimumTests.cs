@@ -1,7 +1,7 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
-using KafkaChaos.Runs;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Importing.Imported;
 using static KafkaChaos.Tests.Importing.TeamFiles;

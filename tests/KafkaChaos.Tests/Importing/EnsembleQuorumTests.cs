@@ -1,7 +1,7 @@
 using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
-using KafkaChaos.Tests.Planning;
+using KafkaChaos.Tests.Commands;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Importing;

@@ -2,7 +2,7 @@ using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Reports;
-using KafkaChaos.Runs;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.Moment;
 

@@ -3,6 +3,7 @@ using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tests.Commands;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Planning;

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
-using KafkaChaos.Tests.Planning;
+using KafkaChaos.Tests.Commands;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Runs;

@@ -1,8 +1,8 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tests.Commands;
 using KafkaChaos.Tests.Importing;
-using KafkaChaos.Tests.Planning;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Runs;

@@ -1,0 +1,99 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Workloads;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>What the runs of a rehearsal measured. Only some of them may have been asked for.</summary>
+/// <param name="runs">Those that have a history, by name.</param>
+internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> runs)
+{
+    /// <summary>Each run in a line, in their order.</summary>
+    public List<UpgradeRun> Told { get; private init; } = [];
+
+    public static async Task<RehearsedRuns> ReadAsync(BatchResult result, CancellationToken token)
+    {
+        var runs = new Dictionary<string, RecordedRun>();
+        foreach (var entry in result.Entries)
+        {
+            if (entry.Decisive?.Judgement?.Folder is { } folder)
+            {
+                runs[entry.Name] = await RecordedRun.ReadAsync(folder, token);
+            }
+        }
+
+        var told = result.Entries.Select(entry => new UpgradeRun(entry.Name, entry.Outcome, LostIn(entry), entry.Report));
+        return new(runs) { Told = [.. told] };
+    }
+
+    /// <summary>What some steps of a run took; null if it did not come so far.</summary>
+    /// <param name="name">Of the run.</param>
+    /// <param name="firstStep">Its index.</param>
+    /// <param name="lastStep">Its index.</param>
+    public StageTimes? TimesOf(string name, int firstStep, int lastStep)
+    {
+        if (runs.GetValueOrDefault(name) is not { } run
+            || run.History.Of<StartRefused>().Any(refused => refused.Step <= lastStep)
+            || run.History.Of<FaultRequested>().FirstOrDefault(request => request.Step == firstStep)?.At is not { } began
+            || run.History.Of<FaultApplied>().LastOrDefault(applied => applied.Step == lastStep)?.At is not { } to)
+        {
+            return null;
+        }
+
+        // A pause belongs to the stage in which it began. It is counted from the last acknowledgment, a little earlier.
+        var lead = (2 * run.Scenario.Load?.IntervalOn(run.Scenario.Topology)) ?? TimeSpan.FromSeconds(2.0 / IQuorumProbe.Rate);
+        var next = run.History.Of<FaultRequested>().FirstOrDefault(request => request.Step > lastStep)?.At;
+        var pauses = from pause in PausesOf(run)
+                     let since = pause.From + lead
+                     where since >= began && !(since >= next)
+                     select pause.Length;
+        return new StageTimes(to - began, pauses.DefaultIfEmpty().Max());
+    }
+
+    /// <summary>How long half of a run's writes took before its first step and after its last; null if it broke off.</summary>
+    public (TimeSpan Before, TimeSpan After)? WritesOf(string name) =>
+        runs.GetValueOrDefault(name) is { } run ? WritesOf(run.History) : null;
+
+    // An ensemble without brokers has no producers. There, the writes are those of the session that may use any server.
+    private static IEnumerable<(TimeSpan From, TimeSpan Length)> PausesOf(RecordedRun run)
+    {
+        if (run.Scenario.Load is not null)
+        {
+            var pauses = ProducerPauses.Of(run.Judge().Trial!, out _).SelectMany(writer => writer.All);
+            return pauses.Select(pause => (pause.From, pause.Length));
+        }
+
+        var writes = run.History.Of<QuorumWrite>().Where(write => write.Session is null).ToList();
+        var ends = writes.Where(write => write.Outcome == Outcome.Ok).Concat(writes.TakeLast(1))
+            .Select(write => write.At).ToList();
+        return ends.Zip(ends.Skip(1), (before, after) => (before, after - before));
+    }
+
+    private static long? LostIn(BatchEntry entry) => (entry.Runs is [.., { Judgement: { } judgement }] ? judgement.Findings : [])
+        .Where(finding => finding.Property == "lost")
+        .SelectMany(finding => finding.Figures)
+        .Where(figure => figure.Id == FigureIds.LostRecords)
+        .Select(figure => (long?)figure.Value)
+        .FirstOrDefault();
+
+    private static (TimeSpan Before, TimeSpan After)? WritesOf(History history)
+    {
+        if (history.Of<FaultRequested>().FirstOrDefault()?.At is not { } began
+            || history.Of<FaultApplied>().LastOrDefault()?.At is not { } ended
+            || history.Began(Phase.FinalRead) is null)
+        {
+            return null;
+        }
+
+        var (before, after, sends) = (new Histogram(), new Histogram(), history.Sends());
+        while (sends.Next(out var send))
+        {
+            if (send.Outcome == Outcome.Ok && (send.At <= began || send.Scheduled >= ended))
+            {
+                (send.At <= began ? before : after).Add(send.At - send.Scheduled);
+            }
+        }
+
+        return (before.PerMille(500), after.PerMille(500));
+    }
+}

@@ -1,0 +1,38 @@
+using KafkaChaos.Checking;
+using Spectre.Console;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>A rehearsal for a terminal: a line for each stage.</summary>
+internal static class UpgradeConsole
+{
+    private static readonly string[] Titles = ["Stage", "Took", "Writes paused", "with a zone lost"];
+
+    public static void Write(IAnsiConsole console, UpgradeTable table, string page)
+    {
+        string[] titles = [.. Titles, .. table.Columns.Select(column => column.Title)];
+        var grid = new Grid();
+        foreach (var _ in titles)
+        {
+            grid.AddColumn(new GridColumn { Padding = new Padding(2, 0, 1, 0) });
+        }
+
+        grid.AddRow([.. titles.Select(title => new Text(title, new Style(Color.Grey)))]);
+        foreach (var row in table.Rows)
+        {
+            var others = table.Columns.Select(column => column.Cell(row));
+            string[] cells = [row.Stage, Told(row.Alone?.Took), Told(row.Alone?.Pause), Told(row.WithLoss?.Pause), .. others];
+            grid.AddRow([.. cells.Select(cell => new Text(Printable.Line(cell)))]);
+        }
+
+        console.WriteLine();
+        console.Write(new Text($"{Printable.Line(table.Headline)}\n\n"));
+        console.Write(grid);
+        console.WriteLine();
+        console.Write(new Text(table.WritesTold.Length > 0 ? $"{table.WritesTold}\n" : ""));
+        StandardOutput.Line(console, $"Report: {Printable.Line(page)}");
+    }
+
+    /// <summary>Such as <c>2.4 s</c>; a dash where it was not seen.</summary>
+    public static string Told(TimeSpan? time) => time is { } known ? Durations.Seconds(TimeSpan.FromSeconds(Math.Round(known.TotalSeconds, 1))) : "-";
+}

@@ -1,0 +1,39 @@
+using KafkaChaos.Checking;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>A rehearsal as one page (<c>upgrade.html</c>, <c>move.html</c>), a row for each stage.</summary>
+/// <remarks>It needs no server, no network and no script.</remarks>
+internal static class UpgradePage
+{
+    /// <param name="table">What is shown.</param>
+    /// <param name="folder">Where the page will be, for the links to its runs.</param>
+    public static string Of(UpgradeTable table, string folder) =>
+        PageTemplate.Fill(typeof(UpgradePage), "upgrade", new Dictionary<string, string>
+        {
+            ["title"] = Html.Text(table.Headline),
+            ["headline"] = Html.Text(table.Headline),
+            ["runs"] = string.Concat(table.Runs.Select(run => Run(run, folder))),
+            ["subject"] = Html.Text(table.Subject),
+            ["columns"] = string.Concat(table.Columns.Select(column => $"<th class=\"back\">{Html.Text(column.PageTitle)}</th>")),
+            ["rows"] = string.Concat(table.Rows.Select(row => Row(row, table.Columns))),
+            ["footer"] = Html.Text(string.Join(' ', [.. table.NotChecked, table.WritesTold, "Times are this machine's own."])),
+        });
+
+    private static string Run(UpgradeRun run, string folder)
+    {
+        var name = Html.Text(run.Name.Replace('-', ' '));
+        var linked = run.Report is { } page ? $"""<a href="{Html.Address(Path.GetRelativePath(folder, page))}">{name}</a>""" : name;
+        var lost = run.Lost is { } records ? $", {Plurals.Count(records, "acknowledged record")} lost" : "";
+        return $"<li>{linked}: {Html.Text(BatchOutcomes.Word(run.Outcome))}{Html.Text(lost)}</li>";
+    }
+
+    private static string Row(UpgradeRow row, IReadOnlyList<RehearsalColumn> columns)
+    {
+        var times = $"{Cell(row.Alone?.Took)}{Cell(row.Alone?.Pause)}{Cell(row.WithLoss?.Pause)}";
+        var others = columns.Select(column => $"<td class=\"back\">{Html.Text(column.PageCell(row))}</td>");
+        return $"<tr><th scope=\"row\">{Html.Text(row.Stage)}</th>{times}{string.Concat(others)}</tr>\n";
+    }
+
+    private static string Cell(TimeSpan? time) => $"<td>{Html.Text(UpgradeConsole.Told(time))}</td>";
+}

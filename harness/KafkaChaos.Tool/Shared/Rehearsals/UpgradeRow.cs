@@ -1,0 +1,58 @@
+using KafkaChaos.Checking;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>One stage of an upgrade that was rehearsed.</summary>
+/// <param name="Stage">What changed, such as <c>Kafka 3.9.2 on every node</c>.</param>
+/// <param name="Back">The way back once it is done; null where there is none.</param>
+/// <param name="Alone">By itself; null where the run did not come so far.</param>
+/// <param name="WithLoss">While a zone was lost; null if the stage loses none, or the run did not come so far.</param>
+internal sealed record UpgradeRow(string Stage, string? Back, StageTimes? Alone, StageTimes? WithLoss)
+{
+    /// <summary>Of a move: the zone that was lost in the stage; null if none could be.</summary>
+    public string? LostZone { get; init; }
+
+    /// <summary>Of the run that tried the rollback; null if none did.</summary>
+    public BatchOutcome? BackOutcome { get; init; }
+
+    /// <summary>Whether the stage can be rolled back, in a word or two. Only a run that passed makes it a yes.</summary>
+    public string BackVerdict => Back is null ? "none" : BackOutcome switch
+    {
+        BatchOutcome.Passed => "yes",
+        null or BatchOutcome.Skipped => "not tried",
+        { } outcome => BatchOutcomes.Word(outcome),
+    };
+}
+
+/// <summary>What a stage took.</summary>
+/// <param name="Took">From its first step until its last took effect.</param>
+/// <param name="Pause">The longest time for which a partition took no record.</param>
+internal sealed record StageTimes(TimeSpan Took, TimeSpan Pause);
+
+/// <summary>A run of a rehearsal in one line.</summary>
+/// <param name="Name">Of the run.</param>
+/// <param name="Outcome">What it came to.</param>
+/// <param name="Lost">Acknowledged records that were gone in the end; null where the run did not tell.</param>
+/// <param name="Report">Its page; null where there is none.</param>
+internal sealed record UpgradeRun(string Name, BatchOutcome Outcome, long? Lost, string? Report);
+
+/// <summary>All that a rehearsal of an upgrade showed.</summary>
+/// <param name="Headline">The answer in a sentence, and what else a reader must know first.</param>
+/// <param name="Rows">In the order of the stages.</param>
+/// <param name="Runs">In their order.</param>
+internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> Rows, IReadOnlyList<UpgradeRun> Runs)
+{
+    /// <summary>What was rehearsed.</summary>
+    public string Subject { get; init; } = "an upgrade";
+
+    public IReadOnlyList<RehearsalColumn> Columns { get; init; } = [RehearsalColumn.Rollback];
+
+    /// <summary>What the runs say nothing of, such as the parts of the layout that a smaller copy left out.</summary>
+    public IReadOnlyList<string> NotChecked { get; init; } = [];
+
+    /// <summary>How long half of all writes took before the first step, and after the last; null where nothing was measured.</summary>
+    public (TimeSpan Before, TimeSpan After)? Writes { get; init; }
+
+    /// <summary>The same in a sentence; empty where nothing was measured.</summary>
+    public string WritesTold => Writes is { } writes ? $"Half of all writes took up to {Durations.Milliseconds(writes.Before)} before the upgrade, and {Durations.Milliseconds(writes.After)} after it." : "";
+}

@@ -1,0 +1,51 @@
+namespace KafkaChaos.Tool;
+
+/// <summary>What the replacement of a node costs with any release, of Kafka and of ZooKeeper alike.</summary>
+internal static class RestartChecks
+{
+    private static readonly (string Fact, UpgradeUrgency Urgency, string What, string Do)[] StorageRisks =
+    [
+        (FactNames.NoVolume, UpgradeUrgency.MustChange, "is on no volume, so a change of the image erases it.",
+            "For one node at a time, stop it, and copy its data out with docker compose cp. "
+            + "Give the copy the same owner, and mount it at the same path."),
+        (FactNames.NoDisk, UpgradeUrgency.MustChange, "is on a tmpfs, so a restart erases it.",
+            "Move the data to nodes with volumes first."),
+        (FactNames.UnknownVolume, UpgradeUrgency.Check, "may be on no volume. Then a change of the image erases it.",
+            "See that docker inspect lists a mount for each data folder."),
+        (FactNames.AnonymousVolume, UpgradeUrgency.Check, "is on an anonymous volume.",
+            "Change the image with docker compose up -d SERVICE. After down, rm or up -V, and in a swarm, "
+            + "the node starts empty."),
+    ];
+
+    public static IEnumerable<UpgradeObstacle> Of(Topology topology, IReadOnlyList<UpgradeStage> stages)
+    {
+        var hasKRaft = topology.IsKRaft || stages.Any(stage => stage.Migration is not null);
+        var kinds = stages.Select(stage => stage.Software).Distinct().ToList();
+        return
+        [
+            .. kinds.Contains(NodeKind.ZooKeeper) ? SmallQuorum(topology, "ZooKeeper") : [],
+            .. hasKRaft ? SmallQuorum(topology, "KRaft") : [],
+            .. kinds.SelectMany(kind => Storage(topology, kind)),
+        ];
+    }
+
+    // A migration installs one controller for each voter of ZooKeeper.
+    private static IEnumerable<UpgradeObstacle> SmallQuorum(Topology topology, string name)
+    {
+        if (!topology.HidesVoters && QuorumRules.VotersOf(topology).Count() is < 3 and var voters)
+        {
+            yield return new(
+                UpgradeUrgency.Changes,
+                $"With {Plurals.Count(voters, "voter")}, {name} has no quorum while a voter restarts.",
+                "Upgrade when a pause does no harm.",
+                "a majority must run");
+        }
+    }
+
+    private static IEnumerable<UpgradeObstacle> Storage(Topology topology, NodeKind kind) =>
+        from risk in StorageRisks
+        let causes = (topology.Original?.FactsOf(risk.Fact) ?? []).FindAll(fact => fact.Value == $"{kind}")
+        where causes.Count > 0
+        let what = $"A data folder of {kind} {risk.What}"
+        select new UpgradeObstacle(risk.Urgency, what, risk.Do, "Docker's manual").At(causes);
+}

@@ -1,0 +1,208 @@
+namespace KafkaChaos.Tool;
+
+/// <summary>What an upgrade needs beside other settings: clients, Java, hardware, releases without known defects.</summary>
+internal static class UpgradeChecks
+{
+    public static IEnumerable<UpgradeObstacle> Of(
+        Topology topology, IReadOnlyList<UpgradeStage> stages, UpgradePlatform platform)
+    {
+        var (kafka, to, stated) = (topology.Kafka!, stages[^1].To, OriginalSettings.Of(topology));
+        var (from, until) = (ProjectVersion.Of(NodeKind.Kafka, kafka.QualifiedVersion), ProjectVersion.Of(NodeKind.Kafka, to));
+        var isManaged = platform == UpgradePlatform.Msk;
+        return
+        [
+            .. Topics(topology),
+            .. ControllerMinimum(topology, to),
+            .. topology.IsKRaft ? [] : UnevenProtocol(kafka, stated),
+            .. Transactions(topology, stated),
+            .. JavaChecks.OfKafka(topology, to),
+            .. Defects(topology, stages, platform),
+            .. Comes(new(4, 0, 0)) ? Four(isManaged, kafka).Concat(BitnamiChart(stated)) : [],
+            .. Comes(new(3, 8, 0)) && platform == UpgradePlatform.Kafka ? NativeLibraries() : [],
+            .. platform == UpgradePlatform.Strimzi ? StrimziChecks.OfUpgrade(kafka, stated, to) : [],
+            .. isManaged ? OfferedReleases() : [],
+        ];
+
+        bool Comes(Version release) => from < release && until >= release;
+    }
+
+    /// <summary>What every cluster on this way has to check.</summary>
+    public static UpgradeObstacle Routine(string what, string remedy, string source) =>
+        new(UpgradeUrgency.Check, what, remedy, source) { IsDetail = true };
+
+    private static IEnumerable<UpgradeObstacle> Topics(Topology topology)
+    {
+        var offsets = TopicClass.Offsets(topology, ClusterSettings.Of(topology));
+        var transactions = TopicClass.Of(topology.OwnTopics.Where(topic => topic.Name == InternalTopics.Transactions));
+        TopicClass[] topics = [.. TopicClass.Of(topology.Topics), offsets, .. transactions];
+
+        // An import that lacks some brokers' files gives a topic no more replicas than it has brokers.
+        var mayLackBrokers = topology.Unconfirmed.Count > 0
+            && topology.UnconfirmedValues.HasAny(Deciding.Topics | Deciding.Placement | Deciding.Brokers);
+        foreach (var topic in topics.Where(topic => !mayLackBrokers || topic.Replication < topology.Brokers.Count()))
+        {
+            var lacking = topic.MinInsyncReplicas + 1 - topology.Brokers.Count();
+            var give = lacking > 0 ? $"Add {Plurals.Count(lacking, "broker")} and then give" : "Give";
+            if (topic.Replication == 1)
+            {
+                yield return new(
+                    UpgradeUrgency.MustChange,
+                    $"{Names.Some(topic.Topics)}: while the broker of a partition restarts, "
+                    + "nobody can read or write it.",
+                    $"{give} each partition more replicas with kafka-reassign-partitions.sh.",
+                    "its replication is 1");
+            }
+            else if (topic.MinInsyncReplicas >= topic.Replication)
+            {
+                var lowered = $"set min.insync.replicas to {topic.Replication - 1} until the upgrade is over";
+                var risk = topic.Replication == 2 ? " With 1, the loss of one broker can lose acknowledged records." : "";
+                yield return new(
+                    UpgradeUrgency.MustChange,
+                    $"{Names.Some(topic.Topics)}: while a broker restarts, acks=all can't write.",
+                    $"{give} each partition {topic.MinInsyncReplicas + 1} replicas, or {lowered}.{risk}",
+                    "every replica must be in sync");
+            }
+        }
+    }
+
+    public static IEnumerable<UpgradeObstacle> ControllerMinimum(Topology topology, string to)
+    {
+        if (topology.Kafka is { HasEligibleLeaders: false } && VersionRule.EligibleLeadersByDefault.Holds(to)
+            && MinimumConflict.Of(topology) is { } conflict)
+        {
+            var lines = topology.Original?.All.Where(setting => setting is { Topic: null, Name: "min.insync.replicas" });
+            yield return new UpgradeObstacle(
+                UpgradeUrgency.MustChange,
+                "Finalizing turns on eligible leader replicas, and then min.insync.replicas is the controllers' "
+                + $"{conflict.OfControllers}, not the brokers' {conflict.OfBrokers}.",
+                conflict.Remedy,
+                "Kafka's manual of eligible leader replicas").At(lines ?? []);
+        }
+    }
+
+    // Unless the topic is described, nothing tells whether anybody uses transactions.
+    private static IEnumerable<UpgradeObstacle> Transactions(Topology topology, OriginalSettings stated)
+    {
+        const string Minimum = "transaction.state.log.min.isr";
+        var log = TopicClass.TransactionState(ClusterSettings.Of(topology));
+        var isDescribed = topology.OwnTopics.Any(topic => topic.Name == InternalTopics.Transactions);
+        if (isDescribed || log.MinInsyncReplicas < log.Replication)
+        {
+            return [];
+        }
+
+        var obstacle = new UpgradeObstacle(
+            UpgradeUrgency.Check,
+            $"Transactions stop while a broker restarts, because {InternalTopics.Transactions} has "
+            + $"{Plurals.Count(log.Replication, "replica")} and needs {log.MinInsyncReplicas} in sync.",
+            $"If you use them, give that topic more replicas than its min.insync.replicas. {Minimum} counts only "
+            + "when the topic is created.",
+            "every replica must be in sync");
+        return obstacle.IfAny(
+            stated.OfBrokers.Where(setting => setting.Name is Minimum or "transaction.state.log.replication.factor"));
+    }
+
+    private static IEnumerable<UpgradeObstacle> Defects(
+        Topology topology, IReadOnlyList<UpgradeStage> stages, UpgradePlatform platform)
+    {
+        var to = stages[^1].To;
+        var ofKafka = stages.Where(stage => stage.Software == NodeKind.Kafka);
+        foreach (var version in ofKafka.Select(stage => stage.To).Prepend(topology.Kafka!.QualifiedVersion).Distinct())
+        {
+            foreach (var bug in KnownBug.Of(BugHarm.BrokenUpgrade, version))
+            {
+                var what = $"With {ProjectVersion.Name(NodeKind.Kafka, version)}, {bug.Rule.What}.";
+                var remedy = version == to
+                    ? $"Go to {bug.Fix.Version} or later."
+                    : $"{bug.Fix} fixes that. Upgrade when a pause does no harm.";
+                yield return new(UpgradeUrgency.Changes, what, remedy, bug.Id);
+            }
+        }
+
+        if (topology is { ZooKeeper.Version: var zookeeper, HidesVoters: false }
+            && KnownBug.Of(BugHarm.LostZnodes, zookeeper) is [_, ..] losses)
+        {
+            var what = $"{ProjectVersion.Name(NodeKind.ZooKeeper, zookeeper)} can lose acknowledged znodes.";
+            var fix = KnownBug.FixOf(losses);
+            var index = stages.ToList().FindIndex(stage => stage.Software == NodeKind.ZooKeeper);
+            var byHand = index >= 0
+                ? $"Stage {index + 1} ends that, with {fix} or later."
+                : $"No stage ends that. Go to {fix} or later, once the brokers have at least Kafka 2.4.";
+            var remedy = platform == UpgradePlatform.Kafka
+                ? byHand
+                : $"{platform.Name} chooses ZooKeeper's release itself. A move to KRaft ends that risk.";
+            yield return new(UpgradeUrgency.Changes, what, remedy, Names.And(losses.Select(bug => bug.Id)));
+        }
+    }
+
+    private static IEnumerable<UpgradeObstacle> UnevenProtocol(KafkaSoftware kafka, OriginalSettings stated)
+    {
+        const string Name = MigrationSettings.ProtocolVersion;
+        var lines = stated.OfBrokers.Where(setting => setting.Name == Name).ToList();
+        var values = lines.Select(line => line.Value).OfType<string>().Distinct().ToList();
+        var someLackIt = lines.Exists(stated.IsOnlyOnSome);
+        if (someLackIt || values.Count > 1)
+        {
+            var highest = someLackIt ? UpgradeRoute.LineOf(kafka.QualifiedVersion) : values.Max(UpgradeRoute.LineOf);
+            var what = someLackIt
+                ? $"Only some brokers have {Name}. The others use {highest}, and a new release raises that at once."
+                : $"The brokers differ in {Name}: {Names.And(values)}.";
+            var remedy = $"First set it to {highest} on all brokers, and restart them one at a time. Never lower it.";
+            yield return new UpgradeObstacle(UpgradeUrgency.MustChange, what, remedy, "upgrade notes").At(lines);
+        }
+    }
+
+    private static IEnumerable<UpgradeObstacle> BitnamiChart(OriginalSettings stated) => new UpgradeObstacle(
+        UpgradeUrgency.Unknown,
+        "Bitnami's chart 32, which brings Kafka 4, drops controller.quorum.voters. An older quorum fails without it.",
+        "Add kraftVersion: 0, use chart 32.3.0 or later, and set clusterId to your cluster's id. "
+        + "Read the chart's upgrade notes for other renamed values.",
+        "bitnami/charts, issues 32637 and 34015").IfAny(stated.FactsOf(FactNames.ChartWithoutStaticQuorum));
+
+    private static IEnumerable<UpgradeObstacle> NativeLibraries() =>
+    [
+        Routine(
+            "Kafka unpacks its compression libraries into /tmp.",
+            "Mount it so that programs can run there, "
+            + "or set KAFKA_OPTS=\"-DZstdTempFolder=FOLDER -Dorg.xerial.snappy.tempdir=FOLDER\".",
+            "upgrade notes of 3.8"),
+    ];
+
+    private static IEnumerable<UpgradeObstacle> OfferedReleases() =>
+    [
+        Routine(
+            "Amazon MSK offers only some releases.",
+            "Run aws kafka get-compatible-kafka-versions --cluster-arn ARN to see where yours can go.",
+            "Amazon's manual"),
+    ];
+
+    private static IEnumerable<UpgradeObstacle> Four(bool isManaged, KafkaSoftware kafka)
+    {
+        const string Notes = "upgrade notes of 4.0";
+        yield return new(
+            UpgradeUrgency.Check,
+            $"Kafka 4 refuses clients older than 2.1, and needs Java 17{(isManaged ? " for Connect and tools" : "")}.",
+            "Try each of your clients with it.",
+            "KIP-896, KIP-1013");
+        yield return Routine(
+            "On Kafka 3.9, brokers count the requests that Kafka 4 refuses. A client without any may still fail.",
+            "Watch DeprecatedRequestsPerSec (kafka.network:type=RequestMetrics) on every broker. To find a client, set the "
+            + "log level of kafka.request.logger to DEBUG and search for requestApiVersionDeprecated.",
+            "KIP-896");
+        yield return Routine("The clients of Kafka 4 need Java 11.", "Run java -version where they run.", "KIP-750");
+        yield return Routine(
+            "Java producers from 2.8 on can write a record to a wrong topic.",
+            "Give them at least 3.9.2, 4.0.2 or 4.1.2 of Kafka's client.",
+            "KAFKA-19012");
+        if (!isManaged)
+        {
+            yield return Routine("Kafka 4 logs with Log4j 2.", "Convert your own log4j.properties to log4j2.yaml.", Notes);
+        }
+
+        if (kafka.Metadata == MetadataMode.KRaft && !isManaged)
+        {
+            const string Remedy = "Run kafka-features.sh describe, and raise it first if it is older.";
+            yield return new(UpgradeUrgency.Check, "Kafka 4 needs a metadata.version of at least 3.3.", Remedy, Notes);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+using KafkaChaos.Checking;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>Says whether an upgrade is safe, and claims no more than was rehearsed.</summary>
+internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult result)
+{
+    private readonly string _way = rehearsal.Way;
+    private readonly IReadOnlyList<string> _missing =
+    [
+        .. rehearsal.Vendor is { } vendor ? [$"{vendor} itself"] : Array.Empty<string>(),
+        .. rehearsal.Items[0].Read.Required.Topology.Rehearsal!.Missing,
+    ];
+
+    public string Write() => string.Join(' ', [Answer(), .. Obstacles(), .. Notes(), .. rehearsal.Warnings, .. Workarounds()]);
+
+    private string Answer()
+    {
+        var forward = rehearsal.Items.Take(2).Select(item => item.Name).ToList();
+        var tried = result.Entries.Where(entry => entry.Outcome != BatchOutcome.Skipped).ToList();
+        var untried = forward.Except(tried.Select(entry => entry.Name)).Select(name => new BatchEntry(name, []));
+        var unpassed = tried.Where(entry => entry.Outcome != BatchOutcome.Passed).Concat(untried).ToList();
+        var limit = _missing.Count == 0 ? "" : $" (rehearsed without {Names.And(_missing)})";
+
+        // An outage is no safe way, even if the planner expected it.
+        if (unpassed.Exists(entry => entry.Outcome is BatchOutcome.Failed or BatchOutcome.Known or BatchOutcome.Damaged))
+        {
+            var ran = unpassed.Where(entry => entry.Outcome != BatchOutcome.NotRun);
+            return $"Not every way {_way} is safe{limit}: {OutcomesOf(ran)}.";
+        }
+
+        if (unpassed.Exists(entry => forward.Contains(entry.Name)))
+        {
+            return $"This doesn't tell whether the cluster can go {_way}{limit}: {OutcomesOf(unpassed)}.";
+        }
+
+        var subject = _missing.Count == 0
+            ? "The cluster"
+            : $"The rehearsal lacked {Names.And(_missing)}; apart from that, the cluster";
+        var answer = $"{subject} can go {_way} while it is written, also if a zone fails on the way.";
+        return unpassed.Count == 0 ? answer : $"{answer} Not every rollback is proven: {OutcomesOf(unpassed)}.";
+    }
+
+    private static string OutcomesOf(IEnumerable<BatchEntry> entries)
+    {
+        var byAbsence = entries.ToLookup(entry => entry.Outcome == BatchOutcome.NotRun);
+        var outcomes = byAbsence[false].Select(entry => $"{entry.Name} {BatchOutcomes.Told(entry.Outcome, 1)}").ToList();
+        if (byAbsence.Contains(true))
+        {
+            outcomes.Add($"{Names.And(byAbsence[true].Select(entry => entry.Name))} did not run");
+        }
+
+        return Names.And(outcomes);
+    }
+
+    // Later runs take the same stages, so each kind of obstacle is told once.
+    private IEnumerable<string> Obstacles()
+    {
+        var failures = result.Entries.SelectMany(FindingsOf)
+            .Where(finding => finding is { Property: UpgradeComparison.Property, Verdict: Verdict.Failed })
+            .DistinctBy(finding => finding.ReasonCode)
+            .Select(finding => finding.Statement);
+        var unstarted =
+            from entry in result.Entries
+            where entry.Outcome == BatchOutcome.NotStarted
+            let summary = entry.Decisive!.Summary
+            let seen = summary.Why is { } why ? $"{why.Split('\n')[0].TrimEnd('.')}." : null
+            select FactText.Sentences($"Before the first stage: {summary.Sentence}", seen);
+        return failures.Concat(unstarted.Take(1));
+    }
+
+    /// <summary>The changed defaults, and the alerts that lost their metrics, of the run that goes the whole way.</summary>
+    private IEnumerable<string> Notes() =>
+        from finding in result.Entries.Where(entry => entry.Name == rehearsal.Items[0].Name).SelectMany(FindingsOf)
+        where finding is { Property: UpgradeComparison.Property or AlertReactions.Property, Note: not null }
+        select $"{finding.Note}.";
+
+    private IEnumerable<string> Workarounds() =>
+        from entry in result.Entries
+        from workaround in entry.Runs.Select(run => run.Judgement?.Workaround).OfType<string>().Distinct()
+        select $"In {entry.Name}, {workaround}";
+
+    private static IEnumerable<Finding> FindingsOf(BatchEntry entry) => entry.Decisive?.Judgement?.Findings ?? [];
+}

@@ -1,0 +1,65 @@
+using KafkaChaos.Checking;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>The steps of a run that belong to one stage, from 0.</summary>
+internal sealed record StageSteps(UpgradeStage Stage, int First, int Last);
+
+/// <summary>What a rehearsal runs, and what its runs showed.</summary>
+/// <param name="Way">Such as <c>from Kafka 3.6.0 to 3.9.2</c>.</param>
+/// <param name="Items">The whole way, the same with losses, and perhaps the way back.</param>
+/// <param name="Alone">The stages of the first.</param>
+/// <param name="WithLoss">Those of the second.</param>
+internal sealed record UpgradeRehearsal(
+    string Way, IReadOnlyList<BatchItem> Items, IReadOnlyList<StageSteps> Alone, IReadOnlyList<StageSteps> WithLoss)
+    : IRehearsal
+{
+    public string Name => UpgradeBatch.Name;
+
+    /// <summary>For each stage with a rollback, the name of the item that tries it.</summary>
+    public IReadOnlyDictionary<UpgradeStage, string> Rollbacks { get; init; } = new Dictionary<UpgradeStage, string>();
+
+    /// <summary>What the upgrade changes for the team, and no run shows, because its topics have settings of their own.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>Who restarts the team's real nodes, and has no part in the rehearsal; null if the team does.</summary>
+    public string? Vendor { get; init; }
+
+    /// <param name="result">Of the batch.</param>
+    /// <param name="token">Ends the reading of histories.</param>
+    public async Task<UpgradeTable> ReadAsync(BatchResult result, CancellationToken token)
+    {
+        var runs = await RehearsedRuns.ReadAsync(result, token);
+        var rows = Alone.Select((steps, place) => new UpgradeRow(
+            Titled(steps.Stage),
+            steps.Stage.Back,
+            runs.TimesOf(Items[0].Name, steps.First, steps.Last),
+            WithLoss.ElementAtOrDefault(place) is { } lossy && LosesZone(lossy) ? runs.TimesOf(Items[1].Name, lossy.First, lossy.Last) : null)
+        {
+            BackOutcome = runs.Told.Find(run => run.Name == Rollbacks.GetValueOrDefault(steps.Stage))?.Outcome,
+        });
+        return new UpgradeTable(new UpgradeHeadline(this, result).Write(), [.. rows], runs.Told)
+        {
+            Writes = Items[0].Read.Required.Load is null ? null : runs.WritesOf(Items[0].Name),
+            NotChecked = Items[0].Read.Required.NotChecked,
+        };
+    }
+
+    /// <summary>The other runs have the same nodes and settings, so they would only meet the same refusal.</summary>
+    public bool EndsAfter(BatchRun run) => run.Outcome == BatchOutcome.NotStarted
+        || run.Judgement?.Findings.Any(finding => finding.ReasonCode == ReasonCodes.StartRefused) == true;
+
+    private static string Titled(UpgradeStage stage) => stage.Work switch
+    {
+        UpgradeWork.ZooKeeper => $"ZooKeeper {stage.To} on every server",
+        UpgradeWork.Software => $"Kafka {stage.To} on every node",
+        UpgradeWork.Protocol => $"protocol of Kafka {UpgradeRoute.LineOf(stage.To)}",
+        UpgradeWork.Bridge => "controllers beside ZooKeeper",
+        UpgradeWork.KRaft => "brokers on KRaft",
+        UpgradeWork.End => "ZooKeeper switched off",
+        _ => $"metadata of Kafka {UpgradeRoute.LineOf(stage.To)}",
+    };
+
+    internal bool LosesZone(StageSteps stage) =>
+        Items[1].Read.Required.Steps.Take(stage.First..(stage.Last + 1)).Any(step => step.Fault == Model.Fault.Kill);
+}

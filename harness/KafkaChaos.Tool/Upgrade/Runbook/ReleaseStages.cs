@@ -1,0 +1,115 @@
+using static KafkaChaos.Planning.Instructions;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>The stages that bring a new release of ZooKeeper or Kafka, and then its protocol or metadata.</summary>
+/// <param name="facts">Of the cluster.</param>
+/// <param name="brokers">Their file, as the earlier stages have left it.</param>
+internal sealed class ReleaseStages(UpgradeFacts facts, PlannedFile brokers)
+{
+    private const string Protocol = MigrationSettings.ProtocolVersion;
+
+    public UpgradeStage ZooKeeper(UpgradeStage stage)
+    {
+        var members = facts.Today.Ensemble.ToList();
+        var mayLackSnapshot = !VersionRule.NeedsSnapshot.Holds(stage.From) && VersionRule.NeedsSnapshot.Holds(stage.To);
+        Instruction[] restarts = !mayLackSnapshot ? [Roll(stage.To)] :
+        [
+            new Instruction.Note("A server may have no snapshot, and the new release doesn't start without one."),
+            Edit(members, [], $"{VersionRule.TrustEmptySnapshot}=true"),
+            Roll(stage.To),
+            new Instruction.Note("That setting would also hide a lost snapshot, so it must not stay."),
+            Edit(members, [VersionRule.TrustEmptySnapshot]),
+            Roll(null),
+        ];
+        var caution = mayLackSnapshot ? $" They need {VersionRule.TrustEmptySnapshot}=true for that start only." : "";
+        return stage with
+        {
+            Do = $"Restart the servers with {ProjectVersion.Name(NodeKind.ZooKeeper, stage.To)}, the leader last.{caution}",
+            Back = "Restart every server with the old release.",
+            Actions = [.. NoPlainPort(members), ZooKeeperChecks.Serving(members), .. restarts],
+            Rollback = [Roll(stage.From)],
+        };
+
+        Instruction Roll(string? release) => ZooKeeperStages.RestartLeaderLast(members, members, release);
+    }
+
+    public UpgradeStage Software(UpgradeStage stage, bool isOnKRaft)
+    {
+        var (before, after) = (UpgradeRoute.LineOf(stage.From), UpgradeRoute.LineOf(stage.To));
+        var restart = $"every node with {ProjectVersion.Name(NodeKind.Kafka, stage.To)}.";
+        List<Instruction> pin = [];
+        var title = $"Restart {restart}";
+        if (!isOnKRaft && brokers.Find(Protocol) is { } stated)
+        {
+            title = $"{title} Keep {stated}.";
+            pin = [new Instruction.Note($"Every broker's file must have {stated}. Add it where it is missing.")];
+        }
+        else if (!isOnKRaft && before < after)
+        {
+            title = $"Add {Protocol}={before}, which your files lack. Then restart {restart}";
+            var why = new Instruction.Note("Without the next line, the first restart would end the way back.");
+            pin = [why, .. brokers.Set(facts.Brokers, (Protocol, $"{before}"))];
+        }
+
+        var controllers = facts.Controllers.Where(node => isOnKRaft && !node.IsBroker).ToList();
+        IReadOnlyList<Node>[] roles = [controllers, facts.Brokers];
+        var rounds = roles.Where(nodes => nodes.Count > 0);
+        var planned = stage with
+        {
+            Do = title,
+            Back = "Restart every node with the old version.",
+            Actions = [.. facts.Healthy, .. pin, .. rounds.Select(nodes => facts.Roll(nodes, stage.To))],
+            Rollback = [.. rounds.Reverse().Select(nodes => facts.Roll(nodes, stage.From))],
+        };
+        return UpgradeRoute.IsRollbackKnown(stage.From, stage.To) ? planned : planned.WithUnprovenRollback();
+    }
+
+    public UpgradeStage RaiseProtocol(UpgradeStage stage)
+    {
+        var line = $"{UpgradeRoute.LineOf(stage.To)}";
+        return stage with
+        {
+            Do = $"Restart every broker with {Protocol}={line}.",
+            Actions = [.. facts.Healthy, .. brokers.Set(facts.Brokers, (Protocol, line)), facts.Roll(facts.Brokers)],
+        };
+    }
+
+    // Kafka lets some levels be lowered again, but the old release may still die on the record of the higher one.
+    public UpgradeStage RaiseMetadata(UpgradeStage stage)
+    {
+        const string Level = @"sed -nE 's/.*metadata\.version.*FinalizedVersionLevel: ([0-9]+\.[0-9]+).*/\1/p'";
+        var line = UpgradeRoute.LineOf(stage.To);
+
+        // The tool of 3.x has no --release-version.
+        string[] arguments = ["upgrade", line.Major < 4 ? "--metadata" : "--release-version", $"{line}"];
+        var describe = facts.Commands.Ask(KafkaTool.Features, "describe");
+        var text = "Use the new release's tool." + (DynamicQuorumChecks.IsMadeDynamic(facts.Today, stage)
+            ? $" It also {DynamicQuorumChecks.Effect}. First make sure that they can: with localhost, none leads again."
+            : "");
+        return stage with
+        {
+            Do = $"Run {new ToolCall(KafkaTool.Features, arguments)}.",
+            Actions =
+            [
+                Run(NodeKind.Kafka, text, facts.Commands.Ask(KafkaTool.Features, arguments)),
+                Run(NodeKind.Kafka, "The metadata has the new version.", $"{describe} | {Level}").Until($"{line}"),
+            ],
+        };
+    }
+
+    // A rehearsal's servers always have a plain port, for our own clients.
+    private IEnumerable<Instruction> NoPlainPort(List<Node> members)
+    {
+        var hasTls = EnsembleSettings.Of(facts.Today).Find(ZooKeeperKeys.SecurePort).Count > 0;
+        if (hasTls && members.Exists(member => member.Address.Port is null))
+        {
+            yield return new Instruction.Note(
+                $"If a server has no plain client port, set {Placeholder.ZooKeeperPort} to its secureClientPort, and let "
+                + "nc use TLS. Add -cert and -key with a client's PEM files unless ssl.clientAuth is none or want:")
+            {
+                Lines = ["""nc() { timeout "$2" openssl s_client -quiet -connect "$3:$4" 2>/dev/null; }"""],
+            };
+        }
+    }
+}

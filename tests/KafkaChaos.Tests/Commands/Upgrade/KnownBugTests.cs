@@ -1,0 +1,79 @@
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+using KafkaChaos.Runs;
+using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Commands;
+
+/// <summary>The table of known bugs agrees with their scenarios and the manual, and an upgrade's plan reads it.</summary>
+internal sealed class KnownBugTests
+{
+    private static readonly string Folder = Path.Combine(Repository.Root, "scenarios", KnownBug.Folder);
+
+    [Test]
+    public void Table_AndTheFolder_HaveTheSameScenarios() => Assert.That(
+        Directory.GetFiles(Folder, "*.yaml").Select(Path.GetFileNameWithoutExtension),
+        Is.EquivalentTo(KnownBug.Shown.Select(bug => bug.Scenario)));
+
+    [Test]
+    public void Scenario_OfEachBug_HasTheAffectedReleaseAndFitsTheFixedOne()
+    {
+        foreach (var bug in KnownBug.Shown)
+        {
+            var own = BatchInput.Read([Path.Combine(Folder, $"{bug.Scenario}.yaml")]).Items.Single();
+            var variants = BatchVariants.WithVersions([own], bug.Arguments[^1].Split(','));
+
+            var releases = variants.Select(item => item.Read.Required.Topology.Releases.Single(release => release.Kind == bug.Rule.Software));
+            Assert.That(own.Read.Required.Tags, Does.Contain(KnownBug.Tag), bug.Id);
+            Assert.That(variants[0].Read, Is.SameAs(own.Read), bug.Id);
+            Assert.That(variants.Select(item => item.Skipped), Is.All.Null, bug.Id);
+            Assert.That(releases.Select(release => bug.Rule.Holds(release.Version)), Is.EqualTo((bool[])[true, false]), bug.Id);
+            Assert.That(TestScenario.Named(bug.Scenario).Name, Is.EqualTo(bug.Scenario));
+        }
+    }
+
+    [Test]
+    public void Table_InTheManual_IsThatOfTheCode()
+    {
+        var manual = File.ReadAllLines(Path.Combine(Repository.Root, "docs", "known-bugs.md"));
+
+        var rows = KnownBug.Shown.Select(bug =>
+            $"| [{bug.Scenario}](../scenarios/known-bugs/{bug.Scenario}.yaml) | {bug.Rule.What} | {bug.Fix} | {bug.Affected} | {bug.Fixed} |");
+
+        Assert.That(manual, Is.SupersetOf(rows));
+        foreach (var bug in KnownBug.All.Except(KnownBug.Shown))
+        {
+            Assert.That(manual, Has.Some.Contains(bug.Id));
+        }
+    }
+
+    [TestCase("kraft", "3.6.0", "3.9.2", true)]
+    [TestCase("kraft", "7.5.1", "7.9.0", true)]
+    [TestCase("kraft", "3.5.0", "3.6.2", false)]
+    [TestCase("kraft", "3.7.0", "4.3.1", false)]
+    [TestCase("zookeeper", "3.6.0", "4.3.1", false)]
+    public void Plan_AcrossTheFixOfAKRaftBug_NamesItForKRaftClusters(string metadata, string from, string to, bool isNamed) =>
+        Assert.That(UpgradePlanTests.Of(metadata, from, "", to).FixedBugs.Any(bug => bug.Id == "KAFKA-15489"), Is.EqualTo(isNamed));
+
+    [TestCase("3.8.6", "3.9.2", "ZooKeeper 3.9.3 fixed it, so it stays unless you upgrade ZooKeeper, too.")]
+    [TestCase("3.8.6", "4.3.1", "ZooKeeper 3.9.3 fixed it, and the move to KRaft ends it, too.")]
+    [TestCase("3.9.3", "4.3.1", null)]
+    [TestCase("3.8.6", "3.9.2", "ZooKeeper 3.9.3 fixed it.", "kafka")]
+    public void Plan_OfAClusterOnZooKeeper_SaysWhatEndsItsBug(
+        string zooKeeper, string to, string? fix, string platform = "strimzi")
+    {
+        var topology = ScenarioReader.ReadTopologyText($$"""
+            zones: { a: { zookeeper: 1, kafka: 1 } }
+            zookeeper: { version: {{zooKeeper}} }
+            kafka: { version: 3.6.0, metadata: zookeeper }
+            topics: { orders: { partitions: 1, replication: 1, min.insync.replicas: 1 } }
+            """, "old.yaml").Topology!;
+
+        var bug = UpgradePlan.Of("old", topology, to, UpgradePlatform.Named(platform)).FixedBugs
+            .SingleOrDefault(found => found.Id == "ZOOKEEPER-2332");
+
+        Assert.That(bug?.Fix, Is.EqualTo(fix));
+    }
+}
