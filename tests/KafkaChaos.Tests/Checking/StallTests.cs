@@ -3,7 +3,6 @@ using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Reports;
-using KafkaChaos.Runs;
 using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.FaultStory;

@@ -1,6 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Outages;

@@ -1,6 +1,6 @@
 using KafkaChaos.Checking;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>A folder among the stored runs, whatever is in it.</summary>
 /// <param name="Path">The folder.</param>

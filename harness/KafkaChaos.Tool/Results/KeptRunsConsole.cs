@@ -1,8 +1,7 @@
 using System.Globalization;
-using KafkaChaos.Model;
 using Spectre.Console;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>The stored runs for a person.</summary>
 internal static class KeptRunsConsole

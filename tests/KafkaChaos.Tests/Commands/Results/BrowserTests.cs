@@ -1,7 +1,6 @@
-using KafkaChaos.Reports;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Reports;
+namespace KafkaChaos.Tests.Commands;
 
 public sealed class BrowserTests
 {
@@ -13,10 +12,10 @@ public sealed class BrowserTests
     public void ABrowserIsStartedOnlyWhereSomebodySeesIt(string environment, string? obstacle)
     {
         var variables = environment.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(one => one.Split('=')).ToDictionary(one => one[0], one => one[1]);
-        Assert.That(KafkaChaos.Reports.Browser.Obstacle(variables.GetValueOrDefault), Is.EqualTo(obstacle));
+        Assert.That(Tool.Browser.Obstacle(variables.GetValueOrDefault), Is.EqualTo(obstacle));
     }
 
     [Test]
     public void Browser_OnMacOSOrWindows_NeedsNoDisplayVariable() =>
-        Assert.That(KafkaChaos.Reports.Browser.Obstacle(_ => null, isLinux: false), Is.Null);
+        Assert.That(Tool.Browser.Obstacle(_ => null, isLinux: false), Is.Null);
 }

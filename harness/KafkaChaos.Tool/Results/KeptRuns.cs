@@ -3,11 +3,8 @@ using System.Text.Json;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
-using KafkaChaos.Reports;
-using KafkaChaos.Scenarios;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>The runs that a folder keeps.</summary>
 /// <param name="folder">It need not be there.</param>

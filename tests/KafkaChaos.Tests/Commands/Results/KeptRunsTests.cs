@@ -2,9 +2,10 @@ using KafkaChaos.Checking;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Tests.Promises;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Runs;
+namespace KafkaChaos.Tests.Commands;
 
 public sealed class KeptRunsTests
 {

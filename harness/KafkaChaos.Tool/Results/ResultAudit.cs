@@ -1,9 +1,8 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Reports;
 using static KafkaChaos.Model.Durations;
 using static KafkaChaos.Model.Plurals;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>How well the result of a random scenario answers. A gap is KafkaChaos's fault, and not the cluster's.</summary>
 /// <param name="Stalled">The sum of all stalls.</param>
