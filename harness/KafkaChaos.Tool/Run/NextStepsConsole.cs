@@ -1,6 +1,6 @@
 using KafkaChaos.Clusters;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>What a user can do with a cluster that was kept, as the last thing of a run.</summary>
 internal static class NextStepsConsole
