@@ -1,6 +1,6 @@
-using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using NJsonSchema;
 using NUnit.Framework;
 

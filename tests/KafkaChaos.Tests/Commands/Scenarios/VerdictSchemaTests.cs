@@ -3,10 +3,11 @@ using KafkaChaos.Histories;
 using KafkaChaos.Reports;
 using KafkaChaos.Tests.Checking;
 using KafkaChaos.Tests.Promises;
+using KafkaChaos.Tool;
 using NJsonSchema;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Reports;
+namespace KafkaChaos.Tests.Commands;
 
 /// <summary>Verdicts against their schema, by a validator that knows nothing of how they are written.</summary>
 public sealed class VerdictSchemaTests

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Schema;
 using KafkaChaos.Checking;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>The JSON schema (draft 7) of <c>verdict.json</c>. Made from what the file is written from. A later version may add members, which it allows.</summary>
 internal static class VerdictSchema
