@@ -1,5 +1,6 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Clusters;

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
-using KafkaChaos.Model;
+using KafkaChaos.Clusters;
 
-namespace KafkaChaos.Clusters;
+namespace KafkaChaos.Tool;
 
 /// <summary>How long this machine's disk takes to sync a small write, as ZooKeeper and KRaft's controllers make them.</summary>
 internal static class DiskSpeed
