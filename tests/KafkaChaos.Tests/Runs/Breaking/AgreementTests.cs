@@ -1,4 +1,4 @@
-using KafkaChaos.Runs;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Runs.Breaking;

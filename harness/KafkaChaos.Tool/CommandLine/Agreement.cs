@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Asks whether a cluster that somebody else runs may be broken.</summary>
 internal static class Agreement
