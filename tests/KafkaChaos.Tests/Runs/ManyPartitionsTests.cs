@@ -4,6 +4,7 @@ using KafkaChaos.Planning;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Planning;
+using KafkaChaos.Tool;
 using KafkaChaos.Workloads;
 using NUnit.Framework;
 

@@ -1,6 +1,6 @@
-using static KafkaChaos.Planning.Instructions;
+using static KafkaChaos.Tool.Instructions;
 using static KafkaChaos.Planning.MoveFacts;
-using static KafkaChaos.Planning.ZooKeeperChecks;
+using static KafkaChaos.Tool.ZooKeeperChecks;
 
 namespace KafkaChaos.Tool;
 

@@ -1,5 +1,5 @@
 using static KafkaChaos.Model.MigrationSettings;
-using static KafkaChaos.Planning.Instructions;
+using static KafkaChaos.Tool.Instructions;
 using static KafkaChaos.Planning.MoveFacts;
 
 namespace KafkaChaos.Tool;

@@ -1,4 +1,4 @@
-using static KafkaChaos.Planning.Instructions;
+using static KafkaChaos.Tool.Instructions;
 
 namespace KafkaChaos.Tool;
 

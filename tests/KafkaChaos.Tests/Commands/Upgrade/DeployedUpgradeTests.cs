@@ -1,5 +1,4 @@
 using KafkaChaos.Model;
-using KafkaChaos.Planning;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Importing;
 using KafkaChaos.Tool;

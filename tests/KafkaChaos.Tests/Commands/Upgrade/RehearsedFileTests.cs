@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using KafkaChaos.Clusters;
 using KafkaChaos.Importing;
 using KafkaChaos.Model;
-using KafkaChaos.Planning;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tool;
 using NUnit.Framework;

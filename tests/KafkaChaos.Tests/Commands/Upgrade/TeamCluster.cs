@@ -1,6 +1,5 @@
 using KafkaChaos.Importing;
 using KafkaChaos.Model;
-using KafkaChaos.Planning;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tool;
 

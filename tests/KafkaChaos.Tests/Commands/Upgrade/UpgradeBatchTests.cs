@@ -1,6 +1,5 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Model;
-using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;

@@ -1,5 +1,4 @@
 using KafkaChaos.Model;
-using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Importing;

@@ -1,8 +1,6 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Model;
-using KafkaChaos.Planning;
 using KafkaChaos.Reports;
-using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Outages;
 using KafkaChaos.Tool;

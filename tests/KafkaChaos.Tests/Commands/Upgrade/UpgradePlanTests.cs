@@ -1,5 +1,4 @@
 using KafkaChaos.Model;
-using KafkaChaos.Planning;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tool;
 using NUnit.Framework;

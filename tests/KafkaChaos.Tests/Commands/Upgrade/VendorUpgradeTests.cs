@@ -1,4 +1,3 @@
-using KafkaChaos.Planning;
 using KafkaChaos.Tests.Importing;
 using KafkaChaos.Tool;
 using NUnit.Framework;

@@ -1,10 +1,7 @@
 using System.Globalization;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Scenarios;
 using static KafkaChaos.Scenarios.YamlEdit;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Today's layout with the nodes that a move adds as its spare ones.</summary>
 internal static class MoveLayout

@@ -1,9 +1,11 @@
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
+using KafkaChaos.Tests.Planning;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Planning.Sketch;
 
-namespace KafkaChaos.Tests.Planning;
+namespace KafkaChaos.Tests.Commands;
 
 public sealed class SmallerCopyTests
 {

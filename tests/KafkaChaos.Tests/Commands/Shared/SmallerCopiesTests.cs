@@ -1,15 +1,13 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
-using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
-using KafkaChaos.Tests.Commands;
 using KafkaChaos.Tool;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Runs;
+namespace KafkaChaos.Tests.Commands;
 
 public sealed class SmallerCopiesTests
 {

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.Text.Json.Serialization;
 
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>What a stage of an upgrade does to the whole cluster.</summary>
 internal enum UpgradeWork

@@ -1,7 +1,4 @@
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>The waits of a scenario on a layout whose timeouts are longer than those that it was written for.</summary>
 internal sealed class LayoutWaits

@@ -1,8 +1,7 @@
-using KafkaChaos.Model;
-using static KafkaChaos.Planning.Instructions;
 using static KafkaChaos.Planning.MoveFacts;
+using static KafkaChaos.Tool.Instructions;
 
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>Read-only commands about KRaft's quorum.</summary>
 internal sealed class KRaftChecks(MoveFacts facts)

@@ -1,7 +1,6 @@
-using KafkaChaos.Model;
 using static KafkaChaos.Planning.MoveFacts;
 
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>Makes each instruction's sentence and its data from the same arguments, so that they can't differ.</summary>
 internal static class Instructions

@@ -1,10 +1,7 @@
 using System.Globalization;
 using KafkaChaos.Clusters;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
-using KafkaChaos.Scenarios;
 
-namespace KafkaChaos.Runs;
+namespace KafkaChaos.Tool;
 
 /// <summary>Gives scenarios a smaller copy of a layout that is too large to run, if a plan gives the same answers to both.</summary>
 internal static class SmallerCopies

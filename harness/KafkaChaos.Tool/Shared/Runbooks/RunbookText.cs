@@ -1,8 +1,6 @@
 using System.Text;
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Tool;
 
 /// <summary>Instructions under one heading, such as Rollback.</summary>
 internal sealed record RunbookSection(string Heading, IEnumerable<Instruction> Instructions);

@@ -1,6 +1,4 @@
-using KafkaChaos.Model;
-
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>One stage of an upgrade, as its platform does it.</summary>
 /// <param name="Work">What changes.</param>

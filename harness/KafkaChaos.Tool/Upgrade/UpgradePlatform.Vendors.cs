@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
-using KafkaChaos.Model;
 
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>The platforms on which a vendor restarts the nodes, as its manual describes them.</summary>
 internal sealed partial record UpgradePlatform

@@ -1,7 +1,6 @@
 using System.Globalization;
-using KafkaChaos.Model;
 
-namespace KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
 /// <summary>Looks for the smallest layout to which a plan gives the same answers: all that votes, the fewest brokers in each zone, and a small topic for each class of topics.</summary>
 internal sealed class SmallerCopy

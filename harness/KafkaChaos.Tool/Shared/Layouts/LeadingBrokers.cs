@@ -1,7 +1,6 @@
-using KafkaChaos.Model;
 using static KafkaChaos.Scenarios.YamlEdit;
 
-namespace KafkaChaos.Scenarios;
+namespace KafkaChaos.Tool;
 
 /// <summary>Adds partitions until every broker leads one of the load: a fault that hits no leader proves little.</summary>
 internal static class LeadingBrokers
