@@ -17,7 +17,7 @@ public sealed class SpreadTests
         Assert.That(items.Select(item => item.Skipped), Is.All.Null);
         Assert.That(items.Select(item => (item.Layout!.Name, SiteLoss.SitesOf(item.Read.Required).Single(), item.Read.Required.Expect.Lost)), Is.EqualTo(new (string, string, Limit<long>?)[]
         {
-            ("six-servers-in-a-and-b", "east", new Limit<long>(Comparison.AtLeast, 1)),
+            ("six-servers-in-a-and-b", "east", new Limit<long>(KafkaChaos.Model.Comparison.AtLeast, 1)),
             ("six-servers-in-a-and-c", "east", null),
             ("six-servers-in-a-and-c", "west", null),
             ("seven-servers-with-a-tiebreaker", "east", null),
