@@ -59,9 +59,16 @@ public sealed class ClusterTests
         var story = new Story();
         story.Change<ControllerSeen>(one => one.At > S(20), one => one with { Since = S(44.1), At = S(44.2) });
         story.Remove<PartitionState>(one => one.Partition == 1 && one.At > S(20));
-        Assert.That(story.Find("leaders").Statement, Does.Not.Contain("orders/1 never got one"));
+        AssertLeadsOn();
         story.Add(new PartitionState(Story.Topic, 1, S(45.9), 2, 0, [1, 2, 3], 1) { At = S(46) });
-        Assert.That(story.Find("leaders").Statement, Does.Not.Contain("orders/1 never got one"));
+        AssertLeadsOn();
+
+        void AssertLeadsOn()
+        {
+            var failover = ((LeadersFact)story.Find("leaders").Fact!).Timed.Single();
+            Assert.That($"{failover.Partition} {failover.NewLeader}", Is.EqualTo("orders/1 kafka-b-1"));
+            Assert.That(failover.SeenAt, Is.EqualTo(S(44.2)));
+        }
     }
 
     [Test]

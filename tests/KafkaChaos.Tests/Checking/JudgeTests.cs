@@ -54,11 +54,13 @@ public sealed class JudgeTests
     [Test]
     public void AHistoryCutOffAnywhereNeverPasses()
     {
-        var whole = new Story(interval: 2).History.Events;
+        var story = new Story(interval: 2);
+        var whole = story.History.Events;
+        Assert.That(Judge.Of(story.Trial).Verdict, Is.EqualTo(Verdict.Passed));
+
         for (var length = 0; length < whole.Count; length++)
         {
-            var story = new Story();
-            var trial = story.Trial with { History = new History([.. whole.Take(length)]) };
+            var trial = Trials.Prepare(story.Scenario, new History([.. whole.Take(length)])).Trial;
             Assert.That(Judge.Of(trial).Verdict, Is.Not.EqualTo(Verdict.Passed), $"cut off after {length} of {whole.Count} events");
         }
     }

@@ -79,7 +79,7 @@ internal sealed class EveryStoredRunTests
             Assert.That(otherFailures.Where(finding => !IsNamed(finding.Property)), Is.Empty, text);
 
             bool IsNamed(string check) =>
-                flowing.Contains(check, StringComparison.Ordinal) || flowing.Contains(CheckTitles.Of(check), StringComparison.Ordinal);
+                flowing.Contains(check, StringComparison.Ordinal) || flowing.Contains(Property.TitleOf(check), StringComparison.Ordinal);
         }
 
         Assert.That($"{summary.Sentence} {summary.Why} {summary.Remedy}", Does.Not.Contain("…"), "A sentence of ours had to be cut.");
@@ -100,6 +100,7 @@ internal sealed class EveryStoredRunTests
             select (int.Parse(step.Groups[1].Value, CultureInfo.InvariantCulture) - 1, entry.At);
 
         Assert.That(told, Is.SubsetOf(requests));
+        Assert.That(told.Any(), Is.EqualTo(requests.Any()), "A run that took steps must tell at least one.");
     }
 
     private static async Task<Judgement> JudgeAsync(string history) =>

@@ -66,8 +66,15 @@ internal sealed class ReplayTests
     }
 
     [Test]
-    public async Task Why_RecordAcknowledgedWithinThePollOfATakeover_GoesWithTheOthers() =>
-        Assert.That((await JudgeAsync("zookeeper-network-flaps")).Summary!.Why, Does.Not.Contain("of the 69"));
+    public async Task Why_RecordAcknowledgedWithinThePollOfATakeover_GoesWithTheOthers()
+    {
+        var judgement = await JudgeAsync("zookeeper-network-flaps");
+
+        Assert.That((judgement.Impact!.LostRecords, judgement.Impact.UnexplainedRecords), Is.EqualTo((69, 0)));
+        Assert.That(
+            judgement.Summary!.Why,
+            Does.StartWith("kafka-a-1 and kafka-b-1 had been cut off and replaced as leaders").And.Not.Contain("of the 69"));
+    }
 
     [Test]
     public async Task Timeline_DelayWithLossOfPackets_NamesTheLoss()

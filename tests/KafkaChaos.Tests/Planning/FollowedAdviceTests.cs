@@ -11,18 +11,27 @@ namespace KafkaChaos.Tests.Planning;
 internal sealed class FollowedAdviceTests
 {
     // Each is followed in the scenario of a stored run that it is for.
-    private static readonly string[][] OfReplays =
+    private static readonly (string Run, string Advice, Func<Scenario, bool> IsFollowed)[] OfReplays =
     [
-        ["replays/both-brokers-stop-one-returns", Remedies.WaitBefore("step 2", "replicas")],
-        ["replays/both-brokers-stop-one-returns", Remedies.StartFirst("kafka-b-1")],
-        ["replays/controllers-on-ephemeral-disks", $"{Remedies.LastingDisks} {Remedies.OneAtATime("step 2", "voters")}"],
-        ["replays/controllers-on-slow-disks", Remedies.FasterDisks("all 3 controllers")],
-        ["replays/only-disk-fills", Remedies.OwnVolume],
-        ["replays/transactions-on-a-lossy-link", $"{Remedies.RepairNetwork("combined-a-1")} {Remedies.LongerTransactions}"],
-        ["replays/transactions-on-a-lossy-link", Remedies.ReplicateTransactions(3)],
-        ["replays/unclean-election-rewinds-a-group", Remedies.IgnoreRepeats],
-        ["shared-storage-stalls", Remedies.SeparateStorage],
+        ("replays/both-brokers-stop-one-returns", Remedies.WaitBefore("step 2", "replicas"), scenario =>
+            scenario.Steps is [_, { Fault: Fault.Start }, { Fault: Fault.Stop, When.Condition: Condition.FullInSync }, _]),
+        ("replays/both-brokers-stop-one-returns", Remedies.StartFirst("kafka-b-1"), scenario =>
+            scenario.Steps is [_, _, { Target: Target.SameAs("second") }, { Target: Target.SameAs("first") }]),
+        ("replays/controllers-on-ephemeral-disks", $"{Remedies.LastingDisks} {Remedies.OneAtATime("step 2", "voters")}", scenario =>
+            scenario.Steps is [_, { Fault: Fault.Restart, Options: FaultOptions.Replacement(Rolling.NodeByNode, true, _) }, _]),
+        ("replays/controllers-on-slow-disks", Remedies.FasterDisks("all 3 controllers"), scenario => scenario.Steps is []),
+        ("replays/only-disk-fills", Remedies.OwnVolume, scenario => scenario.Steps is []),
+        ("replays/transactions-on-a-lossy-link", $"{Remedies.RepairNetwork("combined-a-1")} {Remedies.LongerTransactions}", scenario =>
+            scenario.Steps is [] && scenario.Load!.Producers[0].Settings["transaction.timeout.ms"] == "60000"),
+        ("replays/transactions-on-a-lossy-link", Remedies.ReplicateTransactions(3), scenario =>
+            scenario.Topology.Kafka!.Settings.GetValueOrDefault("transaction.state.log.replication.factor") == "3"),
+        ("replays/unclean-election-rewinds-a-group", Remedies.IgnoreRepeats, scenario =>
+            scenario.Expect.ReadAgain?.Allows(182) == true),
+        ("shared-storage-stalls", Remedies.SeparateStorage, scenario =>
+            scenario.Steps is [{ Fault: Fault.Kill }, { Fault: Fault.Start }]),
     ];
+
+    private static IEnumerable<string> ReplayAdvice => OfReplays.Select(replay => replay.Advice);
 
     private static IEnumerable<string> Cases => AdviceCase.All.Select(example => example.Name);
 
@@ -31,7 +40,7 @@ internal sealed class FollowedAdviceTests
     {
         var members = typeof(Remedies).GetMembers(BindingFlags.Public | BindingFlags.Static | BindingFlags.DeclaredOnly);
         var kinds = members.Select(member => member.Name).ToList();
-        var advice = AdviceCase.All.Select(example => example.Advice).Concat(OfReplays.Select(replay => replay[1]));
+        var advice = AdviceCase.All.Select(example => example.Advice).Concat(ReplayAdvice);
         var followed = advice.SelectMany(AdviceFollower.KindsIn).Distinct();
 
         Assert.That(AdviceFollower.Kinds, Is.EquivalentTo(kinds));
@@ -52,12 +61,15 @@ internal sealed class FollowedAdviceTests
         }
     }
 
-    [TestCaseSource(nameof(OfReplays))]
-    public void Advice_FollowedInAReplay_GivesAnotherValidScenario(string run, string advice)
+    [TestCaseSource(nameof(ReplayAdvice))]
+    public void Advice_FollowedInAReplay_MakesTheChangeThatItNames(string advice)
     {
+        var (run, _, isFollowed) = OfReplays.Single(replay => replay.Advice == advice);
         var text = File.ReadAllText(Path.Combine(Outages.OutageAnswers.FolderOf(Repository.Root, run), "scenario.yaml"));
 
-        Assert.That(Read(AdviceFollower.Follow(text, advice)), Is.Not.EqualTo(Read(text)).UsingPropertiesComparer());
+        var followed = AdviceFollower.Follow(text, advice);
+
+        Assert.That((isFollowed(Read(text)), isFollowed(Read(followed))), Is.EqualTo((false, true)), followed);
     }
 
     [Test]
