@@ -139,6 +139,15 @@ public sealed class ChangeSearchTests
     }
 
     [Test]
+    public void Merged_TwoSettingsWithOneSentence_KeepsBoth()
+    {
+        Change[] settings =
+            [new BrokerSetting("num.io.threads", "9", "Tune it."), new BrokerSetting("num.network.threads", "9", "Tune it.")];
+
+        Assert.That(Change.Merged(settings).Parts, Is.EqualTo(settings));
+    }
+
+    [Test]
     public void Merged_TwoNumbersOfReplicas_HasTheHigherOfEach()
     {
         var merged = Change.Merged(

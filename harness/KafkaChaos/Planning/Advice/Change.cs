@@ -51,7 +51,7 @@ internal abstract record Change(string Remedy, string Label)
             parts = parts.ConvertAll(part => part is ReplicaCount ? highest : part);
         }
 
-        return Of(parts.DistinctBy(part => part.Remedy));
+        return Of(parts.Distinct());
     }
 
     public virtual Topology Apply(Topology topology) => topology;
