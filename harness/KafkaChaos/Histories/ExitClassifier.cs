@@ -27,6 +27,8 @@ internal enum ExitCause
 /// <summary>Tells the exits that the cluster is to blame for from those that the host or a fault caused.</summary>
 internal static class ExitClassifier
 {
+    public const long KilledBySigkill = 137;
+
     // Docker and the shell use 125 to 127, and a signal gives 128 plus its number.
     private const long FirstForeignCode = 125;
 

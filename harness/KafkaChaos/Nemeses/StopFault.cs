@@ -7,8 +7,6 @@ namespace KafkaChaos.Nemeses;
 /// <summary>Has the processes of its nodes shut down: a broker gives its leaderships away first.</summary>
 internal sealed class StopFault(HeldDiskFaults disks, Recorder recorder)
 {
-    private const long KilledBySignal = 137;
-
     private static TimeSpan MemberPatience { get; } = TimeSpan.FromSeconds(60);
 
     // Without a quorum to permit it, a broker shuts down after 5 minutes (BrokerServer.shutdown), and closes its logs then.
@@ -30,7 +28,7 @@ internal sealed class StopFault(HeldDiskFaults disks, Recorder recorder)
         var (sent, patience) = (recorder.Now, grace ?? (node.Node.Kind == NodeKind.ZooKeeper ? MemberPatience : KafkaPatience));
         await disks.StopAsync(step, node, patience, token);
         var state = await node.StateAsync(token);
-        var killed = state.ExitCode == KilledBySignal;
+        var killed = state.ExitCode == ExitClassifier.KilledBySigkill;
         if (state.Running || (killed && grace is null))
         {
             var seen = state.Running ? "its process runs on" : $"it did not shut down within {Durations.WholeSeconds(patience)} and was killed; where that is what you want to see, give the step a grace period";

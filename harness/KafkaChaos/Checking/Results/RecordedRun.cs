@@ -66,7 +66,7 @@ public sealed record RecordedRun(Scenario Scenario, History History, IReadOnlyDi
             [
                 .. Scenario.NotChecked, .. Unwritten.Of(Scenario), .. Unwritten.BesideTwins(trial),
                 .. UnknownPlaces.Of(topology), .. ObserverReplicas.LeftOut(topology), .. RunLimits.LeftOut(topology),
-                .. RunLimits.OfQuorum(topology, History.Of<RunStarted>().Any(run => run.Format >= FirstFormatWithDynamicQuorums)),
+                .. RunLimits.OfQuorum(topology, History.Format >= FirstFormatWithDynamicQuorums),
             ],
         };
     }

@@ -6,13 +6,12 @@ namespace KafkaChaos.Checking;
 /// <summary>The shutdowns that ended in SIGKILL, because their grace period was over.</summary>
 internal static class ForcedStops
 {
-    private const long KilledBySignal = 137;
-
     public static IEnumerable<FaultApplied> All(Trial trial) =>
         from stop in trial.Faults.EffectsOf(kind => kind.Fault == Fault.Stop)
         let time = new Span(stop.Sent, stop.Seen + Timeline.ClockTolerance)
         where Timeline.Of(trial).Exits.Any(exit =>
-            exit is { ExitCode: KilledBySignal, OomKilled: not true } && exit.Node == stop.Node && time.Contains(exit.At))
+            exit is { ExitCode: ExitClassifier.KilledBySigkill, OomKilled: not true }
+            && exit.Node == stop.Node && time.Contains(exit.At))
         select stop;
 
     /// <summary>The nodes that a step killed in this way.</summary>

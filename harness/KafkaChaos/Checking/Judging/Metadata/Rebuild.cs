@@ -51,7 +51,7 @@ internal static class Rebuild
             return fact;
         }
 
-        var isProved = timeline.SeenThrough || timeline.HadTime(done, QuorumRebuilt.WritesReturnWithin - Timeline.ClockTolerance);
+        var isProved = timeline.HadTime(done, QuorumRebuilt.WritesReturnWithin - Timeline.ClockTolerance);
 
         // A busy machine delays clients, but takes no leader from a partition.
         var leaderless = timeline.Partitions.Count(partition => timeline.StateAt(partition, unaided) is { Leader: < 0 });
