@@ -82,7 +82,7 @@ internal static class CheckBenchmark
     private static Judgement Judged(History history)
     {
         var judgement = Judge.Of(Trials.Prepare(SyntheticHistory.Scenario, history).Trial);
-        return judgement.Findings.First(finding => finding.Property == "lost").Verdict == Verdict.Passed
+        return judgement.Findings.First(finding => finding.Property == Lost.Property).Verdict == Verdict.Passed
             ? judgement
             : throw new InvalidOperationException("the history of the benchmark lost a record");
     }

@@ -22,7 +22,7 @@ internal sealed record SignalRun(string Scenario, string Fault, bool IsKRaft, IR
     /// <param name="run">With a fault, and watched.</param>
     public static SignalRun Of(string fault, RecordedRun run)
     {
-        var figures = run.Judge().Findings.Where(finding => finding.Property is "availability" or "lost").SelectMany(finding => finding.Figures).ToList();
+        var figures = run.Judge().Findings.Where(finding => finding.Property is Availability.Property or Checking.Lost.Property).SelectMany(finding => finding.Figures).ToList();
         var (from, raised) = (FaultSpan.All(run.History)[0].From, run.History.Of<AlertRaised>().ToList());
         return new(
             run.Scenario.Name,

@@ -32,7 +32,7 @@ internal sealed record Proof(bool Holds, string Seen)
     public static Proof OfPartitionLeaders(Judgement run)
     {
         var partitions = run.Partitions;
-        return Tested(run, "leaders", new(partitions.LeftWithoutLeader.Count == 0, $"{partitions}"));
+        return Tested(run, Leaders.Property, new(partitions.LeftWithoutLeader.Count == 0, $"{partitions}"));
     }
 
     public static Proof OfProducers(Judgement run, TimeSpan? limit)

@@ -25,7 +25,10 @@ internal sealed record ClientComparison(BatchItem Item, IReadOnlyList<Contender>
 {
     // If one of these is in doubt, so are the pauses or the counts that advice would rest on.
     private static readonly string[] Foundation =
-        ["completed", "bite", "harness", "recording", "availability", "lost", "duplicated", "reordered"];
+    [
+        Completed.Property, Bite.Property, Harness.Property, Recording.Property, Availability.Property,
+        Lost.Property, AnomalyIds.Duplicated, AnomalyIds.Reordered,
+    ];
 
     /// <returns>Null if no producer came to write.</returns>
     public async Task<ClientTable?> ReadAsync(BatchResult result, CancellationToken cancellationToken)
@@ -50,7 +53,7 @@ internal sealed record ClientComparison(BatchItem Item, IReadOnlyList<Contender>
 
         var doubt = judgement.Findings.FirstOrDefault(finding =>
             (finding.Verdict == Verdict.Inconclusive && Foundation.Contains(finding.Property))
-            || (finding.Verdict != Verdict.Passed && finding.Property == "producer"));
+            || (finding.Verdict != Verdict.Passed && finding.Property == Producer.Property));
         var failovers = LeaderElections.All(trial).SelectMany(loss => loss.Failovers).ToList();
         var hasFailedOver = failovers.Count > 0 && failovers.TrueForAll(failover => failover is { NewLeader: not null, NeededUndo: false });
         var libraries = Contenders.Where(contender => tallies.ContainsKey(contender.Name)).GroupBy(contender => contender.Library);

@@ -71,7 +71,7 @@ internal static class ComparisonWords
     /// <summary>What got worse, a sentence each: every check, and the first figures.</summary>
     public static IEnumerable<string> Worse(Comparison comparison)
     {
-        var checks = comparison.Checks.Select(check => $"The check {Checking.CheckTitles.WithId(check.Property)} failed in {check.Failed} of {Plurals.Count(check.Runs, "run")} {check.Group}, and in {check.FailedBefore} of {check.RunsBefore} before: {check.Statement}");
+        var checks = comparison.Checks.Select(check => $"The check {Checking.Property.TitleWithId(check.Property)} failed in {check.Failed} of {Plurals.Count(check.Runs, "run")} {check.Group}, and in {check.FailedBefore} of {check.RunsBefore} before: {check.Statement}");
         var figures = comparison.Rows.SelectMany(row => row.Cells.Index().Where(cell => cell.Item.Trend == Trend.Worse).Select(cell =>
             $"{row.Name}: {Amount(row, row.Cells[0].Median)} before, {Amount(row, cell.Item.Median)} {comparison.Groups[cell.Index].Label} ({Change(row, cell.Item)}; more than {Amount(row, cell.Item.Threshold)} counts)")).ToList();
         return [.. checks, .. figures.Take(MostFigures), .. figures.Count > MostFigures ? [$"{figures.Count - MostFigures} more in the table"] : Array.Empty<string>()];

@@ -23,7 +23,7 @@ internal static class CheckTally
         var untested = others.Count(finding => finding.NotTested);
         var passed = judgement.Findings.Count(finding => finding.HasPassed);
 
-        var names = string.Join(", ", failed.Count <= MaxTitles ? failed.Select(CheckTitles.Of) : failed);
+        var names = string.Join(", ", failed.Count <= MaxTitles ? failed.Select(Property.TitleOf) : failed);
         string?[] counts =
         [
             $"{(failed.Count == 0 ? Count(passed, "check") : Count(passed))} passed",

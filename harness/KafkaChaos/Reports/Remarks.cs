@@ -45,7 +45,7 @@ internal static class Remarks
     // These checks run only if the scenario is about them. An overload or a topic's outage is the damage that is told anyway.
     private static bool IsAnswer(Finding finding, Judgement judgement) => finding.Property switch
     {
-        "restarts" or Rebuild.Property or DataRecovery.Property or LockSafety.Property => true,
+        Restarts.Property or Rebuild.Property or DataRecovery.Property or LockSafety.Property => true,
         StaleLeader.Property or ServiceAnswers.Property => true,
         Capacity.Property or TopicAvailability.Property or TopicOffsets.Property => judgement.Outage is null,
         _ => false,
@@ -61,7 +61,7 @@ internal static class Remarks
         var titles = judgement.NotTested
             .Where(finding => !isOfService || !finding.IsSkipped || finding.Property == ServiceRisk.Property)
             .OrderBy(finding => finding.IsSkipped)
-            .Select(finding => CheckTitles.Of(finding.Property))
+            .Select(finding => Property.TitleOf(finding.Property))
             .Distinct()
             .ToList();
         if (titles.Count > 0)

@@ -72,8 +72,8 @@ public static class VerdictConsole
     }
 
     private static string Line(IReadOnlyList<Finding> same) => same is [var only]
-        ? $"{CheckTitles.WithId(only.Property)}: {only.Statement}"
-        : $"{string.Join(", ", same.Select(finding => CheckTitles.WithId(finding.Property)).Distinct())}: {same[0].Cause}{(same[0].Remedy is { } remedy ? $" {remedy}" : "")}";
+        ? $"{Property.TitleWithId(only.Property)}: {only.Statement}"
+        : $"{string.Join(", ", same.Select(finding => Property.TitleWithId(finding.Property)).Distinct())}: {same[0].Cause}{(same[0].Remedy is { } remedy ? $" {remedy}" : "")}";
 
     private static Table Table(IEnumerable<Finding> findings)
     {
@@ -82,7 +82,7 @@ public static class VerdictConsole
         foreach (var finding in findings)
         {
             table.AddRow(
-                new Text(Printable.Line(CheckTitles.Of(finding.Property))),
+                new Text(Printable.Line(Property.TitleOf(finding.Property))),
                 VerdictWords.Of(finding),
                 Seen(finding));
         }
@@ -92,7 +92,7 @@ public static class VerdictConsole
 
     private static Rows Stacked(IEnumerable<Finding> findings) => new(findings.SelectMany(finding => new IRenderable[]
     {
-        new Columns(VerdictWords.Of(finding), new Text(Printable.Line(CheckTitles.Of(finding.Property)))) { Expand = false },
+        new Columns(VerdictWords.Of(finding), new Text(Printable.Line(Property.TitleOf(finding.Property)))) { Expand = false },
         new Padder(Seen(finding), new Padding(2, 0, 0, 0)),
     }));
 

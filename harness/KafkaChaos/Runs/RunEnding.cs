@@ -19,7 +19,7 @@ internal sealed class RunEnding(Scenario scenario, IPlatform platform, Recorder 
     /// <summary>Writes a page that says that there is no verdict yet. It stays where the machine dies with the run.</summary>
     public Task BeginReportsAsync() => KeepReportsAsync(recorder.Snapshot(), new Judgement(Verdict.Inconclusive, platform.Run, scenario.Name, scenario.Question,
     [
-        FindingText.Inconclusive("completed", "The run has not ended, or its machine went down.") with { Remedy = "If it does not run any more, run the scenario again." },
+        FindingText.Inconclusive(Completed.Property, "The run has not ended, or its machine went down.") with { Remedy = "If it does not run any more, run the scenario again." },
     ]));
 
     /// <param name="keep">Whether the cluster shall stay if the run did not pass, or was watched: then there is something to look at.</param>

@@ -39,14 +39,19 @@ public sealed class PropertyTests
     }
 
     [Test]
-    public void EveryKeyOfWhatIsExpectedIsOfOneRow()
+    public void Expectations_EveryKey_AsksARowForItsTest()
     {
         var keys = Keys(new ExpectationReader(), "").ToList();
-        var rows = Property.All.Select(property => property.Expectation).OfType<string>().ToList();
-        Assert.That(keys, Has.Member("producer.lost"));
-        Assert.That(keys.Where(key => rows.Count(row => key.StartsWith(row, StringComparison.Ordinal)) != 1), Is.Empty, "keys without a row");
-        Assert.That(rows.Where(row => !keys.Exists(key => key.StartsWith(row, StringComparison.Ordinal))), Is.Empty, "rows without a key");
+        var requested = Property.All.SelectMany(check => check.Requests, (_, request) => request.Key).OfType<string>().ToList();
+
+        // The checks of the first two prove their tests by themselves, and may-stop only allows an outage.
+        Assert.That(keys.Except(requested), Is.EquivalentTo((string[])["alerts", "capacity", "may-stop"]));
+        Assert.That(requested.Except(keys), Is.EqualTo((string[])["quorum.elected-within"]), "quorum may be a word or a map");
     }
+
+    [Test]
+    public void Ranks_OfAllChecks_HaveNoTies() =>
+        Assert.That(Property.All.Select(check => check.Rank).Where(rank => rank != CheckRank.Unranked), Is.Unique);
 
     [Test]
     public void ACheckerThatBreaksIsNamedAsItsProperty()

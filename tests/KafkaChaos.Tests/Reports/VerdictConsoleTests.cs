@@ -97,12 +97,11 @@ public sealed class VerdictConsoleTests
         Assert.That(Written(90, Judgement([.. Enumerable.Repeat(Quorum, 18)]), 0), Does.EndWith("\nPASSED  18 checks passed  (exit code 0)\n"));
 
     [Test]
-    public void Titles_OfAllChecks_AreDistinctAndBelongToAnId()
+    public void Titles_OfAllChecks_AreDistinct()
     {
         var ids = Property.All.Select(check => check.Name).ToList();
 
-        Assert.That(ids.Select(CheckTitles.Of), Is.Unique);
-        Assert.That(CheckTitles.ById.Keys, Is.SubsetOf(ids));
+        Assert.That(ids.Select(Property.TitleOf), Is.Unique);
     }
 
     [Test]

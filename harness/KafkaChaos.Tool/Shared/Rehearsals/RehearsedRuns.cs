@@ -70,7 +70,7 @@ internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> run
     }
 
     private static long? LostIn(BatchEntry entry) => (entry.Runs is [.., { Judgement: { } judgement }] ? judgement.Findings : [])
-        .Where(finding => finding.Property == "lost")
+        .Where(finding => finding.Property == Checking.Lost.Property)
         .SelectMany(finding => finding.Figures)
         .Where(figure => figure.Id == FigureIds.LostRecords)
         .Select(figure => (long?)figure.Value)

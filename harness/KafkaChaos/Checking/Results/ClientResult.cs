@@ -43,10 +43,10 @@ public sealed class ClientResult
     internal static Dictionary<string, ClientResult> OfProducers(ResultScope scope)
     {
         const string Subject = "the producers";
-        scope.RequireConclusive(Subject, "availability");
+        scope.RequireConclusive(Subject, Availability.Property);
 
         // A producer that gave up sends nothing more, so its pauses would look short.
-        scope.RequirePassed(Subject, "producer");
+        scope.RequirePassed(Subject, Producer.Property);
         var writers = ProducerPauses.Of(scope.Trial, out var whyNone);
         if (whyNone is not null)
         {
@@ -69,10 +69,10 @@ public sealed class ClientResult
     internal static Dictionary<string, ClientResult> OfGroups(ResultScope scope)
     {
         const string Subject = "the consumer groups";
-        scope.RequireConclusive(Subject, "consumer-delay");
+        scope.RequireConclusive(Subject, ConsumerDelay.Property);
 
         // A record that never arrived has no delay, so the others would understate the wait.
-        scope.RequirePassed(Subject, "consumer", "undelivered");
+        scope.RequirePassed(Subject, ConsumerActivity.Property, Undelivered.Property);
         var groups = Consumption.Of(scope.Trial).Delays.GroupBy(delays => delays.Reader.Name).ToList();
         if (groups.Count == 0)
         {

@@ -11,7 +11,7 @@ public sealed class ControllerResult
     internal ControllerResult(ResultScope scope)
     {
         _scope = scope;
-        scope.RequireConclusive(Subject, "controller");
+        scope.RequireConclusive(Subject, Controller.Property);
         _outcomes = [.. ControllerOutcome.All(scope.Trial).Where(outcome => scope.Includes(outcome.Loss))];
         if (_outcomes.Count == 0)
         {

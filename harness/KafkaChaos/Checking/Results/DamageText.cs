@@ -57,7 +57,7 @@ internal sealed class DamageText(Trial trial)
             // However many there are, the longest of each kind is among those that are kept.
             var kept = stalls.DistinctBy(explained => explained.Stall.Kind).Union(stalls).Take(RunImpact.MostStalls);
             var reason = losses.Reason ?? OutageReason;
-            var change = StepAdvice.Best(trial, reason?.Trail, reason?.Change);
+            var change = new AdviceChooser(trial).Choose(reason?.Trail, reason?.Change);
             return new RunImpact
             {
                 AcknowledgedRecords = ledger.Acknowledged + prefilled.Sum(partition => partition.Fill.Records),

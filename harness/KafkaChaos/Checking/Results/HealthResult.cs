@@ -24,7 +24,7 @@ public sealed class HealthResult
     {
         get
         {
-            _scope.RequireConclusive("the time of a stale leader", "quorum-leadership", Checking.StaleLeader.Property);
+            _scope.RequireConclusive("the time of a stale leader", QuorumLeadership.Property, Checking.StaleLeader.Property);
             return _scope.Longest(StaleClaim.All(_scope.Trial).Select(claim => claim.Span));
         }
     }

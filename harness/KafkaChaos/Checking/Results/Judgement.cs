@@ -123,7 +123,7 @@ public sealed record Judgement(
         get
         {
             var losses = Findings.Where(finding =>
-                finding.Property == "lost"
+                finding.Property == Lost.Property
                     && finding.Figures.Any(figure => figure is { Id: FigureIds.LostRecords, Value: > 0 }));
             var sentences = losses.Select(finding => finding.Statement).Append(Outage).OfType<string>().ToList();
             return Verdict == Verdict.Passed && sentences.Count > 0 ? string.Join(' ', sentences) : null;

@@ -10,7 +10,7 @@ public sealed class PartitionsResult
     internal PartitionsResult(ResultScope scope)
     {
         _scope = scope;
-        scope.RequireConclusive(Subject, "leaders", "leaders-at-end");
+        scope.RequireConclusive(Subject, Leaders.Property, LeadersAtEnd.Property);
         if (scope.Timeline.Partitions.Count == 0)
         {
             throw scope.NotMeasured(Subject, "The topology has no topics.");

@@ -13,19 +13,17 @@ internal sealed class PredictedLoss(Trial trial, bool isCertain)
     private readonly Dictionary<(int Step, string Topic, Acks Acks), bool> _known = [];
 
     /// <summary>Says so in their findings, if the scenario asks whether a layout survives.</summary>
-    /// <param name="trial">As it was judged.</param>
-    /// <param name="findings">Of all checks.</param>
-    /// <param name="check">Runs a check once more.</param>
-    public static IReadOnlyList<Finding> Mark(
-        Trial trial, IReadOnlyList<Finding> findings, Func<IChecker, Trial, IEnumerable<Finding>> check)
+    public static IReadOnlyList<Finding> Mark(Trial trial, IReadOnlyList<Finding> findings)
     {
-        var predicted = trial.Scenario.Expect.RecoversByItself ? Of(trial, findings, check, isCertain: false) : [];
+        var predicted = trial.Scenario.Expect.RecoversByItself ? Of(trial, findings, isCertain: false) : [];
         return [.. findings.Select(finding => predicted.Contains(finding) ? LostWords.AsPredicted(finding) : finding)];
     }
 
-    /// <summary>The findings that failed only by such a loss.</summary>
-    public static IReadOnlyList<Finding> Of(
-        Trial trial, IReadOnlyList<Finding> findings, Func<IChecker, Trial, IEnumerable<Finding>> check, bool isCertain)
+    /// <summary>The findings that failed, but not only by a loss that the plan is sure of.</summary>
+    public static IReadOnlyList<Finding> Unpredicted(Trial trial, IReadOnlyList<Finding> findings) =>
+        [.. findings.Where(finding => finding.Verdict == Verdict.Failed).Except(Of(trial, findings, isCertain: true))];
+
+    private static List<Finding> Of(Trial trial, IReadOnlyList<Finding> findings, bool isCertain)
     {
         var failed = findings.Where(finding => finding.Verdict == Verdict.Failed).ToList();
         if (!failed.Exists(finding => finding.Property == Lost.Property) || !new PredictedLoss(trial, isCertain).PredictsAll())
@@ -37,8 +35,8 @@ internal sealed class PredictedLoss(Trial trial, bool isCertain)
         var allowing = trial with { Expect = trial.Expect with { Lost = new Limit<long>(Comparison.AtLeast, 0) } };
         return failed.FindAll(finding => !StillFails(finding.Property));
 
-        bool StillFails(string id) => Property.All.FirstOrDefault(property => property.Name == id) is not { } known
-            || check(known.Checker, allowing).Any(again => again.Property == id && again.Verdict == Verdict.Failed);
+        bool StillFails(string id) => Property.Named(id) is not { } known
+            || CheckRunner.Run(known.Checker, allowing).Any(again => again.Property == id && again.Verdict == Verdict.Failed);
     }
 
     /// <summary>Whether the loss of every record that is gone is predicted for the fault that took it.</summary>

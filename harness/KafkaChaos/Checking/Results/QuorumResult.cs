@@ -37,7 +37,7 @@ public sealed class QuorumResult
             }
 
             // A quorum can also stop after its first write.
-            _scope.RequirePassed(Subject, "quorum-windows");
+            _scope.RequirePassed(Subject, QuorumWindows.Property);
             return true;
         }
     }
@@ -60,7 +60,7 @@ public sealed class QuorumResult
     {
         get
         {
-            _scope.RequireConclusive("the quorum's elections", "quorum-leadership");
+            _scope.RequireConclusive("the quorum's elections", QuorumLeadership.Property);
             return [.. AllElections(_scope.Timeline).Where(election => _scope.Includes(election.At))];
         }
     }

@@ -12,7 +12,8 @@ public sealed class RecordsResult
     {
         _scope = scope;
         _ = scope.Trial.Scenario.Load ?? throw scope.NotMeasured(Subject, "The scenario has no load.");
-        scope.RequireConclusive(Subject, "lost", "unseen", "lost-on-disk", "duplicated", PrefillCheck.Property);
+        scope.RequireConclusive(
+            Subject, Checking.Lost.Property, Unseen.Property, LostOnDisk.Property, AnomalyIds.Duplicated, PrefillCheck.Property);
         scope.RequireAllRead(Subject);
         _ledger = Ledger.Of(scope.Trial.History);
     }
@@ -37,7 +38,7 @@ public sealed class RecordsResult
 
     /// <summary>How many are in the log more than once, even if their producer has no idempotence.</summary>
     /// <remarks>Those that KafkaChaos's own producer duplicated by librdkafka's known defect don't count.</remarks>
-    public long Duplicated => _scope.WasChecked("duplicated")
+    public long Duplicated => _scope.WasChecked(AnomalyIds.Duplicated)
         ? CountDuplicates()
         : throw _scope.NotMeasured("the duplicates", "They are counted only at the end of the run.");
 

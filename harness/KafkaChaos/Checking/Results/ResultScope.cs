@@ -5,9 +5,6 @@ namespace KafkaChaos.Checking;
 /// <summary>The part of a run that results are about: all of it, or one fault. It refuses what is in doubt.</summary>
 internal sealed class ResultScope
 {
-    // Every value rests on these, even if another check has failed the run.
-    private static readonly string[] Foundation = ["completed", "bite", "harness", "software", "recording"];
-
     private readonly Judgement _judgement;
 
     public ResultScope(Trial trial, Judgement judgement)
@@ -19,7 +16,7 @@ internal sealed class ResultScope
             throw new InvalidOperationException($"The run is inconclusive, so it has no results.\n{judgement}");
         }
 
-        RequireConclusive("the run", Foundation);
+        RequireConclusive("the run", [.. Property.With(CheckTraits.Foundation).Select(check => check.Name)]);
     }
 
     private ResultScope(ResultScope run, int step, Span window) =>

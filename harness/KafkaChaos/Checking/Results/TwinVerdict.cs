@@ -22,7 +22,7 @@ internal static class TwinVerdict
 
         var note = $"This leaves out the predicted damage of {Names.Some([.. twins])}.";
         var milder = judge(rest).Findings
-            .Select(finding => Judge.Unlined(finding) with { Statement = $"{finding.Statement} {note}" })
+            .Select(finding => CheckRunner.WithoutLines(finding) with { Statement = $"{finding.Statement} {note}" })
             .ToLookup(finding => finding.Property);
         List<Finding> findings =
         [

@@ -3,37 +3,28 @@ namespace KafkaChaos.Checking;
 /// <summary>Turns a pass for which nothing was at risk into "not tested".</summary>
 internal static class Untested
 {
-    // The other checks prove by themselves what they need, or judge the test and not the cluster.
-    private static readonly Dictionary<string, PassNeed> NeedsByCheck = ByCheck(
-        (PassNeed.ClusterFault, ["leaders-at-end", "double-leadership"]),
-        (PassNeed.Stress,
-        [
-            "quorum-windows", ElectionCount.Property, "lost", "moved", "inconsistent-offsets", "phantom",
-            ReplicaAgreement.Property, PrefillCheck.Property,
-        ]),
-        (PassNeed.VoterFault, ["quorum-leadership", "session-reads"]),
-        (PassNeed.WriteBeforeVoterFault, ["znode-loss", "metadata-loss", ZnodeAgreement.Property]),
-        (PassNeed.DeposedLeader, [StaleLeader.Property]),
-        (PassNeed.Contention, [LockSafety.Property]),
-        (PassNeed.ControllerFailover, ["controller"]),
-        (PassNeed.LeaderFailover, ["leaders"]),
-        (PassNeed.Lapse, ["recovery"]),
-        (PassNeed.ChanceOfFalseHealth, [FalseHealth.Property]),
-        (PassNeed.Sends, ["producer", "failed-sends", "availability", "duplicated", "reordered", "aborted-read"]),
-        (PassNeed.OpenTransaction, ["transaction-atomicity"]),
-        (PassNeed.Deliveries,
-        [
-            "consumer", "consumer-delay", "undelivered", "poll-skip", "backward-read", "consumed-lost",
-            "consumed-reordered", "consumed-moved", "consumed-aborted", "consumed-phantom",
-        ]));
-
     private static readonly PassNeed InsideView = new(NeedKind.InsideView, _ => false);
     private static readonly PassNeed Occasion = new(NeedKind.Occasion, _ => false);
 
-    /// <param name="trial">The run.</param>
-    /// <param name="check">One of <see cref="Property.All"/>.</param>
-    /// <param name="findings">All that the check found.</param>
-    /// <returns>What stands in their place.</returns>
+    public static IReadOnlyList<Finding> MarkAll(Trial trial, List<IChecker> chosen, IReadOnlyList<Finding> findings)
+    {
+        if (!Exposure.MustBeProved(trial.History))
+        {
+            return findings;
+        }
+
+        // A check that can't judge this kind of history may still have a stated expectation.
+        var leftOut = Property.Of(trial).Where(check => !chosen.Contains(check.Checker));
+        var checks = Property.All.Except(leftOut).ToList();
+        var byCheck = findings.ToLookup(finding => finding.Property);
+        return
+        [
+            .. checks.SelectMany(check => CheckRunner.Guard(check.Name, () => Mark(trial, check, [.. byCheck[check.Name]]))),
+            .. findings.Where(finding => !checks.Exists(check => check.Name == finding.Property)),
+        ];
+    }
+
+    /// <returns>What stands in place of all that one check found.</returns>
     public static IReadOnlyList<Finding> Mark(Trial trial, Property check, IReadOnlyList<Finding> findings)
     {
         // What failed was tested, and what is inconclusive claims nothing.
@@ -42,20 +33,19 @@ internal static class Untested
             return findings;
         }
 
-        var required = RunAnalysis.PartOf(trial, run => RequiredTest.Of(run.Scenario).ToLookup(test => test.Check));
         List<Finding> missed =
         [
-            .. from test in required[check.Name]
+            .. from test in check.Requests.SelectMany(request => request.TestsIn(trial.Scenario))
                let unmet = Unmet(trial, check, test, isSilent: findings.Count == 0)
                where unmet is not null
-               select PassNeedWords.Missed(test, unmet, trial),
+               select PassNeedWords.Missed(check.Name, test, unmet, trial),
         ];
-        if (findings.Count == 0 || NeedsByCheck.GetValueOrDefault(check.Name) is not { } need || need.IsMet(trial))
+        if (findings.Count == 0 || check.Need.IsMet(trial))
         {
             return [.. findings, .. missed];
         }
 
-        return missed.Count > 0 ? missed : [PassNeedWords.Skipped(findings, need)];
+        return missed.Count > 0 ? missed : [PassNeedWords.Skipped(findings, check.Need)];
     }
 
     /// <returns>Null if the test took place.</returns>
@@ -68,7 +58,4 @@ internal static class Untested
 
         return test.Needs.FirstOrDefault(need => !need.IsMet(trial)) ?? (isSilent && !test.MayBeSilent ? Occasion : null);
     }
-
-    private static Dictionary<string, PassNeed> ByCheck(params (PassNeed Need, string[] Checks)[] rows) =>
-        rows.SelectMany(row => row.Checks, (row, check) => KeyValuePair.Create(check, row.Need)).ToDictionary();
 }

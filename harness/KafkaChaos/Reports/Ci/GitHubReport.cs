@@ -33,7 +33,7 @@ internal static class GitHubReport
     public static IEnumerable<string> Annotations(Judgement judgement) =>
         from finding in judgement.Findings
         where finding.Verdict != Verdict.Passed
-        select Annotation(finding.Verdict == Verdict.Failed, $"{judgement.Scenario}: {CheckTitles.WithId(finding.Property)}", new[] { VerdictWords.Statement(finding), finding.Cause, finding.Remedy }.OfType<string>());
+        select Annotation(finding.Verdict == Verdict.Failed, $"{judgement.Scenario}: {Checking.Property.TitleWithId(finding.Property)}", new[] { VerdictWords.Statement(finding), finding.Cause, finding.Remedy }.OfType<string>());
 
     /// <summary>One annotation for each scenario that may need somebody, the worst first: the runner shows only the first ten.</summary>
     public static IEnumerable<string> Annotations(BatchResult batch) =>
@@ -60,7 +60,7 @@ internal static class GitHubReport
         if (open.Count > 0)
         {
             text.Append("\n| Check | Verdict | What was seen |\n|---|---|---|\n");
-            open.ForEach(finding => text.Append($"| {Markdown.Text(CheckTitles.WithId(finding.Property))} | {VerdictWords.Word(finding)} | {Markdown.Text(finding.Statement)} |\n"));
+            open.ForEach(finding => text.Append($"| {Markdown.Text(Checking.Property.TitleWithId(finding.Property))} | {VerdictWords.Word(finding)} | {Markdown.Text(finding.Statement)} |\n"));
         }
 
         var passed = $"{Plurals.Count(judgement.Findings.Count - open.Count, "check")} passed.";

@@ -16,15 +16,15 @@ internal sealed record MeasuredFigure(string Name, double Value, [property: Json
     // Of several figures of a finding, such as one for each partition, the slowest counts.
     private static readonly (string Property, string Id, string Name, Scale Scale)[] Known =
     [
-        ("lost", FigureIds.LostRecords, "Acknowledged records lost", Scale.Records),
-        ("quorum", FigureIds.QuorumElectionTime, "Quorum accepts writes again", Scale.Recovery),
-        ("quorum", FigureIds.QuorumLeaderSeen, "A new quorum leader was seen", Scale.Recovery),
-        ("quorum-windows", FigureIds.LongestQuorumGap, QuorumGap, Scale.Recovery),
-        ("controller", FigureIds.ControllerElectionTime, "A new controller took over", Scale.Recovery),
-        ("leaders", FigureIds.LeaderElectionTime, "Every partition has a leader again", Scale.Recovery),
-        ("availability", FigureIds.WritePause, "Longest pause of writes to a partition", Scale.Recovery),
-        ("recovery", FigureIds.RecoveryTime, "Everything in sync after the undo", Scale.Recovery),
-        ("consumer-delay", FigureIds.LongestDelivery, "Slowest delivery to a consumer", Scale.Recovery),
+        (Lost.Property, FigureIds.LostRecords, "Acknowledged records lost", Scale.Records),
+        (Quorum.Property, FigureIds.QuorumElectionTime, "Quorum accepts writes again", Scale.Recovery),
+        (Quorum.Property, FigureIds.QuorumLeaderSeen, "A new quorum leader was seen", Scale.Recovery),
+        (QuorumWindows.Property, FigureIds.LongestQuorumGap, QuorumGap, Scale.Recovery),
+        (Controller.Property, FigureIds.ControllerElectionTime, "A new controller took over", Scale.Recovery),
+        (Leaders.Property, FigureIds.LeaderElectionTime, "Every partition has a leader again", Scale.Recovery),
+        (Availability.Property, FigureIds.WritePause, "Longest pause of writes to a partition", Scale.Recovery),
+        (Recovery.Property, FigureIds.RecoveryTime, "Everything in sync after the undo", Scale.Recovery),
+        (ConsumerDelay.Property, FigureIds.LongestDelivery, "Slowest delivery to a consumer", Scale.Recovery),
     ];
 
     /// <summary>All that a run measured of its cluster, in the order in which a run goes.</summary>
@@ -56,7 +56,8 @@ internal sealed record MeasuredFigure(string Name, double Value, [property: Json
             }
         }
 
-        foreach (var one in judgement.Findings.Where(finding => finding.Property == "latency").SelectMany(finding => finding.Figures).Where(one => one.Unit == "ms"))
+        var latencies = judgement.Findings.Where(finding => finding.Property == Latency.Property);
+        foreach (var one in latencies.SelectMany(finding => finding.Figures).Where(one => one.Unit == "ms"))
         {
             yield return new($"Acknowledgement {one.Name}", Amount(one), Scale.Acknowledgement);
         }

@@ -31,7 +31,7 @@ internal static class FindingHtml
     {
         var lines = judgement.Findings
             .Where(finding => finding.IsSkipped)
-            .Select(finding => Line(Html.UntestedMark, $"{CheckTitles.Of(finding.Property)}:", finding))
+            .Select(finding => Line(Html.UntestedMark, $"{Property.TitleOf(finding.Property)}:", finding))
             .ToList();
         var summary = $"{Plurals.Count(lines.Count, "check")} {VerdictWords.NotTested}";
         return lines.Count == 0
@@ -54,7 +54,7 @@ internal static class FindingHtml
     }
 
     // A check of a later version has no meaning here yet.
-    private static string MeaningOf(Finding finding) => Property.All.FirstOrDefault(property => property.Name == finding.Property)?.Meaning ?? finding.Property;
+    private static string MeaningOf(Finding finding) => Property.Named(finding.Property)?.Meaning ?? finding.Property;
 
     private static string Evidence(Evidence evidence) =>
         $"<li>{(evidence.At is { } at ? Html.Moment(FaultBands.Milliseconds(at)) : "<span></span>")}<span>{Html.Text(evidence.Source)}: {Html.Text(evidence.Text)}</span></li>";

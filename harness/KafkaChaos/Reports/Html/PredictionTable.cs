@@ -15,19 +15,19 @@ internal static class PredictionTable
         var failovers = LeaderElections.All(trial).SelectMany(elections => elections.Failovers);
         Timed[] times =
         [
-            new("The quorum has a leader again", "quorum", expect.QuorumElectedWithin, FigureIds.QuorumElectionTime)
+            new("The quorum has a leader again", Checking.Quorum.Property, expect.QuorumElectedWithin, FigureIds.QuorumElectionTime)
             {
                 NeededUndo = standstills.QuorumLosses.Count > 0,
             },
-            new("Every partition has a leader again", "leaders", expect.LeadersElectedWithin, FigureIds.SlowestLeaderElection)
+            new("Every partition has a leader again", Leaders.Property, expect.LeadersElectedWithin, FigureIds.SlowestLeaderElection)
             {
                 NeededUndo = failovers.Any(failover => failover.NeededUndo),
             },
-            new("Every partition takes writes again", "availability", expect.UnavailableAtMost, FigureIds.WritePause)
+            new("Every partition takes writes again", Availability.Property, expect.UnavailableAtMost, FigureIds.WritePause)
             {
                 NeededUndo = standstills.Producers.Count > 0,
             },
-            new("The cluster has recovered", "recovery", expect.RecoveredWithin, FigureIds.RecoveryTime),
+            new("The cluster has recovered", Recovery.Property, expect.RecoveredWithin, FigureIds.RecoveryTime),
         ];
         var rows = string.Concat(times.Select(time => Row(judgement, time)));
         var answer = trial.History.IsWatched ? [] : Plans.Of(trial.Scenario.Name, trial.Scenario.Topology, trial.Scenario.Load?.Acks ?? Acks.All, new PlanScope(false, false)).Answer;

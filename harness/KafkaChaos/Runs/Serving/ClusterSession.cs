@@ -86,7 +86,8 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
 
         var result = await run;
         abort.ThrowIfCancellationRequested();
-        var seen = result.Judgement.Findings.FirstOrDefault(finding => finding.Property == "completed")?.Statement;
+        var seen = result.Judgement.Findings
+            .FirstOrDefault(finding => finding.Property == Checking.Completed.Property)?.Statement;
         throw new EnvironmentException(
             "The cluster didn't get ready.", result.Folder.Path, seen ?? "the run ended", "a cluster that takes records",
             "see the nodes' logs in the run folder");

@@ -14,14 +14,6 @@ internal sealed record RunExcerpt(string ScenarioText, int EarlierSteps, JsonEle
 {
     private const string OnlyAtTheEnd = "Duplicates, lost metadata and the replicas' disks. The final verdict covers them.";
 
-    // These need the whole history, or evidence that is collected when the load has ended.
-    private static readonly string[] FinalChecks =
-    [
-        Recording.Property, ZnodeLoss.Property, ZnodeAgreement.Property, "metadata-loss", "lost-on-disk",
-        "duplicated", "reordered", ReplicaAgreement.Property, LockSafety.Property, PrefillCheck.Property, "alerts",
-        Leftovers.Property,
-    ];
-
     public static RunExcerpt Of(string scenarioText, int earlierSteps, List<HistoryEvent> events) =>
         new(scenarioText, earlierSteps, JsonSerializer.SerializeToElement(events, HistoryFormat.Options));
 
@@ -38,8 +30,9 @@ internal sealed record RunExcerpt(string ScenarioText, int EarlierSteps, JsonEle
 
         // After an upgrade, nodes no longer run the topology's release. That step has proved which one they run.
         var wasUpgraded = whole.Steps.Take(EarlierSteps).Any(step => step.Fault.Replaces());
-        string[] leftOut = wasUpgraded ? [.. FinalChecks, Software.Property] : FinalChecks;
-        var checkers = Property.All.ExceptBy(leftOut, check => check.Name).Select(check => check.Checker).Distinct();
+        var checkers = Property.All.Except(Property.With(CheckTraits.OnlyAtEnd))
+            .Where(check => !wasUpgraded || check.Name != Software.Property)
+            .Select(check => check.Checker);
         var run = new RecordedRun(scenario, history, new Dictionary<string, string>());
         return (run, run.JudgeBy(trial => Checking.Judge.Of(trial, checkers)));
     }

@@ -7,14 +7,15 @@ internal static class ConsumedAnomalies
 {
     /// <summary>Received values that are at no offset any more, whether they were acknowledged or not.</summary>
     /// <remarks>A consumer gets only what every in-sync replica has. If that is gone, somebody acted on nothing.</remarks>
-    public static AnomalyScan Lost { get; } = Scan("consumed-lost", Gone) with { IsExpected = Counted.MayLose };
+    public static AnomalyScan Lost { get; } = Scan(AnomalyIds.ConsumedLost, Gone) with { IsExpected = Counted.MayLose };
 
     /// <summary>Records that a consumer went past, while it had their partition without a change.</summary>
-    public static AnomalyScan PollSkip { get; } = new("poll-skip", Skips) { OfConsumers = true, IsExpected = Counted.MayLose };
+    public static AnomalyScan PollSkip { get; } =
+        new(AnomalyIds.PollSkip, Skips) { OfConsumers = true, IsExpected = Counted.MayLose };
 
     /// <summary>Records that came at or below the offset before them, without a change of the consumer's partitions.</summary>
     public static AnomalyScan BackwardRead { get; } =
-        Scan("backward-read", trial => Odd(trial).Where(delivery => delivery.Handed.Offset <= delivery.Before)) with
+        Scan(AnomalyIds.BackwardRead, trial => Odd(trial).Where(delivery => delivery.Handed.Offset <= delivery.Before)) with
         {
             NeedsFinalRead = false,
             IsExpected = Counted.MayLose,
@@ -22,7 +23,7 @@ internal static class ConsumedAnomalies
 
     /// <summary>A producer session's earlier records that came after a later one, at a higher offset.</summary>
     public static AnomalyScan Reordered { get; } =
-        Scan("consumed-reordered", trial => Odd(trial).Where(delivery => delivery.Behind is not null)) with
+        Scan(AnomalyIds.ConsumedReordered, trial => Odd(trial).Where(delivery => delivery.Behind is not null)) with
         {
             NeedsFinalRead = false,
             LimitIn = LogAnomalies.Reordered.LimitIn,
@@ -30,13 +31,14 @@ internal static class ConsumedAnomalies
         };
 
     /// <summary>Values that were received at one offset, and that the final read found only at another.</summary>
-    public static AnomalyScan Moved { get; } = Scan("consumed-moved", FoundElsewhere) with { IsExpected = Counted.MayLose };
+    public static AnomalyScan Moved { get; } =
+        Scan(AnomalyIds.ConsumedMoved, FoundElsewhere) with { IsExpected = Counted.MayLose };
 
     /// <summary>Received values whose send certainly failed. <see cref="Atomicity"/> judges those of transactions.</summary>
-    public static AnomalyScan Aborted { get; } = Scan("consumed-aborted", OfFailedSends) with { NeedsFinalRead = false };
+    public static AnomalyScan Aborted { get; } = Scan(AnomalyIds.ConsumedAborted, OfFailedSends) with { NeedsFinalRead = false };
 
     /// <summary>Received values that nobody sent.</summary>
-    public static AnomalyScan Phantom { get; } = Scan("consumed-phantom", SentByNobody) with { NeedsFinalRead = false };
+    public static AnomalyScan Phantom { get; } = Scan(AnomalyIds.ConsumedPhantom, SentByNobody) with { NeedsFinalRead = false };
 
     /// <summary>The offsets that a consumer went past. One that came later in the same assignment is a backward read.</summary>
     public static IEnumerable<SkippedRecord> Skips(Trial trial)

@@ -32,7 +32,7 @@ internal enum HeldOutcome
 }
 
 /// <summary>What the quorum did in an episode.</summary>
-internal sealed record HeldQuorumFact(Verdict Verdict, HeldOutcome Outcome, HeldEpisode Episode) : Fact("quorum", Verdict)
+internal sealed record HeldQuorumFact(Verdict Verdict, HeldOutcome Outcome, HeldEpisode Episode) : Fact(Quorum.Property, Verdict)
 {
     /// <summary>Why the machine may be to blame for a loss; null if it isn't.</summary>
     public Excuse? Excuse { get; init; }

@@ -10,36 +10,36 @@ internal static class LogAnomalies
     /// After a log was truncated, a copy may still come in a request that had waited at another broker. So with a loss
     /// that the scenario allows, they are only counted.
     /// </remarks>
-    public static AnomalyScan Moved { get; } = new("moved", MovedRecords) { IsExpected = Counted.MayLose };
+    public static AnomalyScan Moved { get; } = new(AnomalyIds.Moved, MovedRecords) { IsExpected = Counted.MayLose };
 
     /// <summary>Values at more than one offset of a partition, whatever the outcome of their sends.</summary>
     /// <remarks>What KafkaChaos's own producer is proven to have duplicated is not held against the cluster.</remarks>
-    public static AnomalyScan Duplicated { get; } = new("duplicated", DuplicatedRecords)
+    public static AnomalyScan Duplicated { get; } = new(AnomalyIds.Duplicated, DuplicatedRecords)
     {
         LimitIn = expect => expect.Duplicated,
         IsExpected = (trial, session) => Counted.MayRetry(trial, session, trial.Scenario.Expect.Duplicated),
     };
 
     /// <summary>A producer session's later records that are in the log before an earlier one.</summary>
-    public static AnomalyScan Reordered { get; } = new("reordered", ReorderedRecords)
+    public static AnomalyScan Reordered { get; } = new(AnomalyIds.Reordered, ReorderedRecords)
     {
         LimitIn = expect => expect.Reordered,
         IsExpected = (trial, session) => Counted.MayRetry(trial, session, trial.Scenario.Expect.Reordered),
     };
 
     /// <summary>Offsets with two values, by acknowledgements and reads together.</summary>
-    public static AnomalyScan Inconsistent { get; } = new("inconsistent-offsets", trial => Logs(trial).SelectMany(SharedOffsets))
+    public static AnomalyScan Inconsistent { get; } = new(AnomalyIds.InconsistentOffsets, trial => Logs(trial).SelectMany(SharedOffsets))
     {
         // Only the offset of a record that was lost and came back elsewhere has a session.
         IsExpected = (trial, session) => session is not null && Counted.MayLose(trial, session),
     };
 
     /// <summary>Values in the log whose send certainly failed. <see cref="Atomicity"/> judges those of transactions.</summary>
-    public static AnomalyScan AbortedRead { get; } = new("aborted-read", trial =>
+    public static AnomalyScan AbortedRead { get; } = new(AnomalyIds.AbortedRead, trial =>
         Sent(trial, record => record is { Outcome: Outcome.Failed, Found: not null, InTransaction: false }));
 
     /// <summary>Values in the log that nobody sent. <see cref="RecordGaps"/> has those whose sends the history lacks.</summary>
-    public static AnomalyScan Phantom { get; } = new("phantom", trial =>
+    public static AnomalyScan Phantom { get; } = new(AnomalyIds.Phantom, trial =>
         Logs(trial).SelectMany(log => log.Strangers, (log, value) => new PhantomRecord(log, value)));
 
     /// <summary>The records of a session that are in the log before an earlier one.</summary>

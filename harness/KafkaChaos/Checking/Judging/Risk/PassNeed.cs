@@ -38,6 +38,9 @@ internal enum NeedKind
 /// <param name="Client">The producer or consumer that must have met it; null if any will do.</param>
 internal sealed record PassNeed(NeedKind Kind, Func<Trial, bool> IsMet, string? Client = null)
 {
+    /// <summary>Nothing more: the check proves by itself what it needs, or judges the test and not the cluster.</summary>
+    public static PassNeed OwnProof { get; } = new(NeedKind.Occasion, _ => true);
+
     /// <summary>A fault on a voter, the controller, or a broker with a replica.</summary>
     public static PassNeed ClusterFault { get; } =
         new(NeedKind.ClusterFault, trial => trial.IsChangedByOthers || Exposure.Of(trial).ClusterFaults.Count > 0);

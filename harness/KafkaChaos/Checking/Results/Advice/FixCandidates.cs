@@ -89,7 +89,7 @@ internal sealed class FixCandidates(Trial trial, Judgement judgement, CauseTrail
         { Kind: SymptomKind.Loss } => AgainstLoss(),
         { Kind: SymptomKind.Quorum } or { Check: ElectionCount.Property } => PatientVoters(),
         { Kind: not SymptomKind.Check } or { Check: IntakeLimits.Gap } => Timeouts().Concat(LessSafety()),
-        { Check: "duplicated" or "reordered" } => AgainstRetries(),
+        { Check: AnomalyIds.Duplicated or AnomalyIds.Reordered } => AgainstRetries(),
         _ => [],
     };
 

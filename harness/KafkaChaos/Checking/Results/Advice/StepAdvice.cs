@@ -13,32 +13,12 @@ internal sealed class StepAdvice(Trial trial, CauseTrail trail)
     /// <summary>The changes of steps that are worth an experiment.</summary>
     public IEnumerable<Change> Edits => new Change?[] { Wait(), LastStoppedFirst() }.OfType<Change>();
 
-    /// <param name="trial">The run.</param>
-    /// <param name="trail">Of the cause; null if that was not traced.</param>
-    /// <param name="known">What the cause itself suggests.</param>
-    public static Change? Best(Trial trial, CauseTrail? trail, Change? known) =>
-        trail is null || trial.Scenario.Steps.Count == 0 ? known : new StepAdvice(trial, trail).Best(known);
-
-    private Change? Best(Change? known)
-    {
-        if (known is null || known == LimitCauses.KeepLimit)
-        {
-            return Wait() ?? DiskSpace() ?? LastStoppedFirst() ?? Speed() ?? Storage() ?? known;
-        }
-
-        // Patience and resources cost less than more nodes. But records must also be safe from an operator in a hurry.
-        if (trail.LostAt is not null || !known.Parts.Any(part => part is NodeSpread or ReplicaCount))
-        {
-            return known;
-        }
-
-        return (_steps.Count > 1 ? Wait() : null) ?? DiskSpace() ?? (known.IsPlacement ? Speed() : null) ?? known;
-    }
+    public bool HasSeveralSteps => _steps.Count > 1;
 
     // Nobody chooses when a node crashes, so only a shutdown can wait.
     private static bool IsPlanned(FaultAction step) => step.Kind.ShutsDown && step.Fault != Fault.Migrate;
 
-    private Patience? Wait()
+    public Patience? Wait()
     {
         var planned = _steps.FindAll(IsPlanned);
         var crowded = planned.FindAll(step => step.Nodes.Count > 1 && !IsInTurn(step) && !GoesOnWithout(step.Nodes));
@@ -80,7 +60,7 @@ internal sealed class StepAdvice(Trial trial, CauseTrail trail)
         nodes.Count == 0 || new RemedyFinder(trial, _steps[^1].Requested).GoesOnWithout(nodes);
 
     // The replica that went last has the newest records, and may be the only one that can lead.
-    private StepSwap? LastStoppedFirst()
+    public StepSwap? LastStoppedFirst()
     {
         var ends = _steps.FindAll(step => step.Kind.Enters == NodeState.Dead && step.Nodes.Count > 0);
         if (ends is not [_, .., var last] || last.Entries[0].Undo is not { Step: >= 0 } start)
@@ -98,9 +78,9 @@ internal sealed class StepAdvice(Trial trial, CauseTrail trail)
             : null;
     }
 
-    private Change? DiskSpace() => Against(NodeState.Full, _ => Remedies.OwnVolume);
+    public Change? DiskSpace() => Against(NodeState.Full, _ => Remedies.OwnVolume);
 
-    private Change? Speed()
+    public Change? Speed()
     {
         var lostTransaction = trial.History.Of<ProducerFailed>().Any(failed => failed.Failure == ProducerFailure.Unanswered);
         var timeout = lostTransaction ? Remedies.LongerTransactions : null;
@@ -108,7 +88,7 @@ internal sealed class StepAdvice(Trial trial, CauseTrail trail)
             ?? Against(NodeState.Slow, nodes => FactText.Sentences(Remedies.RepairNetwork(nodes), timeout));
     }
 
-    private Change? Storage()
+    public Change? Storage()
     {
         if (_steps.Exists(step => step.Kind.Enters == NodeState.DiskStalled && step.Nodes.Count > 1))
         {

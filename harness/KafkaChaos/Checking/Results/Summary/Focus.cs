@@ -11,7 +11,7 @@ internal sealed record Focus(Span Span, CauseTrail Trail, Stall? Stall)
 
     public static Focus Of(Trial trial, Finding finding, CauseTrail? trail)
     {
-        var kind = KindOf(finding);
+        var kind = Property.Named(finding.Property)?.Stall;
         var when = finding.Fact?.When;
         var candidates = when is null && kind is null ? DamagingStalls.Of(trial).All : StallExplainer.Of(trial).All;
         var stall = candidates
@@ -46,14 +46,4 @@ internal sealed record Focus(Span Span, CauseTrail Trail, Stall? Stall)
         var span = stall?.Stall.Span ?? trail?.LostAt ?? when ?? new Span(timeline.FirstFault ?? TimeSpan.Zero, timeline.End);
         return new(span, trail ?? (stall is null ? new([], []) : new StallGist(stall).Trail), stall?.Stall);
     }
-
-    /// <summary>Who waited if this check fails; null if it is not about a wait.</summary>
-    public static StallKind? KindOf(Finding finding) => finding.Property switch
-    {
-        "availability" or "restarts" or "leaders" => StallKind.Write,
-        "consumer-delay" => StallKind.Read,
-        "quorum" or "quorum-windows" => StallKind.Quorum,
-        ServiceProgress.Property => StallKind.Service,
-        _ => null,
-    };
 }

@@ -1,22 +1,20 @@
 namespace KafkaChaos.Checking;
 
+/// <summary>The place of a failed check among others. The lowest number comes first.</summary>
+internal sealed record CheckRank(int? AmongLosses, int? AmongOutages)
+{
+    public static CheckRank Unranked { get; } = new(null, null);
+
+    /// <summary>What cannot be brought back comes before everything else.</summary>
+    public static CheckRank Loss(int place) => new(place, null);
+
+    /// <summary>A cause comes before its effects, and what clients feel before what only the cluster does.</summary>
+    public static CheckRank Outage(int place) => new(null, place);
+}
+
 /// <summary>Chooses the finding that a summary is about.</summary>
 internal static class LeadFinding
 {
-    // What cannot be brought back comes before everything else.
-    private static readonly string[] Losses =
-    [
-        SplitBrain.Property, ServiceLoss.Property, TopicOffsets.Property, "lost", PrefillCheck.Property, "znode-loss",
-        Atomicity.Property, "metadata-loss", "consumed-lost", "undelivered", UpgradeComparison.Property,
-    ];
-
-    // A cause comes before its effects, and what clients feel before what only the cluster does.
-    private static readonly string[] Outages =
-    [
-        ServiceExits.Property, ServiceProgress.Property, "quorum", "leaders-at-end", "restarts", "availability",
-        "consumer-delay", IntakeLimits.Gap, "leaders", "controller", "recovery", "survival", TopicAvailability.Property,
-    ];
-
     /// <returns>Null if every check passed.</returns>
     public static Finding? Of(Judgement judgement)
     {
@@ -33,10 +31,10 @@ internal static class LeadFinding
 
             // The checks are in an order in which the first doubt explains the later ones.
             Verdict.Inconclusive => worst.FirstOrDefault(),
-            _ => worst.OrderBy(finding => PlaceIn(Losses, finding))
+            _ => worst.OrderBy(finding => RankOf(finding).AmongLosses ?? int.MaxValue)
                 .ThenByDescending(finding => finding.Fact is RebuildFact or RecoveryFact { Case: RecoveryCase.NotReady })
                 .ThenByDescending(finding => finding.Fact?.IsLimitStated == true)
-                .ThenBy(finding => PlaceIn(Outages, finding))
+                .ThenBy(finding => RankOf(finding).AmongOutages ?? int.MaxValue)
                 .FirstOrDefault(),
         };
     }
@@ -46,10 +44,9 @@ internal static class LeadFinding
     public static Finding? LimitBeside(Finding lead, Judgement judgement)
     {
         var broken = judgement.Findings.Where(finding =>
-            finding is { Verdict: Verdict.Failed, Fact.IsLimitStated: true } && Outages.Contains(finding.Property));
-        return Losses.Contains(lead.Property) ? broken.MinBy(finding => PlaceIn(Outages, finding)) : null;
+            finding is { Verdict: Verdict.Failed, Fact.IsLimitStated: true } && RankOf(finding).AmongOutages is not null);
+        return RankOf(lead).AmongLosses is null ? null : broken.MinBy(finding => RankOf(finding).AmongOutages);
     }
 
-    private static int PlaceIn(string[] order, Finding finding) =>
-        Array.IndexOf(order, finding.Property) is >= 0 and var place ? place : order.Length;
+    private static CheckRank RankOf(Finding finding) => Property.Named(finding.Property)?.Rank ?? CheckRank.Unranked;
 }

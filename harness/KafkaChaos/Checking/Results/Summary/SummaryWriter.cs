@@ -1,4 +1,3 @@
-using KafkaChaos.Model;
 using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
@@ -11,8 +10,6 @@ internal sealed class SummaryWriter(Judgement judgement)
     private const int SentenceWords = 36;
     private const int RemedyWords = 36;
     private const int ExampleWords = 20;
-
-    private const string ReadLogs = "Read the nodes' logs in the run folder, beginning with their summary.";
 
     // An analysis that crashed has no impact, and would crash again.
     private readonly Trial? _trial = judgement.Impact is null ? null : judgement.Trial;
@@ -66,7 +63,8 @@ internal sealed class SummaryWriter(Judgement judgement)
             (Verdict.Inconclusive, _) => [brief, displaced?.Gist ?? displaced?.Cause, endedEarly, damage?.Sentence],
 
             // Only the checks of clients say by themselves that those never came back.
-            (_, { IsOpen: true }) when Focus.KindOf(lead) is null or StallKind.Quorum => [opening, damage.Sentence, endedEarly],
+            (_, { IsOpen: true }) when Property.Named(lead.Property)?.Stall is null or StallKind.Quorum =>
+                [opening, damage.Sentence, endedEarly],
             _ => [opening, LeadFinding.LimitBeside(lead, judgement)?.Brief ?? OutageBeside(damage), endedEarly],
         };
     }
@@ -129,10 +127,12 @@ internal sealed class SummaryWriter(Judgement judgement)
 
     private RunSummary Tell(string sentence, Reason? reason, Change? otherChange, Focus? focus)
     {
-        var change = reason?.Change ?? otherChange;
-        change = _trial is null ? change : StepAdvice.Best(_trial, reason?.Trail, change);
+        var chooser = _trial is null ? null : new AdviceChooser(_trial);
+        var suggested = reason?.Change ?? otherChange;
+        var change = chooser?.Choose(reason?.Trail, suggested) ?? suggested;
+        var remedy = change?.Advice ?? chooser?.NextStep(judgement, focus?.Trail) ?? AdviceChooser.ReadLogs;
         var why = reason is null ? null : Brevity.Cut(reason.Gist ?? reason.Cause, Brevity.WhyWords);
-        return new(Brevity.Cut(sentence, SentenceWords), why, Brevity.Cut(change?.Advice ?? WithoutRemedy(focus), RemedyWords))
+        return new(Brevity.Cut(sentence, SentenceWords), why, Brevity.Cut(remedy, RemedyWords))
         {
             Steps = [.. (focus?.Trail.Steps ?? []).Select(step => step + 1).Order()],
             Timeline = focus is null ? [] : IncidentTimeline.Of(_trial!, judgement.Impact!, focus),
@@ -141,37 +141,6 @@ internal sealed class SummaryWriter(Judgement judgement)
             Trail = focus?.Trail,
         };
     }
-
-    private string WithoutRemedy(Focus? focus)
-    {
-        if (judgement.Verdict == Verdict.Inconclusive || _trial is null || judgement.Impact!.Faults.Count == 0)
-        {
-            return ReadLogs;
-        }
-
-        // Only a run on containers can be repeated with a change.
-        var fixes = _trial.History.IsWatched ? [] : new FixCandidates(_trial, judgement, focus?.Trail).All();
-        if (fixes.FirstOrDefault() is { } fix)
-        {
-            var risk = new FixCosts(_trial.Scenario, fix).RisksLoss ? ", which risks a loss of records" : "";
-            return $"No change is sure to help. `{ToolName.Here} explain` can try {fix.Label}{risk}.";
-        }
-
-        // Nobody needs an alert for a shutdown of their own.
-        var first = _trial.Faults.Steps.Where(step => focus?.Trail.Steps.Contains(step.Step) == true)
-            .MinBy(step => step.Kind.ShutsDown);
-        var next = first is null ? ReadLogs : $"An alert on {SignOf(first.Kind)} would have shown step {first.Step + 1} early.";
-        return $"KafkaChaos knows no change to try. {next}";
-    }
-
-    private static string SignOf(FaultKind fault) => fault switch
-    {
-        { Enters: NodeState.Full } => "free disk space",
-        { HoldsDisks: true } => "disk latency",
-        { Enters: NodeState.Unresolved } => "failed DNS lookups",
-        { Enters: NodeState.Slow or NodeState.Isolated } => "TCP retransmissions and request timeouts",
-        _ => "missing nodes and under-replicated partitions",
-    };
 
     private string? Workaround()
     {

@@ -43,19 +43,19 @@ internal static class AnomalyWords
         var (some, are) = ($"{Count(fact.Count)} of {Count(fact.Total)}", Agree(fact.Count, "is", "are"));
         return fact.Property switch
         {
-            "moved" => $"{some} records {are} at a different offset than Kafka acknowledged",
-            "duplicated" => $"{some} records {are} at more than one offset",
-            "reordered" => $"{some} records {are} out of order",
-            "inconsistent-offsets" => $"{some} offsets {are} claimed by two records",
-            "aborted-read" => $"{some} records {are} in the log although their send failed",
-            "phantom" => $"{some} records {are} in the log although nobody sent them",
-            "consumed-lost" => $"{some} received records {are} gone from the log",
-            "poll-skip" => $"Consumers skipped {Count(fact.Count, "record")}",
-            "backward-read" => $"Consumers went back in a partition {Count(fact.Count, "time")} without a rebalance",
-            "consumed-reordered" => $"{some} received records came after a later one of their producer",
-            "consumed-moved" => $"{some} received records {are} at a different offset now",
-            "consumed-aborted" => $"{some} received records came from a failed send",
-            "consumed-phantom" => $"{some} received records came from nobody",
+            AnomalyIds.Moved => $"{some} records {are} at a different offset than Kafka acknowledged",
+            AnomalyIds.Duplicated => $"{some} records {are} at more than one offset",
+            AnomalyIds.Reordered => $"{some} records {are} out of order",
+            AnomalyIds.InconsistentOffsets => $"{some} offsets {are} claimed by two records",
+            AnomalyIds.AbortedRead => $"{some} records {are} in the log although their send failed",
+            AnomalyIds.Phantom => $"{some} records {are} in the log although nobody sent them",
+            AnomalyIds.ConsumedLost => $"{some} received records {are} gone from the log",
+            AnomalyIds.PollSkip => $"Consumers skipped {Count(fact.Count, "record")}",
+            AnomalyIds.BackwardRead => $"Consumers went back in a partition {Count(fact.Count, "time")} without a rebalance",
+            AnomalyIds.ConsumedReordered => $"{some} received records came after a later one of their producer",
+            AnomalyIds.ConsumedMoved => $"{some} received records {are} at a different offset now",
+            AnomalyIds.ConsumedAborted => $"{some} received records came from a failed send",
+            AnomalyIds.ConsumedPhantom => $"{some} received records came from nobody",
             _ => throw new ArgumentOutOfRangeException(nameof(fact), fact.Property, "This anomaly has no words."),
         };
     }
@@ -64,7 +64,8 @@ internal static class AnomalyWords
     {
         var claim = fact.Property switch
         {
-            "duplicated" => $"{Count(fact.Count)} of {Count(fact.Total, "record")} {Agree(fact.Count, "was", "were")} duplicated",
+            AnomalyIds.Duplicated =>
+                $"{Count(fact.Count)} of {Count(fact.Total, "record")} {Agree(fact.Count, "was", "were")} duplicated",
             _ => Claim(fact),
         };
         return fact.Verdict switch
@@ -95,11 +96,11 @@ internal static class AnomalyWords
         var load = trial.Scenario.Load!;
         return fact.Property switch
         {
-            "moved" => LossReasons.Of(
+            AnomalyIds.Moved => LossReasons.Of(
                 trial, fact.Scan.Find(trial).Select(moved => (moved.Log, moved.At, load.AcksOf(moved.Producer!) == Acks.All))),
-            "consumed-lost" => LossReasons.Of(trial, fact.Scan.Find(trial).Select(gone => (gone.Log, gone.At, true))),
-            "duplicated" => Retries(load, fact.Producers) ?? ResentBatches.Of(trial).ReasonOfOthers,
-            "reordered" or "consumed-reordered" => Retries(load, fact.Producers),
+            AnomalyIds.ConsumedLost => LossReasons.Of(trial, fact.Scan.Find(trial).Select(gone => (gone.Log, gone.At, true))),
+            AnomalyIds.Duplicated => Retries(load, fact.Producers) ?? ResentBatches.Of(trial).ReasonOfOthers,
+            AnomalyIds.Reordered or AnomalyIds.ConsumedReordered => Retries(load, fact.Producers),
             _ => null,
         };
     }
@@ -141,8 +142,8 @@ internal static class AnomalyWords
 
     private static string Fate(AnomalyFact fact, SentRecord record) => fact.Property switch
     {
-        "moved" => $"was acknowledged at offset {record.Acknowledged} and read at {record.Found}",
-        "duplicated" => $"is at {record.Copies} offsets, first at {record.Found}",
+        AnomalyIds.Moved => $"was acknowledged at offset {record.Acknowledged} and read at {record.Found}",
+        AnomalyIds.Duplicated => $"is at {record.Copies} offsets, first at {record.Found}",
         _ => $"failed and was read at offset {record.Found}",
     };
 
@@ -167,15 +168,15 @@ internal static class AnomalyWords
         var log = delivery.Log;
         return fact.Property switch
         {
-            "consumed-lost" => delivery.Flaw("is nowhere in the final read", EventSubject.ReadEnd(log.Topic, log.Partition)) with
+            AnomalyIds.ConsumedLost => delivery.Flaw("is nowhere in the final read", EventSubject.ReadEnd(log.Topic, log.Partition)) with
             {
                 Cause = new LossCauses(trial, Timeline.Of(trial)).Of(log, delivery.Handed.At, byAll: true)?.Fault,
             },
-            "backward-read" => delivery.Flaw($"came after offset {delivery.Before}", log.MarkOf(delivery.Before!.Value)),
-            "consumed-reordered" when delivery.Behind is var (offset, sequence) =>
+            AnomalyIds.BackwardRead => delivery.Flaw($"came after offset {delivery.Before}", log.MarkOf(delivery.Before!.Value)),
+            AnomalyIds.ConsumedReordered when delivery.Behind is var (offset, sequence) =>
                 delivery.Flaw($"came after #{sequence} at offset {offset}", log.MarkOf(delivery.Session!, sequence)),
-            "consumed-moved" => delivery.Flaw($"was found at offset {delivery.Sent!.Value.Found} by the final read"),
-            "consumed-aborted" => delivery.Flaw("had failed"),
+            AnomalyIds.ConsumedMoved => delivery.Flaw($"was found at offset {delivery.Sent!.Value.Found} by the final read"),
+            AnomalyIds.ConsumedAborted => delivery.Flaw("had failed"),
             _ => delivery.Flaw("was sent by nobody"),
         };
     }

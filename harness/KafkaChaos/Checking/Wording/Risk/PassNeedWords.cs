@@ -35,7 +35,7 @@ internal static class PassNeedWords
     };
 
     /// <summary>The finding for a test that the scenario asks for.</summary>
-    public static Finding Missed(RequiredTest test, PassNeed need, Trial trial)
+    public static Finding Missed(string check, RequiredTest test, PassNeed need, Trial trial)
     {
         var reason = Explain(need);
         var statement = reason.Cause;
@@ -45,7 +45,7 @@ internal static class PassNeedWords
             reason = reason with { Remedy = $"{reason.Remedy} Or leave out expect.{key}." };
         }
 
-        var finding = FindingText.NotTested(test.Check, statement, isRequired: true);
+        var finding = FindingText.NotTested(check, statement, isRequired: true);
         return finding.For(RunCauses.Of(trial.History) ?? reason) with { Brief = reason.Cause };
     }
 

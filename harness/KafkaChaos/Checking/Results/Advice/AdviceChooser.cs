@@ -1,0 +1,69 @@
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Chooses the advice of a run's findings, impact and summary. Causes and steps only suggest changes.</summary>
+internal sealed class AdviceChooser(Trial trial)
+{
+    public const string ReadLogs = "Read the nodes' logs in the run folder, beginning with their summary.";
+
+    public Finding Advise(Finding finding) => Choose(finding.Trail, finding.Change) is { } best && best != finding.Change
+        ? finding with { Change = best, Remedy = best.Advice }
+        : finding;
+
+    /// <summary>Weighs what a cause suggests against a change of the steps that it rests on.</summary>
+    public Change? Choose(CauseTrail? trail, Change? suggested)
+    {
+        if (trail is null || trial.Scenario.Steps.Count == 0)
+        {
+            return suggested;
+        }
+
+        var steps = new StepAdvice(trial, trail);
+        if (suggested is null || suggested == LimitCauses.KeepLimit)
+        {
+            return steps.Wait() ?? steps.DiskSpace() ?? steps.LastStoppedFirst() ?? steps.Speed() ?? steps.Storage() ?? suggested;
+        }
+
+        // Patience and resources cost less than more nodes. But records must also be safe from an operator in a hurry.
+        if (trail.LostAt is not null || !suggested.Parts.Any(part => part is NodeSpread or ReplicaCount))
+        {
+            return suggested;
+        }
+
+        var wait = steps.HasSeveralSteps ? steps.Wait() : null;
+        return wait ?? steps.DiskSpace() ?? (suggested.IsPlacement ? steps.Speed() : null) ?? suggested;
+    }
+
+    /// <summary>What to do next if no change is known to help.</summary>
+    public string NextStep(Judgement judgement, CauseTrail? trail)
+    {
+        if (judgement.Verdict == Verdict.Inconclusive || judgement.Impact!.Faults.Count == 0)
+        {
+            return ReadLogs;
+        }
+
+        // Only a run on containers can be repeated with a change.
+        var fixes = trial.History.IsWatched ? [] : new FixCandidates(trial, judgement, trail).All();
+        if (fixes.FirstOrDefault() is { } fix)
+        {
+            var risk = new FixCosts(trial.Scenario, fix).RisksLoss ? ", which risks a loss of records" : "";
+            return $"No change is sure to help. `{ToolName.Here} explain` can try {fix.Label}{risk}.";
+        }
+
+        // Nobody needs an alert for a shutdown of their own.
+        var first = trial.Faults.Steps.Where(step => trail?.Steps.Contains(step.Step) == true).MinBy(step => step.Kind.ShutsDown);
+        var next = first is null ? ReadLogs : $"An alert on {SignOf(first.Kind)} would have shown step {first.Step + 1} early.";
+        return $"KafkaChaos knows no change to try. {next}";
+    }
+
+    private static string SignOf(FaultKind fault) => fault switch
+    {
+        { Enters: NodeState.Full } => "free disk space",
+        { HoldsDisks: true } => "disk latency",
+        { Enters: NodeState.Unresolved } => "failed DNS lookups",
+        { Enters: NodeState.Slow or NodeState.Isolated } => "TCP retransmissions and request timeouts",
+        _ => "missing nodes and under-replicated partitions",
+    };
+}
