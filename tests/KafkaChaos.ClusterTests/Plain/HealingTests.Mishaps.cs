@@ -1,4 +1,5 @@
 using KafkaChaos.Clusters;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;

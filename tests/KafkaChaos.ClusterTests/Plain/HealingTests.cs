@@ -1,6 +1,7 @@
 using Confluent.Kafka;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using NUnit.Framework.Interfaces;
 

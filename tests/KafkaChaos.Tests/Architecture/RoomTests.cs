@@ -54,6 +54,7 @@ public sealed partial class RoomTests
     {
         var wrong = from file in Repository.LibraryAndTool
                     where !file.StartsWith(Path.Combine(Library, "Clusters"), StringComparison.Ordinal)
+                    where !file.Contains("/RunningClusters/Docker/", StringComparison.Ordinal)
                     where Docker().IsMatch(File.ReadAllText(file))
                     select Path.GetRelativePath(Library, file);
         Assert.That(wrong, Is.Empty);

@@ -1,5 +1,6 @@
 using Confluent.Kafka;
 using KafkaChaos.Probing;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Probing;

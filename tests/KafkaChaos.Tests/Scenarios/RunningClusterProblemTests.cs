@@ -1,6 +1,6 @@
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
-using KafkaChaos.Tests.Runs.Breaking;
+using KafkaChaos.Tests.Commands;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Scenarios;

@@ -23,6 +23,9 @@ internal sealed record PolledOffset(long Offset, long Timestamp);
 /// <param name="testTopic">The topic of this run.</param>
 internal sealed class TopicPoller(ClusterAccess access, string testTopic) : IDisposable
 {
+    /// <summary>Topics whose names begin with this belong to a run, and not to the team.</summary>
+    public const string RunTopicPrefix = "kafkachaos-";
+
     // librdkafka matches the parts of a request with those of its answer in quadratic time.
     private const int BatchSize = 500;
 
@@ -68,7 +71,7 @@ internal sealed class TopicPoller(ClusterAccess access, string testTopic) : IDis
         return
         [
             .. from topic in metadata.Topics
-               where !topic.Topic.StartsWith(RunningPlatform.TopicPrefix, StringComparison.Ordinal)
+               where !topic.Topic.StartsWith(RunTopicPrefix, StringComparison.Ordinal)
                from partition in topic.Partitions
                let key = new TopicPartition(topic.Topic, partition.PartitionId)
                select new PolledPartition(key, partition.Leader, partition.Replicas, partition.InSyncReplicas),
