@@ -1,5 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using KafkaChaos.Tool.Explain;
+using KafkaChaos.Tool.Explore;
 
 namespace KafkaChaos.Tool;
 

@@ -1,7 +1,7 @@
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
-using KafkaChaos.Tool;
+using KafkaChaos.Tool.Explore;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;

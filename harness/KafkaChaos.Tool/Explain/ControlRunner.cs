@@ -1,7 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>Runs controls within a budget, and decides whether each proves anything.</summary>
 /// <param name="first">The run that they are compared with.</param>

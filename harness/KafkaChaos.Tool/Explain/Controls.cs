@@ -1,6 +1,6 @@
 using static KafkaChaos.Scenarios.YamlEdit;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>A scenario that differs from the first run's in one thing.</summary>
 /// <param name="Kind">What it is for.</param>

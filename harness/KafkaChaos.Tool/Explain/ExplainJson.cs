@@ -1,7 +1,7 @@
 using System.Text.Json;
 using KafkaChaos.Checking;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>The result of <c>explain</c> for programs. Its keys are a promise, so they are all written out here.</summary>
 internal static class ExplainJson

@@ -1,6 +1,6 @@
 using KafkaChaos.Checking;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>The result of <c>explain</c> as one page, which needs no server, no network and no script.</summary>
 internal static class ExplainPage

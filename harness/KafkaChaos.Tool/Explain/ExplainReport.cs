@@ -1,7 +1,7 @@
 using System.Text;
 using Spectre.Console;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>The result of <c>explain</c> for a terminal, as Markdown, and in its files.</summary>
 internal static class ExplainReport

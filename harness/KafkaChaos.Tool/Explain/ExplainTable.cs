@@ -1,6 +1,6 @@
 using KafkaChaos.Checking;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>A value of the table.</summary>
 /// <param name="Text">As it is shown.</param>

@@ -1,6 +1,6 @@
 using KafkaChaos.Checking;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>The sentences of <c>explain</c>, which all of its formats share.</summary>
 internal static class ExplainText

@@ -1,6 +1,6 @@
 using System.CommandLine;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary><c>explain [RUN]</c>: finds out by further runs which fault causes a run's damage, and what fixes it.</summary>
 internal static class ExplainVerb

@@ -1,6 +1,6 @@
 using KafkaChaos.Checking;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>A stored run with damage that <c>explain</c> can run again.</summary>
 /// <param name="Folder">The run's.</param>

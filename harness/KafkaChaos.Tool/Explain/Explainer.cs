@@ -1,7 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>Proves the cause and the fix of a run's damage: repeats it, leaves out each fault, and tries fixes.</summary>
 internal sealed class Explainer

@@ -1,6 +1,6 @@
 using KafkaChaos.Checking;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>Aims the faults of another run at the roles and partitions that they hit in the first.</summary>
 /// <remarks>A new cluster elects its own leaders, so a node's name doesn't tell what it is there.</remarks>

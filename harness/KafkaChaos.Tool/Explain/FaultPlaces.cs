@@ -1,4 +1,4 @@
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>Sends the faults that hit zones or sites to each place of a new layout in turn.</summary>
 internal sealed class FaultPlaces

@@ -1,4 +1,4 @@
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>The lines in which two texts of a scenario differ.</summary>
 internal static class LineDifference

@@ -2,7 +2,7 @@ using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using static KafkaChaos.Scenarios.YamlEdit;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>Reads the steps of a run as they were taken, and writes them again after an edit.</summary>
 internal sealed class RunScript(ExplainedRun run)

@@ -1,7 +1,7 @@
 using System.Globalization;
 using static KafkaChaos.Scenarios.YamlEdit;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explain;
 
 /// <summary>Writes the difference between two topologies into the text of the first, and leaves the rest as it is.</summary>
 internal sealed class TopologyEdit(Topology before, Topology after)

@@ -1,4 +1,4 @@
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>Where a fault of a random scenario goes.</summary>
 /// <param name="Kind">For the table of what was tried, such as <c>zone</c>.</param>

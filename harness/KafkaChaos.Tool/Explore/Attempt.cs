@@ -1,6 +1,6 @@
 using KafkaChaos.Checking;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>What became of one run of a random scenario.</summary>
 /// <param name="Code">The exit code of the program that ran it.</param>

@@ -1,4 +1,4 @@
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>Chooses among a few.</summary>
 internal static class Dice

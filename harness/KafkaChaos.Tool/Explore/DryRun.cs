@@ -1,6 +1,6 @@
 using KafkaChaos.Nemeses;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>Follows a random scenario on paper, and finds a step that could not take effect or would wait in vain.</summary>
 internal sealed class DryRun

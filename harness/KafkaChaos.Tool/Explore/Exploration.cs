@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>Runs random scenarios on a layout one after the other, and looks for the smallest that shows each find.</summary>
 /// <param name="layout">On which they run.</param>

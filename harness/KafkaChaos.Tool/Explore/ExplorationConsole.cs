@@ -1,7 +1,7 @@
 using System.Globalization;
 using Spectre.Console;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>What random scenarios showed, for a terminal.</summary>
 internal static class ExplorationConsole

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>One random scenario that ran, as the folder keeps it.</summary>
 /// <param name="Seed">It comes from this.</param>

@@ -1,4 +1,4 @@
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>What random scenarios showed, as one page (<c>explore.html</c>): the smallest scenario of each find first. It needs no server, no network and no script.</summary>
 internal static class ExplorationPage

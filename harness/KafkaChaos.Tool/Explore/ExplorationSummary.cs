@@ -1,4 +1,4 @@
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>What random scenarios showed of a layout.</summary>
 /// <param name="Headline">One sentence.</param>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using KafkaChaos.Importing;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>Sums up what a folder has of all explorations of a layout.</summary>
 internal static class ExplorationTable

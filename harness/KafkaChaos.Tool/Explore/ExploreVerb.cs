@@ -3,7 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary><c>explore TOPOLOGY --for 8h</c>: runs random scenarios, and finds the smallest that shows what nobody predicted.</summary>
 internal static partial class ExploreVerb

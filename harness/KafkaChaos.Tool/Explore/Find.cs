@@ -1,7 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>What nobody expected of a run.</summary>
 /// <param name="Kind">The check that objected, or <see cref="Error"/>.</param>

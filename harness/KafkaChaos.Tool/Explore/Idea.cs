@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>A random scenario before it is written: its parts can be left out one by one.</summary>
 /// <param name="Seed">It comes from this.</param>

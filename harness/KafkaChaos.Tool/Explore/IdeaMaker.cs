@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>Makes random scenarios for a layout: the same seed always makes the same one.</summary>
 /// <param name="layout">On which they run.</param>

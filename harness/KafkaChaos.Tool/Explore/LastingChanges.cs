@@ -1,4 +1,4 @@
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>The steps that change a cluster for good, each with those that must come before it.</summary>
 /// <remarks>The reader of scenarios knows which of them a layout permits, so this class only proposes them.</remarks>

@@ -1,4 +1,4 @@
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>One fault of a random scenario.</summary>
 /// <param name="Fault">What is done.</param>

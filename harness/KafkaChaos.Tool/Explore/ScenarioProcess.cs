@@ -3,7 +3,7 @@ using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>Runs each scenario in a process of its own: one that crashes is a find, and a night of them needs no more memory than one.</summary>
 /// <param name="run">Program and arguments that run the scenario file behind them.</param>

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>What a random scenario can do without.</summary>
 internal static class Smaller

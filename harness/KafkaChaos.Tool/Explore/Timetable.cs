@@ -1,4 +1,4 @@
-namespace KafkaChaos.Tool;
+namespace KafkaChaos.Tool.Explore;
 
 /// <summary>Puts the faults of a random scenario in an order in time. <see cref="DryRun"/> tells whether that works.</summary>
 /// <param name="layout">Its timeouts decide how long an outage must last.</param>

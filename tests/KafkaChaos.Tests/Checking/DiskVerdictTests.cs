@@ -2,8 +2,6 @@ using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Reports;
-using KafkaChaos.Tests.Outages;
-using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.Moment;
 
@@ -101,17 +99,6 @@ internal sealed class DiskVerdictTests
 
         Assert.That(lines, Does.Contain($"{DiskStory.Damaged} refuses to start (EOFException)"));
         Assert.That(lines, Has.None.StartsWith($"start of {DiskStory.Damaged} is done"));
-    }
-
-    [TestCase("broker-with-a-stalled-disk")]
-    [TestCase("leader-answers-but-commits-nothing")]
-    public async Task Explore_ClientsWaitForAStalledDisk_IsAFindOnlyIfTheClusterHadToSurvive(string outage)
-    {
-        var run = await StoredOutages.ReadAsync(outage);
-        var strict = run.Scenario with { Expect = run.Scenario.Expect with { RecoversByItself = true } };
-
-        Assert.That(Find.In(run), Is.Null);
-        Assert.That(Find.In(run with { Scenario = strict })?.Told, Does.Contain("waited for its disk"));
     }
 
     [Test]

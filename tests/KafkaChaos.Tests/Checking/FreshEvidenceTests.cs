@@ -1,7 +1,6 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
-using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.Moment;
 
@@ -131,19 +130,5 @@ internal sealed class FreshEvidenceTests
         story.Remove<ReadRecord>(read => isRecordLost && read is { Partition: 0, Sequence: 5 });
 
         Assert.That(story.Find("producer").Cause, isRecordLost ? Does.Contain("no longer have") : Is.Null);
-    }
-
-    [Test]
-    public void Check_ThatCrashes_HasItsOwnCodeAndIsAFindingOfExplore()
-    {
-        var judgement = Judge.Of(new Story().Trial, [new CrashingChecker()]);
-
-        Assert.That(judgement.Findings.Single().ReasonCode, Is.EqualTo("checker-error"));
-        Assert.That(Find.OfCrashedCheck(judgement)?.Kind, Is.EqualTo(Find.Error));
-    }
-
-    private sealed class CrashingChecker : IChecker
-    {
-        public IEnumerable<Finding> Check(Trial trial) => throw new InvalidOperationException("planted");
     }
 }

@@ -62,7 +62,7 @@ internal sealed class PlanAnswers
         return other is null ? null : $"without {other}, `plan` says \"{whole.GetValueOrDefault(other)}\" of {of}, and \"{copy.GetValueOrDefault(other)}\" in the copy";
     }
 
-    private static string Worst(IEnumerable<PlanRow> alike, Func<PlanRow, Planning.Cell?> cell, bool yesIsBad = false) => alike.Select(cell)
+    private static string Worst(IEnumerable<PlanRow> alike, Func<PlanRow, Cell?> cell, bool yesIsBad = false) => alike.Select(cell)
         .OrderByDescending(one => yesIsBad ? -(int)one!.Answer : (int)(one?.Answer ?? Answer.Yes)).ThenBy(one => one?.Verdict, StringComparer.Ordinal).First()?.Verdict ?? "-";
 
     private static IEnumerable<(string What, LossKind Kind, IReadOnlyList<string> Nodes)> LossesOf(Topology topology)

@@ -3,7 +3,7 @@ using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Outages;
-using KafkaChaos.Tool;
+using KafkaChaos.Tool.Explain;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Commands.Explaining.FakeRuns;
 

@@ -6,7 +6,7 @@ using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
-using KafkaChaos.Tool;
+using KafkaChaos.Tool.Explain;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Commands.Explaining.FakeRuns;
 

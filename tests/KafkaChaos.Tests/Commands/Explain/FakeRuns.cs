@@ -4,7 +4,7 @@ using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Scenarios;
-using KafkaChaos.Tool;
+using KafkaChaos.Tool.Explain;
 
 namespace KafkaChaos.Tests.Commands.Explaining;
 

@@ -3,7 +3,7 @@ using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Tests.Checking;
-using KafkaChaos.Tool;
+using KafkaChaos.Tool.Explore;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.Moment;
 

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
-using KafkaChaos.Tool;
+using KafkaChaos.Tool.Explore;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Commands;
