@@ -65,7 +65,8 @@ internal static class SignalsBenchmark
     {
         var options = Home.Options(runs, keep: false, agent: true);
         using var view = ProgressView.Create();
-        var result = await Run.ExecuteAsync(read, options with { Monitoring = new(AlertRules.Own, options.Exporter) }, view, token);
+        var monitored = options.Extensions with { Monitoring = new(AlertRules.Own, options.Extensions.Exporter) };
+        var result = await Run.ExecuteAsync(read, options with { Extensions = monitored }, view, token);
         var run = await RecordedRun.ReadAsync(result.Folder.Path, token);
         return result.Judgement.Verdict == Verdict.Passed && IsWatched(run) ? run
             : throw new EnvironmentException("A run that was to be measured did not pass.", result.Folder.Path, $"{result.Judgement.Verdict}", "a run that passed and was watched", "repeat the command: it goes on with this run");

@@ -43,7 +43,11 @@ internal static class Home
     /// <summary>This program again, to run what follows.</summary>
     public static IReadOnlyList<string> Run => Again("run");
 
-    public static RunOptions Options(string runs, bool keep, bool agent) => new(System.IO.Path.GetFullPath(runs), Files, keep, agent, Watcher) { Exporter = Again(ExportVerb.Name) };
+    public static RunOptions Options(string runs, bool keep, bool agent) =>
+        new(System.IO.Path.GetFullPath(runs), Files, keep, agent, Watcher)
+        {
+            Extensions = new() { Exporter = Again(ExportVerb.Name) },
+        };
 
     private static IReadOnlyList<string> Again(string verb) =>
     [

@@ -17,7 +17,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
     /// <summary>Whether the user has typed all commands of the scenarios, which then need no further consent.</summary>
     public bool AreCommandsTyped { get; set; }
 
-    private bool IsObserved => Options.Monitoring is not null;
+    private bool IsObserved => Options.Extensions.Monitoring is not null;
 
     /// <summary>Reads what <c>--topology</c> names.</summary>
     public IReadOnlyList<Layout> Layouts() => shared.Batch.Layouts(parsed);

@@ -57,7 +57,8 @@ internal sealed class SharedRunOptions
         }
 
         var options = Home.Options(parsed.GetValue(_runs)!, parsed.GetValue(_keep), !parsed.GetValue(_noAgent));
-        return options with { Monitoring = _monitoring.Of(parsed, options.Exporter), LogLevels = _log.Of(parsed) };
+        var extensions = options.Extensions with { Monitoring = _monitoring.Of(parsed, options.Extensions.Exporter) };
+        return options with { Extensions = extensions, LogLevels = _log.Of(parsed) };
     }
 
     /// <summary>The same options for a command that runs a scenario again.</summary>

@@ -82,7 +82,7 @@ internal sealed class RunService : RunSubcommand
         InputCheck.StopHere(needsDocker: true);
         Write([.. files.Zip(input.Items, (file, item) => file with { Text = ServiceSection.WithoutSecrets(item.Read) })], folder);
         run.AreCommandsTyped = true;
-        run.Options = run.Options with { WarmUp = new() };
+        run.Options = run.Options with { Extensions = run.Options.Extensions with { WarmUp = new() } };
         var code = await run.RunAsync(plan with { EndsAfter = NeverWorked }, token);
         await Console.Error.WriteLineAsync(
             $"Scenarios: {Printable.Line(folder)} (--write FOLDER puts them into your repository)");

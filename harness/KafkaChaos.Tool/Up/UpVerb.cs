@@ -115,7 +115,8 @@ internal sealed class UpVerb : Verb
         InputCheck.StopHere(needsDocker: true);
 
         using var localhost = await LocalhostCluster.TakeAsync(topology, _stack, port, LinkedMachine.Current, token);
-        var options = Home.Options(parsed.GetValue(_runs)!, keep: false, agent: true) with { Localhost = localhost };
+        var options = Home.Options(parsed.GetValue(_runs)!, keep: false, agent: true);
+        options = options with { Extensions = options.Extensions with { Localhost = localhost } };
         await Platforms.RequireAsync(options, token);
 
         // The command writes to the same terminal, which a panel would paint over.

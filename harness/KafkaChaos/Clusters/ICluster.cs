@@ -56,9 +56,6 @@ public interface ICluster
     /// <summary>Null where no client can be started in a container.</summary>
     internal IClientContainers? Clients => null;
 
-    /// <summary>Null unless the scenario has a service of the team's own.</summary>
-    internal IServiceContainers? Service => null;
-
     /// <summary>Whether its nodes may be started by somebody else, such as a supervisor.</summary>
     internal bool IsSupervised => false;
 

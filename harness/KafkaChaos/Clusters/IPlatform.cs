@@ -16,24 +16,6 @@ internal interface IPlatform : IAsyncDisposable
     /// <summary>Has the scenario's cluster stand, with all means that its steps need. To be called once, after <see cref="PrepareAsync"/>.</summary>
     Task<ICluster> OpenAsync(Scenario scenario, PlatformFiles files, Recorder recorder, CancellationToken token);
 
-    /// <summary>Asks a Prometheus whether it can read alert rules. Nothing of a cluster need stand.</summary>
-    /// <param name="rules">A file of them.</param>
-    /// <param name="token">Ends the question.</param>
-    /// <returns>What is wrong with them; null where nothing is, and where there is no Prometheus.</returns>
-    Task<string?> ObjectionAsync(string rules, CancellationToken token) => Task.FromResult<string?>(null);
-
-    /// <summary>Starts a Prometheus beside the cluster, where the platform was to have one.</summary>
-    /// <param name="files">Its configuration, <c>prometheus.yml</c>, and what that names, by their names.</param>
-    /// <param name="token">Ends the start.</param>
-    /// <exception cref="EnvironmentException">There is none.</exception>
-    Task<IPrometheus> StartPrometheusAsync(IReadOnlyDictionary<string, string> files, CancellationToken token) => throw new NotSupportedException();
-
-    /// <summary>Starts a Grafana beside it, where there is one.</summary>
-    /// <param name="files">Its dashboards and data sources, by their paths in its configuration.</param>
-    /// <param name="token">Ends the start.</param>
-    /// <returns>Its address; null where there is none.</returns>
-    Task<Uri?> StartGrafanaAsync(IReadOnlyDictionary<string, string> files, CancellationToken token) => Task.FromResult<Uri?>(null);
-
     /// <summary>Does what needs the cluster, and ends it where somebody takes away what the cluster stands on.</summary>
     /// <exception cref="DisturbedException">Somebody did: what the nodes suffered is not the cluster's fault.</exception>
     Task GuardAsync(Func<CancellationToken, Task> act, CancellationToken token);

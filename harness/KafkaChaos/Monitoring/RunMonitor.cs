@@ -22,42 +22,31 @@ internal sealed record MonitorOptions(AlertRules Rules, IReadOnlyList<string>? E
 }
 
 /// <summary>Watches a run as a team's monitoring would, and keeps what that saw. Whatever fails here is told, and costs no verdict.</summary>
-internal sealed class RunMonitor : IAsyncDisposable
+internal sealed class RunMonitor(
+    MonitorOptions options, MonitoringContainers containers, ICluster cluster, Recorder recorder, Action<string> say)
+    : IAsyncDisposable
 {
     // A busy machine needs seconds for what else takes one.
     private static readonly TimeSpan StartPatience = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan ScrapeTimeout = 10 * PrometheusFiles.Interval;
 
-    private readonly Recorder _recorder;
-    private readonly Topology _topology;
-    private readonly AlertRules _rules;
-    private readonly Action<string> _say;
+    private readonly Recorder _recorder = recorder;
+    private readonly Topology _topology = cluster.Topology;
+    private readonly AlertRules _rules = options.Rules;
+    private readonly Action<string> _say = say;
     private MetricsServer? _server;
     private OtlpPush? _otlp;
     private PushgatewayPush? _pushgateway;
     private Process? _exporter;
-    private IPrometheus? _prometheus;
+    private PrometheusContainer? _prometheus;
     private Task _serving = Task.CompletedTask;
-
-    private RunMonitor(AlertRules rules, Recorder recorder, Topology topology, Action<string> say) => (_rules, _recorder, _topology, _say) = (rules, recorder, topology, say);
 
     // The built-in alerts are for both metadata modes, so some of them are meant to lose their metrics.
     private bool ComparesMetrics => _topology.Rehearsal is not null && _rules != AlertRules.Own;
 
     /// <summary>Starts all of it. The nodes need longer to serve than Prometheus, so nobody waits for that.</summary>
-    /// <param name="options">How.</param>
-    /// <param name="platform">Has the Prometheus.</param>
-    /// <param name="cluster">What is watched.</param>
-    /// <param name="load">Whose consumer groups are known.</param>
-    /// <param name="recorder">Gets the alerts, in the end.</param>
-    /// <param name="say">Told the addresses, and what fails.</param>
-    /// <param name="token">Ends the start.</param>
-    public static async Task<RunMonitor> StartAsync(MonitorOptions options, IPlatform platform, ICluster cluster, Load? load, Recorder recorder, Action<string> say, CancellationToken token)
-    {
-        var monitor = new RunMonitor(options.Rules, recorder, cluster.Topology, say);
-        await monitor.TryAsync("there is no monitoring", () => monitor.StartAsync(options, platform, cluster, load, token), monitor.Miss, token);
-        return monitor;
-    }
+    public Task StartAsync(string run, Load? load, CancellationToken token) =>
+        TryAsync("there is no monitoring", () => StartAllAsync(run, load, token), Miss, token);
 
     /// <summary>Records which alerts were raised, and keeps what Prometheus knows.</summary>
     /// <param name="folder">The run's; it gets <c>prometheus</c> and <c>metrics.txt</c>.</param>
@@ -105,22 +94,25 @@ internal sealed class RunMonitor : IAsyncDisposable
         }
     }
 
-    private async Task StartAsync(MonitorOptions options, IPlatform platform, ICluster cluster, Load? load, CancellationToken token)
+    private async Task StartAllAsync(string run, Load? load, CancellationToken token)
     {
         var jobs = new Dictionary<string, int>();
         var read = Reader();
         _server = MetricsServer.Start(read);
-        _otlp = options.Push.IsOtlp ? new(platform.Run, read) : null;
-        _pushgateway = options.Push.Pushgateway is { } gateway ? new(gateway, platform.Run, read, _say) : null;
+        _otlp = options.Push.IsOtlp ? new(run, read) : null;
+        _pushgateway = options.Push.Pushgateway is { } gateway ? new(gateway, run, read, _say) : null;
         jobs["kafkachaos"] = _server.Port;
         if (options.Exporter is { } command && cluster.Brokers.Any())
         {
             jobs["kafka-exporter"] = MetricsServer.FreePort();
-            _exporter = Start([.. command, platform.Run, jobs["kafka-exporter"].ToString(CultureInfo.InvariantCulture), cluster.Bootstrap, .. (load?.Consumers ?? []).Select(consumer => consumer.Group).OfType<string>().Distinct()], KafkaExporter.Login(cluster.Access));
+            var port = jobs["kafka-exporter"].ToString(CultureInfo.InvariantCulture);
+            var groups = (load?.Consumers ?? []).Select(consumer => consumer.Group).OfType<string>().Distinct();
+            _exporter = Start([.. command, run, port, cluster.Bootstrap, .. groups], KafkaExporter.Login(cluster.Access));
         }
 
-        var providers = (await Task.WhenAll(cluster.Ensemble.Select(async member => (Member: member, Has: await NodeMetrics.HasProviderAsync(member, token))))).Where(one => one.Has).Select(one => one.Member);
-        var prometheus = await platform.StartPrometheusAsync(PrometheusFiles.Of(cluster, providers, jobs, options), token);
+        var hasProvider = await Task.WhenAll(cluster.Ensemble.Select(server => NodeMetrics.HasProviderAsync(server, token)));
+        var providers = cluster.Ensemble.Where((_, index) => hasProvider[index]);
+        var prometheus = await containers.StartPrometheusAsync(PrometheusFiles.Of(cluster, providers, jobs, options), token);
         _prometheus = prometheus;
         _serving = TryAsync("there is no monitoring", () => ServeAsync(prometheus, token), why =>
         {
@@ -128,7 +120,7 @@ internal sealed class RunMonitor : IAsyncDisposable
             Miss(why);
         }, token);
         _say($"Prometheus: {prometheus.Address}");
-        if (await platform.StartGrafanaAsync(DashboardFolder.OfGrafana(prometheus.Address), token) is { } grafana)
+        if (await containers.StartGrafanaAsync(DashboardFolder.OfGrafana(prometheus.Address), token) is { } grafana)
         {
             _say($"Grafana: {grafana}");
         }
@@ -154,7 +146,7 @@ internal sealed class RunMonitor : IAsyncDisposable
         };
     }
 
-    private static async Task ServeAsync(IPrometheus prometheus, CancellationToken token)
+    private static async Task ServeAsync(PrometheusContainer prometheus, CancellationToken token)
     {
         using var api = new PrometheusApi(prometheus.Address);
         await Wait.UntilAsync("Prometheus to serve", StartPatience, async cancelled => await prometheus.EndedAsync(cancelled) is { } said

@@ -48,12 +48,7 @@ public sealed class Nemesis(
     /// <summary>Whether the pollers have recorded that a node is up.</summary>
     internal Func<Node, bool> IsSeenUp { get; init; } = _ => true;
 
-    /// <summary>The steps that aim at the team's service, and what takes one.</summary>
-    internal (IReadOnlyList<ServiceStep> Steps, Func<ServiceStep, CancellationToken, Task> TakeAsync) Service { get; init; } =
-        ([], (_, _) => Task.CompletedTask);
-
-    /// <summary>Lets the load put off a step on nodes, and go on after it. The step is told for how long it was put off.</summary>
-    internal Func<Step, Func<TimeSpan, Task>, CancellationToken, Task> Around { get; init; } = (_, take, _) => take(TimeSpan.Zero);
+    internal IReadOnlyList<IStepHooks> Extensions { get; init; } = [];
 
     /// <summary>Elects the preferred leaders for a step. That needs a client, which this module doesn't have.</summary>
     internal Func<int, CancellationToken, Task> ElectLeaders { get; init; } =
@@ -119,14 +114,21 @@ public sealed class Nemesis(
     {
         foreach (var (index, step) in steps.Index().Skip(from))
         {
-            await TakeServiceStepsAsync(index, token);
-            var due = await WaitUntilDueAsync(index, step, token);
-            await (step.Fault.HasNodes()
-                ? Around(step, delay => TakeAsync(index, step, due + delay, token), token)
-                : TakeWithoutNodesAsync(index, step, isLast: index == steps.Count - 1, token));
+            var waited = await TakeInsertedStepsAsync(index, token);
+            var due = await WaitUntilDueAsync(index, step, step.After - waited, token);
+            Func<TimeSpan, Task> take = step.Fault.HasNodes()
+                ? delay => TakeAsync(index, step, due + delay, token)
+                : _ => TakeWithoutNodesAsync(index, step, isLast: index == steps.Count - 1, token);
+            foreach (var extension in Extensions)
+            {
+                var inner = take;
+                take = delay => extension.AroundStepAsync(index, step, own => inner(delay + own), token);
+            }
+
+            await take(TimeSpan.Zero);
         }
 
-        await TakeServiceStepsAsync(steps.Count, token);
+        await TakeInsertedStepsAsync(steps.Count, token);
         await Task.WhenAll(_roleChecks);
     }
 
@@ -290,19 +292,23 @@ public sealed class Nemesis(
         await DelayAsync(isLast ? HoldOfLastElection : TimeSpan.Zero, token);
     }
 
-    private async Task TakeServiceStepsAsync(int before, CancellationToken token)
+    /// <returns>How much of the wait before the scenario's step was theirs.</returns>
+    private async Task<TimeSpan> TakeInsertedStepsAsync(int before, CancellationToken token)
     {
-        foreach (var step in Service.Steps.Where(step => step.Before == before))
+        var waited = TimeSpan.Zero;
+        foreach (var step in Extensions.SelectMany(extension => extension.StepsBefore(before)))
         {
-            await WaitAsync(step.When, step.After, $"the service's {FaultKind.Of(step.Fault).Key}", token);
-            await Service.TakeAsync(step, token);
+            await WaitAsync(step.When, step.After, step.Name, token);
+            await step.TakeAsync(token);
+            waited += step.After;
         }
+
+        return waited;
     }
 
     /// <returns>When the step was due.</returns>
-    private async Task<TimeSpan> WaitUntilDueAsync(int index, Step step, CancellationToken token)
+    private async Task<TimeSpan> WaitUntilDueAsync(int index, Step step, TimeSpan delay, CancellationToken token)
     {
-        var delay = step.After - ServiceStep.WaitBefore(Service.Steps, index);
         var scheduled = recorder.Now + delay;
         var load = index == 0 ? Ready(token) : Task.CompletedTask;
         await WaitAsync(step.When, delay, $"step {index + 1}", token);

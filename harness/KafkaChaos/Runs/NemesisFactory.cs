@@ -9,11 +9,11 @@ namespace KafkaChaos.Runs;
 
 /// <summary>Connects a <see cref="Nemesis"/> to what its module may not know: the run's load, and the checks' view of it.</summary>
 internal sealed class NemesisFactory(
-    Scenario scenario, RunObservers observers, Faults faults, IQuorumProbe probe, ClientLoad clients, ServiceLoad? service)
+    Scenario scenario, RunObservers observers, Faults faults, IQuorumProbe probe, ClientLoad clients)
 {
     private readonly Recorder _recorder = observers.Recorder;
 
-    public Nemesis Create(Conditions conditions)
+    public Nemesis Create(Conditions conditions, IReadOnlyList<IStepHooks> extensions)
     {
         var targets = new TargetResolver(observers.Cluster, observers.Metadata, scenario.Seed)
         {
@@ -29,8 +29,7 @@ internal sealed class NemesisFactory(
             Observed = (step, target) => new Targets(TrialSoFar(), step, _recorder.Now).Of(target),
             ElectLeaders = (step, token) => new PreferredElection(observers).TakeAsync(step, VacancyTimeout(), token),
             IsSeenUp = observers.State.IsUp,
-            Service = (scenario.Service?.Steps ?? [], (step, token) => service!.Steps!.TakeAsync(step, token)),
-            Around = (step, take, token) => service?.Steps!.AroundAsync(step, take, token) ?? take(TimeSpan.Zero),
+            Extensions = extensions,
         };
     }
 

@@ -1,7 +1,5 @@
 using KafkaChaos.Clusters;
-using KafkaChaos.Importing;
 using KafkaChaos.Model;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
 
@@ -9,23 +7,18 @@ namespace KafkaChaos.Runs;
 internal static class Platforms
 {
     /// <exception cref="EnvironmentException">There is none that a run could use.</exception>
-    public static async Task<IPlatform> ChooseAsync(RunOptions options, Action<string> say, CancellationToken token)
+    public static async Task<IPlatform> ChooseAsync(
+        RunOptions options, IReadOnlyList<IRunExtension> extensions, Action<string> say, CancellationToken token)
     {
-        var docker = new DockerOptions(options.Runs, options.Home, options.Agent, options.Watcher)
-        {
-            Observe = options.Monitoring is not null,
-            JmxRules = options.Monitoring?.JmxRules,
-            Localhost = options.Localhost,
-            ReadBroker = project => ReplacedBroker.Read(project),
-        };
-        return await DockerPlatform.ConnectAsync(docker, say, token);
+        var docker = new DockerOptions(options.Runs, options.Home, options.Agent, options.Watcher);
+        return await DockerPlatform.ConnectAsync(docker, extensions, say, token);
     }
 
     /// <summary>Asks for one before anything begins that would not run without.</summary>
     /// <exception cref="EnvironmentException">There is none that a run could use.</exception>
     public static async Task RequireAsync(RunOptions options, CancellationToken token)
     {
-        await using (await ChooseAsync(options, _ => { }, token))
+        await using (await ChooseAsync(options, [], _ => { }, token))
         {
         }
     }

@@ -2,7 +2,6 @@ using System.Runtime.ExceptionServices;
 using Confluent.Kafka;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
-using KafkaChaos.Monitoring;
 using KafkaChaos.Nemeses;
 using KafkaChaos.Probing;
 using KafkaChaos.Reports;
@@ -14,6 +13,7 @@ namespace KafkaChaos.Runs;
 /// <summary>One run of one scenario, from the check of the machine to the verdict, with nothing left behind.</summary>
 /// <remarks>
 /// A scenario, a <c>TestCluster</c>, <c>watch</c> and <c>up</c> are all this run. Only their source of steps differs.
+/// Features plug into it as an <see cref="IRunExtension"/>.
 /// <list type="number">
 /// <item>Prepare: check the scenario and the machine, get the images, and create the run folder.</item>
 /// <item>Launch the cluster, or attach to one that runs already.</item>
@@ -42,26 +42,21 @@ public static class Run
     {
         // 1. Prepare.
         Runnable.Require(plan);
-        options = options.For(plan.Scenario);
-        await using var setup = await RunSetup.MakeAsync(plan, options, view.Say, token);
+        await using var extensions = new RunExtensions([.. options.Extensions.Choose(plan.Scenario, view.Say)]);
+        await using var setup = await RunSetup.MakeAsync(plan, options, extensions, view.Say, token);
         var (platform, folder, recorder) = setup;
-        var ending = await BeginHistoryAsync(plan, setup, view);
+        var ending = await BeginHistoryAsync(plan, setup, extensions, view);
 
         using var running = CancellationTokenSource.CreateLinkedTokenSource(token, recorder.Broken);
-        RunMonitor? monitor = null;
         Exception? failure = null;
         try
         {
             // 2. Launch.
             var cluster = await LaunchAsync(plan, setup, running.Token);
-            if (options.Monitoring is { } monitoring)
-            {
-                var load = plan.Scenario.Load;
-                monitor = await RunMonitor.StartAsync(monitoring, platform, cluster, load, recorder, view.Say, running.Token);
-            }
+            await extensions.EachAsync(extension => extension.StartAsync(cluster, setup, running.Token));
 
             // 3. Break under load, and recover.
-            var phases = new RunPhases(plan, options, cluster, recorder, folder) { Logs = ending.Logs };
+            var phases = new RunPhases(plan, options, cluster, recorder, folder) { Logs = ending.Logs, Extensions = extensions };
             await platform.GuardAsync(phases.RunAsync, running.Token);
 
             // 4. Collect evidence.
@@ -80,19 +75,17 @@ public static class Run
         }
 
         // 5. Clean up.
-        await using (monitor)
-        {
-            var mayKeep = options.Keep && !token.IsCancellationRequested && failure is not DisturbedException;
-            await ending.CleanUpAsync(mayKeep, monitor);
-        }
+        var mayKeep = options.Keep && !token.IsCancellationRequested && failure is not DisturbedException;
+        await ending.CleanUpAsync(mayKeep);
 
         // 6. Judge.
         var judgement = await ending.JudgeAsync();
-        ThrowUnlessJudged(failure, setup, view);
-        return new RunResult(judgement, folder, token.IsCancellationRequested) { NextSteps = platform.NextSteps };
+        ThrowUnlessJudged(failure, setup, ending, view);
+        return new RunResult(judgement, folder, token.IsCancellationRequested) { NextSteps = ending.NextSteps };
     }
 
-    private static async Task<RunEnding> BeginHistoryAsync(RunPlan plan, RunSetup setup, IProgressView view)
+    private static async Task<RunEnding> BeginHistoryAsync(
+        RunPlan plan, RunSetup setup, RunExtensions extensions, IProgressView view)
     {
         var (platform, folder, recorder) = setup;
         recorder.Record(new RunStarted(platform.Run, plan.Scenario.Name, recorder.Utc, RunEnvironment.ToolVersion)
@@ -102,7 +95,7 @@ public static class Run
         });
         view.Follow(plan.Scenario, recorder);
 
-        var ending = new RunEnding(plan.Scenario, platform, recorder, folder, view.Say);
+        var ending = new RunEnding(plan.Scenario, platform, recorder, folder, view.Say) { Extensions = extensions };
         await ending.BeginReportsAsync();
         return ending;
     }
@@ -119,16 +112,16 @@ public static class Run
     }
 
     // The verdict tells of a cluster that fails under load. It says nothing of one that never got so far, or of our own bug.
-    private static void ThrowUnlessJudged(Exception? failure, RunSetup setup, IProgressView view)
+    private static void ThrowUnlessJudged(Exception? failure, RunSetup setup, RunEnding ending, IProgressView view)
     {
-        var (platform, folder, recorder) = setup;
+        var (_, folder, recorder) = setup;
         if (failure is null || (!IsBug(failure) && recorder.Snapshot().Began(Phase.WarmingUp) is not null))
         {
             return;
         }
 
         view.Say($"what the run kept is in {folder.Path}");
-        foreach (var next in platform.NextSteps)
+        foreach (var next in ending.NextSteps)
         {
             view.Say($"{next.Purpose}: {next.Text}");
         }

@@ -2,7 +2,6 @@ using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
-using KafkaChaos.Monitoring;
 using KafkaChaos.Observing;
 using KafkaChaos.Reports;
 
@@ -14,6 +13,12 @@ internal sealed class RunEnding(Scenario scenario, IPlatform platform, Recorder 
     // All of it is the platform's work; this only keeps a wedged engine from holding a run for ever. Each part has its own time.
     private static TimeSpan Deadline { get; } = TimeSpan.FromMinutes(2);
 
+    public RunExtensions Extensions { get; init; } = new([]);
+
+    /// <summary>What a user can do with a cluster that was kept.</summary>
+    public IReadOnlyList<NextStep> NextSteps =>
+        [.. Extensions.SelectMany(extension => extension.NextSteps), .. platform.NextSteps];
+
     public NodeLogs Logs => new(platform.OutputsAsync, scenario.Topology, recorder);
 
     /// <summary>Writes a page that says that there is no verdict yet. It stays where the machine dies with the run.</summary>
@@ -22,29 +27,19 @@ internal sealed class RunEnding(Scenario scenario, IPlatform platform, Recorder 
         FindingText.Inconclusive(Completed.Property, "The run has not ended, or its machine went down.") with { Remedy = "If it does not run any more, run the scenario again." },
     ]));
 
-    /// <param name="keep">Whether the cluster shall stay if the run did not pass, or was watched: then there is something to look at.</param>
-    /// <param name="monitor">Null where nobody watched.</param>
-    public async Task CleanUpAsync(bool keep, RunMonitor? monitor = null)
+    /// <param name="keep">Whether the cluster shall stay if there is something to look at, as after a failure.</param>
+    public async Task CleanUpAsync(bool keep)
     {
+        // What they hold outside the cluster ends last, also if the cleanup fails.
+        await using var extensions = Extensions;
         recorder.Record(new PhaseBegan(Phase.CleaningUp) { At = recorder.Now });
-        // The user's token is spent where the user cancelled, and the clean-up must be done all the same.
-        using (var limit = new CancellationTokenSource(Deadline))
-        {
-            await platform.EndFaultsAsync(limit.Token);
-        }
-
+        await WithinDeadlineAsync(platform.EndFaultsAsync);
         await KeepLogsAsync();
-        if (monitor is not null)
-        {
-            using var limit = new CancellationTokenSource(Deadline);
-            await monitor.EndAsync(folder.Path, limit.Token);
-        }
+        await extensions.EachAsync(extension => WithinDeadlineAsync(limit => extension.CollectAsync(folder, limit)));
 
-        var kept = keep && (monitor is not null || Judged(Audited()).Verdict != Verdict.Passed);
-        if (kept)
-        {
-            monitor?.Keep();
-        }
+        var isWorthKeeping = extensions.Any(extension => extension.IsWorthKeeping);
+        var kept = keep && (isWorthKeeping || Judged(Audited()).Verdict != Verdict.Passed);
+        await extensions.EachAsync(extension => WithinDeadlineAsync(limit => extension.CloseAsync(kept, limit)));
 
         using var rest = new CancellationTokenSource(Deadline);
         var left = await platform.CloseAsync(kept, rest.Token);
@@ -69,6 +64,13 @@ internal sealed class RunEnding(Scenario scenario, IPlatform platform, Recorder 
             throw new EnvironmentException(
                 "The run could not be recorded to its end, so there is no verdict.", folder.Path, refused.Message, "a disk that takes the history and the verdict", "free space there, or choose another folder with --runs", refused);
         }
+    }
+
+    // The user's token is spent if the user cancelled, and the cleanup must be done all the same.
+    private static async Task WithinDeadlineAsync(Func<CancellationToken, Task> part)
+    {
+        using var limit = new CancellationTokenSource(Deadline);
+        await part(limit.Token);
     }
 
     // Who reads them can make them again from the rest: a mistake in a page must not cost the verdict.

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using KafkaChaos.Clusters;
-using KafkaChaos.Model;
-using KafkaChaos.Monitoring;
+using KafkaChaos.Extensions;
 
 namespace KafkaChaos.Runs;
 
@@ -20,25 +18,7 @@ public sealed record RunOptions(string Runs, string? Home, bool Keep, bool Agent
     /// <summary>Of brokers' loggers, by their names, from when the cluster serves.</summary>
     internal IReadOnlyDictionary<string, string> LogLevels { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>How it is watched as a team's own monitoring would; null for not at all.</summary>
-    internal MonitorOptions? Monitoring { get; init; }
-
-    /// <summary>Null unless the cluster is to answer on the user's <c>localhost</c>.</summary>
-    internal LocalhostCluster? Localhost { get; init; }
-
-    /// <summary>Program and arguments that serve Kafka's metrics beside a run; null for none.</summary>
-    internal IReadOnlyList<string>? Exporter { get; init; }
-
-    /// <summary>Null unless all runs are of one service on one layout.</summary>
-    internal SharedWarmUp? WarmUp { get; init; }
-
-    /// <summary>The same for a scenario, which is watched where it expects alerts.</summary>
-    /// <exception cref="ScenarioException">It expects one that no rule raises.</exception>
-    internal RunOptions For(Scenario scenario)
-    {
-        var monitoring = Monitoring ?? (scenario.Expect.Alerts.Count > 0 ? new(AlertRules.Own, Exporter) : null);
-        return monitoring?.Rules.Missing(scenario) is { Count: > 0 } missing ? throw new ScenarioException(missing) : this with { Monitoring = monitoring };
-    }
+    internal ExtensionOptions Extensions { get; init; } = new();
 
     /// <summary>For a program that uses the library, such as a test. It has no watcher yet.</summary>
     internal static RunOptions InProcess(string runs, bool keep)

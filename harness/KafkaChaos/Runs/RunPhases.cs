@@ -13,7 +13,7 @@ namespace KafkaChaos.Runs;
 /// <list type="number">
 /// <item>Observe it from now on (<see cref="RunObservers"/>).</item>
 /// <item>Wait until every node is ready.</item>
-/// <item>Create the topics. The rehearsal of an upgrade adds its samples (<see cref="ClusterSurvey"/>).</item>
+/// <item>Create the topics. Extensions add their own data.</item>
 /// <item>Warm the clients up, and begin the load (<see cref="WorkloadSet"/>).</item>
 /// <item>Take the steps, and undo the faults that they leave (<see cref="IStepSource"/>).</item>
 /// <item>Wait for the recovery (<see cref="RecoveryWait"/>).</item>
@@ -26,6 +26,8 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
 
     public required NodeLogs Logs { get; init; }
 
+    public required RunExtensions Extensions { get; init; }
+
     /// <exception cref="FaultException">A step could not be carried out.</exception>
     /// <exception cref="WaitException">The load never began.</exception>
     /// <exception cref="EnvironmentException">A node doesn't get ready.</exception>
@@ -34,7 +36,6 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
         await using var observers = new RunObservers(plan, cluster, recorder);
         await using var probe = CreateQuorumProbe(observers.Metadata);
         await using var ensemble = CreateEnsembleLoad();
-        await using var survey = CreateSurvey();
         var faults = CreateFaults(observers.Readiness);
         await ApplyDistancesAsync(token);
 
@@ -47,35 +48,34 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
             await WaitForNodesAsync(faults.Starter, observers.Readiness, token);
 
             // 3. Create the topics.
-            await CreateTopicsAsync(observers.State, survey, token);
+            await CreateTopicsAsync(observers.State, token);
             await SetLogLevelsAsync(token);
             await (observers.Further?.WaitForBaselineAsync(token) ?? Task.CompletedTask);
 
             // 4. and 7. The load surrounds the steps and the recovery.
             using var clients = new ClientLoad(_scenario, cluster, observers.State, recorder, folder.Logs);
-            using var service = _scenario.Service is null
-                ? null
-                : new ServiceLoad(_scenario, cluster, recorder, folder.Logs, options.WarmUp ?? new());
-            IWorkload?[] workloads = [new QuorumLoad(probe, ensemble), clients, service, new DiskUse(new(cluster, recorder))];
-            var load = new WorkloadSet([.. workloads.OfType<IWorkload>()], recorder);
-            var nemeses = new NemesisFactory(_scenario, observers, faults, probe, clients, service);
-            await load.RunAsync(() => BreakAndRecoverAsync(observers, nemeses, clients, survey, token), token);
+            var further = Extensions.SelectMany(extension => extension.Workloads);
+            IWorkload[] workloads = [new QuorumLoad(probe, ensemble), clients, .. further, new DiskUse(new(cluster, recorder))];
+            var load = new WorkloadSet(workloads, recorder);
+            var nemeses = new NemesisFactory(_scenario, observers, faults, probe, clients);
+            await load.RunAsync(() => BreakAndRecoverAsync(observers, nemeses, clients, token), token);
         }
     }
 
     private async Task BreakAndRecoverAsync(
-        RunObservers observers, NemesisFactory nemeses, ClientLoad clients, ClusterSurvey? survey,
-        CancellationToken token)
+        RunObservers observers, NemesisFactory nemeses, ClientLoad clients, CancellationToken token)
     {
         var recovery = new RecoveryWait(_scenario, observers);
 
         // 5. Take the steps.
         var conditions = new Conditions(cluster, observers.Readiness, observers.State, _scenario.Load, clients.CanWrite);
-        var stage = new RunStage(observers, nemeses.Create(conditions), folder, clients.TriedAsync)
+        var nemesis = nemeses.Create(conditions, Extensions);
+        var stage = new RunStage(observers, nemesis, folder, clients.TriedAsync) { Logs = Logs };
+        foreach (var extension in Extensions)
         {
-            Logs = Logs,
-            Rehearsal = survey is null ? null : new(_scenario, survey, conditions),
-        };
+            extension.BeginSteps(stage);
+        }
+
         recorder.Recorded += conditions.Add;
         recorder.Acknowledged += conditions.Add;
         await plan.TakeAndUndoAsync(stage, token);
@@ -114,11 +114,11 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
             new ClusterDescribed(software, cluster.ZooKeeperSettings, cluster.KafkaSettings, clientSettings) { At = recorder.Now });
     }
 
-    private async Task CreateTopicsAsync(ClusterState state, ClusterSurvey? survey, CancellationToken token)
+    private async Task CreateTopicsAsync(ClusterState state, CancellationToken token)
     {
         if (_scenario.Topology.Topics.Count == 0)
         {
-            await (survey?.BeginAsync(token) ?? Task.CompletedTask);
+            await Extensions.EachAsync(extension => extension.SeedAsync(token));
             return;
         }
 
@@ -126,7 +126,7 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
         await ScramUsers.CreateAsync(cluster);
         await LoadRights.GrantAsync(cluster, _scenario.Load);
         await new TopicSetup(cluster).RunAsync();
-        await (survey?.BeginAsync(token) ?? Task.CompletedTask);
+        await Extensions.EachAsync(extension => extension.SeedAsync(token));
         await Wait.UntilAsync(
             "every partition to have all its replicas in sync",
             Deadlines.Topics(cluster),
@@ -152,14 +152,6 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
         };
         return new Faults(cluster, starter, states, recorder);
     }
-
-    // In a migration, a new topic reaches the brokers only after the controller's backlog for ZooKeeper.
-    private ClusterSurvey? CreateSurvey() => _scenario.Topology switch
-    {
-        { Rehearsal: { } setup, Topics.Count: > 0 } => new(cluster, setup, 2 * Deadlines.Topics(cluster), recorder),
-        { Rehearsal: { } setup, Kafka: null } => new(cluster, setup, Deadlines.Ensemble(cluster), recorder),
-        _ => null,
-    };
 
     // A team's own ensemble is not ours to fill or to read.
     private EnsembleLoad? CreateEnsembleLoad() => cluster.Ensemble.Any() && cluster.HasProbe && !plan.IsWatched

@@ -1,7 +1,5 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
-using KafkaChaos.Monitoring;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
 
@@ -14,20 +12,13 @@ internal sealed record RunSetup(IPlatform Platform, RunFolder Folder, Recorder R
     /// <summary>Has the platform look whether it can do the run; only then makes what stays.</summary>
     /// <exception cref="EnvironmentException">The machine, the engine or an image cannot do it.</exception>
     /// <exception cref="IOException">The run folder cannot be written.</exception>
-    public static async Task<RunSetup> MakeAsync(RunPlan plan, RunOptions options, Action<string> say, CancellationToken token)
+    public static async Task<RunSetup> MakeAsync(
+        RunPlan plan, RunOptions options, RunExtensions extensions, Action<string> say, CancellationToken token)
     {
-        var platform = plan.Platform ?? await Platforms.ChooseAsync(options, say, token);
+        var platform = plan.Platform ?? await Platforms.ChooseAsync(options, extensions, say, token);
         try
         {
             var facts = await platform.PrepareAsync(plan.Read.Required, token);
-            // A run whose alerts can't be evaluated would answer another question.
-            if (options.Monitoring?.Rules is { } rules && rules != AlertRules.Own && await platform.ObjectionAsync(rules.Text, token) is { } objection)
-            {
-                var message = $"Prometheus can't read these rules: {objection}. "
-                    + "A run has Prometheus 2, so leave out rules with functions or names that only Prometheus 3 has";
-                throw new ScenarioException([new Problem(rules.File, 0, 0, "", message, null, [])]);
-            }
-
             var folder = RunFolder.Create(options.Runs, plan.Read, TimeProvider.System);
             // From here on a run that is cancelled ends with a verdict that says so.
             await folder.WriteEnvironmentAsync(RunEnvironment.Of(facts) with { Command = options.Command }, CancellationToken.None);

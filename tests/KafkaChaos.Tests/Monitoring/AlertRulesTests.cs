@@ -1,3 +1,4 @@
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Model;
 using KafkaChaos.Monitoring;
 using KafkaChaos.Runs;
@@ -33,7 +34,10 @@ public sealed class AlertRulesTests
     {
         var options = RunOptions.InProcess("runs", keep: false);
         var scenario = new Story().Scenario;
-        Assert.That(options.For(scenario).Monitoring, Is.Null);
-        Assert.That(options.For(scenario with { Expect = new Expectations { Alerts = new Dictionary<string, TimeSpan?> { ["KafkaNoController"] = null } } }).Monitoring, Is.Not.Null);
+        var alerts = new Dictionary<string, TimeSpan?> { ["KafkaNoController"] = null };
+        var expecting = scenario with { Expect = new Expectations { Alerts = alerts } };
+
+        Assert.That(options.Extensions.Choose(scenario, _ => { }), Is.Empty);
+        Assert.That(options.Extensions.Choose(expecting, _ => { }).Single(), Is.TypeOf<MonitoringExtension>());
     }
 }

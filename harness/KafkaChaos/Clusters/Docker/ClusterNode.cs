@@ -216,11 +216,11 @@ public sealed class ClusterNode : INode, ISandbox
             }
             catch (DockerApiException refused)
             {
-                throw Cluster.NotStarted(Node, Container, refused);
+                throw NodeContainers.NotStarted(Node, Container, refused);
             }
         }
 
-        await Cluster.StartAsync(Node, other);
+        await NodeContainers.StartAsync(Node, other);
         _replacement = null;
         _containers.Add(other.Id);
     });

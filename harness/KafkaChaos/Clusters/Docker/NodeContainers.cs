@@ -64,4 +64,30 @@ internal static class NodeContainers
             .WithCreateParameterModifier(parameters => parameters.Healthcheck = new() { Test = ["NONE"] })
             .WithCleanUp(false)
             .WithAutoRemove(false);
+
+    public static async Task StartAsync(Node node, IContainer container)
+    {
+        try
+        {
+            // Not to be cancelled half way: the engine would start it all the same, after the clean-up had looked.
+            await container.StartAsync(CancellationToken.None);
+        }
+        // A process that exits at once is not the engine's failure: whoever waits for the node to be ready finds it, with its log.
+        catch (ContainerNotRunningException)
+        {
+        }
+        catch (Docker.DotNet.DockerApiException refused)
+        {
+            throw NotStarted(node, container.Image.FullName, refused);
+        }
+    }
+
+    /// <summary>The engine's refusal to start a node's container, such as of a disk that cannot be mounted.</summary>
+    public static EnvironmentException NotStarted(Node node, string where, Docker.DotNet.DockerApiException refused) => new(
+        $"The engine could not start {node.Name}.",
+        where,
+        EngineFailure.Said(refused),
+        "a container that starts",
+        $"look at the engine's message; {ToolName.Here} doctor shows what this machine can do",
+        refused);
 }

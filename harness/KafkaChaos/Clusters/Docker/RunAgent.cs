@@ -5,7 +5,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Clusters;
 
 /// <summary>Starts a run's agent, where its scenario needs one.</summary>
-internal sealed class RunAgent(DockerEngine engine, DockerOptions options, RunIdentity run, RunLock held, Recorder recorder, Action<string> say)
+internal sealed class RunAgent(DockerEngine engine, DockerRun run, Recorder recorder)
 {
     private const int Attempts = 2;
 
@@ -38,7 +38,7 @@ internal sealed class RunAgent(DockerEngine engine, DockerOptions options, RunId
     public async Task<Agent?> StartAsync(Scenario scenario, CancellationToken token)
     {
         var rights = RightsFor(scenario);
-        if (rights == AgentRights.None || (!options.Agent && rights == AgentRights.Processes))
+        if (rights == AgentRights.None || (!run.Options.Agent && rights == AgentRights.Processes))
         {
             return null;
         }
@@ -48,8 +48,8 @@ internal sealed class RunAgent(DockerEngine engine, DockerOptions options, RunId
             try
             {
                 // Here, where the user is told how long it takes.
-                await new AgentImage(engine, options.Home, say).GetAsync(token);
-                return await Agent.StartAsync(engine, options.Home, run, held, rights, token);
+                await new AgentImage(engine, run.Options.Home, run.Say).GetAsync(token);
+                return await Agent.StartAsync(engine, run.Options.Home, run.Identity, run.Lock, rights, token);
             }
             catch (EnvironmentException missing) when (attempt < Attempts || rights == AgentRights.Processes)
             {
@@ -57,11 +57,11 @@ internal sealed class RunAgent(DockerEngine engine, DockerOptions options, RunId
                 recorder.Record(new AgentMissing(why) { At = recorder.Now });
                 if (attempt < Attempts)
                 {
-                    say($"the agent is started once more: {why}");
+                    run.Say($"the agent is started once more: {why}");
                     continue;
                 }
 
-                say($"no agent, so kills and pauses go through parallel Docker API calls and not at one instant: {why}");
+                run.Say($"no agent, so kills and pauses go through parallel Docker API calls and not at one instant: {why}");
                 return null;
             }
         }

@@ -47,6 +47,9 @@ internal sealed class Sandboxes(DockerEngine engine, RunIdentity run, RunNetwork
     /// <remarks>Only a sandbox that links itself is sure to have neither. Docker may add both.</remarks>
     public bool AreSealed { get; init; }
 
+    /// <summary>Whether the nodes run a team's plug-ins, which must not reach the team's systems.</summary>
+    public static bool MustSeal(Model.Topology topology) => topology.Rehearsal is { HasPlugIns: true };
+
     /// <summary>Says that nodes with plug-ins can't be kept inside the run.</summary>
     public static EnvironmentException CannotSeal(string where, string seen) => new(
         "Your plug-ins may hold production's addresses, and their nodes can't be kept inside the run here.",
@@ -107,7 +110,7 @@ internal sealed class Sandboxes(DockerEngine engine, RunIdentity run, RunNetwork
             .WithNetwork(network.Network)
             .WithCreateParameterModifier(parameters => Fix(parameters, address, ControlGroup, KernelHasIPv6))
             .Build();
-        await Cluster.StartAsync(node, linked);
+        await NodeContainers.StartAsync(node, linked);
         return linked;
     }
 

@@ -22,7 +22,7 @@ internal sealed class LocalhostCluster : IDisposable
     private readonly Dictionary<string, UserPort> _servers = [];
     private readonly List<(PublishedPort Published, UserPort Port)> _services = [];
     private ICluster? _cluster;
-    private IStackContainers? _containers;
+    private StackContainers? _containers;
 
     private LocalhostCluster(ComposeProject? stack, LinkedMachine? user) => (Stack, _user) = (stack, user);
 
@@ -115,8 +115,8 @@ internal sealed class LocalhostCluster : IDisposable
         };
     }
 
-    /// <summary>The platform calls this when the nodes and the services have their addresses.</summary>
-    public void Attach(ICluster cluster, IStackContainers? containers) => (_cluster, _containers) = (cluster, containers);
+    /// <summary>The run calls this when the nodes and the services have their addresses.</summary>
+    public void Attach(ICluster cluster, StackContainers? containers) => (_cluster, _containers) = (cluster, containers);
 
     /// <summary>Lets clients in and starts the services. Call it when the cluster is ready.</summary>
     /// <param name="logs">The folder that gets the services' logs.</param>

@@ -34,17 +34,18 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
     // The offsets that the group's commits must pass: those of the last inputs before the cluster had recovered.
     private Dictionary<int, long> _due = [];
 
-    public ServiceLoad(Scenario scenario, ICluster cluster, Recorder recorder, string logs, SharedWarmUp shared)
+    public ServiceLoad(
+        Scenario scenario, ICluster cluster, IServiceContainers containers, Recorder recorder, string logs, SharedWarmUp shared)
     {
-        (_scenario, _service, _cluster, _containers) = (scenario, scenario.Service!, cluster, cluster.Service!);
+        (_scenario, _service, _cluster, _containers) = (scenario, scenario.Service!, cluster, containers);
         (_recorder, _logs) = (recorder, logs);
         _ledger = new(_service, InputIds.For(_service.Input), recorder);
-        _search = new(_service, cluster, _ledger, recorder);
+        _search = new(_service, cluster, containers, _ledger, recorder);
         _groups = new([.. (scenario.Load?.Consumers ?? []).Select(consumer => consumer.Group).OfType<string>()], recorder);
         _wait = new(scenario, _containers, _ledger, recorder);
         var topics = new TopicCheck(_service, new(scenario, cluster, _ledger.Ids, recorder), _containers, _wait);
         var failure = new WarmUpFailure(_service, _containers, _ledger, _search, topics, recorder);
-        _warmUp = new(scenario, cluster, _ledger, _wait, topics, failure, shared, recorder);
+        _warmUp = new(scenario, cluster, containers, _ledger, _wait, topics, failure, shared, recorder);
         _operator = new(scenario, _containers, recorder);
     }
 
@@ -106,7 +107,8 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
         await _search.ReadAllAsync(cancellationToken);
         if (_worksAgain is not null)
         {
-            await new AbsenceTest(_service, _cluster, FeederFor, _recorder).RunAsync(new(_ledger.Ids.Prefix - 1), cancellationToken);
+            var absence = new AbsenceTest(_service, _cluster, _containers, FeederFor, _recorder);
+            await absence.RunAsync(new(_ledger.Ids.Prefix - 1), cancellationToken);
         }
     }
 

@@ -7,15 +7,15 @@ namespace KafkaChaos.Runs;
 
 /// <summary>Proves that the outputs are the service's own: while it is frozen, no new input may arrive.</summary>
 /// <remarks>It comes last, because an outage would hold another writer up, too, and a freeze would be one more fault.</remarks>
-internal sealed class AbsenceTest(TeamService service, ICluster cluster, Func<ServiceLedger, InputFeeder> feederFor, Recorder recorder)
+internal sealed class AbsenceTest(
+    TeamService service, ICluster cluster, IServiceContainers containers, Func<ServiceLedger, InputFeeder> feederFor,
+    Recorder recorder)
 {
     private static readonly TimeSpan ShortestTime = TimeSpan.FromSeconds(5);
 
-    private readonly IServiceContainers _containers = cluster.Service!;
-
     // Nobody else gets its requests or writes its log, and nothing runs in a frozen container.
     private bool NeedsService =>
-        (service.Input.Url is not null && _containers.InputAddresses().Any(address => address.Container == service.Name))
+        (service.Input.Url is not null && containers.InputAddresses().Any(address => address.Container == service.Name))
         || service.MainOutput == TeamService.LogOutput(service.Name)
         || (service.MainOutput == TeamService.CommandOutput && service.OutputPlace == service.Name);
 
@@ -23,7 +23,7 @@ internal sealed class AbsenceTest(TeamService service, ICluster cluster, Func<Se
     /// <param name="cancellationToken">Ends the test.</param>
     public async Task RunAsync(InputIds ids, CancellationToken cancellationToken)
     {
-        if (NeedsService || await _containers.OthersAsync(cancellationToken) is not [_, ..] others)
+        if (NeedsService || await containers.OthersAsync(cancellationToken) is not [_, ..] others)
         {
             return;
         }
@@ -33,14 +33,14 @@ internal sealed class AbsenceTest(TeamService service, ICluster cluster, Func<Se
         await ApplyAsync(Fault.Pause);
         using var time = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         time.CancelAfter(ShortestTime + (2 * UsualLatency()));
-        var search = new OutputSearch(service, cluster, ledger, recorder);
+        var search = new OutputSearch(service, cluster, containers, ledger, recorder);
         await Task.WhenAll(feeder.RunAsync(time.Token, time.Token), search.FollowAsync(time.Token));
         cancellationToken.ThrowIfCancellationRequested();
         recorder.Record(new ServiceAbsent(ledger.Sent, ledger.InMainOutput, others) { At = recorder.Now });
         await ApplyAsync(Fault.Resume);
 
         Task ApplyAsync(Fault fault) =>
-            Task.WhenAll(service.InstanceNames.Select(instance => _containers.ApplyAsync(instance, fault, cancellationToken)));
+            Task.WhenAll(service.InstanceNames.Select(instance => containers.ApplyAsync(instance, fault, cancellationToken)));
     }
 
     // The last record of an input in the warm-up may be that of a slower writer.

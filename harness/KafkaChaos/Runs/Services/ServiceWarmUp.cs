@@ -9,6 +9,7 @@ namespace KafkaChaos.Runs;
 internal sealed class ServiceWarmUp(
     Scenario scenario,
     ICluster cluster,
+    IServiceContainers containers,
     ServiceLedger ledger,
     ServiceWait wait,
     TopicCheck topics,
@@ -63,7 +64,7 @@ internal sealed class ServiceWarmUp(
         await WaitForCommitsAsync(cancellationToken);
         await WaitForRecordsAsync(first + row, cancellationToken);
         await failure.RequireNoUnnamedOutputAsync(cancellationToken);
-        await cluster.Service!.RequireNoStrangerAsync();
+        await containers.RequireNoStrangerAsync();
 
         var history = recorder.Snapshot();
         var aim = await new OutputAim(scenario, cluster, history).TakeAsync(ledger.TakeRoutes(), cancellationToken);

@@ -24,9 +24,6 @@ internal interface IStepSource
 /// <param name="TriedAsync">Waits until every partition has taken a record. An earlier fault would not show what it costs.</param>
 internal sealed record RunStage(RunObservers Observers, Nemesis Nemesis, RunFolder Folder, Func<CancellationToken, Task> TriedAsync)
 {
-    /// <summary>Takes the scenario's steps if they rehearse an upgrade; otherwise null.</summary>
-    public SurveyedSteps? Rehearsal { get; init; }
-
     /// <summary>Null if the nodes' logs can't be read.</summary>
     public NodeLogs? Logs { get; init; }
 

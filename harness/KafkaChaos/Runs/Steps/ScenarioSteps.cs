@@ -20,10 +20,11 @@ internal sealed class ScenarioSteps(Scenario scenario) : IStepSource
     public async Task TakeAsync(RunStage stage, CancellationToken token)
     {
         // A rehearsal and a migration diagnose their own starts, and a team's cluster is healed at once.
-        stage.Nemesis.OutlastsFailedStarts = stage is { Rehearsal: null, Nemesis.Migration: null } && !scenario.Topology.Exists;
+        stage.Nemesis.OutlastsFailedStarts =
+            scenario.Topology is { Rehearsal: null, Exists: false } && stage.Nemesis.Migration is null;
         try
         {
-            await (stage.Rehearsal?.TakeAsync(stage, token) ?? stage.Nemesis.RunAsync(scenario, token));
+            await stage.Nemesis.RunAsync(scenario, token);
         }
         catch (Exception failure) when (EndsOnlyTheSteps(failure, stage.Nemesis.HistorySoFar))
         {

@@ -82,7 +82,7 @@ internal sealed class Worker(WorkerOrder.Job job, ChannelReader<string> orders, 
             ? await LocalhostCluster.TakeAsync(scenario.Topology, stack: null, port: 0, user, abort)
             : null;
         relay?.CreatesTopics = false;
-        var options = job.Options with { Localhost = relay };
+        var options = job.Options with { Extensions = new() { Localhost = relay } };
         await using var session = await ClusterSession.StartAsync(draft, faults, scenario.Name, options, view, abort);
         await (relay?.OpenAsync(session.Stage.Folder.Logs, abort) ?? Task.CompletedTask);
         _ = ServeAsync(session, relay);

@@ -8,7 +8,8 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Workloads;
 
 /// <summary>Looks for the ids of inputs in a service's outputs: as they come, and once more at the end.</summary>
-internal sealed class OutputSearch(TeamService service, ICluster cluster, ServiceLedger ledger, Recorder recorder)
+internal sealed class OutputSearch(
+    TeamService service, ICluster cluster, IServiceContainers containers, ServiceLedger ledger, Recorder recorder)
 {
     // A slow query gets a quarter of the time.
     private const int RestPerCommandTime = 3;
@@ -79,7 +80,7 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
 
     private string Describe(string source)
     {
-        var secrets = cluster.Service!.Secrets;
+        var secrets = containers.Secrets;
         if (_logs.TryGetValue(source, out var log))
         {
             return log.Mentions.LastError is { } line
@@ -161,7 +162,7 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         var (container, mentions) = _logs[source];
         try
         {
-            await cluster.Service!.ReadNewLogAsync(container, line => take(mentions.Add(line)), cancellationToken);
+            await containers.ReadNewLogAsync(container, line => take(mentions.Add(line)), cancellationToken);
             return null;
         }
         catch (Exception failed) when (failed is EnvironmentException or OperationCanceledException)
@@ -177,7 +178,7 @@ internal sealed class OutputSearch(TeamService service, ICluster cluster, Servic
         try
         {
             var tally = new RecordTally();
-            var error = await cluster.Service!.RunAsync(
+            var error = await containers.RunAsync(
                 service.OutputPlace,
                 service.OutputCommand!,
                 line => take(Find(TeamService.CommandOutput, [Encoding.UTF8.GetBytes(line)], tally)),

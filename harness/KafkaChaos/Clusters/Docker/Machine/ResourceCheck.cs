@@ -10,10 +10,11 @@ public static class ResourceCheck
     /// <param name="dockerRoot">Where the engine keeps containers, as it says itself.</param>
     /// <param name="runs">The folder of run folders; need not exist.</param>
     /// <exception cref="EnvironmentException">The nodes are more than a run's network has addresses for; or memory or disk are less than the need; names every shortage at once. What cannot be seen is not refused.</exception>
-    public static void Require(Topology topology, string dockerRoot, string runs) => Require(topology, isObserved: false, dockerRoot, runs);
+    public static void Require(Topology topology, string dockerRoot, string runs) =>
+        Require(topology, ResourceNeed.Of(topology), dockerRoot, runs);
 
     /// <inheritdoc cref="Require(Topology, string, string)"/>
-    internal static void Require(Topology topology, bool isObserved, string dockerRoot, string runs)
+    internal static void Require(Topology topology, ResourceNeed need, string dockerRoot, string runs)
     {
         if (topology.Nodes.Count > RunNetwork.MostNodes)
         {
@@ -31,7 +32,7 @@ public static class ResourceCheck
             MachineRoom.Look().RequirePartitions(topology);
         }
 
-        Require(SpaceFacts.Look(isObserved ? ResourceNeed.Observed(topology) : ResourceNeed.Of(topology), dockerRoot, runs));
+        Require(SpaceFacts.Look(need, dockerRoot, runs));
     }
 
     // Docker drops a limit that the kernel can't enforce, and the run would pass without it.

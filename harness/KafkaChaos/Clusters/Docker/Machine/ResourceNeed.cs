@@ -42,11 +42,14 @@ public sealed record ResourceNeed(long Memory, long EngineDisk, long RunsDisk, l
     private const long Watched = 40 * ByteSize.Mebibyte;
 
     /// <summary>The same of a run whose metrics are watched.</summary>
-    internal static ResourceNeed Observed(Topology topology)
+    internal static ResourceNeed Observed(Topology topology) => Of(topology).WithExporters(topology);
+
+    internal ResourceNeed WithExporters(Topology topology) => this with
     {
-        var alone = Of(topology);
-        return alone with { Memory = alone.Memory + Watching + (topology.Nodes.Count * Watched), EngineDisk = alone.EngineDisk + WatchingDisk, RunsDisk = alone.RunsDisk + WatchingDisk };
-    }
+        Memory = Memory + Watching + (topology.Nodes.Count * Watched),
+        EngineDisk = EngineDisk + WatchingDisk,
+        RunsDisk = RunsDisk + WatchingDisk,
+    };
 
     public static ResourceNeed Of(Topology topology)
     {

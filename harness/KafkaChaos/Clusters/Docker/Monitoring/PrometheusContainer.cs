@@ -5,7 +5,7 @@ using Docker.DotNet.Models;
 namespace KafkaChaos.Clusters;
 
 /// <summary>The container of a run's Prometheus, in this machine's own network: it reaches the nodes as clients do, and this program by the loopback.</summary>
-internal sealed class PrometheusContainer : IPrometheus, IDisposable
+internal sealed class PrometheusContainer : IDisposable
 {
     private const string Data = "/prometheus";
     private const string Configuration = "/etc/kafkachaos";
@@ -22,7 +22,7 @@ internal sealed class PrometheusContainer : IPrometheus, IDisposable
     /// <summary>Has the JMX exporter, for the nodes.</summary>
     public string Volume { get; }
 
-    /// <inheritdoc cref="IPlatform.ObjectionAsync"/>
+    /// <returns>What is wrong with a file of alert rules; null if nothing is.</returns>
     public static async Task<string?> ObjectionAsync(DockerEngine engine, RunIdentity run, RunLock held, string rules, CancellationToken token)
     {
         const string file = "/alerts.yaml";
@@ -77,6 +77,7 @@ internal sealed class PrometheusContainer : IPrometheus, IDisposable
         await _engine.Client.Containers.StartContainerAsync(_id, new ContainerStartParameters(), CancellationToken.None);
     }
 
+    /// <returns>The last line of its log if it has exited; null while it runs.</returns>
     public Task<string?> EndedAsync(CancellationToken token) => EngineFailure.ReportAsync(async () =>
         (await _engine.InspectAsync(_id, token))?.State is { Running: true } ? null : (await SaidAsync(_engine, _id, token)).Split('\n')[^1]);
 

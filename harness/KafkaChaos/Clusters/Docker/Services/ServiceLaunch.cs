@@ -22,7 +22,15 @@ internal sealed class ServiceLaunch(DockerEngine engine, ComposeProject project,
     private string Subject =>
         project is ServiceProject { Service.IsOnHost: true } ? $"the containers of {project.Subject}" : project.Subject;
 
+    /// <summary>Gets the images. Built ones belong to the run, so call it only when the watcher would remove them.</summary>
     /// <exception cref="EnvironmentException">One can't be pulled or built.</exception>
+    public static async Task<ServiceLaunch> PrepareAsync(DockerRun docker, ComposeProject project, CancellationToken token)
+    {
+        var launch = new ServiceLaunch(docker.Engine, project, docker.Identity, docker.Lock);
+        await launch.GetImagesAsync(docker.ClientImages, docker.Say, token);
+        return launch;
+    }
+
     public async Task GetImagesAsync(ClientImages images, Action<string> say, CancellationToken cancellationToken)
     {
         var pulled = project.Started.Where(entry => project.BuilderOf(entry) is null).OrderByDescending(IsPulledAnew);

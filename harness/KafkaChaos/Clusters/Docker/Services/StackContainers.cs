@@ -1,13 +1,14 @@
 namespace KafkaChaos.Clusters;
 
 /// <summary>Runs the services of a Compose file beside the cluster. No step touches them, and no check judges them.</summary>
-internal sealed class StackContainers(DockerEngine engine, ServiceLaunch launch, Action<string> say) : IStackContainers
+internal sealed class StackContainers(DockerEngine engine, ServiceLaunch launch, Action<string> say)
 {
     private readonly ServiceLogs _logs = new(engine, launch);
     private string? _folder;
 
     public string AddressOf(ComposeEntry service) => launch.Network.AddressOf(service);
 
+    /// <summary>Starts all of them, and waits for their health checks and for the jobs that set Kafka up.</summary>
     public Task StartAsync(string logs, CancellationToken cancellationToken) => EngineFailure.ReportAsync(async () =>
     {
         _folder = Path.Combine(logs, "services");
