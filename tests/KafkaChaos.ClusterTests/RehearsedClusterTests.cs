@@ -1,6 +1,7 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Survey;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Nemeses;

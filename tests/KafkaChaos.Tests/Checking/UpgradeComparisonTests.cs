@@ -1,7 +1,7 @@
 using KafkaChaos.Checking;
+using KafkaChaos.Extensions.Survey;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
-using KafkaChaos.Workloads;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Checking;

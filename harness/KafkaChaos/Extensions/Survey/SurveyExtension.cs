@@ -3,7 +3,6 @@ using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Nemeses;
 using KafkaChaos.Runs;
-using KafkaChaos.Workloads;
 
 namespace KafkaChaos.Extensions.Survey;
 

@@ -4,8 +4,9 @@ using Confluent.Kafka.Admin;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Workloads;
 
-namespace KafkaChaos.Workloads;
+namespace KafkaChaos.Extensions.Survey;
 
 /// <summary>The sample topics of a rehearsal, a few records in each, and the offsets of a group that has read them.</summary>
 internal sealed class SampleRecords(

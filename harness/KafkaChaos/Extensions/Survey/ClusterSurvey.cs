@@ -2,8 +2,9 @@ using Confluent.Kafka;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Workloads;
 
-namespace KafkaChaos.Workloads;
+namespace KafkaChaos.Extensions.Survey;
 
 /// <summary>Asks the cluster the same questions before an upgrade and after each stage, and records the answers.</summary>
 /// <param name="cluster">Whose upgrade is rehearsed.</param>

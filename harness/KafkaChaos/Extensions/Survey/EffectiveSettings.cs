@@ -6,7 +6,7 @@ using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using Node = KafkaChaos.Model.Node;
 
-namespace KafkaChaos.Workloads;
+namespace KafkaChaos.Extensions.Survey;
 
 /// <summary>Asks which settings are in effect for brokers and topics, and tells those that the team stated.</summary>
 internal sealed class EffectiveSettings(ICluster cluster)

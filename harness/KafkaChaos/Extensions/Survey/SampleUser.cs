@@ -7,7 +7,7 @@ using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Probing;
 
-namespace KafkaChaos.Workloads;
+namespace KafkaChaos.Extensions.Survey;
 
 /// <summary>A user with an ACL, a SCRAM login and a quota, who carries no load.</summary>
 internal sealed class SampleUser(ICluster cluster, TimeSpan timeout)

@@ -3,7 +3,7 @@ using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Probing;
 
-namespace KafkaChaos.Workloads;
+namespace KafkaChaos.Extensions.Survey;
 
 /// <summary>A session with an ephemeral znode, which moves from server to server as any client's does.</summary>
 internal sealed class SampleSession(ICluster cluster) : IAsyncDisposable

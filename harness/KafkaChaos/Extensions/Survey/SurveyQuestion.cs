@@ -1,7 +1,7 @@
 using Confluent.Kafka;
 using KafkaChaos.Histories;
 
-namespace KafkaChaos.Workloads;
+namespace KafkaChaos.Extensions.Survey;
 
 /// <summary>What a survey asks about one subject.</summary>
 /// <param name="Subject">As the history has it.</param>

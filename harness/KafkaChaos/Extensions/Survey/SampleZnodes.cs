@@ -4,7 +4,7 @@ using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Probing;
 
-namespace KafkaChaos.Workloads;
+namespace KafkaChaos.Extensions.Survey;
 
 /// <summary>Znodes with data and several kinds of ACL, and those of Kafka that no upgrade changes.</summary>
 internal sealed class SampleZnodes(ICluster cluster, EnsembleSetup ensemble)

@@ -2,7 +2,7 @@ using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using KafkaChaos.Clusters;
 
-namespace KafkaChaos.Workloads;
+namespace KafkaChaos.Extensions.Survey;
 
 /// <summary>Creates a topic that leaves everything to the cluster, sees what it gets, and deletes it.</summary>
 /// <remarks>The controller decides this by its own file, which may lack what the brokers' files state.</remarks>
