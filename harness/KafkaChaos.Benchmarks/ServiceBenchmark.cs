@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Confluent.Kafka;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Model;
-using KafkaChaos.Monitoring;
 using KafkaChaos.Runs;
 using KafkaChaos.Tool;
 

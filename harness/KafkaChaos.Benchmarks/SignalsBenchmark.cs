@@ -1,7 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Histories;
-using KafkaChaos.Monitoring;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;

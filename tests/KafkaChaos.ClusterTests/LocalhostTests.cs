@@ -3,8 +3,8 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.RegularExpressions;
 using Confluent.Kafka;
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Histories;
-using KafkaChaos.Monitoring;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;

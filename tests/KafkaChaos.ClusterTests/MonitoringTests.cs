@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Histories;
-using KafkaChaos.Monitoring;
 using KafkaChaos.Reports;
 using NUnit.Framework;
 

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using KafkaChaos.Monitoring;
+using KafkaChaos.Extensions.Monitoring;
 
 namespace KafkaChaos.Tool;
 

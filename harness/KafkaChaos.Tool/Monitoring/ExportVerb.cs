@@ -1,6 +1,6 @@
 using System.CommandLine;
 using KafkaChaos.Clusters;
-using KafkaChaos.Monitoring;
+using KafkaChaos.Extensions.Monitoring;
 
 namespace KafkaChaos.Tool;
 

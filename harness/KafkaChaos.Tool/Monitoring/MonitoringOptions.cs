@@ -1,6 +1,5 @@
 using System.CommandLine;
-using KafkaChaos.Alerts;
-using KafkaChaos.Monitoring;
+using KafkaChaos.Extensions.Monitoring;
 
 namespace KafkaChaos.Tool;
 

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using KafkaChaos.Clusters;
-using KafkaChaos.Monitoring;
+using KafkaChaos.Extensions.Monitoring;
 
 namespace KafkaChaos.Tool;
 

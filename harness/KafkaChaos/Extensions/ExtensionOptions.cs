@@ -4,7 +4,6 @@ using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Extensions.Services;
 using KafkaChaos.Extensions.Survey;
 using KafkaChaos.Model;
-using KafkaChaos.Monitoring;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 

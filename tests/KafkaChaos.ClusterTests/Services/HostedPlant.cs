@@ -1,4 +1,4 @@
-using KafkaChaos.Monitoring;
+using KafkaChaos.Extensions.Monitoring;
 
 namespace KafkaChaos.ClusterTests;
 

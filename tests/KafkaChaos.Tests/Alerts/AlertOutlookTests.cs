@@ -1,4 +1,4 @@
-using KafkaChaos.Alerts;
+using KafkaChaos.Extensions.Monitoring;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Alerts;

@@ -1,4 +1,4 @@
-using KafkaChaos.Alerts;
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Importing;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Model;
 using KafkaChaos.Tests.Nemeses;
 using NUnit.Framework;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using KafkaChaos.Checking;
-using KafkaChaos.Monitoring;
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Scenarios;
 using NUnit.Framework;
 

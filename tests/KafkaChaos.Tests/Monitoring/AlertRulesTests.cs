@@ -1,6 +1,5 @@
 using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Model;
-using KafkaChaos.Monitoring;
 using KafkaChaos.Runs;
 using KafkaChaos.Tests.Checking;
 using NUnit.Framework;

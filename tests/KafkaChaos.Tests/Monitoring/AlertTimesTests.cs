@@ -1,5 +1,5 @@
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Histories;
-using KafkaChaos.Monitoring;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Monitoring;

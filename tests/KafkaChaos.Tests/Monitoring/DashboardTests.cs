@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using KafkaChaos.Alerts;
-using KafkaChaos.Monitoring;
+using KafkaChaos.Extensions.Monitoring;
 using NUnit.Framework;
 using YamlDotNet.RepresentationModel;
 

@@ -1,7 +1,6 @@
-using KafkaChaos.Alerts;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Histories;
-using KafkaChaos.Monitoring;
 using KafkaChaos.Scenarios;
 using NUnit.Framework;
 

@@ -1,4 +1,4 @@
-using KafkaChaos.Monitoring;
+using KafkaChaos.Extensions.Monitoring;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Monitoring;

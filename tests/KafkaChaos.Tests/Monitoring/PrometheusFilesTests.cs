@@ -1,6 +1,6 @@
 using System.Text.Json;
 using KafkaChaos.Clusters;
-using KafkaChaos.Monitoring;
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Tests.Nemeses;
 using NUnit.Framework;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 using KafkaChaos.Clusters;
-using KafkaChaos.Monitoring;
+using KafkaChaos.Extensions.Monitoring;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Monitoring;

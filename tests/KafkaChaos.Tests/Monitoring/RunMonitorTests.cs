@@ -1,5 +1,5 @@
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Histories;
-using KafkaChaos.Monitoring;
 using KafkaChaos.Tests.Nemeses;
 using KafkaChaos.Tests.Runs;
 using NUnit.Framework;

@@ -1,7 +1,7 @@
 using KafkaChaos.Benchmarks;
 using KafkaChaos.Checking;
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Histories;
-using KafkaChaos.Monitoring;
 using KafkaChaos.Tests.Checking;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.Moment;

@@ -1,6 +1,5 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
-using KafkaChaos.Monitoring;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using KafkaChaos.Monitoring;
+using KafkaChaos.Extensions.Monitoring;
 
 namespace KafkaChaos.Tests.Commands;
 

@@ -1,3 +1,4 @@
+using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;

@@ -1,0 +1,31 @@
+using KafkaChaos.Clusters;
+using KafkaChaos.Model;
+using KafkaChaos.Scenarios;
+
+namespace KafkaChaos.Extensions.Monitoring;
+
+/// <summary>The alert rules by which a run is watched.</summary>
+/// <param name="File">Where they come from.</param>
+/// <param name="Groups">As read.</param>
+internal sealed record AlertRules(string File, IReadOnlyList<RuleGroup> Groups)
+{
+    /// <summary>Tells of clients before 2.1, which no run has: it is for a team's own cluster.</summary>
+    public const string OfOldClients = "KafkaClientTooOldForKafka4";
+
+    /// <summary>Those that come with KafkaChaos, for both metadata modes.</summary>
+    public static AlertRules Own { get; } = new("alerts.yaml", RuleFiles.Of(new SourceFile("alerts.yaml", MonitoringFile.Read("alerts.yaml")), new Problems()));
+
+    /// <summary>The names of the alerts.</summary>
+    public IReadOnlyList<string> Alerts { get; } = [.. Groups.SelectMany(group => group.Rules).Where(rule => rule.IsAlert).Select(rule => rule.Name).Distinct()];
+
+    /// <summary>As Prometheus reads them.</summary>
+    public string Text => RuleText.Of(Groups);
+
+    /// <summary>Reads a team's own, in whatever form it has them.</summary>
+    /// <exception cref="Runs.ScenarioException">There are none, or one is wrong.</exception>
+    public static AlertRules Read(string path) => new(path, RuleFiles.Read([path]));
+
+    /// <summary>Alerts that a scenario expects and that no rule raises.</summary>
+    public IReadOnlyList<Problem> Missing(Scenario scenario) =>
+        [.. scenario.Expect.Alerts.Keys.Except(Alerts).Select(name => new Problem(scenario.Name, 0, 0, "expect.alerts", $"no rule of {File} raises this alert", name, Alerts))];
+}
