@@ -1,4 +1,5 @@
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Localhost;
 using KafkaChaos.Tool;
 
 // The guard of a user's command must get its arguments as they are, so no parser sees them.

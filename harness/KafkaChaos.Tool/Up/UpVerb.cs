@@ -1,6 +1,7 @@
 using System.CommandLine;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Localhost;
 using KafkaChaos.Importing;
 
 namespace KafkaChaos.Tool;

@@ -1,4 +1,3 @@
-using KafkaChaos.Clusters;
 using KafkaChaos.Extensions.Localhost;
 using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Extensions.Services;

@@ -1,4 +1,5 @@
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Localhost;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Runs;

@@ -2,6 +2,7 @@ using System.IO.Pipelines;
 using System.Net;
 using System.Net.Sockets;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Localhost;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Localhost;

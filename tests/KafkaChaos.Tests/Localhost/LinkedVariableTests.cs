@@ -1,5 +1,6 @@
 using System.IO.Pipelines;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Localhost;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Localhost;

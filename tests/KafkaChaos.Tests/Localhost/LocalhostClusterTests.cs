@@ -1,4 +1,4 @@
-using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Localhost;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 using NUnit.Framework;

@@ -4,6 +4,7 @@ using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Localhost;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Localhost;

@@ -1,3 +1,4 @@
+using KafkaChaos.Extensions.Localhost;
 using KafkaChaos.Model;
 using Microsoft.Win32.SafeHandles;
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text;
+using KafkaChaos.Extensions.Localhost;
 
 namespace KafkaChaos.Clusters;
 

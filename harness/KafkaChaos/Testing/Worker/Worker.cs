@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Threading.Channels;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Localhost;
 using KafkaChaos.Histories;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;

@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using System.Threading.Channels;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Localhost;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 

@@ -1,3 +1,4 @@
+using KafkaChaos.Extensions.Localhost;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 

@@ -1,7 +1,8 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
+using KafkaChaos.Clusters;
 
-namespace KafkaChaos.Clusters;
+namespace KafkaChaos.Extensions.Localhost;
 
 /// <summary>Does on the user's machine what a <see cref="LinkedMachine"/> asks for.</summary>
 /// <param name="dockerHost">How Compose finds the engine from here.</param>

@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
 using System.Net;
 using KafkaChaos.Agents;
+using KafkaChaos.Clusters;
 
-namespace KafkaChaos.Clusters;
+namespace KafkaChaos.Extensions.Localhost;
 
 /// <summary>A port on the loopback interface of the user's machine, which leads to servers that this program reaches.</summary>
 /// <remarks>It is taken before those servers exist. Clients that come early wait for them.</remarks>

@@ -1,8 +1,9 @@
 using System.IO.Pipelines;
 using Docker.DotNet;
 using Docker.DotNet.Models;
+using KafkaChaos.Clusters;
 
-namespace KafkaChaos.Clusters;
+namespace KafkaChaos.Extensions.Localhost;
 
 /// <summary>A <see cref="ToolContainer"/> that reaches back to this machine, by a link over its standard input and output.</summary>
 /// <remarks>Its input ends with this program, however that dies. It then removes its run and ends, and Docker removes it.</remarks>

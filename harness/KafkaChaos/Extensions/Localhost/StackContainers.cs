@@ -1,4 +1,6 @@
-namespace KafkaChaos.Clusters;
+using KafkaChaos.Clusters;
+
+namespace KafkaChaos.Extensions.Localhost;
 
 /// <summary>Runs the services of a Compose file beside the cluster. No step touches them, and no check judges them.</summary>
 internal sealed class StackContainers(DockerEngine engine, ServiceLaunch launch, Action<string> say)

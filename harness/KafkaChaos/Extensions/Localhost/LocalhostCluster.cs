@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Net;
+using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 
-namespace KafkaChaos.Clusters;
+namespace KafkaChaos.Extensions.Localhost;
 
 /// <summary>Makes a run's cluster stand in for a developer's broker on <c>localhost</c>, beside their other services.</summary>
 /// <remarks>
