@@ -1,5 +1,5 @@
 using System.CommandLine;
-using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Importing;
 
 namespace KafkaChaos.Tool;

@@ -1,5 +1,5 @@
 using KafkaChaos.Clusters;
-using KafkaChaos.Importing;
+using KafkaChaos.Extensions.Services;
 
 namespace KafkaChaos.Tool;
 

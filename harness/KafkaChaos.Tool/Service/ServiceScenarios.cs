@@ -1,4 +1,5 @@
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Importing;
 using static KafkaChaos.Scenarios.YamlEdit;
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 
 namespace KafkaChaos.Tool;
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Extensions.Localhost;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Importing;
 
 namespace KafkaChaos.Tool;

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 
 namespace KafkaChaos.Tool;
 

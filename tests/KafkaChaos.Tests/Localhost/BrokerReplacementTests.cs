@@ -1,5 +1,6 @@
 using System.Text.Json;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;

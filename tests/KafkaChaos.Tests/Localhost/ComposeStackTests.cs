@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using KafkaChaos.Clusters;
-using KafkaChaos.Importing;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Model;
 using NUnit.Framework;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Model;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Services.ComposeProjects;

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Tests.Services;

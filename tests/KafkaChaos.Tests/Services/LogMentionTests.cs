@@ -1,5 +1,5 @@
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Model;
-using KafkaChaos.Workloads;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Services;

@@ -1,5 +1,5 @@
 using System.Text;
-using KafkaChaos.Workloads;
+using KafkaChaos.Extensions.Services;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Services;

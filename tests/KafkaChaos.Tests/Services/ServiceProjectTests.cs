@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Model;
 using NUnit.Framework;
 

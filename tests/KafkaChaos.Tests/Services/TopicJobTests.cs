@@ -1,9 +1,8 @@
 using System.Diagnostics;
 using System.Runtime.Versioning;
-using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tool;
-using KafkaChaos.Workloads;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Services.ComposeProjects;
 

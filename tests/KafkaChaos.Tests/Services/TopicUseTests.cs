@@ -1,6 +1,5 @@
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Model;
-using KafkaChaos.Runs;
-using KafkaChaos.Workloads;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Services;

@@ -1,8 +1,7 @@
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
-using KafkaChaos.Runs;
-using KafkaChaos.Workloads;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Services;

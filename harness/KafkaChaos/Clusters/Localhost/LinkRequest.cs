@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 
 namespace KafkaChaos.Extensions.Localhost;
 

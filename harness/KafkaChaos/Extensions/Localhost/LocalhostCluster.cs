@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Extensions.Localhost;

@@ -1,4 +1,5 @@
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 
 namespace KafkaChaos.Extensions.Localhost;
 

@@ -1,6 +1,5 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Extensions.Localhost;
-using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Nemeses;
 using KafkaChaos.Runs;

@@ -1,4 +1,5 @@
 using KafkaChaos.Clusters;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Model;
 using KafkaChaos.Tool;
 using NUnit.Framework;

@@ -1,9 +1,9 @@
 using System.Text;
+using KafkaChaos.Extensions.Services;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tool;
-using KafkaChaos.Workloads;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Commands;

@@ -8,6 +8,9 @@ namespace KafkaChaos.Clusters;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Cleaner(DockerEngine engine)
 {
+    /// <summary>The repository of the images that a run builds for itself. Each has the run's id as its tag.</summary>
+    internal const string BuiltImages = "kafkachaos-service";
+
     private const string KeptLabel = "kafkachaos.kept";
 
     // What a program asked the engine for before it died may appear after a first empty look: two seconds of emptiness.
@@ -221,14 +224,14 @@ public sealed class Cleaner(DockerEngine engine)
     // Only the tag goes if the team has built the same image.
     private async Task<IEnumerable<Thing>> ServiceImagesAsync(string? run, CancellationToken token)
     {
-        var reference = new Dictionary<string, bool> { [$"{IsolatedProject.Repository}/*:{run ?? "*"}"] = true };
+        var reference = new Dictionary<string, bool> { [$"{BuiltImages}/*:{run ?? "*"}"] = true };
         var filter = new Dictionary<string, IDictionary<string, bool>> { ["reference"] = reference };
         var images = engine.Client.Images;
         return
             from image in await images.ListImagesAsync(new ImagesListParameters { Filters = filter }, token)
             from tag in image.RepoTags ?? []
             let owner = tag.Split(':')[^1]
-            where tag.StartsWith($"{IsolatedProject.Repository}/", StringComparison.Ordinal) && owner == (run ?? owner)
+            where tag.StartsWith($"{BuiltImages}/", StringComparison.Ordinal) && owner == (run ?? owner)
             select new Thing(Kind.Other, owner, $"image {tag}", null, null, null, cancelled =>
                 images.DeleteImageAsync(tag, new(), cancelled));
     }

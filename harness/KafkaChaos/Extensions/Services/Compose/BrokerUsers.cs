@@ -1,0 +1,127 @@
+using System.Text.RegularExpressions;
+using KafkaChaos.Importing;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Extensions.Services;
+
+/// <summary>Finds the SASL users of brokers: in JAAS settings and files, in start scripts, and in Bitnami's variables.</summary>
+internal sealed partial class BrokerUsers
+{
+    private const string Quoted = """ "(?:[^"\\\n]|\\.)*"|'[^'\n]*' """;
+    private const RegexOptions Spaced = RegexOptions.IgnorePatternWhitespace;
+
+    private readonly Dictionary<string, string> _plain = [];
+    private readonly Dictionary<string, string> _scram = [];
+
+    public static ClientLogins Read(IReadOnlyList<Container> brokers, OriginalSettings settings)
+    {
+        var mechanisms = new BrokerListeners(settings).Mechanisms.ToList();
+        var users = new BrokerUsers();
+        foreach (var broker in brokers.Where(_ => mechanisms.Count > 0))
+        {
+            users.Add(broker);
+        }
+
+        // Bitnami's image has another default than Kafka's Kerberos.
+        var hasBitnamisDefault = mechanisms.Count > 0 && brokers.Any(ImageSettings.IsBitnami)
+            && settings.OfBrokers.All(setting => setting.BaseName != BrokerListeners.MechanismsKey);
+        return new(hasBitnamisDefault ? ClusterSecurity.Mechanisms : mechanisms, users._plain, users._scram);
+    }
+
+    private void Add(Container broker)
+    {
+        var references = string.Join('\n', broker.Environment.Values.Append(broker.AllScripts));
+        var files = broker.Files.Where(file => file.Name.Contains("jaas", StringComparison.OrdinalIgnoreCase)
+            || (file.Name.Contains(".conf", StringComparison.Ordinal) && file.IsNamedIn(references)));
+
+        // A setting takes precedence over a file, as it does in Kafka.
+        var texts = new KafkaContainer(broker).Settings.Values.Concat(files.Select(file => file.Read() ?? ""));
+        foreach (var text in texts.Select(text => Comment().Replace(text, "${kept}")).Append(broker.AllScripts))
+        {
+            AddModules(text);
+        }
+
+        foreach (Match credential in ScramArgument().Matches(broker.AllScripts))
+        {
+            var options = OptionsIn(credential.Groups["options"].Value);
+            Add(_scram, options.GetValueOrDefault("name", credential.Groups["name"].Value), options.GetValueOrDefault("password"));
+        }
+
+        if (ImageSettings.IsBitnami(broker))
+        {
+            AddBitnamis(broker, "KAFKA_CLIENT_USERS", "KAFKA_CLIENT_PASSWORDS");
+        }
+
+        const string InterBrokerUser = "KAFKA_INTER_BROKER_USER";
+        if (ImageSettings.IsBitnami(broker) && broker.Environment.ContainsKey(InterBrokerUser))
+        {
+            AddBitnamis(broker, InterBrokerUser, "KAFKA_INTER_BROKER_PASSWORD");
+        }
+    }
+
+    private void AddModules(string text)
+    {
+        const string UserPrefix = "user_";
+        foreach (Match module in Module().Matches(text))
+        {
+            var options = OptionsIn(module.Groups["options"].Value);
+            if (module.Groups["scram"].Success)
+            {
+                Add(_scram, options.GetValueOrDefault("username"), options.GetValueOrDefault("password"));
+                continue;
+            }
+
+            foreach (var (key, password) in options.Where(option => option.Key.StartsWith(UserPrefix, StringComparison.Ordinal)))
+            {
+                Add(_plain, key[UserPrefix.Length..], password);
+            }
+        }
+    }
+
+    private void AddBitnamis(Container broker, string usersKey, string passwordsKey)
+    {
+        foreach (var (user, password) in Items(usersKey, "user").Zip(Items(passwordsKey, "bitnami")))
+        {
+            Add(_plain, user, password);
+            Add(_scram, user, password);
+        }
+
+        string[] Items(string key, string fallback) =>
+            broker.Environment.GetValueOrDefault(key, fallback).Split([',', ';'], StringSplitOptions.TrimEntries);
+    }
+
+    // A reference would be resolved on the broker's own machine.
+    private static void Add(Dictionary<string, string> users, string? name, string? password)
+    {
+        if (name is [_, ..] && password is [_, ..] && !$"{name} {password}".Contains("${", StringComparison.Ordinal))
+        {
+            users.TryAdd(name, password);
+        }
+    }
+
+    private static Dictionary<string, string> OptionsIn(string text) => Option().Matches(text)
+        .Select(option => (Key: Unquote(option.Groups["key"].Value), Value: Unquote(option.Groups["value"].Value)))
+        .DistinctBy(option => option.Key)
+        .ToDictionary();
+
+    private static string Unquote(string word) => word is ['"' or '\'', .., _] ? Escaped().Replace(word[1..^1], "$1") : word;
+
+    [GeneratedRegex($@"(?<kept>{Quoted}) | //.* | /\*[\s\S]*?\*/", Spaced)]
+    private static partial Regex Comment();
+
+    [GeneratedRegex($@"(Plain|(?<scram>Scram))LoginModule \s+ \w+ (?<options>({Quoted}|[^;""'])*)", Spaced)]
+    private static partial Regex Module();
+
+    [GeneratedRegex($@"(?<key>{Quoted}|[\w.@-]+) \s*=\s* (?<value>{Quoted}|[^\s,""']+)", Spaced)]
+    private static partial Regex Option();
+
+    // kafka-storage has the user's name among the options, and kafka-configs anywhere else in its command.
+    [GeneratedRegex("""
+        (?<=(--entity-name[\s=]+["']?(?<name>[\w.@-]+)["'\s][^\n;&]*?)?) SCRAM-SHA-\d+=\[(?<options>[^\]]*)\]
+        ([^\n;&]*?--entity-name[\s=]+["']?(?<name>[\w.@-]+))?
+        """, Spaced)]
+    private static partial Regex ScramArgument();
+
+    [GeneratedRegex(@"\\(.)")]
+    private static partial Regex Escaped();
+}
