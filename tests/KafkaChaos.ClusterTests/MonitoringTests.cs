@@ -128,7 +128,7 @@ public sealed partial class MonitoringTests : ClusterTest
 
     private static string ExporterOf(string run) => $"\0export\0{run}\0";
 
-    private static Task ExporterEndsAsync(string run) => Wait.UntilAsync("the exporter to end", TimeSpan.FromSeconds(10), _ =>
+    internal static Task ExporterEndsAsync(string run) => Wait.UntilAsync("the exporter to end", TimeSpan.FromSeconds(10), _ =>
         Task.FromResult(new Look(!Processes().Any(one => one.Contains(ExporterOf(run), StringComparison.Ordinal)), "it runs")), CancellationToken.None);
 
     private static IEnumerable<string> Processes() => Directory.EnumerateDirectories("/proc").Select(process =>

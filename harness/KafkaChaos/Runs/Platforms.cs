@@ -1,5 +1,4 @@
 using KafkaChaos.Clusters;
-using KafkaChaos.Extensions.Localhost;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Runs;
@@ -24,7 +23,7 @@ internal static class Platforms
         }
     }
 
-    /// <summary>In a <see cref="LinkedToolContainer"/>, gets images for child processes, which can't ask the user's machine.</summary>
+    /// <summary>In a linked container, gets images for child processes, which can't ask the user's machine.</summary>
     /// <param name="topology">Of their runs.</param>
     /// <param name="upgrade">A further version of Kafka that they run; null for none.</param>
     /// <param name="home">The project's folder.</param>

@@ -173,15 +173,17 @@ internal sealed class ServiceTests : ClusterTest
 
     [Test]
     [OnlyWithAll]
-    public async Task Run_KilledWithABuiltService_LeavesNoContainerVolumeOrImage()
+    public async Task Run_KilledWithABuiltServiceAndMonitoring_LeavesNothing()
     {
-        using var tool = await Service.StartAsync(Example, "--service billing --input orders --output invoices");
+        using var tool = await Service.StartAsync(Example, "--service billing --input orders --output invoices --observe");
         await tool.PrintedAsync("db runs");
         var trace = (await tool.TraceAsync(Engine))!;
         Assert.That(trace.Items, Has.Some.StartsWith("image ").And.Some.EndsWith("_invoices"));
+        Assert.That(trace.Items, Has.Some.Contains("-prometheus"));
 
         tool.Signal(Signal.Kill);
 
+        await MonitoringTests.ExporterEndsAsync(trace.Run);
         await Wait.UntilAsync(
             "the watcher to remove everything", TimeSpan.FromMinutes(1), PollAsync, CancellationToken.None);
 

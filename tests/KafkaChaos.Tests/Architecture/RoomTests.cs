@@ -11,7 +11,6 @@ public sealed partial class RoomTests
         ["Model"] = [],
         ["Scenarios"] = ["Model"],
         ["Importing"] = ["Model", "Scenarios", "Clusters", "Probing"],
-        ["Alerts"] = ["Model", "Scenarios", "Importing"],
         ["Histories"] = ["Model"],
         ["Planning"] = ["Model"],
         ["Checking"] = ["Model", "Histories", "Planning", "Scenarios"],
@@ -21,12 +20,16 @@ public sealed partial class RoomTests
         ["Nemeses"] = ["Model", "Histories", "Planning", "Clusters", "Probing"],
         ["Workloads"] = ["Model", "Histories", "Clusters", "Probing"],
         ["Observing"] = ["Model", "Histories", "Clusters", "Probing"],
-        ["Monitoring"] = ["Model", "Scenarios", "Alerts", "Histories", "Clusters"],
-        ["Runs"] = ["Model", "Scenarios", "Importing", "Histories", "Planning", "Checking", "Reports", "Clusters", "Probing", "Nemeses", "Workloads", "Observing", "Monitoring"],
+        ["Runs"] = ["Model", "Scenarios", "Histories", "Planning", "Checking", "Reports", "Clusters", "Probing", "Nemeses", "Workloads", "Observing"],
+        ["Extensions"] =
+        [
+            "Model", "Scenarios", "Importing", "Histories", "Planning", "Checking", "Clusters", "Probing", "Nemeses",
+            "Workloads", "Runs",
+        ],
         ["Testing"] = ["Model", "Scenarios", "Histories", "Planning", "Checking", "Reports", "Clusters", "Runs"],
     };
 
-    private static readonly string[] MayNameDocker = ["Clusters/Docker/", "Clusters/Configuration/", "Runs/Platforms.cs", "Testing/Worker/WorkerProgram.cs", "Runs/FormerApi.cs", "Nemeses/FormerApi.cs", "Probing/FormerApi.cs", "Observing/FormerApi.cs"];
+    private static readonly string[] MayNameDocker = ["Extensions/", "Clusters/Docker/", "Clusters/Configuration/", "Runs/Platforms.cs", "Testing/Worker/WorkerProgram.cs", "Runs/FormerApi.cs", "Nemeses/FormerApi.cs", "Probing/FormerApi.cs", "Observing/FormerApi.cs"];
 
     /// <summary>What lives in Clusters and keeps the namespace by which programs know it.</summary>
     private static readonly string[] OfClusters = ["KafkaChaos.Agents", "KafkaChaos.Runs.DeadRuns", "KafkaChaos.Runs.RunWatcher"];
@@ -44,9 +47,46 @@ public sealed partial class RoomTests
                     from file in Repository.SourcesBelow(Path.Combine(Library, room.Key))
                     from Match used in OtherRoom().Matches(OfClusters.Aggregate(File.ReadAllText(file), (text, name) => text.Replace(name, "KafkaChaos.Clusters", StringComparison.Ordinal)))
                     let other = used.Groups[1].Value
+                    where other != "Extensions"
                     where other != room.Key && MayUse.ContainsKey(other) && !room.Value.Contains(other)
                     select $"{Path.GetRelativePath(Library, file)} uses {other}";
         Assert.That(wrong.Distinct(), Is.Empty);
+    }
+
+    // Each extension has a namespace of its own, so the compiler makes every user of it say so.
+    [Test]
+    public void Core_OfTheLibrary_NamesNoExtension()
+    {
+        var extensions = Path.Combine(Library, "Extensions");
+        var misnamed = from folder in Directory.GetDirectories(extensions)
+                       let declaration = $"namespace KafkaChaos.Extensions.{Path.GetFileName(folder)};"
+                       from file in Repository.SourcesBelow(folder)
+                       where !Code(file).Contains(declaration, StringComparison.Ordinal)
+                       select file;
+        var names = string.Join('|', Directory.GetDirectories(extensions).Select(Path.GetFileName));
+        var users = from file in Repository.SourcesBelow(Library)
+                    where !file.StartsWith(extensions, StringComparison.Ordinal)
+                    where Regex.IsMatch(Code(file), $@"\bExtensions\.({names})\b")
+                    select Path.GetFileNameWithoutExtension(file);
+
+        Assert.That(misnamed, Is.Empty);
+
+        // A test's worker starts runs as a command does, and the public report on a machine has a line for Prometheus.
+        Assert.That(users, Is.EquivalentTo((string[])["Worker", "WorkerProgram", "MachineReport"]));
+    }
+
+    [TestCase("Run")]
+    [TestCase("RunOptions")]
+    [TestCase("RunPhases")]
+    [TestCase("RunEnding")]
+    [TestCase("DockerPlatform")]
+    [TestCase("Cluster")]
+    [TestCase("Nemesis")]
+    public void PartOfARun_EvenByAScenariosKeys_NamesNoFeature(string type)
+    {
+        var file = Repository.SourcesBelow(Library).Single(path => Path.GetFileName(path) == $"{type}.cs");
+
+        Assert.That(Code(file), Does.Not.Match("(?<!Exception)Service|Monitor|Prometheus|Alert|Survey|Rehearsal|Localhost"));
     }
 
     [Test]
@@ -55,6 +95,7 @@ public sealed partial class RoomTests
         var wrong = from file in Repository.LibraryAndTool
                     where !file.StartsWith(Path.Combine(Library, "Clusters"), StringComparison.Ordinal)
                     where !file.Contains("/RunningClusters/Docker/", StringComparison.Ordinal)
+                    where !file.StartsWith(Path.Combine(Library, "Extensions"), StringComparison.Ordinal)
                     where Docker().IsMatch(File.ReadAllText(file))
                     select Path.GetRelativePath(Library, file);
         Assert.That(wrong, Is.Empty);

@@ -24,7 +24,8 @@ public sealed class AlertRulesTests
     public void AnAlertThatNoRuleRaisesIsRefusedBeforeTheRun()
     {
         var expecting = new Story().Scenario with { Expect = new Expectations { Alerts = new Dictionary<string, TimeSpan?> { ["KafkaOflinePartitions"] = TimeSpan.FromSeconds(30) } } };
-        var refused = Assert.Throws<ScenarioException>(() => RunOptions.InProcess("runs", keep: false).For(expecting));
+        var extensions = RunOptions.InProcess("runs", keep: false).Extensions;
+        var refused = Assert.Throws<ScenarioException>(() => _ = extensions.Choose(expecting, _ => { }).ToList());
         Assert.That(refused!.Message, Does.Contain("did you mean KafkaOfflinePartitions?"));
     }
 

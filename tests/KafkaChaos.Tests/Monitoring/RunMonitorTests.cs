@@ -1,7 +1,6 @@
 using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Histories;
 using KafkaChaos.Tests.Nemeses;
-using KafkaChaos.Tests.Runs;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Monitoring;
@@ -17,8 +16,10 @@ public sealed class RunMonitorTests
         try
         {
             var said = new List<string>();
-            await using (var monitor = await RunMonitor.StartAsync(new MonitorOptions(AlertRules.Own, null), new PaperPlatform(), cluster, null, cluster.Recorder, said.Add, CancellationToken.None))
+            using var containers = new MonitoringContainers();
+            await using (var monitor = new RunMonitor(new(AlertRules.Own, null), containers, cluster, cluster.Recorder, said.Add))
             {
+                await monitor.StartAsync("0badcafe", null, CancellationToken.None);
                 await monitor.EndAsync(folder, CancellationToken.None);
             }
 

@@ -33,6 +33,26 @@ public sealed class RunEndingTests : IAsyncDisposable
     }
 
     [Test]
+    public async Task Cleanup_WithExtensions_ClosesThemBeforeTheClusterGoesAndDisposesOfThemOnce()
+    {
+        await CleanUpAsync(keep: false, new FakeExtension("a", _platform.Asked), new FakeExtension("b", _platform.Asked));
+
+        Assert.That(
+            string.Join(", ", _platform.Asked),
+            Is.EqualTo("end faults, logs, collect a, collect b, close a, close b, remove, dispose b, dispose a"));
+    }
+
+    [Test]
+    public async Task Cleanup_ExtensionFailsToEnd_DisposesOfTheOthers()
+    {
+        FakeExtension[] extensions = [new("a", _platform.Asked), new("b", _platform.Asked, failsToEnd: true)];
+
+        await Assert.ThrowsAsync<IOException>(() => CleanUpAsync(keep: false, extensions));
+
+        Assert.That(_platform.Asked[^2..], Is.EqualTo((string[])["remove", "dispose a"]));
+    }
+
+    [Test]
     public async Task LogsThatCannotBeHadKeepNothingFromBeingRemoved()
     {
         _platform.Logs = null;
@@ -51,11 +71,28 @@ public sealed class RunEndingTests : IAsyncDisposable
         Assert.That(history.Of<LogLine>().Select(line => (line.Node, line.Sign)), Is.EqualTo(((string, LogSign)[])[("zookeeper-b-1", LogSign.ElectionWon)]));
     }
 
-    private async Task<History> CleanUpAsync(bool keep)
+    private async Task<History> CleanUpAsync(bool keep, params IRunExtension[] extensions)
     {
         var folder = new RunFolder(_folder);
         await using var recorder = new Recorder(folder.History);
-        await new RunEnding(new Story().Scenario, _platform, recorder, folder, _said.Add).CleanUpAsync(keep);
+        await using var owner = new RunExtensions(extensions);
+        var ending = new RunEnding(new Story().Scenario, _platform, recorder, folder, _said.Add) { Extensions = owner };
+        await ending.CleanUpAsync(keep);
         return recorder.Snapshot();
+    }
+
+    private sealed class FakeExtension(string name, List<string> calls, bool failsToEnd = false) : IRunExtension
+    {
+        public Task CollectAsync(RunFolder folder, CancellationToken cancellationToken) => NoteAsync("collect");
+
+        public Task CloseAsync(bool isKept, CancellationToken cancellationToken) => NoteAsync("close");
+
+        public ValueTask DisposeAsync() => new(failsToEnd ? Task.FromException(new IOException(name)) : NoteAsync("dispose"));
+
+        private Task NoteAsync(string hook)
+        {
+            calls.Add($"{hook} {name}");
+            return Task.CompletedTask;
+        }
     }
 }

@@ -1,10 +1,9 @@
-using KafkaChaos.Extensions.Localhost;
 using KafkaChaos.Model;
 using Microsoft.Win32.SafeHandles;
 
 namespace KafkaChaos.Clusters;
 
-/// <summary><c>linked ARGUMENTS</c>: this program within a <see cref="LinkedToolContainer"/>.</summary>
+/// <summary><c>linked ARGUMENTS</c>: this program within a linked container.</summary>
 internal static class LinkedProgram
 {
     /// <param name="runAsync">Does the work once the link stands, and returns the exit code.</param>

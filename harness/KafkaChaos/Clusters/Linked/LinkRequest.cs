@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using KafkaChaos.Extensions.Services;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
@@ -35,7 +34,7 @@ internal abstract record LinkRequest
     /// <summary>Runs the user's Compose, and answers with its output and its error.</summary>
     public sealed record Compose(IReadOnlyList<string> Arguments, string Input) : LinkRequest;
 
-    /// <summary>Answers with the <see cref="ComposeModel"/> of the user's files.</summary>
+    /// <summary>Answers with the Compose model of the user's files.</summary>
     public sealed record ReadProject(IReadOnlyList<string> Files) : LinkRequest;
 
     /// <summary>Answers with a list that has the value of the user's environment variable, or null.</summary>

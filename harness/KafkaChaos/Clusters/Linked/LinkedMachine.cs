@@ -1,11 +1,10 @@
 using System.Collections.Concurrent;
 using System.Text;
-using KafkaChaos.Extensions.Localhost;
 
 namespace KafkaChaos.Clusters;
 
 /// <summary>The user's machine, as this program sees it from a container on Docker's.</summary>
-/// <remarks><see cref="LinkServer"/> is the other end.</remarks>
+/// <remarks>The program that started the container is the other end.</remarks>
 internal sealed class LinkedMachine
 {
     private readonly ChannelLink _link = new(isFirst: false);
