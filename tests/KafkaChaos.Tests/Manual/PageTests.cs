@@ -63,6 +63,14 @@ public sealed partial class PageTests
     }
 
     [Test]
+    public void Architecture_EveryReadmeOfTheCode_IsLinked()
+    {
+        var map = Path.Combine(Repository.Root, "docs", "contributing", "architecture.md");
+
+        Assert.That(ReadmesBelow("harness"), Is.Not.Empty.And.SubsetOf(LinkedFrom(map)));
+    }
+
+    [Test]
     public void ChecksPage_EveryCheck_IsNamed() =>
         Assert.That(MissingFrom("checks.md", Property.All.Select(property => property.Name)), Is.Empty);
 
