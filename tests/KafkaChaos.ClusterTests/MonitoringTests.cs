@@ -53,6 +53,8 @@ public sealed partial class MonitoringTests : ClusterTest
                 Assert.That(await prometheus.SamplesAsync(metric, TimeSpan.FromMinutes(5), CancellationToken.None), Is.Not.Empty, metric);
             }
 
+            const string AsStrimziNamesIt = "kafka_network_requestmetrics_totaltimems_count_total";
+            Assert.That(await prometheus.HasDataAsync(AsStrimziNamesIt, TimeSpan.FromMinutes(5), CancellationToken.None));
             await new PanelQueries(prometheus, cluster: "").AssertAllAnswerAsync("kafka", "kafka-zookeeper");
         }
         finally

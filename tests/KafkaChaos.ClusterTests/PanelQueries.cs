@@ -35,11 +35,14 @@ internal sealed class PanelQueries(PrometheusApi prometheus, string cluster)
         }
     }
 
+    /// <summary>What Grafana sends for a panel's query.</summary>
+    public static string Fill(string query, string cluster, string interval) => ClusterLabel.Restrict(query)
+        .Replace("$cluster", cluster, StringComparison.Ordinal)
+        .Replace("$__rate_interval", interval, StringComparison.Ordinal);
+
     private Task<bool> HasDataAsync(string query, string chosen, string condition)
     {
-        var filled = ClusterLabel.Restrict(query)
-            .Replace("$cluster", chosen, StringComparison.Ordinal)
-            .Replace("$__rate_interval", "10s", StringComparison.Ordinal);
+        var filled = Fill(query, chosen, "10s");
         return prometheus.HasDataAsync($"({filled}) {condition}", TimeSpan.FromMinutes(5), CancellationToken.None);
     }
 }

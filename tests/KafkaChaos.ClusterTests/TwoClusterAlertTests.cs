@@ -40,6 +40,47 @@ public sealed class TwoClusterAlertTests : ClusterTest
         new("updatelatency_sum", "0+10", ("ZooKeeperSlow", "0+500")),
     ];
 
+    // These differ under the exporter rules and the PodMonitor of Strimzi 0.45.2. The others have the same names.
+    private static readonly Metric[] OfStrimzi =
+    [
+        new("up{job='monitoring/pods',strimzi_io_component_type='kafka'}", "1", ("KafkaNodeDown", "0")),
+        new($"{Controller}activecontrollercount", "1", ("KafkaNoController", "_")),
+        new("kafka_server_delayedoperationpurgatory_numdelayedoperations{delayedOperation='Produce'}", "3"),
+        new($"{Requests}totaltimems_count_total{{request='Produce'}}", "0+500", ("KafkaWritesStalled", "500")),
+        new("kafka_server_sessionexpirelistener_zookeepersyncconnects_total", "2"),
+        new("kafka_server_sessionexpirelistener_zookeeperdisconnects_total", "1", ("KafkaZooKeeperSessionLost", "2")),
+        new("zookeeper_quorumsize", "3"),
+        new("zookeeper_numaliveconnections{memberType='Leader'}", "1", ("ZooKeeperQuorumLost", "_")),
+        new("zookeeper_numaliveconnections{memberType='Follower',replicaId='1'}", "0", ("ZooKeeperQuorumLost", "_")),
+        new("zookeeper_numaliveconnections{memberType='Follower',replicaId='2'}", "0",
+            ("ZooKeeperQuorumLost", "_"), ("ZooKeeperMemberMissing", "_")),
+        new("kafka_server_brokertopicmetrics_messagesin_total", "0+6000"),
+        new("kafka_server_brokertopicmetrics_messagesin_total{topic='orders'}", "0+6000"),
+    ];
+
+    [Test]
+    public Task Alert_OnStrimzisNames_FiresForTheBrokenClusterAlone() => AssertPromtoolPassesAsync(
+        from fault in OfStrimzi.SelectMany(metric => metric.Faults).Distinct()
+        let series = OfStrimzi.SelectMany(metric => new[] { metric.In("prod", fault), metric.In("staging", default) })
+        select Case(series, [(fault.Alert, "prod")]));
+
+    [TestCase("Records written", 100)]
+    [TestCase("Records written by zone", 100)]
+    [TestCase("Nodes that answer", 1)]
+    [TestCase("Members that serve", 3)]
+    [TestCase("Followers in sync", 2)]
+    [TestCase("Connections", 1)]
+    [TestCase("Brokers without a session", 0)]
+    public Task Panel_OnStrimzisNames_CountsEachThingOnce(string title, int value)
+    {
+        var panels = KafkaDashboards.All.SelectMany(dashboard => dashboard.Rows).SelectMany(row => row.Panels);
+        var query = PanelQueries.Fill(panels.Single(panel => panel.Title == title).Queries[0].Expression, "prod", "4m");
+        var series = Clusters.SelectMany(_ => OfStrimzi, (cluster, metric) => metric.In(cluster, default));
+        var test = new { expr = $"round(sum({query}))", eval_time = "10m", exp_samples = new[] { new { labels = "{}", value } } };
+
+        return AssertPromtoolPassesAsync([new { interval = "60s", input_series = series, promql_expr_test = new[] { test } }]);
+    }
+
     [Test]
     public async Task Alert_WithTwoClusters_FiresForEachBrokenOneAndNoOther()
     {

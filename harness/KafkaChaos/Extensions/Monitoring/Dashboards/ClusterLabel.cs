@@ -13,10 +13,11 @@ internal static class ClusterLabel
     /// <summary>Limits every selector of a dashboard's query to the chosen cluster.</summary>
     public static string Restrict(string expression)
     {
-        var metrics = string.Join('|', SelectorScan.Of(expression).Select(selector => selector.Name));
+        // A selector without a name adds a pattern that never matches, and is found by its brace.
+        var metrics = string.Join('|', SelectorScan.Of(expression).Select(selector => selector.Name ?? "(?!)"));
         return Regex.Replace(
             expression,
-            $@"\b({metrics})\b\{{?",
+            $@"\b({metrics})\b\{{?|\{{(?=__name__)",
             found => found.Value.EndsWith('{') ? $"{found.Value}{Matcher}," : $"{found.Value}{{{Matcher}}}");
     }
 }

@@ -1,12 +1,14 @@
-# Alert rules for Kafka on ZooKeeper and on KRaft, by the metric names of Strimzi's JMX exporter rules. Each has a metric that real faults moved.
+# Alert rules for Kafka on ZooKeeper and on KRaft. Each has a metric that real faults moved.
+# They work with the JMX exporter rules that come with them, and with Strimzi's.
 # If Prometheus scrapes several clusters, give all targets of each the label "cluster". Every alert then has it, too.
 # The jobs are "kafka" and "zookeeper" for the JMX exporter, and "zookeeper-provider" for ZooKeeper's own metrics.
+# Strimzi's pods are found by their label. ZooKeeperWritesStalled and ZooKeeperSlow need ZooKeeper's own metrics.
 # The waits are short enough for a test. In production, raise each "for" to two scrape intervals or more.
 groups:
   - name: kafka
     rules:
       - alert: KafkaNodeDown
-        expr: up{job=~"kafka|zookeeper"} == 0
+        expr: (up{job=~"kafka|zookeeper"} or up{strimzi_io_component_type=~"kafka|zookeeper"}) == 0
         labels: { severity: warning }
         annotations: { summary: '{{ $labels.instance }} does not answer.' }
       - alert: KafkaOfflinePartitions
@@ -27,7 +29,8 @@ groups:
       - alert: KafkaNoController
         expr: >-
           (sum by (cluster) (kafka_controller_kafkacontroller_activecontrollercount)
-          or 0 * count by (cluster) (kafka_server_replicamanager_leadercount or up{job="kafka"})) < 1
+          or 0 * count by (cluster) (kafka_server_replicamanager_leadercount
+          or up{job="kafka"} or up{strimzi_io_component_type="kafka"})) < 1
         labels: { severity: critical }
         annotations: { summary: No broker or controller leads the cluster. }
       - alert: KafkaSeveralControllers
@@ -40,7 +43,8 @@ groups:
       - alert: KafkaWritesStalled
         expr: >-
           kafka_server_delayedoperationpurgatory_numdelayedoperations{delayedOperation="Produce"}
-          / on(cluster, instance) irate(kafka_network_requestmetrics_totaltimems_count{request="Produce"}[5m]) > 1
+          / on(cluster, instance) (irate(kafka_network_requestmetrics_totaltimems_count_total{request="Produce"}[5m])
+          or irate(kafka_network_requestmetrics_totaltimems_count{request="Produce"}[5m])) > 1
         for: 6s
         labels: { severity: critical }
         annotations: { summary: 'Writes to {{ $labels.instance }} wait for an in-sync replica that does not copy them.' }
@@ -50,9 +54,11 @@ groups:
         annotations: { summary: 'The KRaft controller has lost {{ $value }} brokers.' }
       # Kafka counts these from 3.9 on.
       - alert: KafkaClientTooOldForKafka4
-        expr: sum by (cluster, client, client_version) (rate(kafka_network_requestmetrics_deprecatedrequests_total[5m])) > 0
+        expr: >-
+          sum by (cluster, client, client_version, clientSoftwareVersion)
+          (rate(kafka_network_requestmetrics_deprecatedrequests_total[5m])) > 0
         labels: { severity: warning }
-        annotations: { summary: 'A client is too old for Kafka 4 (software {{ $labels.client }}, version {{ $labels.client_version }}).' }
+        annotations: { summary: 'A client is too old for Kafka 4 (software {{ $labels.client }}, version {{ or $labels.client_version $labels.clientSoftwareVersion }}).' }
       - alert: KafkaConsumerGroupBehind
         expr: sum by (cluster, consumergroup) (kafka_consumergroup_lag) > 1000
         for: 10s
@@ -62,18 +68,28 @@ groups:
     rules:
       # Without a quorum, no metric of partitions moves, and producers notice nothing until a broker fails.
       - alert: ZooKeeperQuorumLost
-        expr: count by (cluster) (up{job="zookeeper-provider"}) unless on(cluster) count by (cluster) (quorum_size)
+        expr: >-
+          count by (cluster) (up{job="zookeeper-provider"} or up{strimzi_io_component_type="zookeeper"} or zookeeper_quorumsize)
+          unless on(cluster) count by (cluster) (quorum_size or zookeeper_numaliveconnections{memberType="Leader"})
         # An election takes a second or two.
         for: 4s
         labels: { severity: critical }
         annotations: { summary: ZooKeeper has no quorum. Kafka can't replace a broker that fails. }
+      # Strimzi's rules drop the state. A broker that is connected has had one more connect than disconnects.
       - alert: KafkaZooKeeperSessionLost
-        expr: kafka_server_sessionexpirelistener_sessionstate{state!="CONNECTED"} == 1
+        expr: >-
+          kafka_server_sessionexpirelistener_sessionstate{state!="CONNECTED"} == 1
+          or (kafka_server_sessionexpirelistener_zookeeperdisconnects_total
+          >= kafka_server_sessionexpirelistener_zookeepersyncconnects_total
+          unless ignoring(state) kafka_server_sessionexpirelistener_sessionstate)
         for: 4s
         labels: { severity: critical }
         annotations: { summary: '{{ $labels.instance }} has no ZooKeeper session.' }
       - alert: ZooKeeperMemberMissing
-        expr: max by (cluster) (quorum_size) - max by (cluster) (synced_followers) - 1 > 0
+        expr: >-
+          (max by (cluster) (quorum_size) - max by (cluster) (synced_followers) - 1
+          or max by (cluster) (zookeeper_quorumsize)
+          - count by (cluster) (zookeeper_numaliveconnections{memberType=~"Leader|Follower"})) > 0
         for: 4s
         labels: { severity: warning }
         annotations: { summary: 'The ZooKeeper leader misses {{ $value }} followers.' }

@@ -60,16 +60,16 @@ rules:
     cache: true
     name: kafka_$1_$2_$3
     type: GAUGE
-  # Not of type COUNTER: the exporter would put _total behind _count.
+  # The exporter puts _total behind _count, as it does with Strimzi's rules.
   - pattern: 'kafka.(\w+)<type=(\w+), name=(\w+), (\w+)=(.+)><>Count'
     cache: true
     name: kafka_$1_$2_$3_count
-    type: UNTYPED
+    type: COUNTER
     labels: { '$4': '$5' }
   - pattern: 'kafka.(\w+)<type=(\w+), name=(\w+)><>Count'
     cache: true
     name: kafka_$1_$2_$3_count
-    type: UNTYPED
+    type: COUNTER
   - pattern: 'kafka.(\w+)<type=(\w+), name=(\w+), (\w+)=(.+)><>(\d+)thPercentile'
     cache: true
     name: kafka_$1_$2_$3
