@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 
@@ -14,8 +15,8 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
     /// <summary>Before a route, it says that the server gets no connection but those of clients.</summary>
     public const string Plain = "plain:";
 
-    /// <summary>Before a route, it says that the servers are brokers behind a <see cref="SaslSwitch"/>.</summary>
-    public const string Sasl = "sasl:";
+    /// <summary>Stands between a route and its <see cref="SaslOffset"/>.</summary>
+    public const string Sasl = "+sasl:";
 
     // Linux's TCP_INFO begins with the state of the connection.
     private const int TcpInfo = 11;
@@ -30,18 +31,21 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
     /// <summary>An idle connection would block a server with one thread, and a database would count it as a failed login.</summary>
     public bool IsPlain { get; init; }
 
-    public bool OffersSasl { get; init; }
+    /// <summary>Null unless the servers are brokers behind a <see cref="SaslSwitch"/>.</summary>
+    public int? SaslOffset { get; init; }
 
     /// <param name="route">Such as <c>127.0.0.1:29092=10.0.0.1:9092,10.0.0.2:9092</c>.</param>
     public static PortForwarder Listen(string route)
     {
-        var kind = Array.Find([Plain, Sasl], prefix => route.StartsWith(prefix, StringComparison.Ordinal)) ?? "";
-        var addresses = route[kind.Length..].Split(['=', ','], StringSplitOptions.RemoveEmptyEntries)
+        var isPlain = route.StartsWith(Plain, StringComparison.Ordinal);
+        var parts = route[(isPlain ? Plain.Length : 0)..].Split(Sasl);
+        int? offset = parts is [_, var number] ? int.Parse(number, CultureInfo.InvariantCulture) : null;
+        var addresses = parts[0].Split(['=', ','], StringSplitOptions.RemoveEmptyEntries)
             .Select(IPEndPoint.Parse)
             .ToList();
         var listener = new TcpListener(addresses[0]);
         listener.Start();
-        return new(listener, addresses[1..]) { IsPlain = kind == Plain, OffersSasl = kind == Sasl };
+        return new(listener, addresses[1..]) { IsPlain = isPlain, SaslOffset = offset };
     }
 
     /// <summary>Listens while a server does, so that a script which waits for the port sees an outage.</summary>
@@ -91,7 +95,9 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
         using var client = accepted;
         var waited = Stopwatch.StartNew();
         using var first = await ServerChoice.ConnectAsync(servers, turn, skipsFrozen: true, ConnectTimeout);
-        using var server = OffersSasl && first is not null ? await SaslSwitch.Of(client.GetStream()).ChooseAsync(first) : first;
+        using var server = SaslOffset is { } offset && first is not null
+            ? await SaslSwitch.Of(client.GetStream()).ChooseAsync(first, offset)
+            : first;
 
         // What a killed client wrote while its server was cut off must not arrive after the heal, which would hide its loss.
         if (server is not null && (waited.Elapsed < LateConnection || IsOpen(client)))

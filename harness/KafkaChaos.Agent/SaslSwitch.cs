@@ -11,9 +11,6 @@ namespace KafkaChaos.Agents;
 internal sealed class SaslSwitch(
     Func<ValueTask<ReadOnlyMemory<byte>>> readClient, Func<ReadOnlyMemory<byte>, ValueTask> writeClient)
 {
-    /// <summary>The port of a listener with SASL is this far above that of its twin in plaintext.</summary>
-    public const int PortOffset = 1000;
-
     private const short SaslHandshake = 17;
     private const short ApiVersions = 18;
     private const int MaxApiVersionsBytes = 16 * 1024;
@@ -27,8 +24,9 @@ internal sealed class SaslSwitch(
     }
 
     /// <param name="server">A new connection to a plaintext listener. It is closed unless it is returned.</param>
+    /// <param name="portOffset">How far above its port the listener with SASL is.</param>
     /// <returns>The connection to the right listener, which has got all that was read; null if a peer has hung up.</returns>
-    public async Task<TcpClient?> ChooseAsync(TcpClient server)
+    public async Task<TcpClient?> ChooseAsync(TcpClient server, int portOffset)
     {
         try
         {
@@ -37,7 +35,7 @@ internal sealed class SaslSwitch(
                 var plaintext = (IPEndPoint)server.Client.RemoteEndPoint!;
                 server.Dispose();
                 server = new() { NoDelay = true };
-                await server.ConnectAsync(plaintext.Address, plaintext.Port + PortOffset);
+                await server.ConnectAsync(plaintext.Address, plaintext.Port + portOffset);
             }
 
             await server.GetStream().WriteAsync(_unsent);

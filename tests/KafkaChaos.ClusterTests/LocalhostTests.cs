@@ -87,6 +87,23 @@ public sealed partial class LocalhostTests : ClusterTest
         Assert.That(files.Where(file => File.ReadAllText(file).Contains("s-secret", StringComparison.Ordinal)), Is.Empty);
     }
 
+    [Test]
+    [OnlyWithAll]
+    public async Task SaslPort_ThatRequiresALogin_TakesOnlyTheUsersOfItsListener()
+    {
+        var port = MetricsServer.FreePort();
+        using var tool = ToolProcess.Start(
+            await PlantedService.Variables.Value,
+            ["up", PlantedService.PathOf("sasl.yml"), "--require-login", "--port", $"{port}", "--runs", Runs]);
+        await tool.PrintedAsync("KAFKACHAOS_URL=");
+
+        Assert.That(await WriteAsync(port, SaslMechanism.Plain, "ann", "anns-secret"), Is.EqualTo(ErrorCode.NoError));
+        Assert.That(await WriteAsync(port, SaslMechanism.Plain, "job", "jobs-secret"), Is.EqualTo(ErrorCode.Local_Authentication));
+        Assert.Throws<KafkaException>(() => ReplicasOfGreetings(port), "a client without a login");
+        tool.Signal(Signal.Interrupt);
+        Assert.That(await tool.ExitAsync(), Is.Zero, tool.Output);
+    }
+
     private static async Task<ErrorCode> WriteAsync(int port, SaslMechanism mechanism, string user, string password)
     {
         var config = new ProducerConfig

@@ -21,10 +21,16 @@ internal sealed class LocalhostOptions
         CompletionSources = { TeamService.ConsentWords.Select(known => known.Word).ToArray() },
     };
 
+    private readonly Option<bool> _requireLogin = new("--require-login")
+    {
+        Description = "Make the ports of the Compose file's SASL listeners refuse clients without a login.",
+    };
+
     public void AddTo(Verb verb)
     {
         verb.Add(_port);
         verb.Add(_allow);
+        verb.Add(_requireLogin);
     }
 
     /// <returns>Null if none is given.</returns>
@@ -48,7 +54,31 @@ internal sealed class LocalhostOptions
             throw Refusal(missing, "there is no such Compose file; if this is your command, put -- before it");
         }
 
-        return files.Length == 0 ? null : await ComposeStack.ReadAsync(files, allowed, cancellationToken);
+        var stack = files.Length == 0 ? null : await ComposeStack.ReadAsync(files, allowed, cancellationToken);
+        stack?.RequiresLogin = parsed.GetValue(_requireLogin);
+        return stack;
+    }
+
+    /// <summary>Refuses to require a login if a port would take everybody all the same.</summary>
+    /// <exception cref="ScenarioException">There is no listener with SASL, or the cluster can't have one of them.</exception>
+    public void CheckLogins(ParseResult parsed, ComposeStack? stack, Topology topology)
+    {
+        if (!parsed.GetValue(_requireLogin))
+        {
+            return;
+        }
+
+        if (stack?.Logins is not { Listeners.Count: > 0 } logins)
+        {
+            throw Refusal(_requireLogin.Name, "needs a Compose file whose broker has a listener with SASL; give one, or leave it out");
+        }
+
+        var offered = (logins.On(topology)?.Listeners ?? []).Select(listener => listener.Name);
+        if (logins.Listeners.ExceptBy(offered, listener => listener.Name).FirstOrDefault() is { } lacking)
+        {
+            var mechanisms = string.Join(", ", lacking.Mechanisms);
+            throw Refusal(_requireLogin.Name, $"this cluster can't offer {mechanisms} on the listener {lacking.Name}; leave it out");
+        }
     }
 
     /// <summary>Says what takes the place of the file's broker.</summary>

@@ -114,6 +114,7 @@ internal sealed class UpVerb : Verb
         _stack = await _localhost.ReadStackAsync(parsed, files, token);
         var (draft, layout, differences) = ReadScenario(parsed);
         var topology = draft.With([]).Required.Topology;
+        _localhost.CheckLogins(parsed, _stack, topology);
         InputCheck.StopHere(needsDocker: true);
 
         using var localhost = await LocalhostCluster.TakeAsync(topology, _stack, port, LinkedMachine.Current, token);

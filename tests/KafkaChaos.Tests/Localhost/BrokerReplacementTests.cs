@@ -53,9 +53,43 @@ internal sealed class BrokerReplacementTests
             ["super.users"] = "User:CN=Ann Lee;User:ANONYMOUS",
         }));
         Assert.That(stack.Ports.OfKafka.Single().Number, Is.EqualTo(8002));
-        Assert.That(stack.Logins!.PlainUsers.Select(user => $"{user.Key} {user.Value}"), Is.EqualTo(["ann hush//\";", "bob hush"]));
+        var users = stack.Logins!.Listeners.Single().PlainUsers;
+        Assert.That(users.Select(user => $"{user.Key} {user.Value}"), Is.EqualTo(["ann hush//\";", "bob hush"]));
         Assert.That(notes, Does.Contain("offsets.topic.replication.factor=3").And.Contain("ssl.key.password"));
         Assert.That(notes + saved, Does.Not.Contain("hush"));
+    }
+
+    [TestCase(true, 9092, "HOST: shop")]
+    [TestCase(true, 5555, "HOST: shop")]
+    [TestCase(true, 7000, ": ")]
+    [TestCase(false, 9092, "INSIDE: broker")]
+    [TestCase(false, 9094, "PARTNER: guest")]
+    public void Port_OfABrokerWithSeveralListeners_HasOnlyTheUsersOfItsOwn(bool isPublished, int port, string expected)
+    {
+        var folder = Directory.CreateTempSubdirectory("kafkachaos-broker-").FullName;
+        File.WriteAllText($"{folder}/server.properties", """
+            listeners=INSIDE://:9092,HOST://:19092,PARTNER://:9094,OPEN://:7000
+            advertised.listeners=INSIDE://k:9092,HOST://localhost:9092,PARTNER://k:9094,OPEN://localhost:7000
+            listener.security.protocol.map=INSIDE:SASL_PLAINTEXT,HOST:SASL_PLAINTEXT,PARTNER:SASL_PLAINTEXT,OPEN:PLAINTEXT
+            sasl.enabled.mechanisms=PLAIN
+            listener.name.host.plain.sasl.jaas.config=PlainLoginModule required user_shop="a";
+            """);
+        File.WriteAllText($"{folder}/jaas.conf", """
+            host.KafkaServer { PlainLoginModule required user_overridden="b"; };
+            partner.KafkaServer { PlainLoginModule required user_guest="c"; };
+            KafkaServer { PlainLoginModule required user_broker="d"; };
+            """);
+        var stack = ComposeStackTests.Read($$"""
+            "k": { "image": "apache/kafka:3.9.2",
+                   "ports": [{ "target": 19092, "published": "9092" }, { "target": 7000, "published": "7000" }],
+                   "volumes": [{ "type": "bind", "source": "{{folder}}", "target": "/mnt/shared/config" }] }
+            """);
+        ReplacedBroker.Read(stack);
+        Directory.Delete(folder, recursive: true);
+
+        var listener = isPublished ? stack.Ports.LoginAtPublished(port, stack.Logins) : stack.Ports.LoginAtInner(port, stack.Logins);
+
+        Assert.That($"{listener?.Name}: {string.Join(' ', listener?.PlainUsers.Keys ?? [])}", Is.EqualTo(expected));
     }
 
     [TestCase("KAFKA_LOG_RETENTION_MS=1000", "log.retention.ms")]

@@ -67,7 +67,7 @@ internal static class KafkaConfiguration
         }
 
         var sasl = node.IsBroker && topology.ClientLogins is { } ofTeam ? new SaslListeners(ofTeam) : null;
-        sasl?.Add(lines, address, localhostPort);
+        sasl?.Add(lines, node.Name, address, topology.LocalhostPorts);
 
         var files = FilesWith(node.Installation is { } installed ? WithListeners(installed, lines) : lines);
         string[] users = [.. security?.NewUsersOf(topology) ?? []];

@@ -1,4 +1,3 @@
-using KafkaChaos.Agents;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
@@ -8,29 +7,47 @@ internal sealed class SaslListeners(ClientLogins logins)
 {
     private const string Protocol = "SASL_PLAINTEXT";
 
-    public IReadOnlyDictionary<string, string> Secrets
+    public IReadOnlyDictionary<string, string> Secrets => new Dictionary<string, string>
     {
-        get
+        [SecurityConfiguration.LoginFile] = string.Concat(logins.Listeners.SelectMany(SectionsOf)),
+    };
+
+    /// <param name="lines">Of <c>server.properties</c>.</param>
+    /// <param name="broker">Its name.</param>
+    /// <param name="address">Its address.</param>
+    /// <param name="localhostPorts">Those of the topology.</param>
+    public void Add(
+        Dictionary<string, string> lines, string broker, string address, IReadOnlyDictionary<string, int>? localhostPorts)
+    {
+        lines[BrokerListeners.MechanismsKey] = string.Join(',', logins.Mechanisms);
+        foreach (var listener in logins.Listeners)
         {
-            var users = logins.PlainUsers.Select(user => ($"\"user_{Escape(user.Key)}\"", Escape(user.Value)));
-            string[] modules = [JavaLogin.Module(ClientLogins.Plain, users), JavaLogin.Module(ClientLogins.Scram256, [])];
-            return new Dictionary<string, string> { [SecurityConfiguration.LoginFile] = JavaLogin.OfServer(modules) };
+            var port = NodeConfiguration.KafkaPort + listener.PortOffset;
+            Add(DirectName(listener), port, $"{address}:{port}");
+            if (localhostPorts?.TryGetValue(listener.KeyOn(broker), out var relayed) == true)
+            {
+                Add(RelayedName(listener), KafkaConfiguration.LocalhostPort + listener.PortOffset, $"localhost:{relayed}");
+            }
+
+            void Add(string name, int number, string advertised)
+            {
+                KafkaConfiguration.AddListener(lines, name, Protocol, number, advertised);
+                lines[BrokerListeners.PrefixOf(name) + BrokerListeners.MechanismsKey] = string.Join(',', listener.Mechanisms);
+            }
         }
     }
 
-    /// <param name="lines">Of <c>server.properties</c>.</param>
-    /// <param name="address">The broker's own.</param>
-    /// <param name="localhostPort">The port of <c>localhost</c> that leads to it; null if there is none.</param>
-    public void Add(Dictionary<string, string> lines, string address, int? localhostPort)
+    // The team's names could be those of the cluster's own listeners.
+    private static string DirectName(LoginListener listener) => $"SASL{listener.Number}";
+
+    private static string RelayedName(LoginListener listener) => $"LOCALHOST_SASL{listener.Number}";
+
+    private static IEnumerable<string> SectionsOf(LoginListener listener)
     {
-        const int Direct = NodeConfiguration.KafkaPort + SaslSwitch.PortOffset;
-        const int Relayed = KafkaConfiguration.LocalhostPort + SaslSwitch.PortOffset;
-        lines[BrokerListeners.MechanismsKey] = string.Join(',', logins.Mechanisms);
-        KafkaConfiguration.AddListener(lines, "SASL", Protocol, Direct, $"{address}:{Direct}");
-        if (localhostPort is not null)
-        {
-            KafkaConfiguration.AddListener(lines, "LOCALHOST_SASL", Protocol, Relayed, $"localhost:{localhostPort}");
-        }
+        var users = listener.PlainUsers.Select(user => ($"\"user_{Escape(user.Key)}\"", Escape(user.Value)));
+        var section = JavaLogin.OfServer(JavaLogin.Module(ClientLogins.Plain, users), JavaLogin.Module(ClientLogins.Scram256, []));
+        string[] names = [DirectName(listener), RelayedName(listener)];
+        return names.Select(name => $"{name.ToLowerInvariant()}.{section}");
     }
 
     private static string Escape(string text) => text

@@ -136,16 +136,18 @@ internal sealed class LocalhostCluster : IDisposable
     /// <param name="addressOf">Of each service that publishes a port.</param>
     public void Open(ICluster cluster, Func<ComposeEntry, string> addressOf)
     {
-        foreach (var port in _bootstrap.Concat(_brokers.Values))
+        var logins = cluster.Topology.ClientLogins;
+        foreach (var port in _bootstrap)
         {
-            port.OffersSasl = cluster.Topology.ClientLogins is not null;
+            var route = new KafkaRoute(Stack?.Ports.LoginAtPublished(port.Number, logins), Stack?.RequiresLogin == true);
+            port.SaslOffset = route.SwitchOffset;
+            port.LeadTo(cluster.AllBrokers.Select(ListenerOf).Select(route.From));
         }
 
-        _bootstrap.ForEach(port => port.LeadTo(cluster.AllBrokers.Select(ListenerOf)));
         _zooKeeper.ForEach(port => port.LeadTo(cluster.Ensemble.Select(node => IPEndPoint.Parse(node.Endpoint))));
-        foreach (var (broker, port) in _brokers)
+        foreach (var (key, broker, listener) in ListenersOf(cluster.Topology).Where(_ => _brokers.Count > 0))
         {
-            port.LeadTo([ListenerOf(cluster.Named(broker))]);
+            _brokers[key].LeadTo([new KafkaRoute(listener, RequiresLogin: true).From(ListenerOf(cluster.Named(broker)))]);
         }
 
         foreach (var (server, port) in _servers)
@@ -184,6 +186,12 @@ internal sealed class LocalhostCluster : IDisposable
     private static string Addresses(IEnumerable<UserPort> ports) =>
         string.Join(", ", ports.Select(port => $"localhost:{port.Number}"));
 
+    // Each broker has the listener in plaintext, which is null here, and the team's with SASL.
+    private IEnumerable<(string Key, string Broker, LoginListener? Listener)> ListenersOf(Topology topology) =>
+        from broker in topology.Brokers
+        from listener in (Stack?.Logins?.On(topology)?.Listeners ?? []).Prepend<LoginListener?>(null)
+        select (listener?.KeyOn(broker.Name) ?? broker.Name, broker.Name, listener);
+
     // A broker tells each client of the listener by which that client came.
     private IPEndPoint ListenerOf(INode broker)
     {
@@ -218,9 +226,9 @@ internal sealed class LocalhostCluster : IDisposable
         }
 
         var relaysBrokers = _user is not null || Stack is ServiceProject { Service.IsOnHost: true };
-        foreach (var broker in topology.Brokers.Where(_ => relaysBrokers))
+        foreach (var (key, _, _) in ListenersOf(topology).Where(_ => relaysBrokers))
         {
-            _brokers[broker.Name] = await TakeAsync(0, broker.Name, cancellationToken);
+            _brokers[key] = await TakeAsync(0, key, cancellationToken);
         }
     }
 

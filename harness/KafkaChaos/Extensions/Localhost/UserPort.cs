@@ -26,8 +26,8 @@ internal sealed class UserPort : IDisposable
 
     public bool HadClient => _turn != 0;
 
-    /// <summary>Whether its servers are brokers behind a <see cref="SaslSwitch"/>.</summary>
-    public bool OffersSasl { get; set; }
+    /// <summary>Null unless its servers are brokers behind a <see cref="SaslSwitch"/>.</summary>
+    public int? SaslOffset { get; set; }
 
     /// <param name="number">0 for any that is free.</param>
     /// <param name="purpose">What it is for, such as <c>Kafka</c>.</param>
@@ -86,8 +86,8 @@ internal sealed class UserPort : IDisposable
         try
         {
             using var first = await ServerChoice.ConnectAsync(await _servers.Task, turn, skipsFrozen: true, ConnectTimeout);
-            using var server = OffersSasl && first is not null
-                ? await new SaslSwitch(client.ReadAsync, client.WriteAsync).ChooseAsync(first)
+            using var server = SaslOffset is { } offset && first is not null
+                ? await new SaslSwitch(client.ReadAsync, client.WriteAsync).ChooseAsync(first, offset)
                 : first;
             if (server is null)
             {

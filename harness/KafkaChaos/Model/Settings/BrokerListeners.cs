@@ -67,6 +67,10 @@ internal sealed class BrokerListeners(OriginalSettings settings)
     public static BrokerListeners In(IReadOnlyDictionary<string, string> file) =>
         new(new([.. OriginalSettings.List(file)]));
 
+    /// <summary>A listener's own setting takes precedence over the common one.</summary>
+    public IEnumerable<string> MechanismsOf(string listener) =>
+        (settings.Find(PrefixOf(listener) + MechanismsKey) ?? settings.Find(MechanismsKey))?.Items.Select(NameOf) ?? Mechanisms;
+
     public bool LogsInByCertificate(string listener) => ProtocolOf(listener) == "SSL"
         && (settings.Find(PrefixOf(listener) + ClientAuth) ?? settings.Find(ClientAuth)) is { Value: not "none" };
 

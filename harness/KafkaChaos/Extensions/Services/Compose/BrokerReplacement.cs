@@ -71,7 +71,7 @@ internal sealed partial class BrokerReplacement
                 .. Line("Variables without effect", IdleVariables),
                 .. Line("No settings were taken from", _broker.Unread),
                 .. LoginNotes(),
-                .. Line("The authorizer lets these do anything", _applied.ContainsKey(SuperUsers) ? ["clients without SASL"] : []),
+                .. Line("The authorizer lets these do anything", _applied.ContainsKey(SuperUsers) ? [Unnamed] : []),
                 .. _broker.Doubts,
             ];
         }
@@ -82,6 +82,8 @@ internal sealed partial class BrokerReplacement
     private int Brokers => _topology.AtLaunch.Brokers.Count();
 
     private ClientLogins? Logins => _project.Logins?.On(_topology with { Security = null });
+
+    private string Unnamed => _project.RequiresLogin ? "clients of plaintext listeners" : "clients without SASL";
 
     private List<int> Ids
     {
@@ -186,9 +188,13 @@ internal sealed partial class BrokerReplacement
             return notes;
         }
 
-        var users = Remark.List(logins.PlainUsers.Keys.Concat(logins.ScramUsers.Keys));
-        var known = users.Length > 0 ? $"Users: {users}." : "No user was found in the files.";
-        return notes.Prepend($"Kafka's ports take plaintext and SASL {Remark.List(logins.Mechanisms)}. {known}");
+        var plaintext = _project.RequiresLogin ? "only" : "plaintext and";
+        var listeners =
+            from listener in logins.Listeners
+            let users = Remark.List(logins.UsersOf(listener))
+            let known = users.Length > 0 ? $"Users: {users}." : "No user was found in the files."
+            select $"The listener {listener.Name} takes {plaintext} SASL {Remark.List(listener.Mechanisms)}. {known}";
+        return listeners.Concat(notes);
     }
 
     [GeneratedRegex("CLUSTER_ID$|JMX|HEAP|_SSL_.*(PASSWORD|FILENAME|CREDENTIALS)$")]

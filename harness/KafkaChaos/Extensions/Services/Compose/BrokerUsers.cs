@@ -12,20 +12,50 @@ internal sealed partial class BrokerUsers
 
     private readonly Dictionary<string, string> _plain = [];
     private readonly Dictionary<string, string> _scram = [];
+    private readonly Dictionary<string, string> _betweenBrokers = [];
+    private readonly Dictionary<(string Listener, bool IsSetting), Dictionary<string, string>> _ofListeners = [];
 
     public static ClientLogins Read(IReadOnlyList<Container> brokers, OriginalSettings settings)
     {
-        var mechanisms = new BrokerListeners(settings).Mechanisms.ToList();
+        var listeners = new BrokerListeners(settings);
+        var names = listeners.Names.Where(name => BrokerListeners.IsSasl(listeners.ProtocolOf(name))).ToList();
         var users = new BrokerUsers();
-        foreach (var broker in brokers.Where(_ => mechanisms.Count > 0))
+        foreach (var broker in brokers.Where(_ => names.Count > 0))
         {
             users.Add(broker);
         }
 
         // Bitnami's image has another default than Kafka's Kerberos.
-        var hasBitnamisDefault = mechanisms.Count > 0 && brokers.Any(ImageSettings.IsBitnami)
+        var hasBitnamisDefault = brokers.Any(ImageSettings.IsBitnami)
             && settings.OfBrokers.All(setting => setting.BaseName != BrokerListeners.MechanismsKey);
-        return new(hasBitnamisDefault ? ClusterSecurity.Mechanisms : mechanisms, users._plain, users._scram);
+        var withSasl = names.Select((name, index) => new LoginListener(
+            index + 1,
+            name,
+            hasBitnamisDefault ? ClusterSecurity.Mechanisms : [.. listeners.MechanismsOf(name)],
+            users.PlainUsersOf(name, isBetweenBrokers: name == BrokerListeners.NameOf(listeners.InterBroker))));
+        return new([.. withSasl], users._scram);
+    }
+
+    // An image turns the underscores of a variable's name into dots.
+    private static string KeyOf(string listener) => listener.Replace('.', '_').ToUpperInvariant();
+
+    // Kafka takes the first that exists: the listener's setting, its section of the JAAS file, or the common section.
+    private Dictionary<string, string> PlainUsersOf(string listener, bool isBetweenBrokers) =>
+        _ofListeners.GetValueOrDefault((KeyOf(listener), true))
+        ?? _ofListeners.GetValueOrDefault((KeyOf(listener), false))
+        ?? _plain.UnionBy(_betweenBrokers.Where(_ => isBetweenBrokers), user => user.Key).ToDictionary();
+
+    /// <summary>The users of the setting or the section in which a place of a text lies.</summary>
+    private Dictionary<string, string> UsersAt(string text, int index)
+    {
+        if (Scope().Matches(text[..index]) is not [.., var scope] || !scope.Groups["listener"].Success)
+        {
+            return _plain;
+        }
+
+        var key = (KeyOf(scope.Groups["listener"].Value), scope.Groups["setting"].Success);
+        _ofListeners.TryAdd(key, []);
+        return _ofListeners[key];
     }
 
     private void Add(Container broker)
@@ -34,8 +64,8 @@ internal sealed partial class BrokerUsers
         var files = broker.Files.Where(file => file.Name.Contains("jaas", StringComparison.OrdinalIgnoreCase)
             || (file.Name.Contains(".conf", StringComparison.Ordinal) && file.IsNamedIn(references)));
 
-        // A setting takes precedence over a file, as it does in Kafka.
-        var texts = new KafkaContainer(broker).Settings.Values.Concat(files.Select(file => file.Read() ?? ""));
+        var settings = new KafkaContainer(broker).Settings.Select(setting => $"{setting.Key}={setting.Value}");
+        var texts = settings.Concat(files.Select(file => file.Read() ?? ""));
         foreach (var text in texts.Select(text => Comment().Replace(text, "${kept}")).Append(broker.AllScripts))
         {
             AddModules(text);
@@ -49,13 +79,13 @@ internal sealed partial class BrokerUsers
 
         if (ImageSettings.IsBitnami(broker))
         {
-            AddBitnamis(broker, "KAFKA_CLIENT_USERS", "KAFKA_CLIENT_PASSWORDS");
+            AddBitnamis(_plain, broker, "KAFKA_CLIENT_USERS", "KAFKA_CLIENT_PASSWORDS");
         }
 
         const string InterBrokerUser = "KAFKA_INTER_BROKER_USER";
         if (ImageSettings.IsBitnami(broker) && broker.Environment.ContainsKey(InterBrokerUser))
         {
-            AddBitnamis(broker, InterBrokerUser, "KAFKA_INTER_BROKER_PASSWORD");
+            AddBitnamis(_betweenBrokers, broker, InterBrokerUser, "KAFKA_INTER_BROKER_PASSWORD");
         }
     }
 
@@ -71,18 +101,19 @@ internal sealed partial class BrokerUsers
                 continue;
             }
 
+            var users = UsersAt(text, module.Index);
             foreach (var (key, password) in options.Where(option => option.Key.StartsWith(UserPrefix, StringComparison.Ordinal)))
             {
-                Add(_plain, key[UserPrefix.Length..], password);
+                Add(users, key[UserPrefix.Length..], password);
             }
         }
     }
 
-    private void AddBitnamis(Container broker, string usersKey, string passwordsKey)
+    private void AddBitnamis(Dictionary<string, string> plain, Container broker, string usersKey, string passwordsKey)
     {
         foreach (var (user, password) in Items(usersKey, "user").Zip(Items(passwordsKey, "bitnami")))
         {
-            Add(_plain, user, password);
+            Add(plain, user, password);
             Add(_scram, user, password);
         }
 
@@ -114,6 +145,12 @@ internal sealed partial class BrokerUsers
 
     [GeneratedRegex($@"(?<key>{Quoted}|[\w.@-]+) \s*=\s* (?<value>{Quoted}|[^\s,""']+)", Spaced)]
     private static partial Regex Option();
+
+    [GeneratedRegex("""
+        (?<setting>listener\.name\.) (?<listener>[\w.-]+) \.plain\.sasl\.jaas\.config
+        | ((?<listener>[\w-]+)\.)? KafkaServer \s* \{
+        """, Spaced)]
+    private static partial Regex Scope();
 
     // kafka-storage has the user's name among the options, and kafka-configs anywhere else in its command.
     [GeneratedRegex("""

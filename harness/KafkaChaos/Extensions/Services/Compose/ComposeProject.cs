@@ -45,6 +45,9 @@ internal abstract class ComposeProject(ComposeModel model, IReadOnlyList<string>
     /// <summary>Those of the replaced brokers; null until the importer has read them.</summary>
     public ClientLogins? Logins { get; private set; }
 
+    /// <summary>Whether the port of a listener with SASL refuses clients without a login.</summary>
+    public bool RequiresLogin { get; set; }
+
     /// <summary>What it is made from, for messages.</summary>
     public virtual string Source => string.Join(", ", files);
 
@@ -66,7 +69,7 @@ internal abstract class ComposeProject(ComposeModel model, IReadOnlyList<string>
     public void DescribeBrokers(ILookup<string, (string Name, string Value)> settings, ClientLogins logins)
     {
         (_brokerSettings, Logins) = (settings, logins);
-        Secrets.Add(string.Join('\n', logins.PlainUsers.Values.Concat(logins.ScramUsers.Values)));
+        Secrets.Add(string.Join('\n', logins.Passwords));
     }
 
     public IEnumerable<(string Name, string Value)> SettingsOf(ComposeEntry broker) =>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using KafkaChaos.Clusters;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Extensions.Services;
 
@@ -21,6 +22,30 @@ internal sealed partial class PublishedPorts(ComposeProject project)
 
     public static bool IsUsual(int port) => port % 10_000 == NodeConfiguration.KafkaPort;
 
+    /// <summary>The listener with SASL behind a port of the user's machine; null if its listener has none.</summary>
+    public LoginListener? LoginAtPublished(int port, ClientLogins? logins) =>
+        LoginOf(OfKafka.Where(published => published.Number == port).SelectMany(NamesBehind), logins);
+
+    /// <summary>The same for a port at which containers expect Kafka.</summary>
+    public LoginListener? LoginAtInner(int port, ClientLogins? logins)
+    {
+        var listeners = project.Replaced.SelectMany(ListenersOf).Where(listener => !listener.IsOfController);
+        var names = listeners.Where(listener => listener.Port == port).OrderBy(listener => listener.IsLocal).ToList();
+        return names.Count > 0 ? LoginOf([names[0].Name], logins) : LoginAtPublished(port, logins);
+    }
+
+    // A port that the files don't have, such as that of --port, stands for the first published listener with SASL.
+    private LoginListener? LoginOf(IEnumerable<string> names, ClientLogins? logins) => names.FirstOrDefault() is { } name
+        ? logins?.Listeners.FirstOrDefault(listener => listener.Name == name)
+        : logins?.Listeners.MaxBy(listener => OfKafka.Any(port => NamesBehind(port).FirstOrDefault() == listener.Name));
+
+    // An address on localhost has the published number, and any other has the container's.
+    private IEnumerable<string> NamesBehind(PublishedPort port) =>
+        from listener in ListenersOf(port.Service)
+        where listener.Port == port.Target || listener.Port == port.Number
+        orderby listener.Port != (listener.IsLocal ? port.Number : port.Target)
+        select listener.Name;
+
     private static string? Variable(ComposeEntry entry, string name) =>
         entry.Variables.FirstOrDefault(variable => variable.Name == name).Value;
 
@@ -33,12 +58,13 @@ internal sealed partial class PublishedPorts(ComposeProject project)
         return listeners.Count == 0 ? IsUsual(port.Target) : listeners.Exists(listener => !listener.IsOfController);
     }
 
-    private IEnumerable<(int Port, bool IsLocal, bool IsOfController)> ListenersOf(ComposeEntry broker) =>
+    private IEnumerable<(string Name, int Port, bool IsLocal, bool IsOfController)> ListenersOf(ComposeEntry broker) =>
         from setting in project.SettingsOf(broker)
         let text = $"{setting.Name}={setting.Value}"
         where ListenerSetting().IsMatch(text)
         from Match listener in Listener().Matches(text)
         select (
+            BrokerListeners.NameOf(listener.Groups["name"].Value),
             int.Parse(listener.Groups["port"].Value, CultureInfo.InvariantCulture),
             listener.Groups["host"].Value is "localhost" or "127.0.0.1",
             listener.Groups["name"].Value.Contains("CONTROLLER", StringComparison.OrdinalIgnoreCase));
@@ -46,6 +72,6 @@ internal sealed partial class PublishedPorts(ComposeProject project)
     [GeneratedRegex("listeners=|kafka-addr[= ]", RegexOptions.IgnoreCase)]
     private static partial Regex ListenerSetting();
 
-    [GeneratedRegex(@"(?<name>\w+)://(?<host>[^:,/\s]*):(?<port>[0-9]{1,5})\b")]
+    [GeneratedRegex(@"(?<name>\w[\w-]*)://(?<host>[^:,/\s]*):(?<port>[0-9]{1,5})\b")]
     private static partial Regex Listener();
 }

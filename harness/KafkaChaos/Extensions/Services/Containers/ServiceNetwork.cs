@@ -49,19 +49,28 @@ internal sealed class ServiceNetwork(DockerEngine engine, ComposeProject project
             await engine.Client.Networks.ConnectNetworkAsync("bridge", new() { Container = sandbox.Id }, cancellationToken);
         }
 
-        var kafkaKind = cluster.Topology.ClientLogins is null ? "" : PortForwarder.Sasl;
-        List<string> routes =
-        [
-            .. _expected.KafkaPorts.Select(port => kafkaKind + Route(port, ((ICluster)cluster).AllBrokers)),
-            .. _expected.ZooKeeperPorts.Select(port => Route(port, cluster.Ensemble)),
-        ];
-        await Task.WhenAll(owners.Select(owner => ForwardAsync(owner, [.. routes, .. PublishedRoutes(owner)], cancellationToken)));
+        await Task.WhenAll(owners.Select(owner => ForwardAsync(owner, RoutesOf(owner, cluster), cancellationToken)));
     }
 
     public string ModeOf(string container) => $"container:{Places[container].Id}";
 
-    private static string Route(int port, IEnumerable<INode> nodes) =>
-        $"{Loopback}:{port}={string.Join(',', nodes.Select(node => node.Endpoint))}";
+    private static string Route(int port, IEnumerable<string> servers) => $"{Loopback}:{port}={string.Join(',', servers)}";
+
+    private List<string> RoutesOf(string owner, ICluster cluster) =>
+    [
+        .. _expected.KafkaPorts.Select(port => RouteToKafka(owner, port, cluster)),
+        .. _expected.ZooKeeperPorts.Select(port => Route(port, cluster.Ensemble.Select(server => server.Endpoint))),
+        .. PublishedRoutes(owner),
+    ];
+
+    private string RouteToKafka(string owner, int port, ICluster cluster)
+    {
+        // A job that asks ZooKeeper has no login, and TopicToolShim sends it to a broker.
+        var requiresLogin = project.RequiresLogin && project.TopicJobs.All(job => job.Name != owner);
+        var route = new KafkaRoute(project.Ports.LoginAtInner(port, cluster.Topology.ClientLogins), requiresLogin);
+        var brokers = cluster.AllBrokers.Select(broker => $"{route.From(IPEndPoint.Parse(broker.Endpoint))}");
+        return Route(port, brokers) + (route.SwitchOffset is { } offset ? $"{PortForwarder.Sasl}{offset}" : "");
+    }
 
     // An image that stands in for a program on the developer's machine finds the other services as that program would.
     private IEnumerable<string> PublishedRoutes(string owner) =>
