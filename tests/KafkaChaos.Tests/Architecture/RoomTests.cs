@@ -20,7 +20,7 @@ public sealed partial class RoomTests
         ["Nemeses"] = ["Model", "Histories", "Planning", "Clusters", "Probing"],
         ["Workloads"] = ["Model", "Histories", "Clusters", "Probing"],
         ["Observing"] = ["Model", "Histories", "Clusters", "Probing"],
-        ["Runs"] = ["Model", "Scenarios", "Histories", "Planning", "Checking", "Reports", "Clusters", "Probing", "Nemeses", "Workloads", "Observing"],
+        ["Runs"] = ["Model", "Scenarios", "Importing", "Histories", "Planning", "Checking", "Reports", "Clusters", "Probing", "Nemeses", "Workloads", "Observing"],
         ["Extensions"] =
         [
             "Model", "Scenarios", "Importing", "Histories", "Planning", "Checking", "Clusters", "Probing", "Nemeses",
@@ -29,7 +29,7 @@ public sealed partial class RoomTests
         ["Testing"] = ["Model", "Scenarios", "Histories", "Planning", "Checking", "Reports", "Clusters", "Runs"],
     };
 
-    private static readonly string[] MayNameDocker = ["Extensions/", "Clusters/Docker/", "Clusters/Configuration/", "Runs/Platforms.cs", "Testing/Worker/WorkerProgram.cs", "Runs/FormerApi.cs", "Nemeses/FormerApi.cs", "Probing/FormerApi.cs", "Observing/FormerApi.cs"];
+    private static readonly string[] MayNameDocker = ["Extensions/", "Clusters/Docker/", "Clusters/Configuration/", "Runs/Platforms.cs", "Runs/IRunExtension.cs", "Testing/Worker/WorkerProgram.cs", "Runs/FormerApi.cs", "Nemeses/FormerApi.cs", "Probing/FormerApi.cs", "Observing/FormerApi.cs"];
 
     /// <summary>What lives in Clusters and keeps the namespace by which programs know it.</summary>
     private static readonly string[] OfClusters = ["KafkaChaos.Agents", "KafkaChaos.Runs.DeadRuns", "KafkaChaos.Runs.RunWatcher"];
