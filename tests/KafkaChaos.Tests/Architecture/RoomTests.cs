@@ -120,7 +120,7 @@ public sealed partial class RoomTests
     {
         string[] layers = ["Common", "State", "Impact", "Explanation", "Judging", "Wording", "Results"];
         var checking = Path.Combine(Library, "Checking");
-        Assert.That(Directory.GetFileSystemEntries(checking).Select(Path.GetFileName), Is.EquivalentTo(layers));
+        Assert.That(Directory.GetFileSystemEntries(checking).Select(Path.GetFileName), Is.EquivalentTo(layers.Append("README.md")));
 
         var files = layers.SelectMany((layer, rank) => Repository.SourcesBelow(Path.Combine(checking, layer))
             .Select(file => (Name: Path.GetRelativePath(checking, file), Rank: rank, Code: Code(file)))).ToList();
