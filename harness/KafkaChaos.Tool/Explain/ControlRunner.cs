@@ -11,6 +11,9 @@ namespace KafkaChaos.Tool.Explain;
 internal sealed class ControlRunner(
     ExplainedRun first, FaultAim aim, int mostRuns, Func<BatchItem, int, CancellationToken, Task<RunResult>> run)
 {
+    // How the repetition differed from the first run; null unless it had the damage, too.
+    private List<OtherAim>? _aimsOfRepeat;
+
     public int Done { get; private set; }
 
     public int Left => mostRuns - Done;
@@ -57,14 +60,30 @@ internal sealed class ControlRunner(
         // The faults of a placement go to every place, and so to every role.
         List<OtherAim> aims = judgement.Trial is { } trial && control.Place is null ? [.. aim.Differences(control.Steps, trial)] : [];
         var isRepeated = control.Kind == ControlKind.Repeat && hasDamage;
-        var misleading = isRepeated ? null : aims.Find(other => other.Matters && (other.IsHitNow == hasDamage || other.CanHelp));
+        if (isRepeated && doubt is null)
+        {
+            _aimsOfRepeat = aims;
+        }
+
+        // Either of the two damaged runs will do for a comparison.
+        var isLikeRepeat = DifferencesFromRepeat(control, aims)?.Any(Misleads) == false;
+        var misleading = isRepeated || isLikeRepeat ? null : aims.Find(Misleads);
+        var news = isRepeated ? aims : aims.Except(_aimsOfRepeat ?? []);
         return row with
         {
             Damage = damage,
             Doubt = doubt?.Brief ?? doubt?.Statement ?? misleading?.Sentence,
-            Note = aims.Find(other => other.Matters)?.Sentence,
+            Note = news.FirstOrDefault(other => other.Matters)?.Sentence,
         };
+
+        bool Misleads(OtherAim other) => other.Matters && (other.IsHitNow == hasDamage || other.CanHelp);
     }
+
+    /// <summary>Turns a run's differences from the first run into those from its repetition; null without a damaged one.</summary>
+    private IEnumerable<OtherAim>? DifferencesFromRepeat(Control control, List<OtherAim> aims) => _aimsOfRepeat?.Except(aims)
+        .Where(other => control.Steps.Any(step => step.Index == other.Step))
+        .Select(other => other with { IsHitNow = !other.IsHitNow })
+        .Concat(aims.Except(_aimsOfRepeat));
 
     private static Finding? DoubtOf(Control control, Judgement judgement, bool hasDamage)
     {

@@ -106,6 +106,11 @@ internal static class ExplainText
         if (best is not null)
         {
             yield return Effect(best, symptoms);
+            if (NewPause(best, result.Runs[0].Damage!) is { } pause)
+            {
+                yield return $"Writing then pauses for {Durations.Seconds(pause)}.";
+            }
+
             foreach (var cost in best.Costs)
             {
                 yield return cost;
@@ -127,6 +132,15 @@ internal static class ExplainText
         {
             yield return Effect(advised, symptoms);
         }
+    }
+
+    // A failover is no damage, but a producer that never waited for one will notice it.
+    private static TimeSpan? NewPause(FixEffect fix, RunDamage first)
+    {
+        var pause = fix.Stalls.GetValueOrDefault(SymptomKind.Writing);
+        var isLonger = first.Stalls.GetValueOrDefault(SymptomKind.Writing) is { IsDamage: false } before
+            && pause > (2 * before.Length) + LongWaits.Notable;
+        return isLonger && !fix.NewSymptoms.Contains(new Symptom(SymptomKind.Writing)) ? pause : null;
     }
 
     /// <summary>What a fix that was tried conclusively has done.</summary>

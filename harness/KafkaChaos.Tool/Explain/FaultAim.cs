@@ -172,5 +172,7 @@ internal sealed record OtherAim(int Step, string Role, bool IsHitNow, bool Matte
     /// <summary>Whether to hit the role may also lessen the damage.</summary>
     public bool CanHelp { get; init; }
 
-    public string Sentence => $"Unlike in the first run, step {Step + 1} {(IsHitNow ? "hit" : "missed")} {Role}.";
+    public string Sentence => IsHitNow
+        ? $"Step {Step + 1} hit the node that was {Role}. In the first run, that role was on a node that it spared."
+        : $"Step {Step + 1} spared the node that was {Role}. In the first run, that role was on a node that it hit.";
 }
