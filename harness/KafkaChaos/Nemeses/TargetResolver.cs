@@ -167,6 +167,6 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
         var members = cluster.Ensemble.ToList();
         var statuses = await Task.WhenAll(members.Select(member => metadata.MemberAsync(member, token)));
         return members.Where((_, place) => statuses[place].Mode is MemberMode.Leader or MemberMode.Standalone).FirstOrDefault()
-            ?? throw new FaultException("no ensemble member leads now: " + string.Join(", ", members.Zip(statuses, (member, status) => $"{member.Name} {status.Mode}")));
+            ?? throw new FaultException("no ensemble member leads now: " + string.Join(", ", members.Zip(statuses, (member, status) => $"{member.Name} {Readiness.Describe(status.Mode)}")));
     }
 }

@@ -45,7 +45,7 @@ public sealed class Readiness(ICluster cluster, IMetadata metadata)
     /// <param name="synced">Voters in step with the leader, as it says; null where it does not, or where there is not one.</param>
     internal static Look OfMembers(IReadOnlyList<(Node Member, MemberMode Mode)> modes, int? synced)
     {
-        var seen = string.Join(", ", modes.Select(one => $"{one.Member.Name} {one.Mode.ToString().ToLowerInvariant()}"));
+        var seen = string.Join(", ", modes.Select(one => $"{one.Member.Name} {Describe(one.Mode)}"));
         var voters = modes.Where(one => one.Member.Role != NodeRole.Observer).ToList();
         var leaders = voters.Where(one => one.Mode is MemberMode.Leader or MemberMode.Standalone).ToList();
         if (leaders.Count != 1)
@@ -60,6 +60,14 @@ public sealed class Readiness(ICluster cluster, IMetadata metadata)
             $"{seen}; {leaders[0].Member.Name} has {followers ?? 0} synced followers of {voters.Count - 1}");
     }
 
+    /// <summary>A member's role, or why it has none, in words that follow its name.</summary>
+    internal static string Describe(MemberMode mode) => mode switch
+    {
+        MemberMode.Silent => "doesn't answer",
+        MemberMode.NotServing => "runs but has not joined a quorum",
+        _ => mode.ToString().ToLowerInvariant(),
+    };
+
     // A voter that says observer has another configuration than its topology gave it, and the other way round.
     private static bool Serves(Node member, MemberMode mode) => member.Role == NodeRole.Observer
         ? mode == MemberMode.Observer
@@ -68,12 +76,15 @@ public sealed class Readiness(ICluster cluster, IMetadata metadata)
     private async Task<Look> LookAtMemberAsync(INode node, CancellationToken token)
     {
         var status = await metadata.MemberAsync(node, token);
-        var said = $"{metadata.Means} says {status.Mode.ToString().ToLowerInvariant()}, epoch {status.Epoch ?? 0}";
+        var hasRole = status.Mode is not (MemberMode.Silent or MemberMode.NotServing);
+        var said = hasRole
+            ? $"{metadata.Means} says {Describe(status.Mode)}, epoch {status.Epoch ?? 0}"
+            : $"it {Describe(status.Mode)}";
 
         // A newcomer can only follow. Whom it follows is for the step that adds it to find out.
         if (cluster.LacksVote(node) || cluster.VotersWithNewDisks.Contains(node.Name))
         {
-            return new(status.Mode is not (MemberMode.Silent or MemberMode.NotServing), said);
+            return new(hasRole, said);
         }
         // One that slept through the election of another still says that it leads, until it hears of it.
         if (status.Mode == MemberMode.Leader)

@@ -91,7 +91,7 @@ public sealed class CauseTests
         Assert.That(story.Find("quorum-windows").Cause, Does.Not.Contain("full disk"), "its process ended");
         story.Remove<NodeProcess>();
         Assert.That((story.Find("quorum-windows").Cause, story.Find("quorum-windows").Remedy), Is.EqualTo(
-            ("zookeeper-b-1 could not write (full disk at 20 s), but still voted. Who is elected by its vote waits for it in vain.",
+            ("zookeeper-b-1 could not write (full disk at 20 s), but still voted. Each leader that it elected then waited for it in vain.",
                 "Free that disk, or stop zookeeper-b-1.")));
     }
 

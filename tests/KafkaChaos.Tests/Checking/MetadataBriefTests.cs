@@ -44,7 +44,7 @@ internal sealed class MetadataBriefTests
 
         var finding = story.Find("quorum");
 
-        const string Brief = "The quorum did not survive the kill of kafka-b-1 and zookeeper-b-1: it accepted no write for 21 s.";
+        const string Brief = "The quorum did not survive the kill of kafka-b-1 and zookeeper-b-1: it accepted no write for 21.1 s.";
         Assert.That((finding.Brief, finding.Fact!.IsLimitStated), Is.EqualTo((Brief, false)));
     }
 

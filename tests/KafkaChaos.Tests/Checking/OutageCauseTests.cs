@@ -117,7 +117,7 @@ internal sealed class OutageCauseTests
         Assert.That(new RemedyFinder(story.Trial, S(25)).Search(Acks.All).OfWrites()?.Advice, Is.EqualTo("Set replication to 3."));
     }
 
-    [TestCase("1", "1", 2)]
+    [TestCase("1", "1", 3)]
     [TestCase("2", "2", 3)]
     [TestCase("2", "1", null)]
     public void GroupOffsets_NotObserved_AreAHintIfTooFewReplicasMayBeLeft(string factor, string minimum, int? advised)

@@ -31,9 +31,9 @@ internal sealed class MemberStepTests
     private const string OneReplica = "replication: 1, min.insync.replicas: 1 } } }";
     private const string Begin = "reassign: { zone: [north, south, new], wait: nothing }";
 
-    [TestCase("this target has no spare broker by then", AddBroker, AddBroker)]
-    [TestCase("this target has no spare voter by then", "add-voter: { zone: north }")]
-    [TestCase("this target has no voter by then", "remove-voter: { zone: new }")]
+    [TestCase("this step needs a spare broker, but names no node that is one when it begins", AddBroker, AddBroker)]
+    [TestCase("this step needs a spare voter, but names no node that is one when it begins", "add-voter: { zone: north }")]
+    [TestCase("this step needs a voter, but names no node that is one when it begins", "remove-voter: { zone: new }")]
     [TestCase("no voter would be left", "remove-voter: { zone: [north, south, west] }")]
     [TestCase("put announce-voters: {} before", "add-voter: { zone: new, in-place-of: { zone: [north, south, west] } }")]
     [TestCase("more voters are replaced", "add-voter: { node: zookeeper-new-1, in-place-of: { zone: [north, south] } }")]

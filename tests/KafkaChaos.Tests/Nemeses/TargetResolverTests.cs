@@ -71,7 +71,7 @@ public sealed class TargetResolverTests
         _paper.Leader = null;
         _paper["zookeeper-c-1"].Pause(true);
         var refused = await Assert.ThrowsAsync<FaultException>(() => ResolveAsync(new Target.ZoneOf(new Target.HolderOf(Role.ZooKeeperLeader))));
-        Assert.That(refused!.Message, Is.EqualTo("no ensemble member leads now: zookeeper-a-1 Follower, zookeeper-b-1 Follower, zookeeper-c-1 Silent"));
+        Assert.That(refused!.Message, Is.EqualTo("no ensemble member leads now: zookeeper-a-1 follower, zookeeper-b-1 follower, zookeeper-c-1 doesn't answer"));
     }
 
     [Test]

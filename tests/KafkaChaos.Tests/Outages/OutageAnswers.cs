@@ -159,7 +159,7 @@ internal static class OutageAnswers
         {
             Assert.That(summary.Sentence, Does.Match($"^Reading by billing {NeededTheUndo}"));
             Assert.That(summary.Why, Does.Contain("coordinator"));
-            Assert.That(summary.Remedy, Does.EndWith(Remedies.ReplicateOffsets(2)));
+            Assert.That(summary.Remedy, Does.EndWith(Remedies.ReplicateOffsets(3)));
         }
     }
 
@@ -226,7 +226,7 @@ internal static class OutageAnswers
         Assert.That(run.Judge().Outage, Does.Contain("Reading by g"));
         Assert.That(summary.Why, Does.Match(@"The only replica of __consumer_offsets/\d was down"));
         Assert.That(summary.Steps, Is.EqualTo((int[])[1]));
-        Assert.That(summary.Remedy, Does.StartWith(Remedies.ReplicateOffsets(2)));
+        Assert.That(summary.Remedy, Does.StartWith(Remedies.ReplicateOffsets(3)));
     }
 
     private static void NamesAllStalledVoters(RecordedRun run)
@@ -234,7 +234,7 @@ internal static class OutageAnswers
         var summary = SummaryOf(run.Judge(), Verdict.Failed);
 
         Assert.That(FindingOf(run, "completed").Verdict, Is.EqualTo(Verdict.Passed));
-        Assert.That(summary.Sentence, Does.Match(@"no write for at least 2\d(\.\d)? s"));
+        Assert.That(summary.Sentence, Does.Match(@"no write for 2\d(\.\d)? s"));
         Assert.That(LeadOf(run).Cause, Does.Contain("each of zookeeper-a-1, zookeeper-b-1 and zookeeper-c-1 waited for its disk"));
     }
 

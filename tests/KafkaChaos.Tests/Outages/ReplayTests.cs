@@ -47,7 +47,7 @@ internal sealed class ReplayTests
     [TestCase("controllers-on-ephemeral-disks", "disks that last.*one node at a time")]
     [TestCase("controllers-on-slow-disks", "faster disks")]
     [TestCase("last-replica-loses-its-disk", "Kill kafka-c-1 when its network fails")]
-    [TestCase("only-disk-fills", "volume of its own")]
+    [TestCase("only-disk-fills", "Give combined-a-1 more disk space")]
     [TestCase("transactions-on-a-lossy-link", "Repair the network of combined-a-1 and combined-b-1")]
     [TestCase("zookeeper-network-flaps", "Use acks=all. Then writing stops")]
     [TestCase("payouts-on-two-brokers", "3 brokers.*transaction.state.log.replication.factor to 3")]

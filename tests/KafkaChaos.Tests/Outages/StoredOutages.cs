@@ -15,4 +15,8 @@ internal static class StoredOutages
         Runs.GetOrAdd(history, _ => new(() => RecordedRun.ReadAsync(history, CancellationToken.None))).Value;
 
     public static async Task<Judgement> JudgeAsync(string name) => (await ReadAsync(name)).Judge();
+
+    /// <param name="history">One of <see cref="EveryStoredRunTests.Histories"/>.</param>
+    public static async Task<Judgement> JudgeHistoryAsync(string history) =>
+        (await ReadFileAsync(Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", history))).Judge();
 }

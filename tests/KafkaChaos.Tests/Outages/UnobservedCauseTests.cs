@@ -7,15 +7,15 @@ namespace KafkaChaos.Tests.Outages;
 /// <summary>Runs of format 8 lack coordinators and the nodes' errors. They get the right numbers, and no invented cause.</summary>
 internal sealed class UnobservedCauseTests
 {
-    [TestCase("pods-replaced-without-waiting", "0 of 693", "32 s", "0.1 s")]
-    [TestCase("host-returns-under-another-id", "unknown. 4,742 of 4,742 were not read back", "6.7 s", "at least 144.7 s")]
-    [TestCase("shared-storage-stalls", "unknown. 189 of 189 were not read back", "at least 150.4 s", "0.2 s")]
-    [TestCase("brokers-destroyed-in-three-zones", "65 of 504", "10.2 s", "0.1 s")]
-    [TestCase("metadata-log-is-damaged", "0 of 912", "0.4 s", "not measured")]
+    [TestCase("pods-replaced-without-waiting", "0 of 693", "32 s", "enricher got nothing for 31.7 s")]
+    [TestCase("host-returns-under-another-id", "unknown. 4,742 of 4,742 were not read back", "6.7 s", "reading at least 144.7 s")]
+    [TestCase("shared-storage-stalls", "unknown. 189 of 189 were not read back", "at least 150.4 s", "stage got nothing for 161.8 s")]
+    [TestCase("brokers-destroyed-in-three-zones", "65 of 504", "10.2 s", "reading 0.1 s")]
+    [TestCase("metadata-log-is-damaged", "0 of 912", "0.4 s", "reading not measured")]
     public async Task ThreeNumbers_OfAnOlderRun_AreRight(string name, string lost, string writing, string reading) =>
         Assert.That(
         (await ReadAsync(name)).Judge().Impact!.ToString(),
-        Does.StartWith($"Records lost: {lost}. ").And.Contain($"Longest stall: writing {writing}, reading {reading}"));
+        Does.StartWith($"Records lost: {lost}. ").And.Contain($"Longest stall: writing {writing}").And.Contain(reading));
 
     [TestCase("pods-replaced-without-waiting")]
     [TestCase("brokers-destroyed-in-three-zones")]

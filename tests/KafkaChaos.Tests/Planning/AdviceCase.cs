@@ -130,7 +130,8 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
         new(
             "SessionIsLongerThanTheLimit",
             "availability",
-            "Shorten zookeeper.session.timeout.ms, so that a lost broker is replaced sooner. Then one that only pauses is, too.",
+            "Shorten zookeeper.session.timeout.ms, so that a lost broker is replaced sooner. "
+                + "Then a broker that only pauses is replaced, too.",
             StockKafka(TwoBrokers, replicas: 2) + """
             steps:
               - { after: 1s, as: outage, kill: { node: kafka-b-1 } }

@@ -8,6 +8,7 @@ namespace KafkaChaos.Tests.Planning;
 /// <summary>A user who reads a <c>do</c> line and edits the scenario file as it says. It knows only the words.</summary>
 internal static class AdviceFollower
 {
+    private const string Nodes = @"(?<node>[\w-]+)(?:(?:, | and )(?<node>[\w-]+))*";
     private const string Route = @"(?<count>one|\d+) NOUNs? from zone (?<from>[\w-]+) to (?:zone (?<to>[\w-]+)|a new site)";
 
     private static readonly Edit[] Edits =
@@ -78,7 +79,7 @@ internal static class AdviceFollower
             @"set (?<name>transaction\S+) to (?<value>\d+)\. In a running cluster, also reassign __transaction_state",
             SetOnBrokers),
         new(nameof(Remedies.LastingDisks), Remedies.LastingDisks, (file, _) => file.RenameSteps(("wipe", "restart"))),
-        new(nameof(Remedies.OwnVolume), Remedies.OwnVolume, (file, _) => file.RemoveSteps("fill-disk", "empty")),
+        new(nameof(Remedies.MoreDiskSpace), Remedies.MoreDiskSpace("[^.]+"), (file, _) => file.RemoveSteps("fill-disk", "empty")),
         new(nameof(Remedies.SeparateStorage), Remedies.SeparateStorage, (file, _) => file.RemoveSteps("stall-disk", "release-disk")),
         new(nameof(Remedies.FasterDisks), Remedies.FasterDisks("[^.]+"), (file, _) => file.RemoveSteps("slow-disk", "release-disk")),
         new(nameof(Remedies.RepairNetwork), Remedies.RepairNetwork("[^.]+"), (file, _) => file.RemoveSteps("slow", "heal")),
@@ -112,11 +113,11 @@ internal static class AdviceFollower
             (file, words) => file.InsertStep(file.Steps().FindIndex(step => step.Children.ContainsKey("fill-disk")) + 1, "empty", words)),
         new(
             nameof(Remedies.KillHeldNode),
-            @"kill (?<node>[\w-]+) when its disk hangs, so that others take over",
+            $"kill {Nodes} when (?:its disk hangs|their disks hang), so that others take over",
             (file, words) => file.InsertStep(file.Steps().FindIndex(step => step.Children.ContainsKey("stall-disk")) + 1, "kill", words)),
         new(
             nameof(Remedies.KillCutNode),
-            @"kill (?<node>[\w-]+) when its network fails, so that others take over",
+            $"kill {Nodes} when (?:its|their) network fails, so that others take over",
             (file, words) => file.InsertStep(file.Steps().FindIndex(step => step.Children.ContainsKey("isolate")) + 1, "kill", words)),
         new(nameof(Remedies.RaiseHeap), "give the nodes a larger heap, or send less", (file, _) => file.Set("topology/kafka/heap", "512MiB")),
         new(nameof(Remedies.RaiseCpu), "give the nodes more CPU, or send less", (file, _) => file.Set("topology/kafka/cpu", "2")),
@@ -323,7 +324,8 @@ internal static class AdviceFollower
 
     private static void InsertStep(this YamlMappingNode file, int index, string fault, Match words)
     {
-        var step = new YamlMappingNode { { "after", "1s" }, { fault, new YamlMappingNode { { "node", words.Groups["node"].Value } } } };
+        var nodes = new YamlSequenceNode(words.Groups["node"].Captures.Select(node => new YamlScalarNode(node.Value)));
+        var step = new YamlMappingNode { { "after", "1s" }, { fault, new YamlMappingNode { { "node", nodes } } } };
         ((YamlSequenceNode)file["steps"]).Children.Insert(index, step);
     }
 

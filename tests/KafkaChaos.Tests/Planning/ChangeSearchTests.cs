@@ -37,6 +37,24 @@ public sealed class ChangeSearchTests
     }
 
     [Test]
+    public void OfWrites_OneReplicaInThreeSites_HasTheNumbersOfThePlan()
+    {
+        var topology = Sketch.Of("a=a:1/1 b=b:1/1 c=c:1/1", Sketch.Topic(1, 1));
+
+        Assert.That(topology.Plan().Advice, Does.Contain("replication 3 and min.insync.replicas 2"));
+        Assert.That(WithoutSite(topology, "a").OfWrites()?.Advice, Is.EqualTo("Set replication to 3 and min.insync.replicas to 2."));
+    }
+
+    [Test]
+    public void OfWrites_ASettingOfThePlanIsEnough_MovesNoBroker()
+    {
+        var topology = Sketch.Of("a=a:1/2 b=b:1/1 c=c:1/1 d=d:0/0", Sketch.Topic(3, 2));
+        topology = topology with { Kafka = topology.Kafka! with { Racks = false } };
+
+        Assert.That(WithoutSite(topology, "a").OfWrites()?.Advice, Is.EqualTo(Remedies.TurnOnRacks));
+    }
+
+    [Test]
     public void OfQuorum_MajorityInOneOfTwoSites_NeedsAThird()
     {
         var topology = Sketch.Of("a=east:1/1 b=east:1/1 c=west:1/0", Sketch.Topic(2, 2));

@@ -20,13 +20,15 @@ internal sealed class FollowedAdviceTests
         ("replays/controllers-on-ephemeral-disks", $"{Remedies.LastingDisks} {Remedies.OneAtATime("step 2", "voters")}", scenario =>
             scenario.Steps is [_, { Fault: Fault.Restart, Options: FaultOptions.Replacement(Rolling.NodeByNode, true, _) }, _]),
         ("replays/controllers-on-slow-disks", Remedies.FasterDisks("all 3 controllers"), scenario => scenario.Steps is []),
-        ("replays/only-disk-fills", Remedies.OwnVolume, scenario => scenario.Steps is []),
+        ("replays/only-disk-fills", Remedies.MoreDiskSpace("combined-a-1"), scenario => scenario.Steps is []),
         ("replays/transactions-on-a-lossy-link", $"{Remedies.RepairNetwork("combined-a-1")} {Remedies.LongerTransactions}", scenario =>
             scenario.Steps is [] && scenario.Load!.Producers[0].Settings["transaction.timeout.ms"] == "60000"),
         ("replays/transactions-on-a-lossy-link", Remedies.ReplicateTransactions(3), scenario =>
             scenario.Topology.Kafka!.Settings.GetValueOrDefault("transaction.state.log.replication.factor") == "3"),
         ("replays/unclean-election-rewinds-a-group", Remedies.IgnoreRepeats, scenario =>
             scenario.Expect.ReadAgain?.Allows(182) == true),
+        ("others/wan-cut-with-a-witness", Remedies.KillCutNode("kafka-b-1", "kafka-b-2"), scenario =>
+            scenario.Steps is [_, { Fault: Fault.Kill, Target: Target.Nodes { Names: ["kafka-b-1", "kafka-b-2"] } }, _]),
         ("shared-storage-stalls", Remedies.SeparateStorage, scenario =>
             scenario.Steps is [{ Fault: Fault.Kill }, { Fault: Fault.Start }]),
     ];

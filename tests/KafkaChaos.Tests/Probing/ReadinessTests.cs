@@ -48,7 +48,7 @@ public sealed class ReadinessTests
     [Test]
     public void WhatWasSeenIsSaid() => Assert.That(
         Look(1, MemberMode.Follower, MemberMode.Leader, MemberMode.Silent).Seen,
-        Is.EqualTo("zookeeper-a-1 follower, zookeeper-a-2 leader, zookeeper-a-3 silent; zookeeper-a-2 has 1 synced followers of 2"));
+        Is.EqualTo("zookeeper-a-1 follower, zookeeper-a-2 leader, zookeeper-a-3 doesn't answer; zookeeper-a-2 has 1 synced followers of 2"));
 
     private static Node Voter(int id) => new($"zookeeper-a-{id}", NodeKind.ZooKeeper, id, "a");
 

@@ -273,7 +273,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         Way.Unreplicated => OfUnreplicated(group),
         Way.DeposedLeader => OfDeposedLeaders(group.Causes),
         Way.AllCopiesLost => OfAllCopies(group.Causes),
-        Way.InSyncCopiesLost => OfFewInSync(group.Causes),
+        Way.InSyncCopiesLost => OfFewInSync(group),
         Way.LeaderForgot => OfForgetfulLeader(group.Causes),
         _ => OfOutOfSyncLeader(group.Causes),
     };
@@ -326,14 +326,15 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
             };
     }
 
-    private Reason OfFewInSync(List<LossCause> causes)
+    private Reason OfFewInSync(Group group)
     {
-        var losses = causes.SelectMany(cause => cause.DataLosses).Distinct().ToList();
+        var losses = group.Causes.SelectMany(cause => cause.DataLosses).Distinct().ToList();
         var they = losses.DistinctBy(loss => loss.Node).Count() == 1 ? "it" : "they";
+        var them = group.Records == Records ? "them" : $"{Count(group.Records)} of them";
         return new(Sentences(LostWhat(losses))) { Gist = Sentences(Lost(losses)) };
 
         string Sentences(string lost) =>
-            $"Only {NodesOf(losses)} had them when {they} {lost}. The other replicas were out of sync.";
+            $"Only {NodesOf(losses)} had {them} when {they} {lost}. The other replicas were out of sync.";
     }
 
     private Reason OfForgetfulLeader(List<LossCause> causes)

@@ -145,8 +145,7 @@ internal sealed class PartitionPath
     private Blocker WithCopiers(Blocker shortage)
     {
         var copiers = _timeline.Replicas.CopiersOf(_partition.Topic, _partition.Partition, _at).Select(_timeline.NameOf).ToList();
-        var verb = Plurals.Agree(copiers.Count, "was", "were");
-        return copiers.Count == 0 ? shortage : shortage.Noting($"{Names.Some(copiers)} {verb} still copying it.");
+        return copiers.Count == 0 ? shortage : shortage.Noting($"{Names.Some(copiers)} had not finished copying it.");
     }
 
     // The other replicas are no use because of these faults, which may be over by now.

@@ -113,7 +113,7 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
         }
 
         var lost = LostVotes.Explain(trial, wipes);
-        return Blocker.Of("No voter was to spare", down.Select(voter => _nodes.Outage(voter, at)))?.Because(lost) ?? lost;
+        return Blocker.Of("The quorum needed every voter", down.Select(voter => _nodes.Outage(voter, at)))?.Because(lost) ?? lost;
     }
 
     private Blocker? DataGone() => EmptyEnsemble.Of(trial) is { } empty && empty.At <= at ? Blocker.Of(empty.Reason) : null;
@@ -161,7 +161,7 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
             return null;
         }
 
-        var text = $"{full.Node} {full.Words}, but still voted. Who is elected by its vote waits for it in vain.";
+        var text = $"{full.Node} {full.Words}, but still voted. Each leader that it elected then waited for it in vain.";
         return new(BlockerKind.Broken, text, full)
         {
             Briefs = [$"{full.Node} {full.Brief}, but still voted, so each new leader waited for it in vain."],

@@ -97,12 +97,13 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
         : target?.IsOfPlaces == true;
 
     // A node that hangs or is cut off holds a vote and replicas that nobody can count on.
-    private List<string> Unusable(TimeSpan moment)
+    private List<string> Unusable(TimeSpan moment, int? exceptStep = null)
     {
         var hindered = Layout.Nodes.Select(node => node.Name).Where(node => NodeFaults.Of(trial).On(node, moment).Any(Hinders));
         return [.. NodeHealth.Of(trial).Down(moment).Union(hindered)];
 
-        static bool Hinders(NodeFault fault) => fault.Kind.LosesNodes || fault.Kind.Blocks || fault.Request.CutsLinks;
+        bool Hinders(NodeFault fault) =>
+            fault.Step != exceptStep && (fault.Kind.LosesNodes || fault.Kind.Blocks || fault.Request.CutsLinks);
     }
 
     private static bool Exists(Change? remedy) => remedy is not null;
@@ -127,20 +128,53 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
     };
 
     // Kafka replaces only a node that loses its session, so one that half works has to be taken out.
-    private Change? Fence(NodeFault fault)
+    private Change? Fence(NodeFault fault) => SidesOf(fault)
+        .OrderBy(side => side.Count(node => node.IsBroker))
+        .Select(side => Fence(fault, side))
+        .FirstOrDefault(Exists);
+
+    /// <summary>The groups of nodes without which a step's fault is in nobody's way.</summary>
+    /// <remarks>A cut has two sides, whichever the step names. The one that stays must reach a controller.</remarks>
+    private List<List<Node>> SidesOf(NodeFault fault)
     {
-        var hit = Layout.Nodes.Where(node => node.Name == fault.Node || IsImpaired(node)).ToList();
-        var isBroker = trial.Scenario.Topology.NodeNamed(fault.Node).IsBroker;
-        if (hit.Count(node => node.IsBroker == isBroker && _timeline.IsUp(node.Name, at)) > 1)
+        var hit = trial.Scenario.Topology.Nodes.Where(node => NodeFaults.Of(trial).Ever(node.Name).Any(IsOfStep)).ToList();
+        var options = trial.Scenario.Steps.ElementAtOrDefault(fault.Step)?.Options;
+        if (options is not FaultOptions.Isolation { Others: not null } || _timeline.ControllerAt(at)?.Broker is not { } id)
+        {
+            return [hit];
+        }
+
+        // A step reaches its nodes one by one, and so does its undo.
+        var controller = _timeline.NameOf(id);
+        var complete = hit.SelectMany(node => NodeFaults.Of(trial).Ever(node.Name)).Where(IsOfStep).Max(part => part.Span.From);
+        var stranded = Layout.Nodes
+            .Where(node => _links.Between(node.Name, controller, complete).Any(trouble => trouble.Faults.Any(IsOfStep)))
+            .ToList();
+        if (!stranded.Exists(node => node.IsBroker))
+        {
+            return [hit];
+        }
+
+        return hit.Exists(node => node.Name == controller && IsPeer(node, fault)) ? [stranded, hit] : [stranded];
+
+        bool IsOfStep(NodeFault other) => other.Step == fault.Step;
+    }
+
+    private Change? Fence(NodeFault fault, List<Node> side)
+    {
+        var names = side.ConvertAll(node => node.Name);
+        var victims = side.Where(IsLivePeer).Select(node => node.Name).ToList();
+        var impaired = Layout.Nodes.Where(node => !names.Contains(node.Name) && IsImpaired(node, fault.Step)).ToList();
+        if (victims.Count == 0 || impaired.Exists(IsLivePeer))
         {
             return null;
         }
 
-        // The cluster must then do without it during the later faults, too, which may take more replicas.
-        var fencing = new Fencing(fault.Node, fault.Step, fault.Kind.TouchesDisks);
+        // The cluster must then do without them during the later faults, too, which may take more replicas.
+        var fencing = new Fencing(victims, fault.Step, fault.Kind.TouchesDisks);
         var later = FaultMoments().Where(moment => fault.Span.Contains(moment.At))
-            .Select(moment => (moment.At, Lost: moment.Unusable.Union([fault.Node]).ToList()))
-            .Prepend((At: at, Lost: [.. NodeHealth.Of(trial).Down(at).Union(hit.Select(node => node.Name))]));
+            .Select(moment => (moment.At, Lost: Unusable(moment.At, fault.Step).Union(names).ToList()))
+            .Prepend((At: at, Lost: [.. NodeHealth.Of(trial).Down(at).Union(names).Union(impaired.Select(node => node.Name))]));
         if (later.FirstOrDefault(moment => !GoesOnWithout(moment.Lost)) is not { Lost: not null } fatal)
         {
             return fencing;
@@ -148,11 +182,15 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
 
         var more = Search(trial.Scenario.Load?.StrictestAcks ?? Acks.All, fatal.Lost, fatal.At).ForWrites();
         return more is { Parts: [ReplicaCount replicas] } ? Change.Of(fencing, replicas) : null;
+
+        bool IsLivePeer(Node node) => IsPeer(node, fault) && (node.Name == fault.Node || _timeline.IsUp(node.Name, at));
     }
 
+    private bool IsPeer(Node node, NodeFault fault) => node.IsBroker == trial.Scenario.Topology.NodeNamed(fault.Node).IsBroker;
+
     // A node can take over beside a short delay, a small loss, or a rate limit that its load stays under.
-    private bool IsImpaired(Node node) => NodeFaults.Of(trial).On(node.Name, at)
-        .Any(fault => fault.Slowness is null || _links.Slowdowns(fault, at).Any());
+    private bool IsImpaired(Node node, int exceptStep) => NodeFaults.Of(trial).On(node.Name, at)
+        .Any(fault => fault.Step != exceptStep && (fault.Slowness is null || _links.Slowdowns(fault, at).Any()));
 
     public bool GoesOnWithout(IReadOnlyList<string> nodes)
     {

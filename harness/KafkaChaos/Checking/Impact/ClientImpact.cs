@@ -48,6 +48,10 @@ internal sealed class ClientImpact
         .Where(stall => stall.Span.Overlap(intake.LongestGap) > TimeSpan.Zero)
         .MaxBy(stall => stall.Span.Overlap(intake.LongestGap));
 
+    /// <summary>The quorum's stall that covers most of a time; null if none covers any of it.</summary>
+    public Stall? QuorumStallIn(Span time) =>
+        QuorumStalls.Where(stall => stall.Span.Overlap(time) > TimeSpan.Zero).MaxBy(stall => stall.Span.Overlap(time));
+
     public static ClientImpact Of(Trial trial) => RunAnalysis.PartOf(trial, run => new ClientImpact(run));
 
     /// <summary>The length of a pause, unless it is mostly the time in which a slow producer had nothing to send.</summary>

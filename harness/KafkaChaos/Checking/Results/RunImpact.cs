@@ -92,19 +92,31 @@ public sealed record RunImpact
 
     private string DescribeLoad()
     {
-        var (writing, reading) = (Describe(LongestWriteStall, StallKind.Write), Describe(LongestReadStall, StallKind.Read));
+        var writing = Describe(LongestWriteStall, StallKind.Write);
         var quorum = QuorumOutage is null ? "" : $", quorum {Describe(QuorumOutage, StallKind.Quorum)}";
-
-        // A record waits only from its acknowledgement, so that stall lacks the time in which nothing could be written.
-        // In an ordinary failover, the stall of writing says as much.
-        var told = Stalls.Any(stall => stall.IsDamage) ? LongestReadStall : new[] { LongestReadStall, LongestWriteStall }.Max();
-        var gap = LongestConsumerGap > told + LongWaits.Notable ? LongestConsumerGap : null;
+        var gap = GapInPlaceOfReadStall();
+        var reading = gap is null ? $", reading {Describe(LongestReadStall, StallKind.Read)}" : "";
         return FactText.Sentences(
             $"Records lost: {DescribeLoss()}.",
             RecordsReadAgain == 0 ? null : $"Read again: {Plurals.Count(RecordsReadAgain)}.",
-            $"Longest stall: writing {writing}, reading {reading}{quorum}.",
+            $"Longest stall: writing {writing}{reading}{quorum}.",
             gap is null ? null : $"{StarvedConsumer} got nothing for {Durations.Seconds(gap.Value)}.",
             FailedClients.Count == 0 ? null : $"A client of {Names.Some(FailedClients)} failed for good.");
+    }
+
+    // A record waits only from its acknowledgement, so the stall of reading lacks the time in which nothing was written.
+    private TimeSpan? GapInPlaceOfReadStall()
+    {
+        // A summary tells an outage of readers alone by their stall.
+        var outages = Stalls.Where(stall => stall.IsDamage).Select(stall => stall.Kind).ToHashSet();
+        if (outages.Contains(StallKind.Read) && !outages.Contains(StallKind.Write))
+        {
+            return null;
+        }
+
+        // In an ordinary failover, the stall of writing says as much as the gap.
+        var told = outages.Count > 0 ? LongestReadStall : new[] { LongestReadStall, LongestWriteStall }.Max();
+        return LongestConsumerGap > told + LongWaits.Notable ? LongestConsumerGap : null;
     }
 
     private string DescribeLoss()

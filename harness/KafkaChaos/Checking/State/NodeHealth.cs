@@ -195,7 +195,7 @@ internal sealed partial class NodeHealth
             var refusing = _damaged.Where(other => other.Refusal is not null && !_timeline.IsUp(other.Node, at));
             return new(TroubleKind.Down, node, "did not start on its damaged files", [.. damage.TakeLast(1)])
             {
-                Remedy = Change.InWords(Remedies.RestoreFiles(Names.Some([.. refusing.Select(other => other.Node).Union([node])]))),
+                Remedy = Change.InWords(Remedies.RestoreFiles(Names.And(refusing.Select(other => other.Node).Union([node])))),
             };
         }
 

@@ -83,10 +83,10 @@ internal sealed class Starvation
     /// <summary>Every start causes some pressure. A host is overloaded if tasks waited most of the time.</summary>
     /// <returns>The excuse of a wait that timed out; null if the host was not overloaded.</returns>
     public Excuse? OverloadIn(TimeSpan from, TimeSpan to) =>
-        Of(from, to) is var starved && starved > (to - from) / 2 ? Describe(starved, to - from) : null;
+        Of(from, to) is var starved && starved > (to - from) / 2 ? Describe(starved) : null;
 
-    private static Excuse Describe(TimeSpan starved, TimeSpan whole) => new(
-        starved, $"the machine was short of CPU or disk for {Durations.Seconds(starved)} of these {Durations.Seconds(whole)}");
+    private static Excuse Describe(TimeSpan starved) =>
+        new(starved, $"the machine was short of CPU or disk for {Durations.Seconds(starved)} of that time");
 
     /// <summary>The excuse of a time that ended with what was waited for; null where it keeps to the bound, or would be beyond it on an idle machine, too.</summary>
     /// <param name="from">From when it counts.</param>
@@ -109,6 +109,6 @@ internal sealed class Starvation
             starved -= Of(wait.From, wait.To);
         }
 
-        return to - from > bound && to - from - starved <= bound ? Describe(starved, to - from) : null;
+        return to - from > bound && to - from - starved <= bound ? Describe(starved) : null;
     }
 }

@@ -15,6 +15,10 @@ internal static class LimitText
         return distinct.Count <= MostNamed ? Names.And(distinct) : Plurals.Count(distinct.Count, noun);
     }
 
+    /// <summary>Such as <c>3 s</c> or <c>at least 3 s</c>; null without a stall.</summary>
+    public static string? LengthOf(Stall? stall) =>
+        stall is null ? null : (stall.IsOpen ? "at least " : "") + Durations.Seconds(stall.Span.Length);
+
     /// <summary>A time that is over a limit, with enough digits to show it.</summary>
     public static string Over(TimeSpan time, TimeSpan limit) => Durations.Apart(time, limit).First;
 

@@ -3,7 +3,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Planning;
 
 /// <summary>The smallest fix with which a topology survives the losses of a run, by the rules of a plan.</summary>
-/// <remarks>It tries the changes that a plan advises, and before them the smaller ones of the same kinds.</remarks>
+/// <remarks>It tries the changes that a plan advises, and before them only those that cost less.</remarks>
 /// <param name="topology">As it was.</param>
 /// <param name="acks">The producer's.</param>
 /// <param name="loss">The one that did the harm.</param>
@@ -39,7 +39,11 @@ internal sealed class ChangeSearch(Topology topology, Acks acks, LostNodes loss,
     /// <summary>So that consumer groups keep their coordinator.</summary>
     public Change? ForGroups()
     {
-        var counts = Enumerable.Range(1, topology.Brokers.Count()).Select(BrokerSetting.OffsetReplicas);
+        // A plan advises a replica for each of three sites. Fewer would take the same reassignment.
+        var brokers = topology.Brokers.Count();
+        var counts = Enumerable.Range(1, brokers)
+            .Where(count => count >= Math.Min(NodeSpread.Sites, brokers))
+            .Select(BrokerSetting.OffsetReplicas);
         return First(counts.Concat(OfPlan(HasGroups).Where(fix => !fix.IsPlacement)), HasGroups);
     }
 
@@ -72,6 +76,7 @@ internal sealed class ChangeSearch(Topology topology, Acks acks, LostNodes loss,
     {
         var changed = fix.Apply(topology);
         return fix.Parts.All(IsFair)
+            && !fix.Parts.OfType<ReplicaCount>().Any(count => count.Replication > changed.Brokers.Count())
             && Losses.SelectMany(lost => fix.IsPlacement ? lost.InEachPlace(changed) : [lost.In(changed)])
                 .All(lost => survives(changed, lost));
     }
@@ -90,15 +95,22 @@ internal sealed class ChangeSearch(Topology topology, Acks acks, LostNodes loss,
 
     private NodeSpread? SpreadVoters() => NodeSpread.OfVoters(topology).FirstOrDefault(voters => Helps(voters, KeepsQuorum));
 
-    /// <summary>Unusual numbers of replicas come last.</summary>
+    /// <summary>The cheapest first, and of equals the plan's. Unusual numbers of replicas come last.</summary>
     private IEnumerable<Change> Candidates(Func<PlanRow, bool> survives)
     {
-        var byCost = Smallest(NodeSpread.OfBrokers)
+        var byUnusual = Smallest(NodeSpread.OfBrokers)
             .ToLookup(fix => fix.Parts.Any(change => change is ReplicaCount { IsUnusual: true }));
-        return byCost[false].Concat(OfPlan(survives)).Concat(byCost[true]);
+        return OfPlan(survives).Concat(byUnusual[false]).OrderBy(CostOf).Concat(byUnusual[true]);
     }
 
-    /// <summary>Changes of voters, brokers and replicas: first those with fewest new nodes, then with fewest changes.</summary>
+    private (int NewNodes, int NewSites, int Moves, int Changes) CostOf(Change fix)
+    {
+        var spreads = fix.Parts.OfType<NodeSpread>().ToList();
+        var newSites = spreads.SelectMany(spread => spread.Zones).Except(topology.Zones);
+        return (spreads.Sum(spread => spread.Added.Count), newSites.Count(), spreads.Count, fix.Parts.Count);
+    }
+
+    /// <summary>Changes of voters, brokers and replicas, the cheapest first.</summary>
     private IEnumerable<Change> Smallest(Func<Topology, IEnumerable<Change>> ofBrokers)
     {
         Change[] none = [Change.None];
@@ -107,8 +119,7 @@ internal sealed class ChangeSearch(Topology topology, Acks acks, LostNodes loss,
             .SelectMany(fix => Extend(fix, ofBrokers))
             .SelectMany(fix => Extend(fix, ReplicaCount.Raises))
             .Where(fix => fix.Parts.Count > 0)
-            .OrderBy(fix => fix.Parts.OfType<NodeSpread>().Sum(nodes => nodes.Added.Count))
-            .ThenBy(fix => fix.Parts.Count);
+            .OrderBy(CostOf);
 
         IEnumerable<Change> Extend(Change fix, Func<Topology, IEnumerable<Change>> more) =>
             more(fix.Apply(topology)).Select(change => Change.Of(fix, change)).Prepend(fix);
@@ -130,7 +141,7 @@ internal sealed class ChangeSearch(Topology topology, Acks acks, LostNodes loss,
         }
 
         // More changes don't fit into one piece of advice. Whoever needs them reads the plan.
-        if (fix.Parts.Count <= 2)
+        if (fix.Parts is { Count: <= 2 } or [NodeSpread, NodeSpread, ReplicaCount])
         {
             yield return fix;
         }

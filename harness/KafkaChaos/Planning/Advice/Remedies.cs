@@ -43,10 +43,10 @@ internal static class Remedies
 
     public static string ShortenSession(bool isKRaft) =>
         $"Shorten {(isKRaft ? "broker" : "zookeeper")}.session.timeout.ms, so that a lost broker is replaced sooner. "
-        + "Then one that only pauses is, too.";
+        + "Then a broker that only pauses is replaced, too.";
 
     public const string LastingDisks = "Keep the data on disks that last.";
-    public const string OwnVolume = "Give each node a volume of its own, alert on its free space, and restart a node that exits.";
+    public static string MoreDiskSpace(string nodes) => $"Give {nodes} more disk space, and alert before it runs out.";
     public const string SeparateStorage = "Give the nodes separate storage, which doesn't hang for several at once.";
     public const string LongerTransactions = "A longer transaction.timeout.ms keeps the producer alive.";
     public const string IgnoreRepeats = "Let consumers ignore a record that they have already processed.";
@@ -98,13 +98,15 @@ internal static class Remedies
         $"Set transaction.state.log.replication.factor to {replicas}. In a running cluster, also reassign __transaction_state.";
 
     public static string RaiseBandwidth(IReadOnlyList<string> brokers, double bytesPerSecond) =>
-        $"Give {Names.Some(brokers)} well over {LinkRates.Of(bytesPerSecond)}, or send less.";
+        $"Give {Names.And(brokers)} well over {LinkRates.Of(bytesPerSecond)}, or send less.";
 
     public static string FreeVoterDisk(string voter) => $"Free that disk, or stop {voter}.";
 
-    public static string KillHeldNode(string node) => $"Kill {node} when its disk hangs, so that others take over.";
+    public static string KillHeldNode(params IReadOnlyList<string> nodes) =>
+        $"Kill {Names.And(nodes)} when {Plurals.Agree(nodes.Count, "its disk hangs", "their disks hang")}, so that others take over.";
 
-    public static string KillCutNode(string node) => $"Kill {node} when its network fails, so that others take over.";
+    public static string KillCutNode(params IReadOnlyList<string> nodes) =>
+        $"Kill {Names.And(nodes)} when {Plurals.Agree(nodes.Count, "its", "their")} network fails, so that others take over.";
 
     public static string RestoreFiles(string nodes) =>
         $"Restore the files of {nodes} before the next start. An empty disk is safe only if other nodes have all the data.";
@@ -119,7 +121,7 @@ internal static class Remedies
 
     /// <summary><see cref="UseAcksAll"/> where the other producers do so already.</summary>
     internal static string UseAcksAllIn(IReadOnlyList<string> producers) =>
-        $"Use acks=all in the {Plurals.Noun(producers.Count, "producer")} {Names.Some(producers)}.";
+        $"Use acks=all in the {Plurals.Noun(producers.Count, "producer")} {Names.And(producers)}.";
 
     /// <summary>One sentence of changes that are needed together; null if there is none.</summary>
     internal static string? Together(params IEnumerable<string?> remedies) =>

@@ -2,12 +2,12 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Planning;
 
-/// <summary>An operator kills a node that half works, soon after a step's fault.</summary>
-/// <param name="Node">Its name.</param>
+/// <summary>An operator kills nodes that half work, soon after a step's fault.</summary>
+/// <param name="Nodes">Their names.</param>
 /// <param name="Step">The index of that step.</param>
-/// <param name="IsOfDisk">Whether its disk hangs, and not its network.</param>
-internal sealed record Fencing(string Node, int Step, bool IsOfDisk)
-    : Change(IsOfDisk ? Remedies.KillHeldNode(Node) : Remedies.KillCutNode(Node), $"a kill of {Node}")
+/// <param name="IsOfDisk">Whether their disks hang, and not their network.</param>
+internal sealed record Fencing(IReadOnlyList<string> Nodes, int Step, bool IsOfDisk)
+    : Change(IsOfDisk ? Remedies.KillHeldNode(Nodes) : Remedies.KillCutNode(Nodes), $"a kill of {Names.And(Nodes)}")
 {
     private static readonly TimeSpan Reaction = TimeSpan.FromSeconds(1);
 
@@ -15,8 +15,8 @@ internal sealed record Fencing(string Node, int Step, bool IsOfDisk)
     {
         var place = steps.FindIndex(step => step.Index == Step);
         var fault = steps[place].Named();
-        var target = fault.Nodes.Count == 1 ? new Target.SameAs(fault.Step.Name!) : Target.Node(Node);
-        var kill = new ScriptStep(new(null, Reaction, Fault.Kill, target), [Node]);
+        Target target = fault.Nodes.SequenceEqual(Nodes) ? new Target.SameAs(fault.Step.Name!) : new Target.Nodes(Nodes);
+        var kill = new ScriptStep(new(null, Reaction, Fault.Kill, target), Nodes);
         var later = steps.Skip(place + 1).Select((step, index) => index == 0 ? step.Delayed(-Reaction) : step);
 
         var editor = new StepEditor();

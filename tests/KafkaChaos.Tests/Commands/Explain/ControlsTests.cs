@@ -191,7 +191,7 @@ internal sealed class ControlsTests
     {
         var first = First(ThreeNodes.Replace("30/s", "30/s, acks: leader", StringComparison.Ordinal)
             + "steps: [ { after: 2s, as: cut, isolate: { node: A, from: clients } }, { after: 9s, heal: { same-as: cut } } ]");
-        var fix = Change.Of(new AcksAll(), new ProducerSetting("max.in.flight", 1, ""), new Fencing("combined-a-1", 0, IsOfDisk: false));
+        var fix = Change.Of(new AcksAll(), new ProducerSetting("max.in.flight", 1, ""), new Fencing(["combined-a-1"], 0, IsOfDisk: false));
 
         var read = new Controls(first).Fixed(fix).Read;
 

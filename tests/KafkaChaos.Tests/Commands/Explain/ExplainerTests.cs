@@ -248,7 +248,37 @@ internal sealed class ExplainerTests
 
         Assert.That(Answer(result),
             Does.StartWith("It takes the disk stall (step 1) to cause the damage. Nothing is proved about the kill"));
-        Assert.That(ExplainText.Notes(result), Has.Some.EndsWith("step 1 missed the quorum's leader."));
+        Assert.That(ExplainText.Notes(result), Has.Some.Contains("Step 1 spared the node that was the quorum's leader."));
+    }
+
+    [Test]
+    public async Task Fix_HalfOfTheBrokersCannotReachTheController_KillsThemAll()
+    {
+        var first = await ExplainedRun.OpenAsync(Stored("Outages/others/wan-cut-with-a-witness"), CancellationToken.None);
+
+        var control = new Controls(first).With(first.Advice!).Single();
+
+        Assert.That(Steps(control.Read), Does.Contain("1s kill kafka-b-1 kafka-b-2"));
+    }
+
+    [TestCase("combined-b-1", true)]
+    [TestCase("combined-a-1", false)]
+    public async Task Run_FixSparesTheLeader_CountsOnlyIfTheDamagedRepetitionDidToo(string leaderOfRepeat, bool counts)
+    {
+        const string steps = "steps: [ { after: 2s, isolate: { zone: a, from: { zone: [b, c] } } } ]";
+        var layout = ThreeNodes.Replace("30/s", "30/s, acks: 1", StringComparison.Ordinal);
+        var impact = Stalled(1, lost: 150) with { Change = new AcksAll() };
+        var first = First(layout + steps, "combined-a-1", impact) with { Folder = _folder };
+
+        var result = await ExplainAsync(first, Cluster, mostRuns: 2);
+
+        var answer = counts ? "With acks=all, the damage is gone. Writing then pauses for 9 s." : "No fix is proved.";
+        Assert.That(Answer(result), Does.Contain(answer));
+        Assert.That(File.Exists(Path.Combine(Files, "fixed.yaml")), Is.EqualTo(counts));
+
+        Judgement Cluster(Scenario scenario) => scenario.Name == "as-it-was"
+            ? Judged(scenario, Stalled(1, lost: 163), leaderOfRepeat)
+            : Judged(scenario, Stalled(9), "combined-b-1");
     }
 
     [Test]

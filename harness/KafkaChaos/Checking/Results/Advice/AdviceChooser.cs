@@ -23,7 +23,8 @@ internal sealed class AdviceChooser(Trial trial)
         var steps = new StepAdvice(trial, trail);
         if (suggested is null || suggested == LimitCauses.KeepLimit)
         {
-            return steps.Wait() ?? steps.DiskSpace() ?? steps.LastStoppedFirst() ?? steps.Speed() ?? steps.Storage() ?? suggested;
+            return steps.Wait() ?? steps.DiskSpace() ?? steps.LastStoppedFirst() ?? steps.Speed()
+                ?? steps.SeparateStorage() ?? steps.LastingDisks() ?? suggested;
         }
 
         // Patience and resources cost less than more nodes. But records must also be safe from an operator in a hurry.
@@ -33,7 +34,8 @@ internal sealed class AdviceChooser(Trial trial)
         }
 
         var wait = steps.HasSeveralSteps ? steps.Wait() : null;
-        return wait ?? steps.DiskSpace() ?? (suggested.IsPlacement ? steps.Speed() : null) ?? suggested;
+        var repair = suggested.IsPlacement ? steps.Speed() ?? steps.SeparateStorage() : null;
+        return wait ?? steps.DiskSpace() ?? repair ?? suggested;
     }
 
     /// <summary>What to do next if no change is known to help.</summary>

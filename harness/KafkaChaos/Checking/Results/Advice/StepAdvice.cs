@@ -72,13 +72,13 @@ internal sealed class StepAdvice(Trial trial, CauseTrail trail)
         var partition = timeline.AllPartitions.FirstOrDefault(known => $"{known}" == trail.Partition);
         var hadNoLeader = partition is not null && timeline.StateAt(partition, start.Requested) is { Leader: < 0 };
         var firstStart = ends.Select(end => end.Entries[0].Undo?.Step).Where(step => step > last.Step).Min();
-        var nodes = Names.Some(last.Nodes);
+        var nodes = Names.And(last.Nodes);
         return firstStart < start.Step && (hadNoLeader || trail.LostAt is not null)
             ? new(firstStart.Value, start.Step, Remedies.StartFirst(nodes), $"{nodes} started first")
             : null;
     }
 
-    public Change? DiskSpace() => Against(NodeState.Full, _ => Remedies.OwnVolume);
+    public Change? DiskSpace() => Against(NodeState.Full, Remedies.MoreDiskSpace);
 
     public Change? Speed()
     {
@@ -88,20 +88,17 @@ internal sealed class StepAdvice(Trial trial, CauseTrail trail)
             ?? Against(NodeState.Slow, nodes => FactText.Sentences(Remedies.RepairNetwork(nodes), timeout));
     }
 
-    public Change? Storage()
-    {
-        if (_steps.Exists(step => step.Kind.Enters == NodeState.DiskStalled && step.Nodes.Count > 1))
-        {
-            return Change.InWords(Remedies.SeparateStorage);
-        }
+    public Change? SeparateStorage() => _steps.Exists(step => step.Kind.Enters == NodeState.DiskStalled && step.Nodes.Count > 1)
+        ? Change.InWords(Remedies.SeparateStorage)
+        : null;
 
-        return _steps.Exists(step => step.Kind.Harm == DataHarm.All) ? Change.InWords(Remedies.LastingDisks) : null;
-    }
+    public Change? LastingDisks() =>
+        _steps.Exists(step => step.Kind.Harm == DataHarm.All) ? Change.InWords(Remedies.LastingDisks) : null;
 
     // An edit for such advice would only take the fault away, which explain does anyway.
     private Change? Against(NodeState state, Func<string, string> remedy)
     {
         var nodes = _steps.Where(step => step.Kind.Enters == state).SelectMany(step => step.Nodes).Distinct().ToList();
-        return nodes.Count == 0 ? null : Change.InWords(remedy(NodeNames.Of(trial.Scenario.Topology, nodes)));
+        return nodes.Count == 0 ? null : Change.InWords(remedy(Names.And(nodes)));
     }
 }

@@ -13,7 +13,7 @@ internal static class HeldQuorumWords
         var name = episode.Loss?.Name ?? NameOf(episode.Holdups, trial.History);
         HistoryEvent fault = episode.Loss is { } loss ? loss.Requested : episode.Holdups[0].Applied;
         var evidence = new Evidence(episode.Writes.From, "nemesis", name) { On = [fault] };
-        var finding = fact.Say(Statement(fact, name), evidence: [evidence]) with { Brief = Brief(fact) };
+        var finding = fact.Say(Statement(fact, name), evidence: [evidence]) with { Brief = Brief(fact, trial) };
         return fact.Outcome switch
         {
             HeldOutcome.TooShort => finding.For(new(Election(episode), "Wait longer.")),
@@ -40,13 +40,19 @@ internal static class HeldQuorumWords
         string Accepted() => $"accepted a write {Seconds(episode.Writes.Took!.Value)} after the {fault}";
     }
 
-    private static string? Brief(HeldQuorumFact fact) => fact.Outcome switch
+    private static string? Brief(HeldQuorumFact fact, Trial trial) => fact.Outcome switch
     {
         HeldOutcome.SurvivedUnexpectedly => "The quorum should have been lost, but it still accepted writes.",
         HeldOutcome.TooShort => "The fault was too short to test the quorum.",
-        HeldOutcome.LostUnexpectedly => $"The quorum accepted no write for at least {Seconds(fact.Episode.Writes.FaultLasted)}.",
+        HeldOutcome.LostUnexpectedly => $"The quorum accepted no write for {Outage(fact.Episode.Writes, trial)}.",
         _ => null,
     };
+
+    private static string Outage(ProbeWrites writes, Trial trial)
+    {
+        var stall = ClientImpact.Of(trial).QuorumStallIn(new Span(writes.From, writes.From + writes.FaultLasted));
+        return LimitText.LengthOf(stall) ?? $"at least {Seconds(writes.FaultLasted)}";
+    }
 
     private static string Election(HeldEpisode episode) => $"An election may take {Seconds(episode.Election)}.";
 

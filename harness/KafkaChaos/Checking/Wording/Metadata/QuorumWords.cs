@@ -19,6 +19,10 @@ internal sealed class QuorumWords(QuorumFact fact, Trial trial)
 
     private TimeSpan Took => _writes.Took!.Value;
 
+    // The check counts from the fault. A brief stands beside the stall, which counts from the last write, and so tells that.
+    private Stall? Outage =>
+        ClientImpact.Of(trial).QuorumStallIn(new Span(_writes.From, _writes.From + (_writes.Took ?? _writes.Watched)));
+
     public static Finding Describe(Fact fact, Trial trial) => fact switch
     {
         QuorumFact afterLoss => new QuorumWords(afterLoss, trial).ToFinding(),
@@ -70,7 +74,7 @@ internal sealed class QuorumWords(QuorumFact fact, Trial trial)
             $"{fact.Successor!.Node} took over as the quorum's leader without a higher epoch."),
         QuorumCase.TooLate => (
             $"The quorum took too long to accept writes after the {_loss.Name}: {Limited(Took, _limit)}.",
-            $"The quorum accepted no write for {Over(Took, _limit)}. {fact.Allowance(_limit)}"),
+            $"The quorum accepted no write for {OverLimit(Took)}. {fact.Allowance(_limit)}"),
         QuorumCase.Relapsed => Relapsed(),
         _ => DidNotSurvive(),
     };
@@ -140,7 +144,8 @@ internal sealed class QuorumWords(QuorumFact fact, Trial trial)
         var (until, lasted) = _writes.FirstAccepted is null
             ? (_writes.Undone < _loss.Until ? ", not even after the undo" : "", _writes.Watched)
             : (" until the undo", _writes.FaultLasted);
-        var (time, outage) = (Seconds(SinceDecisive(lasted)), Seconds(SinceDecisive(_writes.Took ?? lasted)));
+        var time = Seconds(SinceDecisive(lasted));
+        var outage = LengthOf(Outage) ?? Seconds(SinceDecisive(_writes.Took ?? lasted));
         return (
             $"The quorum did not survive the {_decisive.Name}: no write succeeded{until} ({time}). {MayTake}",
             $"The quorum did not survive the {Briefly(_decisive)}: it accepted no write for {outage}.");
@@ -149,8 +154,11 @@ internal sealed class QuorumWords(QuorumFact fact, Trial trial)
     private (string Statement, string? Brief) DidNotReturn() => (
         $"The quorum did not accept writes again within {Seconds(_limit)} of its expected loss in the {_decisive.Name}.",
         _writes.Took is { } took
-            ? $"The lost quorum took {Seconds(SinceDecisive(took))} to accept writes again. {fact.Allowance(_limit)}"
-            : $"The lost quorum still accepted no write after {Seconds(SinceDecisive(_writes.Watched))}. {fact.Allowance(_limit)}");
+            ? $"The lost quorum took {OverLimit(SinceDecisive(took))} to accept writes again. {fact.Allowance(_limit)}"
+            : $"The lost quorum still accepted no write after {OverLimit(SinceDecisive(_writes.Watched))}. {fact.Allowance(_limit)}");
+
+    private string OverLimit(TimeSpan measured) =>
+        Over(Outage is { } stall && stall.Span.Length > _limit ? stall.Span.Length : measured, _limit);
 
     // The writes count from this fault, but an earlier one may have stopped them.
     private TimeSpan SinceDecisive(TimeSpan time) => _decisive == _loss ? time : _writes.From + time - _decisive.QuorumLost();

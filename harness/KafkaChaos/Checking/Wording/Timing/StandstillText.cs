@@ -22,14 +22,16 @@ internal static class StandstillText
     /// <summary>Tells one outage, and how much of it came after the last undo within it.</summary>
     public static string Brief(Trial trial, Standstill worst)
     {
-        var writers = Standstills.Of(trial).Producers.Where(other => other.Pause.Contains(worst.Undo.Requested));
-        var subject = worst.Stall.Kind == StallKind.Read ? Reading(Who([worst])) : Writing(trial, Who(writers));
-        var undo = Disruptions.Undos(trial).Last(action => action.Requested < worst.Pause.To);
+        var (all, isRead) = (Standstills.Of(trial), worst.Stall.Kind == StallKind.Read);
+        var together = (isRead ? all.Consumers : all.Producers).Where(other => other.Pause.Contains(worst.Undo.Requested)).ToList();
+        var subject = isRead ? Reading(Who(together)) : Writing(trial, Who(together));
+        var longest = together.Append(worst).MaxBy(other => (other.Stall.IsOpen, other.Pause.Length))!;
+        var undo = Disruptions.Undos(trial).Last(action => action.Requested < longest.Pause.To);
         var step = undo.Step < 0 ? "the undo" : $"step {undo.Step + 1}";
-        var end = worst.Stall.IsOpen
+        var end = longest.Stall.IsOpen
             ? "was not back when the run ended"
-            : $"came back only {Durations.Seconds(worst.Pause.To - undo.Requested)} after {step}";
-        return $"{subject} stopped for {Durations.Seconds(worst.Pause.Length)}, and {end}.";
+            : $"came back only {Durations.Seconds(longest.Pause.To - undo.Requested)} after {step}";
+        return $"{subject} stopped for {Durations.Seconds(longest.Pause.Length)}, and {end}.";
     }
 
     /// <summary>Such as <c>All writing</c> or <c>Writing to orders/0</c>.</summary>

@@ -78,7 +78,7 @@ internal class MemberReader(Fault fault, params IReadOnlyList<Field> own) : Faul
         if (!reach.Exact || nodes.Count == 0)
         {
             var message = reach.Exact
-                ? $"this target has no {Wanted(fitting)} by then{OfObservers(fitting, reach, all)}"
+                ? $"this step needs a {Wanted(fitting)}, but names no node that is one when it begins{OfObservers(fitting, reach, all)}"
                 : "only the run would know these nodes; name nodes, zones or sites";
             section.Error(message + reading.Steps.InRound);
             return null;

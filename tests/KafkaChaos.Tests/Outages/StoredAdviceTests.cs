@@ -1,0 +1,85 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Outages;
+
+/// <summary>Holds the advice for a cluster against what its stored run shows, and against its plan.</summary>
+internal sealed class StoredAdviceTests
+{
+    [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.Histories))]
+    public async Task Advice_OfAStoredRun_AsksForNothingThatIsThere(string history)
+    {
+        var judgement = await StoredOutages.JudgeHistoryAsync(history);
+        var advice = judgement.Findings.Select(finding => finding.Change)
+            .Concat([judgement.Summary!.Change, judgement.Impact!.Change])
+            .OfType<Change>();
+
+        Assert.That(advice.SelectMany(change => change.Parts).Where(part => IsThere(part, judgement.Trial!)), Is.Empty);
+        if (judgement.Impact.Interventions.Any(done => done.Kind == InterventionKind.RestartAfterExit))
+        {
+            Assert.That(judgement.Summary.Remedy ?? "", Does.Not.Match("restart (a node|nodes) that exit"));
+        }
+    }
+
+    [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.Histories))]
+    public async Task Advice_ForASettingThatThePlanAdvisesToo_HasThePlansValue(string history)
+    {
+        var judgement = await StoredOutages.JudgeHistoryAsync(history);
+        var advised = judgement.Summary!.Change?.Parts ?? [];
+
+        var differing =
+            from setting in advised.OfType<BrokerSetting>()
+            from planned in PlanChanges.Followed(judgement.Trial!.Scenario.Topology.AtLaunch, Acks.All).OfType<BrokerSetting>()
+            where planned.Name == setting.Name && planned.Value != setting.Value
+            select (setting.Label, planned.Label);
+        Assert.That(differing, Is.Empty);
+    }
+
+    [TestCase("others/wan-cut-with-a-witness", "Kill kafka-b-1 and kafka-b-2 when their network fails")]
+    [TestCase("replays/analytics-keepers", "Give zookeeper-red-1 and zookeeper-gold-1 more disk space")]
+    public async Task Advice_ForSeveralNodes_NamesThemAll(string run, string advice) =>
+        Assert.That((await StoredOutages.JudgeAsync(run)).Summary!.Remedy, Does.StartWith(advice));
+
+    [TestCase("kafka-a-2", "a kill of kafka-b-1 and kafka-b-2")]
+    [TestCase("kafka-b-1", "a kill of kafka-a-1 and kafka-a-2")]
+    public async Task Advice_AfterACutBetweenSites_KillsTheSideWithoutTheController(string controller, string label)
+    {
+        var stored = (await StoredOutages.JudgeAsync("others/wan-cut-with-a-witness")).Trial!;
+        var id = stored.Scenario.Topology.NodeNamed(controller).Id;
+        var events = stored.History.Events.Select(seen => seen is ControllerSeen poll ? poll with { Broker = id } : seen);
+        var trial = new Trial(stored.Scenario, new History(events), stored.Expect);
+        var cut = NodeFaults.Of(trial).Ever("kafka-a-1").Single();
+        var blocker = Blocker.Of("It led", [Trouble.By(cut, TroubleKind.Blocked, "was cut off")])!;
+
+        var fixes = new RemedyFinder(trial, cut.Span.Middle).StepFixes(blocker);
+
+        Assert.That(fixes.Single().Label, Is.EqualTo(label));
+    }
+
+    private static bool IsThere(Change part, Trial trial)
+    {
+        var (scenario, timeline) = (trial.Scenario, Timeline.Of(trial));
+        var topics = scenario.Topology.Topics;
+        return part switch
+        {
+            BrokerSetting setting => trial.Settings.Kafka.GetValueOrDefault(setting.Name) == setting.Value,
+            ProducerSetting setting =>
+                scenario.Load!.Producers.All(producer => producer.Settings.GetValueOrDefault(setting.Name) == $"{setting.Value}"),
+            AcksAll or Idempotence => scenario.Load!.Producers.All(producer => part.Apply(producer) == producer),
+            CleanElections => !topics.Any(topic => trial.Settings.HasUncleanElectionsWith(topic.UncleanElections)),
+            ReplicaCount count => timeline.Partitions.All(partition => partition.Replication == count.Replication)
+                || topics.All(topic => topic.MinInsyncReplicas == count.MinInSync),
+            NodeSpread => part.Apply(scenario.Topology).Nodes.SequenceEqual(scenario.Topology.Nodes),
+            RackAwareness => scenario.Topology.Kafka is { Racks: true },
+            RestartInTurn => scenario.Steps.Select(step => step.Options).OfType<FaultOptions.Replacement>()
+                .All(how => how is { Rolling: Rolling.NodeByNode, WaitForInSync: true }),
+            Patience(var steps, [], _) => steps.Any(step => scenario.Steps[step].When is not null),
+            Fencing fencing => fencing.Nodes.Any(node =>
+                !timeline.IsUp(node, trial.Faults.Steps.First(step => step.Step == fencing.Step).Requested)),
+            _ => false,
+        };
+    }
+}

@@ -1,0 +1,30 @@
+using System.Text.RegularExpressions;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Outages;
+
+/// <summary>One fact has one figure in the result of each stored run.</summary>
+internal sealed class StoredFigureTests
+{
+    private const string Figure = @" (?:at least |up to |the last )?([\d.]+ m?s)\b";
+
+    private static readonly string[] Facts =
+    [
+        @"stall: writing|[Ww]riting(?: \S*[^.\s])*? stopped for|Producers waited",
+        @", reading|got nothing for|got no record for|Reading(?: \S*[^.\s])*? stopped for",
+        ", quorum|of the quorum:|accepted no write (?:for|after)|quorum was lost for|lost quorum took",
+    ];
+
+    [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.Histories))]
+    public async Task FirstLines_OfAStoredRun_GiveEachStallOneLength(string history)
+    {
+        var judgement = await StoredOutages.JudgeHistoryAsync(history);
+        var text = $"{judgement.Impact} {judgement.Summary!.Sentence}";
+
+        foreach (var fact in Facts)
+        {
+            var lengths = Regex.Matches(text, $"(?:{fact}){Figure}").Select(match => match.Groups[1].Value).ToHashSet();
+            Assert.That(lengths, Has.Count.AtMost(1), text);
+        }
+    }
+}
