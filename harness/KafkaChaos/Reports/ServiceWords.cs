@@ -17,6 +17,7 @@ internal static class ServiceWords
         ServiceProcess health =>
             $"{health.Instance} is {(health.Change == ServiceChange.Healthy ? "healthy" : "unhealthy")}",
         GroupIdle idle => Printable.Line($"group {idle.Group} has nothing to read"),
+        GroupChanged { Owner: { } owner } change => Printable.Line($"group {change.Group} has members in {owner}"),
         GroupChanged change => Printable.Line($"group {change.Group} has {(change.HasMembers ? "members" : "no member")}"),
         ServiceSampled { InValue: false } => "the sample's value has no marker, as if compressed, so the id is only in its key or a header",
         ServiceSampled { InKey: false } => "the sample's key has no marker, so the inputs take all partitions in turn",
@@ -24,7 +25,7 @@ internal static class ServiceWords
         ServiceAbsent absent => $"{absent.Arrived} of {absent.Sent} inputs arrived while the service was frozen",
         ServiceWorked worked => $"the service works: {worked.Count} inputs in a row have arrived",
         ServiceLearned learned => $"the service gets inputs at {ServiceFeed.RateText(learned.Rate)}"
-            + (learned.CommitInterval is { } interval ? $", and commits within {Durations.Seconds(interval)}" : ""),
+            + (learned is { Group: not null, CommitInterval: { } interval } ? $", and commits within {Durations.Seconds(interval)}" : ""),
         _ => null,
     };
 }

@@ -25,6 +25,9 @@ internal sealed class PlantedService(string runs)
         "--output-command", "psql -h 127.0.0.1 -U postgres -Atc 'select id from shipped'",
     ];
 
+    /// <summary>The arguments that start another consumer of its input.</summary>
+    public static IReadOnlyList<string> Neighbor { get; } = [PathOf("neighbor.yml"), "--with", "audit"];
+
     public string Results => Path.Combine(runs, "results");
 
     /// <summary>A lucky kill is repeated, and the last run decides.</summary>

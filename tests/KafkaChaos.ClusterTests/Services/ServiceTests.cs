@@ -112,6 +112,17 @@ internal sealed class ServiceTests : ClusterTest
     }
 
     [OnlyWithAll]
+    [Test]
+    public async Task Service_BesideNeighborsWhoseGroupsStandStill_Passes()
+    {
+        string[] neighbors = [PlantedService.PathOf("endless-job.yml"), .. PlantedService.Neighbor];
+
+        var judgement = await Service.JudgeAsync("coordinator-dies", 0, $"{Records} --env COMMIT_SECONDS=5", neighbors);
+
+        Assert.That(judgement.Findings.Select(finding => finding.Statement), Has.One.StartsWith("Group shipping-v2 went on"));
+    }
+
+    [OnlyWithAll]
     [TestCase("--env BUG=commits-early --with rsyslog", "Also running: rsyslog")]
     [TestCase("--env FILTERS=True", "The service filters")]
     public async Task Service_WhoseLossesCannotBeSeen_IsInconclusive(string options, string why) =>

@@ -25,6 +25,9 @@ internal sealed record ServiceVariant(
 
     public bool FiltersRarely { get; init; }
 
+    /// <summary>Whether another container reads the same input, in a group of its own.</summary>
+    public bool HasNeighbor { get; init; }
+
     /// <summary>Nobody can tell a few lost inputs from filtered ones, so a filter may leave the verdict open.</summary>
     public int[] ExitCodes => [Check is null ? 0 : 1, .. FiltersRarely && Check is null or "service-lost" ? [2] : Array.Empty<int>()];
 
@@ -37,6 +40,7 @@ internal sealed record ServiceVariant(
     /// <summary>A loss is certain only after the pause limit, so a shorter one saves time.</summary>
     public IEnumerable<string> Arguments =>
     [
+        .. HasNeighbor ? PlantedService.Neighbor : [],
         .. HasDatabase ? PlantedService.Database : ["--output", "shipped"],
         .. Check is null ? Array.Empty<string>() : ["--pause-at-most", "30s"],
         .. Bug == "blocks" ? ["--answers-within", "10s"] : Array.Empty<string>(),
@@ -61,6 +65,7 @@ internal sealed record ServiceVariant(
             Records = isRelay ? random.Next(bug == "finishes-later" ? 2 : 1, 4) : 1,
             GivesUpSeconds = failure == LongOutage ? Pick([5, 15, 30]) : 0,
             FiltersRarely = !isHttp && random.Next(4) == 0,
+            HasNeighbor = !isHttp && random.Next(3) == 0,
         };
 
         T Pick<T>(IReadOnlyList<T> items) => items[random.Next(items.Count)];

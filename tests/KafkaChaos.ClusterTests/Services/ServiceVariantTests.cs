@@ -3,7 +3,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
 
-/// <summary>The verdict on a service must not depend on its commit interval, key, input, output, speed or way to write.</summary>
+/// <summary>The verdict on a service must not depend on its commit interval, key, input, output, speed, writes or neighbors.</summary>
 [OnlyWithAll]
 internal sealed class ServiceVariantTests : ClusterTest
 {

@@ -159,7 +159,7 @@ def join() -> Consumer:
 
 
 def relay() -> None:
-    ship = to_topic
+    ship = to_topic if WRITES else print
     if DATABASE_HOST:
         ship = to_database_or_nowhere() if BUG == "skips" else to_database()
     consumer = join()

@@ -34,6 +34,7 @@ public sealed class FormatTests
     [TestCase("format-13")]
     [TestCase("format-14")]
     [TestCase("format-15")]
+    [TestCase("format-16")]
     public async Task Run_OfAnEarlierFormat_KeepsTheVerdictOfEveryFinding(string name)
     {
         var folder = Path.Combine(FirstVersion.Folder, "..", name);

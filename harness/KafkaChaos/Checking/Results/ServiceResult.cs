@@ -80,7 +80,7 @@ public sealed record ServiceResult(string Name)
             Stuck = fates.Stuck.Count,
             Late = pauses.Late,
             Diverted = fates.Diverted,
-            Duplicated = fates.IsProven ? fates.Duplicated.Count : null,
+            Duplicated = fates.IsProven && states.OtherWriters is null ? fates.Duplicated.Count : null,
             LongestWait = fates.Waits.Select(wait => wait.Span.Length).DefaultIfEmpty().Max(),
             OwnPause = pauses.Longest,
             Exits = states.Exits.Count,

@@ -13,9 +13,9 @@ internal sealed class ServiceStates
     {
         (Service, _history) = (trial.Scenario.Service!, trial.History);
         Group = ServiceGroup.Of(Service, _history);
-        Commits = _history.Of<OffsetCommitted>()
-            .Where(commit => commit.Group == Group && commit.Topic == Service.Input.Topic)
-            .ToLookup(commit => (int?)commit.Partition);
+        var reader = ServiceGroup.OfInput(Service, _history);
+        Commits = CommitsOf(reader);
+        IsInChain = Group is not null && (reader != Group || ServiceGroup.OfChain(Service, _history).Any(other => other != Group));
         _zoneOutages = Service.InstanceNames.ToDictionary(
             instance => instance,
             instance =>
@@ -27,11 +27,17 @@ internal sealed class ServiceStates
     /// <summary>Null if it was not seen to have one.</summary>
     public string? Group { get; }
 
-    /// <summary>The groups that may be its own.</summary>
+    /// <summary>The groups that may commit for it.</summary>
     public IReadOnlyList<string> Groups => field ??= ServiceGroup.Candidates(Service, _history);
 
     /// <summary>Whether the commits of the input may be those of an earlier service.</summary>
-    public bool IsInChain => Groups.Count > 1;
+    public bool IsInChain { get; }
+
+    /// <summary>Whether it reads a topic, and no offset of that topic was committed for it.</summary>
+    public bool NeverCommits => Service is { Input.Topic: not null, Group: null } && Commits.Count == 0 && !IsInChain;
+
+    /// <summary>Whether its group ever had a member. A consumer that assigns its partitions itself has no session.</summary>
+    public bool HasJoined => _history.Of<GroupChanged>().Any(change => change.Group == Group);
 
     /// <summary>Null before format 11, and if the warm-up didn't end.</summary>
     public ServiceLearned? Learned => _history.Of<ServiceLearned>().FirstOrDefault();
@@ -67,6 +73,15 @@ internal sealed class ServiceStates
 
     /// <summary>Whether a step asked for a fault. Before format 11, only a service without zones tells.</summary>
     public bool IsByStep(ServiceFault fault) => fault.ServiceStep is not null || (Learned is null && Service.Zones.Count == 0);
+
+    /// <summary>The commits of any group, by the partition of the input topic, in order.</summary>
+    public ILookup<int?, OffsetCommitted> CommitsOf(string? group) => _history.Of<OffsetCommitted>()
+        .Where(commit => commit.Group == group && commit.Topic == Service.Input.Topic)
+        .ToLookup(commit => (int?)commit.Partition);
+
+    /// <summary>When a process ended. A kill has the time of its step, as in the timeline, because the exit is seen later.</summary>
+    public TimeSpan TimeOf(ServiceProcess end) =>
+        end.Change == ServiceChange.Ended && LastFault(end.Instance, end.At) is { Fault: Fault.Kill } kill ? kill.At : end.At;
 
     /// <returns>The first commit that went past an input; null if none did.</returns>
     public OffsetCommitted? CommitOf(ServiceInput input) => Commits[input.Partition].FirstOrDefault(commit => commit.Offset > input.Offset);

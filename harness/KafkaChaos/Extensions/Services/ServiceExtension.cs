@@ -57,7 +57,9 @@ internal sealed class ServiceExtension(Scenario scenario, TeamService service, S
 
     public Task StartAsync(ICluster cluster, RunSetup setup, CancellationToken cancellationToken)
     {
-        _load = new(scenario, cluster, _containers!, setup.Recorder, setup.Folder.Logs, warmUp);
+        var network = _launch!.Network;
+        var owners = new ClientOwners(_project!, container => network.Places[container].Address, network.HostAddress);
+        _load = new(scenario, cluster, _containers!, owners, setup.Recorder, setup.Folder.Logs, warmUp);
         return Task.CompletedTask;
     }
 

@@ -79,8 +79,12 @@ internal sealed record FoundInputs(int First, int Count, int Times);
 /// <summary>A group that is not the run's own committed another offset.</summary>
 internal sealed record OffsetCommitted(string Group, string Topic, int Partition, long Offset) : HistoryEvent;
 
-/// <summary>A group that is not the run's own got its first member, or lost its last one.</summary>
-internal sealed record GroupChanged(string Group, bool HasMembers) : HistoryEvent;
+/// <summary>A group that is not the run's own got its first member or another owner, or lost its last member.</summary>
+internal sealed record GroupChanged(string Group, bool HasMembers) : HistoryEvent
+{
+    /// <summary>The service's name if a member is its process, or else a member's container; null if that is unknown.</summary>
+    public string? Owner { get; init; }
+}
 
 /// <summary>The warm-up has shown that such a group has no record to read, so it plays no part in the way of a request.</summary>
 internal sealed record GroupIdle(string Group) : HistoryEvent;

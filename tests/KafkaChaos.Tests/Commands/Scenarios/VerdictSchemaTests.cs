@@ -35,7 +35,7 @@ public sealed class VerdictSchemaTests
 
     [TestCase("\"verdict\": \"passed\"", "\"verdict\": \"perhaps\"")]
     [TestCase("\"statement\"", "\"sentence\"")]
-    [TestCase("\"format\": 16", "\"format\": \"16\"")]
+    [TestCase("\"format\": 17", "\"format\": \"17\"")]
     public async Task AnotherFileDoesNot(string right, string wrong)
     {
         var text = VerdictFile.Of([new Story().Judge()]);

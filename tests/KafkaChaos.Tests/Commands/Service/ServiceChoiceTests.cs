@@ -28,6 +28,7 @@ internal sealed class ServiceChoiceTests
     [TestCase("""  "image": "confluentinc/cp-kafka-connect", "command": ["/etc/confluent/docker/run"]""", false)]
     [TestCase("""  "image": "team/other", "command": ["sh", "-c", "kafka-topics --list && serve"]""", false)]
     [TestCase("""  "image": "apache/kafka", "command": ["kafka-run-class.sh", "tools.TransactionalMessageCopier"]""", false)]
+    [TestCase("""  "image": "apache/kafka", "command": ["kafka-run-class.sh", "tools.consumer.ConsoleConsumer"]""", false)]
     public void Service_ThatNobodyDependsOn_StartsOnlyIfItCreatesTopics(string other, bool isJob)
     {
         var project = Read($$""" "app": { "image": "app" }, "other": { {{other}} }, {{Broker}}""");

@@ -17,10 +17,25 @@ internal sealed class InputLossReasons(Trial trial, InputFates fates)
     {
         InputTopic,
         Service,
+        Restart,
         Output,
     }
 
     private string Name => _states.Service.Name;
+
+    private string Written => _states.Service.OutputTopics.Count > 0 ? "acknowledged, with acks=all" : "written";
+
+    // Each lasts from the end of an instance until inputs of every partition arrive again.
+    private List<Span> Restarts => field ??=
+    [
+        .. from end in trial.History.Of<ServiceProcess>()
+           where end.Change is ServiceChange.Ended or ServiceChange.Exited
+           where _states.Service.InstanceNames.Contains(end.Instance) && end.At > fates.Inputs[0].At
+           let resumed = fates.Inputs.Where(input => input.At > end.At && fates.ArrivalOf(input) is not null)
+               .DistinctBy(input => input.Partition)
+               .Max(input => (TimeSpan?)input.At)
+           select new Span(_states.TimeOf(end), resumed ?? fates.End),
+    ];
 
     public Reason Explain()
     {
@@ -30,6 +45,7 @@ internal sealed class InputLossReasons(Trial trial, InputFates fates)
         {
             Link.InputTopic => OfInputTopic(part.First()),
             Link.Output => OfOutput(part.First()),
+            Link.Restart => OfRestart([.. part]),
             _ => OfService(part.First(), part.Last()),
         });
         var causes = parts.Zip(reasons, (part, reason) =>
@@ -37,10 +53,13 @@ internal sealed class InputLossReasons(Trial trial, InputFates fates)
         return reasons[0] with { Cause = string.Join(' ', causes), Gist = reasons[0].Gist ?? reasons[0].Cause };
     }
 
-    private Link LinkOf(ServiceInput input) =>
-        GoneFrom(input) is not null ? Link.Output
-        : fates.Outputs.Times(_states.Service.Input.Topic, input.Number) == 0 ? Link.InputTopic
-        : Link.Service;
+    private Link LinkOf(ServiceInput input) => input switch
+    {
+        _ when GoneFrom(input) is not null => Link.Output,
+        _ when fates.Outputs.Times(_states.Service.Input.Topic, input.Number) == 0 => Link.InputTopic,
+        _ when _states.NeverCommits && Restarts.Exists(restart => input.At <= restart.To) => Link.Restart,
+        _ => Link.Service,
+    };
 
     private IEnumerable<string> Lacking(IEnumerable<string> outputs, ServiceInput input) =>
         outputs.Where(output => fates.Outputs.Arrival(output, input.Number) is null);
@@ -72,13 +91,31 @@ internal sealed class InputLossReasons(Trial trial, InputFates fates)
         };
     }
 
+    private Reason OfRestart(List<ServiceInput> lost)
+    {
+        var later = lost.Count(input => Restarts.Exists(restart => restart.Contains(input.At)));
+        var earlier = lost.Count - later;
+        var skipped = (earlier, later) switch
+        {
+            (_, 0) => $"{Count(earlier, "input")} accepted before its process ended",
+            (0, _) => $"{Count(later, "input")} accepted after its process ended",
+            _ => $"{Count(later, "input")} accepted after its process ended, and {Count(earlier)} unfinished from before",
+        };
+        var outage = ServicePauses.Of(trial).ClusterOutage(new(lost[0].Invoked, lost[0].At + Shortly));
+        return new(
+            $"{MissingCommits.Clause(_states)}. Its restart skipped {skipped}.",
+            MissingCommits.Advice(_states, $"only when its output is {Written}"))
+        {
+            Trail = (outage?.Trail ?? new([], [])) with { LostAt = new(lost[0].At, lost[^1].At) },
+        };
+    }
+
     private Reason OfService(ServiceInput input, ServiceInput last)
     {
         var usual = Lacking(fates.Rule.Usual, input).DefaultIfEmpty("any output");
         var (id, outputs) = (fates.Ids.Of(input.Number), Names.And(usual));
         var partition = $"{_states.Service.Input.Topic}/{input.Partition}";
         var commit = _states.CommitOf(input);
-        var written = _states.Service.OutputTopics.Count > 0 ? "acknowledged, with acks=all" : "written";
         var (deed, remedy) = (input.Status, commit) switch
         {
             ({ } status, _) => (
@@ -86,11 +123,14 @@ internal sealed class InputLossReasons(Trial trial, InputFates fates)
                 "Answer only when the write is acknowledged, with acks=all, or use an outbox in the database."),
             (_, not null) when _states.IsInChain => (
                 $"Input {id} was read from {partition}, and got lost in the chain before {outputs}.",
-                $"In each service, commit an offset only when its output is {written}, and never skip a failed write."),
+                $"In each service, commit an offset only when its output is {Written}, and never skip a failed write."),
             (_, not null) => (
                 $"{Name} committed offset {commit.Offset} of {partition} at {Seconds(commit.At)}, "
                     + $"before the input at offset {input.Offset} had reached {outputs}.",
-                $"Commit an offset only when its output is {written}, and never skip a failed write."),
+                $"Commit an offset only when its output is {Written}, and never skip a failed write."),
+            _ when _states.NeverCommits => (
+                $"{MissingCommits.Clause(_states)}. It went past offset {input.Offset} of {partition}, which never reached {outputs}.",
+                $"Never skip a failed write. {MissingCommits.Advice(_states, $"when its output is {Written}")}"),
             _ => (
                 $"{Name} went on with {partition}, although the input at offset {input.Offset} had not reached {outputs}.",
                 "Let it resume from the last input whose output is acknowledged."),
@@ -98,7 +138,7 @@ internal sealed class InputLossReasons(Trial trial, InputFates fates)
         var inFlight = new Span(input.Invoked, input.At + Shortly);
         var pauses = ServicePauses.Of(trial);
         var end = _states.FirstEnd(new(commit?.At ?? input.At, Span.Later(last.At, commit?.At ?? last.At) + (3 * Shortly)));
-        var ended = end is null ? "" : $" The process of {end.Instance} ended at {Seconds(end.At)}.";
+        var ended = end is null ? "" : $" The process of {end.Instance} ended at {Seconds(_states.TimeOf(end))}.";
         return new(deed + pauses.Meanwhile(inFlight) + ended, remedy)
         {
             Gist = Brevity.Fit(Brevity.GistWords, deed, end is null ? null : "Then its process ended."),

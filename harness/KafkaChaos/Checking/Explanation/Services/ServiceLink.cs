@@ -11,6 +11,9 @@ internal sealed class ServiceLink(Trial trial)
     // The stock session of a consumer, and the rebalance after it.
     private static readonly TimeSpan StockRejoin = TimeSpan.FromSeconds(50);
 
+    // A consumer that is back sooner has a short session or static membership already.
+    private static readonly TimeSpan ShortSession = TimeSpan.FromSeconds(15);
+
     private readonly ServiceStates _states = ServiceStates.Of(trial);
 
     private string Name => _states.Service.Name;
@@ -29,10 +32,20 @@ internal sealed class ServiceLink(Trial trial)
         var down = instances.Where(instance => _states.HeldDown(instance, at) is not null)
             .Select(instance => $"{instance} was {_states.HeldDown(instance, at)}")
             .ToList();
-        return down.Count == 0 ? null
-            : down.Count == instances.Count
-                ? Blocker.Of(new Reason($"{Names.And(down)}.", "Keep another instance running in another zone."))
-            : Own($"{Names.And(down)}, and no other instance had taken over.", "Lower its consumer's session.timeout.ms.");
+        if (down.Count == 0)
+        {
+            return null;
+        }
+
+        if (down.Count < instances.Count)
+        {
+            var takeOver = _states.HasJoined ? "Lower its consumer's session.timeout.ms." : "Let the others take its inputs.";
+            return Own($"{Names.And(down)}, and no other instance had taken over.", takeOver);
+        }
+
+        var isSpread = instances.Select(_states.Service.ZoneOf).Distinct().Count() > 1;
+        var remedy = isSpread ? "Keep one of its instances out of this failure." : "Keep another instance running in another zone.";
+        return Blocker.Of(new Reason($"{Names.And(down)}.", remedy));
     }
 
     private Blocker? WithoutDatabase(TimeSpan at) =>
@@ -40,12 +53,18 @@ internal sealed class ServiceLink(Trial trial)
             ? Blocker.Of(new Reason($"{Name} was cut off from {Names.And(cut.Hit)}.", "Let its database fail over."))
             : null;
 
-    private Blocker? Exited(TimeSpan at) =>
-        _states.Exits.FirstOrDefault(exit => _states.ExitAt(exit.Instance, at) == exit) is { } last
-            ? Own(
-                $"{last.Instance} had exited with code {last.ExitCode}, and was not running.",
-                "Let it retry instead of exiting, or give it a restart policy.")
-            : null;
+    private Blocker? Exited(TimeSpan at)
+    {
+        if (_states.Exits.FirstOrDefault(exit => _states.ExitAt(exit.Instance, at) == exit) is not { } last)
+        {
+            return null;
+        }
+
+        var orRestart = _states.Restarts > 0 ? "" : ", or give it a restart policy";
+        return Own(
+            $"{last.Instance} had exited with code {last.ExitCode}, and was not running.",
+            $"Let it retry instead of exiting{orRestart}.");
+    }
 
     private Blocker? OutOfGroup(TimeSpan at)
     {
@@ -75,13 +94,23 @@ internal sealed class ServiceLink(Trial trial)
         }
 
         return hasRestarted || !writesLater
-            ? Own(
-                $"{Name} had been started again, and had not caught up.",
-                "A group waits for a dead member until session.timeout.ms has passed, 45 s by default. "
-                    + "Lower that, set group.instance.id, or allow more with --pause-at-most.")
+            ? Own($"{Name} had been started again, and had not caught up.", AfterRestart(restart ?? since))
             : Own(
                 $"The cluster could serve, but {Name} had not caught up.",
                 "Lower its clients' request timeouts (`run clients` shows which), or lower --rate if it is too slow for it.");
+    }
+
+    private string AfterRestart(TimeSpan restart)
+    {
+        // An output that was on its way may arrive after the restart, so only a later input shows that it reads again.
+        var fates = InputFates.Of(trial);
+        var resumed = fates?.Inputs.Where(input => input.Invoked > restart).Min(input => fates.ArrivalOf(input));
+        var ended = _states.Service.InstanceNames
+            .Max(instance => _states.Last(instance, restart, ServiceChange.Ended, ServiceChange.Exited)?.At);
+        return !_states.HasJoined || resumed - ended < ShortSession
+            ? "Let it start and catch up faster, or allow more with --pause-at-most."
+            : "A group waits for a dead member until session.timeout.ms has passed, 45 s by default. "
+                + "Lower that, set group.instance.id, or allow more with --pause-at-most.";
     }
 
     private string Alive(TimeSpan at) =>

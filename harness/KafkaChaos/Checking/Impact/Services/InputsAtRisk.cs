@@ -90,7 +90,9 @@ internal sealed class InputsAtRisk
                 return KillRisk.NothingWaiting;
             }
 
-            return _states.Group is null || (Commit is not null && !_states.IsInChain) ? KillRisk.Real : RiskWithoutCommit;
+            var nobodyCommits = _states.Group is null && _states.Learned?.CommitInterval is null;
+            var hasCommitted = Commit is not null && _states is { IsInChain: false, Groups.Count: 1 };
+            return nobodyCommits || hasCommitted ? KillRisk.Real : RiskWithoutCommit;
         }
     }
 

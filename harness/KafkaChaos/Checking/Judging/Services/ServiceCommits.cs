@@ -13,6 +13,9 @@ internal sealed record ServiceCommitsFact(Verdict Verdict) : Fact(ServiceCommits
 
     /// <summary>What was still in the service's way when the run ended; null if nothing was.</summary>
     public Blocker? Outage { get; init; }
+
+    /// <summary>A group that went on committing, and may as well be the service's; null without one.</summary>
+    public string? Alternative { get; init; }
 }
 
 /// <summary>Checks that a service that works again also commits again. Otherwise, its next restart repeats that work.</summary>
@@ -27,12 +30,25 @@ internal static class ServiceCommits
             return [];
         }
 
-        var lastCommits = ServiceStates.Of(trial).Commits.Select(commits => commits.Last()).ToList();
-        return lastCommits.Count > 0 ? [Decide(trial, fates, lastCommits)] : [];
+        var states = ServiceStates.Of(trial);
+        if (states.Group is not { } chosen || states.CommitsOf(chosen).Count == 0)
+        {
+            return [];
+        }
+
+        var groups = ServiceGroup.Alternatives(states.Service, trial.History).Prepend(chosen)
+            .Select(group => (Name: group, Fact: Decide(trial, fates, group)))
+            .ToList();
+        var stopped = groups.Select(group => group.Fact).FirstOrDefault(fact => fact.Last is not null);
+        var moving = groups.Where(group => group.Fact.Last is null).Select(group => group.Name).FirstOrDefault();
+        return stopped is not null && moving is not null
+            ? [stopped with { Verdict = Verdict.Inconclusive, Alternative = moving }]
+            : [groups[0].Fact];
     }
 
-    private static ServiceCommitsFact Decide(Trial trial, InputFates fates, List<OffsetCommitted> lastCommits)
+    private static ServiceCommitsFact Decide(Trial trial, InputFates fates, string group)
     {
+        var lastCommits = ServiceStates.Of(trial).CommitsOf(group).Select(commits => commits.Last()).ToList();
         var undone = Timeline.Of(trial).Recovering;
         var inputs = fates.Inputs.Where(input => input.Offset is not null).ToLookup(input => input.Partition);
         var behind = lastCommits.FindAll(commit =>

@@ -15,6 +15,13 @@ internal static class ServiceCommitsWords
             return fact.Say($"Group {states.Group} went on committing its offsets.");
         }
 
+        if (fact.Alternative is { } other)
+        {
+            return fact.Say($"It is unknown whether {states.Service.Name} went on committing.").For(new(
+                $"Group {last.Group} stopped, and group {other} went on. No member shows which is the service's.",
+                "Name its group with --group (in a scenario: group), or leave the other reader out with --without."));
+        }
+
         var statement = $"{states.Service.Name} went on working, but stopped committing. "
             + $"A restart would repeat {Count(fact.Uncommitted, "input")}.";
         if (fact.Outage is { } outage)

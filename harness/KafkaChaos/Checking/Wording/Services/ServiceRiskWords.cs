@@ -9,7 +9,6 @@ internal static class ServiceRiskWords
 {
     private const string AimedKill = "Isolate its output-leader from clients, and give the kill after: commit, as run service does.";
     private const string Skip = "leave this scenario out with --skip.";
-    private const string NameDatabase = $"Name its database with --output-container, or {Skip}";
 
     private static readonly TimeSpan StockRetries = TimeSpan.FromSeconds(300);
 
@@ -24,8 +23,19 @@ internal static class ServiceRiskWords
             // Only an outage's statement grows with the cluster.
             Brief = fact is { NotTested: true, Decisive: OutageDanger } ? $"{words.Short}." : null,
         };
-        return fact.Verdict == Verdict.Passed ? finding with { Note = words.Short } : finding.For(words.WhyMissed);
+        if (fact.Verdict != Verdict.Passed)
+        {
+            return finding.For(words.WhyMissed);
+        }
+
+        // The inputs at risk are a lower bound that backs a pass. Beside a loss, they would read as a second count of it.
+        var hasLost = InputFates.Of(trial) is { Lost.Count: > 0 } fates && !ServiceLoss.IsInDoubt(trial, fates);
+        return hasLost && fact.Decisive is KillDanger ? finding : finding with { Note = words.Short };
     }
+
+    private static string NameDatabase(TeamService service) => service.OutputContainer is { } named
+        ? $"Check that {named} is the database that it writes to, or {Skip}"
+        : $"Name its database with --output-container, or {Skip}";
 
     private static Figure[] Figures(ServiceDanger danger) => danger switch
     {
@@ -47,8 +57,10 @@ internal static class ServiceRiskWords
         StartDanger start => Start(start),
         OutlivedDanger(var reach, var wait) => Outlived(reach.Outage, wait),
         NoDatabaseDanger =>
-            new($"Nothing blocked the output of {states.Service.Name}", new("No other container could be cut off.", NameDatabase)),
-        OutageDanger { HasMissed: true, Reach: var reach } => MissedOutage(reach, states.Service.Name),
+            new(
+                $"Nothing blocked the output of {states.Service.Name}",
+                new("No other container could be cut off.", NameDatabase(states.Service))),
+        OutageDanger { HasMissed: true, Reach: var reach } => MissedOutage(reach, states.Service),
         OutageDanger { Reach: var reach } => Outage(reach, states.Service.Name),
         DowntimeDanger(var fault, var inputs) =>
             new($"{Count(inputs, "input")} came during the {FindingText.Fault(fault.Fault)} of {fault.Instance}"),
@@ -79,7 +91,8 @@ internal static class ServiceRiskWords
 
         // A pass must never hide this limit, because a service may give up a write only after a longer wait.
         var untested = $"What it does when a write waits over {wait} was not tested";
-        return new(FactText.Sentences($"{held}.", commits, KilledConnections(atRisk, states), untested))
+        var recent = $"The last {Seconds(LongWaits.Notable)} before the kill doesn't count.";
+        return new(FactText.Sentences($"{held}.", recent, commits, KilledConnections(atRisk, states), untested))
         {
             Short = $"{(atRisk.Waiting == 0 ? held : waiting)}. {untested}",
         };
@@ -114,6 +127,10 @@ internal static class ServiceRiskWords
     private static DangerText MissedKill(KillDanger kill, ServiceStates states)
     {
         var interval = Seconds(states.Learned?.CommitInterval ?? TimeSpan.Zero);
+        var isAfterCommit = states.Service.Steps.Any(step => step.IsAfterCommit);
+        var isAimed = isAfterCommit && kill.AtRisk is { Outage.BlocksWrites: true };
+        var aim = isAimed ? $"Check that its first output is one that it writes itself, or {Skip}" : AimedKill;
+        var raise = isAfterCommit ? "Raise" : "Give the kill after: commit, and raise";
         var (lack, cause, remedy) = kill.AtRisk switch
         {
             null => (
@@ -127,19 +144,20 @@ internal static class ServiceRiskWords
             { Risk: KillRisk.NothingWaiting, Outage: var outage } => (
                 "no input was waiting when it was killed",
                 $"No input was held up by {outage.Name}.",
-                outage.Step is null ? NameDatabase : AimedKill),
+                outage.Step is null ? NameDatabase(states.Service) : aim),
             { Risk: KillRisk.CommitNotDue, Wait: var wait } => (
                 "no commit was due before the kill",
                 $"It commits every {interval}, and inputs had waited for {Seconds(wait)}.",
-                AimedKill),
+                isAimed ? "Raise --pause-at-most, so that the kill waits longer." : AimedKill),
             { Risk: KillRisk.CommitsBlocked, Outage: var outage } => (
                 "it could not commit either",
-                $"The coordinator of group {states.Group} was in {outage.Name}.",
-                $"{AimedKill} That needs three brokers, and Kafka 2.4 or later."),
+                $"The coordinator of group {string.Join(" or ", states.Groups)} was in {outage.Name}.",
+                $"{(isAimed ? "Cut off only a broker that is not the coordinator." : AimedKill)} "
+                    + "That needs three brokers, and Kafka 2.4 or later."),
             _ => (
                 "it is unknown when it commits",
                 $"Group {states.Group} didn't commit twice in the warm-up, and not in the outage.",
-                $"Give the kill after: commit, and raise --pause-at-most above its commit interval. If it never commits, {Skip}"),
+                $"{raise} --pause-at-most above its commit interval. If it never commits, {Skip}"),
         };
         return new($"A kill while {states.Service.Name} can't write was not tested: {lack}", new(cause, remedy))
         {
@@ -175,18 +193,18 @@ internal static class ServiceRiskWords
             : new(text) { Short = $"The {outage} held up {heldUp} of {inputs}" };
     }
 
-    private static DangerText MissedOutage(OutageReach reach, string service)
+    private static DangerText MissedOutage(OutageReach reach, TeamService service)
     {
         Reason reason = reach switch
         {
             { Inputs: 0 } => new("No input came while it lasted.", "Let it last longer."),
             { BlockedNothing: true, HasHit: not false } => new("It held up no input.", $"Name the output that it writes itself, or {Skip}"),
-            { Outage.Step: null } => new("No packet was sent there.", NameDatabase),
+            { Outage.Step: null } => new("No packet was sent there.", NameDatabase(service)),
             _ => new(
                 "That hit neither its coordinator nor the leader of a partition that it used.",
-                $"Aim the step at output-leader: {service}."),
+                $"Aim the step at output-leader: {service.Name}."),
         };
-        var untested = $"{service} was not tested by";
+        var untested = $"{service.Name} was not tested by";
         return new($"{untested} {reach.Outage.Name}", reason) { Short = $"{untested} the {ShortName(reach.Outage)}" };
     }
 

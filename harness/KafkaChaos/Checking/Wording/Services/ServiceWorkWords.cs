@@ -56,13 +56,22 @@ internal static class ServiceWorkWords
             return fact.Say(statement);
         }
 
-        var commits = learned.CommitInterval is { } interval ? $", and committed within {Seconds(interval)}" : "";
+        var commits = learned is { Group: not null, CommitInterval: { } interval }
+            ? $", and committed within {Seconds(interval)}"
+            : "";
         var warmUp = $"In the warm-up, it wrote its first output after {Seconds(learned.Startup)}{commits}.";
         var (adaptations, note) = Adaptations(trial.Scenario, learned);
         if (trial.History.Of<ServiceSampled>().Any(sample => !sample.InKey))
         {
             const string SameKey = "The sample has no key with the marker, so inputs took the partitions in turn";
             note = note is null ? SameKey : $"{note}. {SameKey}";
+        }
+
+        // The why of a loss says this itself, and so does the note on a stand-in.
+        var states = ServiceStates.Of(trial);
+        if (states.NeverCommits && fates.Lost.Count == 0 && !ServiceWork.AimsAtCoordinator(trial.Scenario))
+        {
+            note = note is null ? MissingCommits.Clause(states) : $"{note}. {MissingCommits.Clause(states)}";
         }
 
         return fact.Say(FactText.Sentences(statement, warmUp, adaptations)) with { Note = note };

@@ -82,7 +82,7 @@ internal sealed partial class ComposeRoles(IReadOnlyList<ComposeEntry> all)
     private static partial Regex TopicJobName();
 
     [GeneratedRegex(@"\bsleep (inf|\d{3})|\btail -[fF]|\bwhile (true|:)|console-consumer|connect-(distributed|standalone)|"
-        + "MessageCopier|mirror-maker|MirrorMaker|"
+        + "ConsoleConsumer|verifiable-consumer|VerifiableConsumer|MessageCopier|mirror-maker|MirrorMaker|"
         + @"^\S*\b(ba)?sh$(?<!\.sh)")]
     private static partial Regex Endless();
 

@@ -11,6 +11,9 @@ internal sealed class ServiceContainers : IServiceContainers
     private static readonly TimeSpan LogTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan EventTimeout = TimeSpan.FromSeconds(10);
 
+    // A job may read a few records to check its work.
+    private static readonly TimeSpan LongestReadOfJob = TimeSpan.FromSeconds(15);
+
     private readonly DockerEngine _engine;
     private readonly ServiceProject _project;
     private readonly ServiceLaunch _launch;
@@ -33,7 +36,8 @@ internal sealed class ServiceContainers : IServiceContainers
         Recorder recorder,
         Action<string> say)
     {
-        (_stack, _say) = (new(engine, launch, say) { AwaitsPorts = true }, say);
+        _say = say;
+        _stack = new(engine, launch, say) { AwaitsPorts = true, IsConsumer = job => StaysInGroup(job, recorder) };
         (_engine, _project, _launch, _logs) = (engine, project, launch, new(engine, launch));
         _feed = new(engine, run, _logs, recorder);
         _database = new(project, launch, agent);
@@ -137,6 +141,10 @@ internal sealed class ServiceContainers : IServiceContainers
         _feed.End();
         await Task.WhenAll(_following.WaitAsync(timeout.Token), _logs.KeepAsync(logs, timeout.Token));
     });
+
+    private static bool StaysInGroup(string job, Recorder recorder) => recorder.Snapshot().Of<GroupChanged>()
+        .GroupBy(change => change.Group, (_, changes) => changes.Last())
+        .Any(latest => latest.Owner == job && recorder.Now - latest.At > LongestReadOfJob);
 
     // What goes on after its time is no job, and could do the service's work.
     private async Task EndJobsAsync(CancellationToken cancellationToken)

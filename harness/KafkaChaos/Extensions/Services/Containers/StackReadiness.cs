@@ -18,6 +18,9 @@ internal sealed class StackReadiness(DockerEngine engine, ServiceLaunch launch, 
     /// <summary>Whether a service must also listen at a port that it publishes. Most databases have no health check.</summary>
     public bool AwaitsPorts { get; init; }
 
+    /// <summary>Tells by its name that a supposed job has turned out to be a consumer, which won't end.</summary>
+    public Func<string, bool> IsConsumer { get; init; } = _ => false;
+
     public Task AwaitAsync(IEnumerable<ComposeEntry> services, CancellationToken cancellationToken) =>
         Task.WhenAll(services.Select(service => AwaitReadyAsync(service, cancellationToken)));
 
@@ -52,7 +55,7 @@ internal sealed class StackReadiness(DockerEngine engine, ServiceLaunch launch, 
             };
 
             // With `restart: always`, a job that has done its work never stays down.
-            var isDone = isJob && state is { Restarting: true, ExitCode: 0 };
+            var isDone = isJob && (state is { Restarting: true, ExitCode: 0 } || IsConsumer(service.Name));
             var isSettled = trouble is not null || isDone || state is not { Running: true };
             return new(isSettled || (!isJob && await IsReadyAsync(service, cancelled)), "");
         }

@@ -18,7 +18,7 @@ internal sealed class OutputAim(Scenario scenario, ICluster cluster, History his
 
     private readonly TeamService _service = scenario.Service!;
 
-    private string? Group => ServiceGroup.Of(_service, history);
+    private string? Group => ServiceGroup.Candidates(_service, history) is [var first, ..] ? first : null;
 
     private bool IsIsolated => scenario.Steps.Any(step => step.Fault == Fault.Isolate && step.Target is Target.OutputLeader);
 

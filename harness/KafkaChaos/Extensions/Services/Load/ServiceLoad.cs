@@ -32,16 +32,23 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
     private (int First, TimeSpan At)? _worksAgain;
 
     // The offsets that the group's commits must pass: those of the last inputs before the cluster had recovered.
-    private Dictionary<int, long> _due = [];
+    private List<(string Group, int Partition, long Offset)> _due = [];
 
     public ServiceLoad(
-        Scenario scenario, ICluster cluster, IServiceContainers containers, Recorder recorder, string logs, SharedWarmUp shared)
+        Scenario scenario,
+        ICluster cluster,
+        IServiceContainers containers,
+        ClientOwners owners,
+        Recorder recorder,
+        string logs,
+        SharedWarmUp shared)
     {
         (_scenario, _service, _cluster, _containers) = (scenario, scenario.Service!, cluster, containers);
         (_recorder, _logs) = (recorder, logs);
         _ledger = new(_service, InputIds.For(_service.Input), recorder);
         _search = new(_service, cluster, containers, _ledger, recorder);
-        _groups = new([.. (scenario.Load?.Consumers ?? []).Select(consumer => consumer.Group).OfType<string>()], recorder);
+        var groupsOfLoad = (scenario.Load?.Consumers ?? []).Select(consumer => consumer.Group).OfType<string>();
+        _groups = new([.. groupsOfLoad], owners.Of, recorder);
         _wait = new(scenario, _containers, _ledger, recorder);
         var topics = new TopicCheck(_service, new(scenario, cluster, _ledger.Ids, recorder), _containers, _wait);
         var failure = new WarmUpFailure(_service, _containers, _ledger, _search, topics, recorder);
@@ -69,14 +76,13 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
     {
         WaitReporter.Current = new(_recorder);
         using var watching = new CancellationTokenSource();
-        var watchers = Task.CompletedTask;
+
+        // The start already needs the groups, which show that a supposed job is a consumer.
+        var watchers = FollowGroupsAsync(watching.Token);
         try
         {
             await _starting;
-            watchers = Task.WhenAll(
-                _search.FollowAsync(watching.Token),
-                FollowGroupsAsync(watching.Token),
-                _operator.FollowZonesAsync(watching.Token));
+            watchers = Task.WhenAll(watchers, _search.FollowAsync(watching.Token), _operator.FollowZonesAsync(watching.Token));
             using var feeder = FeederFor(_ledger);
             await feeder.RunAsync(stop, abort);
             await DrainAsync(abort);
@@ -93,7 +99,7 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
         await _operator.UndoAsync(cancellationToken);
         _search.Interrupt();
         _ledger.Settle();
-        _due = _ledger.LastOffsets.Where(last => CommittedOn(last.Key) is not null).ToDictionary();
+        _due = [.. DueCommits(_recorder.Snapshot())];
         if (await Steps!.WaitForRowAsync(cancellationToken) is { } first)
         {
             _ledger.RecordRow(first, Steps.Row);
@@ -172,7 +178,13 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
 
     private bool HasAllOutputs() => _ledger.HaveArrived(..);
 
-    private bool HasAllCommits() => _due.All(due => CommittedOn(due.Key) >= due.Value);
+    private bool HasAllCommits() => _due.TrueForAll(due => CommittedOn(due.Group, due.Partition) >= due.Offset);
 
-    private long? CommittedOn(int partition) => _groups.OffsetOf(_service.Group, _service.Input.Topic!, partition);
+    private IEnumerable<(string Group, int Partition, long Offset)> DueCommits(History history) =>
+        from name in ServiceGroup.Alternatives(_service, history).Prepend(ServiceGroup.Of(_service, history)).OfType<string>()
+        from last in _ledger.LastOffsets
+        where CommittedOn(name, last.Key) is not null
+        select (name, last.Key, last.Value);
+
+    private long? CommittedOn(string group, int partition) => _groups.OffsetOf(group, _service.Input.Topic!, partition);
 }

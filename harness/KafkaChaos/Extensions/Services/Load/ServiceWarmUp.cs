@@ -194,26 +194,44 @@ internal sealed class ServiceWarmUp(
         }
 
         await RecordIdleGroupsAsync(cancellationToken);
+        if (!IsOwn(Group))
+        {
+            // Another group may only have been quicker to commit.
+            await WaitForJoinedAsync(IsOwn, cancellationToken);
+        }
 
         // A group without offsets may skip to the end after a restart, which production's group would not.
         var fed = ledger.LastOffsets.Keys.ToList();
         var hasCommitted = Group is not null
             && await wait.ForPossibleAsync("make its first commits", Timeout, () => HasCommitted(fed), cancellationToken);
-        if (hasCommitted && needsInterval)
+        if (hasCommitted && needsInterval && Group is not null)
         {
-            await WaitForChainAsync(cancellationToken);
+            await WaitForJoinedAsync(_ => true, cancellationToken);
 
             // After a lowered rate, both commits are still to come.
             await wait.ForPossibleAsync("commit again", 2 * Timeout, KnowsInterval, cancellationToken);
         }
 
-        bool KnowsInterval() => !CommitIntervals.Contains(null) && recorder.Snapshot().Of<OffsetCommitted>().Last().At > paced;
+        bool IsOwn(string? group) => ServiceGroup.IsOwn(group, _service, recorder.Snapshot());
+
+        bool KnowsInterval() => !CommitIntervals.Contains(null) && HasCommittedSince(paced);
     }
 
-    // Each group of a chain shows by its first commit that it may be the service's.
-    private async Task WaitForChainAsync(CancellationToken cancellationToken)
+    private bool HasCommittedSince(TimeSpan since)
     {
-        var joined = recorder.Snapshot().Of<GroupChanged>().Select(change => change.Group).ToList();
+        var history = recorder.Snapshot();
+        var groups = ServiceGroup.Candidates(_service, history);
+        return history.Of<OffsetCommitted>().Any(commit => commit.At > since && groups.Contains(commit.Group));
+    }
+
+    // Only its first commit shows what a group reads, and so whether it is part of a chain.
+    private async Task WaitForJoinedAsync(Func<string, bool> matters, CancellationToken cancellationToken)
+    {
+        var joined = recorder.Snapshot().Of<GroupChanged>()
+            .GroupBy(change => change.Group)
+            .Where(changes => changes.Last().HasMembers && matters(changes.Key))
+            .Select(changes => changes.Key)
+            .ToList();
         if (_service.Group is null && Uncommitted().Any())
         {
             var idle = (await topics.IdleGroupsAsync(cancellationToken)).ToList();
@@ -235,7 +253,12 @@ internal sealed class ServiceWarmUp(
 
     private bool HasCommitted(List<int> fed)
     {
-        var group = Group;
+        // A first commit can show that the group only reads the service's output.
+        if (Group is not { } group)
+        {
+            return true;
+        }
+
         var commits = recorder.Snapshot().Of<OffsetCommitted>().Where(commit => commit.Group == group).ToList();
         var ofInput = commits.Where(commit => commit.Topic == _service.Input.Topic).Select(commit => commit.Partition);
 

@@ -113,9 +113,13 @@ internal sealed class WarmUpFailure(
         }
 
         var hadAnswered = history.Of<ServiceInput>().Any(input => input.Status is not null && input.At < exit.Process.At);
+        var hasCheck = history.Of<ServiceProcess>().Any(process =>
+            process.Instance == exit.Process.Instance && process.Change is ServiceChange.Healthy or ServiceChange.Unhealthy);
+        var check = hasCheck ? "let its health check wait for Kafka" : "give it a health check";
+        var delay = service.Input.ReadyAfter > TimeSpan.Zero ? "raise --ready-after" : "use --ready-after 5s";
         return service.Input.Url is not null && !hadAnswered
             ? "read logs/services in the run folder; if it listens before it is ready, "
-                + "give it a health check, or use --ready-after 5s (in a scenario: ready-after)"
+                + $"{check}, or {delay} (in a scenario: ready-after)"
             : "read logs/services in the run folder; if an input ended it, use a --template that it accepts";
     }
 

@@ -1,0 +1,28 @@
+question: "Does shipping pass on every input when it is killed while it can't write?"
+tags: [service]
+service:
+  name: shipping
+  compose: [/srv/Services/compose.yml, /srv/Services/neighbor.yml]
+  env: { COMMIT_SECONDS: 0 }
+  input: { topic: parcels }
+  output: [shipped]
+  with: [audit]
+  pause-at-most: 20s
+steps:
+  - { after: 1s, as: outage, isolate: { output-leader: shipping, from: clients } }
+  - { after: 12s, kill: { service: shipping, after: commit } }
+  - { after: 0s, heal: { same-as: outage } }
+  - { after: 0s, start: { service: shipping } }
+topology:
+  zones:
+    a: { zookeeper: 1, kafka: 1 }
+    b: { zookeeper: 1, kafka: 1 }
+    c: { zookeeper: 1, kafka: 1 }
+  zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
+  kafka:
+    version: 3.9.2
+    metadata: zookeeper
+    settings: { zookeeper.session.timeout.ms: 6000, offsets.topic.num.partitions: 3, transaction.state.log.num.partitions: 3, auto.create.topics.enable: true, default.replication.factor: 3 }
+  topics:
+    parcels: { partitions: 3, replication: 3, min.insync.replicas: 2 }
+    shipped: { partitions: 3, replication: 3, min.insync.replicas: 2 }
