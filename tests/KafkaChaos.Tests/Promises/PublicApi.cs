@@ -11,6 +11,9 @@ internal static partial class PublicApi
     public static IReadOnlyList<string> Of(Assembly assembly)
     {
         var text = assembly.GeneratePublicApi(new ApiGeneratorOptions { IncludeAssemblyAttributes = false, DenyNamespacePrefixes = [], ExcludeAttributes = [typeof(TupleElementNamesAttribute).FullName!] });
+
+        // The generator gives an indexer's parameter the nullability that most members of its type have.
+        text = text.Replace("this[string? ", "this[string ", StringComparison.Ordinal);
         var lines = new List<string>();
         var names = new List<string>();
         foreach (var line in Constraint().Replace(Attribute().Replace(text, ""), " ").Split('\n').Where(line => line.Trim() is not ("" or "{" or "}")))
