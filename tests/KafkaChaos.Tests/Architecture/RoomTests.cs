@@ -164,7 +164,7 @@ public sealed partial class RoomTests
             $@"\bOf(Type)?<{Event}|\b(is|as|or|not|case) {Event}|^ +{Event}( [a-z{{].*)? =>",
             Repository.LibraryAndTool);
 
-        Assert.That(readers, Has.Count.EqualTo(15), $"Ask FaultLedger. This number may only fall: {string.Join(' ', readers)}");
+        Assert.That(readers, Has.Count.EqualTo(14), $"Ask FaultLedger. This number may only fall: {string.Join(' ', readers)}");
     }
 
     private static List<string?> FilesWith(string pattern, IEnumerable<string> files) =>

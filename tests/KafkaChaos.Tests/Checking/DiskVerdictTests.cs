@@ -79,7 +79,7 @@ internal sealed class DiskVerdictTests
     {
         var story = new Story().StallDisk("zookeeper-a-1", from: 12, until: 18).DamageLog();
 
-        var rows = NodeCourse.All(story.Scenario.Topology, story.History, S(39));
+        var rows = new ClusterLanes(story.Trial, S(39)).Nodes();
 
         Assert.That(rows["zookeeper-a-1"].Select(change => change.State), Does.Contain("held"));
         Assert.That(rows[DiskStory.Damaged][^1].State, Is.EqualTo("damaged"));

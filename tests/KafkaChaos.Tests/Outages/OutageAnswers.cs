@@ -346,7 +346,7 @@ internal static class OutageAnswers
         var restart = run.Judge().Impact!.Interventions.Single();
 
         Assert.That(restart.Exits, Is.Not.Empty.And.All.Property(nameof(NodeExit.Error)).EqualTo(Error));
-        Assert.That(RunSummary.Of(run.Judge()).ToString(), Does.Contain("kafka-lab-1 exited").And.Contain(Error));
+        Assert.That(RunSummary.Of(run.Judge()).ToString(), Does.Match("kafka-lab-1 exited.* its old ZooKeeper session"));
         Assert.That(RunPage.Of(run, run.Judge()), Does.Contain(Error).And.Contain("KafkaChaos started it again"));
         AssertQuorumLostIn(run, "shutdown of zookeeper-lab-1");
         AssertPassesUnlessTheTopicWasUnknown(run);

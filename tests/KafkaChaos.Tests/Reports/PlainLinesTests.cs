@@ -39,6 +39,14 @@ public sealed class PlainLinesTests
     }
 
     [Test]
+    public void Start_SomeZonesAreEmpty_NamesOnlyTheOthers()
+    {
+        var lines = new PlainLines(Scenario() with { Topology = TestLayout.Named("six-servers-in-a-and-c").Topology });
+
+        Assert.That(lines.Add(new PhaseBegan(Phase.StartingCluster) { At = At(1) }), Has.One.EndsWith("3 brokers in zones a, c"));
+    }
+
+    [Test]
     public void AKillAndAStartAreToldInLines()
     {
         string[] expected =

@@ -14,7 +14,7 @@ internal sealed class FaultCourse(FaultRequested request, string subject, Conseq
 
     public WriteGaps Quorum { get; } = new(request.At, 1, predicted.Quorum.Pause);
 
-    public WriteGaps Writing { get; } = new(request.At, partitions, predicted.Writing.Pause);
+    public WriteGaps Writing { get; } = new(request.At, partitions, predicted.Writing.Pause, predicted.Writing.UsualPause);
 
     /// <summary>The last count after it; null before the first.</summary>
     public RecordCount? Count { get; set; }

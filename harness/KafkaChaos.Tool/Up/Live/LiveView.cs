@@ -45,6 +45,9 @@ internal sealed record LiveWords(string Tone, string Text, string Detail)
     /// <summary>How long a failover may take, if these words predict that writes go on after it.</summary>
     internal TimeSpan? Pause { get; init; }
 
+    /// <summary>How long that failover usually takes; null if that is not known.</summary>
+    internal TimeSpan? UsualPause { get; init; }
+
     public static LiveWords Good(string text, string detail = "") => new(Passed, text, detail);
 
     public static LiveWords Doubtful(string text, string detail = "") => new(Inconclusive, text, detail);

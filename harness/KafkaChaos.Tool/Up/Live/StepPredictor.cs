@@ -58,7 +58,7 @@ internal sealed class StepPredictor(Scenario scenario)
     private static LiveWords OfWriting(Planning.Cell cell, Bound? failover) => cell switch
     {
         { Answer: Answer.Yes } when failover is { Length: var pause } =>
-            LiveWords.Good($"Pauses up to {Durations.WholeSeconds(pause)}", $"{cell.Reason} The worst case: {failover.Terms}.")
+            LiveWords.Good("Pauses", $"{cell.Reason} The worst case is {Durations.WholeSeconds(pause)}: {failover.Terms}.")
                 with { Pause = pause },
         { Answer: Answer.Yes } => LiveWords.Good("Goes on", cell.Reason),
         { Answer: Answer.No } or { Verdict: TopicRules.Stalls } => LiveWords.Bad("Stops", cell.Reason),
@@ -79,8 +79,8 @@ internal sealed class StepPredictor(Scenario scenario)
             .Select(request => pauses.Of(FaultKind.Of(request.Fault), [.. request.Nodes.Select(_topology.NodeNamed)]))
             .DefaultIfEmpty()
             .Max();
-        return writing.Pause is { } worst && usual > TimeSpan.Zero
-            ? writing with { Text = $"Pauses about {Durations.WholeSeconds(usual)} (≤ {Durations.WholeSeconds(worst)})" }
+        return writing.Pause is not null && usual > TimeSpan.Zero
+            ? writing with { Text = $"Pauses about {Durations.WholeSeconds(usual)}", UsualPause = usual }
             : writing;
     }
 

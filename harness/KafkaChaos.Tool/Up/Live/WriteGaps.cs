@@ -4,7 +4,8 @@ namespace KafkaChaos.Tool;
 /// <param name="since">When the fault was requested.</param>
 /// <param name="lanes">How many partitions are written, or 1 for the quorum.</param>
 /// <param name="pause">How long the predicted failover may take; null if none is predicted.</param>
-internal sealed class WriteGaps(TimeSpan since, int lanes, TimeSpan? pause = null)
+/// <param name="usual">How long it usually takes; null if that is not known.</param>
+internal sealed class WriteGaps(TimeSpan since, int lanes, TimeSpan? pause = null, TimeSpan? usual = null)
 {
     // Each lane is written five times a second, and a busy machine may delay that a little.
     private static readonly TimeSpan Notable = TimeSpan.FromSeconds(2);
@@ -52,15 +53,14 @@ internal sealed class WriteGaps(TimeSpan since, int lanes, TimeSpan? pause = nul
         {
             var where = stopped < lanes ? $", on {Plurals.Count(stopped)} of {Plurals.Count(lanes, "partition")}" : "";
             var soFar = $"for {Durations.WholeSeconds(now - _last.Min())} so far{where}";
-            return PauseLeft(now) is { } left
-                ? LiveWords.Doubtful($"Paused, ≤ {Durations.WholeSeconds(left)} left", soFar)
-                : LiveWords.Bad("Stopped", soFar);
+            var paused = usual is { } length ? $"Paused, usually {Durations.WholeSeconds(length)}" : "Paused";
+            return PauseLeft(now) is null ? LiveWords.Bad("Stopped", soFar) : LiveWords.Doubtful(paused, soFar);
         }
 
         var longest = Durations.WholeSeconds(_longest);
         return (_outlastedUndo, _longest > Notable) switch
         {
-            (_, true) when _longest <= pause => LiveWords.Good($"Paused for {longest}", "within the predicted time"),
+            (_, true) when _longest <= pause => LiveWords.Good($"Paused for {longest}", "within the predicted worst case"),
             (true, _) => LiveWords.Bad($"Stopped for {longest}", "until after the undo"),
             (_, true) => LiveWords.Doubtful($"Paused for {longest}", pause is null ? "and then went on" : "longer than predicted"),
             _ when IsTooEarly => LiveWords.Unknown("Watching"),

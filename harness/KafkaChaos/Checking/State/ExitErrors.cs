@@ -39,6 +39,10 @@ internal static class ExitErrors
     public static string Describe(Trial trial, NodeProcess exit) =>
         Of(trial, exit) is { } error ? $"{exit.Detail}, {error}" : exit.Detail;
 
+    /// <summary>Whether a broker logged that ZooKeeper still had the registration of its last process.</summary>
+    public static bool MetOldSession(Trial trial, NodeProcess exit) =>
+        LinesBefore(trial, exit).Exists(line => line.Sign == LogSign.NodeExists);
+
     private static List<LogLine> LinesBefore(Trial trial, NodeProcess exit)
     {
         var since = trial.History.Of<NodeProcess>()

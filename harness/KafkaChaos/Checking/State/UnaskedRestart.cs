@@ -25,7 +25,8 @@ internal sealed record UnaskedRestart(IReadOnlyList<NodeProcess> Exits, TimeSpan
             select new UnaskedRestart([.. exits], restarts.Min()!.Value, StayedDown: restarts[^1] is null);
     }
 
-    private static TimeSpan? RestartAfter(Trial trial, NodeProcess exit)
+    /// <returns>The next start after an exit; null if there was none, or a step asked for it.</returns>
+    public static TimeSpan? RestartAfter(Trial trial, NodeProcess exit)
     {
         var started = UnplannedExits.Starts(trial, exit.Node).FirstOrDefault(start => start.At > exit.At)?.At;
         var wasAsked = AskedStarts(trial, exit.Node)

@@ -7,30 +7,61 @@ namespace KafkaChaos.Reports;
 /// <summary>The faults of a run as its time axis shows them.</summary>
 internal static class FaultBands
 {
-    public static IReadOnlyList<FaultBand> Of(Topology topology, History history, TimeSpan end) =>
-    [
-        .. from step in history.Faults.Steps
-           where !step.Kind.IsUndo && step.Effects.Count > 0
-           select Of(topology, step, end),
-    ];
+    public static IReadOnlyList<FaultBand> Of(Topology topology, History history, TimeSpan end)
+    {
+        var ofNodes = history.Faults.Steps.Where(step => !step.Kind.IsUndo && step.Effects.Count > 0)
+            .Select(step => Of(topology, history, step, end));
+        var ofService = history.Of<ServiceFault>().Where(fault => !fault.Fault.IsUndo()).Select(fault => Of(history, fault, end));
+        return [.. ofNodes.Concat(ofService).OrderBy(band => band.From)];
+    }
 
     /// <summary>Whom a fault or an undo hit, and what it did, such as <c>Zone a</c> and <c>lost power</c>.</summary>
     public static (string Label, string Deed) Describe(Topology topology, FaultRequested request)
     {
         var place = PlaceOf(topology, request.Nodes);
         var isPlural = place is null && request.Nodes.Count > 1;
-        return (place ?? FindingText.List(request.Nodes), Deed(topology, FaultKind.Of(request.Fault), request, isPlural));
+        var (label, kind) = (place ?? FindingText.List(request.Nodes), FaultKind.Of(request.Fault));
+
+        // What these steps lead to is not true yet at their request.
+        var takesTime = kind is { Undo: null, IsUndo: false } or { Fault: Fault.Repair };
+        return takesTime ? ($"{label}:", $"the {kind.Noun} is under way") : (label, Deed(topology, kind, request, isPlural));
     }
 
-    private static FaultBand Of(Topology topology, FaultAction step, TimeSpan end)
+    private static FaultBand Of(Topology topology, History history, FaultAction step, TimeSpan end)
     {
         var (label, deed) = Describe(topology, step.Request);
-        var isOver = step.ReadyAgain is not null;
-        var to = isOver ? step.Entries.Max(fault => fault.Undo?.Requested ?? fault.ReadyAgain!.Value) : end;
+        var ends = step.Entries.ConvertAll(fault => EndOf(history, fault));
+        var isOver = !ends.Contains(null);
+        var to = isOver ? ends.Max()!.Value : end;
         return new FaultBand(step.Kind.Key, label, deed, step.Nodes, Milliseconds(step.Requested), Milliseconds(to))
         {
             InEffect = Milliseconds(step.Fault.Returns() ? step.Requested : step.Effects.Max(applied => applied.Effect)),
             IsOver = isOver,
+        };
+    }
+
+    private static TimeSpan? EndOf(History history, FaultEntry fault)
+    {
+        // Files stay damaged through every start that refuses them.
+        if (fault.Kind.Harm == DataHarm.Files)
+        {
+            return history.Faults.On(fault.Node)
+                .Where(start => start.Fault.StartsProcesses() && start.Requested > fault.Requested && start.Applied is not null)
+                .FirstOrDefault(start => !history.Of<StartRefused>().Any(refused => (refused.Step, refused.Node) == (start.Step, start.Node)))
+                ?.Requested;
+        }
+
+        return fault.ReadyAgain is { } ready ? fault.Undo?.Requested ?? ready : null;
+    }
+
+    private static FaultBand Of(History history, ServiceFault fault, TimeSpan end)
+    {
+        var kind = FaultKind.Of(fault.Fault);
+        var next = history.Of<ServiceFault>().FirstOrDefault(later => later.Instance == fault.Instance && later.At > fault.At);
+        return new FaultBand(kind.Key, fault.Instance, kind.Done, [], Milliseconds(fault.At), Milliseconds(next?.At ?? end))
+        {
+            InEffect = Milliseconds(fault.At),
+            IsOver = next is not null,
         };
     }
 
@@ -53,16 +84,18 @@ internal static class FaultBands
     private static string Deed(Topology topology, FaultKind kind, FaultRequested request, bool isPlural)
     {
         var done = request.Others is null ? kind.Done : FaultKind.Of(Fault.Isolate).Done;
-        var from = request switch
-        {
-            { Others: { } others } when PlaceOf(topology, others) is { } place => $" from {char.ToLowerInvariant(place[0])}{place[1..]}",
-            { Others: { } others } => $" from {FindingText.List(others)}",
-            { From: { } peers } when !peers.Contains(Peers.All) && peers.Distinct().Count() < FaultOptions.Isolation.Every.Count =>
-                $" from {FindingText.List(peers.Select(NameOf))}",
-            _ => "",
-        };
-        return (isPlural ? Plural(done) : done) + from;
+        return (isPlural ? Plural(done) : done) + OtherEnd(topology, request);
     }
+
+    /// <summary>Such as <c> from clients</c>; empty unless the request isolates nodes from only some others.</summary>
+    public static string OtherEnd(Topology topology, FaultRequested request) => request switch
+    {
+        { Others: { } others } when PlaceOf(topology, others) is { } place => $" from {char.ToLowerInvariant(place[0])}{place[1..]}",
+        { Others: { } others } => $" from {FindingText.List(others)}",
+        { From: { } peers } when !peers.Contains(Peers.All) && peers.Distinct().Count() < FaultOptions.Isolation.Every.Count =>
+            $" from {FindingText.List(peers.Select(NameOf))}",
+        _ => "",
+    };
 
     private static string Plural(string done) => done.Split(' ', 2) switch
     {

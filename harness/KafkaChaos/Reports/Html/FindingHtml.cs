@@ -29,14 +29,20 @@ internal static class FindingHtml
     /// <summary>The untested checks that the scenario didn't ask for; empty if there are none.</summary>
     public static string Skipped(Judgement judgement)
     {
-        var lines = judgement.Findings
-            .Where(finding => finding.IsSkipped)
-            .Select(finding => Line(Html.UntestedMark, $"{Property.TitleOf(finding.Property)}:", finding))
-            .ToList();
-        var summary = $"{Plurals.Count(lines.Count, "check")} {VerdictWords.NotTested}";
-        return lines.Count == 0
-            ? ""
-            : $"""<details open><summary>{summary}</summary><ul class="held">{string.Concat(lines)}</ul></details>""";
+        // A run that only feeds a service never meant to test the cluster.
+        var isOfService = judgement is { Trial.Scenario.Service: not null, Impact.AcknowledgedRecords: 0 };
+        var lists = judgement.Findings.Where(finding => finding.IsSkipped)
+            .GroupBy(finding => isOfService && !finding.Property.StartsWith(ServiceWork.Property, StringComparison.Ordinal))
+            .OrderBy(list => list.Key);
+        return string.Concat(lists.Select(list => Skipped([.. list], isAside: list.Key)));
+    }
+
+    private static string Skipped(List<Finding> findings, bool isAside)
+    {
+        var lines = findings.Select(finding => Line(Html.UntestedMark, $"{Property.TitleOf(finding.Property)}:", finding));
+        var (whose, open) = isAside ? (" of the cluster", "") : ("", " open");
+        var summary = $"{Plurals.Count(findings.Count, "check")}{whose} {VerdictWords.NotTested}";
+        return $"""<details{open}><summary>{summary}</summary><ul class="held">{string.Concat(lines)}</ul></details>""";
     }
 
     private static string Line(string mark, string title, Finding finding) =>

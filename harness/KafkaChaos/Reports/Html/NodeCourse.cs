@@ -1,120 +1,130 @@
-using KafkaChaos.Checking;
 using System.Text.RegularExpressions;
+using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Reports;
 
-/// <summary>What a node was from moment to moment, in one word of the page's legend.</summary>
-internal sealed partial class NodeCourse(History recorded)
+/// <summary>The lane of a node: what the ledger, its process and the polls say of each moment.</summary>
+internal sealed partial class NodeCourse(Trial trial, Node node)
 {
-    private readonly List<StateChange> _changes = [];
-    private NodeState _faults;
-    private bool _started;
-    private bool _runs;
-    private bool _serves;
-    private bool _hasServed;
-    private string? _version;
+    private readonly Timeline _timeline = Timeline.Of(trial);
+    private readonly List<FaultEntry> _faults = [.. trial.Faults.Proved.Where(fault => fault.Node == node.Name)];
+    private readonly List<NodeProcess> _processes = [.. trial.History.Of<NodeProcess>().Where(seen => seen.Node == node.Name)];
+    private readonly List<MemberRole> _roles = [.. trial.History.Of<MemberRole>().Where(role => role.Node == node.Name)];
 
-    /// <summary>By node, until a moment.</summary>
-    public static IReadOnlyDictionary<string, IReadOnlyList<StateChange>> All(Topology topology, History history, TimeSpan end)
-    {
-        var courses = topology.Nodes.ToDictionary(node => node.Name, _ => new NodeCourse(history));
-        var brokers = topology.Brokers.ToDictionary(broker => broker.Id, broker => broker.Name);
-        var alone = topology.Members.Where(member => !member.IsBroker).Select(member => member.Name).ToHashSet();
-        var isReplaced = history.Faults.Steps.Any(step => step.Fault is Fault.Upgrade or Fault.Downgrade);
-        var versions = isReplaced ? history.Of<LogLine>().Where(line => line.Sign == LogSign.Release).Select(line => (line.Node, line.At, (HistoryEvent)line)) : [];
-        foreach (var (node, at, change) in Changes(history, brokers, alone).Concat(versions).Where(one => one.At <= end && courses.ContainsKey(one.Node)).OrderBy(one => one.At))
-        {
-            courses[node].Take(at, change);
-        }
-
-        return courses.ToDictionary(one => one.Key, one => (IReadOnlyList<StateChange>)one.Value._changes);
-    }
-
-    private static IEnumerable<(string Node, TimeSpan At, HistoryEvent Change)> Changes(History history, Dictionary<int, string> brokers, HashSet<string> alone) =>
+    /// <summary>The moments at which it may have changed, in no order.</summary>
+    public IEnumerable<TimeSpan> Moments =>
     [
-        .. history.Faults.Effects.Select(one => (one.Node, one.Effect, (HistoryEvent)one)),
-        .. from refused in history.Of<StartRefused>()
-           where history.Of<FileChanged>().Any(file => file.Node == refused.Node)
-           select (refused.Node, refused.At, (HistoryEvent)refused),
-        .. history.Of<NodeProcess>().Select(one => (one.Node, one.At, (HistoryEvent)one)),
-        // A node that is broker and controller serves when its broker is registered.
-        .. history.Of<MemberRole>().Where(one => alone.Contains(one.Node)).Select(one => (one.Node, one.At, (HistoryEvent)one)),
-        .. history.Of<BrokerRegistration>().Where(one => brokers.ContainsKey(one.Broker)).Select(one => (brokers[one.Broker], one.At, (HistoryEvent)one)),
+        .. _faults.SelectMany(fault => new[] { fault.TookEffect, EndOf(fault) }).OfType<TimeSpan>(),
+        .. _processes.Concat<HistoryEvent>(_roles).Concat(Versions).Concat(Refusals).Select(seen => seen.At),
+        .. Polls.Select(poll => poll.At),
     ];
 
-    private void Take(TimeSpan at, HistoryEvent change)
+    // A node that is broker and controller is ready when its broker is registered.
+    private List<(TimeSpan At, bool IsReady)> Polls => field ??= node.IsBroker
+        ? [.. _timeline.RegistrationsAfter(node.Id, TimeSpan.MinValue).Select(seen => (seen.At, seen.Registered))]
+        : [.. _roles.Select(role => (role.At, role.Mode is not (MemberMode.NotServing or MemberMode.Silent)))];
+
+    private List<LogLine> Versions => field ??= trial.Faults.Steps.Any(step => step.Fault is Fault.Upgrade or Fault.Downgrade)
+        ? [.. trial.History.Of<LogLine>().Where(line => line.Sign == LogSign.Release && line.Node == node.Name)]
+        : [];
+
+    private IEnumerable<StartRefused> Refusals => trial.History.Of<StartRefused>().Where(refused => refused.Node == node.Name);
+
+    public StateChange At(TimeSpan at)
     {
-        switch (change)
-        {
-            case FaultApplied applied:
-                // A node that has refused its files has them until it is started again.
-                var refused = applied.Fault.StartsProcesses() ? NodeState.Well : _faults & FaultKind.WithDamagedFiles;
-                _faults = recorded.Faults.StateAt(at, applied.Node) | refused;
-                if (applied.Fault.EndsProcessesAtOnce() || applied.Fault.StartsProcesses())
-                {
-                    Run(applied.Fault.StartsProcesses());
-                }
-
-                break;
-            case StartRefused:
-                _faults |= FaultKind.WithDamagedFiles;
-                break;
-            case NodeProcess process:
-                Run(process.Change == ProcessChange.Started);
-                break;
-            case MemberRole role:
-                Serve(role.Mode is not (MemberMode.NotServing or MemberMode.Silent));
-                break;
-            case BrokerRegistration registration:
-                Serve(registration.Registered);
-                break;
-            case LogLine line:
-                _version = Version().Match(line.Text) is { Success: true } said ? said.Groups[1].Value : null;
-                break;
-        }
-
-        _hasServed |= _runs && _serves;
-        if (Word is var word && (_changes.Count == 0 || (_changes[^1].State, _changes[^1].Version) != (word, _version)))
-        {
-            _changes.Add(new StateChange((long)at.TotalMilliseconds, word, _version));
-        }
+        var (state, text) = LookAt(at);
+        var release = Version().Match(Versions.FindLast(line => line.At <= at)?.Text ?? "");
+        return new(FaultBands.Milliseconds(at), state, release.Success ? release.Groups[1].Value : null) { Text = text };
     }
 
-    private void Serve(bool serves)
+    /// <summary>Why it can't have a role that the metadata still gives it, such as <c>down</c>; null if it can.</summary>
+    public string? AbsenceAt(TimeSpan at) => at switch
     {
-        // Another tool may not record when processes start.
-        if (serves && !_started)
-        {
-            Run(true);
-        }
+        _ when !Runs(at) => "down",
+        _ when FaultsAt(at).Any(fault => fault.Fault == Fault.Pause) => "frozen",
+        _ when LastEnd(at) is not null && !WasReady(at) => "starting",
+        _ => null,
+    };
 
-        _serves = serves;
+    /// <summary>Whether its process has run all the time, so that what was seen at the start is about the same one.</summary>
+    public bool RanThrough(Span span) =>
+        Runs(span.To) && !(LastEnd(span.To) > span.From) && FaultsAt(span.To).All(fault => fault.Fault != Fault.Pause);
+
+    public List<FaultRequested> IsolationsAt(TimeSpan at) =>
+        [.. FaultsAt(at).Select(fault => fault.Action.Request).Where(request => request.CutsLinks)];
+
+    private (string State, string? Text) LookAt(TimeSpan at)
+    {
+        var faults = FaultsAt(at).Aggregate(NodeState.Well, (all, fault) => all | fault.Kind.Enters);
+        return Runs(at) switch
+        {
+            _ when faults.HasFlag(NodeState.Off) => ("dark", null),
+            _ when !HasBegun(at) => ("off", null),
+            false when faults.HasFlag(NodeState.Damaged) || HasRefusedItsFiles(at) => ("damaged", null),
+            false => ("dead", null),
+            _ when faults.HasFlag(NodeState.Paused) => ("frozen", null),
+            _ when IsolationsAt(at) is [_, ..] cuts => ("cut", $"isolated{OtherEnds(cuts)}"),
+            _ when (faults & FaultKind.WaitingForDisk) != 0 => ("held", null),
+            _ when !WasReady(at) => ("starting", null),
+            _ when !Polls.FindLast(poll => poll.At <= at).IsReady => ("idle", null),
+            _ when faults.HasFlag(NodeState.Full) => ("full", null),
+            _ when faults.HasFlag(NodeState.Slow) => ("slow", null),
+            _ when faults.HasFlag(NodeState.Unresolved) => ("slow", "no name in DNS"),
+            _ => ("up", LeadsOustedVoters(at) ? "leads a second quorum" : null),
+        };
     }
 
-    // What serves or not belongs to one life of a process.
-    private void Run(bool runs)
+    private string OtherEnds(List<FaultRequested> cuts)
     {
-        if (runs != _runs)
-        {
-            (_serves, _hasServed) = (false, false);
-        }
-
-        (_runs, _started) = (runs, _started || runs);
+        var ends = cuts.Select(cut => FaultBands.OtherEnd(trial.Scenario.Topology, cut)).Distinct().ToList();
+        return ends.Contains("") ? "" : string.Join(" and", ends);
     }
 
-    private string Word =>
-        _faults.HasFlag(NodeState.Off) ? "dark"
-        : !_runs && (_faults & FaultKind.WithDamagedFiles) != 0 ? "damaged"
-        : !_runs ? _started ? "dead" : "off"
-        : _faults.HasFlag(NodeState.Paused) ? "frozen"
-        : _faults.HasFlag(NodeState.Isolated) ? "cut"
-        : (_faults & FaultKind.WaitingForDisk) != 0 ? "held"
-        : !_serves ? _hasServed ? "idle" : "starting"
-        : _faults.HasFlag(NodeState.Full) ? "full"
-        : _faults.HasFlag(NodeState.Slow) ? "slow"
-        : "up";
+    private IEnumerable<FaultEntry> FaultsAt(TimeSpan at) =>
+        _faults.Where(fault => fault.Kind.Lasts && fault.TookEffect <= at && !(EndOf(fault) <= at));
+
+    // A power-on is proved by the start that succeeds, but the power was back for those before it, too.
+    private TimeSpan? EndOf(FaultEntry fault)
+    {
+        if (fault.Fault != Fault.PowerOff)
+        {
+            return fault.Removed;
+        }
+
+        var start = _processes.Find(process => process.Change == ProcessChange.Started && process.At > fault.Ending?.Requested);
+        return new[] { fault.Removal?.Requested, start?.At }.Min();
+    }
+
+    // In a cluster that others run, a poll may see a new process before its start is reported.
+    private bool Runs(TimeSpan at) => IsReportedToRun(at) || WasReady(at);
+
+    private bool IsReportedToRun(TimeSpan at) => _timeline.IsUp(node.Name, at) || _timeline.IsHidden(node.Name, at);
+
+    // Another tool may not record when processes start.
+    private bool HasBegun(TimeSpan at) =>
+        _processes.Exists(process => process.At <= at) || LastEnd(at) is not null || WasReady(at);
+
+    private TimeSpan? LastEnd(TimeSpan at) => _faults.Where(fault => fault.Fault.EndsProcessesAtOnce())
+        .Select(fault => fault.TookEffect)
+        .Concat(_processes.Where(process => process.Change == ProcessChange.Exited).Select(exit => (TimeSpan?)exit.At))
+        .Where(end => end <= at)
+        .Max();
+
+    // What a poll saw of one process says nothing of the next.
+    private bool WasReady(TimeSpan at)
+    {
+        var ended = LastEnd(at);
+        var asked = _faults.Find(start => start.Fault.StartsProcesses() && start.Requested > ended)?.Requested;
+        return Polls.Exists(poll =>
+            poll.IsReady && poll.At <= at && !(poll.At < ended) && (poll.At > asked || IsReportedToRun(poll.At)));
+    }
+
+    private bool HasRefusedItsFiles(TimeSpan at) => Checking.NodeHealth.Of(trial).RefusalOf(node.Name, at) is not null;
+
+    private bool LeadsOustedVoters(TimeSpan at) =>
+        _timeline.Rebuilds.IsOusted(node.Name, at) && _roles.FindLast(role => role.At <= at)?.Mode == MemberMode.Leader;
 
     [GeneratedRegex(@"version[:=] ?(\d[\d.]*\d)")]
     private static partial Regex Version();

@@ -24,7 +24,8 @@ internal sealed record PageData(
     int PartitionCount,
     LoadSeries Series,
     IReadOnlyList<ReaderSeries> Readers,
-    TransactionSeries? Transactions);
+    TransactionSeries? Transactions,
+    ServiceCourse? Service);
 
 /// <summary>A part of the run, from one moment to another.</summary>
 internal sealed record Stretch(long From, long To)
@@ -45,7 +46,11 @@ internal sealed record NodePlan(string Name, string Kind, int Id);
 
 /// <summary>From then on a node is in that state: see <see cref="NodeCourse"/>.</summary>
 /// <param name="Version">What it runs, as it says; null where no version was replaced in the run.</param>
-internal sealed record StateChange(long At, string State, string? Version = null);
+internal sealed record StateChange(long At, string State, string? Version = null)
+{
+    /// <summary>Null unless there is more to say than the legend does, such as <c>isolated from clients</c>.</summary>
+    public string? Text { get; init; }
+}
 
 /// <summary>From then on that node leads; null where nobody does.</summary>
 internal sealed record LeaderChange(long At, string? Node, long? Epoch);
@@ -68,10 +73,48 @@ internal sealed record FaultBand(string Fault, string Label, string Deed, IReadO
 /// <param name="Stalled">When it acknowledged nothing.</param>
 /// <param name="AckedAt">By bucket, as <see cref="LostAt"/>; null where nothing was lost.</param>
 internal sealed record PartitionCourse(
-    string Name, IReadOnlyList<int> Replicas, IReadOnlyList<CopyChange> States, IReadOnlyList<Stretch> Stalled, long Acked, long Lost, IReadOnlyList<long>? AckedAt, IReadOnlyList<long>? LostAt);
+    string Name, IReadOnlyList<CopyChange> States, IReadOnlyList<Stretch> Stalled, long Acked, long Lost, IReadOnlyList<long>? AckedAt, IReadOnlyList<long>? LostAt);
 
-/// <summary>From then on a partition has that leader and that in-sync set.</summary>
-internal sealed record CopyChange(long At, int Leader, IReadOnlyList<int> InSync);
+/// <summary>From then on the metadata gives a partition that leader and so many replicas.</summary>
+/// <param name="InSync">Those of its ISR that run.</param>
+internal sealed record CopyChange(long At, int Leader, IReadOnlyList<int> InSync, int Replicas)
+{
+    /// <summary>Why no process leads it; null if one does.</summary>
+    public string? Outage { get; init; }
+
+    /// <summary>Null unless its leader is isolated from clients.</summary>
+    public string? Cut { get; init; }
+}
+
+/// <summary>A team's service while the run went on.</summary>
+/// <param name="Inputs">Null if it never worked.</param>
+internal sealed record ServiceCourse(string Name, IReadOnlyList<InstanceCourse> Instances, InputSeries? Inputs);
+
+/// <summary>An instance of a service, or a container that was started with it.</summary>
+internal sealed record InstanceCourse(string Name, IReadOnlyList<StateChange> States);
+
+/// <summary>The inputs of a service in buckets of <paramref name="Width"/>, by when they were sent.</summary>
+internal sealed record InputSeries(long From, long Width)
+{
+    public required IReadOnlyList<long> Sent { get; init; }
+
+    public required IReadOnlyList<long> Refused { get; init; }
+
+    public required IReadOnlyList<long> Lost { get; init; }
+
+    /// <summary>Those that are in no output, if the run doesn't prove that they are lost.</summary>
+    public required IReadOnlyList<long> Missing { get; init; }
+
+    public required IReadOnlyList<long> Stuck { get; init; }
+
+    public required IReadOnlyList<long> Duplicated { get; init; }
+
+    /// <summary>How far its group's offsets moved, by when that was seen; null if its input is no topic.</summary>
+    public required IReadOnlyList<long>? Committed { get; init; }
+
+    /// <summary>The longest, in milliseconds.</summary>
+    public required IReadOnlyList<long?> Wait { get; init; }
+}
 
 /// <summary>The load in buckets of <paramref name="Width"/>.</summary>
 /// <param name="Acked">By when the acknowledgements came.</param>

@@ -30,7 +30,12 @@ internal static class PredictionTable
             new("The cluster has recovered", Recovery.Property, expect.RecoveredWithin, FigureIds.RecoveryTime),
         ];
         var rows = string.Concat(times.Select(time => Row(judgement, time)));
-        var answer = trial.History.IsWatched ? [] : Plans.Of(trial.Scenario.Name, trial.Scenario.Topology, trial.Scenario.Load?.Acks ?? Acks.All, new PlanScope(false, false)).Answer;
+
+        // What the layout promises for records would read as a promise for a service's inputs.
+        var scenario = trial.Scenario;
+        var answer = trial.History.IsWatched || scenario.Service is not null
+            ? []
+            : Plans.Of(scenario.Name, scenario.Topology, scenario.Load?.Acks ?? Acks.All, new PlanScope(false, false)).Answer;
         var reasons = string.Concat(judgement.Derivations.Select(reason => $"<li>{Html.Text(reason)}</li>"));
         return $"""
             <p>{Html.Text(string.Join(" ", answer))}</p>

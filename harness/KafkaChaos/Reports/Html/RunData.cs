@@ -31,21 +31,23 @@ internal static class RunData
         // A write through any session proves a quorum, so one that lost its connection shows no outage.
         var tries = history.Of<QuorumWrite>().Where(write => write.At >= began).ToList();
         var writes = tries.Where(write => write.Outcome == Outcome.Ok).Select(write => FaultBands.Milliseconds(write.At)).Order().ToList();
+        var lanes = new ClusterLanes(trial, end);
         return new PageData(
             FaultBands.Milliseconds(end),
             load,
             Sites(topology),
-            NodeCourse.All(topology, history, end),
+            lanes.Nodes(),
             FaultBands.Of(topology, history, end),
-            [.. Changes(history.Of<MemberRole>().Where(role => role.Mode is MemberMode.Leader or MemberMode.Standalone).Select(role => new LeaderChange(FaultBands.Milliseconds(role.At), role.Node, role.Epoch)))],
+            lanes.Quorum(),
             writes.Count == 0 ? [] : Stretches.Of(writes, load.From, FaultBands.Milliseconds((tries.FindLast(write => write.Session is null) ?? tries[^1]).At), LeastWithoutQuorum),
-            topology.IsKRaft ? [] : [.. Changes(history.Of<ControllerSeen>().Select(one => new LeaderChange(FaultBands.Milliseconds(one.At), topology.Brokers.FirstOrDefault(broker => broker.Id == one.Broker)?.Name, one.Epoch)))],
+            topology.IsKRaft ? [] : lanes.Controller(),
             buckets.Silent,
-            Partitions(trial, buckets, most),
+            Partitions(trial, lanes, buckets, most),
             topology.Topics.Sum(topic => topic.Partitions),
             buckets.Series,
             ClientBuckets.Readers(history, parts),
-            ClientBuckets.Transactions(history, parts));
+            ClientBuckets.Transactions(history, parts),
+            ServiceLanes.Of(trial, load));
     }
 
     private static List<SitePlan> Sites(Topology topology) =>
@@ -57,34 +59,21 @@ internal static class RunData
         var role => role.ToString().ToLowerInvariant(),
     }, node.Id);
 
-    private static IEnumerable<LeaderChange> Changes(IEnumerable<LeaderChange> all)
+    private static List<PartitionCourse> Partitions(Trial trial, ClusterLanes lanes, LoadBuckets buckets, int most)
     {
-        LeaderChange? last = null;
-        foreach (var one in all.OrderBy(one => one.At))
-        {
-            if (last is null || (one.Node, one.Epoch) != (last.Node, last.Epoch))
-            {
-                yield return last = one;
-            }
-        }
+        var all = Timeline.Of(trial).Partitions;
+        var worst = all.OrderByDescending(partition => buckets.Of($"{partition}")?.Lost.Sum() ?? 0)
+            .ThenByDescending(partition => buckets.StalledOf($"{partition}").Max(gap => (long?)gap.To - gap.From));
+        return [.. (all.Count <= most ? all : worst.Take(most)).Select(partition => Course(partition, lanes, buckets))];
     }
 
-    private static List<PartitionCourse> Partitions(Trial trial, LoadBuckets buckets, int most)
-    {
-        var states = trial.History.Of<PartitionState>().ToLookup(one => (one.Topic, one.Partition));
-        var all = Timeline.Of(trial).Partitions.Select(partition => Course(partition, states[(partition.Topic, partition.Partition)], buckets)).ToList();
-        return all.Count <= most ? all
-            : [.. all.OrderByDescending(one => one.Lost).ThenByDescending(one => one.Stalled.Select(gap => gap.To - gap.From).DefaultIfEmpty().Max()).Take(most)];
-    }
-
-    private static PartitionCourse Course(PartitionName partition, IEnumerable<PartitionState> states, LoadBuckets buckets)
+    private static PartitionCourse Course(PartitionName partition, ClusterLanes lanes, LoadBuckets buckets)
     {
         var own = buckets.Of(partition.ToString());
         var lost = own?.Lost.Sum() ?? 0;
         return new PartitionCourse(
             partition.ToString(),
-            partition.Replicas ?? [],
-            [.. states.Select(state => new CopyChange(FaultBands.Milliseconds(state.At), state.Leader, [.. state.InSync.Order()]))],
+            lanes.Copies(partition),
             buckets.StalledOf(partition.ToString()),
             own?.Acked.Sum() ?? 0,
             lost,

@@ -9,9 +9,6 @@ internal static class StoryLines
 {
     private const int Most = 14;
 
-    // What lies so close together is told as one.
-    private const long AtOnce = 150;
-
     // The end of a step without an undo is only told if the step took longer.
     private const long LongStep = 2000;
 
@@ -23,7 +20,7 @@ internal static class StoryLines
         foreach (var (at, text, isStep) in steps.Concat(observations).OrderBy(line => line.At))
         {
             // A step begins a line, so that it keeps its own time.
-            if (!isStep && told.Count > 0 && at - told[^1].At < AtOnce)
+            if (!isStep && told.Count > 0 && Shown(at) == Shown(told[^1].At))
             {
                 told[^1] = (told[^1].At, $"{told[^1].Text}. {text}");
             }
@@ -42,6 +39,13 @@ internal static class StoryLines
         return [.. told.Take(Most - 2), omitted, told[^1]];
     }
 
+    private static string Shown(long at) => Durations.Tenths(TimeSpan.FromMilliseconds(at));
+
+    // A leader's epoch may be seen a poll later than its election.
+    private static IEnumerable<LeaderChange> Successions(IReadOnlyList<LeaderChange> lane, long since) =>
+        lane.Where((change, index) =>
+            change.At > since && change.Node is not null && change.Node != lane.ElementAtOrDefault(index - 1)?.Node);
+
     private static IEnumerable<(long At, string Text)> Steps(PageData data, Trial trial)
     {
         var history = trial.History;
@@ -51,21 +55,26 @@ internal static class StoryLines
             var kind = FaultKind.Of(fault.Fault);
             if (kind.Undo is null && fault.IsOver && fault.To - fault.From > LongStep)
             {
-                yield return (fault.To, $"{fault.Label}: the {kind.Noun} is done");
+                yield return (fault.To, $"{fault.Label} the {kind.Noun} is done");
             }
         }
 
         // The starts within a rolling restart are not steps of their own.
-        var undos = trial.Faults.Actions.Where(action => action.OfStep.IsUndo && action.Effects.Count > 0);
+        var undos = trial.Faults.Actions.Where(action => (action.OfStep.IsUndo || action.Step < 0) && action.Effects.Count > 0);
         foreach (var undo in undos.Select(action => action.Request))
         {
             var (label, deed) = FaultBands.Describe(trial.Scenario.Topology, undo);
             yield return (FaultBands.Milliseconds(undo.At), $"{label} {deed}");
         }
 
+        foreach (var undo in history.Of<ServiceFault>().Where(fault => fault.Fault.IsUndo()))
+        {
+            yield return (FaultBands.Milliseconds(undo.At), $"{undo.Instance} {FaultKind.Of(undo.Fault).Done}");
+        }
+
         foreach (var round in LeaderReturns.Of(trial).Rounds(Timeline.Of(trial).Partitions))
         {
-            yield return (FaultBands.Milliseconds(round[0].Began), ReturnWords.Sentence(round, trial).TrimEnd('.'));
+            yield return (FaultBands.Milliseconds(round[^1].Began), ReturnWords.Sentence(round, trial).TrimEnd('.'));
         }
 
         foreach (var change in history.Of<RateChanged>())
@@ -88,14 +97,19 @@ internal static class StoryLines
             yield return line;
         }
 
-        foreach (var change in data.Quorum.Where(change => change.At > first))
+        foreach (var change in Successions(data.Quorum, first))
         {
             yield return (change.At, $"{change.Node} leads the quorum");
         }
 
-        foreach (var change in data.Controller.Where(change => change.At > first && change.Node is not null))
+        foreach (var change in Successions(data.Controller, first))
         {
             yield return (change.At, $"{change.Node} is the controller");
+        }
+
+        foreach (var exit in new NodeHappenings(trial, new(default, new([], []), null)).Exits())
+        {
+            yield return (FaultBands.Milliseconds(exit.At), exit.Text);
         }
 
         if (trial.History.Began(Phase.FinalRead) is not null)

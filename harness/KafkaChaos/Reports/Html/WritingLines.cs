@@ -17,8 +17,9 @@ internal static class WritingLines
         foreach (var (index, (stop, hasBursts)) in stops.Index())
         {
             // The last acknowledgement may come a moment before the fault that ends them.
-            var cause = data.Faults.FirstOrDefault(fault => fault.From >= stop.From && fault.From - stop.From < LeastOutage / 2);
-            yield return (cause?.From ?? stop.From, hasBursts ? "Writing stops, except for short bursts" : "Writing stops");
+            var cause = data.Faults.FirstOrDefault(fault => Math.Abs(fault.From - stop.From) < LeastOutage / 2);
+            var stopped = Math.Max(stop.From, cause?.From ?? 0);
+            yield return (stopped, hasBursts ? "Writing stops, except for short bursts" : "Writing stops");
             if (stop.IsOpen)
             {
                 yield break;
@@ -26,7 +27,8 @@ internal static class WritingLines
 
             // Other producers and partitions may wait much longer than the first, even until all writing stops again.
             var during = pauses.FindAll(pause => pause.From < stop.To && pause.To > stop.From);
-            var allBack = during.Append(stop).Max(pause => pause.To);
+            var last = during.Append(stop).MaxBy(pause => pause.To)!;
+            var allBack = last.To;
             var stopsAgain = index + 1 < stops.Count && stops[index + 1].Stop.From <= allBack;
             var isAllBack = !stopsAgain && !during.Exists(pause => pause.IsOpen);
             if (!isAllBack || allBack - stop.To > LeastOutage)
@@ -34,7 +36,7 @@ internal static class WritingLines
                 yield return (stop.To, $"Some writing is back after {Seconds(stop.To - stop.From)}");
             }
 
-            impairedSince ??= stop.From;
+            impairedSince ??= Math.Min(stop.From, last.From);
             if (isAllBack)
             {
                 yield return (allBack, $"All writing is back after {Seconds(allBack - impairedSince.Value)}");

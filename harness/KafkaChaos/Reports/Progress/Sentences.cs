@@ -69,9 +69,13 @@ internal sealed class Sentences(NotableChange story)
     private string OfPhase(Phase phase)
     {
         var topology = story.Scenario.Topology.AtLaunch;
+        var members = Plurals.Count(topology.Members.Count(), topology.IsKRaft ? "controller" : "ZooKeeper node");
+        var brokers = Plurals.Count(topology.Brokers.Count(), "broker");
+        var zones = topology.Zones.Select(zone => zone.Name).Intersect(topology.Nodes.Select(node => node.Zone)).ToList();
         var detail = phase switch
         {
-            Phase.StartingCluster => $": {Plurals.Count(topology.Members.Count(), topology.IsKRaft ? "controller" : "ZooKeeper node")}, {Plurals.Count(topology.Brokers.Count(), "broker")} in {Plurals.Noun(topology.Zones.Count, "zone")} {string.Join(", ", topology.Zones.Select(zone => zone.Name))}",
+            Phase.StartingCluster =>
+                $": {members}, {brokers} in {Plurals.Noun(zones.Count, "zone")} {string.Join(", ", zones)}",
             Phase.WarmingUp when story.Scenario.Load is not null => " until every producer has written to each of its partitions",
             Phase.Load when story.Scenario.Load is { } load && double.IsInfinity(load.Rate) => ": as fast as possible",
             Phase.Load when story.Scenario.Load is { } load => FormattableString.Invariant($": {load.Rate:0.##} records per second"),

@@ -16,11 +16,11 @@ public sealed class LiveBoardTests
 
     [TestCase(AAndB, "site east", "power-off", "Lost, Stops, Newest lost")]
     [TestCase(AAndB, "site east", "kill", "Lost, Stops, None lost")]
-    [TestCase(AAndB, "kafka-a-1", "power-off", "Survives, Pauses about 10 s (≤ 76 s), None lost")]
+    [TestCase(AAndB, "kafka-a-1", "power-off", "Survives, Pauses about 10 s, None lost")]
     [TestCase(AAndC, "site east", "power-off", "Lost, Stops, May be lost")]
     [TestCase(AAndC, "site west", "power-off", "Survives, Stops, May be lost")]
     [TestCase(AAndC, "site east", "isolate", "Out of reach, Stops, None lost")]
-    [TestCase(ThreeSites, "site east", "power-off", "Survives, Pauses about 14 s (≤ 82 s), None lost")]
+    [TestCase(ThreeSites, "site east", "power-off", "Survives, Pauses about 14 s, None lost")]
     public async Task Prediction_HealthyCluster_IsThatOfPlan(string topology, string target, string key, string expected)
     {
         await using var cluster = new FakeLiveCluster(topology);
@@ -180,14 +180,14 @@ public sealed class LiveBoardTests
         Assert.That(gaps.Describe(TimeSpan.FromSeconds(now)).Text, Is.EqualTo(expected));
     }
 
-    [TestCase(null, 5, "inconclusive: Paused, ≤ 15 s left")]
+    [TestCase(null, 5, "inconclusive: Paused, usually 8 s")]
     [TestCase(null, 21, "failed: Stopped")]
     [TestCase(14, 15, "passed: Paused for 14 s")]
     [TestCase(25, 26, "inconclusive: Paused for 25 s")]
     [TestCase(25, 30, "failed: Stopped")]
-    public void WriteGaps_PredictedFailover_CountsDown(int? written, int now, string expected)
+    public void WriteGaps_PredictedFailover_TurnsRedAfterTheWorstCase(int? written, int now, string expected)
     {
-        var gaps = new WriteGaps(TimeSpan.Zero, lanes: 1, pause: TimeSpan.FromSeconds(20));
+        var gaps = new WriteGaps(TimeSpan.Zero, lanes: 1, pause: TimeSpan.FromSeconds(20), usual: TimeSpan.FromSeconds(8));
         gaps.AddWrite(0, TimeSpan.FromSeconds(written ?? 0));
 
         var words = gaps.Describe(TimeSpan.FromSeconds(now));
@@ -243,7 +243,8 @@ public sealed class LiveBoardTests
 
         string[] expected =
         [
-            "the cluster was ready", "step 1 killed zone a", "kafka-c-1 became the leader of orders/0", "step 2 started zone a",
+            "the cluster was ready", "step 1 killed zone a", "kafka-a-1 left the ISR of orders/0",
+            "kafka-c-1 became the leader of orders/0", "step 2 started zone a",
             "zookeeper-c-1 became the quorum's leader", "kafka-a-1 joined the ISR of orders/0",
         ];
         Assert.That((await ViewAsync(cluster, "zone a")).Timeline.Select(line => line.Text).Reverse(), Is.EqualTo(expected));

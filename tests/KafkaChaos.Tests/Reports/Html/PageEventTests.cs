@@ -26,6 +26,17 @@ public sealed class PageEventTests
     }
 
     [Test]
+    public async Task Page_FilesAreDamagedDuringAPowerLoss_KeepsBothFaultsApart()
+    {
+        var trial = await TrialOfAsync("replays/hall-comes-back");
+
+        Assert.That(RunData.Of(trial).Faults.Select(fault => fault.To / 1000), Is.EqualTo((long[])[30, 61]));
+        Assert.That(
+            EventsOf(trial),
+            Does.Contain("Writing stops\nSite basement has damaged files").And.Contain("All writing is back after 45.4 s"));
+    }
+
+    [Test]
     public void Fault_JustBeforeATenthIsRoundedUp_HasTheTerminalsTime() =>
         Assert.That(Html.Moment(FaultBands.Milliseconds(S(21.8496))), Does.Contain(">21.8<"));
 

@@ -29,7 +29,7 @@ public sealed class RunPageInBrowserTests
     }
 
     [TestCase("power", "no power")]
-    [TestCase("isolation", "isolated")]
+    [TestCase("isolation", "isolated, controller")]
     [TestCase("slow", "slow network, controller")]
     [TestCase("full", "disk full, controller")]
     [TestCase("upgrade", "up, controller, 3.9.2")]
@@ -98,6 +98,22 @@ public sealed class RunPageInBrowserTests
         Assert.That(
             (await TextsAsync(page, "#moment")).Single(),
             Does.StartWith("Since 21.6 s: The whole cluster has a stalled disk\n").And.EndWith("kafka-b-1 was killed"));
+    }
+
+    [Test]
+    public async Task Axis_OfAFailedService_BeginsWithItAndFoldsTheQuorum()
+    {
+        await using var page = await OpenStoredAsync("../Services/rare-commits");
+
+        var names = await TextsAsync(page, "#rows > .row .label span:first-child");
+        Assert.That(names.Skip(2).Take(2), Is.EqualTo((string[])["Inputs", "Lost"]));
+        Assert.That(names, Does.Contain("Committed").And.None.StartsWith("zookeeper"));
+        Assert.That(
+            await TextsAsync(page, "#rows .bar text"),
+            Does.Contain("killed").And.Contain("clients can't reach the leader").And.Not.Contain("no leader"));
+        Assert.That(await TextsAsync(page, "#story span"), Has.One.EndsWith("was killed").And.One.EndsWith("was started again"));
+        Assert.That(await page.AskAsync<string>("document.body.innerText"), Does.Not.Contain("znode").And.Not.Contain("You can"));
+        Assert.That(await page.ProblemsAsync(), Is.Empty);
     }
 
     [Test]

@@ -131,6 +131,24 @@ internal sealed class QuorumOutcome
         ? [.. Timeline.Of(trial).Strikes.Select(loss => new QuorumOutcome(trial, loss))]
         : [];
 
+    /// <summary>When the undo was requested that freed a majority of the voters which then accepted a write.</summary>
+    /// <remarks>With overlapping faults, a voter may need several undos, and the last undo may be of one that was not needed.</remarks>
+    public TimeSpan UndoBehind(TimeSpan accepted)
+    {
+        var topology = _timeline.Modes.TopologyAt(accepted);
+        var voters = topology.Members.Select(voter => voter.Name).ToList();
+        var undos = Disruptions.Undos(_trial).Where(undo => undo.Requested <= accepted).ToList();
+        var candidates = UndosOnVoters.Where(undone => undone > Loss.QuorumUndone && undone <= accepted)
+            .Prepend(Loss.QuorumUndone)
+            .OfType<TimeSpan>()
+            .ToList();
+        return candidates.FirstOrDefault(FreedMajority, candidates[^1]);
+
+        bool FreedMajority(TimeSpan undone) => Planning.Quorum.Survives(topology, voters.FindAll(voter =>
+            _timeline.Roles.LastOrDefault(role => role.Node == voter && role.Since <= accepted)?.Mode == MemberMode.Silent
+            || undos.Exists(undo => undo.Requested > undone && undo.Nodes.Contains(voter))));
+    }
+
     /// <summary>Whether a write was accepted that owes nothing to an undo that somebody had to ask for.</summary>
     public bool AcceptedUnaided(ProbeWrites writes) =>
         writes.AcceptedBeforeUndo || (writes.FirstAccepted is not null && (ReturnsByItself(Decisive) || !HitsVoter(Decisive)));

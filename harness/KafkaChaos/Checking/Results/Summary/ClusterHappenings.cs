@@ -6,22 +6,13 @@ namespace KafkaChaos.Checking;
 /// <summary>How the cluster and its clients responded, for a timeline: leaders, the ISR, the quorum, and the stall's end.</summary>
 internal sealed class ClusterHappenings(Trial trial, Focus focus)
 {
-    // Partitions that change this close together do so for one reason.
-    private static readonly TimeSpan Together = TimeSpan.FromSeconds(3);
+    // A poll may see a change this much later than a client.
+    private static readonly TimeSpan PollDelay = TimeSpan.FromSeconds(3);
 
     private readonly Timeline _timeline = Timeline.Of(trial);
 
-    private enum Turn
-    {
-        NewLeader,
-        LeaderAgain,
-        NoLeader,
-        LeftIsr,
-        JoinedIsr,
-    }
-
     /// <summary>From the first fault until a poll can have seen what ended the damage.</summary>
-    private Span Window => new(_timeline.FirstFault ?? focus.Span.From, Span.Earlier(focus.Span.To + Together, _timeline.Ended));
+    private Span Window => new(_timeline.FirstFault ?? focus.Span.From, Span.Earlier(focus.Span.To + PollDelay, _timeline.Ended));
 
     private IEnumerable<PartitionName> Partitions => _timeline.Partitions.Concat(_timeline.InternalPartitions.Where(IsInFocus));
 
@@ -32,24 +23,16 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
 
     private IEnumerable<Happening> OfPartitions()
     {
-        foreach (var alike in Partitions.SelectMany(ChangesOf).GroupBy(change => change.Turn))
-        {
-            var changes = alike.OrderBy(change => change.At).ToList();
-            while (changes is [var first, ..])
-            {
-                var together = changes.TakeWhile(change => change.At - first.At <= Together).ToList();
-                changes.RemoveRange(0, together.Count);
-                yield return Describe(together);
-            }
-        }
+        var barriers = trial.Faults.Actions.Select(action => action.Requested).Concat(OfStall().Select(ending => ending.At));
+        return new PartitionChanges(trial, Window).Merged(Partitions, [.. barriers]).Select(Describe);
     }
 
     private IEnumerable<Happening> OfReturns() => LeaderReturns.Of(trial).Rounds(Partitions)
-        .Select(round => new Happening(round[0].Began, ReturnWords.Clause(round, trial), RelevanceOf(round)));
+        .Select(round => new Happening(round[^1].Began, ReturnWords.Clause(round, trial), RelevanceOf(round)));
 
     private Relevance RelevanceOf(IReadOnlyList<LeaderReturn> round)
     {
-        var isAtOnset = (round[0].State.At - focus.Span.From).Duration() <= Together;
+        var isAtOnset = (round[0].State.At - focus.Span.From).Duration() <= PollDelay;
         if (isAtOnset || (round[0].Election is { } election && focus.Trail.Steps.Contains(election.Step)))
         {
             return Relevance.Cause;
@@ -60,65 +43,41 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
 
     private bool IsInFocus(PartitionName partition) => $"{partition}" == focus.Trail.Partition;
 
-    private IEnumerable<Change> ChangesOf(PartitionName partition)
-    {
-        var before = _timeline.StateAt(partition, Window.From);
-        var lastLeader = before?.Leader;
-        foreach (var state in _timeline.StatesAfter(partition, Window.From).TakeWhile(state => state.At <= Window.To))
-        {
-            var isReturn = LeaderReturns.Of(trial).Find(state) is not null;
-            foreach (var (turn, broker) in before is null || isReturn ? [] : TurnsBetween(before, state, lastLeader))
-            {
-                yield return new(state.At, turn, _timeline.NameOf(broker), partition);
-            }
-
-            (before, lastLeader) = (state, state.Leader >= 0 ? state.Leader : lastLeader);
-        }
-    }
-
-    private static IEnumerable<(Turn Turn, int Broker)> TurnsBetween(PartitionState before, PartitionState after, int? lastLeader)
-    {
-        if (after.Leader == before.Leader)
-        {
-            return before.InSync.Except(after.InSync).Select(broker => (Turn.LeftIsr, broker))
-                .Concat(after.InSync.Except(before.InSync).Select(broker => (Turn.JoinedIsr, broker)));
-        }
-
-        return after.Leader < 0
-            ? [(Turn.NoLeader, before.Leader)]
-            : [(after.Leader == lastLeader ? Turn.LeaderAgain : Turn.NewLeader, after.Leader)];
-    }
-
-    private Happening Describe(List<Change> changes)
+    private Happening Describe(List<PartitionChange> changes)
     {
         var brokers = LimitText.NamedOrCounted(changes.Select(change => change.Broker), "broker");
         var count = changes.DistinctBy(change => change.Partition).Count();
         var partitions = count == 1 ? $"{changes[0].Partition}" : Plurals.Count(count, "partition");
         var text = changes[0].Turn switch
         {
-            Turn.NewLeader when changes.Count == 1 => $"{brokers} became the leader of {partitions}",
-            Turn.NewLeader => $"{brokers} took over {partitions}",
-            Turn.LeaderAgain => $"{brokers} led {partitions} again",
-            Turn.NoLeader => $"{partitions} had no leader",
-            Turn.LeftIsr => $"{brokers} left the ISR of {partitions}",
+            PartitionTurn.NewLeader when changes.Count == 1 => $"{brokers} became the leader of {partitions}",
+            PartitionTurn.NewLeader => $"{brokers} took over {partitions}",
+            PartitionTurn.PreferredLeader => $"{brokers} took over {partitions} by a preferred election",
+            PartitionTurn.DeadLeader => $"{partitions} went to {brokers}, which no longer ran",
+            PartitionTurn.LeaderAgain => $"{brokers} led {partitions} again",
+            PartitionTurn.NoLeader => $"{partitions} had no leader",
+            PartitionTurn.LeftIsr => $"{brokers} left the ISR of {partitions}",
             _ => $"{brokers} joined the ISR of {partitions}",
         };
-        return new(changes[0].At, text, RelevanceOf(changes));
+        return new(changes[^1].At, text, RelevanceOf(changes));
     }
 
-    private Relevance RelevanceOf(List<Change> changes)
+    private Relevance RelevanceOf(List<PartitionChange> changes)
     {
         var isOnTheWay = changes.Exists(change => focus.Trail.Nodes.Contains(change.Broker));
-        var isInFocus = changes.Exists(change => IsInFocus(change.Partition));
-        return changes[0].Turn switch
+        var turn = changes[0].Turn == PartitionTurn.PreferredLeader ? PartitionTurn.NewLeader : changes[0].Turn;
+
+        // That a leader has left the ISR adds little to the line about its successor.
+        var isInFocus = changes.Exists(change => IsInFocus(change.Partition) && !(change.IsElection && turn == PartitionTurn.LeftIsr));
+        return turn switch
         {
             // The leader is why a fault on this broker mattered, unless another partition is the one that is told.
-            Turn.NewLeader when !isInFocus && focus.Trail.Partition is not null && !focus.IsPass => Relevance.Detail,
-            Turn.NewLeader when isOnTheWay && changes[0].At < focus.Span.Middle && !focus.IsPass => Relevance.Context,
-            Turn.LeftIsr when isInFocus && !isOnTheWay && changes[0].At < focus.Trail.LostAt?.From => Relevance.Context,
-            Turn.LeaderAgain when isOnTheWay && focus.Trail.LostAt is not null => Relevance.Effect,
-            Turn.NewLeader when isInFocus || isOnTheWay || focus.IsPass => Relevance.Effect,
-            Turn.LeftIsr when isInFocus && isOnTheWay && !focus.IsPass => Relevance.Effect,
+            PartitionTurn.NewLeader when !isInFocus && focus.Trail.Partition is not null && !focus.IsPass => Relevance.Detail,
+            PartitionTurn.NewLeader when isOnTheWay && changes[0].At < focus.Span.Middle && !focus.IsPass => Relevance.Context,
+            PartitionTurn.LeftIsr when isInFocus && !isOnTheWay && changes[0].At < focus.Trail.LostAt?.From => Relevance.Context,
+            PartitionTurn.LeaderAgain when isOnTheWay && focus.Trail.LostAt is not null => Relevance.Effect,
+            PartitionTurn.NewLeader when isInFocus || isOnTheWay || focus.IsPass => Relevance.Effect,
+            PartitionTurn.LeftIsr when isInFocus && isOnTheWay && !focus.IsPass => Relevance.Effect,
             _ => isInFocus && !focus.IsPass ? Relevance.Detail : Relevance.Background,
         };
     }
@@ -168,6 +127,4 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
         };
         return [new(stall.Span.To, text, Relevance.Ending)];
     }
-
-    private sealed record Change(TimeSpan At, Turn Turn, string Broker, PartitionName Partition);
 }

@@ -13,23 +13,23 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
     // Any failover logs an error a few times.
     private const int Insistent = 10;
 
+    // Docker needs up to this long for a start that is requested at the exit.
+    private static readonly TimeSpan AtOnce = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PromptRestart = TimeSpan.FromSeconds(10);
 
     private readonly Timeline _timeline = Timeline.Of(trial);
 
-    public IEnumerable<Happening> All()
-    {
-        var exits = _timeline.Exits
-            .Where(exit => exit.At >= _timeline.Warming && !UnplannedExits.WasEndedByStep(trial, _timeline, exit))
-            .ToList();
-        return
-        [
-            .. exits.GroupBy(exit => (ErrorName(exit), StepBehind(exit))).SelectMany(alike => OfExits([.. alike])),
-            .. focus.IsPass ? [] : Errors(exits.ConvertAll(exit => exit.Node)),
-            .. ServiceExits(),
-            .. HeldStarts(),
-        ];
-    }
+    private List<NodeProcess> OwnExits => field ??=
+        [.. _timeline.Exits.Where(exit => exit.At >= _timeline.Warming && !UnplannedExits.WasEndedByStep(trial, _timeline, exit))];
+
+    public IEnumerable<Happening> All() =>
+        [.. Exits(), .. focus.IsPass ? [] : Errors(OwnExits.ConvertAll(exit => exit.Node)), .. HeldStarts()];
+
+    /// <summary>The exits of nodes and of a service that no step asked for.</summary>
+    public IEnumerable<Happening> Exits() => OwnExits
+        .GroupBy(exit => (ErrorName(exit) ?? exit.Detail, StepBehind(exit)))
+        .SelectMany(alike => OfExits([.. alike]))
+        .Concat(ServiceExits());
 
     // Nodes that two steps ended with the same error did not exit together.
     private int? StepBehind(NodeProcess exit) =>
@@ -46,31 +46,63 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
 
     private static string Times(int count) => count == 1 ? "" : $" {Plurals.Count(count, "time")}";
 
-    private IEnumerable<Happening> OfExits(List<NodeProcess> exits)
+    // A line has the time of its first event, so it must say how far it looks ahead.
+    private static string By(TimeSpan first, TimeSpan last) =>
+        Durations.Tenths(first) == Durations.Tenths(last) ? "" : $" by {Durations.Tenths(last)}";
+
+    private List<Happening> OfExits(List<NodeProcess> exits)
     {
-        var nodes = exits.Select(exit => exit.Node).Distinct().ToList();
-        var names = NodeNames.Of(trial.Scenario.Topology, nodes);
-        var times = exits.Count > nodes.Count ? Times(exits.Count) : "";
-        var why = CommonError(exits) is { } error ? $": {Quote(error)}" : $" ({exits[0].Detail})";
-        var relevance = exits[0].At <= focus.Span.To ? Relevance.Cause : Relevance.Context;
-        if (nodes.TrueForAll(node => HasRefused(exits.Last(exit => exit.Node == node))))
+        var (at, firsts) = (exits[0].At, exits.DistinctBy(exit => exit.Node).ToList());
+        var names = NodeNames.Of(trial.Scenario.Topology, firsts.Select(exit => exit.Node));
+        var why = WhyExited(exits, firsts.Count);
+        var relevance = at <= focus.Span.To ? Relevance.Cause : Relevance.Context;
+        if (exits.GroupBy(exit => exit.Node).All(own => HasRefused(own.Last())))
         {
             // A restart is not what brought these nodes back.
             var onFiles = trial.Scenario.Topology.Rehearsal is null ? " on the damaged files" : "";
-            yield return new(exits[0].At, $"{names} refused to start{onFiles}{why}", relevance);
-            yield break;
+            return [new(at, $"{names} refused to start{onFiles}{By(at, firsts[^1].At)}{why}", relevance)];
         }
 
-        var restarted = UnaskedRestart.All(trial).FirstOrDefault(restart => restart.Exits.Intersect(exits).Any())?.At;
-        var isPrompt = restarted - exits[0].At <= PromptRestart;
-        var restartedAtOnce = isPrompt ? $", and KafkaChaos restarted {Plurals.Agree(nodes.Count, "it", "them")}" : "";
-        yield return new(exits[0].At, $"{names} exited{times}{why}{restartedAtOnce}", relevance);
-
-        if (restarted is { } later && !isPrompt)
+        var times = exits.Count > firsts.Count ? Times(exits.Count) : "";
+        var exited = $"{names} exited{times}{By(at, exits[^1].At)}{why}";
+        var restarts = firsts.Select(exit => (Exit: exit, At: UnaskedRestart.RestartAfter(trial, exit)))
+            .Where(restart => restart.At is not null && !_timeline.IsWatched)
+            .ToList();
+        if (restarts.Count == firsts.Count && restarts.Max(restart => restart.At - restart.Exit.At) is { } delay && delay <= PromptRestart)
         {
-            yield return new(later, $"KafkaChaos restarted {names}", Relevance.Detail);
+            var within = delay > AtOnce ? $" within {Durations.Tenths(delay)}" : "";
+            return [new(at, $"{exited}, and KafkaChaos restarted {Plurals.Agree(firsts.Count, "it", "them")}{within}", relevance)];
         }
+
+        return
+        [
+            new(at, exited, relevance),
+            .. restarts.Select(restart => new Happening(restart.At!.Value, $"KafkaChaos restarted {restart.Exit.Node}", Relevance.Detail)),
+        ];
     }
+
+    private string WhyExited(List<NodeProcess> exits, int nodes)
+    {
+        var oldSession = $"{Plurals.Agree(nodes, "its old ZooKeeper session", "their old ZooKeeper sessions")} had not expired";
+        return CommonError(exits) switch
+        {
+            _ when exits.TrueForAll(exit => ExitErrors.MetOldSession(trial, exit)) => $" because {oldSession}",
+            { } error => $": {Quote(error)}",
+
+            // The logs are read only at the end of a run, so the live page has to go by the registrations.
+            _ when exits.TrueForAll(StartedInOldSession) => $", probably because {oldSession}",
+            _ => $" ({exits[0].Detail})",
+        };
+    }
+
+    private bool StartedInOldSession(NodeProcess exit) =>
+        exit is { ExitCode: 1 }
+        && _timeline.Modes.At(exit.At) == MetadataMode.ZooKeeper
+        && _timeline.LeaderAt(exit.At) is not null
+        && trial.Scenario.Topology.Brokers.FirstOrDefault(known => known.Name == exit.Node) is { } broker
+        && UnplannedExits.Starts(trial, exit.Node).LastOrDefault(process => process.At < exit.At) is { } start
+        && _timeline.RegistrationAt(broker.Id, start.At) is { Registered: true }
+        && !_timeline.RegistrationsAfter(broker.Id, start.At).Any(seen => seen.Registered && seen.At <= exit.At);
 
     private bool HasRefused(NodeProcess exit)
     {
@@ -115,7 +147,8 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
         // The count is that of the error's name, which may stand in several messages.
         var isAmidText = loudest.Name is { } name && !loudest.Text.StartsWith(name, StringComparison.Ordinal);
         var quote = Quote(isAmidText ? loudest.Name! : loudest.Text);
-        return new(errors.Min(error => error.At), $"{nodes} logged {quote}{Times(errors.Sum(error => error.Count))}", relevance);
+        var (first, last) = (errors.Min(error => error.At), errors.Max(error => error.Until));
+        return new(first, $"{nodes} logged {quote}{Times(errors.Sum(error => error.Count))}{By(first, last)}", relevance);
     }
 
     private IEnumerable<Happening> ServiceExits() =>
@@ -124,7 +157,8 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
         group exit by exit.Instance into exits
         let why = exits.First().LastLine is { } line ? $": {Quote(line)}" : $" with code {exits.First().ExitCode}"
         let relevance = exits.Last().At < _timeline.Began ? Relevance.Detail : Relevance.Cause
-        select new Happening(exits.First().At, $"{exits.Key} exited{Times(exits.Count())}{why}", relevance);
+        let until = By(exits.First().At, exits.Last().At)
+        select new Happening(exits.First().At, $"{exits.Key} exited{Times(exits.Count())}{until}{why}", relevance);
 
     // Several starts are told as one if the node was not ready in between.
     private IEnumerable<Happening> HeldStarts() =>

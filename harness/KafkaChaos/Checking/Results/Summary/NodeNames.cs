@@ -13,7 +13,7 @@ internal static class NodeNames
     {
         var nodes = names.Distinct().ToList();
         var known = topology.Nodes.Where(node => nodes.Contains(node.Name)).ToList();
-        var members = topology.AtLaunch.Nodes.ToList();
+        var members = (known.Exists(node => node.IsSpare) ? topology : topology.AtLaunch).Nodes.ToList();
         var zones = known.Select(node => node.Zone).Distinct().ToList();
         var fillsZones = nodes.Count > zones.Count
             && members.TrueForAll(node => !zones.Contains(node.Zone) || nodes.Contains(node.Name));

@@ -88,9 +88,17 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
 
     /// <returns>Null unless the step names whole sites.</returns>
     private string? SitesOf(FaultRequested request) =>
-        trial.Scenario.Steps.ElementAtOrDefault(request.Step)?.Target is Target.Domains { Only: null } sites
-            ? $"{Plurals.Noun(sites.Names.Count, "site")} {Names.Some(sites.Names)}"
-            : null;
+        SitesOf(trial.Scenario.Steps.ElementAtOrDefault(request.Step)?.Target, request.Nodes);
+
+    private string? SitesOf(Target? target, IReadOnlyCollection<string> nodes) => target switch
+    {
+        Target.Domains { Only: null } sites => $"{Plurals.Noun(sites.Names.Count, "site")} {Names.Some(sites.Names)}",
+        Target.SameAs same when RequestOf(same.Step) is { } earlier && earlier.Nodes.Count == nodes.Count => SitesOf(earlier),
+        _ => null,
+    };
+
+    private FaultRequested? RequestOf(string step) =>
+        Requests.FirstOrDefault(request => trial.Scenario.Steps.ElementAtOrDefault(request.Step)?.Name == step);
 
     private string Deed(FaultRequested request) => $"{FaultKind.Of(request.Fault).Did} {NodesOf(request)}";
 
@@ -100,7 +108,8 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
 
     private string Details(FaultRequested request) => (request, OptionsOf(request)) switch
     {
-        ({ Others: { } others }, _) => $" from {NodeNames.Of(Topology, others)}",
+        ({ Others: { } others }, var options) =>
+            $" from {SitesOf((options as FaultOptions.Isolation)?.Others, others) ?? NodeNames.Of(Topology, others)}",
         ({ From: [Peers.Clients] }, _) => " from clients",
         ({ From: [Peers.Nodes] }, _) => " from its peers",
         ({ From: [Peers.ZooKeeper] }, _) => " from the quorum",
@@ -120,8 +129,8 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
     }
 
     private string Toward(FaultRequested request) =>
-        NodeFaults.Of(trial).Ever(request.Nodes[0]).FirstOrDefault(fault => fault.Step == request.Step)?.Toward is { } others
-            ? $" toward {NodeNames.Of(Topology, others)}"
+        NodeFaults.Of(trial).Ever(request.Nodes[0]).FirstOrDefault(fault => fault.Step == request.Step) is { Toward: { } others } slow
+            ? $" toward {SitesOf(slow.Slowness?.Toward, others) ?? NodeNames.Of(Topology, others)}"
             : "";
 
     private Relevance RelevanceOf(FaultRequested request)

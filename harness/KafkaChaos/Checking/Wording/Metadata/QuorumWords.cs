@@ -163,10 +163,5 @@ internal sealed class QuorumWords(QuorumFact fact, Trial trial)
     // The writes count from this fault, but an earlier one may have stopped them.
     private TimeSpan SinceDecisive(TimeSpan time) => _decisive == _loss ? time : _writes.From + time - _decisive.QuorumLost();
 
-    // With overlapping faults, the quorum may have needed the undo of each.
-    private TimeSpan SinceUndo()
-    {
-        var accepted = _writes.FirstAccepted!.At;
-        return accepted - _outcome.UndosOnVoters.Where(undone => undone <= accepted).Append(_loss.QuorumUndone).Max()!.Value;
-    }
+    private TimeSpan SinceUndo() => _writes.FirstAccepted!.At - _outcome.UndoBehind(_writes.FirstAccepted.At);
 }

@@ -20,25 +20,27 @@ const KEY = [
   ['up calm copy', 'up, in sync'], ['leads', 'leader or controller'], ['starting', 'starting'], ['idle', 'does not serve'],
   ['slow full held', 'network or disk impaired'], ['cut', 'isolated'], ['frozen', 'frozen'], ['dead damaged', 'down'],
   ['dark', 'no power'], ['gone', 'outage'], ['some', 'some partitions stall'], ['kept', 'records'], ['missing', 'lost later'],
-  ['open', 'not committed'], ['late', 'delay'], ['half', 'median'], ['most', '99th percentile'], ['band', 'fault, from its step to its undo'],
+  ['open', 'not committed'], ['odd', 'inputs with trouble'],
+  ['late', 'delay'], ['half', 'median'], ['most', '99th percentile'], ['band', 'fault, from its step to its undo'],
 ];
 const DOWN = ['dark', 'dead', 'damaged', 'frozen', 'cut'];
 
 const nodes = data.sites.flatMap(site => site.zones.flatMap(zone => zone.nodes));
-const brokers = Object.fromEntries(nodes.filter(node => node.kind === 'broker' || node.kind === 'combined').map(node => [node.id, node.name]));
 const latest = (changes, t) => changes.findLast(change => change.at <= t);
 const stateAt = (name, t) => latest(data.states[name] ?? [], t)?.state ?? 'off';
-const lives = state => !['off', 'starting', ...DOWN].includes(state);
-// A registration outlives the node that made it: nobody leads meanwhile.
-const leads = (changes, t) => { const name = latest(changes, t)?.node; return name && lives(stateAt(name, t)) ? name : null; };
+const wordsOf = change => change?.text ?? STATE[change?.state ?? 'off'];
+const isWell = state => !['off', 'starting', ...DOWN].includes(state);
+const leads = (changes, t) => latest(changes, t)?.node;
 const within = (stretches, t) => stretches.find(one => one.from <= t && t < one.to);
 
 // The part of the run that is shown, and the time under the cursor.
-const whole = [0, data.end], load = [Math.max(0, data.load.from - 1000), Math.min(data.end, data.load.to + 1000)];
+const whole = [0, data.end];
+const load = [Math.max(0, (data.service?.inputs ?? data.load).from - 1000), Math.min(data.end, data.load.to + 1000)];
 let [from, to] = load, now = 0;
 const place = t => (100 * (t - from) / (to - from)).toFixed(3) + '%';
 const wide = (a, b) => 100 * (b - a) / (to - from) + '%';
 const rows = [];
+let rowParent = $('rows');
 
 /** What holds from one change to the next. */
 const stretches = changes => changes.map((change, i) => ({ ...change, from: change.at, to: changes[i + 1]?.at ?? data.end }));
@@ -54,10 +56,10 @@ function bar(track, begin, end, kind, text, about = text) {
 /** One row: its name, what it says at the time under the cursor, and how it is drawn. */
 function row(name, paint, value, kind = '') {
   const said = make('span', { className: 'value' }), track = make('div', { className: 'track' });
-  $('rows').append(make('div', { className: 'row ' + kind }, make('div', { className: 'label' }, make('span', { textContent: name }), said), track));
+  rowParent.append(make('div', { className: 'row ' + kind }, make('div', { className: 'label' }, make('span', { textContent: name, title: name }), said), track));
   rows.push({ said, value, paint() { const picture = draw('svg', { 'aria-hidden': true }); track.replaceChildren(picture); paint(picture, track); } });
 }
-const heading = text => $('rows').append(make('div', { className: 'row head' }, make('h3', { className: 'label', textContent: text })));
+const heading = text => rowParent.append(make('div', { className: 'row head' }, make('h3', { className: 'label', textContent: text })));
 
 /** A site that was not named is its zone. */
 const titleOf = site => site.zones.length === 1 && site.zones[0].name === site.name ? `Zone ${site.name}` : `${/^site/i.test(site.name) ? '' : 'Site '}${site.name}, zone${site.zones.length > 1 ? 's' : ''} ${site.zones.map(zone => zone.name).join(', ')}`;
@@ -66,33 +68,89 @@ const titleOf = site => site.zones.length === 1 && site.zones[0].name === site.n
 const ledBy = node => node.kind === 'broker' ? data.controller : data.quorum;
 const roleAt = (node, t) => leads(ledBy(node), t) === node.name ? (node.kind === 'broker' ? 'controller' : 'leads') : null;
 
-function nodeRow(node) {
-  row(node.name, track => {
-    for (const one of stretches(data.states[node.name] ?? [])) bar(track, one.from, one.to, one.state, one.state === 'up' ? one.version : STATE[one.state]);
-    for (const one of stretches(ledBy(node)).filter(one => one.node === node.name)) {
-      const a = Math.max(one.from, from), b = Math.min(one.to, to, ...data.states[node.name].filter(change => change.at > one.from && !lives(change.state)).map(change => change.at));
-      if (b > a) track.append(draw('rect', { class: 'leads', x: place(a), width: wide(a, b), y: 14, height: 4 }));
-    }
-  }, t => [roleAt(node, t) ?? STATE[stateAt(node.name, t)], !lives(stateAt(node.name, t))]);
+function stateBars(track, changes) {
+  for (const one of stretches(changes)) bar(track, one.from, one.to, one.state, one.state === 'up' ? one.text ?? one.version : wordsOf(one));
 }
 
-/** In-sync sets stand in the metadata; who of them is alive does not, so both are laid together. */
-function copiesAt(partition, t) {
-  const { leader, inSync } = latest(partition.states, t) ?? { leader: -1, inSync: [] };
-  const alive = partition.replicas.filter(id => inSync.includes(id) && lives(stateAt(brokers[id], t)));
-  return { leader: alive.includes(leader) ? leader : null, alive };
+/** A thin line within a row. */
+function stripe(track, stretch, kind, y, height) {
+  const begin = Math.max(stretch.from, from), end = Math.min(stretch.to, to);
+  if (end > begin) track.append(draw('rect', { class: kind, x: place(begin), width: wide(begin, end), y, height }));
 }
-/** A lane a copy, in the order of the sites; the leader's is dark. Where nobody leads, all of the row is. */
+
+function nodeRow(node) {
+  const changes = data.states[node.name];
+  row(node.name, track => {
+    stateBars(track, changes);
+    for (const term of stretches(ledBy(node)).filter(term => term.node === node.name)) stripe(track, term, 'leads', 15, 3);
+  }, t => {
+    const state = stateAt(node.name, t);
+    if (state === 'up') return [roleAt(node, t) ?? STATE.up];
+    return [state === 'cut' ? STATE.cut : wordsOf(latest(changes, t)), !isWell(state)];
+  });
+}
+
+/** A lane a copy, in the order of the brokers' ids; the leader's is dark. Where no process leads, all of the row is. */
 function copies(track, partition) {
-  const order = Object.keys(brokers).map(Number).filter(id => partition.replicas.includes(id)), lane = 18 / order.length;
-  const moments = [...new Set([...partition.states, ...order.flatMap(id => data.states[brokers[id]] ?? [])].map(change => change.at))].filter(t => t >= (partition.states[0]?.at ?? Infinity)).sort((a, b) => a - b);
-  const changes = moments.map(at => ({ at, ...copiesAt(partition, at) })).filter((one, i, all) => i === 0 || one.leader !== all[i - 1].leader || String(one.alive) !== String(all[i - 1].alive));
-  for (const one of stretches(changes)) {
-    if (one.leader === null) { bar(track, one.from, one.to, 'gone', one.alive.length ? 'no leader' : 'none alive'); continue; }
-    if (one.to <= from || one.from >= to) continue;
-    const x = place(Math.max(one.from, from)), width = wide(Math.max(one.from, from), Math.min(one.to, to));
-    order.forEach((id, i) => { if (one.alive.includes(id)) track.append(draw('rect', { class: id === one.leader ? 'leads' : 'copy', x, width, y: i * lane, height: lane - 1 })); });
+  const order = [...new Set(partition.states.flatMap(state => state.inSync))].sort((a, b) => a - b), lane = 18 / order.length;
+  for (const one of stretches(partition.states).filter(state => !state.outage)) {
+    for (const id of one.inSync) stripe(track, one, id === one.leader ? 'leads' : 'copy', order.indexOf(id) * lane, lane - 1);
   }
+  const trouble = state => state?.outage ?? state?.cut;
+  const troubles = stretches(partition.states.filter((state, i, all) => trouble(state) !== trouble(all[i - 1])));
+  for (const one of troubles.filter(trouble)) bar(track, one.from, one.to, one.outage ? 'gone' : 'cut sheer', trouble(one));
+}
+
+function serviceRows({ name, instances, inputs }) {
+  heading(`Service ${name}${inputs ? ', and its inputs by when they were sent' : ''}`);
+  for (const { name, states } of instances) {
+    row(name, track => stateBars(track, states), t => [wordsOf(latest(states, t)), latest(states, t)?.state !== 'up']);
+  }
+  if (!inputs) return;
+  const valueAt = (values, t) => values[bucket(t, inputs)];
+  const rate = values => t => [valueAt(values, t) == null ? '' : `${count(valueAt(values, t) * 1000 / inputs.width)} per second`];
+  // A single input is still a visible bar.
+  const counts = (values, kind, scale) => track =>
+    track.append(canvas(18, bars(values, 18, n => Math.max(4, 18 * Math.min(1, n / 1.3 / scale)), kind, inputs)));
+  row('Inputs', counts(inputs.sent, 'kept', usual(inputs.sent)), rate(inputs.sent));
+  const fates = [
+    ['Lost', inputs.lost, 'missing'], ['In no output', inputs.missing], ['Stuck', inputs.stuck],
+    ['Came twice', inputs.duplicated], ['Not accepted', inputs.refused],
+  ];
+  for (const [fate, values, kind = 'odd'] of fates.filter(([, values]) => values.some(Boolean))) {
+    row(fate, counts(values, kind, usual(inputs.sent)), () => [`${count(values.reduce((sum, n) => sum + n))} in all`, true], 'total');
+  }
+  row('Longest wait', (picture, track) => delays(picture, track, inputs.wait, Math.max(10, ...inputs.wait), inputs),
+    t => [valueAt(inputs.wait, t) == null ? '' : span(valueAt(inputs.wait, t))], 'chart');
+  if (!inputs.committed) return;
+  const committed = inputs.committed.some(Boolean) ? rate(inputs.committed) : () => ['none seen', true];
+  row('Committed', counts(inputs.committed, 'kept', usual(inputs.committed)), committed);
+}
+
+function decidingRows() {
+  const term = leader => `${leader.node}${leader.epoch == null ? '' : `, epoch ${leader.epoch}`}`;
+  if (data.quorum.length) row('Quorum', track => {
+    for (const one of stretches(data.quorum)) {
+      const begin = within(data.withoutQuorum, one.from)?.to ?? one.from;
+      const end = data.withoutQuorum.find(gap => gap.from >= begin && gap.from < one.to)?.from ?? one.to;
+      if (one.node) bar(track, one.from, one.to, 'calm', '', one.node);
+      bar(track, begin, end, one.node ? 'calm' : 'idle', one.node ? term(one) : 'no leader seen');
+    }
+    for (const one of data.withoutQuorum) bar(track, one.from, one.to, 'gone', `no write ${lasting(one)}`, 'no write');
+  }, t => within(data.withoutQuorum, t) ? ['takes no write', true] : [leads(data.quorum, t) ? 'holds' : 'no leader seen']);
+  if (data.controller.length) row('Controller', track => {
+    for (const one of stretches(data.controller)) bar(track, one.from, one.to, one.node ? 'calm' : 'gone', one.node ? term(one) : 'none');
+  }, t => leads(data.controller, t) ? [leads(data.controller, t)] : ['none', true]);
+}
+
+/** A service's team needs the quorum only if a fault has hit it. */
+const voters = nodes.filter(node => node.kind === 'zookeeper' || node.kind === 'controller');
+const foldsQuorum = data.service && !voters.some(node => data.faults.some(fault => fault.nodes.includes(node.name)));
+function foldedRows() {
+  rowParent = make('details', { ontoggle: () => show(from, to) }, make('summary', { textContent: 'Quorum and controller' }));
+  $('rows').append(rowParent);
+  voters.forEach(nodeRow);
+  decidingRows();
 }
 
 /** What was done stands right of its beginning, or left where it has no room there, in the first line that is free. */
@@ -112,10 +170,12 @@ function faults(picture, track) {
 
 function build() {
   row('', faults, () => ['']);
+  if (data.service) serviceRows(data.service);
   const { series } = data, per = n => count(Math.round(n * 1000 / series.width));
   const rateAt = i => series.acked[i] == null ? '' : per(series.acked[i]) + (series.lost[i] ? `, ${series.lost[i] === series.acked[i] ? 'all' : per(series.lost[i])} lost later` : '');
   // A service has a chart of its own, and needs no other load.
-  const loadRow = document.getElementById('service') && !series.acked.some(Boolean) ? () => {} : row;
+  const loadRow = data.service && !series.acked.some(Boolean) ? () => {} : row;
+  if (data.service && loadRow === row) heading('Other producers');
   loadRow('Records per second', acknowledged, t => [rateAt(bucket(t))], 'chart');
   loadRow('Writing', track => {
     for (const partition of data.partitions) for (const one of partition.stalled) bar(track, one.from, one.to, 'some', '', partition.name);
@@ -125,27 +185,18 @@ function build() {
     return within(data.silent, t) ? ['stopped', true] : [some ? `${some} of ${data.partitionCount} partitions stall` : 'goes on'];
   });
   for (const site of data.sites) {
-    const inside = site.zones.flatMap(zone => zone.nodes);
+    const inside = site.zones.flatMap(zone => zone.nodes).filter(node => !(foldsQuorum && voters.includes(node)));
     if (inside.length) heading(titleOf(site));
     inside.forEach(nodeRow);
   }
-  if (data.quorum.length || data.controller.length) heading('Who decides');
-  if (data.quorum.length) row('Quorum', track => {
-    for (const one of stretches(data.quorum)) {
-      const begin = within(data.withoutQuorum, one.from)?.to ?? one.from, end = data.withoutQuorum.find(gap => gap.from >= begin && gap.from < one.to)?.from ?? one.to;
-      bar(track, one.from, one.to, 'calm', '', one.node); bar(track, begin, end, 'calm', `${one.node}${one.epoch == null ? '' : `, epoch ${one.epoch}`}`);
-    }
-    for (const one of data.withoutQuorum) bar(track, one.from, one.to, 'gone', `none ${lasting(one)}`, 'no quorum');
-  }, t => within(data.withoutQuorum, t) ? ['none', true] : ['holds']);
-  if (data.controller.length) row('Controller', track => {
-    const moments = [...data.controller, ...nodes.flatMap(node => data.states[node.name] ?? [])].map(change => change.at).sort((a, b) => a - b);
-    const held = moments.map(at => ({ at, node: leads(data.controller, at), epoch: latest(data.controller, at)?.epoch })).filter((one, i, all) => i === 0 || one.node !== all[i - 1].node);
-    for (const one of stretches(held).slice(Math.max(0, held.findIndex(one => one.node)))) bar(track, one.from, one.to, one.node ? 'calm' : 'gone', one.node ? `${one.node}, epoch ${one.epoch}` : 'none');
-  }, t => leads(data.controller, t) ? [leads(data.controller, t)] : ['none', true]);
-  if (data.partitions.length) heading(`Copies in sync, a lane each; the leader\u2019s stands out${data.partitionCount > data.partitions.length ? ` (${data.partitions.length} of ${data.partitionCount}, the worst first)` : ''}`);
+  if (!foldsQuorum && (data.quorum.length || data.controller.length)) {
+    heading('Who decides');
+    decidingRows();
+  }
+  if (data.partitions.length) heading(`In-sync replicas that run, a lane each; the leader\u2019s stands out${data.partitionCount > data.partitions.length ? ` (${data.partitions.length} of ${data.partitionCount}, the worst first)` : ''}`);
   for (const partition of data.partitions) row(partition.name, track => copies(track, partition), t => {
-    const { alive, leader } = copiesAt(partition, t);
-    return alive.length && leader === null ? ['no leader', true] : [`${alive.length} of ${partition.replicas.length}`, !alive.length];
+    const state = latest(partition.states, t);
+    return state ? [state.outage ?? `${state.inSync.length} of ${state.replicas}`, state.outage] : [''];
   });
   const waitAt = i => series.p50[i] == null ? '' : `half within ${span(series.p50[i])},\n99% within ${span(series.p99[i])}`;
   loadRow('Time to acknowledge', (picture, track) => lines(picture, track, TALL, series.p99, series.p50), t => [waitAt(bucket(t))], series.p99.some(Boolean) ? 'chart' : '');
@@ -169,15 +220,17 @@ function build() {
     const high = n => 18 * Math.min(1, n / 1.3 / usual(partition.ackedAt));
     track.append(canvas(18, bars(partition.ackedAt, 18, high, 'kept'), bars(partition.lostAt, 18, high, 'missing')));
   }, () => [`${count(partition.lost)} of ${count(partition.acked)} in all`, true], 'total');
+  if (foldsQuorum) foldedRows();
+  $('course').style.setProperty('--name', Math.max(0, ...[...nodes, ...data.partitions].map(named => named.name.length)));
 }
 
 /** The median of what is not nothing. */
 const usual = values => { const some = values.filter(Boolean).sort((a, b) => a - b); return some[some.length >> 1] ?? 1; };
-const bucket = t => Math.floor((t - data.series.from) / data.series.width);
+const bucket = (t, series = data.series) => Math.floor((t - series.from) / series.width);
 // Charts are drawn in units of time across and of pixels down, so that each color is one path, however many buckets there are.
 const TALL = 116, LOW = 48;
 const canvas = (tall, ...inside) => draw('svg', { viewBox: `${from} 0 ${to - from} ${tall}`, preserveAspectRatio: 'none', height: tall }, ...inside);
-const bars = (values, tall, high, kind) => draw('path', { class: kind, d: values.map((n, i) => n ? `M${data.series.from + i * data.series.width} ${tall}v-${high(n).toFixed(1)}h${data.series.width * .86}v${high(n).toFixed(1)}z` : '').join('') });
+const bars = (values, tall, high, kind, series = data.series) => draw('path', { class: kind, d: values.map((n, i) => n ? `M${series.from + i * series.width} ${tall}v-${high(n).toFixed(1)}h${series.width * .86}v${high(n).toFixed(1)}z` : '').join('') });
 const center = i => data.series.from + (i + .5) * data.series.width;
 const curve = (values, down, kind) => draw('path', { class: kind, d: values.map((n, i) => n > 0 ? `${values[i - 1] > 0 ? 'L' : 'M'}${center(i)} ${down(n).toFixed(1)}` : '').join('') });
 /** A value without neighbors makes no line, so it gets a dot. */
@@ -218,9 +271,9 @@ function lines(picture, track, tall, most, half) {
 }
 
 /** All consumers share one scale. The shortest delay is still a visible bar. */
-function delays(picture, track, values, longest) {
+function delays(picture, track, values, longest, series) {
   const high = n => LOW * n / longest, shown = values.map(n => n == null ? 0 : Math.max(2, high(n)));
-  grid(picture, track, LOW, [0, nice(longest)], y => LOW - high(y), y => y ? span(y) : '', bars(shown, LOW, n => n, 'late'));
+  grid(picture, track, LOW, [0, nice(longest)], y => LOW - high(y), y => y ? span(y) : '', bars(shown, LOW, n => n, 'late', series));
 }
 
 /** The legend explains only what is drawn. */
@@ -283,12 +336,12 @@ function map(t) {
   $('map').replaceChildren(...data.sites.map(site => {
     const states = site.zones.flatMap(zone => zone.nodes).map(node => stateAt(node.name, t)), lost = states.length > 0 && states.every(state => DOWN.includes(state));
     return make('section', { className: 'site' + (lost ? ' lost' : '') },
-      make('p', { className: 'name' }, titleOf(site).split(', zone')[0], make('span', { textContent: lost ? (new Set(states).size === 1 ? STATE[states[0]] : 'down') : '' })),
+      make('p', { className: 'name' }, titleOf(site).split(', zone')[0], make('span', { textContent: lost ? [...new Set(states)].map(state => STATE[state]).join(', ') : '' })),
       make('div', { className: 'zones' }, ...site.zones.map(zone => make('div', { className: 'zone' },
         ...(zone.name === site.name ? [] : [make('p', { textContent: `zone ${zone.name}` })]),
         ...(zone.nodes.length ? zone.nodes.map(node => {
           const state = stateAt(node.name, t), role = roleAt(node, t);
-          return make('div', { className: 'node ' + state }, node.name, make('small', { textContent: [STATE[state], role, state === 'up' && latest(data.states[node.name], t).version].filter(Boolean).join(', ') }));
+          return make('div', { className: 'node ' + state }, node.name, make('small', { textContent: [wordsOf(latest(data.states[node.name], t)), role, state === 'up' && latest(data.states[node.name], t).version].filter(Boolean).join(', ') }));
         }) : [make('span', { className: 'empty', textContent: 'empty' })])))));
   }));
 }
@@ -326,7 +379,7 @@ function listen() {
   new ResizeObserver(() => { if (axis.clientWidth !== width) { width = axis.clientWidth; show(from, to); } }).observe(axis);
 }
 
-const struck = data.faults.length ? [['Fault', Math.max(0, data.faults[0].from - 5000), Math.min(data.end, data.faults.at(-1).to + 15000)]] : [];
+const struck = data.faults.length ? [['Fault', Math.max(0, data.faults[0].from - 5000), Math.min(data.end, Math.max(...data.faults.map(fault => fault.to)) + 15000)]] : [];
 for (const [name, ...range] of [['Load', ...load], ...struck, ['Whole run', ...whole]])
   $('ranges').append(Object.assign(make('button', { type: 'button', textContent: name, onclick: () => show(...range) }), { range }));
 build();
