@@ -23,7 +23,7 @@ internal static class FaultBands
         var (label, kind) = (place ?? FindingText.List(request.Nodes), FaultKind.Of(request.Fault));
 
         // What these steps lead to is not true yet at their request.
-        var takesTime = kind is { Undo: null, IsUndo: false } or { Fault: Fault.Repair };
+        var takesTime = kind is { Undo: null, IsUndo: false } or { Undoes: NodeState.Damaged };
         return takesTime ? ($"{label}:", $"the {kind.Noun} is under way") : (label, Deed(topology, kind, request, isPlural));
     }
 

@@ -59,8 +59,9 @@ internal static class StoryLines
             }
         }
 
-        // The starts within a rolling restart are not steps of their own.
-        var undos = trial.Faults.Actions.Where(action => (action.OfStep.IsUndo || action.Step < 0) && action.Effects.Count > 0);
+        // The starts within a rolling restart or a change of members are not steps of their own.
+        var undos = trial.Faults.Actions.Where(action => action is not { Fault: Fault.Start, Parent: not null })
+            .Where(action => (action.OfStep.IsUndo || action.Step < 0) && action.Effects.Count > 0);
         foreach (var undo in undos.Select(action => action.Request))
         {
             var (label, deed) = FaultBands.Describe(trial.Scenario.Topology, undo);

@@ -29,7 +29,12 @@ internal static class SummaryHtml
         ? $"{before}<code>{command}</code>{after}"
         : html;
 
-    // A heading is one sentence.
-    private static string[] Parts(RunSummary summary) =>
-        summary.Sentence.Split(". ", 2) is [var first, var rest] ? [$"{first}.", rest] : [summary.Sentence];
+    // A heading is one sentence, unless that is as short as "Nothing was lost", which doesn't say what failed.
+    private static string[] Parts(RunSummary summary)
+    {
+        const int ShortestHeading = 18;
+        var text = summary.Sentence;
+        var end = text.IndexOf(". ", Math.Min(ShortestHeading, text.Length), StringComparison.Ordinal);
+        return end < 0 ? [text] : [text[..(end + 1)], text[(end + 2)..]];
+    }
 }

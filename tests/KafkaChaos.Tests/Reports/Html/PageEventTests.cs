@@ -37,6 +37,16 @@ public sealed class PageEventTests
     }
 
     [Test]
+    public async Task Events_ASpareBrokerIsAdded_DoNotCallItStartedAgain() => Assert.That(
+        EventsOf(await TrialOfAsync("../Members/site-lost-for-good-kraft")),
+        Does.Contain("kafka-d-1: the addition").And.Not.Contain("kafka-d-1 was started again"));
+
+    [Test]
+    public void Heading_NothingWasLost_GoesOnToWhatFailed() => Assert.That(
+        SummaryHtml.Heading(new("Nothing was lost. shop exited. It was late.", null, null)),
+        Is.EqualTo("Nothing was lost. shop exited."));
+
+    [Test]
     public void Fault_JustBeforeATenthIsRoundedUp_HasTheTerminalsTime() =>
         Assert.That(Html.Moment(FaultBands.Milliseconds(S(21.8496))), Does.Contain(">21.8<"));
 

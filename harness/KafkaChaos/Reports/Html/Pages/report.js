@@ -136,8 +136,8 @@ function decidingRows() {
       if (one.node) bar(track, one.from, one.to, 'calm', '', one.node);
       bar(track, begin, end, one.node ? 'calm' : 'idle', one.node ? term(one) : 'no leader seen');
     }
-    for (const one of data.withoutQuorum) bar(track, one.from, one.to, 'gone', `no write ${lasting(one)}`, 'no write');
-  }, t => within(data.withoutQuorum, t) ? ['takes no write', true] : [leads(data.quorum, t) ? 'holds' : 'no leader seen']);
+    for (const one of data.withoutQuorum) bar(track, one.from, one.to, 'gone', `no test write ${lasting(one)}`, 'no test write succeeded');
+  }, t => within(data.withoutQuorum, t) ? ['no test write', true] : [leads(data.quorum, t) ? 'holds' : 'no leader seen']);
   if (data.controller.length) row('Controller', track => {
     for (const one of stretches(data.controller)) bar(track, one.from, one.to, one.node ? 'calm' : 'gone', one.node ? term(one) : 'none');
   }, t => leads(data.controller, t) ? [leads(data.controller, t)] : ['none', true]);
