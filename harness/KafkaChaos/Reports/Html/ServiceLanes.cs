@@ -37,7 +37,9 @@ internal static class ServiceLanes
         var (state, text) = (process, states.LastFault(instance, at)?.Fault) switch
         {
             ({ Change: ServiceChange.Exited } exit, _) => ("dead", $"exited with code {exit.ExitCode}"),
-            ({ Change: ServiceChange.Ended } ended, _) => ("dead", states.HeldDown(instance, ended.At) ?? "down"),
+            ({ Change: ServiceChange.Ended } ended, _) when states.Service.InstanceNames.Contains(instance) =>
+                ("dead", states.HeldDown(instance, ended.At) ?? "down"),
+            ({ Change: ServiceChange.Ended }, _) => ("dead", "down"),
             (_, Fault.Pause) => ("frozen", "frozen"),
             (_, Fault.Isolate) => ("cut", "isolated"),
             _ when health?.Change == ServiceChange.Unhealthy => ("idle", "unhealthy"),
@@ -58,15 +60,15 @@ internal static class ServiceLanes
             from partition in ServiceStates.Of(trial).Commits
             from pair in partition.Zip(partition.Select(commit => commit.Offset).Prepend(0))
             select (FaultBands.Milliseconds(pair.First.At), Math.Max(0, pair.First.Offset - pair.Second));
-        var isInDoubt = ServiceLoss.IsInDoubt(trial, fates);
+        var result = ServiceResult.Of(trial)!;
         return new(buckets.From, buckets.Width)
         {
             Sent = Count(fates.Inputs),
             Refused = Count(refused),
-            Lost = Count(isInDoubt ? [] : fates.Lost),
-            Missing = Count(isInDoubt && fates.IsProven ? fates.Lost : []),
+            Lost = Count(result.Lost is null ? [] : fates.Lost),
+            Missing = Count(result.Lost is null && fates.IsProven ? fates.Lost : []),
             Stuck = Count(fates.Stuck),
-            Duplicated = Count(fates.IsProven ? fates.Duplicated : []),
+            Duplicated = Count(result.Duplicated is null ? [] : fates.Duplicated),
             Committed = trial.Scenario.Service!.Input.Topic is null ? null : Sum(buckets, commits),
             Wait = [.. Enumerable.Range(0, buckets.Count).Select(bucket => waits[bucket].Max(wait => (long?)wait))],
         };
