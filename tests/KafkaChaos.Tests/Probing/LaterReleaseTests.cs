@@ -10,7 +10,8 @@ namespace KafkaChaos.Tests.Probing;
 /// <summary>What a release of Kafka may write or answer that is newer than any known.</summary>
 internal sealed class LaterReleaseTests
 {
-    private static readonly Guid Id = Guid.NewGuid();
+    // A random id could end in a byte that, once shifted, reads as "no tagged fields".
+    private static readonly Guid Id = new("6f1c2a54-93d7-4e08-b2a1-5c7e0d94f317");
 
     [Test]
     public void Record_OfAnUnknownType_IsNotSkippedInSilence() =>
