@@ -107,6 +107,12 @@ internal static class PlanVerb
                 return Fix(name, path, topology, moves);
             }
 
+            if (parsed.GetValue(acks) is null && read.Scenario?.Load is { Acks: not Acks.All, StrictestAcks: Acks.All })
+            {
+                Console.Error.WriteLine("warning: the producers have different acks, and this plan is for the weakest. "
+                    + "Add --acks all to see whether the others can write.");
+            }
+
             var scope = new PlanScope(parsed.GetValue(pairs), parsed.GetValue(transient));
             if (Make(name, topology, AcksOf(parsed.GetValue(acks), read.Scenario), scope, heartbeat) is not { } plan)
             {
