@@ -12,7 +12,7 @@ namespace KafkaChaos.Tests.Outages;
 internal static class OutageAnswers
 {
     private const string NeededTheUndo =
-        @"stopped for (up to )?[\d.]+ s, and came back only (after the undo|[\d.]+ m?s after step \d)\.";
+        @"stopped for (up to )?[\d.]+ s, and (some of it )?came back only (after the undo|[\d.]+ m?s after step \d)\.";
 
     private static readonly Dictionary<string, Action<RecordedRun>> Answers = new()
     {

@@ -40,8 +40,14 @@ internal sealed class StoredAdviceTests
 
     [TestCase("others/wan-cut-with-a-witness", "Kill kafka-b-1 and kafka-b-2 when their network fails")]
     [TestCase("replays/analytics-keepers", "Give zookeeper-red-1 and zookeeper-gold-1 more disk space")]
+    [TestCase("others/clients-lose-two-zones", "Repair the network of combined-k-1 and combined-m-1.")]
     public async Task Advice_ForSeveralNodes_NamesThemAll(string run, string advice) =>
         Assert.That((await StoredOutages.JudgeAsync(run)).Summary!.Remedy, Does.StartWith(advice));
+
+    [Test]
+    public async Task Advice_ForOneProducer_WarnsOfNoTopicThatAnotherWrites() => Assert.That(
+        (await StoredOutages.JudgeAsync("others/producers-with-different-acks")).Summary!.Remedy,
+        Is.EqualTo("Use acks=all in the producer web."));
 
     [TestCase("kafka-a-2", "a kill of kafka-b-1 and kafka-b-2")]
     [TestCase("kafka-b-1", "a kill of kafka-a-1 and kafka-a-2")]

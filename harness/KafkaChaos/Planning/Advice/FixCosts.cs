@@ -10,11 +10,11 @@ internal sealed class FixCosts(Topology topology, Change fix, params IEnumerable
 {
     private readonly Topology _before = topology.AtLaunch;
     private readonly Topology _after = fix.Apply(topology).AtLaunch;
+    private readonly Load? _load;
 
     public FixCosts(Scenario scenario, Change fix)
-        : this(scenario.Topology, fix, scenario.Load?.Producers.Select(producer => producer.Acks) ?? [])
-    {
-    }
+        : this(scenario.Topology, fix, scenario.Load?.Producers.Select(producer => producer.Acks) ?? []) =>
+        _load = scenario.Load;
 
     /// <summary>Whether acknowledged records are less safe with it.</summary>
     public bool RisksLoss => LessSafety() is not null;
@@ -58,6 +58,13 @@ internal sealed class FixCosts(Topology topology, Change fix, params IEnumerable
         return fix.Parts.OfType<CleanElections>().Any() ? "a partition stays offline until an in-sync replica is back" : null;
     }
 
+    // A topic that no producer of the scenario writes may get any acks in production.
+    private bool IsWritten(string topic, Acks with) => (_load?.Producers ?? [])
+        .Where(producer => producer.Writes(topic))
+        .Select(producer => producer.Acks)
+        .DefaultIfEmpty(with)
+        .Contains(with);
+
     /// <summary>The smallest unit whose loss does a topic some harm with the fix, and did it none before.</summary>
     private string? FirstNewHarm(Func<TopicCells, bool> isHarmed)
     {
@@ -65,6 +72,7 @@ internal sealed class FixCosts(Topology topology, Change fix, params IEnumerable
         var units =
             from old in acks.DefaultIfEmpty(Acks.All).Distinct()
             from harm in Harms(_after, raisesAcks ? Acks.All : old).Except(Harms(_before, old))
+            where IsWritten(harm.Topic, old)
             orderby harm.Unit.Size()
             select harm.Unit == Unit.Node ? "broker" : harm.Unit.Noun();
         return units.FirstOrDefault();

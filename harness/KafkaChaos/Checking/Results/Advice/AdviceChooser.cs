@@ -24,7 +24,7 @@ internal sealed class AdviceChooser(Trial trial)
         if (suggested is null || suggested == LimitCauses.KeepLimit)
         {
             return steps.Wait() ?? steps.DiskSpace() ?? steps.LastStoppedFirst() ?? steps.Speed()
-                ?? steps.SeparateStorage() ?? steps.LastingDisks() ?? suggested;
+                ?? steps.SeparateStorage() ?? steps.LastingDisks() ?? steps.PathOfClients() ?? suggested;
         }
 
         // Patience and resources cost less than more nodes. But records must also be safe from an operator in a hurry.

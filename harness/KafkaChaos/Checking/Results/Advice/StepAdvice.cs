@@ -88,6 +88,12 @@ internal sealed class StepAdvice(Trial trial, CauseTrail trail)
             ?? Against(NodeState.Slow, nodes => FactText.Sentences(Remedies.RepairNetwork(nodes), timeout));
     }
 
+    // Kafka doesn't replace a leader that only clients can't reach. For a service, such a cut is the test itself.
+    public Change? PathOfClients() =>
+        trial.Scenario.Service is null && _steps.TrueForAll(step => step.Request.From is [Peers.Clients])
+            ? Against(NodeState.Isolated, Remedies.RepairNetwork)
+            : null;
+
     public Change? SeparateStorage() => _steps.Exists(step => step.Kind.Enters == NodeState.DiskStalled && step.Nodes.Count > 1)
         ? Change.InWords(Remedies.SeparateStorage)
         : null;

@@ -16,11 +16,15 @@ internal sealed record Focus(Span Span, CauseTrail Trail, Stall? Stall)
         var candidates = when is null && kind is null ? DamagingStalls.Of(trial).All : StallExplainer.Of(trial).All;
         var stall = candidates
             .Where(explained => when is not { } span || explained.Stall.Span.Overlap(span) > TimeSpan.Zero)
+            .Where(explained => !IsUsualWait(explained.Stall))
             .OrderByDescending(explained => explained.Stall.Kind == (kind ?? StallKind.Write))
             .FirstOrDefault();
 
         // A loss, or a doubt about the run, has its own events, whoever waited meanwhile.
         return Around(trial, kind is null && trail is not null && !IsCauseOf(stall, trail) ? null : stall, trail, when);
+
+        // An input that a later restart repeats has had its ordinary wait before any fault.
+        bool IsUsualWait(Stall wait) => wait.Kind == StallKind.Service && wait.Span.To < Timeline.Of(trial).FirstFault;
     }
 
     public static Focus Of(Trial trial, WorstDamage damage) => Around(trial, damage.Stall, damage.Reason?.Trail, null);

@@ -1,3 +1,4 @@
+using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 
@@ -26,12 +27,16 @@ internal static class StandstillText
         var together = (isRead ? all.Consumers : all.Producers).Where(other => other.Pause.Contains(worst.Undo.Requested)).ToList();
         var subject = isRead ? Reading(Who(together)) : Writing(trial, Who(together));
         var longest = together.Append(worst).MaxBy(other => (other.Stall.IsOpen, other.Pause.Length))!;
-        var undo = Disruptions.Undos(trial).Last(action => action.Requested < longest.Pause.To);
+        var undo = LastUndoIn(longest);
         var step = undo.Step < 0 ? "the undo" : $"step {undo.Step + 1}";
         var end = longest.Stall.IsOpen
             ? "was not back when the run ended"
             : $"came back only {Durations.Seconds(longest.Pause.To - undo.Requested)} after {step}";
-        return $"{subject} stopped for {Durations.Seconds(longest.Pause.Length)}, and {end}.";
+        var length = Durations.Longest([.. together.Append(worst).Select(other => other.Pause.Length)]);
+        var some = together.TrueForAll(other => LastUndoIn(other) == undo) ? "" : "some of it ";
+        return $"{subject} stopped for {length}, and {some}{end}.";
+
+        FaultAction LastUndoIn(Standstill stopped) => Disruptions.Undos(trial).Last(action => action.Requested <= stopped.Pause.To);
     }
 
     /// <summary>Such as <c>All writing</c> or <c>Writing to orders/0</c>.</summary>
