@@ -23,7 +23,7 @@ internal static class Disruptions
         && !action.Entries.Exists(start => UnplannedExits.Starts(trial, start.Node).Any(process =>
             process.At >= start.Requested - Timeline.ClockTolerance && process.At <= start.Settled + Timeline.ClockTolerance));
 
-    private static bool IsTiny(FaultAction action, Scenario scenario)
+    public static bool IsTiny(FaultAction action, Scenario scenario)
     {
         if (action.Kind.IsUndo)
         {

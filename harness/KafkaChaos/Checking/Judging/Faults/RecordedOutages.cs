@@ -76,6 +76,7 @@ internal sealed class RecordedOutages(Scenario scenario, MetadataModes modes, Hi
     private TimeSpan? EndOf(FaultEntry fault) => fault.Undo is not { IsDeferred: true }
         ? fault.Undone
         : history.Faults.Actions.FirstOrDefault(later => later.Kind.IsUndo && later.Requested > fault.Undone
+            && !Disruptions.IsTiny(later, scenario)
             && later.Entries.Exists(undo => undo.Applied?.Unready != true))?.Requested;
 
     // A reassignment that no step waits for goes on until the next one.
