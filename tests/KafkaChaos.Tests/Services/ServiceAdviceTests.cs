@@ -30,7 +30,7 @@ internal sealed class ServiceAdviceTests
 
         var needless = Needless(judgement.Trial!).Where(words => advice.Contains(words, StringComparison.Ordinal));
         Assert.That(needless, Is.Empty, advice);
-        Assert.That(advice.Contains("plus one", StringComparison.Ordinal), Is.EqualTo(name == OneShort), advice);
+        Assert.That(advice.Contains("plus one", StringComparison.Ordinal), Is.EqualTo(name is OneShort or "repeats-an-early-input"), advice);
     }
 
     [TestCaseSource(nameof(Runs))]
