@@ -67,7 +67,7 @@ public sealed class NemesisTests
         var late = await Assert.ThrowsAsync<WaitException>(() => RunAsync(TimeSpan.FromMilliseconds(300), new Step(null, TimeSpan.Zero, Fault.Pause, Leading)));
         Assert.That(late!.Message, Is.EqualTo(
             "waited 0.3 s for a node to have the role that step 1 aims at; last seen: "
-            + "no ensemble member leads now: zookeeper-a-1 Follower, zookeeper-b-1 Follower, zookeeper-c-1 Follower"));
+            + "no ensemble member leads now: zookeeper-a-1 follower, zookeeper-b-1 follower, zookeeper-c-1 follower"));
     }
 
     [Test]
