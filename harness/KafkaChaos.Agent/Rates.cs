@@ -5,7 +5,7 @@ namespace KafkaChaos.Agents;
 
 /// <summary>Limits of what nodes send: classes (tc-htb(8)) on the sandbox's interface, and filters by destination (tc-u32(8)) that send packets into them. What no filter knows is not limited.</summary>
 /// <param name="hierarchy">Where the sandboxes' groups are.</param>
-internal sealed partial class Rates(FreezerHierarchy hierarchy)
+internal sealed class Rates(FreezerHierarchy hierarchy)
 {
     private const string Interface = "dev eth0";
 
@@ -91,7 +91,7 @@ internal sealed partial class Rates(FreezerHierarchy hierarchy)
     /// <returns>Packets that went out through the class.</returns>
     public long Count(ushort number, string sandbox, List<string> commands)
     {
-        var said = Sent().Match(Enter(sandbox, commands, null, "-s", "class", "show", "dev", "eth0", "classid", Name(number)));
+        var said = Sent.Match(Enter(sandbox, commands, null, "-s", "class", "show", "dev", "eth0", "classid", Name(number)));
         return said.Success ? long.Parse(said.Groups[1].ValueSpan, CultureInfo.InvariantCulture) : throw new InvalidOperationException($"{sandbox} has no rate of the number {number}");
     }
 
@@ -140,6 +140,5 @@ internal sealed partial class Rates(FreezerHierarchy hierarchy)
     // In hexadecimal digits, as tc reads it.
     private static string Name(ushort number) => $"1:{number:x}";
 
-    [GeneratedRegex(@"Sent [0-9]+ bytes ([0-9]+) pkt")]
-    private static partial Regex Sent();
+    private static Regex Sent => field ??= new(@"Sent [0-9]+ bytes ([0-9]+) pkt");
 }

@@ -15,7 +15,7 @@ using Spectre.Console;
 namespace KafkaChaos.Benchmarks;
 
 /// <summary>Throughput of a run's producer with the history on, against the same producer without it, a client that only counts, and Kafka's own ProducerPerformance, to one broker and in turns.</summary>
-internal static partial class LoadBenchmark
+internal static class LoadBenchmark
 {
     private const string Topic = "bench";
 
@@ -198,7 +198,7 @@ internal static partial class LoadBenchmark
         var said = System.Text.Encoding.UTF8.GetString(output.ToArray());
 
         // A line every five seconds is of these; the last is of all, and alone has percentiles.
-        return Total().Match(said) is { Success: true } match
+        return Total.Match(said) is { Success: true } match
             ? double.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture)
             : throw new InvalidOperationException($"ProducerPerformance said {said}, expected its records/sec");
     }
@@ -207,6 +207,5 @@ internal static partial class LoadBenchmark
 
     private static string Whole(double value) => value.ToString("N0", CultureInfo.InvariantCulture);
 
-    [GeneratedRegex(@"records sent, ([\d.]+) records/sec.*99\.9th")]
-    private static partial Regex Total();
+    private static Regex Total => field ??= new(@"records sent, ([\d.]+) records/sec.*99\.9th");
 }

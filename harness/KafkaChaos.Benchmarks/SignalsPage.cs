@@ -6,7 +6,7 @@ using KafkaChaos.Extensions.Monitoring;
 namespace KafkaChaos.Benchmarks;
 
 /// <summary>The page docs/signals.md: faults as rows, signals as columns.</summary>
-internal static partial class SignalsPage
+internal static class SignalsPage
 {
     /// <param name="runs">In the order of their rows.</param>
     /// <param name="rules">Of the alerts, in the order of their columns.</param>
@@ -68,11 +68,10 @@ internal static partial class SignalsPage
     // KafkaUnderMinIsrPartitions is too wide for a column.
     private static string Words(string alert)
     {
-        var words = Capital().Replace(alert.Replace("Kafka", "", StringComparison.Ordinal).Replace("ZooKeeper", "Zookeeper", StringComparison.Ordinal), " $0").Trim().ToLowerInvariant()
+        var words = Capital.Replace(alert.Replace("Kafka", "", StringComparison.Ordinal).Replace("ZooKeeper", "Zookeeper", StringComparison.Ordinal), " $0").Trim().ToLowerInvariant()
             .Replace("zookeeper", "ZooKeeper", StringComparison.Ordinal).Replace(" isr ", " ISR ", StringComparison.Ordinal);
         return char.ToUpperInvariant(words[0]) + words[1..];
     }
 
-    [GeneratedRegex("[A-Z]")]
-    private static partial Regex Capital();
+    private static Regex Capital => field ??= new("[A-Z]");
 }

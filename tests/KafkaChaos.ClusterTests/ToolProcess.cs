@@ -6,7 +6,7 @@ using KafkaChaos.Clusters;
 namespace KafkaChaos.ClusterTests;
 
 /// <summary>The tool as its users run it: a process of its own, in a runs folder of its own.</summary>
-internal sealed partial class ToolProcess : IDisposable
+internal sealed class ToolProcess : IDisposable
 {
     private readonly Process _process;
     private readonly StringBuilder _output = new();
@@ -132,8 +132,8 @@ internal sealed partial class ToolProcess : IDisposable
         }
     }
 
-    [LibraryImport("libc", EntryPoint = "kill")]
-    private static partial int Kill(int process, int signal);
+    [DllImport("libc", EntryPoint = "kill")]
+    private static extern int Kill(int process, int signal);
 
     private static string Above(string folder) =>
         File.Exists(Path.Combine(folder, "KafkaChaos.sln")) ? folder : Above(Path.GetDirectoryName(folder) ?? throw new InvalidOperationException("KafkaChaos.sln is in no folder above the tests"));

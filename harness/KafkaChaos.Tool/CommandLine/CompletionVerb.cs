@@ -5,7 +5,7 @@ namespace KafkaChaos.Tool;
 
 /// <summary><c>completion bash|zsh</c>: a script that completes commands, options and built-in names.</summary>
 /// <remarks>The script holds all words itself, because a call of the launcher may start a build.</remarks>
-internal static partial class CompletionVerb
+internal static class CompletionVerb
 {
     private const string Bash = """
         _kafkachaos() {
@@ -91,7 +91,7 @@ internal static partial class CompletionVerb
         var options = command.Options.Where(option => !option.Hidden).ToList();
         foreach (var option in options.Where(HelpText.TakesValue))
         {
-            yield return Case($"{key}:{option.Name}:*", HelpText.ValuesOf(option), PathName().IsMatch(option.HelpName ?? ""));
+            yield return Case($"{key}:{option.Name}:*", HelpText.ValuesOf(option), PathName.IsMatch(option.HelpName ?? ""));
         }
 
         yield return Case($"{key}:*:-*", options.Select(option => option.Name).Union(["--help"]), hasFiles: false);
@@ -120,6 +120,5 @@ internal static partial class CompletionVerb
     private static string Case(string pattern, IEnumerable<string> words, bool hasFiles) =>
         $"    {pattern}) offers='{string.Join(' ', words.Where(BuiltIns.IsPlain))}'{(hasFiles ? " files=yes" : "")} ;;";
 
-    [GeneratedRegex(@"file|folder|dir|\.", RegexOptions.IgnoreCase)]
-    private static partial Regex PathName();
+    private static Regex PathName => field ??= new(@"file|folder|dir|\.", RegexOptions.IgnoreCase);
 }

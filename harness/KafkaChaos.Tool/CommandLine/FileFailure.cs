@@ -5,13 +5,13 @@ using KafkaChaos.Clusters;
 namespace KafkaChaos.Tool;
 
 /// <summary>A file or a disk that refused what a verb needs, in the form of every other failure of the environment.</summary>
-internal static partial class FileFailure
+internal static class FileFailure
 {
     /// <param name="problem">An <see cref="IOException"/> or an <see cref="UnauthorizedAccessException"/>.</param>
     /// <param name="verb">What was being done: not every verb can write elsewhere.</param>
     public static EnvironmentException Wrap(Exception problem, Command verb)
     {
-        var path = Path().Match(problem.Message);
+        var path = Path.Match(problem.Message);
         return new(
             "A file or folder cannot be used.",
             path.Success ? path.Groups[1].Value : $"a file of {verb.Name}",
@@ -21,6 +21,5 @@ internal static partial class FileFailure
             problem);
     }
 
-    [GeneratedRegex("'(.+)'")]
-    private static partial Regex Path();
+    private static Regex Path => field ??= new("'(.+)'");
 }

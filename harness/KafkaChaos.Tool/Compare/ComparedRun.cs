@@ -10,7 +10,7 @@ namespace KafkaChaos.Tool;
 /// <param name="Sentence">The first line of its result.</param>
 /// <param name="Objections">Checks that did not pass.</param>
 /// <param name="Facts">What may explain a difference, such as the machine, by what it is.</param>
-internal sealed partial record ComparedRun(
+internal sealed record ComparedRun(
     string Name, Verdict Verdict, string Sentence, IReadOnlyList<Finding> Objections, IReadOnlyDictionary<string, string> Facts, IReadOnlyList<MeasuredFigure> Figures)
 {
     public const string Scenario = "scenario";
@@ -46,7 +46,7 @@ internal sealed partial record ComparedRun(
                 [ScenarioFile] = string.Join('\n', Lines(scenario)),
                 ["machine"] = RunPage.Machine(run.Environment) is { Length: > 0 } machine ? machine : "unknown",
                 ["monitoring"] = run.History.Of<AlertsEvaluated>().Any() ? "watched by Prometheus" : "none",
-                ["KafkaChaos"] = run.History.Of<RunStarted>().FirstOrDefault() is { } started ? Build().Replace(started.Tool, "$1") : "unknown",
+                ["KafkaChaos"] = run.History.Of<RunStarted>().FirstOrDefault() is { } started ? Build.Replace(started.Tool, "$1") : "unknown",
             },
             [.. MeasuredFigure.Of(run.History, judgement)])
         {
@@ -72,15 +72,12 @@ internal sealed partial record ComparedRun(
 
     // What the software's versions and comments say is no difference of its own.
     private static IEnumerable<string> Lines(string scenario) =>
-        scenario.Split('\n').Select(line => Release().Replace(Comment().Replace(line, ""), "VERSION").Trim()).Where(line => line.Length > 0);
+        scenario.Split('\n').Select(line => Release.Replace(Comment.Replace(line, ""), "VERSION").Trim()).Where(line => line.Length > 0);
 
-    [GeneratedRegex(@"(^|\s)#.*$")]
-    private static partial Regex Comment();
+    private static Regex Comment => field ??= new(@"(^|\s)#.*$");
 
     // The commit in full tells a person no more than its beginning.
-    [GeneratedRegex(@"(\+[0-9a-f]{7})[0-9a-f]+$")]
-    private static partial Regex Build();
+    private static Regex Build => field ??= new(@"(\+[0-9a-f]{7})[0-9a-f]+$");
 
-    [GeneratedRegex(@"\b\d+\.\d+\.\d+\b")]
-    private static partial Regex Release();
+    private static Regex Release => field ??= new(@"\b\d+\.\d+\.\d+\b");
 }

@@ -6,7 +6,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Tool.Explore;
 
 /// <summary><c>explore TOPOLOGY --for 8h</c>: runs random scenarios, and finds the smallest that shows what nobody predicted.</summary>
-internal static partial class ExploreVerb
+internal static class ExploreVerb
 {
     public const string Name = "explore";
 
@@ -94,7 +94,7 @@ internal static partial class ExploreVerb
 
     private static TimeSpan Time(string text, Action<string> refuse)
     {
-        if (Duration().Match(text) is { Success: true } match)
+        if (Duration.Match(text) is { Success: true } match)
         {
             var number = double.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture);
             return match.Groups[2].Value switch { "s" => TimeSpan.FromSeconds(number), "m" => TimeSpan.FromMinutes(number), _ => TimeSpan.FromHours(number) };
@@ -104,6 +104,6 @@ internal static partial class ExploreVerb
         return default;
     }
 
-    [GeneratedRegex(@"^([0-9]{1,4}(?:\.[0-9]{1,3})?)(s|m|h)\z", RegexOptions.CultureInvariant)]
-    private static partial Regex Duration();
+    private static Regex Duration => field ??= new(
+        @"^([0-9]{1,4}(?:\.[0-9]{1,3})?)(s|m|h)\z", RegexOptions.CultureInvariant);
 }

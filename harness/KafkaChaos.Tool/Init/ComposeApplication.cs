@@ -7,7 +7,7 @@ namespace KafkaChaos.Tool;
 /// <param name="Files">Its Compose file, and that file's override.</param>
 /// <param name="Service">As they describe it.</param>
 /// <param name="UsesKafka">Whether it looks like a team's own client of Kafka.</param>
-internal sealed partial record ComposeApplication(IReadOnlyList<string> Files, ComposeService Service, bool UsesKafka)
+internal sealed record ComposeApplication(IReadOnlyList<string> Files, ComposeService Service, bool UsesKafka)
 {
     public string Name => Service.Name;
 
@@ -39,11 +39,11 @@ internal sealed partial record ComposeApplication(IReadOnlyList<string> Files, C
         var texts = service.Environment.Select(variable => $"{variable.Key}={variable.Value}").Append(service.Command);
         return dependencies.Intersect(hosts).Any()
             || texts.Any(text =>
-                ClientSetting().IsMatch(text) || hosts.Exists(host => text.Contains($"{host}:", StringComparison.Ordinal)));
+                ClientSetting.IsMatch(text) || hosts.Exists(host => text.Contains($"{host}:", StringComparison.Ordinal)));
     }
 
     private static bool IsTool(ComposeService service) =>
-        service.At("build") is null && ThirdPartyImage().IsMatch(service.Image ?? "");
+        service.At("build") is null && ThirdPartyImage.IsMatch(service.Image ?? "");
 
     private string? TopicOf(params string[] directions) => (
         from variable in Service.Environment
@@ -51,10 +51,10 @@ internal sealed partial record ComposeApplication(IReadOnlyList<string> Files, C
         where words.Contains("TOPIC") && words.Intersect(directions).Any() && Words.IsTopicName(variable.Value)
         select variable.Value).FirstOrDefault();
 
-    [GeneratedRegex(@"kafka|bootstrap[._-]?servers?|:\d?9092\b", RegexOptions.IgnoreCase)]
-    private static partial Regex ClientSetting();
+    private static Regex ClientSetting => field ??= new(
+        @"kafka|bootstrap[._-]?servers?|:\d?9092\b", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"(^|/)(confluentinc|debezium|redpandadata|landoop|conduktor|prom|grafana)/"
-        + @"|(^|/)(kafka|kafka-ui|kafka-manager|kafdrop|akhq|kowl|kcat|kafkacat|zoonavigator|schema-registry|[\w-]+exporter)([:@]|\z)")]
-    private static partial Regex ThirdPartyImage();
+    private static Regex ThirdPartyImage => field ??= new(
+        @"(^|/)(confluentinc|debezium|redpandadata|landoop|conduktor|prom|grafana)/"
+        + @"|(^|/)(kafka|kafka-ui|kafka-manager|kafdrop|akhq|kowl|kcat|kafkacat|zoonavigator|schema-registry|[\w-]+exporter)([:@]|\z)");
 }

@@ -6,7 +6,7 @@ using CliWrap.Buffered;
 namespace KafkaChaos.Tool;
 
 /// <summary>The address of a Git repository, as a CI job can fetch it.</summary>
-internal static partial class GitRemote
+internal static class GitRemote
 {
     /// <returns>Null if the folder is no clone of a server's repository, or git is missing.</returns>
     public static async Task<Uri?> OriginAsync(string? folder, CancellationToken token)
@@ -34,7 +34,7 @@ internal static partial class GitRemote
     /// <returns>Null for a local path, and for what is no address.</returns>
     public static Uri? Parse(string address)
     {
-        if (!Uri.TryCreate(ScpStyle().Replace(address, "ssh://$1/"), UriKind.Absolute, out var uri))
+        if (!Uri.TryCreate(ScpStyle.Replace(address, "ssh://$1/"), UriKind.Absolute, out var uri))
         {
             return null;
         }
@@ -53,6 +53,5 @@ internal static partial class GitRemote
             : null;
     }
 
-    [GeneratedRegex(@"^[\w.-]+@([\w.-]+):/?")]
-    private static partial Regex ScpStyle();
+    private static Regex ScpStyle => field ??= new(@"^[\w.-]+@([\w.-]+):/?");
 }

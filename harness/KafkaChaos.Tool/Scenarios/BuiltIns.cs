@@ -4,7 +4,7 @@ using KafkaChaos.Clusters;
 namespace KafkaChaos.Tool;
 
 /// <summary>The scenarios and layouts that come with the tool. Each verb that takes a file takes their names, too.</summary>
-internal static partial class BuiltIns
+internal static class BuiltIns
 {
     private const string Ending = ".yaml";
     private const string FolderName = "scenarios";
@@ -70,7 +70,7 @@ internal static partial class BuiltIns
         $"{ToolName.Here} run {string.Join(' ', arguments.Select(one => All.Contains(one) ? NameOf(one) : Quoted(one)))}";
 
     /// <summary>Whether a shell takes a word as it is.</summary>
-    public static bool IsPlain(string word) => Plain().IsMatch(word);
+    public static bool IsPlain(string word) => Plain.IsMatch(word);
 
     public static string Quoted(string word) => IsPlain(word) ? word : NodeConfiguration.Quoted(word);
 
@@ -109,6 +109,5 @@ internal static partial class BuiltIns
     }
 
     // What no shell takes for anything else.
-    [GeneratedRegex(@"^[\w./:@%+,-]+\z")]
-    private static partial Regex Plain();
+    private static Regex Plain => field ??= new(@"^[\w./:@%+,-]+\z");
 }

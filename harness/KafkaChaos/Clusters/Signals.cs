@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace KafkaChaos.Clusters;
 
 /// <summary>What neither .NET nor CliWrap has a call for: they send SIGINT, which a program that was started in a shell's background ignores.</summary>
-internal static partial class Signals
+internal static class Signals
 {
     public const int SigKill = 9;
     public const int SigTerm = 15;
@@ -27,9 +27,9 @@ internal static partial class Signals
         _ = SetSession();
     }
 
-    [LibraryImport("libc", EntryPoint = "kill")]
-    private static partial int Kill(int process, int signal);
+    [DllImport("libc", EntryPoint = "kill")]
+    private static extern int Kill(int process, int signal);
 
-    [LibraryImport("libc", EntryPoint = "setsid")]
-    private static partial int SetSession();
+    [DllImport("libc", EntryPoint = "setsid")]
+    private static extern int SetSession();
 }

@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Histories;
 
 /// <summary>Finds the error with which a node's process exited in its last log lines.</summary>
-internal static partial class ExitError
+internal static class ExitError
 {
     private const int MaxLength = 300;
 
@@ -17,16 +17,16 @@ internal static partial class ExitError
     public static string? In(IReadOnlyList<string> log, Topology topology)
     {
         var errors = log.Index()
-            .Select(line => (Entry: AnyEntry().Match(line.Item), line.Index))
+            .Select(line => (Entry: AnyEntry.Match(line.Item), line.Index))
             .Where(line => line.Entry.Groups["level"].Value is "ERROR" or "FATAL")
             .Select(line => (Message: line.Entry.Groups["text"].Value, Thrown: ThrownIn(log.Skip(line.Index + 1))))
             .ToList();
 
         // A shutdown logs errors of its own, so the fatal ones come first.
-        var fatal = errors.FindAll(error => Fatal().IsMatch(error.Message));
+        var fatal = errors.FindAll(error => Fatal.IsMatch(error.Message));
         var found = fatal.FindLast(error => error.Thrown is not null).Thrown
             ?? errors.FindLast(error => error.Thrown is not null).Thrown
-            ?? log.Select(line => Uncaught().Match(line)).LastOrDefault(match => match.Success)?.Groups["text"].Value
+            ?? log.Select(line => Uncaught.Match(line)).LastOrDefault(match => match.Success)?.Groups["text"].Value
             ?? errors.LastOrDefault().Message;
         return found is null ? null : Excerpt(found, topology);
     }
@@ -35,7 +35,7 @@ internal static partial class ExitError
     public static string? RepeatedRefusalIn(IEnumerable<string> log, Topology topology)
     {
         const int LeastRepeats = 3;
-        return log.Select(line => Refusal().Match(line).Value).Where(text => text.Length > 0).CountBy(text => text)
+        return log.Select(line => Refusal.Match(line).Value).Where(text => text.Length > 0).CountBy(text => text)
             .Where(same => same.Value >= LeastRepeats)
             .OrderBy(same => same.Key.Contains("Exception", StringComparison.Ordinal))
             .Select(same => Excerpt(same.Key, topology))
@@ -46,7 +46,7 @@ internal static partial class ExitError
     public static string? LastComplaintIn(IReadOnlyList<string> log, Topology topology)
     {
         var complaint = log.Select(ExceptionIn).LastOrDefault(exception => exception is not null)
-            ?? log.Select(line => AnyEntry().Match(line)).LastOrDefault(entry => entry.Success)?.Groups["text"].Value;
+            ?? log.Select(line => AnyEntry.Match(line)).LastOrDefault(entry => entry.Success)?.Groups["text"].Value;
         return complaint is null ? null : Excerpt(complaint, topology);
     }
 
@@ -62,7 +62,7 @@ internal static partial class ExitError
 
     /// <summary>The exception that a line of a stack trace begins with, without its package; null for any other line.</summary>
     public static string? ExceptionIn(string line) =>
-        ExceptionLine().Match(line) is { Success: true } match ? match.Groups["text"].Value : null;
+        ExceptionLine.Match(line) is { Success: true } match ? match.Groups["text"].Value : null;
 
     private static string? ThrownIn(IEnumerable<string> following)
     {
@@ -92,20 +92,18 @@ internal static partial class ExitError
     }
 
     // By the pattern that every node is given (LogConfiguration), which ends with the logger's name.
-    [GeneratedRegex(@"^\[[^\]]*\] (?<level>[A-Z]+) \[(?:[^\[\]]|\[[^\]]*\])*\] (?<text>.*?)( \([\w.$]+\))?\s*$")]
-    private static partial Regex AnyEntry();
+    private static Regex AnyEntry => field ??= new(
+        @"^\[[^\]]*\] (?<level>[A-Z]+) \[(?:[^\[\]]|\[[^\]]*\])*\] (?<text>.*?)( \([\w.$]+\))?\s*$");
 
-    [GeneratedRegex(
-        @"\b(\w+ will not use DIGEST-MD5[^(]*|(Sasl|SSLHandshake|InitialMessage)Exception: (?!Remote host).+)")]
-    private static partial Regex Refusal();
+    private static Regex Refusal => field ??= new(
+        @"\b(\w+ will not use DIGEST-MD5[^(]*|(Sasl|SSLHandshake|InitialMessage)Exception: (?!Remote host).+)");
 
-    [GeneratedRegex("fatal|exiting|unrecoverable", RegexOptions.IgnoreCase)]
-    private static partial Regex Fatal();
+    private static Regex Fatal => field ??= new("fatal|exiting|unrecoverable", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"^(Caused by: )?([a-z]\w*\.)+(\w+\$)?(?<text>\w*(Exception|Error)\b.*?)(: null)?\s*$")]
-    private static partial Regex ExceptionLine();
+    private static Regex ExceptionLine => field ??= new(
+        @"^(Caused by: )?([a-z]\w*\.)+(\w+\$)?(?<text>\w*(Exception|Error)\b.*?)(: null)?\s*$");
 
     // Java itself prints these, past the node's logging.
-    [GeneratedRegex(@"^(Exception in thread ""[^""]*""|Terminating due to) ([a-z]\w*\.)+(?<text>.+)")]
-    private static partial Regex Uncaught();
+    private static Regex Uncaught => field ??= new(
+        @"^(Exception in thread ""[^""]*""|Terminating due to) ([a-z]\w*\.)+(?<text>.+)");
 }

@@ -47,7 +47,7 @@ internal sealed record Source(SourceFile File, Format Format, IReadOnlyList<Yaml
 }
 
 /// <summary>Tells the formats apart, and gives each reader its files.</summary>
-internal static partial class Formats
+internal static class Formats
 {
     // Keys at the top of our own files that the files of other programs don't have there.
     private static readonly string[] OwnKeys = ["zones", "question", "topology", "scenarios"];
@@ -92,10 +92,10 @@ internal static partial class Formats
 
         // A template or the values of an unknown chart would only be refused as a scenario with many wrong keys.
         var isUnknownChart = (source.Root is YamlMap || file.Text.Contains("{{", StringComparison.Ordinal))
-            && !OwnLine().IsMatch(file.Text)
-            && ChartLine().IsMatch(file.Text);
-        var isBroken = problems.HasErrors && !OwnLine().IsMatch(file.Text)
-            && (ComposeLine().IsMatch(file.Text) || ChartLine().IsMatch(file.Text));
+            && !OwnLine.IsMatch(file.Text)
+            && ChartLine.IsMatch(file.Text);
+        var isBroken = problems.HasErrors && !OwnLine.IsMatch(file.Text)
+            && (ComposeLine.IsMatch(file.Text) || ChartLine.IsMatch(file.Text));
         return !isOwn && (isUnknownChart || isBroken || source.Format is not (Format.Unknown or Format.ComposeVariables));
     }
 
@@ -124,9 +124,9 @@ internal static partial class Formats
     private static Format OfLines(string text)
     {
         var line = text.Split('\n').Select(one => one.Trim()).FirstOrDefault(one => one.Length > 0 && one[0] is not ('#' or ';' or '!') && !one.StartsWith("//", StringComparison.Ordinal)) ?? "";
-        return Group().IsMatch(line) || Host().IsMatch(line) ? Format.Inventory
-            : Block().IsMatch(line) ? Format.Terraform
-            : Setting().IsMatch(line) ? Format.Properties
+        return Group.IsMatch(line) || Host.IsMatch(line) ? Format.Inventory
+            : Block.IsMatch(line) ? Format.Terraform
+            : Setting.IsMatch(line) ? Format.Properties
             : Format.Unknown;
     }
 
@@ -156,24 +156,21 @@ internal static partial class Formats
             ? Format.Properties
         : Format.Unknown;
 
-    [GeneratedRegex("^(zones?|question|topology|scenarios|steps|load|expect|sites|domains):", RegexOptions.Multiline)]
-    private static partial Regex OwnLine();
+    private static Regex OwnLine => field ??= new(
+        "^(zones?|question|topology|scenarios|steps|load|expect|sites|domains):", RegexOptions.Multiline);
 
-    [GeneratedRegex(@"^services:|\bKAFKA_[A-Z_]+[:=]", RegexOptions.Multiline)]
-    private static partial Regex ComposeLine();
+    private static Regex ComposeLine => field ??= new(@"^services:|\bKAFKA_[A-Z_]+[:=]", RegexOptions.Multiline);
 
-    [GeneratedRegex(@"^\s*(apiVersion|image\w*|replica(s|Count)|resources):", RegexOptions.Multiline)]
-    private static partial Regex ChartLine();
+    private static Regex ChartLine => field ??= new(
+        @"^\s*(apiVersion|image\w*|replica(s|Count)|resources):", RegexOptions.Multiline);
 
-    [GeneratedRegex(@"^\[[^\[\],]+\]\s*([#;].*)?\z", RegexOptions.CultureInvariant)]
-    private static partial Regex Group();
+    private static Regex Group => field ??= new(@"^\[[^\[\],]+\]\s*([#;].*)?\z", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^[A-Za-z0-9][^\s=:""]*\s+[A-Za-z_]\w*=\S", RegexOptions.CultureInvariant)]
-    private static partial Regex Host();
+    private static Regex Host => field ??= new(
+        @"^[A-Za-z0-9][^\s=:""]*\s+[A-Za-z_]\w*=\S", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^(resource|module|data|variable|provider|output)\s+""|^(locals|terraform)\s*\{", RegexOptions.CultureInvariant)]
-    private static partial Regex Block();
+    private static Regex Block => field ??= new(
+        @"^(resource|module|data|variable|provider|output)\s+""|^(locals|terraform)\s*\{", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^[A-Za-z][\w.-]*\s*=", RegexOptions.CultureInvariant)]
-    private static partial Regex Setting();
+    private static Regex Setting => field ??= new(@"^[A-Za-z][\w.-]*\s*=", RegexOptions.CultureInvariant);
 }

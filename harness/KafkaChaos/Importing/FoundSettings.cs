@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Lists every setting of a cluster with its place, and with its value unless that may be a secret.</summary>
-internal sealed partial class FoundSettings
+internal sealed class FoundSettings
 {
     private readonly FoundCluster _cluster;
     private readonly List<Server> _files;
@@ -153,7 +153,7 @@ internal sealed partial class FoundSettings
         var value = setting.Value!;
         if (setting.IsJaas)
         {
-            return setting with { Value = LoginModule().Match(value) is { Success: true } module ? module.Value : null };
+            return setting with { Value = LoginModule.Match(value) is { Success: true } module ? module.Value : null };
         }
 
         var isClass = setting.TakesClass && setting.Classes.SequenceEqual(setting.Items);
@@ -161,8 +161,8 @@ internal sealed partial class FoundSettings
         // Text that no release takes there may be anything.
         var isPlausible = long.TryParse(value, out _) || setting.Table.Expected(setting.BaseName, value, null) is null;
         var isHarmless = setting.Known is { IsPassword: false }
-            && isPlausible && !Expressions.Is(value) && !Credentials().IsMatch(value);
-        var isKept = isClass || isHarmless || OfAuthorizer().IsMatch($"{setting}");
+            && isPlausible && !Expressions.Is(value) && !Credentials.IsMatch(value);
+        var isKept = isClass || isHarmless || OfAuthorizer.IsMatch($"{setting}");
         return isKept && StatedSettingReader.IsValue(value) ? setting : setting with { Value = null };
     }
 
@@ -186,20 +186,19 @@ internal sealed partial class FoundSettings
 
     // Kafka doesn't declare the settings of its own authorizers. A user is one word or a certificate's name,
     // because anything else may be a comment, or the next line after a stray backslash.
-    [GeneratedRegex(@"^(allow\.everyone\.if\.no\.acl\.found=(?i:true|false)"
+    private static Regex OfAuthorizer => field ??= new(
+        @"^(allow\.everyone\.if\.no\.acl\.found=(?i:true|false)"
         + @"|super\.users=( *User:([\w.@/*-]+ *"
-        + @"|((?i:CN|OU|O|L|ST|C|DC|UID|STREET|EMAILADDRESS)=[\w .@*-]+(, *|(?=;|\z)))+)(;|\z))+)\z")]
-    private static partial Regex OfAuthorizer();
+        + @"|((?i:CN|OU|O|L|ST|C|DC|UID|STREET|EMAILADDRESS)=[\w .@*-]+(, *|(?=;|\z)))+)(;|\z))+)\z");
 
     // Of Java's own modules, only those matter that Kafka forbids.
-    [GeneratedRegex(@"^(?!com\.sun\.(?!\S*\.(Jndi|Ldap)))([a-z0-9_]+\.)+[A-Z][A-Za-z0-9_]*"
-        + @"(?=\s+(required|requisite|sufficient|optional))")]
-    private static partial Regex LoginModule();
+    private static Regex LoginModule => field ??= new(
+        @"^(?!com\.sun\.(?!\S*\.(Jndi|Ldap)))([a-z0-9_]+\.)+[A-Z][A-Za-z0-9_]*"
+        + @"(?=\s+(required|requisite|sufficient|optional))");
 
     // A URL may have a user in front of its host, or a key behind it. An argument or a comment may be anything.
-    [GeneratedRegex(
+    private static Regex Credentials => field ??= new(
         @"//[^,\s]*[@?]|^[^@,\s]*:[^@,\s]*@[^,\s]*:[0-9]|(password|passwd|pwd|secret|token|credentials?|key)[""']?\s*="
         + @"|://[^/,\s]+[/#;][^,\s]|[^,\s]\s+[^,\s]",
-        RegexOptions.IgnoreCase)]
-    private static partial Regex Credentials();
+        RegexOptions.IgnoreCase);
 }

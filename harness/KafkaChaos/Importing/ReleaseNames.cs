@@ -6,14 +6,14 @@ using static KafkaChaos.Model.KnownReleases;
 namespace KafkaChaos.Importing;
 
 /// <summary>Finds Apache's releases in tags of images and in versions of distributions.</summary>
-internal static partial class ReleaseNames
+internal static class ReleaseNames
 {
     /// <summary>The Kafka of a version or a tag; null where it names none.</summary>
     /// <param name="written">Such as <c>3.9.2</c>, <c>7.5.1</c>, <c>2.13-2.6.0</c> or <c>0.45.0-kafka-3.9.0</c>.</param>
     /// <param name="isConfluent">Whether Confluent counts; from 7.0 on the number itself tells.</param>
     public static FoundRelease? Kafka(string? written, bool isConfluent = false)
     {
-        if (written is null || Number().Match(Scala().Replace(written[(written.LastIndexOf("kafka-", StringComparison.Ordinal) is var at && at < 0 ? 0 : at + 6)..], "")) is not { Success: true } found)
+        if (written is null || Number.Match(Scala.Replace(written[(written.LastIndexOf("kafka-", StringComparison.Ordinal) is var at && at < 0 ? 0 : at + 6)..], "")) is not { Success: true } found)
         {
             return null;
         }
@@ -45,7 +45,7 @@ internal static partial class ReleaseNames
     /// <summary>The ZooKeeper of a version or a tag; null where it names none.</summary>
     public static FoundRelease? ZooKeeper(string? written, bool isConfluent = false)
     {
-        if (written is null || Number().Match(written) is not { Success: true } found)
+        if (written is null || Number.Match(written) is not { Success: true } found)
         {
             return null;
         }
@@ -78,10 +78,9 @@ internal static partial class ReleaseNames
 
     private static string Line(int major, int minor) => string.Create(CultureInfo.InvariantCulture, $"{major}.{minor}.");
 
-    [GeneratedRegex(@"(?<![0-9.])([0-9]{1,3})\.([0-9]{1,3})(?:\.([0-9]{1,3}))?(?![0-9])", RegexOptions.CultureInvariant)]
-    private static partial Regex Number();
+    private static Regex Number => field ??= new(
+        @"(?<![0-9.])([0-9]{1,3})\.([0-9]{1,3})(?:\.([0-9]{1,3}))?(?![0-9])", RegexOptions.CultureInvariant);
 
     // Of wurstmeister's images, as of Kafka's own archives: Scala's version stands in front.
-    [GeneratedRegex(@"^2\.1[0-3](\.[0-9]+)?-(?=[0-9])", RegexOptions.CultureInvariant)]
-    private static partial Regex Scala();
+    private static Regex Scala => field ??= new(@"^2\.1[0-3](\.[0-9]+)?-(?=[0-9])", RegexOptions.CultureInvariant);
 }

@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Decides which settings every run gets. <see cref="FoundSettings"/> lists the others, too.</summary>
-internal static partial class SettingRules
+internal static class SettingRules
 {
     public const string Deleting = "Kafka could delete records before a run has read them";
 
@@ -43,11 +43,11 @@ internal static partial class SettingRules
             }
 
             settings.Remove(name);
-            if (Private().IsMatch(name))
+            if (Private.IsMatch(name))
             {
                 cluster.Add(PrivateLeftOut);
             }
-            else if (!OfNodes().IsMatch(name) && name != "reconfigEnabled")
+            else if (!OfNodes.IsMatch(name) && name != "reconfigEnabled")
             {
                 // A line of a key or a password that lacks its backslash reads as a name, but has no dot.
                 var isStray = part == Part.Kafka && Find(part, name) is null
@@ -73,13 +73,13 @@ internal static partial class SettingRules
     }
 
     /// <summary>Whether a topology can have the setting.</summary>
-    public static bool IsKept(Part part, string name, string value) => !Private().IsMatch(name) && Objection(part, name, value) is null;
+    public static bool IsKept(Part part, string name, string value) => !Private.IsMatch(name) && Objection(part, name, value) is null;
 
     /// <summary>Whether the setting decides what survives a loss.</summary>
     public static bool Decides(string name) => Decisive.Contains(name);
 
     /// <summary>Whether the setting says what a node is, or where, so that the zones of a topology stand for it.</summary>
-    public static bool DescribesNode(string name) => OfNodes().IsMatch(name);
+    public static bool DescribesNode(string name) => OfNodes.IsMatch(name);
 
     /// <summary>Names settings that are left out; no remark if there are none.</summary>
     public static IEnumerable<Remark> LeftOut(Part part, string why, IEnumerable<string> names, string scope = "") =>
@@ -118,7 +118,7 @@ internal static partial class SettingRules
         }
 
         var isForeignClass = name.Contains(".class", StringComparison.Ordinal) && !value.StartsWith("org.apache.", StringComparison.Ordinal);
-        if (isForeignClass || OfPlugins().IsMatch(name))
+        if (isForeignClass || OfPlugins.IsMatch(name))
         {
             return "they need plug-ins or files that a run doesn't have";
         }
@@ -143,12 +143,14 @@ internal static partial class SettingRules
         _ => KnownSettings.ZooKeeper.Find(name),
     };
 
-    [GeneratedRegex(@"^(process\.roles|(broker|node)\.id|broker\.rack|zookeeper\.connect|controller\.quorum\.(voters|bootstrap\.servers)|peerType|(server|group|weight)\.[0-9]+)$", RegexOptions.CultureInvariant)]
-    private static partial Regex OfNodes();
+    private static Regex OfNodes => field ??= new(
+        @"^(process\.roles|(broker|node)\.id|broker\.rack|zookeeper\.connect|controller\.quorum\.(voters|bootstrap\.servers)|peerType|(server|group|weight)\.[0-9]+)$",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^(remote\.log\.|metricsProvider\.|serverCnxnFactory)", RegexOptions.CultureInvariant)]
-    private static partial Regex OfPlugins();
+    private static Regex OfPlugins => field ??= new(
+        @"^(remote\.log\.|metricsProvider\.|serverCnxnFactory)", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"listener|^(sasl|ssl|security|authorizer|principal|password|delegation|oauth|kerberos|config\.providers|super\.users|allow\.everyone|authProvider|jaas|quorum\.auth|requireClientAuth|metric\.reporters|kafka\.metrics|zookeeper\.(ssl|set\.acl|clientCnxn))|password|secret|credential|AuthenticationProvider|ssl", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex Private();
+    private static Regex Private => field ??= new(
+        @"listener|^(sasl|ssl|security|authorizer|principal|password|delegation|oauth|kerberos|config\.providers|super\.users|allow\.everyone|authProvider|jaas|quorum\.auth|requireClientAuth|metric\.reporters|kafka\.metrics|zookeeper\.(ssl|set\.acl|clientCnxn))|password|secret|credential|AuthenticationProvider|ssl",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 }

@@ -5,7 +5,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Importing;
 
 /// <summary>Reads sizes in bytes. An expression, or a size that no server has, is null.</summary>
-internal static partial class Sizes
+internal static class Sizes
 {
     private const long Mebibyte = 1 << 20;
 
@@ -24,11 +24,11 @@ internal static partial class Sizes
     };
 
     /// <summary>The heap in Java's options, of which the last one counts.</summary>
-    public static long? Heap(string? options) => Binary(MaxHeap().Matches(options ?? "").LastOrDefault()?.Groups[1].Value);
+    public static long? Heap(string? options) => Binary(MaxHeap.Matches(options ?? "").LastOrDefault()?.Groups[1].Value);
 
     private static long? Read(string? text, int kilo)
     {
-        if (Size().Match(text?.Trim().ToUpperInvariant() ?? "") is not { Success: true } size)
+        if (Size.Match(text?.Trim().ToUpperInvariant() ?? "") is not { Success: true } size)
         {
             return null;
         }
@@ -38,9 +38,7 @@ internal static partial class Sizes
         return bytes is >= Mebibyte and <= DeployedResources.MostMebibytes * Mebibyte ? (long)Math.Round(bytes) : null;
     }
 
-    [GeneratedRegex(@"^(?<number>[0-9]+(\.[0-9]+)?(E[0-9]+)?) ?(?<unit>[KMGT]?)I?B?\z")]
-    private static partial Regex Size();
+    private static Regex Size => field ??= new(@"^(?<number>[0-9]+(\.[0-9]+)?(E[0-9]+)?) ?(?<unit>[KMGT]?)I?B?\z");
 
-    [GeneratedRegex("""(?:-Xmx|-XX:MaxHeapSize=|--heap[= ])([^\s"';]+)""")]
-    private static partial Regex MaxHeap();
+    private static Regex MaxHeap => field ??= new("""(?:-Xmx|-XX:MaxHeapSize=|--heap[= ])([^\s"';]+)""");
 }

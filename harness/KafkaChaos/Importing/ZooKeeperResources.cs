@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Finds a ZooKeeper's heap, memory, disk and log level in each vendor's keys. No default is assumed.</summary>
-internal static partial class ZooKeeperResources
+internal static class ZooKeeperResources
 {
     // They are in the order in which the start scripts give them to Java.
     private static readonly string[] OptionVariables = ["SERVER_JVMFLAGS", "JVMFLAGS", "KAFKA_HEAP_OPTS", "KAFKA_OPTS"];
@@ -105,7 +105,7 @@ internal static partial class ZooKeeperResources
         var assigned = new Dictionary<string, string>();
         var variables = new ComposeVariables(name => assigned.GetValueOrDefault(name) ?? environment(name));
         var script = string.Join('\n', VariableFiles.Select(textOfFile)).Replace("\\\n", "", StringComparison.Ordinal);
-        foreach (var (name, value) in variables.Parse(Appending().Replace(script, "$1=\"$${$1}")))
+        foreach (var (name, value) in variables.Parse(Appending.Replace(script, "$1=\"$${$1}")))
         {
             assigned[name] = value;
         }
@@ -113,8 +113,7 @@ internal static partial class ZooKeeperResources
         return variables.ValueOf;
     }
 
-    [GeneratedRegex(@"\b(\w+)\+=""")]
-    private static partial Regex Appending();
+    private static Regex Appending => field ??= new(@"\b(\w+)\+=""");
 
     // Confluent starts ZooKeeper by Kafka's scripts, and the other two by ZooKeeper's own.
     private static bool IsReadBy(ImageName image, string variable) => variable.Split('_')[0] is "KAFKA" or "ZOOKEEPER"

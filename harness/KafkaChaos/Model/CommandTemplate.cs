@@ -4,7 +4,7 @@ namespace KafkaChaos.Model;
 
 /// <summary>A command with places for what it is done to, such as <c>ssh {host} sudo systemctl stop kafka</c>. No shell reads it.</summary>
 /// <remarks><c>${NAME}</c> stands for an environment variable, except in single quotes.</remarks>
-internal sealed partial class CommandTemplate
+internal sealed class CommandTemplate
 {
     /// <summary>What may stand in braces. The first three say which node is meant.</summary>
     public static IReadOnlyList<string> Places { get; } = ["host", "node", "id", "service"];
@@ -25,17 +25,17 @@ internal sealed partial class CommandTemplate
 
     /// <summary>Whether a variable that this machine lacks stays as written, for a shell that the command starts.</summary>
     /// <remarks>Such files worked before there were variables, unless the name had only letters, like a place.</remarks>
-    public bool LeavesToShell(string name) => !name.All(char.IsAsciiLetter) && StartsShell().IsMatch(Text);
+    public bool LeavesToShell(string name) => !name.All(char.IsAsciiLetter) && StartsShell.IsMatch(Text);
 
     /// <summary>Whether a value can stand in a command, and be taken for nothing else there, not even by a shell on another machine.</summary>
-    public static bool IsSafe(string value) => Safe().IsMatch(value);
+    public static bool IsSafe(string value) => Safe.IsMatch(value);
 
     /// <param name="text">Words with spaces between them; quotes hold spaces.</param>
     /// <param name="objection">Why it is no such command; empty where it is.</param>
     public static CommandTemplate? Read(string text, out string objection)
     {
-        var places = Place().Matches(text).Select(match => match.Groups[1].Value).ToList();
-        return Read(text, program => Place().IsMatch(program) ? "the program itself can't depend on the node"
+        var places = Place.Matches(text).Select(match => match.Groups[1].Value).ToList();
+        return Read(text, program => Place.IsMatch(program) ? "the program itself can't depend on the node"
             : places.Find(place => !Places.Contains(place)) is { } unknown ? $"{{{unknown}}} stands for nothing; there are {string.Join(", ", Places.Select(place => $"{{{place}}}"))}"
             : !places.Exists(place => place != Places[^1]) ? "it would do the same whatever node is meant; give it {host}, {node} or {id}"
             : "", out objection);
@@ -43,7 +43,7 @@ internal sealed partial class CommandTemplate
 
     /// <summary>The same of a command that is only ever done to one thing, and so has no such places.</summary>
     public static CommandTemplate? ReadWhole(string text, out string objection) =>
-        Read(text, _ => Place().Match(text) is { Success: true } place ? $"{place.Value} stands for nothing here; write it out" : "", out objection);
+        Read(text, _ => Place.Match(text) is { Success: true } place ? $"{place.Value} stands for nothing here; write it out" : "", out objection);
 
     /// <summary>The command for one node.</summary>
     /// <param name="values">Of each of the <see cref="Places"/>.</param>
@@ -61,7 +61,7 @@ internal sealed partial class CommandTemplate
             Join(word, literal => FilledCommand.Quoted(Fill(literal, values)), name => $"\"${{{name}}}\""));
 
         // A shell that the command starts may expand variables, too, and print them.
-        var secrets = AnyVariable().Matches(Text).Select(match => match.Groups[1].Value).Distinct()
+        var secrets = AnyVariable.Matches(Text).Select(match => match.Groups[1].Value).Distinct()
             .ToDictionary(name => name, name => variable(name) ?? "");
         return new([.. words], string.Join(' ', shown), secrets);
     }
@@ -82,15 +82,15 @@ internal sealed partial class CommandTemplate
     private static string Join(List<Part> word, Func<string, string> literal, Func<string, string> variable) =>
         string.Concat(word.Select(part => part.IsVariable ? variable(part.Text) : literal(part.Text)));
 
-    private static string Fill(string literal, IReadOnlyDictionary<string, string> values) => Place().Replace(literal, match =>
+    private static string Fill(string literal, IReadOnlyDictionary<string, string> values) => Place.Replace(literal, match =>
         values[match.Groups[1].Value] is var value && IsSafe(value) ? value
             : throw new ArgumentException($"{SafeText.Line(value)} can't stand in a command: only letters, digits, ., _ and - can, with a letter or digit in front"));
 
     /// <returns>Null if a quote is not closed.</returns>
     private static List<List<Part>>? Split(string text)
     {
-        var words = Word().Matches(text);
-        var isAllRead = Word().Replace(text, "").Trim().Length == 0;
+        var words = Word.Matches(text);
+        var isAllRead = Word.Replace(text, "").Trim().Length == 0;
         return isAllRead ? [.. words.Select(word => PartsOf(word.Groups["piece"].Captures.Select(piece => piece.Value)))] : null;
     }
 
@@ -103,7 +103,7 @@ internal sealed partial class CommandTemplate
             var inner = piece[0] is '\'' or '"' ? piece[1..^1] : piece;
 
             // The names of the variables come at the odd places.
-            var split = piece[0] == '\'' ? [inner] : Variable().Split(inner);
+            var split = piece[0] == '\'' ? [inner] : Variable.Split(inner);
             foreach (var part in split.Select((text, place) => new Part(text, place % 2 == 1)).Where(part => part.Text.Length > 0))
             {
                 if (parts is [.., { IsVariable: false } last] && !part.IsVariable)
@@ -120,24 +120,22 @@ internal sealed partial class CommandTemplate
         return parts.Count > 0 ? parts : [new("", false)];
     }
 
-    [GeneratedRegex("""(?<piece>'[^']*'|"[^"]*"|(?>[^\s'"]+))+""", RegexOptions.CultureInvariant)]
-    private static partial Regex Word();
+    private static Regex Word => field ??= new(
+        """(?<piece>'[^']*'|"[^"]*"|(?>[^\s'"]+))+""", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9._-]*\z", RegexOptions.CultureInvariant)]
-    private static partial Regex Safe();
+    private static Regex Safe => field ??= new(@"^[A-Za-z0-9][A-Za-z0-9._-]*\z", RegexOptions.CultureInvariant);
 
     // After a dollar sign, only the known places are places.
-    [GeneratedRegex(@"(?:(?<!\$)|(?=\{(?:host|node|id|service)\}))\{([A-Za-z-]+)\}", RegexOptions.CultureInvariant)]
-    private static partial Regex Place();
+    private static Regex Place => field ??= new(
+        @"(?:(?<!\$)|(?=\{(?:host|node|id|service)\}))\{([A-Za-z-]+)\}", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"\$\{(?!(?:host|node|id|service)\})([A-Za-z_][A-Za-z0-9_]*)\}", RegexOptions.CultureInvariant)]
-    private static partial Regex Variable();
+    private static Regex Variable => field ??= new(
+        @"\$\{(?!(?:host|node|id|service)\})([A-Za-z_][A-Za-z0-9_]*)\}", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"\$\{?([A-Za-z_][A-Za-z0-9_]*)", RegexOptions.CultureInvariant)]
-    private static partial Regex AnyVariable();
+    private static Regex AnyVariable => field ??= new(@"\$\{?([A-Za-z_][A-Za-z0-9_]*)", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"ssh\s|sh\s+-\w*c\s|\bsu\s|\bansible\s|\bsalt\s", RegexOptions.CultureInvariant)]
-    private static partial Regex StartsShell();
+    private static Regex StartsShell => field ??= new(
+        @"ssh\s|sh\s+-\w*c\s|\bsu\s|\bansible\s|\bsalt\s", RegexOptions.CultureInvariant);
 
     /// <summary>A part of a word: literal text with places, or the name of a variable.</summary>
     private sealed record Part(string Text, bool IsVariable);

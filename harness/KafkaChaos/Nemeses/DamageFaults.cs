@@ -13,7 +13,7 @@ namespace KafkaChaos.Nemeses;
 /// <param name="undamaged">Starts the nodes of which nobody has to see whether they refuse.</param>
 /// <param name="states">Says which nodes are without power.</param>
 /// <param name="recorder">Gets what was seen.</param>
-internal sealed partial class DamageFaults(
+internal sealed class DamageFaults(
     ICluster cluster, SupervisedStart starter, NodeStarter undamaged, NodeStates states, Recorder recorder)
 {
     private const int LogLines = 1000;
@@ -101,15 +101,15 @@ internal sealed partial class DamageFaults(
     /// <summary>The innermost exception of the first error in a log that has one, or else its first error; null if it has none.</summary>
     internal static string? ErrorIn(IReadOnlyList<string> log)
     {
-        var errors = log.Index().Where(line => ErrorLine().IsMatch(line.Item)).ToList();
+        var errors = log.Index().Where(line => ErrorLine.IsMatch(line.Item)).ToList();
         var found = errors.Select(error => ExceptionAfter(error.Index)).FirstOrDefault(match => match is not null)
-            ?? errors.Select(error => ErrorLine().Match(error.Item)).FirstOrDefault();
+            ?? errors.Select(error => ErrorLine.Match(error.Item)).FirstOrDefault();
         var text = found?.Groups["text"].Value.Trim();
         return text?.Length > LongestError ? $"{text[..LongestError]}..." : text;
 
         Match? ExceptionAfter(int index) => log.Skip(index + 1)
             .TakeWhile(line => !line.StartsWith('['))
-            .Select(line => ExceptionLine().Match(line))
+            .Select(line => ExceptionLine.Match(line))
             .LastOrDefault(match => match.Success);
     }
 
@@ -148,9 +148,9 @@ internal sealed partial class DamageFaults(
     }
 
     // By the pattern that every node is given (LogConfiguration).
-    [GeneratedRegex(@"^\[[^\]]*\] (ERROR|FATAL) \[(?:[^\[\]]|\[[^\]]*\])*\] (?<text>.*)")]
-    private static partial Regex ErrorLine();
+    private static Regex ErrorLine => field ??= new(
+        @"^\[[^\]]*\] (ERROR|FATAL) \[(?:[^\[\]]|\[[^\]]*\])*\] (?<text>.*)");
 
-    [GeneratedRegex(@"^(Caused by: )?([a-z]\w*\.)+(?<text>[\w$]*(Exception|Error)\b.*?)(: null)?\s*$")]
-    private static partial Regex ExceptionLine();
+    private static Regex ExceptionLine => field ??= new(
+        @"^(Caused by: )?([a-z]\w*\.)+(?<text>[\w$]*(Exception|Error)\b.*?)(: null)?\s*$");
 }

@@ -7,7 +7,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Nemeses;
 
 /// <summary>The feature levels that <c>kafka-features.sh upgrade</c> asks for to reach a release line.</summary>
-internal static partial class ReleaseFeatures
+internal static class ReleaseFeatures
 {
     private const string MetadataVersion = "metadata.version";
 
@@ -40,7 +40,7 @@ internal static partial class ReleaseFeatures
     internal static IReadOnlyDictionary<string, short> Parse(string output)
     {
         // Level 0 means that the line lacks the feature. Kafka's tool leaves those out, too.
-        var levels = FeatureLine().Matches(output)
+        var levels = FeatureLine.Matches(output)
             .Select(match => (Name: match.Groups[1].Value, Level: short.Parse(match.Groups[2].Value, CultureInfo.InvariantCulture)))
             .Where(feature => feature.Level > 0)
             .ToDictionary();
@@ -66,6 +66,5 @@ internal static partial class ReleaseFeatures
         return Encoding.UTF8.GetString(output.ToArray());
     }
 
-    [GeneratedRegex(@"^([a-z][\w.-]*)=(\d{1,4})\b", RegexOptions.Multiline)]
-    private static partial Regex FeatureLine();
+    private static Regex FeatureLine => field ??= new(@"^([a-z][\w.-]*)=(\d{1,4})\b", RegexOptions.Multiline);
 }

@@ -7,7 +7,7 @@ using KafkaChaos.Histories;
 namespace KafkaChaos.Observing;
 
 /// <summary>Records what each node has on its disk and, where asked, how long that disk takes to keep a small write.</summary>
-internal sealed partial class DiskSampler(ICluster cluster, Recorder recorder)
+internal sealed class DiskSampler(ICluster cluster, Recorder recorder)
 {
     // For a disk that hangs.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
@@ -55,18 +55,18 @@ internal sealed partial class DiskSampler(ICluster cluster, Recorder recorder)
     /// <param name="node">Whose disk it is.</param>
     /// <param name="said">By <c>du</c>, <c>df</c> and <c>dd</c>, in this order.</param>
     /// <returns>Null where the sizes are missing.</returns>
-    internal static DiskMeasured? Read(string node, string said) => Sizes().Match(said) is { Success: true } sizes
+    internal static DiskMeasured? Read(string node, string said) => Sizes.Match(said) is { Success: true } sizes
         ? new(node, Kilobytes(sizes.Groups["used"]), Kilobytes(sizes.Groups["free"])) { At = default, Sync = SyncIn(said) }
         : null;
 
     private static TimeSpan? SyncIn(string output)
     {
-        if (Copied().Match(output) is { Success: true } copied)
+        if (Copied.Match(output) is { Success: true } copied)
         {
             return TimeSpan.FromSeconds(Seconds(copied.Groups[1]) / Writes);
         }
 
-        if (Uptimes().Match(output) is not { Success: true, Groups: var uptimes })
+        if (Uptimes.Match(output) is not { Success: true, Groups: var uptimes })
         {
             return null;
         }
@@ -80,12 +80,9 @@ internal sealed partial class DiskSampler(ICluster cluster, Recorder recorder)
 
     private static long Kilobytes(Group number) => long.Parse(number.Value, CultureInfo.InvariantCulture) * 1024;
 
-    [GeneratedRegex(@"\A(?<used>\d+)\s.*\n.*\n\S+\s+\d+\s+\d+\s+(?<free>\d+)\s")]
-    private static partial Regex Sizes();
+    private static Regex Sizes => field ??= new(@"\A(?<used>\d+)\s.*\n.*\n\S+\s+\d+\s+\d+\s+(?<free>\d+)\s");
 
-    [GeneratedRegex(@"copied, ([\d.e+-]+) s")]
-    private static partial Regex Copied();
+    private static Regex Copied => field ??= new(@"copied, ([\d.e+-]+) s");
 
-    [GeneratedRegex(@"uptimes ([\d.]+) ([\d.]+) ([\d.]+)")]
-    private static partial Regex Uptimes();
+    private static Regex Uptimes => field ??= new(@"uptimes ([\d.]+) ([\d.]+) ([\d.]+)");
 }

@@ -13,7 +13,7 @@ namespace KafkaChaos.Observing;
 /// they still match it. The records' own lines differ between releases, so they count only where there are no batches.
 /// </remarks>
 /// <param name="end">The end of the final read. Replicas may differ from there on, because nothing there was committed.</param>
-internal sealed partial class LogBlocks(long end)
+internal sealed class LogBlocks(long end)
 {
     private const int MinOffsets = 100;
     private const int MaxBlocks = 32;
@@ -32,11 +32,11 @@ internal sealed partial class LogBlocks(long end)
 
     public void Add(string line)
     {
-        if (BatchLine().Match(line) is { Success: true } batch)
+        if (BatchLine.Match(line) is { Success: true } batch)
         {
             _batch = batch.Groups["check"].Value;
         }
-        else if (RecordLine().Match(line) is { Success: true } record)
+        else if (RecordLine.Match(line) is { Success: true } record)
         {
             AddRecord(long.Parse(record.Groups["offset"].ValueSpan, CultureInfo.InvariantCulture), _batch ?? line);
         }
@@ -55,9 +55,7 @@ internal sealed partial class LogBlocks(long end)
         _blocks[first] = (records + 1, unchecked(digest + BinaryPrimitives.ReadUInt64BigEndian(hash)));
     }
 
-    [GeneratedRegex(@"^baseOffset: \d+ .* (?<check>crc: \d+ isvalid: \w+)")]
-    private static partial Regex BatchLine();
+    private static Regex BatchLine => field ??= new(@"^baseOffset: \d+ .* (?<check>crc: \d+ isvalid: \w+)");
 
-    [GeneratedRegex(@"^\| offset: (?<offset>\d{1,18}) ")]
-    private static partial Regex RecordLine();
+    private static Regex RecordLine => field ??= new(@"^\| offset: (?<offset>\d{1,18}) ");
 }

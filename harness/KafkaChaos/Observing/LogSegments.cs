@@ -10,7 +10,7 @@ namespace KafkaChaos.Observing;
 /// <param name="cluster">Its brokers run.</param>
 /// <param name="recorder">Gets a <see cref="ReplicaLog"/> for each replica.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class LogSegments(ICluster cluster, Recorder recorder)
+public sealed class LogSegments(ICluster cluster, Recorder recorder)
 {
     // A small heap: the tool reads record by record, beside a broker that may have a limit.
     private const string Heap = "96m";
@@ -77,13 +77,13 @@ public sealed partial class LogSegments(ICluster cluster, Recorder recorder)
                 blocks.GetValueOrDefault(current)?.Add(line);
             }
 
-            if (FileLine().Match(line) is { Success: true } file)
+            if (FileLine.Match(line) is { Success: true } file)
             {
                 at = (file.Groups[1].Value, Number(file.Groups[2]));
                 var start = long.Parse(file.Groups[3].Value, CultureInfo.InvariantCulture);
                 logs[at.Value] = logs.TryGetValue(at.Value, out var known) ? known with { Start = Math.Min(known.Start, start) } : (start, 0, []);
             }
-            else if (at is { } partition && RecordLine().Match(line) is { Success: true } record)
+            else if (at is { } partition && RecordLine.Match(line) is { Success: true } record)
             {
                 var (start, records, held) = logs[partition];
                 logs[partition] = (start, records + 1, held);
@@ -93,7 +93,7 @@ public sealed partial class LogSegments(ICluster cluster, Recorder recorder)
                     held[producer].Add(sequence);
                 }
             }
-            else if (!LineWithoutRecord().IsMatch(line))
+            else if (!LineWithoutRecord.IsMatch(line))
             {
                 unknown ??= line;
             }
@@ -158,13 +158,11 @@ public sealed partial class LogSegments(ICluster cluster, Recorder recorder)
 
     private static int Number(Group group) => int.Parse(group.Value, CultureInfo.InvariantCulture);
 
-    [GeneratedRegex(@"^Dumping .*/([^/]+)-(\d+)/(\d+)\.log$")]
-    private static partial Regex FileLine();
+    private static Regex FileLine => field ??= new(@"^Dumping .*/([^/]+)-(\d+)/(\d+)\.log$");
 
-    [GeneratedRegex(@"^\| offset: \d+ .*payload: (.*)$")]
-    private static partial Regex RecordLine();
+    private static Regex RecordLine => field ??= new(@"^\| offset: \d+ .*payload: (.*)$");
 
     // All that an empty replica, or one with only markers of transactions, may print. Logging may complain, too.
-    [GeneratedRegex(@"^$|^(Log s|S)tarting offset: |^Found \d+ invalid bytes|count: 0 |isControl: true|endTxnMarker: |valueSize: -1 |^log4j:|^SLF4J")]
-    private static partial Regex LineWithoutRecord();
+    private static Regex LineWithoutRecord => field ??= new(
+        @"^$|^(Log s|S)tarting offset: |^Found \d+ invalid bytes|count: 0 |isControl: true|endTxnMarker: |valueSize: -1 |^log4j:|^SLF4J");
 }

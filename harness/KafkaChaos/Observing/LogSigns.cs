@@ -6,7 +6,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Observing;
 
 /// <summary>The log lines of ZooKeeper and Kafka that prove an event, in the wording of every supported release.</summary>
-internal static partial class LogSigns
+internal static class LogSigns
 {
     /// <summary>The event that a stored line shows; null where it shows none.</summary>
     /// <param name="kind">Which process logged it.</param>
@@ -16,67 +16,56 @@ internal static partial class LogSigns
 
     private static LogSign? Sign(NodeKind kind, string line) => kind switch
     {
-        NodeKind.ZooKeeper when ElectionWon().IsMatch(line) => LogSign.ElectionWon,
-        NodeKind.ZooKeeper when LeaderServes().IsMatch(line) => LogSign.LeaderServes,
-        NodeKind.ZooKeeper when SessionExpired().IsMatch(line) => LogSign.SessionExpired,
-        NodeKind.ZooKeeper when RefusedWithoutData().IsMatch(line) => LogSign.RefusedWithoutData,
-        NodeKind.Kafka when VoteWon().IsMatch(line) => LogSign.ElectionWon,
-        NodeKind.Kafka when ControllerElected().IsMatch(line) => LogSign.ControllerElected,
-        NodeKind.Kafka when PartitionLed().IsMatch(line) => LogSign.PartitionLed,
-        NodeKind.Kafka when NodeExists().IsMatch(line) => LogSign.NodeExists,
-        NodeKind.Kafka when OutOfSequence().IsMatch(line) => LogSign.OutOfSequence,
-        NodeKind.Kafka when DualWriteRefused().IsMatch(line) => LogSign.DualWriteRefused,
-        NodeKind.ZooKeeper when ZooKeeperRelease().IsMatch(line) => LogSign.Release,
-        NodeKind.Kafka when KafkaRelease().IsMatch(line) => LogSign.Release,
-        NodeKind.ZooKeeper when TransactionLogCut().IsMatch(line) => LogSign.LogCut,
-        NodeKind.Kafka when SegmentCut().IsMatch(line) => LogSign.LogCut,
+        NodeKind.ZooKeeper when ElectionWon.IsMatch(line) => LogSign.ElectionWon,
+        NodeKind.ZooKeeper when LeaderServes.IsMatch(line) => LogSign.LeaderServes,
+        NodeKind.ZooKeeper when SessionExpired.IsMatch(line) => LogSign.SessionExpired,
+        NodeKind.ZooKeeper when RefusedWithoutData.IsMatch(line) => LogSign.RefusedWithoutData,
+        NodeKind.Kafka when VoteWon.IsMatch(line) => LogSign.ElectionWon,
+        NodeKind.Kafka when ControllerElected.IsMatch(line) => LogSign.ControllerElected,
+        NodeKind.Kafka when PartitionLed.IsMatch(line) => LogSign.PartitionLed,
+        NodeKind.Kafka when NodeExists.IsMatch(line) => LogSign.NodeExists,
+        NodeKind.Kafka when OutOfSequence.IsMatch(line) => LogSign.OutOfSequence,
+        NodeKind.Kafka when DualWriteRefused.IsMatch(line) => LogSign.DualWriteRefused,
+        NodeKind.ZooKeeper when ZooKeeperRelease.IsMatch(line) => LogSign.Release,
+        NodeKind.Kafka when KafkaRelease.IsMatch(line) => LogSign.Release,
+        NodeKind.ZooKeeper when TransactionLogCut.IsMatch(line) => LogSign.LogCut,
+        NodeKind.Kafka when SegmentCut.IsMatch(line) => LogSign.LogCut,
         _ => null,
     };
 
-    [GeneratedRegex(@"\bLEADING - LEADER ELECTION TOOK - \d+")]
-    private static partial Regex ElectionWon();
+    private static Regex ElectionWon => field ??= new(@"\bLEADING - LEADER ELECTION TOOK - \d+");
 
     // ZooKeeper 3.4 logs only the second. Later releases log both, from a thread whose name has no slash there.
-    [GeneratedRegex(@"Peer state changed: leading - broadcast|QuorumPeer\[myid=\d+\]/.*Have quorum of supporters")]
-    private static partial Regex LeaderServes();
+    private static Regex LeaderServes => field ??= new(
+        @"Peer state changed: leading - broadcast|QuorumPeer\[myid=\d+\]/.*Have quorum of supporters");
 
-    [GeneratedRegex(@"Expiring session 0x[0-9a-f]+, timeout of \d+ms exceeded")]
-    private static partial Regex SessionExpired();
+    private static Regex SessionExpired => field ??= new(@"Expiring session 0x[0-9a-f]+, timeout of \d+ms exceeded");
 
     // The leader of an empty ensemble has the first zxid of epoch 1. A server that only lags has a higher one.
-    [GeneratedRegex(@"Refusing session.* our last zxid is 0x(0|100000000) ")]
-    private static partial Regex RefusedWithoutData();
+    private static Regex RefusedWithoutData => field ??= new(@"Refusing session.* our last zxid is 0x(0|100000000) ");
 
-    [GeneratedRegex(@"\[RaftManager (id|nodeId)=\d+\] Completed transition to Leader\(")]
-    private static partial Regex VoteWon();
+    private static Regex VoteWon => field ??= new(@"\[RaftManager (id|nodeId)=\d+\] Completed transition to Leader\(");
 
     // In ZooKeeper mode, and in KRaft.
-    [GeneratedRegex(@"successfully elected as the controller\. Epoch incremented to \d+|Becoming the active controller at epoch \d+")]
-    private static partial Regex ControllerElected();
+    private static Regex ControllerElected => field ??= new(
+        @"successfully elected as the controller\. Epoch incremented to \d+|Becoming the active controller at epoch \d+");
 
-    [GeneratedRegex(@"Leader \S+ (with topic id \S+ )?starts at leader epoch \d+")]
-    private static partial Regex PartitionLed();
+    private static Regex PartitionLed => field ??= new(@"Leader \S+ (with topic id \S+ )?starts at leader epoch \d+");
 
-    [GeneratedRegex(@"Error while creating ephemeral at /brokers/ids/\d+, node already exists")]
-    private static partial Regex NodeExists();
+    private static Regex NodeExists => field ??= new(
+        @"Error while creating ephemeral at /brokers/ids/\d+, node already exists");
 
-    [GeneratedRegex(@"OutOfOrderSequenceException: Out of order sequence number")]
-    private static partial Regex OutOfSequence();
+    private static Regex OutOfSequence => field ??= new(@"OutOfOrderSequenceException: Out of order sequence number");
 
-    [GeneratedRegex("Conditional update on KRaft Migration ZNode failed")]
-    private static partial Regex DualWriteRefused();
+    private static Regex DualWriteRefused => field ??= new("Conditional update on KRaft Migration ZNode failed");
 
-    [GeneratedRegex("Last transaction was partial|Delete empty tail log file")]
-    private static partial Regex TransactionLogCut();
+    private static Regex TransactionLogCut => field ??= new("Last transaction was partial|Delete empty tail log file");
 
     // A follower that truncates to its leader's log does so in any failover, and in other words.
-    [GeneratedRegex(@"Corruption found in segment \d+|Deleting the corrupt segment")]
-    private static partial Regex SegmentCut();
+    private static Regex SegmentCut => field ??= new(@"Corruption found in segment \d+|Deleting the corrupt segment");
 
     // The server's own line: a broker's ZooKeeper client logs the same of itself as Client environment.
-    [GeneratedRegex(@"Server environment:zookeeper\.version=\d")]
-    private static partial Regex ZooKeeperRelease();
+    private static Regex ZooKeeperRelease => field ??= new(@"Server environment:zookeeper\.version=\d");
 
-    [GeneratedRegex(@"Kafka version ?: \d.*AppInfoParser")]
-    private static partial Regex KafkaRelease();
+    private static Regex KafkaRelease => field ??= new(@"Kafka version ?: \d.*AppInfoParser");
 }

@@ -9,7 +9,7 @@ namespace KafkaChaos.Observing;
 /// <param name="began">The first fault; null where there was none.</param>
 /// <param name="ended">The end of the last undo; null where there was none.</param>
 /// <param name="onClock">Puts the time of a line on the run's clock.</param>
-internal sealed partial class LogSummary(TimeSpan? began, TimeSpan? ended, Func<DateTimeOffset, TimeSpan> onClock)
+internal sealed class LogSummary(TimeSpan? began, TimeSpan? ended, Func<DateTimeOffset, TimeSpan> onClock)
 {
     /// <summary>The name of its file, beside the logs.</summary>
     public const string FileName = "summary.txt";
@@ -35,10 +35,10 @@ internal sealed partial class LogSummary(TimeSpan? began, TimeSpan? ended, Func<
             return;
         }
 
-        if (StampedLine.Read(line) is { } stamped && Trouble().Match(stamped.Text) is { Success: true } trouble)
+        if (StampedLine.Read(line) is { } stamped && Trouble.Match(stamped.Text) is { Success: true } trouble)
         {
             var (message, logger) = (trouble.Groups["message"].Value, trouble.Groups["logger"].Value);
-            var key = (trouble.Groups["level"].Value, logger, Number().Replace(message, "0"));
+            var key = (trouble.Groups["level"].Value, logger, Number.Replace(message, "0"));
             if (!_all.TryGetValue(key, out var one))
             {
                 _all[key] = one = (message, new int[3], []);
@@ -67,9 +67,9 @@ internal sealed partial class LogSummary(TimeSpan? began, TimeSpan? ended, Func<
     }
 
     // By the pattern that every node is given (LogConfiguration).
-    [GeneratedRegex(@"^\[[^\]]*\] (?<level>WARN|ERROR|FATAL) \[(?:[^\[\]]|\[[^\]]*\])*\] (?<message>.*) \((?<logger>[\w.$]+)\)\s*\z", RegexOptions.CultureInvariant)]
-    private static partial Regex Trouble();
+    private static Regex Trouble => field ??= new(
+        @"^\[[^\]]*\] (?<level>WARN|ERROR|FATAL) \[(?:[^\[\]]|\[[^\]]*\])*\] (?<message>.*) \((?<logger>[\w.$]+)\)\s*\z",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"0x[0-9a-f]+|\d+", RegexOptions.CultureInvariant)]
-    private static partial Regex Number();
+    private static Regex Number => field ??= new(@"0x[0-9a-f]+|\d+", RegexOptions.CultureInvariant);
 }

@@ -7,7 +7,7 @@ namespace KafkaChaos.Observing;
 /// <summary>Finds the grave errors in a node's log. The level doesn't tell them: any failover logs errors.</summary>
 /// <param name="node">Whose log is read.</param>
 /// <param name="onClock">Converts Docker's time stamps to the run's clock.</param>
-internal sealed partial class NodeErrors(string node, Func<DateTimeOffset, TimeSpan> onClock)
+internal sealed class NodeErrors(string node, Func<DateTimeOffset, TimeSpan> onClock)
 {
     public const int MaxLines = 200;
 
@@ -24,14 +24,14 @@ internal sealed partial class NodeErrors(string node, Func<DateTimeOffset, TimeS
         if (_message is { } message)
         {
             _message = null;
-            Keep(StampedLine.Read(line) is { } next && Thrown().IsMatch(next.Text) ? next : message);
+            Keep(StampedLine.Read(line) is { } next && Thrown.IsMatch(next.Text) ? next : message);
         }
 
-        if (Exhaustion().IsMatch(line))
+        if (Exhaustion.IsMatch(line))
         {
             Keep(StampedLine.Read(line));
         }
-        else if (GraveMessage().IsMatch(line))
+        else if (GraveMessage.IsMatch(line))
         {
             _message = StampedLine.Read(line);
         }
@@ -74,16 +74,14 @@ internal sealed partial class NodeErrors(string node, Func<DateTimeOffset, TimeS
         }
     }
 
-    [GeneratedRegex(@"java\.lang\.(OutOfMemory|StackOverflow)Error|No space left on device|Too many open files")]
-    private static partial Regex Exhaustion();
+    private static Regex Exhaustion => field ??= new(
+        @"java\.lang\.(OutOfMemory|StackOverflow)Error|No space left on device|Too many open files");
 
-    [GeneratedRegex(
+    private static Regex GraveMessage => field ??= new(
         @"\] FATAL \[|Fatal error during|due to fatal exception|Encountered fatal fault"
         + "|Stopping serving logs in dir|Shutdown broker because"
         + "|Severe unrecoverable error|exiting abnormally|Unable to load database on disk"
-        + @"|Uncaught exception in thread|Exception in thread ""|\]: Error due to \(|Thread Thread\[.* died")]
-    private static partial Regex GraveMessage();
+        + @"|Uncaught exception in thread|Exception in thread ""|\]: Error due to \(|Thread Thread\[.* died");
 
-    [GeneratedRegex(@"^([a-z]\w*\.)+[\w$]*(Exception|Error)\b")]
-    private static partial Regex Thrown();
+    private static Regex Thrown => field ??= new(@"^([a-z]\w*\.)+[\w$]*(Exception|Error)\b");
 }

@@ -11,7 +11,7 @@ namespace KafkaChaos.Observing;
 /// <param name="firstFault">Null if the run had none.</param>
 /// <param name="topology">Has the secrets to leave out.</param>
 /// <param name="onClock">Converts Docker's time stamps to the run's clock.</param>
-internal sealed partial class RepeatedErrors(
+internal sealed class RepeatedErrors(
     string node, TimeSpan? firstFault, Topology topology, Func<DateTimeOffset, TimeSpan> onClock)
 {
     public const int MaxEvents = 12;
@@ -39,7 +39,7 @@ internal sealed partial class RepeatedErrors(
         if (text.StartsWith('['))
         {
             Count(_entry);
-            _entry = firstFault is not null && Complaint().IsMatch(text) ? Read(line) : null;
+            _entry = firstFault is not null && Complaint.IsMatch(text) ? Read(line) : null;
         }
         else if (_entry is not null && !text.StartsWith('\t') && ExitError.ExceptionIn(text.ToString()) is { } thrown)
         {
@@ -61,7 +61,7 @@ internal sealed partial class RepeatedErrors(
     }
 
     private Entry? Read(string line) =>
-        StampedLine.Read(line) is { } stamped && Message().Match(stamped.Text) is { Success: true } entry
+        StampedLine.Read(line) is { } stamped && Message.Match(stamped.Text) is { Success: true } entry
             ? new(onClock(stamped.At), entry.Groups["message"].Value)
             : null;
 
@@ -72,8 +72,8 @@ internal sealed partial class RepeatedErrors(
             return;
         }
 
-        var name = ErrorName().Match(entry.Text) is { Success: true } named ? named.Groups["name"].Value : null;
-        var words = Varying().Replace(entry.Text, "#");
+        var name = ErrorName.Match(entry.Text) is { Success: true } named ? named.Groups["name"].Value : null;
+        var words = Varying.Replace(entry.Text, "#");
         var pattern = $"{name} {words[..Math.Min(words.Length, PatternLength)]}";
         if (entry.At < firstFault || _usual.Contains(pattern))
         {
@@ -95,19 +95,18 @@ internal sealed partial class RepeatedErrors(
         _running[pattern] = new(node, entry.Text, 1, entry.At) { At = entry.At, Name = name };
     }
 
-    [GeneratedRegex(@"^\[[^\]]*\] (WARN|ERROR|FATAL) |[a-z]Exception\b|[eE]rror:? [A-Z]+_[A-Z]")]
-    private static partial Regex Complaint();
+    private static Regex Complaint => field ??= new(
+        @"^\[[^\]]*\] (WARN|ERROR|FATAL) |[a-z]Exception\b|[eE]rror:? [A-Z]+_[A-Z]");
 
     // By the pattern that every node is given (LogConfiguration). Brackets before the message name a thread or a component.
-    [GeneratedRegex(@"^\[[^\]]*\] [A-Z]+ (\[(?:[^\[\]]|\[[^\]]*\])*\]:? )+(?<message>.+?)( \([\w.$]+\))?\s*$")]
-    private static partial Regex Message();
+    private static Regex Message => field ??= new(
+        @"^\[[^\]]*\] [A-Z]+ (\[(?:[^\[\]]|\[[^\]]*\])*\]:? )+(?<message>.+?)( \([\w.$]+\))?\s*$");
 
-    [GeneratedRegex(@"\b(?<name>[A-Z]\w*[a-zO](Exception|Error))\b|([eE]rror:?|Received) (?<name>[A-Z]+(_[A-Z]+)+)\b")]
-    private static partial Regex ErrorName();
+    private static Regex ErrorName => field ??= new(
+        @"\b(?<name>[A-Z]\w*[a-zO](Exception|Error))\b|([eE]rror:?|Received) (?<name>[A-Z]+(_[A-Z]+)+)\b");
 
     // Ids, addresses, offsets and the names of nodes and partitions all have a digit.
-    [GeneratedRegex(@"(?<!\S)[^\s\d]*\d\S*")]
-    private static partial Regex Varying();
+    private static Regex Varying => field ??= new(@"(?<!\S)[^\s\d]*\d\S*");
 
     private sealed record Entry(TimeSpan At, string Text);
 }

@@ -7,7 +7,7 @@ namespace KafkaChaos.Tool;
 /// <summary>What somebody does to a cluster while it is watched: a command, or anything until that is over.</summary>
 /// <param name="command">Program and arguments; empty where nobody gave a command.</param>
 /// <param name="say">Tells the user a line.</param>
-internal sealed partial class WatchedChange(IReadOnlyList<string> command, Action<string> say) : IStepSource
+internal sealed class WatchedChange(IReadOnlyList<string> command, Action<string> say) : IStepSource
 {
     // Ctrl-C reaches all processes of the terminal. The command ignores it, and keeps the terminal for its questions.
     private const string Shielded = "trap '' INT; exec \"$@\" 1>&2";
@@ -83,6 +83,6 @@ internal sealed partial class WatchedChange(IReadOnlyList<string> command, Actio
         }
     }
 
-    [LibraryImport("libc", EntryPoint = "kill")]
-    private static partial int SendSignal(int process, int signal);
+    [DllImport("libc", EntryPoint = "kill")]
+    private static extern int SendSignal(int process, int signal);
 }

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Tool;
 
 /// <summary>Holds the names of a team's options for Java against tables. It never runs them.</summary>
-internal static partial class JavaChecks
+internal static class JavaChecks
 {
     private const string Source = "seen with Java 17 and 25";
 
@@ -72,10 +72,9 @@ internal static partial class JavaChecks
     private static bool IsAccepted(string name) =>
         Accepted.Contains(name) || (name is "" or ['-', 'D', ..] && RefusingJava(name) is null);
 
-    private static string NameOf(StatedSetting option) => Prefix().Replace(option.Value ?? "", "");
+    private static string NameOf(StatedSetting option) => Prefix.Replace(option.Value ?? "", "");
 
     private static string[] Split(string names) => names.Split(' ');
 
-    [GeneratedRegex("^-XX:[+-]?")]
-    private static partial Regex Prefix();
+    private static Regex Prefix => field ??= new("^-XX:[+-]?");
 }

@@ -6,7 +6,7 @@ namespace KafkaChaos.Tool;
 /// <summary>
 /// Holds the names, values and classes in an ensemble's settings against the release that it goes to.
 /// </summary>
-internal sealed partial class ZooKeeperSettingChecks(EnsembleUpgrade upgrade)
+internal sealed class ZooKeeperSettingChecks(EnsembleUpgrade upgrade)
 {
     // Once a release acts on these, old and new servers can't talk, clients are locked out, or there is no rollback.
     private static readonly string[] Disruptive =
@@ -95,7 +95,7 @@ internal sealed partial class ZooKeeperSettingChecks(EnsembleUpgrade upgrade)
             "maxSessionTimeout" when upgrade.Brings("3.5.0") && Number(name) is { } most and >= 0
                 && most < LeastSession() =>
                 $"Set minSessionTimeout={most}.",
-            _ when WithoutElectionPort().IsMatch($"{setting}") && upgrade.Reaches("3.5.0") =>
+            _ when WithoutElectionPort.IsMatch($"{setting}") && upgrade.Reaches("3.5.0") =>
                 "Give each server a second port for elections, as in HOST:2888:3888.",
             _ when value == AuditLogger && upgrade.Reaches("3.8.0") && _stated.On("audit.enable").Count > 0 =>
                 "Remove it. Each release has its own logger as the default.",
@@ -121,6 +121,6 @@ internal sealed partial class ZooKeeperSettingChecks(EnsembleUpgrade upgrade)
         return all.Count == 0 ? [] : [new UpgradeObstacle(urgency, what(names), remedy, _source).At(all)];
     }
 
-    [GeneratedRegex(@"^server\.[0-9]+=(\[.*\]|[^:]*):(?<port>[0-9]+)(\z|:\k<port>\b)")]
-    private static partial Regex WithoutElectionPort();
+    private static Regex WithoutElectionPort => field ??= new(
+        @"^server\.[0-9]+=(\[.*\]|[^:]*):(?<port>[0-9]+)(\z|:\k<port>\b)");
 }

@@ -8,7 +8,7 @@ namespace KafkaChaos.Checking;
 /// Gives the facts that formats 1 to 4 only had in their text. A field always goes first. These patterns match what
 /// stored files contain, so they stay as they are when messages are reworded.
 /// </summary>
-internal static partial class OlderFormats
+internal static class OlderFormats
 {
     private static readonly (string Property, string Name, bool HasSubject, string Id)[] FigureNames =
     [
@@ -26,7 +26,7 @@ internal static partial class OlderFormats
 
     /// <returns>Null if nobody saw one, as when the node's host lost power.</returns>
     public static long? ExitCodeOf(NodeProcess exit) =>
-        exit.ExitCode ?? (ExitCode().Match(exit.Detail) is { Success: true } match
+        exit.ExitCode ?? (ExitCode.Match(exit.Detail) is { Success: true } match
             ? long.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture)
             : null);
 
@@ -40,13 +40,13 @@ internal static partial class OlderFormats
         return (end.Seen ?? Part("seen"), end.Remedy ?? Part("do"));
 
         string? Part(string name) =>
-            MessageParts().Matches(end.Reason ?? "").FirstOrDefault(part => part.Groups[1].Value == name)?.Groups[2].Value;
+            MessageParts.Matches(end.Reason ?? "").FirstOrDefault(part => part.Groups[1].Value == name)?.Groups[2].Value;
     }
 
     /// <summary>Of a wait that timed out, a history has only the message.</summary>
     /// <returns>Such as <c>waited 30 s for a leader</c>, and what the last poll showed; null if the message has no wait.</returns>
     public static (string Waited, string LastSeen)? WaitIn(string message) =>
-        WaitParts().Match(message) is { Success: true } wait ? (wait.Groups[1].Value, wait.Groups[2].Value.TrimEnd('.')) : null;
+        WaitParts.Match(message) is { Success: true } wait ? (wait.Groups[1].Value, wait.Groups[2].Value.TrimEnd('.')) : null;
 
     /// <summary>A stored finding, with ids for the figures that have one today.</summary>
     public static Finding WithFigureIds(Finding finding) => finding with
@@ -60,12 +60,9 @@ internal static partial class OlderFormats
         .Select(known => known.Id)
         .FirstOrDefault();
 
-    [GeneratedRegex("(waited .+?); last seen: (.+)")]
-    private static partial Regex WaitParts();
+    private static Regex WaitParts => field ??= new("(waited .+?); last seen: (.+)");
 
-    [GeneratedRegex(@"exit code ([0-9]{1,9})\b", RegexOptions.IgnoreCase)]
-    private static partial Regex ExitCode();
+    private static Regex ExitCode => field ??= new(@"exit code ([0-9]{1,9})\b", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"^  (seen|do): +(.+)$", RegexOptions.Multiline)]
-    private static partial Regex MessageParts();
+    private static Regex MessageParts => field ??= new(@"^  (seen|do): +(.+)$", RegexOptions.Multiline);
 }

@@ -11,7 +11,7 @@ namespace KafkaChaos.Checking;
 /// A broker that begins to take writes between two requests in flight refuses the later one as out of sequence. librdkafka
 /// then raises its producer epoch, under which no broker recognizes what it had written already.
 /// </remarks>
-internal sealed partial class ResentBatches
+internal sealed class ResentBatches
 {
     private static readonly string[] InFlight = ["max.in.flight", "max.in.flight.requests.per.connection"];
 
@@ -118,7 +118,7 @@ internal sealed partial class ResentBatches
            select new RecordId(session.Producer, log.Topic, log.Partition, record.Sequence),
     ];
 
-    private static long? ProducerIdIn(LogLine refusal) => RefusedProducer().Match(refusal.Text) is { Success: true } match
+    private static long? ProducerIdIn(LogLine refusal) => RefusedProducer.Match(refusal.Text) is { Success: true } match
         ? long.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture)
         : null;
 
@@ -126,8 +126,8 @@ internal sealed partial class ResentBatches
 
     private static RecordId IdOf(ReadRecord read) => new(read.Producer, read.Topic, read.Partition, read.Sequence);
 
-    [GeneratedRegex(@"Out of order sequence number for producer(?:Id)? (\d{1,18})\b")]
-    private static partial Regex RefusedProducer();
+    private static Regex RefusedProducer => field ??= new(
+        @"Out of order sequence number for producer(?:Id)? (\d{1,18})\b");
 
     private readonly record struct RecordId(string? Producer, string Topic, int Partition, long? Sequence);
 }

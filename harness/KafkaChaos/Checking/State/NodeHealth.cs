@@ -8,7 +8,7 @@ using static KafkaChaos.Model.Durations;
 namespace KafkaChaos.Checking;
 
 /// <summary>Whether a node ran at a moment, was ready and could write, and which grave errors it had logged.</summary>
-internal sealed partial class NodeHealth
+internal sealed class NodeHealth
 {
     // A thread that runs out of memory stands still for a while before it can log that.
     private static readonly TimeSpan LogDelay = TimeSpan.FromSeconds(1);
@@ -179,7 +179,7 @@ internal sealed partial class NodeHealth
         }
 
         var outOfMemory = lines.Find(line => ExitClassifier.HostErrorIn(line.Text) == ExitCause.OutOfMemory);
-        var name = ErrorName().Match((outOfMemory ?? lines[0]).Text) is { Success: true } match
+        var name = ErrorName.Match((outOfMemory ?? lines[0]).Text) is { Success: true } match
             ? match.Value
             : "a fatal error";
         return Limits.OfMemory.Find(full => full.Seen == outOfMemory)?.Trouble
@@ -235,6 +235,5 @@ internal sealed partial class NodeHealth
         return [.. _faults.On(node, at).Where(fault => !fault.Kind.Degrades).Union(taking)];
     }
 
-    [GeneratedRegex(@"\b[A-Z]\w*(Error|Exception)\b")]
-    private static partial Regex ErrorName();
+    private static Regex ErrorName => field ??= new(@"\b[A-Z]\w*(Error|Exception)\b");
 }

@@ -10,7 +10,7 @@ namespace KafkaChaos.Checking;
 /// <param name="Ran">The release that it ran; null if that is unknown.</param>
 /// <param name="Logged">The line of its log that shows it; null if there is none.</param>
 /// <param name="IsDescribedZooKeeper">Whether it ran a ZooKeeper, and the one that the run chose for it.</param>
-internal sealed partial record NodeSoftware(string Name, string Asked, string? Ran, LogLine? Logged, bool IsDescribedZooKeeper)
+internal sealed record NodeSoftware(string Name, string Asked, string? Ran, LogLine? Logged, bool IsDescribedZooKeeper)
 {
     public static NodeSoftware Of(Trial trial, Node node, ClusterDescribed described)
     {
@@ -35,15 +35,13 @@ internal sealed partial record NodeSoftware(string Name, string Asked, string? R
     }
 
     /// <summary>Such as <c>7.5.1</c>; empty if the line has none.</summary>
-    public static string VersionIn(LogLine line) => LoggedVersion().Match(line.Text).Value;
+    public static string VersionIn(LogLine line) => LoggedVersion.Match(line.Text).Value;
 
     /// <summary>Such as <c>7.5.1-ccs</c>.</summary>
-    public static string FullVersionIn(LogLine line) => VersionIn(line) + VendorSuffix().Match(line.Text).Value;
+    public static string FullVersionIn(LogLine line) => VersionIn(line) + VendorSuffix.Match(line.Text).Value;
 
     // ZooKeeper's suffix is only the id of a commit.
-    [GeneratedRegex(@"(?<=Kafka version ?: \d+(\.\d+)+)[.-][A-Za-z][\w.-]*")]
-    private static partial Regex VendorSuffix();
+    private static Regex VendorSuffix => field ??= new(@"(?<=Kafka version ?: \d+(\.\d+)+)[.-][A-Za-z][\w.-]*");
 
-    [GeneratedRegex(@"(?<=version ?[:=] ?)\d+(\.\d+)+")]
-    private static partial Regex LoggedVersion();
+    private static Regex LoggedVersion => field ??= new(@"(?<=version ?[:=] ?)\d+(\.\d+)+");
 }

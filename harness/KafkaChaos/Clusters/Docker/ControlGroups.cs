@@ -5,7 +5,7 @@ namespace KafkaChaos.Clusters;
 /// <summary>A zone is a control group: the names of those of a run, and the sweep of what Docker leaves of them.</summary>
 /// <remarks>Docker makes the parents of a container's control group and never removes them.</remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public static partial class ControlGroups
+public static class ControlGroups
 {
     public const string Root = "/sys/fs/cgroup";
 
@@ -54,7 +54,7 @@ public static partial class ControlGroups
             .Where(one => IsFrozen(one.File))];
 
     /// <summary>The run that a control group belongs to.</summary>
-    public static string RunOf(string path) => RunName().Match(path).Groups[1].Value;
+    public static string RunOf(string path) => RunName.Match(path).Groups[1].Value;
 
     // Another run may remove its groups while they are listed.
     private static EnumerationOptions Tolerant { get; } = new() { RecurseSubdirectories = true, IgnoreInaccessible = true };
@@ -96,6 +96,5 @@ public static partial class ControlGroups
     private static string Hex(string name) => Convert.ToHexStringLower(System.Text.Encoding.UTF8.GetBytes(name));
 
     // With the systemd driver a run's group is a slice.
-    [GeneratedRegex("/kafkachaos[-_]([0-9a-f]{8})(?![0-9a-f])")]
-    private static partial Regex RunName();
+    private static Regex RunName => field ??= new("/kafkachaos[-_]([0-9a-f]{8})(?![0-9a-f])");
 }

@@ -6,7 +6,7 @@ namespace KafkaChaos.Clusters;
 
 /// <summary>The process between KafkaChaos and a command on the host. It lets nothing of that command outlive either.</summary>
 /// <remarks>Its orders come from a <see cref="GuardHandle"/> through a pipe, which ends when KafkaChaos dies.</remarks>
-internal static partial class CommandGuard
+internal static class CommandGuard
 {
     /// <summary>The first argument of the tool as such a process.</summary>
     public const string Argument = "guard-command";
@@ -82,9 +82,9 @@ internal static partial class CommandGuard
         }
     }
 
-    [LibraryImport("libc", EntryPoint = "prctl")]
-    private static partial int ControlProcess(int option, nuint second, nuint third, nuint fourth, nuint fifth);
+    [DllImport("libc", EntryPoint = "prctl")]
+    private static extern int ControlProcess(int option, nuint second, nuint third, nuint fourth, nuint fifth);
 
-    [LibraryImport("libc", EntryPoint = "waitpid")]
-    private static partial int WaitForChild(int process, nint status, int options);
+    [DllImport("libc", EntryPoint = "waitpid")]
+    private static extern int WaitForChild(int process, nint status, int options);
 }

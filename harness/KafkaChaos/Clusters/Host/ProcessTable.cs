@@ -11,7 +11,7 @@ namespace KafkaChaos.Clusters;
 internal sealed record ListedProcess(int Id, int Parent, int Group, string? Mark);
 
 /// <summary>Lists the living processes of this machine: from <c>/proc</c> on Linux, and by <c>ps</c> on macOS.</summary>
-internal static partial class ProcessTable
+internal static class ProcessTable
 {
     /// <summary>With this variable set, Linux goes the way of macOS, so that tests can run it.</summary>
     internal const string NoProcVariable = "KAFKACHAOS_NO_PROC";
@@ -55,7 +55,7 @@ internal static partial class ProcessTable
     internal static List<ListedProcess> ParsePs(string text) =>
     [
         .. from line in text.Split('\n')
-           let row = PsRow().Match(line)
+           let row = PsRow.Match(line)
            where row.Success
            select new ListedProcess(Number(row, "id"), Number(row, "parent"), Number(row, "group"), MarkIn(line)),
     ];
@@ -73,7 +73,7 @@ internal static partial class ProcessTable
 
     private static ListedProcess? ReadFromProc(int id)
     {
-        var row = StatRow().Match(TryRead(() => File.ReadAllText($"/proc/{id}/stat")) ?? "");
+        var row = StatRow.Match(TryRead(() => File.ReadAllText($"/proc/{id}/stat")) ?? "");
         if (!row.Success)
         {
             return null;
@@ -86,16 +86,13 @@ internal static partial class ProcessTable
     private static int Number(Match row, string column) => int.Parse(row.Groups[column].Value, CultureInfo.InvariantCulture);
 
     private static string? MarkIn(string environment) =>
-        Mark().Match(environment) is { Success: true } found ? found.Groups[1].Value : null;
+        Mark.Match(environment) is { Success: true } found ? found.Groups[1].Value : null;
 
     // Neither kind of row matches a zombie, which has ended and only waits for its parent.
-    [GeneratedRegex(@"^\s*(?<id>\d+)\s+(?<parent>\d+)\s+(?<group>\d+)\s+[^Z\s]")]
-    private static partial Regex PsRow();
+    private static Regex PsRow => field ??= new(@"^\s*(?<id>\d+)\s+(?<parent>\d+)\s+(?<group>\d+)\s+[^Z\s]");
 
     // The name in parentheses may itself have any character, so the row is matched from its last parenthesis.
-    [GeneratedRegex(@"\) [^ZX] (?<parent>\d+) (?<group>\d+) [^)]*\z")]
-    private static partial Regex StatRow();
+    private static Regex StatRow => field ??= new(@"\) [^ZX] (?<parent>\d+) (?<group>\d+) [^)]*\z");
 
-    [GeneratedRegex($@"(?:^|[\0 ]){ProcessFamily.MarkVariable}=(\w+)")]
-    private static partial Regex Mark();
+    private static Regex Mark => field ??= new($@"(?:^|[\0 ]){ProcessFamily.MarkVariable}=(\w+)");
 }

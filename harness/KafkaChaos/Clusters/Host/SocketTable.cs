@@ -17,7 +17,7 @@ internal sealed record SocketOwner(string Socket, int Process, string Name, bool
 /// <summary>Finds who uses ports of <c>localhost</c>: from <c>/proc</c> on Linux, and by <c>lsof</c> on macOS.</summary>
 /// <param name="serverPorts">Whose clients are wanted.</param>
 /// <param name="listenerPort">Whose listener is wanted; null for none.</param>
-internal sealed partial class SocketTable(IReadOnlyList<int> serverPorts, int? listenerPort)
+internal sealed class SocketTable(IReadOnlyList<int> serverPorts, int? listenerPort)
 {
     private const string Established = "01";
     private const string Listening = "0A";
@@ -77,7 +77,7 @@ internal sealed partial class SocketTable(IReadOnlyList<int> serverPorts, int? l
     private List<SocketOwner> ReadFromProc()
     {
         var sockets = Tables.Where(File.Exists).SelectMany(File.ReadLines)
-            .Select(line => Row().Match(line))
+            .Select(line => Row.Match(line))
             .Where(row => row.Success && IsWanted(row))
             .Select(row => (File: $"socket:[{row.Groups["inode"].Value}]", IsListener: row.Groups["state"].Value == Listening))
             .ToList();
@@ -103,6 +103,6 @@ internal sealed partial class SocketTable(IReadOnlyList<int> serverPorts, int? l
         && IPAddress.IsLoopback(end.Address.IsIPv4MappedToIPv6 ? end.Address.MapToIPv4() : end.Address);
 
     // A socket that no process has any longer has the inode 0.
-    [GeneratedRegex(@"^\s*\d+: \w+:(?<local>\w+) (?<address>\w+):(?<remote>\w+) (?<state>\w+)(\s+\S+){5}\s+(?<inode>[1-9]\d*)")]
-    private static partial Regex Row();
+    private static Regex Row => field ??= new(
+        @"^\s*\d+: \w+:(?<local>\w+) (?<address>\w+):(?<remote>\w+) (?<state>\w+)(\s+\S+){5}\s+(?<inode>[1-9]\d*)");
 }

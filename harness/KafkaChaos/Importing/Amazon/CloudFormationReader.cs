@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Reads CloudFormation templates with clusters of Amazon MSK, in YAML or JSON.</summary>
-internal static partial class CloudFormationReader
+internal static class CloudFormationReader
 {
     public static IEnumerable<FoundCluster> Read(Source file)
     {
@@ -53,10 +53,9 @@ internal static partial class CloudFormationReader
 
     private static string? Filled(YamlNode root, string text)
     {
-        var filled = Inserted().Replace(text, found => root.TextAt("Parameters", found.Groups[1].Value, "Default") ?? found.Value);
-        return Inserted().IsMatch(filled) && !filled.Contains('=', StringComparison.Ordinal) ? null : filled;
+        var filled = Inserted.Replace(text, found => root.TextAt("Parameters", found.Groups[1].Value, "Default") ?? found.Value);
+        return Inserted.IsMatch(filled) && !filled.Contains('=', StringComparison.Ordinal) ? null : filled;
     }
 
-    [GeneratedRegex(@"\$\{([\w:.]+)\}")]
-    private static partial Regex Inserted();
+    private static Regex Inserted => field ??= new(@"\$\{([\w:.]+)\}");
 }

@@ -3,13 +3,13 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Importing;
 
 /// <summary>An expression of the form <c>test ? then : else</c>.</summary>
-internal sealed partial record HclCondition(string Test, string Then, string Else)
+internal sealed record HclCondition(string Test, string Then, string Else)
 {
     /// <summary>Returns null for any other expression.</summary>
     public static HclCondition? Of(string expression)
     {
         var (depth, open, question) = (0, 0, 0);
-        foreach (Match token in Token().Matches(expression))
+        foreach (Match token in Token.Matches(expression))
         {
             depth += token.Value is "(" or "[" or "{" ? 1 : token.Value is ")" or "]" or "}" ? -1 : 0;
             if (depth == 0 && token.Value == "?" && open++ == 0)
@@ -31,7 +31,7 @@ internal sealed partial record HclCondition(string Test, string Then, string Els
     /// </summary>
     public string? Branch(Func<string, string?> valueOf)
     {
-        var test = Comparison().Match(Test.Trim());
+        var test = Comparison.Match(Test.Trim());
         var left = test.Success ? valueOf(test.Groups["left"].Value) : null;
         var right = test.Groups["right"].Success ? valueOf(test.Groups["right"].Value) : "true";
         if (left is null || right is null)
@@ -43,9 +43,8 @@ internal sealed partial record HclCondition(string Test, string Then, string Els
         return (holds ? Then : Else).Trim();
     }
 
-    [GeneratedRegex(@"""(\\.|[^""\\])*""|[?:()\[\]{}]")]
-    private static partial Regex Token();
+    private static Regex Token => field ??= new(@"""(\\.|[^""\\])*""|[?:()\[\]{}]");
 
-    [GeneratedRegex(@"^\(?((?<not>!)?(?<left>[\w.]+)|(?<left>[\w.]+|""[^""]*"")\s*(==|(?<not>!=))\s*(?<right>[\w.]+|""[^""]*""))\)?$")]
-    private static partial Regex Comparison();
+    private static Regex Comparison => field ??= new(
+        @"^\(?((?<not>!)?(?<left>[\w.]+)|(?<left>[\w.]+|""[^""]*"")\s*(==|(?<not>!=))\s*(?<right>[\w.]+|""[^""]*""))\)?$");
 }

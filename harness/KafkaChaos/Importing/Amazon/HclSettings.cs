@@ -7,7 +7,7 @@ namespace KafkaChaos.Importing;
 /// <param name="values">Of all files.</param>
 /// <param name="folders">Where the files are.</param>
 /// <param name="context">Is told of the files that were read.</param>
-internal sealed partial class HclSettings(HclValues values, IReadOnlyList<string> folders, ImportContext context)
+internal sealed class HclSettings(HclValues values, IReadOnlyList<string> folders, ImportContext context)
 {
     /// <returns>Null if only Terraform knows them.</returns>
     public Dictionary<string, string>? Of(string? expression)
@@ -24,12 +24,12 @@ internal sealed partial class HclSettings(HclValues values, IReadOnlyList<string
             return lines.Length == 0 || lines.Contains('=', StringComparison.Ordinal) ? JavaProperties.Parse(lines) : null;
         }
 
-        if (FileCall().Match(text) is { Success: true } call)
+        if (FileCall.Match(text) is { Success: true } call)
         {
             return OfFile(call.Groups["path"].Value);
         }
 
-        return values.Map(Loop().Match(text) is { Success: true } loop ? loop.Groups["map"].Value : text);
+        return values.Map(Loop.Match(text) is { Success: true } loop ? loop.Groups["map"].Value : text);
     }
 
     private Dictionary<string, string>? OfFile(string name)
@@ -44,9 +44,10 @@ internal sealed partial class HclSettings(HclValues values, IReadOnlyList<string
         return JavaProperties.Parse(text);
     }
 
-    [GeneratedRegex(@"^(template)?file\(\s*""(\$\{path\.\w+\}/)?(?<path>[^""$]+)""", RegexOptions.CultureInvariant)]
-    private static partial Regex FileCall();
+    private static Regex FileCall => field ??= new(
+        @"^(template)?file\(\s*""(\$\{path\.\w+\}/)?(?<path>[^""$]+)""", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^join\(.*?\[\s*for\s+[\w\s,]+\s+in\s+(keys\()?(?<map>(var|local)\.\w+)\)?\s*:", RegexOptions.CultureInvariant | RegexOptions.Singleline)]
-    private static partial Regex Loop();
+    private static Regex Loop => field ??= new(
+        @"^join\(.*?\[\s*for\s+[\w\s,]+\s+in\s+(keys\()?(?<map>(var|local)\.\w+)\)?\s*:",
+        RegexOptions.CultureInvariant | RegexOptions.Singleline);
 }

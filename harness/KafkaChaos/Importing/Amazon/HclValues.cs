@@ -6,7 +6,7 @@ namespace KafkaChaos.Importing;
 
 /// <summary>Finds what expressions of Terraform come to, where the files alone tell.</summary>
 /// <param name="blocks">Of all files.</param>
-internal sealed partial class HclValues(IReadOnlyList<HclBlock> blocks)
+internal sealed class HclValues(IReadOnlyList<HclBlock> blocks)
 {
     private const int Deepest = 12;
 
@@ -63,7 +63,7 @@ internal sealed partial class HclValues(IReadOnlyList<HclBlock> blocks)
         .Select(same => same.Key);
 
     /// <summary>Fills in those <c>${…}</c> of a text that the files tell.</summary>
-    public string FillKnown(string text) => Inserted().Replace(text, found => Text(found.Groups[1].Value) ?? found.Value);
+    public string FillKnown(string text) => Inserted.Replace(text, found => Text(found.Groups[1].Value) ?? found.Value);
 
     /// <summary>The entries of a map, such as <c>{ "a.b" = 1 }</c>; null if it is another expression. Unknown values stay expressions.</summary>
     public Dictionary<string, string>? Map(string? expression) => Map(expression, 0);
@@ -71,13 +71,13 @@ internal sealed partial class HclValues(IReadOnlyList<HclBlock> blocks)
     private Dictionary<string, string>? Map(string? expression, int depth)
     {
         var text = depth > Deepest ? "" : Resolve(expression) ?? "";
-        if (Merge().Match(text) is { Success: true } merge)
+        if (Merge.Match(text) is { Success: true } merge)
         {
             var maps = Parts(merge.Groups[1].Value).Select(part => Map(part, depth + 1)).ToList();
             return maps.Contains(null) ? null : maps.Aggregate(new Dictionary<string, string>(), (all, map) => Defaults.Over(all, map!));
         }
 
-        var entries = text is ['{', .. var inside, '}'] ? Parts(inside).Select(part => Entry().Match(part)).ToList() : null;
+        var entries = text is ['{', .. var inside, '}'] ? Parts(inside).Select(part => Entry.Match(part)).ToList() : null;
         return entries is null || entries.Exists(entry => !entry.Success) ? null : entries
             .GroupBy(entry => entry.Groups[1].Value.Trim('"'), entry => Text(entry.Groups[2].Value) ?? Expressions.Unknown)
             .ToDictionary(same => same.Key, same => same.Last());
@@ -89,10 +89,10 @@ internal sealed partial class HclValues(IReadOnlyList<HclBlock> blocks)
         return text is null || depth > Deepest ? null
             : HclCondition.Of(text) is { } condition ? Text(condition.Branch(test => Text(test, depth + 1)), depth + 1)
             : text is ['"', .. var inside, '"'] ? Filled(inside, depth)
-            : Plain().IsMatch(text) ? text
-            : Arithmetic().Match(text) is { Success: true } term ? Compute(term, depth + 1)
-            : Length().Match(text) is { Success: true } length ? List(length.Groups[1].Value, depth + 1)?.Count.ToString(CultureInfo.InvariantCulture)
-            : Index().Match(text) is { Success: true } index && List(index.Groups[1].Value, depth + 1) is { } items && Numbers.Count(index.Groups[2].Value) is { } place && place < items.Count ? Text(items[place], depth + 1)
+            : Plain.IsMatch(text) ? text
+            : Arithmetic.Match(text) is { Success: true } term ? Compute(term, depth + 1)
+            : Length.Match(text) is { Success: true } length ? List(length.Groups[1].Value, depth + 1)?.Count.ToString(CultureInfo.InvariantCulture)
+            : Index.Match(text) is { Success: true } index && List(index.Groups[1].Value, depth + 1) is { } items && Numbers.Count(index.Groups[2].Value) is { } place && place < items.Count ? Text(items[place], depth + 1)
             : Known(text) is { } known && known != text ? Text(known, depth + 1) : null;
     }
 
@@ -112,7 +112,7 @@ internal sealed partial class HclValues(IReadOnlyList<HclBlock> blocks)
     private string? Filled(string text, int depth)
     {
         var isKnown = true;
-        var filled = Inserted().Replace(text, found =>
+        var filled = Inserted.Replace(text, found =>
         {
             var value = Text(found.Groups[1].Value, depth + 1);
             isKnown &= value is not null;
@@ -134,7 +134,7 @@ internal sealed partial class HclValues(IReadOnlyList<HclBlock> blocks)
             return List(condition.Branch(test => Text(test, depth + 1)), depth + 1);
         }
 
-        if (Loop().Match(text) is { Success: true } loop)
+        if (Loop.Match(text) is { Success: true } loop)
         {
             return List(loop.Groups[1].Value, depth + 1) is { } all ? [.. all.Select(_ => "")] : null;
         }
@@ -144,7 +144,7 @@ internal sealed partial class HclValues(IReadOnlyList<HclBlock> blocks)
             return [.. Parts(inside)];
         }
 
-        if (Slice().Match(text) is { Success: true } slice && Numbers.Count(slice.Groups[2].Value) is { } from && Numbers.Count(Text(slice.Groups[3].Value, depth + 1)) is { } to)
+        if (Slice.Match(text) is { Success: true } slice && Numbers.Count(slice.Groups[2].Value) is { } from && Numbers.Count(Text(slice.Groups[3].Value, depth + 1)) is { } to)
         {
             return List(slice.Groups[1].Value, depth + 1) is { } whole && whole.Count >= to ? [.. whole.Take(to).Skip(from)] : [.. Enumerable.Repeat("", Math.Clamp(to - from, 0, 100))];
         }
@@ -173,30 +173,22 @@ internal sealed partial class HclValues(IReadOnlyList<HclBlock> blocks)
     // Of .tfvars files.
     private string? Given(string name) => blocks.Select(root => root.Attributes.GetValueOrDefault(name)).LastOrDefault(value => value is not null);
 
-    [GeneratedRegex(@"^(-?[0-9.]+|true|false)\z")]
-    private static partial Regex Plain();
+    private static Regex Plain => field ??= new(@"^(-?[0-9.]+|true|false)\z");
 
-    [GeneratedRegex(@"^(?<left>[\w.()]+)(?<operator>\s*[*+]\s*|\s+-\s*)(?<right>[\w.()]+)\z")]
-    private static partial Regex Arithmetic();
+    private static Regex Arithmetic => field ??= new(
+        @"^(?<left>[\w.()]+)(?<operator>\s*[*+]\s*|\s+-\s*)(?<right>[\w.()]+)\z");
 
-    [GeneratedRegex(@"^(?:merge|jsonencode)\((.*)\)\z", RegexOptions.Singleline)]
-    private static partial Regex Merge();
+    private static Regex Merge => field ??= new(@"^(?:merge|jsonencode)\((.*)\)\z", RegexOptions.Singleline);
 
-    [GeneratedRegex(@"^length\((.*)\)\z", RegexOptions.Singleline)]
-    private static partial Regex Length();
+    private static Regex Length => field ??= new(@"^length\((.*)\)\z", RegexOptions.Singleline);
 
-    [GeneratedRegex(@"^(.+)\[([0-9]+)\]\z", RegexOptions.Singleline)]
-    private static partial Regex Index();
+    private static Regex Index => field ??= new(@"^(.+)\[([0-9]+)\]\z", RegexOptions.Singleline);
 
-    [GeneratedRegex(@"^slice\((.+),\s*([0-9]+)\s*,\s*([^,]+)\)\z", RegexOptions.Singleline)]
-    private static partial Regex Slice();
+    private static Regex Slice => field ??= new(@"^slice\((.+),\s*([0-9]+)\s*,\s*([^,]+)\)\z", RegexOptions.Singleline);
 
-    [GeneratedRegex(@"^\[\s*for\s+[\w\s,]+\s+in\s+([^:]+?)\s*:", RegexOptions.Singleline)]
-    private static partial Regex Loop();
+    private static Regex Loop => field ??= new(@"^\[\s*for\s+[\w\s,]+\s+in\s+([^:]+?)\s*:", RegexOptions.Singleline);
 
-    [GeneratedRegex(@"\$\{([^{}]+)\}")]
-    private static partial Regex Inserted();
+    private static Regex Inserted => field ??= new(@"\$\{([^{}]+)\}");
 
-    [GeneratedRegex(@"^(""[^""]+""|[\w.-]+)\s*[=:]\s*(.+)\z", RegexOptions.Singleline)]
-    private static partial Regex Entry();
+    private static Regex Entry => field ??= new(@"^(""[^""]+""|[\w.-]+)\s*[=:]\s*(.+)\z", RegexOptions.Singleline);
 }

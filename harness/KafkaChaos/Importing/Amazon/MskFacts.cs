@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Finds the properties of a cluster on which Amazon's migration to KRaft depends.</summary>
-internal static partial class MskFacts
+internal static class MskFacts
 {
     /// <param name="block">A resource, or the call of a module.</param>
     /// <param name="values">Has the variables.</param>
@@ -24,10 +24,9 @@ internal static partial class MskFacts
         ("type", "SERVICE_PROVIDED_EIPS") or ("public access enabled", "TRUE") => [new(FactNames.PublicAccess, null)],
         ("enabled in broker" or "jmx exporter enabled" or "node exporter enabled", "TRUE") =>
             [new(FactNames.OpenMonitoring, null)],
-        _ when InstanceType().IsMatch($"{words}={value}") => [new(FactNames.InstanceType, value)],
+        _ when InstanceType.IsMatch($"{words}={value}") => [new(FactNames.InstanceType, value)],
         _ => [],
     };
 
-    [GeneratedRegex(@"instance type=(kafka|express)\.[a-z0-9.]+\z")]
-    private static partial Regex InstanceType();
+    private static Regex InstanceType => field ??= new(@"instance type=(kafka|express)\.[a-z0-9.]+\z");
 }

@@ -4,7 +4,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Finds how many zones Terraform gives the network of a Kubernetes cluster.</summary>
-internal static partial class NetworkZones
+internal static class NetworkZones
 {
     private static readonly string[] Lists = ["azs", "availability_zones", "zones", "node_locations"];
 
@@ -22,7 +22,7 @@ internal static partial class NetworkZones
             var blocks =
                 module.Files.SelectMany(file => file.Root.Blocks.Select(block => (file.Path, Block: block))).ToList();
             var named = blocks.Select(found => found.Block).Where(HasMachines).SelectMany(ExpressionsOf)
-                .SelectMany(expression => Address().Matches($"{expression} {values.Resolve(expression)}"))
+                .SelectMany(expression => Address.Matches($"{expression} {values.Resolve(expression)}"))
                 .Select(address => address.Value).ToHashSet();
             foreach (var alike in blocks.Where(found => StatesZones(found.Block)).GroupBy(found => IsNamed(found.Block)))
             {
@@ -46,10 +46,10 @@ internal static partial class NetworkZones
         _ => "",
     };
 
-    private static bool HasMachines(HclBlock block) => Machines().IsMatch(KindOf(block));
+    private static bool HasMachines(HclBlock block) => Machines.IsMatch(KindOf(block));
 
     private static bool StatesZones(HclBlock block) => KindOf(block) == "aws_subnet"
-        || (Network().IsMatch(KindOf(block)) && Lists.Any(block.Attributes.ContainsKey));
+        || (Network.IsMatch(KindOf(block)) && Lists.Any(block.Attributes.ContainsKey));
 
     private static IEnumerable<string> ExpressionsOf(HclBlock block) =>
         block.Attributes.Values.Concat(block.Blocks.SelectMany(ExpressionsOf));
@@ -79,33 +79,29 @@ internal static partial class NetworkZones
         }
 
         var zone = given.GetValueOrDefault("availability_zone") ?? given.GetValueOrDefault("availability_zone_id");
-        if (zone is null || !Iterator().IsMatch(zone))
+        if (zone is null || !Iterator.IsMatch(zone))
         {
             return zone is null ? null : [zone];
         }
 
-        var items = SetOf().Replace(given.GetValueOrDefault("for_each", ""), "$1");
+        var items = SetOf.Replace(given.GetValueOrDefault("for_each", ""), "$1");
         int?[] limits =
         [
             Numbers.Count(values.Text(given.GetValueOrDefault("count"))),
             values.List(items)?.Count ?? values.Map(items)?.Count,
-            values.List(Address().Match(zone).Value)?.Count,
+            values.List(Address.Match(zone).Value)?.Count,
         ];
         return limits.Min() is { } count ? [.. Enumerable.Repeat("", Math.Min(count, MostZones))] : null;
     }
 
-    [GeneratedRegex(@"(\b|_)(eks|aks|gke|kubernetes_cluster|container_cluster|node_(pool|group))(\b|_)(?!.*(vpc|network))")]
-    private static partial Regex Machines();
+    private static Regex Machines => field ??= new(
+        @"(\b|_)(eks|aks|gke|kubernetes_cluster|container_cluster|node_(pool|group))(\b|_)(?!.*(vpc|network))");
 
-    [GeneratedRegex("vpc|network|subnet|container_cluster|kubernetes-engine")]
-    private static partial Regex Network();
+    private static Regex Network => field ??= new("vpc|network|subnet|container_cluster|kubernetes-engine");
 
-    [GeneratedRegex(@"\b(module|aws_subnet|var|local)\.[\w-]+")]
-    private static partial Regex Address();
+    private static Regex Address => field ??= new(@"\b(module|aws_subnet|var|local)\.[\w-]+");
 
-    [GeneratedRegex(@"\b(count|each)\.")]
-    private static partial Regex Iterator();
+    private static Regex Iterator => field ??= new(@"\b(count|each)\.");
 
-    [GeneratedRegex(@"^toset\((.*)\)\z", RegexOptions.Singleline)]
-    private static partial Regex SetOf();
+    private static Regex SetOf => field ??= new(@"^toset\((.*)\)\z", RegexOptions.Singleline);
 }

@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>What the variables of a host say of its Kafka or ZooKeeper, under whatever names its playbook has.</summary>
-internal sealed partial class HostVariables
+internal sealed class HostVariables
 {
     private static readonly string[] InternalReplicaNames =
         ["kafka_broker_default_internal_replication_factor", "kafka_broker_default_interal_replication_factor", "default_internal_replication_factor"];
@@ -42,7 +42,7 @@ internal sealed partial class HostVariables
 
     /// <summary>KRaft's list of voters, which may be an expression; null if no variable has one.</summary>
     public string? Voters =>
-        KafkaSettings("kafka_broker").GetValueOrDefault("controller.quorum.voters") ?? First(OfVoters());
+        KafkaSettings("kafka_broker").GetValueOrDefault("controller.quorum.voters") ?? First(OfVoters);
 
     /// <summary>Kafka's, from maps of properties and from single variables.</summary>
     public Dictionary<string, string> KafkaSettings(string group)
@@ -59,7 +59,7 @@ internal sealed partial class HostVariables
     /// <summary>The same of ZooKeeper, such as <c>zookeeper_tick_time</c>.</summary>
     public Dictionary<string, string> ZooKeeperSettings()
     {
-        var single = _all.Keys.Where(name => OfZooKeeper().IsMatch(name) && Text(name) is not null).Select(name => KeyValuePair.Create(OfZooKeeper().Replace(name, ""), Text(name)!));
+        var single = _all.Keys.Where(name => OfZooKeeper.IsMatch(name) && Text(name) is not null).Select(name => KeyValuePair.Create(OfZooKeeper.Replace(name, ""), Text(name)!));
         var settings = Defaults.Over(SettingNames.AmongOfZooKeeper(single), Properties("zookeeper"));
 
         // A playbook means the release. ZooKeeper itself writes the line of this name, into a dynamic list of members.
@@ -71,7 +71,7 @@ internal sealed partial class HostVariables
     public ZooKeeperStart ZooKeeperStart => new(string.Join(
         ' ',
         from variable in _all
-        where OfZooKeeper().IsMatch(variable.Key)
+        where OfZooKeeper.IsMatch(variable.Key)
         select Fill(ZooKeeperStart.OfValues(variable.Value).JavaOptions)));
 
     /// <summary>How many replicas cp-ansible gives to Kafka's own topics; null if no variable says. Old releases misspell it.</summary>
@@ -79,8 +79,8 @@ internal sealed partial class HostVariables
 
     /// <summary>Names the variables of Kafka and ZooKeeper whose meaning only the playbook knows.</summary>
     public IEnumerable<Remark> Unread() => _all.Keys
-        .Where(name => Related().IsMatch(name) && !IsRead(name))
-        .GroupBy(name => (Matters: Decisive().IsMatch(name), Part: name.EndsWith("topics", StringComparison.Ordinal) ? Part.Topics : Part.Whole))
+        .Where(name => Related.IsMatch(name) && !IsRead(name))
+        .GroupBy(name => (Matters: Decisive.IsMatch(name), Part: name.EndsWith("topics", StringComparison.Ordinal) ? Part.Topics : Part.Whole))
         .Select(names => new Remark(names.Key.Part, $"These variables are not read, because only the playbook knows what they do: {Remark.List(names)}.")
         {
             IsUnconfirmed = names.Key.Matters,
@@ -89,13 +89,13 @@ internal sealed partial class HostVariables
         });
 
     /// <summary>What a playbook gives to the broker as its rack; null where no variable has one.</summary>
-    public string? Rack => First(OfRack());
+    public string? Rack => First(OfRack);
 
     /// <summary>The rack, or the zone of which the broker may know nothing; null where no variable has one.</summary>
-    public string? Zone => First(OfZone()) ?? Rack;
+    public string? Zone => First(OfZone) ?? Rack;
 
     /// <summary>Addresses of ZooKeepers, where a variable has them.</summary>
-    public string? Connect => _all.Where(one => Ensemble().IsMatch(Synonyms.Plain(one.Key))).Select(one => one.Value is YamlList list ? string.Join(',', list.Items.Select(item => item.Text())) : one.Value.Text())
+    public string? Connect => _all.Where(one => Ensemble.IsMatch(Synonyms.Plain(one.Key))).Select(one => one.Value is YamlList list ? string.Join(',', list.Items.Select(item => item.Text())) : one.Value.Text())
         .OfType<string>().Select(Fill).FirstOrDefault(text => !text.Contains("{{", StringComparison.Ordinal) && (text.Contains(':', StringComparison.Ordinal) || text.Contains('.', StringComparison.Ordinal)));
 
     public FoundRelease? Kafka => Version("confluentpackageversion", "confluentplatformversion") is { } confluent ? ReleaseNames.Kafka(confluent, isConfluent: true) : ReleaseNames.Kafka(Version("kafkaversion", "kafkaver", "kafkapackageversion", "kafkareleaseversion"));
@@ -120,14 +120,14 @@ internal sealed partial class HostVariables
     {
         if (_all[name] is YamlMap)
         {
-            return Maps().IsMatch(name);
+            return Maps.IsMatch(name);
         }
 
         var plain = Synonyms.Plain(name);
-        var isSetting = SettingNames.Of(name) is not null || SettingNames.OfZooKeeper(OfZooKeeper().Replace(name, "")) is not null;
-        var describesNode = OfRack().IsMatch(plain) || OfZone().IsMatch(plain) || Ensemble().IsMatch(plain)
+        var isSetting = SettingNames.Of(name) is not null || SettingNames.OfZooKeeper(OfZooKeeper.Replace(name, "")) is not null;
+        var describesNode = OfRack.IsMatch(plain) || OfZone.IsMatch(plain) || Ensemble.IsMatch(plain)
             || plain.EndsWith("version", StringComparison.Ordinal) || name.EndsWith("_id", StringComparison.Ordinal);
-        var listsVoters = OfVoters().IsMatch(plain) && Expressions.Literal(Text(name)) is not null;
+        var listsVoters = OfVoters.IsMatch(plain) && Expressions.Literal(Text(name)) is not null;
         return isSetting || listsVoters || describesNode || InternalReplicaNames.Contains(name) || IsFilledIn(name);
     }
 
@@ -153,27 +153,30 @@ internal sealed partial class HostVariables
 
     private string Fill(string text) => _jinja.Fill(text);
 
-    [GeneratedRegex("(quorum|controller|kraft|kafka)voters$", RegexOptions.CultureInvariant)]
-    private static partial Regex OfVoters();
+    private static Regex OfVoters => field ??= new(
+        "(quorum|controller|kraft|kafka)voters$", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^(kafka|broker|kafkabroker|node)?rack(id)?$", RegexOptions.CultureInvariant)]
-    private static partial Regex OfRack();
+    private static Regex OfRack => field ??= new(
+        @"^(kafka|broker|kafkabroker|node)?rack(id)?$", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^(kafka|broker|kafkabroker|node)?(zone|zoneid|az|availabilityzone|datacenter|dc)$|placementavailabilityzone$", RegexOptions.CultureInvariant)]
-    private static partial Regex OfZone();
+    private static Regex OfZone => field ??= new(
+        @"^(kafka|broker|kafkabroker|node)?(zone|zoneid|az|availabilityzone|datacenter|dc)$|placementavailabilityzone$",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"(zookeeper|zk).*(connect|address|host|server|url|quorum|ensemble|node)|^zookeepers$", RegexOptions.CultureInvariant)]
-    private static partial Regex Ensemble();
+    private static Regex Ensemble => field ??= new(
+        @"(zookeeper|zk).*(connect|address|host|server|url|quorum|ensemble|node)|^zookeepers$",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^(zookeeper|zoo|zk)_", RegexOptions.CultureInvariant)]
-    private static partial Regex OfZooKeeper();
+    private static Regex OfZooKeeper => field ??= new(@"^(zookeeper|zoo|zk)_", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^(kafka(?!_(connect|rest|ui|manager|exporter))|zookeeper|zk)", RegexOptions.CultureInvariant)]
-    private static partial Regex Related();
+    private static Regex Related => field ??= new(
+        @"^(kafka(?!_(connect|rest|ui|manager|exporter))|zookeeper|zk)", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^(kafka_config|(kafka_broker|kafka_controller|zookeeper)(_properties|_custom_properties)?)$", RegexOptions.CultureInvariant)]
-    private static partial Regex Maps();
+    private static Regex Maps => field ??= new(
+        @"^(kafka_config|(kafka_broker|kafka_controller|zookeeper)(_properties|_custom_properties)?)$",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"replica|insync|in_sync|isr|unclean|rack|observer|voters|topics|(properties|config|settings|params|overrides)$", RegexOptions.CultureInvariant)]
-    private static partial Regex Decisive();
+    private static Regex Decisive => field ??= new(
+        @"replica|insync|in_sync|isr|unclean|rack|observer|voters|topics|(properties|config|settings|params|overrides)$",
+        RegexOptions.CultureInvariant);
 }

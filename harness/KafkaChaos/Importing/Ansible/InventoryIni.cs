@@ -4,14 +4,14 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Reads inventories in Ansible's own form: hosts below groups in brackets, with variables behind them.</summary>
-internal static partial class InventoryIni
+internal static class InventoryIni
 {
     public static void Add(Inventory inventory, SourceFile file)
     {
         var (name, kind) = ("ungrouped", "");
         foreach (var line in file.Text.Split('\n').Select(line => line.Trim()).Where(line => line.Length > 0 && line[0] is not ('#' or ';')))
         {
-            if (Header().Match(line) is { Success: true } header)
+            if (Header.Match(line) is { Success: true } header)
             {
                 (name, kind) = (header.Groups[1].Value.Trim(), header.Groups[2].Value);
                 inventory.Group(name);
@@ -37,7 +37,7 @@ internal static partial class InventoryIni
 
     private static void AddHosts(Inventory inventory, InventoryGroup group, string line)
     {
-        var words = Words().Matches(line.Split(" #")[0]).Select(word => word.Value).ToList();
+        var words = Words.Matches(line.Split(" #")[0]).Select(word => word.Value).ToList();
         foreach (var host in words.Take(1).SelectMany(HostRange.Of))
         {
             group.Hosts.Add(host);
@@ -57,22 +57,20 @@ internal static partial class InventoryIni
             : new YamlScalar(default, text.Trim('"', '\''), Plain: true);
     }
 
-    [GeneratedRegex(@"^\[([^\]:]+)(?::(vars|children))?\]", RegexOptions.CultureInvariant)]
-    private static partial Regex Header();
+    private static Regex Header => field ??= new(@"^\[([^\]:]+)(?::(vars|children))?\]", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"(?:[^\s""']|""[^""]*""|'[^']*')+", RegexOptions.CultureInvariant)]
-    private static partial Regex Words();
+    private static Regex Words => field ??= new(@"(?:[^\s""']|""[^""]*""|'[^']*')+", RegexOptions.CultureInvariant);
 }
 
 /// <summary>Names of several hosts in one: <c>kafka[01:12:2]</c>, <c>db-[a:f]</c>.</summary>
-internal static partial class HostRange
+internal static class HostRange
 {
     // More than any cluster has.
     private const int Most = 2_000;
 
     public static IEnumerable<string> Of(string written)
     {
-        if (Range().Match(written) is not { Success: true } range)
+        if (Range.Match(written) is not { Success: true } range)
         {
             return [written];
         }
@@ -88,6 +86,6 @@ internal static partial class HostRange
     private static IEnumerable<int> Steps(int from, int to, int step) =>
         Enumerable.Range(0, Math.Clamp(((to - from) / step) + 1, 0, Most)).Select(place => from + (place * step));
 
-    [GeneratedRegex(@"\[([0-9]+|[A-Za-z]):([0-9]+|[A-Za-z])(?::([0-9]+))?\]", RegexOptions.CultureInvariant)]
-    private static partial Regex Range();
+    private static Regex Range => field ??= new(
+        @"\[([0-9]+|[A-Za-z]):([0-9]+|[A-Za-z])(?::([0-9]+))?\]", RegexOptions.CultureInvariant);
 }

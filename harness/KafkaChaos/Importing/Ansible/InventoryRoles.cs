@@ -5,7 +5,7 @@ namespace KafkaChaos.Importing;
 /// <summary>
 /// Tells by the names of groups which hosts are brokers, controllers and ZooKeepers, and notes each guess.
 /// </summary>
-internal sealed partial class InventoryRoles
+internal sealed class InventoryRoles
 {
     private readonly Inventory _inventory;
 
@@ -43,10 +43,10 @@ internal sealed partial class InventoryRoles
 
     public List<Remark> Guesses { get; } = [];
 
-    private static GroupKind KindOf(string group) => Others().IsMatch(group) ? GroupKind.Other
-        : OfZooKeeper().IsMatch(group) ? GroupKind.ZooKeepers
-        : OfControllers().IsMatch(group) ? GroupKind.Controllers
-        : OfBrokers().IsMatch(group) ? GroupKind.Brokers
+    private static GroupKind KindOf(string group) => Others.IsMatch(group) ? GroupKind.Other
+        : OfZooKeeper.IsMatch(group) ? GroupKind.ZooKeepers
+        : OfControllers.IsMatch(group) ? GroupKind.Controllers
+        : OfBrokers.IsMatch(group) ? GroupKind.Brokers
         : GroupKind.Unknown;
 
     private List<string> HostsOf(GroupKind kind, string noun)
@@ -77,7 +77,7 @@ internal sealed partial class InventoryRoles
     {
         var candidates = _inventory.Groups.Keys
             .Where(group => KindOf(group) != GroupKind.Other && _inventory.HostsOf(group) is [var host, ..]
-                && _inventory.LayersOf(host).Any(layer => layer.Keys.Any(OfBrokers().IsMatch)))
+                && _inventory.LayersOf(host).Any(layer => layer.Keys.Any(OfBrokers.IsMatch)))
             .OrderBy(group => group is "all" or "ungrouped")
             .ToList();
         var hosts = candidates.Count > 0 ? _inventory.HostsOf(candidates[0]) : [];
@@ -91,15 +91,16 @@ internal sealed partial class InventoryRoles
 
     private void Guess(string text) => Guesses.Add(Remark.Unconfirmed(Part.Zones, text));
 
-    [GeneratedRegex(@"(?i:remove|delete|decom|manager|connect|registry|rest|ksql|control[-_]?center|exporter|monitor|prometheus|grafana|client|mirror|producer|consumer|tool|cruise|replicator|bastion|jump)|(^|[-_])(add|ui)([-_]|$)|Add(?=[A-Z])", RegexOptions.CultureInvariant)]
-    private static partial Regex Others();
+    private static Regex Others => field ??= new(
+        @"(?i:remove|delete|decom|manager|connect|registry|rest|ksql|control[-_]?center|exporter|monitor|prometheus|grafana|client|mirror|producer|consumer|tool|cruise|replicator|bastion|jump)|(^|[-_])(add|ui)([-_]|$)|Add(?=[A-Z])",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"zoo|(^|[-_])zks?([-_\d]|$)", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex OfZooKeeper();
+    private static Regex OfZooKeeper => field ??= new(
+        @"zoo|(^|[-_])zks?([-_\d]|$)", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"controller|quorum", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex OfControllers();
+    private static Regex OfControllers => field ??= new(
+        @"controller|quorum", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"kafka|broker", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex OfBrokers();
+    private static Regex OfBrokers => field ??= new(
+        @"kafka|broker", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 }

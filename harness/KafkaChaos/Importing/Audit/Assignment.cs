@@ -9,7 +9,7 @@ namespace KafkaChaos.Importing;
 /// <param name="Parents">The keys, blocks and named items around it, the outermost first.</param>
 /// <param name="Name">As it is written.</param>
 /// <param name="Value">Without quotes. It may be a secret, so no result repeats it.</param>
-internal sealed partial record Assignment(string File, int Line, IReadOnlyList<string> Parents, string Name, string Value)
+internal sealed record Assignment(string File, int Line, IReadOnlyList<string> Parents, string Name, string Value)
 {
     /// <summary>The full path of its file.</summary>
     public string FullPath { get; init; } = "";
@@ -22,10 +22,10 @@ internal sealed partial record Assignment(string File, int Line, IReadOnlyList<s
     /// <summary>Whatever may be the name of the node, topic or cluster that it is about.</summary>
     public IEnumerable<string> Labels => [.. File.Split('/'), Path.GetFileNameWithoutExtension(File), .. Parents];
 
-    public bool IsExpression => Expressions.Is(Value) || Reference().IsMatch(Value);
+    public bool IsExpression => Expressions.Is(Value) || Reference.IsMatch(Value);
 
     /// <summary>The first word of its value in lowercase, without what follows it in a script or a list.</summary>
-    public string Word => FirstWord().Match(Value).Value.TrimStart('_').ToLowerInvariant();
+    public string Word => FirstWord.Match(Value).Value.TrimStart('_').ToLowerInvariant();
 
     /// <summary>Makes an assignment. A key such as <c>default</c> gives its value to the name above it.</summary>
     public static Assignment Of(string file, int line, IReadOnlyList<string> parents, string name, string value) =>
@@ -41,9 +41,7 @@ internal sealed partial record Assignment(string File, int Line, IReadOnlyList<s
         return all.Count == 0 ? null : string.Join(", ", all.Take(mostNamed)) + rest;
     }
 
-    [GeneratedRegex(@"^((var|local|each|module|data)\.|\w+\()")]
-    private static partial Regex Reference();
+    private static Regex Reference => field ??= new(@"^((var|local|each|module|data)\.|\w+\()");
 
-    [GeneratedRegex(@"^[\w.-]*")]
-    private static partial Regex FirstWord();
+    private static Regex FirstWord => field ??= new(@"^[\w.-]*");
 }

@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Importing;
 
 /// <summary>The deciding values of a cluster as its reader found them, before any answer of the user.</summary>
-internal sealed partial class ClusterValues
+internal sealed class ClusterValues
 {
     private readonly FoundCluster _cluster;
     private readonly ILookup<string, FoundTopic> _topics;
@@ -54,7 +54,7 @@ internal sealed partial class ClusterValues
     public static string? RackOf(FoundNode node) => node.Rack ?? node.Zone;
 
     /// <summary>The name of a node without the number of its pod.</summary>
-    public static string SetOf(FoundNode node) => Ordinal().Replace(node.Name, "");
+    public static string SetOf(FoundNode node) => Ordinal.Replace(node.Name, "");
 
     public string Setting(string name) =>
         _cluster.KafkaSettings.GetValueOrDefault(name)?.Trim().ToLowerInvariant() ?? DefaultOf(name);
@@ -128,6 +128,5 @@ internal sealed partial class ClusterValues
         };
     }
 
-    [GeneratedRegex("-[0-9]+$")]
-    private static partial Regex Ordinal();
+    private static Regex Ordinal => field ??= new("-[0-9]+$");
 }

@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Importing;
 
 /// <summary>All text of an import: the files that the user gave, and those that they name.</summary>
-internal sealed partial class GivenText
+internal sealed class GivenText
 {
     private readonly List<(string Name, Source Source)> _files;
     private readonly ILookup<string, Assignment> _byName;
@@ -46,16 +46,16 @@ internal sealed partial class GivenText
     /// </summary>
     public IReadOnlyList<Assignment> Inputs(Assignment expression)
     {
-        if (Operator().IsMatch(expression.Value))
+        if (Operator.IsMatch(expression.Value))
         {
             return [];
         }
 
-        var named = Identifier().Matches(expression.Value)
+        var named = Identifier.Matches(expression.Value)
             .SelectMany(name => _byName[name.Value])
             .Where(found => found.Value != expression.Value)
             .ToList();
-        return named.Count == 0 && Fallback().Match(expression.Value) is { Success: true } fallback
+        return named.Count == 0 && Fallback.Match(expression.Value) is { Success: true } fallback
             ? [expression with { Value = fallback.Groups["value"].Value }]
             : named;
     }
@@ -72,7 +72,7 @@ internal sealed partial class GivenText
             let lines = file.Source.File.Text.Split('\n')
             let start = Array.FindIndex(lines, line => Regex.IsMatch(line, $@"^\s*\[?\w*({group})s?(\]|:)\s*$"))
             from line in lines.Index()
-            let declared = Declaration().Match(line.Item)
+            let declared = Declaration.Match(line.Item)
             where declared.Success && HostRange.Of(declared.Groups["name"].Value).Contains(node)
             orderby file.Source.Format == Format.Inventory && line.Index < start, declared.Groups["name"].Index
             select $"{file.Name}:{line.Index + 1}";
@@ -80,15 +80,11 @@ internal sealed partial class GivenText
             ?? Assignments.FirstOrDefault(found => isOwn(found.FullPath) && found.Labels.Contains(node))?.Place;
     }
 
-    [GeneratedRegex(@"\b(not|if|ternary|sub|add|min|max)[ (]| [-+*/?] |\$\(\(")]
-    private static partial Regex Operator();
+    private static Regex Operator => field ??= new(@"\b(not|if|ternary|sub|add|min|max)[ (]| [-+*/?] |\$\(\(");
 
-    [GeneratedRegex(@"[A-Za-z_]\w*(?![\w.(])")]
-    private static partial Regex Identifier();
+    private static Regex Identifier => field ??= new(@"[A-Za-z_]\w*(?![\w.(])");
 
-    [GeneratedRegex(@"(\$\{[\w.]+(:-|:|-)|\bdefault[( ]+[""']?)(?<value>[\w.-]+)")]
-    private static partial Regex Fallback();
+    private static Regex Fallback => field ??= new(@"(\$\{[\w.]+(:-|:|-)|\bdefault[( ]+[""']?)(?<value>[\w.-]+)");
 
-    [GeneratedRegex(@"^\s*[""']?(?<name>\w([\w.-]|\[[\w:]+\])*)")]
-    private static partial Regex Declaration();
+    private static Regex Declaration => field ??= new(@"^\s*[""']?(?<name>\w([\w.-]|\[[\w:]+\])*)");
 }

@@ -6,7 +6,7 @@ namespace KafkaChaos.Importing;
 
 /// <summary>Doubts the places of pods if the files show fewer zones or machines than the topology has.</summary>
 /// <remarks>A pool or a namespace counts if the pods select it. If they select none, all pools together count.</remarks>
-internal sealed partial class MachineLimits(ImportContext context, Draft draft, ImportAnswers answers)
+internal sealed class MachineLimits(ImportContext context, Draft draft, ImportAnswers answers)
 {
     private static readonly string[] CommonValues = ["linux", "amd64", "arm64", "on-demand", "true", "false"];
 
@@ -30,7 +30,7 @@ internal sealed partial class MachineLimits(ImportContext context, Draft draft, 
         }
 
         List<Passage> Naming(List<string> labels) =>
-            pools.FindAll(pool => Word().Matches(pool.Text).Any(word => labels.Contains(word.Value)));
+            pools.FindAll(pool => Word.Matches(pool.Text).Any(word => labels.Contains(word.Value)));
     }
 
     // A label with the value true tells by its name which machines have it.
@@ -46,9 +46,9 @@ internal sealed partial class MachineLimits(ImportContext context, Draft draft, 
 
     private void CheckPools(List<FoundNode> nodes, List<Passage> pools)
     {
-        var (limits, sizes) = (Find(Limit()), Find(MaxSize()));
-        var zones = limits.SelectMany(limit => Item().Matches(limit.Value)).Select(item => item.Value).Distinct().ToList();
-        if (zones.Count > 0 && !zones.Exists(Reference().IsMatch))
+        var (limits, sizes) = (Find(Limit), Find(MaxSize));
+        var zones = limits.SelectMany(limit => Item.Matches(limit.Value)).Select(item => item.Value).Distinct().ToList();
+        if (zones.Count > 0 && !zones.Exists(Reference.IsMatch))
         {
             Check(nodes, limits.Select(limit => limit.Place), zones.Count, machines: null);
         }
@@ -67,9 +67,9 @@ internal sealed partial class MachineLimits(ImportContext context, Draft draft, 
     // A network that no machine names may be another one, so the zones that pools state go before it.
     private void CheckNetworks(List<FoundNode> nodes, List<Passage> pools)
     {
-        var poolsTell = pools.SelectMany(pool => Limit().Matches(pool.Text))
-            .SelectMany(limit => Item().Matches(limit.Groups["value"].Value).Take(1))
-            .Any(zone => !Reference().IsMatch(zone.Value));
+        var poolsTell = pools.SelectMany(pool => Limit.Matches(pool.Text))
+            .SelectMany(limit => Item.Matches(limit.Groups["value"].Value).Take(1))
+            .Any(zone => !Reference.IsMatch(zone.Value));
         var networks = context.Networks.FindAll(network => network.IsNamed || !poolsTell);
         if (networks.Count > 0)
         {
@@ -113,24 +113,20 @@ internal sealed partial class MachineLimits(ImportContext context, Draft draft, 
         }
     }
 
-    [GeneratedRegex(@"\bmax(Size|_size|_count)[""']? *[:=] *(?<value>\w{1,4})")]
-    private static partial Regex MaxSize();
+    private static Regex MaxSize => field ??= new(@"\bmax(Size|_size|_count)[""']? *[:=] *(?<value>\w{1,4})");
 
-    [GeneratedRegex(@"\w[\w./-]*")]
-    private static partial Regex Word();
+    private static Regex Word => field ??= new(@"\w[\w./-]*");
 
-    [GeneratedRegex(
+    private static Regex Limit => field ??= new(
         """
         (/zone\W{1,40}operator\W+In\W+values|(\b|_|availability)(zones?|azs)|node_locations|subnet(s|_ids))["']?[ ]*[:=][ ]*
         (?<value>\[([^\[\]]|\[[0-9]+\])*\]|(\n[ ]*-[ ]+["']?[\w.-]+["']?[ ]*$)+|["']?[\w.${(-]+)
         """,
-        RegexOptions.IgnoreCase | RegexOptions.Multiline | RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
-    private static partial Regex Limit();
+        RegexOptions.IgnoreCase | RegexOptions.Multiline | RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture);
 
-    [GeneratedRegex(@"[\w${]([\w.${}(-]|\[[0-9]+\])*")]
-    private static partial Regex Item();
+    private static Regex Item => field ??= new(@"[\w${]([\w.${}(-]|\[[0-9]+\])*");
 
     // An expression may stand for any number of zones, unless it picks one item of a list.
-    [GeneratedRegex(@"^(?!.*\]$)([${]|(var|local|module|data|each)\.|aws_subnet\.[\w-]+\.?$|\w+\(|for$)")]
-    private static partial Regex Reference();
+    private static Regex Reference => field ??= new(
+        @"^(?!.*\]$)([${]|(var|local|module|data|each)\.|aws_subnet\.[\w-]+\.?$|\w+\(|for$)");
 }

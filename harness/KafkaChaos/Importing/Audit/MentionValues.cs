@@ -4,7 +4,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Brings the values of mentions into one form, in which they can be compared with a topology.</summary>
-internal static partial class MentionValues
+internal static class MentionValues
 {
     /// <summary>Returns null if the plain value is none that the name could have, as in prose or a type.</summary>
     public static string? Of(Mention mention, Assignment plain) => mention.Kind switch
@@ -25,7 +25,7 @@ internal static partial class MentionValues
         Decider.RackAwareness => plain.Word.Length == 0 ? null : Flag(plain.Word) ?? Text(true),
         Decider.Voters => plain.Value.AsSpan().Count('@') is > 0 and var voters ? $"{voters}" : Number(plain.Word),
         Decider.Roles =>
-            Roles().Match(plain.Value) is { Success: true } roles ? $"{PropertiesReader.RoleOf(roles.Value)}" : null,
+            Roles.Match(plain.Value) is { Success: true } roles ? $"{PropertiesReader.RoleOf(roles.Value)}" : null,
         Decider.Ensemble => $"{Members(plain.Value)}",
         Decider.Release => Release(plain.Word, mention.At.Context),
         Decider.Image => Release(new ImageName(plain.Value).Tag ?? plain.Value, mention.At.Value),
@@ -34,7 +34,7 @@ internal static partial class MentionValues
     };
 
     /// <summary>Counts the addresses with two ports, by which ZooKeepers list each other.</summary>
-    public static int Members(string value) => TwoPorts().Count(value);
+    public static int Members(string value) => TwoPorts.Count(value);
 
     public static string Text(bool flag) => flag ? "true" : "false";
 
@@ -42,7 +42,7 @@ internal static partial class MentionValues
     public static string LineOf(string version) => string.Join('.', version.Split('.').Take(2));
 
     private static bool AreIds(Mention mention, Assignment plain) =>
-        SeveralNumbers().IsMatch(plain.Value) || SomeNodes().IsMatch(NameWords.Of(mention.At.Name));
+        SeveralNumbers.IsMatch(plain.Value) || SomeNodes.IsMatch(NameWords.Of(mention.At.Name));
 
     private static string? Number(string word) => Numbers.Count(word) is { } number ? $"{number}" : null;
 
@@ -56,22 +56,18 @@ internal static partial class MentionValues
     private static string? Release(string written, string whose)
     {
         var isOfChart = Numbers.Count(written.Split('.')[0]) > 9;
-        var isConfluent = Confluent().IsMatch(whose) && !whose.EndsWith("kafka version", StringComparison.Ordinal);
+        var isConfluent = Confluent.IsMatch(whose) && !whose.EndsWith("kafka version", StringComparison.Ordinal);
         return !isOfChart && ReleaseNames.Kafka(written, isConfluent) is { } release ? LineOf(release.Version) : null;
     }
 
-    [GeneratedRegex(@"^[0-9]+([ ,;]+[0-9]+)+\z")]
-    private static partial Regex SeveralNumbers();
+    private static Regex SeveralNumbers => field ??= new(@"^[0-9]+([ ,;]+[0-9]+)+\z");
 
-    [GeneratedRegex(@"\b(drain|decommission|remov|retir|exclud|skip|dead|failed|offline)")]
-    private static partial Regex SomeNodes();
+    private static Regex SomeNodes => field ??= new(
+        @"\b(drain|decommission|remov|retir|exclud|skip|dead|failed|offline)");
 
-    [GeneratedRegex(@"confluent|\bcp\b")]
-    private static partial Regex Confluent();
+    private static Regex Confluent => field ??= new(@"confluent|\bcp\b");
 
-    [GeneratedRegex("^(broker|controller)(, *(broker|controller))?")]
-    private static partial Regex Roles();
+    private static Regex Roles => field ??= new("^(broker|controller)(, *(broker|controller))?");
 
-    [GeneratedRegex(":[0-9]{4,5}:[0-9]{4,5}")]
-    private static partial Regex TwoPorts();
+    private static Regex TwoPorts => field ??= new(":[0-9]{4,5}:[0-9]{4,5}");
 }

@@ -5,14 +5,14 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Finds Java's options for the nodes in any format. It keeps their names, and never a value.</summary>
-internal sealed partial class StartOptions(TextAudit audit)
+internal sealed class StartOptions(TextAudit audit)
 {
     private const string Tolerance = "-XX:+IgnoreUnrecognizedVMOptions";
 
     private readonly ILookup<string, Assignment> _byLine = audit.Text.Assignments.ToLookup(found => found.Place);
 
     /// <summary>Whether a script, a unit or a file of variables gives a node Java's options, and no settings.</summary>
-    public static bool Covers(Source file) => file.Root is not YamlMap && JavaVariable().IsMatch(file.File.Text)
+    public static bool Covers(Source file) => file.Root is not YamlMap && JavaVariable.IsMatch(file.File.Text)
         && !file.File.Text.Contains("--override", StringComparison.Ordinal)
         && FileAssignments.Of(file.Path, file).All(found => !IsSetting(found.Name));
 
@@ -36,7 +36,7 @@ internal sealed partial class StartOptions(TextAudit audit)
         };
 
         // An option without a colon or an equals sign is no assignment of its own.
-        return Option().Matches(text).Concat(BareOption().Matches(found.Value)).Select(option => option.Value);
+        return Option.Matches(text).Concat(BareOption.Matches(found.Value)).Select(option => option.Value);
     }
 
     private IEnumerable<StatedSetting> Options()
@@ -72,12 +72,12 @@ internal sealed partial class StartOptions(TextAudit audit)
 
         // The label that is nearest to the option tells whose it is. An anchor of Compose counts where it is used.
         string[] labels = [.. found.File.Split('/'), .. found.Parents, _byLine[found.Place].First().Name];
-        var owner = labels.Select(label => KafkasVariable().Replace(label, ""))
-            .LastOrDefault(label => Mention.IsOfOtherProgram(label) || Owner().IsMatch(label), "");
+        var owner = labels.Select(label => KafkasVariable.Replace(label, ""))
+            .LastOrDefault(label => Mention.IsOfOtherProgram(label) || Owner.IsMatch(label), "");
         var isOfOthers = Mention.IsOfOtherProgram(owner) || audit.IsInAnotherCluster(found)
             || (found.Parents is [var kind, ..] && (kind is ['x', '-', ..] || Mention.IsOfOtherProgram(kind)));
         var isEnsemble = audit.Values.Nodes.All(node => node.Role is NodeRole.Voter or NodeRole.Observer);
-        return isOfOthers ? null : FactOf(isEnsemble || Owner().Matches(owner).Any(word => word.Groups["zoo"].Success));
+        return isOfOthers ? null : FactOf(isEnsemble || Owner.Matches(owner).Any(word => word.Groups["zoo"].Success));
     }
 
     private static string FactOf(bool isZooKeeper) =>
@@ -87,29 +87,26 @@ internal sealed partial class StartOptions(TextAudit audit)
         from file in audit.Context.Given
         where file.Format != Format.TopicDescriptions
         from line in file.File.Text.Split('\n').Index()
-        let command = Command().Match(line.Item)
+        let command = Command.Match(line.Item)
         where command.Success && !line.Item.TrimStart().StartsWith('#')
         let place = $"{audit.Context.NameOf(file.Path)}:{line.Index + 1}"
         select new StatedSetting(FactNames.Command, command.Groups["part"].Value, place);
 
-    [GeneratedRegex(@"^-(XX:[+-]?[A-Z][A-Za-z0-9_]{1,60}|Xbootclasspath/p"
+    private static Regex Option => field ??= new(
+        @"^-(XX:[+-]?[A-Z][A-Za-z0-9_]{1,60}|Xbootclasspath/p"
         + @"|D(java\.(ext|endorsed)\.dirs|log4j\.configuration"
-        + @"|org\.apache\.kafka\.(sasl\.oauthbearer\.allowed\.urls|(dis)?allowed\.login\.modules)))\b")]
-    private static partial Regex Option();
+        + @"|org\.apache\.kafka\.(sasl\.oauthbearer\.allowed\.urls|(dis)?allowed\.login\.modules)))\b");
 
-    [GeneratedRegex(@"(?<![\w-])-(d64|Xincgc|Xconcgc)\b")]
-    private static partial Regex BareOption();
+    private static Regex BareOption => field ??= new(@"(?<![\w-])-(d64|Xincgc|Xconcgc)\b");
 
-    [GeneratedRegex(@"(KAFKA|JAVA)_\w*OPT(ION)?S|JVMFLAGS")]
-    private static partial Regex JavaVariable();
+    private static Regex JavaVariable => field ??= new(@"(KAFKA|JAVA)_\w*OPT(ION)?S|JVMFLAGS");
 
     // Kafka's scripts start ZooKeeper and Connect, too.
-    [GeneratedRegex(@"^KAFKA_(HEAP_|JVM_PERFORMANCE_|GC_LOG_|JMX_|LOG4J_)?OPTS$")]
-    private static partial Regex KafkasVariable();
+    private static Regex KafkasVariable => field ??= new(@"^KAFKA_(HEAP_|JVM_PERFORMANCE_|GC_LOG_|JMX_|LOG4J_)?OPTS$");
 
-    [GeneratedRegex(@"(?<zoo>zoo|(?<![a-z])zk|jvmflags|^java\.env)|kafka|broker|controller", RegexOptions.IgnoreCase)]
-    private static partial Regex Owner();
+    private static Regex Owner => field ??= new(
+        @"(?<zoo>zoo|(?<![a-z])zk|jvmflags|^java\.env)|kafka|broker|controller", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"kafka-(topics|reassign-partitions)\b.*(?<part>--zookeeper)\b|(?<part>config/kraft)/")]
-    private static partial Regex Command();
+    private static Regex Command => field ??= new(
+        @"kafka-(topics|reassign-partitions)\b.*(?<part>--zookeeper)\b|(?<part>config/kraft)/");
 }

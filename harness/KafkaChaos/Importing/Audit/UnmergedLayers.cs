@@ -5,7 +5,7 @@ namespace KafkaChaos.Importing;
 
 /// <summary>Makes the values unconfirmed that a layer touches which was not merged, as far as its words tell.</summary>
 /// <remarks>The last pass compares the values with telling names. This is for places, bare numbers, and what is taken away.</remarks>
-internal sealed partial class UnmergedLayers(TextAudit audit, Draft draft)
+internal sealed class UnmergedLayers(TextAudit audit, Draft draft)
 {
     private static readonly (Regex Words, Deciding Values)[] Changes =
     [
@@ -56,13 +56,13 @@ internal sealed partial class UnmergedLayers(TextAudit audit, Draft draft)
             ? draft.Topics.Select(topic => topic.Replication)
             : audit.Values.Nodes.CountBy(ClusterValues.SetOf).Select(set => set.Value);
         return
-            from count in Count().Matches(layer.Text)
+            from count in Count.Matches(layer.Text)
             let number = count.Groups["number"]
             where !_compared.Contains((layer.File.FullPath, layer.LineOf(number.Success ? number : count)))
                 && known.Any(size => $"{size}" != number.Value)
             select (count, isOfTopics ? Deciding.Topics : Deciding.Brokers | Deciding.Voters);
     }
 
-    [GeneratedRegex(@"(?<!\w|sync[.-])replica(s|Count)\b(\W{1,80}(value\W+)?(?<number>[0-9]+)\b)?", RegexOptions.ExplicitCapture)]
-    private static partial Regex Count();
+    private static Regex Count => field ??= new(
+        @"(?<!\w|sync[.-])replica(s|Count)\b(\W{1,80}(value\W+)?(?<number>[0-9]+)\b)?", RegexOptions.ExplicitCapture);
 }

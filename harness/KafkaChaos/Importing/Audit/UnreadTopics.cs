@@ -5,7 +5,7 @@ namespace KafkaChaos.Importing;
 
 /// <summary>Makes each text unconfirmed that declares a topic for the cluster, unless its numbers were seen.</summary>
 /// <remarks>No option answers for such a text, because it would also answer for each one that is added later.</remarks>
-internal sealed partial class UnreadTopics(TextAudit audit, Draft draft, ImportAnswers answers)
+internal sealed class UnreadTopics(TextAudit audit, Draft draft, ImportAnswers answers)
 {
     private readonly ImportContext _context = audit.Context;
 
@@ -38,7 +38,7 @@ internal sealed partial class UnreadTopics(TextAudit audit, Draft draft, ImportA
         : "a plain number for the replication factor of each topic";
 
     private static List<string> NamesIn(TopicDeclaration topic) =>
-        [.. TopicName().Matches(topic.Passage.Text).Select(name => name.Groups["name"].Value)];
+        [.. TopicName.Matches(topic.Passage.Text).Select(name => name.Groups["name"].Value)];
 
     private string? RenderCommand(string path) => ChartTemplates.RenderCommand(path, _context.ClusterPath);
 
@@ -69,7 +69,7 @@ internal sealed partial class UnreadTopics(TextAudit audit, Draft draft, ImportA
             return isDoubtedAnyway || numbers.TrueForAll(number => audit.ValuesOf(number).Any()) || IsGiven(topic);
         }
 
-        var inherits = topic.Form == TopicForm.Command && !ReplicaOption().IsMatch(topic.Passage.Text);
+        var inherits = topic.Form == TopicForm.Command && !ReplicaOption.IsMatch(topic.Passage.Text);
         var inherited = audit.Values.Setting(Mention.DefaultReplication);
         return (isOwn && IsGiven(topic)) || (inherits && draft.Topics.Exists(known => $"{known.Replication}" == inherited));
     }
@@ -93,9 +93,8 @@ internal sealed partial class UnreadTopics(TextAudit audit, Draft draft, ImportA
             .Where(mention => mention.Kind == Decider.Replication || mention.IsOfTopic),
     ];
 
-    [GeneratedRegex(@"--replica| -r\b|\$[{(]?(@|\w*(OPT|ARG|FLAG))")]
-    private static partial Regex ReplicaOption();
+    private static Regex ReplicaOption => field ??= new(@"--replica| -r\b|\$[{(]?(@|\w*(OPT|ARG|FLAG))");
 
-    [GeneratedRegex(@"(--topic[ =]|\b(name|topicName)""? *[:=]) *[""']?(?<name>[^\s""',]+)")]
-    private static partial Regex TopicName();
+    private static Regex TopicName => field ??= new(
+        @"(--topic[ =]|\b(name|topicName)""? *[:=]) *[""']?(?<name>[^\s""',]+)");
 }

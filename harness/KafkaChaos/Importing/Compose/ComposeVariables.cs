@@ -6,7 +6,7 @@ namespace KafkaChaos.Importing;
 
 /// <summary>Fills in variables as docker compose does: <c>$A</c>, <c>${A:-b}</c>, <c>${A?text}</c>; <c>$$</c> is one <c>$</c>.</summary>
 /// <param name="shell">The value of an environment variable, which goes before the files.</param>
-internal sealed partial class ComposeVariables(Func<string, string?> shell)
+internal sealed class ComposeVariables(Func<string, string?> shell)
 {
     // No honest file reaches these. Each level copies its text, and each line could double a value.
     private const int Deepest = 32;
@@ -41,7 +41,7 @@ internal sealed partial class ComposeVariables(Func<string, string?> shell)
 
     /// <summary>Reads lines such as <c>export A="b" # comment</c>. The last of a name holds.</summary>
     public IEnumerable<(string Name, string Value)> Parse(string text) =>
-        Line().Matches(text).Select(line => (line.Groups["name"].Value, ValueIn(line)));
+        Line.Matches(text).Select(line => (line.Groups["name"].Value, ValueIn(line)));
 
     /// <summary>What nests or grows beyond the limits stays an expression.</summary>
     public string Fill(string text) => Fill(text, depth: 0);
@@ -85,8 +85,8 @@ internal sealed partial class ComposeVariables(Func<string, string?> shell)
 
     private string ValueIn(Match line) =>
         line.Groups["single"] is { Success: true } literal ? literal.Value.Replace("\\'", "'", StringComparison.Ordinal)
-        : line.Groups["double"] is { Success: true } quoted ? Fill(Escape().Replace(quoted.Value, Unescaped))
-        : Fill(Comment().Replace(line.Groups["plain"].Value, "").Trim());
+        : line.Groups["double"] is { Success: true } quoted ? Fill(Escape.Replace(quoted.Value, Unescaped))
+        : Fill(Comment.Replace(line.Groups["plain"].Value, "").Trim());
 
     private static string Unescaped(Match escape) => escape.Value[1] switch
     {
@@ -130,12 +130,11 @@ internal sealed partial class ComposeVariables(Func<string, string?> shell)
     private static string NameAt(string text, int start) => string.Concat(text.Skip(start).TakeWhile(letter => letter == '_' || char.IsAsciiLetterOrDigit(letter)));
 
     // A value in quotes ends at the closing one, which may be in a later line.
-    [GeneratedRegex(@"^[ \t]*(export[ \t]+)?(?<name>[\w.-]+)[ \t]*[=:]([ \t]*'(?<single>(\\'|[^'])*)'|[ \t]*""(?<double>(\\.|[^""\\])*)""|(?<plain>.*))", RegexOptions.CultureInvariant | RegexOptions.Multiline)]
-    private static partial Regex Line();
+    private static Regex Line => field ??= new(
+        @"^[ \t]*(export[ \t]+)?(?<name>[\w.-]+)[ \t]*[=:]([ \t]*'(?<single>(\\'|[^'])*)'|[ \t]*""(?<double>(\\.|[^""\\])*)""|(?<plain>.*))",
+        RegexOptions.CultureInvariant | RegexOptions.Multiline);
 
-    [GeneratedRegex(@"\s#.*", RegexOptions.CultureInvariant)]
-    private static partial Regex Comment();
+    private static Regex Comment => field ??= new(@"\s#.*", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"\\[nt$""\\]", RegexOptions.CultureInvariant)]
-    private static partial Regex Escape();
+    private static Regex Escape => field ??= new(@"\\[nt$""\\]", RegexOptions.CultureInvariant);
 }

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Importing;
 
 /// <summary>What the Dockerfile of a service tells of its Kafka or ZooKeeper.</summary>
-internal sealed partial class Dockerfile
+internal sealed class Dockerfile
 {
     private readonly string _context;
     private readonly ComposeVariables _variables;
@@ -45,13 +45,13 @@ internal sealed partial class Dockerfile
         var text = build.TextAt("dockerfile_inline") is { } inline
             ? service.Variables.Fill(inline)
             : ImportContext.TextOf(Path.Combine(context, build.TextAt("dockerfile") ?? "Dockerfile"));
-        foreach (Match line in Instruction().Matches(Continuation().Replace(text ?? "", " ")))
+        foreach (Match line in Instruction.Matches(Continuation.Replace(text ?? "", " ")))
         {
             file.Add(line.Groups["name"].Value.ToUpperInvariant(), line.Groups["rest"].Value.Trim());
         }
 
         // An image that is built from an archive has the release in the archive's name.
-        if (Archive().Match(file._variables.Fill(text ?? "")) is { Success: true } archive)
+        if (Archive.Match(file._variables.Fill(text ?? "")) is { Success: true } archive)
         {
             file.Arguments.TryAdd("KAFKA_VERSION", archive.Groups[1].Value);
         }
@@ -61,12 +61,12 @@ internal sealed partial class Dockerfile
 
     private void Add(string instruction, string rest)
     {
-        var words = Word().Matches(_variables.Fill(rest)).Select(word => word.Value).Where(word => !word.StartsWith("--", StringComparison.Ordinal)).ToList();
+        var words = Word.Matches(_variables.Fill(rest)).Select(word => word.Value).Where(word => !word.StartsWith("--", StringComparison.Ordinal)).ToList();
         switch (instruction)
         {
             case "FROM" when words.Count > 0:
                 BaseImage = _stages.TryGetValue(words[0], out var earlier) ? earlier
-                    : OfInterest().IsMatch(new ImageName(words[0]).Name) ? words[0]
+                    : OfInterest.IsMatch(new ImageName(words[0]).Name) ? words[0]
                     : null;
                 _stages[words[^1]] = BaseImage;
                 break;
@@ -83,7 +83,7 @@ internal sealed partial class Dockerfile
                 Copies.AddRange(words.SkipLast(1).Select(source => (Path.Combine(_context, source.TrimStart('/')), words[^1])));
                 break;
             case "ENTRYPOINT" or "CMD":
-                Command = $"{Command} {Quoting().Replace(rest, " ")}".Trim();
+                Command = $"{Command} {Quoting.Replace(rest, " ")}".Trim();
                 break;
             case "RUN":
                 Steps += $"{rest}\n";
@@ -92,26 +92,22 @@ internal sealed partial class Dockerfile
     }
 
     private List<(string Name, string Value)> Assigned(string text) =>
-        [.. Assignment().Matches(text).Select(match => (match.Groups["name"].Value, _variables.Fill(match.Groups["value"].Value.Trim('"', '\''))))];
+        [.. Assignment.Matches(text).Select(match => (match.Groups["name"].Value, _variables.Fill(match.Groups["value"].Value.Trim('"', '\''))))];
 
-    [GeneratedRegex(@"^[ \t]*(?<name>[A-Za-z]+)[ \t]+(?<rest>.*)$", RegexOptions.CultureInvariant | RegexOptions.Multiline)]
-    private static partial Regex Instruction();
+    private static Regex Instruction => field ??= new(
+        @"^[ \t]*(?<name>[A-Za-z]+)[ \t]+(?<rest>.*)$", RegexOptions.CultureInvariant | RegexOptions.Multiline);
 
-    [GeneratedRegex(@"\\[ \t]*\n", RegexOptions.CultureInvariant)]
-    private static partial Regex Continuation();
+    private static Regex Continuation => field ??= new(@"\\[ \t]*\n", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"[^\s\[\]"",][^\s\[\]""]*", RegexOptions.CultureInvariant)]
-    private static partial Regex Word();
+    private static Regex Word => field ??= new(@"[^\s\[\]"",][^\s\[\]""]*", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^\[|\]$|"",?", RegexOptions.CultureInvariant)]
-    private static partial Regex Quoting();
+    private static Regex Quoting => field ??= new(@"^\[|\]$|"",?", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"(?<name>\w+)=(?<value>""[^""]*""|'[^']*'|\S*)", RegexOptions.CultureInvariant)]
-    private static partial Regex Assignment();
+    private static Regex Assignment => field ??= new(
+        @"(?<name>\w+)=(?<value>""[^""]*""|'[^']*'|\S*)", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"kafka_2\.1[0-9]-([0-9]+\.[0-9]+\.[0-9]+)", RegexOptions.CultureInvariant)]
-    private static partial Regex Archive();
+    private static Regex Archive => field ??= new(
+        @"kafka_2\.1[0-9]-([0-9]+\.[0-9]+\.[0-9]+)", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"kafka|zookeeper|^cp-|^confluent", RegexOptions.CultureInvariant)]
-    private static partial Regex OfInterest();
+    private static Regex OfInterest => field ??= new(@"kafka|zookeeper|^cp-|^confluent", RegexOptions.CultureInvariant);
 }

@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Describes the container of a compose service, with its Dockerfile and the files that it mounts.</summary>
-internal static partial class ServiceContainer
+internal static class ServiceContainer
 {
     // A folder of data has many more, and none of them is a configuration.
     private const int MostFilesInFolder = 200;
@@ -15,7 +15,7 @@ internal static partial class ServiceContainer
         var build = Dockerfile.Of(service);
         var mounts = service.Layers.SelectMany(layer => BindsOf(service, layer.Node, layer.Folder)).ToList();
         var files = (build?.Copies ?? []).Concat(mounts).SelectMany(mount => FilesOf(mount.Source, mount.Target)).Concat(Configs(service));
-        var missingFolders = mounts.Where(mount => ConfigurationFolder().IsMatch(mount.Target) && !Path.Exists(mount.Source));
+        var missingFolders = mounts.Where(mount => ConfigurationFolder.IsMatch(mount.Target) && !Path.Exists(mount.Source));
         return new Container(service.Name, new ImageName(build?.BaseImage ?? service.Image ?? ""))
         {
             Environment = Defaults.Over(new(build?.Environment ?? []), service.Environment),
@@ -38,7 +38,7 @@ internal static partial class ServiceContainer
     private static IEnumerable<(string Source, string Target)> BindsOf(ComposeService service, YamlNode layer, string folder) =>
         from volume in layer.At("volumes").Items()
         let parts = volume is YamlMap ? [volume.TextAt("source") ?? "", volume.TextAt("target") ?? ""] : new[] { volume.Text() ?? "" }
-        let paths = parts.Select(part => service.Variables.Fill(WorkingFolder().Replace(part, "."))).SelectMany(part => part.Split(':')).ToList()
+        let paths = parts.Select(part => service.Variables.Fill(WorkingFolder.Replace(part, "."))).SelectMany(part => part.Split(':')).ToList()
         where paths.Count > 1 && (paths[0] is ['.' or '/' or '~' or '$', ..] || volume.TextAt("type") == "bind")
         select (Path.Combine(folder, paths[0]), paths[1].TrimEnd('/'));
 
@@ -73,9 +73,8 @@ internal static partial class ServiceContainer
 
     private static MountedFile Mounted(string source, string target) => new(target, () => ImportContext.TextOf(source)) { Source = source };
 
-    [GeneratedRegex(@"/(config|conf)$|^/etc/(kafka|zookeeper)$", RegexOptions.CultureInvariant)]
-    private static partial Regex ConfigurationFolder();
+    private static Regex ConfigurationFolder => field ??= new(
+        @"/(config|conf)$|^/etc/(kafka|zookeeper)$", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^\$(PWD|\{PWD\})", RegexOptions.CultureInvariant)]
-    private static partial Regex WorkingFolder();
+    private static Regex WorkingFolder => field ??= new(@"^\$(PWD|\{PWD\})", RegexOptions.CultureInvariant);
 }

@@ -5,7 +5,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Importing;
 
 /// <summary>Finds the brokers, controllers and ZooKeepers among services, and how many of each run where.</summary>
-internal static partial class ServiceServers
+internal static class ServiceServers
 {
     public static IReadOnlyList<Server> Of(IReadOnlyList<ComposeService> services, ImportContext context)
     {
@@ -59,8 +59,8 @@ internal static partial class ServiceServers
         {
             Hosts = service.Hosts,
             // A constraint says where a node is. Its rack only says what it claims.
-            Zone = Constraint(service, OfZone()) ?? server.Zone,
-            Machine = Constraint(service, OfMachine()),
+            Zone = Constraint(service, OfZone) ?? server.Zone,
+            Machine = Constraint(service, OfMachine),
             Copies = Numbers.OfNodes(count ?? Numbers.UsualNodes, service.Name),
             Fleet = isEverywhere ? string.Join('\n', ConstraintsOf(service).Order(StringComparer.Ordinal)) : null,
             CopiesInDoubt = doubt ?? server.CopiesInDoubt,
@@ -83,7 +83,7 @@ internal static partial class ServiceServers
                 : server.CopiesInDoubt,
             Limits = new()
             {
-                IsPinned = Constraint(service, OfZone()) is not null,
+                IsPinned = Constraint(service, OfZone) is not null,
                 MayShareMachine = isApart ? null : "Compose runs these services on one machine",
             },
         };
@@ -99,9 +99,10 @@ internal static partial class ServiceServers
     private static string? Constraint(ComposeService service, Regex what) =>
         ConstraintsOf(service).Select(constraint => what.Match(constraint)).FirstOrDefault(found => found.Success)?.Groups["value"].Value.Trim();
 
-    [GeneratedRegex(@"^(?:node|engine)\.labels\.[\w.-]*(?:zone|az|rack|dc|datacenter|region|site)\s*==\s*(?<value>.+)", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex OfZone();
+    private static Regex OfZone => field ??= new(
+        @"^(?:node|engine)\.labels\.[\w.-]*(?:zone|az|rack|dc|datacenter|region|site)\s*==\s*(?<value>.+)",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"^node\.(?:hostname|id)\s*==\s*(?<value>.+)", RegexOptions.CultureInvariant)]
-    private static partial Regex OfMachine();
+    private static Regex OfMachine => field ??= new(
+        @"^node\.(?:hostname|id)\s*==\s*(?<value>.+)", RegexOptions.CultureInvariant);
 }

@@ -5,7 +5,7 @@ namespace KafkaChaos.Importing;
 
 /// <summary>Tells which containers are brokers, controllers or ZooKeepers, and accounts for those that only look like one.</summary>
 /// <param name="context">Gets the remarks on containers that are no nodes.</param>
-internal sealed partial class ContainerServers(ImportContext context)
+internal sealed class ContainerServers(ImportContext context)
 {
     private readonly List<Container> _all = [];
     private readonly List<string> _others = [];
@@ -13,7 +13,7 @@ internal sealed partial class ContainerServers(ImportContext context)
     /// <summary>Returns the node that a container runs; null if it runs none, or none that can be made out.</summary>
     public Server? Read(Container container)
     {
-        if (Tools().IsMatch(container.Script) && !Starts().IsMatch(container.Script))
+        if (Tools.IsMatch(container.Script) && !Starts.IsMatch(container.Script))
         {
             AddHelper(container);
             return null;
@@ -21,8 +21,8 @@ internal sealed partial class ContainerServers(ImportContext context)
 
         _all.Add(container);
         var kafka = new KafkaContainer(container);
-        var isKnownTool = OtherImage().IsMatch(container.Image.Name)
-            && !(ServerImage().IsMatch(container.Image.Name) && PropertiesReader.IdOf(kafka.Settings) is not null);
+        var isKnownTool = OtherImage.IsMatch(container.Image.Name)
+            && !(ServerImage.IsMatch(container.Image.Name) && PropertiesReader.IdOf(kafka.Settings) is not null);
         if (isKnownTool)
         {
             AddOther(container);
@@ -54,7 +54,7 @@ internal sealed partial class ContainerServers(ImportContext context)
     }
 
     /// <summary>Whether an image has the name of a broker's, and not that of a tool for Kafka.</summary>
-    public static bool IsServerImage(ImageName image) => ServerImage().IsMatch(image.Name) && !OtherImage().IsMatch(image.Name);
+    public static bool IsServerImage(ImageName image) => ServerImage.IsMatch(image.Name) && !OtherImage.IsMatch(image.Name);
 
     /// <summary>Notes a container that only runs commands, such as one that creates topics.</summary>
     public void AddHelper(Container container)
@@ -96,13 +96,13 @@ internal sealed partial class ContainerServers(ImportContext context)
     {
         var (name, script) = (container.Image.Name, container.Script);
         var hasItsImage = name.Contains("zookeeper", StringComparison.Ordinal) && !name.Contains("kafka", StringComparison.Ordinal);
-        return !script.Contains("kafka-server-start", StringComparison.Ordinal) && (hasItsImage || ZooKeepersProgram().IsMatch(script));
+        return !script.Contains("kafka-server-start", StringComparison.Ordinal) && (hasItsImage || ZooKeepersProgram.IsMatch(script));
     }
 
     private static bool HasZooKeepersSettings(Container container) =>
         ZooKeeperContainer.IdVariables.Concat(ZooKeeperContainer.ListVariables).Append("ZOOKEEPER_CLIENT_PORT").Any(container.Environment.ContainsKey)
         || container.Image.Name.Contains("zookeeper", StringComparison.Ordinal)
-        || (MountedConfiguration.OfZooKeeper(container).File is not null && ZooKeepersName().IsMatch(container.Name));
+        || (MountedConfiguration.OfZooKeeper(container).File is not null && ZooKeepersName.IsMatch(container.Name));
 
     // An application may have KAFKA_ZOOKEEPER_CONNECT, too.
     private static bool IsKafka(Container container, Dictionary<string, string> settings)
@@ -124,15 +124,15 @@ internal sealed partial class ContainerServers(ImportContext context)
     private static bool LooksLikeServer(Container container)
     {
         var image = container.Image.Name;
-        return ServerImage().IsMatch(image)
+        return ServerImage.IsMatch(image)
             || container.Script.Contains("kafka-server-start", StringComparison.Ordinal)
-            || (ServerName().IsMatch(container.Name) && (image.Length == 0 || container.Name.Contains("kafka", StringComparison.Ordinal) || Related().IsMatch(image)));
+            || (ServerName.IsMatch(container.Name) && (image.Length == 0 || container.Name.Contains("kafka", StringComparison.Ordinal) || Related.IsMatch(image)));
     }
 
     private void AddUnread(Container container, KafkaContainer kafka)
     {
-        var mayStartOne = container.Command.Length == 0 || Starts().IsMatch(container.Script) || container.Command.Contains(".sh", StringComparison.Ordinal);
-        var isSuspect = LooksLikeServer(container) || kafka.File is not null || (ZooKeepersName().IsMatch(container.Name) && container.Image.Name.Length == 0);
+        var mayStartOne = container.Command.Length == 0 || Starts.IsMatch(container.Script) || container.Command.Contains(".sh", StringComparison.Ordinal);
+        var isSuspect = LooksLikeServer(container) || kafka.File is not null || (ZooKeepersName.IsMatch(container.Name) && container.Image.Name.Length == 0);
         if (!mayStartOne || !isSuspect)
         {
             AddOther(container);
@@ -145,33 +145,37 @@ internal sealed partial class ContainerServers(ImportContext context)
 
     private void AddOther(Container container)
     {
-        if (Related().IsMatch(container.Name) || Related().IsMatch(container.Image.Repository) || container.Environment.Keys.Any(Related().IsMatch))
+        if (Related.IsMatch(container.Name) || Related.IsMatch(container.Image.Repository) || container.Environment.Keys.Any(Related.IsMatch))
         {
             _others.Add(container.Name);
         }
     }
 
-    [GeneratedRegex(@"connect|registry|rest|ksql|(^|[-_])ui($|[-_])|manager|exporter|operator|control-center|controlcenter|kafdrop|cmak|akhq|kowl|console|burrow|cruise|mirror|client|kcat|kafkacat|navigator|magic|lenses|zipkin|^(python|node|alpine|busybox|redpanda)$", RegexOptions.CultureInvariant)]
-    private static partial Regex OtherImage();
+    private static Regex OtherImage => field ??= new(
+        @"connect|registry|rest|ksql|(^|[-_])ui($|[-_])|manager|exporter|operator|control-center|controlcenter|kafdrop|cmak|akhq|kowl|console|burrow|cruise|mirror|client|kcat|kafkacat|navigator|magic|lenses|zipkin|^(python|node|alpine|busybox|redpanda)$",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"(^|[-_])kafka([-_]?(native|kraft|broker|server|controller|docker|[0-9][\w.]*))?$|^cp-server$|^confluent-local$", RegexOptions.CultureInvariant)]
-    private static partial Regex ServerImage();
+    private static Regex ServerImage => field ??= new(
+        @"(^|[-_])kafka([-_]?(native|kraft|broker|server|controller|docker|[0-9][\w.]*))?$|^cp-server$|^confluent-local$",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"(^|[-_/])(kafka|broker|controller)[-_]?[a-z]?[0-9]*$", RegexOptions.CultureInvariant)]
-    private static partial Regex ServerName();
+    private static Regex ServerName => field ??= new(
+        @"(^|[-_/])(kafka|broker|controller)[-_]?[a-z]?[0-9]*$", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"(^|[-_/])(zookeeper|zoo|zk)[-_]?[a-z]?[0-9]*$", RegexOptions.CultureInvariant)]
-    private static partial Regex ZooKeepersName();
+    private static Regex ZooKeepersName => field ??= new(
+        @"(^|[-_/])(zookeeper|zoo|zk)[-_]?[a-z]?[0-9]*$", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"kafka|zookeeper|confluent|redpanda", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex Related();
+    private static Regex Related => field ??= new(
+        @"kafka|zookeeper|confluent|redpanda", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"kafka-topics|kafka-configs|kafka-ready|kafka-acls|kafka-console|kafka-broker-api|zkCli|sleep infinity|tail -f", RegexOptions.CultureInvariant)]
-    private static partial Regex Tools();
+    private static Regex Tools => field ??= new(
+        @"kafka-topics|kafka-configs|kafka-ready|kafka-acls|kafka-console|kafka-broker-api|zkCli|sleep infinity|tail -f",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"docker/run|start-kafka|server-start|run\.sh|entrypoint|docker/configure|zkServer|start-zookeeper", RegexOptions.CultureInvariant)]
-    private static partial Regex Starts();
+    private static Regex Starts => field ??= new(
+        @"docker/run|start-kafka|server-start|run\.sh|entrypoint|docker/configure|zkServer|start-zookeeper",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"zookeeper-server-start|zkServer\.sh[\s""']+start|start-zookeeper", RegexOptions.CultureInvariant)]
-    private static partial Regex ZooKeepersProgram();
+    private static Regex ZooKeepersProgram => field ??= new(
+        @"zookeeper-server-start|zkServer\.sh[\s""']+start|start-zookeeper", RegexOptions.CultureInvariant);
 }

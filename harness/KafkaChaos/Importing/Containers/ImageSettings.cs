@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Importing;
 
 /// <summary>Turns environment variables into settings, as the entry points of images do.</summary>
-internal static partial class ImageSettings
+internal static class ImageSettings
 {
     private const string Prefix = "KAFKA_";
     private const string Bitnami = "KAFKA_CFG_";
@@ -67,7 +67,7 @@ internal static partial class ImageSettings
         var settings = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var (key, value) in variables.Where(variable => variable.Value.Length > 0))
         {
-            var name = OfZooKeeper().Match(key).Groups["name"].Value;
+            var name = OfZooKeeper.Match(key).Groups["name"].Value;
             if (name is "GROUPS" or "WEIGHTS")
             {
                 // Confluent's image numbers them by their place in the list.
@@ -76,12 +76,12 @@ internal static partial class ImageSettings
                     settings[$"{(name == "GROUPS" ? "group" : "weight")}.{index + 1}"] = item;
                 }
             }
-            else if (name.Length > 0 && !NoZooKeeperSetting().IsMatch(name))
+            else if (name.Length > 0 && !NoZooKeeperSetting.IsMatch(name))
             {
                 settings[SettingNames.OfZooKeeper(name) ?? key] = value;
             }
 
-            foreach (Match line in Line().Matches(name == "CFG_EXTRA" ? value : ""))
+            foreach (Match line in Line.Matches(name == "CFG_EXTRA" ? value : ""))
             {
                 settings[line.Groups["name"].Value] = line.Groups["value"].Value;
             }
@@ -90,7 +90,7 @@ internal static partial class ImageSettings
         return settings;
     }
 
-    private static bool IsSetting(string key) => key.StartsWith(Prefix, StringComparison.Ordinal) && !NoSetting().IsMatch(key);
+    private static bool IsSetting(string key) => key.StartsWith(Prefix, StringComparison.Ordinal) && !NoSetting.IsMatch(key);
 
     private static string NameOf(string key, bool isBitnami)
     {
@@ -100,17 +100,16 @@ internal static partial class ImageSettings
             : name.Replace("___", "-", StringComparison.Ordinal).Replace("__", "\n", StringComparison.Ordinal).Replace('_', '.').Replace('\n', '_');
     }
 
-    [GeneratedRegex(@"^KAFKA_(VERSION|HOME|HEAP_|OPTS|JMX|JVM|GC_LOG|LOG4J|TOOLS|CLUSTERS|KRAFT_CLUSTER_ID|CLUSTER_ID|CREATE_TOPICS|ENABLE_KRAFT|RAFT|INTER_BROKER_USER|CLIENT_USERS|.*PASSWORD|.*_COMMAND$|.*_FILENAME$|.*_CREDENTIALS$)", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex NoSetting();
+    private static Regex NoSetting => field ??= new(
+        @"^KAFKA_(VERSION|HOME|HEAP_|OPTS|JMX|JVM|GC_LOG|LOG4J|TOOLS|CLUSTERS|KRAFT_CLUSTER_ID|CLUSTER_ID|CREATE_TOPICS|ENABLE_KRAFT|RAFT|INTER_BROKER_USER|CLIENT_USERS|.*PASSWORD|.*_COMMAND$|.*_FILENAME$|.*_CREDENTIALS$)",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"^(ZOO|ZOOKEEPER|ZK)_(?<name>\w+)", RegexOptions.CultureInvariant)]
-    private static partial Regex OfZooKeeper();
+    private static Regex OfZooKeeper => field ??= new(
+        @"^(ZOO|ZOOKEEPER|ZK)_(?<name>\w+)", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(
+    private static Regex NoZooKeeperSetting => field ??= new(
         @"^(MY_ID|SERVER_ID|ID|SERVERS|REPLICAS|CFG_EXTRA|VERSION)$|HEAP|JMX|LOG4J|LOG_LEVEL|OPTS|_(USERS?|PASSWORDS)$",
-        RegexOptions.CultureInvariant)]
-    private static partial Regex NoZooKeeperSetting();
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"(?<name>[\w.-]+)=(?<value>\S+)", RegexOptions.CultureInvariant)]
-    private static partial Regex Line();
+    private static Regex Line => field ??= new(@"(?<name>[\w.-]+)=(?<value>\S+)", RegexOptions.CultureInvariant);
 }

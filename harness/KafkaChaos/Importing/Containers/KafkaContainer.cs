@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Works out the settings with which a container would start Kafka: from its file, its variables and its scripts.</summary>
-internal sealed partial class KafkaContainer
+internal sealed class KafkaContainer
 {
     private const string Roles = "process.roles";
 
@@ -42,7 +42,7 @@ internal sealed partial class KafkaContainer
     public IReadOnlyList<Remark> Remarks => _remarks;
 
     // Then the image's entry point doesn't turn variables into settings.
-    private bool BypassesEntryPoint => _container.Script.Contains("kafka-server-start", StringComparison.Ordinal) && !EntryPoint().IsMatch(_container.Script);
+    private bool BypassesEntryPoint => _container.Script.Contains("kafka-server-start", StringComparison.Ordinal) && !EntryPoint.IsMatch(_container.Script);
 
     public Server ToServer()
     {
@@ -69,7 +69,7 @@ internal sealed partial class KafkaContainer
             Release = ContainerReleases.Kafka(_container),
             Settings = settings,
             HasInitialControllers = _container.Environment.SelectMany(variable => new[] { variable.Key, variable.Value })
-                .Append(_container.AllScripts).Any(InitialControllers().IsMatch),
+                .Append(_container.AllScripts).Any(InitialControllers.IsMatch),
             Topics = [.. TopicCommands.Listed(_container.Environment)],
             Remarks = remarks,
         };
@@ -130,9 +130,9 @@ internal sealed partial class KafkaContainer
             : Vendor.Unknown(image.Written.Length > 0 ? $"the image {image.Written}" : "the image that is built", settings);
     }
 
-    [GeneratedRegex(@"docker/(run|configure)|start-kafka|entrypoint|scripts/kafka/setup", RegexOptions.CultureInvariant)]
-    private static partial Regex EntryPoint();
+    private static Regex EntryPoint => field ??= new(
+        @"docker/(run|configure)|start-kafka|entrypoint|scripts/kafka/setup", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"--initial-controllers|INITIAL_CONTROLLERS", RegexOptions.CultureInvariant)]
-    private static partial Regex InitialControllers();
+    private static Regex InitialControllers => field ??= new(
+        @"--initial-controllers|INITIAL_CONTROLLERS", RegexOptions.CultureInvariant);
 }

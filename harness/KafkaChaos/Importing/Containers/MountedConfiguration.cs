@@ -7,11 +7,11 @@ namespace KafkaChaos.Importing;
 /// <param name="File">Null if it has none that can be read.</param>
 /// <param name="Settings">Those of the file.</param>
 /// <param name="Remarks">On what could not be read, or had to be chosen.</param>
-internal sealed partial record MountedConfiguration(MountedFile? File, Dictionary<string, string> Settings, IReadOnlyList<Remark> Remarks)
+internal sealed record MountedConfiguration(MountedFile? File, Dictionary<string, string> Settings, IReadOnlyList<Remark> Remarks)
 {
-    public static MountedConfiguration OfKafka(Container container) => Find(container, Part.Kafka, KafkasName(), PropertiesReader.IsKafka);
+    public static MountedConfiguration OfKafka(Container container) => Find(container, Part.Kafka, KafkasName, PropertiesReader.IsKafka);
 
-    public static MountedConfiguration OfZooKeeper(Container container) => Find(container, Part.ZooKeeper, ZooKeepersName(), PropertiesReader.IsZooKeeper);
+    public static MountedConfiguration OfZooKeeper(Container container) => Find(container, Part.ZooKeeper, ZooKeepersName, PropertiesReader.IsZooKeeper);
 
     private static MountedConfiguration Find(Container container, Part part, Regex usualName, Func<Dictionary<string, string>, bool> isMeant)
     {
@@ -37,7 +37,7 @@ internal sealed partial record MountedConfiguration(MountedFile? File, Dictionar
         }
 
         // One ConfigMap may hold server-0.properties, server-1.properties and so on.
-        var byNumber = best.ToLookup(file => Numbers.Count(Number().Match(file.File.Name).Groups[1].Value));
+        var byNumber = best.ToLookup(file => Numbers.Count(Number.Match(file.File.Name).Groups[1].Value));
         if (container.Ordinal is { } ordinal && byNumber.Contains(0) && byNumber[ordinal].Count() == 1)
         {
             best = [.. byNumber[ordinal]];
@@ -52,12 +52,11 @@ internal sealed partial record MountedConfiguration(MountedFile? File, Dictionar
         return new(best[0].File, best[0].Settings, remarks);
     }
 
-    [GeneratedRegex(@"^(server|broker|controller|kafka|kraft)[\w-]*\.properties", RegexOptions.CultureInvariant)]
-    private static partial Regex KafkasName();
+    private static Regex KafkasName => field ??= new(
+        @"^(server|broker|controller|kafka|kraft)[\w-]*\.properties", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"([0-9]+)[^0-9]*$", RegexOptions.CultureInvariant)]
-    private static partial Regex Number();
+    private static Regex Number => field ??= new(@"([0-9]+)[^0-9]*$", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^zoo[\w-]*\.(cfg|properties)", RegexOptions.CultureInvariant)]
-    private static partial Regex ZooKeepersName();
+    private static Regex ZooKeepersName => field ??= new(
+        @"^zoo[\w-]*\.(cfg|properties)", RegexOptions.CultureInvariant);
 }

@@ -3,10 +3,10 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Importing;
 
 /// <summary>Finds what a start script sets, without running it. A value that it computes or chooses stays an expression.</summary>
-internal static partial class ScriptSettings
+internal static class ScriptSettings
 {
     /// <summary>The environment variables that it assigns, such as <c>export KAFKA_BROKER_RACK=a</c>.</summary>
-    public static Dictionary<string, string> Variables(Container container) => Values(Assignment(), container.AllScripts, container);
+    public static Dictionary<string, string> Variables(Container container) => Values(Assignment, container.AllScripts, container);
 
     /// <summary>The settings that it passes or writes: <c>--override a.b=1</c>, <c>echo a.b=1 &gt;&gt; FILE</c>, <c>sed s/x/a.b=1/</c>.</summary>
     /// <param name="container">Whose scripts.</param>
@@ -17,12 +17,12 @@ internal static partial class ScriptSettings
         var settings = new Dictionary<string, string>(StringComparer.Ordinal);
 
         // Without a value beside it, a name is the argument of some function of the script.
-        foreach (var name in Word().Matches(script).Select(word => word.Value).Where(IsDecisive))
+        foreach (var name in Word.Matches(script).Select(word => word.Value).Where(IsDecisive))
         {
             settings[name] = Expressions.Unknown;
         }
 
-        foreach (var (word, value) in Values(Setting(), script, container))
+        foreach (var (word, value) in Values(Setting, script, container))
         {
             if (nameOf(word) is { } name)
             {
@@ -59,31 +59,32 @@ internal static partial class ScriptSettings
     {
         var value = Expand(assignment.Groups["value"].Value.Trim('"', '\''), container);
         var before = script.AsSpan(0, assignment.Index);
-        var isInBranch = BranchStart().Count(before) > BranchEnd().Count(before);
-        return isInBranch && value.Length > 0 && !OfNode().IsMatch(assignment.Groups["name"].Value) ? Expressions.Unknown : value;
+        var isInBranch = BranchStart.Count(before) > BranchEnd.Count(before);
+        return isInBranch && value.Length > 0 && !OfNode.IsMatch(assignment.Groups["name"].Value) ? Expressions.Unknown : value;
     }
 
-    private static string Expand(string value, Container container) => Reference().Replace(value, reference =>
+    private static string Expand(string value, Container container) => Reference.Replace(value, reference =>
         container.Environment.GetValueOrDefault(reference.Groups["name"].Value) ?? reference.Value);
 
-    [GeneratedRegex(@"(?<![\w${])(?<name>(KAFKA|ZOO|ZK)\w*)=(?<value>""[^""\n]*""|'[^'\n]*'|[^\s;&|""']*)", RegexOptions.CultureInvariant)]
-    private static partial Regex Assignment();
+    private static Regex Assignment => field ??= new(
+        @"(?<![\w${])(?<name>(KAFKA|ZOO|ZK)\w*)=(?<value>""[^""\n]*""|'[^'\n]*'|[^\s;&|""']*)",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"(?<![\w.$])(?<name>[a-z]\w*(\.\w+)*)[ \t]*=[ \t]*[""']?(?<value>[^\s""'/;|&\\]*)", RegexOptions.CultureInvariant)]
-    private static partial Regex Setting();
+    private static Regex Setting => field ??= new(
+        @"(?<![\w.$])(?<name>[a-z]\w*(\.\w+)*)[ \t]*=[ \t]*[""']?(?<value>[^\s""'/;|&\\]*)",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"[a-z]\w*(\.\w+)*", RegexOptions.CultureInvariant)]
-    private static partial Regex Word();
+    private static Regex Word => field ??= new(@"[a-z]\w*(\.\w+)*", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"(?<![\w-])(then\s|case\s+\S+\s+in\s)", RegexOptions.CultureInvariant)]
-    private static partial Regex BranchStart();
+    private static Regex BranchStart => field ??= new(
+        @"(?<![\w-])(then\s|case\s+\S+\s+in\s)", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"(?<![\w-])(fi|elif|esac)(?![\w-])", RegexOptions.CultureInvariant)]
-    private static partial Regex BranchEnd();
+    private static Regex BranchEnd => field ??= new(
+        @"(?<![\w-])(fi|elif|esac)(?![\w-])", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"(roles|voters|connect|servers|server\.[0-9]+|id)$", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex OfNode();
+    private static Regex OfNode => field ??= new(
+        @"(roles|voters|connect|servers|server\.[0-9]+|id)$", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"\$(\{(?<name>\w+)(:?-[^}]*)?\}|\((?<name>\w+)\)|(?<name>\w+))", RegexOptions.CultureInvariant)]
-    private static partial Regex Reference();
+    private static Regex Reference => field ??= new(
+        @"\$(\{(?<name>\w+)(:?-[^}]*)?\}|\((?<name>\w+)\)|(?<name>\w+))", RegexOptions.CultureInvariant);
 }

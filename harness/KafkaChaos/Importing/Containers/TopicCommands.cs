@@ -8,7 +8,7 @@ namespace KafkaChaos.Importing;
 internal sealed record TopicCommand(Member? Address, FoundTopic? Topic);
 
 /// <summary>Reads the topics that containers create.</summary>
-internal static partial class TopicCommands
+internal static class TopicCommands
 {
     /// <summary>wurstmeister's <c>KAFKA_CREATE_TOPICS</c>: <c>name:partitions:replicas[:policy]</c>, with commas or line breaks between them.</summary>
     public static IEnumerable<FoundTopic> Listed(IReadOnlyDictionary<string, string> environment)
@@ -26,10 +26,10 @@ internal static partial class TopicCommands
     /// <summary>Each <c>kafka-topics --create</c>, and each <c>kafka-configs --alter</c> of a setting that decides what survives.</summary>
     public static IEnumerable<TopicCommand> Read(Container container)
     {
-        foreach (var command in Command().Matches(container.Script).Select(match => match.Value))
+        foreach (var command in Command.Matches(container.Script).Select(match => match.Value))
         {
             var address = MemberLists.Addresses(Option(command, "bootstrap-server") ?? Option(command, "zookeeper")) is [var first, ..] ? first : null;
-            var settings = Setting().Matches(command)
+            var settings = Setting.Matches(command)
                 .GroupBy(setting => setting.Groups["name"].Value, setting => setting.Groups["value"].Value)
                 .ToDictionary(same => same.Key, same => same.Last());
             if (command.Contains("--create", StringComparison.Ordinal))
@@ -46,15 +46,16 @@ internal static partial class TopicCommands
     }
 
     /// <summary>A script without these commands, whose settings are not the broker's.</summary>
-    public static string Without(string script) => Command().Replace(script, "");
+    public static string Without(string script) => Command.Replace(script, "");
 
     private static string? Option(string command, string name) =>
         Regex.Match(command, $@"--{name}[\s=]+[""']?([^\s""']+)", RegexOptions.CultureInvariant) is { Success: true } found ? found.Groups[1].Value : null;
 
     // A command goes on in the next line if that begins with an option, as it does in YAML that is indented further.
-    [GeneratedRegex(@"kafka-(topics|configs)(?:(?!kafka-(topics|configs)(\.sh)?\s+--|&&|\|\|)[^;\n]|\n(?=\s*--))*", RegexOptions.CultureInvariant)]
-    private static partial Regex Command();
+    private static Regex Command => field ??= new(
+        @"kafka-(topics|configs)(?:(?!kafka-(topics|configs)(\.sh)?\s+--|&&|\|\|)[^;\n]|\n(?=\s*--))*",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"(?<![\w.-])(?<name>[a-z]+(\.[a-z]+)+)=(?<value>[^\s,""']+)", RegexOptions.CultureInvariant)]
-    private static partial Regex Setting();
+    private static Regex Setting => field ??= new(
+        @"(?<![\w.-])(?<name>[a-z]+(\.[a-z]+)+)=(?<value>[^\s,""']+)", RegexOptions.CultureInvariant);
 }

@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Importing;
 
 /// <summary>Works out the settings with which a container would start ZooKeeper.</summary>
-internal static partial class ZooKeeperContainer
+internal static class ZooKeeperContainer
 {
     public static IReadOnlyList<string> IdVariables { get; } = ["ZOO_MY_ID", "ZOO_SERVER_ID", "ZOOKEEPER_SERVER_ID"];
 
@@ -60,7 +60,7 @@ internal static partial class ZooKeeperContainer
 
     /// <summary>How many members an image is told to list by itself, as by <c>--servers=3</c>; null if it is not.</summary>
     public static int? SizeOf(Container container) =>
-        Numbers.Count(container.Environment.GetValueOrDefault("ZK_REPLICAS") ?? Servers().Match(container.Script).Groups[1].Value);
+        Numbers.Count(container.Environment.GetValueOrDefault("ZK_REPLICAS") ?? Servers.Match(container.Script).Groups[1].Value);
 
     private static ZooKeeperStart StartOf(
         Container container, Dictionary<string, string> variables, MountedConfiguration mounted)
@@ -84,6 +84,5 @@ internal static partial class ZooKeeperContainer
         };
     }
 
-    [GeneratedRegex(@"--servers[= ]([0-9]+)", RegexOptions.CultureInvariant)]
-    private static partial Regex Servers();
+    private static Regex Servers => field ??= new(@"--servers[= ]([0-9]+)", RegexOptions.CultureInvariant);
 }

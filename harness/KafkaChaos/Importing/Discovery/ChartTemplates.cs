@@ -4,13 +4,13 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Importing;
 
 /// <summary>Ties the templates of a chart to what <c>helm template</c> prints.</summary>
-internal static partial class ChartTemplates
+internal static class ChartTemplates
 {
     private const string ChartFile = "Chart.yaml";
 
     /// <summary>The templates from which a text was rendered, as Helm names them.</summary>
     public static IEnumerable<string> SourcesOf(Source rendered) =>
-        SourceComment().Matches(rendered.File.Text).Select(comment => comment.Groups["path"].Value);
+        SourceComment.Matches(rendered.File.Text).Select(comment => comment.Groups["path"].Value);
 
     /// <summary>What Helm calls a template; null if the file is none.</summary>
     public static string? NameOf(string path)
@@ -20,7 +20,7 @@ internal static partial class ChartTemplates
             return null;
         }
 
-        var name = ChartName().Match(ImportContext.TextOf(Path.Combine(chart, ChartFile)) ?? "").Groups["name"];
+        var name = ChartName.Match(ImportContext.TextOf(Path.Combine(chart, ChartFile)) ?? "").Groups["name"];
         return $"{name}/{Path.GetRelativePath(chart, path).Replace('\\', '/')}";
     }
 
@@ -45,9 +45,8 @@ internal static partial class ChartTemplates
         .Select(PathWords.FolderOf)
         .FirstOrDefault(chart => File.Exists(Path.Combine(chart, ChartFile)));
 
-    [GeneratedRegex(@"^# Source: (\S+/charts/)?(?<path>.+)", RegexOptions.Multiline)]
-    private static partial Regex SourceComment();
+    private static Regex SourceComment => field ??= new(
+        @"^# Source: (\S+/charts/)?(?<path>.+)", RegexOptions.Multiline);
 
-    [GeneratedRegex(@"^name: *[""']?(?<name>[\w.-]+)", RegexOptions.Multiline)]
-    private static partial Regex ChartName();
+    private static Regex ChartName => field ??= new(@"^name: *[""']?(?<name>[\w.-]+)", RegexOptions.Multiline);
 }

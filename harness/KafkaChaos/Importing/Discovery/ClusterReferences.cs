@@ -4,7 +4,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Tells whether a text refers to a cluster: to its files, resources, chart or addresses.</summary>
-internal sealed partial class ClusterReferences(ClusterFiles cluster)
+internal sealed class ClusterReferences(ClusterFiles cluster)
 {
     private readonly List<Resource> _resources = [.. Resource.Of(cluster.Set.Sources.SelectMany(file => file.Effective))];
 
@@ -48,7 +48,7 @@ internal sealed partial class ClusterReferences(ClusterFiles cluster)
     ];
 
     /// <summary>Whether a file runs one of the programs that change the topics or settings of a running cluster.</summary>
-    public static bool RunsAdminTool(Source file) => AdminTool().IsMatch(file.File.Text);
+    public static bool RunsAdminTool(Source file) => AdminTool.IsMatch(file.File.Text);
 
     public bool IsAddressedBy(Source file) => HostsIn(file).Any(Hosts.Contains) || HasAddressIn(file);
 
@@ -57,8 +57,8 @@ internal sealed partial class ClusterReferences(ClusterFiles cluster)
     {
         if (!_addressing.TryGetValue(file.FullPath, out var has))
         {
-            var pods = Pod().Matches(file.File.Text).Select(pod => pod.Value);
-            _addressing[file.FullPath] = has = pods.Any(Names.Contains) || Address().Matches(file.File.Text).Any(IsOwn);
+            var pods = Pod.Matches(file.File.Text).Select(pod => pod.Value);
+            _addressing[file.FullPath] = has = pods.Any(Names.Contains) || Address.Matches(file.File.Text).Any(IsOwn);
         }
 
         return has;
@@ -79,7 +79,7 @@ internal sealed partial class ClusterReferences(ClusterFiles cluster)
     /// <summary>Whether a passage names one of the files or the chart, or selects one of the resources.</summary>
     public bool IsNamedBy(Passage passage) => HasFileIn(passage)
         || (cluster.Format is Format.HelmValues or Format.Kubernetes && passage.IsChange
-            && Target().Matches(passage.Text).Any(target => IsTarget(target.Value)));
+            && Target.Matches(passage.Text).Any(target => IsTarget(target.Value)));
 
     /// <summary>Whether a manifest has a part of the cluster, or a resource that such a part names.</summary>
     public bool Uses(Source manifest) => Resource.Of(manifest.Effective).Any(resource =>
@@ -89,7 +89,7 @@ internal sealed partial class ClusterReferences(ClusterFiles cluster)
             Names.Contains(own.Name) && own.Spec?.WithAllBelow().Any(node => node.Text() == resource.Name) == true)));
 
     private static IEnumerable<string> HostsIn(Source file) =>
-        Address().Matches(file.File.Text).Select(address => address.Groups["host"].Value);
+        Address.Matches(file.File.Text).Select(address => address.Groups["host"].Value);
 
     private bool IsName(string name) => cluster.Clusters.Any(found => found.HasTopicResources
         && (name.Length == 0 || name == found.Name || Expressions.Is(found.Name)
@@ -115,29 +115,27 @@ internal sealed partial class ClusterReferences(ClusterFiles cluster)
     {
         var parts = target.TrimEnd('/').Split('/');
         var folders = Files.Select(file => Path.GetFileName(PathWords.FolderOf(file.Path)));
-        return Names.Contains(parts[^1]) || ChartOrKind().IsMatch(parts[^1])
+        return Names.Contains(parts[^1]) || ChartOrKind.IsMatch(parts[^1])
             || (parts.Length > 1 && folders.Contains(parts[^1]) && !PathWords.IsStage(parts[^1]))
-            || (parts.Length == 2 && ChartOrKind().IsMatch(parts[0]));
+            || (parts.Length == 2 && ChartOrKind.IsMatch(parts[0]));
     }
 
-    [GeneratedRegex(@"kafka-(topics|configs|reassign)|\b(rpk|kafkactl|kaf) .*\btopics?\b|kind""?: *""?KafkaTopic\b")]
-    private static partial Regex AdminTool();
+    private static Regex AdminTool => field ??= new(
+        @"kafka-(topics|configs|reassign)|\b(rpk|kafkactl|kaf) .*\btopics?\b|kind""?: *""?KafkaTopic\b");
 
-    [GeneratedRegex(@"(?<![\w.-])(?<host>[\w-]+?)(-(bootstrap|brokers|headless))?(?<domain>\.[\w.-]+)?:[0-9]?909[0-9]\b"
-        + @"|(?i:ssl|plaintext)://(?<host>[\w-]+)")]
-    private static partial Regex Address();
+    private static Regex Address => field ??= new(
+        @"(?<![\w.-])(?<host>[\w-]+?)(-(bootstrap|brokers|headless))?(?<domain>\.[\w.-]+)?:[0-9]?909[0-9]\b"
+        + @"|(?i:ssl|plaintext)://(?<host>[\w-]+)");
 
-    [GeneratedRegex(
+    private static Regex Target => field ??= new(
         """
         (?<![\w./:=-])(?=[\w.])(?<!(-n|namespace)\W{1,3})
         (?<=\b(kinds?|chart\w*|name|path|cluster|helm_release)\W{1,40}|\b(helm|kubectl|oc)[ ](.|\\\n){0,300})[\w./:-]+
         """,
-        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
-    private static partial Regex Target();
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture);
 
-    [GeneratedRegex(@"(?<![\w-])[\w-]+-[0-9]+\b(?<=\b(kubectl|oc) .{0,200})")]
-    private static partial Regex Pod();
+    private static Regex Pod => field ??= new(@"(?<![\w-])[\w-]+-[0-9]+\b(?<=\b(kubectl|oc) .{0,200})");
 
-    [GeneratedRegex("^(kafka(nodepool|topic)?|knp|kraftcontroller|zookeeper|cp-helm-chart)s?$", RegexOptions.IgnoreCase)]
-    private static partial Regex ChartOrKind();
+    private static Regex ChartOrKind => field ??= new(
+        "^(kafka(nodepool|topic)?|knp|kraftcontroller|zookeeper|cp-helm-chart)s?$", RegexOptions.IgnoreCase);
 }

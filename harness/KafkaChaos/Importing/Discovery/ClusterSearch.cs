@@ -9,7 +9,7 @@ namespace KafkaChaos.Importing;
 /// Each set of files is read alone first. A set without brokers, such as one of topics, then joins the nearest sets that
 /// have some. What joins none is left to the last pass, as text.
 /// </remarks>
-internal sealed partial class ClusterSearch
+internal sealed class ClusterSearch
 {
     private readonly Func<string, string?> _variable;
     private readonly List<Source> _broken = [];
@@ -76,7 +76,7 @@ internal sealed partial class ClusterSearch
         Format.Compose => core.Format == Format.Compose
             && !ComposeSets.ServiceNames(other.Set.Sources).Intersect(ComposeSets.ServiceNames(core.Set.Sources)).Any()
             && (other.Clusters.Count > 0 ? LacksVoters(core) : PathWords.FolderOf(other.Path) == PathWords.FolderOf(core.Path)),
-        Format.Terraform => other.Set.Sources.Any(file => TopicResource().IsMatch(file.File.Text)),
+        Format.Terraform => other.Set.Sources.Any(file => TopicResource.IsMatch(file.File.Text)),
         Format.Properties or Format.Inventory => core.Format == other.Format && other.Clusters.Count > 0 && LacksVoters(core),
         Format.InventoryVariables => core.Format == Format.Inventory,
         Format.Kubernetes => core.Format is Format.Kubernetes or Format.HelmValues,
@@ -194,6 +194,5 @@ internal sealed partial class ClusterSearch
         });
     }
 
-    [GeneratedRegex(@"resource ""\w*(kafka|msk)\w*_topic""")]
-    private static partial Regex TopicResource();
+    private static Regex TopicResource => field ??= new(@"resource ""\w*(kafka|msk)\w*_topic""");
 }

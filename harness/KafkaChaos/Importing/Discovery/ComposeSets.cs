@@ -4,7 +4,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Tells which Compose files of a folder lie over which. Each overlay that changes a node makes an alternative.</summary>
-internal static partial class ComposeSets
+internal static class ComposeSets
 {
     /// <summary>Each file, followed by the override file that docker compose lays over it by itself.</summary>
     public static IEnumerable<IReadOnlyList<Source>> Projects(IEnumerable<Source> files) => files
@@ -63,8 +63,8 @@ internal static partial class ComposeSets
     // A service that changes another one lacks an image, or all that makes it a node.
     private static bool IsPartial(Source file, string name) =>
         Services(file).FirstOrDefault(service => service.Key.Value == name)?.Value is { } service
-        && ((service.At("image") ?? service.At("build") ?? service.At("extends")) is null || !OfNode().IsMatch(file.File.Text));
+        && ((service.At("image") ?? service.At("build") ?? service.At("extends")) is null || !OfNode.IsMatch(file.File.Text));
 
-    [GeneratedRegex(@"PROCESS_ROLES|ZOOKEEPER_(CONNECT|CLIENT_PORT)|ZOO_(MY_ID|SERVER)|env_file|extends|\.properties|zoo\.cfg")]
-    private static partial Regex OfNode();
+    private static Regex OfNode => field ??= new(
+        @"PROCESS_ROLES|ZOOKEEPER_(CONNECT|CLIENT_PORT)|ZOO_(MY_ID|SERVER)|env_file|extends|\.properties|zoo\.cfg");
 }

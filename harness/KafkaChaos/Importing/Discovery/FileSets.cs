@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Importing;
 
 /// <summary>Sorts the files of each format into the sets that its tool takes together.</summary>
-internal static partial class FileSets
+internal static class FileSets
 {
     private static readonly Format[] OfSingleFiles =
         [Format.CloudFormation, Format.TerraformPlan, Format.TopicDescriptions, Format.InventoryVariables, Format.ComposeVariables];
@@ -67,9 +67,8 @@ internal static partial class FileSets
 
     // Each node may have a folder of its own, such as kafka-1/config.
     private static string ClusterFolder(Source file) =>
-        string.Join('/', PathWords.Parts(PathWords.FolderOf(file.Path)).Reverse().SkipWhile(part => NodeFolder().IsMatch(part)));
+        string.Join('/', PathWords.Parts(PathWords.FolderOf(file.Path)).Reverse().SkipWhile(part => NodeFolder.IsMatch(part)));
 
-    [GeneratedRegex(
-        @"^(conf|config|etc|(node|broker|kafka|server|host|controller|zk|zoo|zookeeper)[-_]?\d+)\z", RegexOptions.IgnoreCase)]
-    private static partial Regex NodeFolder();
+    private static Regex NodeFolder => field ??= new(
+        @"^(conf|config|etc|(node|broker|kafka|server|host|controller|zk|zoo|zookeeper)[-_]?\d+)\z", RegexOptions.IgnoreCase);
 }

@@ -19,7 +19,7 @@ internal enum FileRelevance
 }
 
 /// <summary>Tells by its name and its words whether a file is worth parsing. It keeps nothing, and holds little at once.</summary>
-internal static partial class FileTriage
+internal static class FileTriage
 {
     // A larger file is data, unless it shows that it isn't.
     private const int MostBytes = 4 * 1024 * 1024;
@@ -58,12 +58,12 @@ internal static partial class FileTriage
     /// <summary>Whether a text may say which machines the pods of Kubernetes get.</summary>
     public static bool MentionsMachines(ReadOnlySpan<char> text) => text.ContainsAny(WordsOfMachines);
 
-    public static bool MentionsKafka(ReadOnlySpan<char> text) => text.ContainsAny(KafkaWords) || ShortWords().IsMatch(text);
+    public static bool MentionsKafka(ReadOnlySpan<char> text) => text.ContainsAny(KafkaWords) || ShortWords.IsMatch(text);
 
     public static FileRelevance Of(string path, long length)
     {
         var name = Path.GetFileName(path);
-        if (WithoutSettings().IsMatch(name) || SourceCode().IsMatch(name))
+        if (WithoutSettings.IsMatch(name) || SourceCode.IsMatch(name))
         {
             return FileRelevance.None;
         }
@@ -90,7 +90,7 @@ internal static partial class FileTriage
                 || chunk.Span.ContainsAny(WordsOfChanges);
         }
 
-        if (Sources.HasEnding(path) && (AlwaysRead().IsMatch(name) || IsNamedForKafka(path)))
+        if (Sources.HasEnding(path) && (AlwaysRead.IsMatch(name) || IsNamedForKafka(path)))
         {
             return FileRelevance.Related;
         }
@@ -107,11 +107,11 @@ internal static partial class FileTriage
     public static bool MayDeclareTopic(WalkedFile file)
     {
         var name = Path.GetFileName(file.Path);
-        var isProse = WithoutSettings().IsMatch(name) || Path.GetExtension(name) is ".txt" or ".out";
+        var isProse = WithoutSettings.IsMatch(name) || Path.GetExtension(name) is ".txt" or ".out";
         var mayDeploy = Sources.HasEnding(name) || Path.GetExtension(name) == ".sh" || !file.IsBorrowed;
         return !isProse && mayDeploy && (file.Length <= MostBytes || IsLargeDescription(file.Path, name))
             && Chunks(file.Path).Any(chunk => TopicDeclaration.MayBeIn(chunk.Span))
-            && !ResultsOfSuite().IsMatch(Head(file.Path));
+            && !ResultsOfSuite.IsMatch(Head(file.Path));
     }
 
     public static bool IsValues(string name) => name.Contains("values", StringComparison.OrdinalIgnoreCase);
@@ -124,15 +124,15 @@ internal static partial class FileTriage
     public static string Head(string path) => Chunks(path).Select(chunk => chunk.ToString()).FirstOrDefault() ?? "";
 
     private static bool IsBinaryOrLog(ReadOnlySpan<char> head, string name) => head.Contains('\0')
-        || ResultsOfSuite().IsMatch(head)
-        || ((LogLine().IsMatch(head) || name.EndsWith(".out", StringComparison.Ordinal))
+        || ResultsOfSuite.IsMatch(head)
+        || ((LogLine.IsMatch(head) || name.EndsWith(".out", StringComparison.Ordinal))
             && !ToolOutput.IsMeant(head.ToString()));
 
     private static bool IsLargeDescription(string path, string name) => Path.GetExtension(name) switch
     {
-        ".yaml" or ".yml" => IsValues(name) || Chunks(path).Any(chunk => ClusterResource().IsMatch(chunk.Span)),
+        ".yaml" or ".yml" => IsValues(name) || Chunks(path).Any(chunk => ClusterResource.IsMatch(chunk.Span)),
         ".json" => Head(path) is var head && (head.Contains("\"terraform_version\"", StringComparison.Ordinal)
-            || ClusterResource().IsMatch(head)),
+            || ClusterResource.IsMatch(head)),
         "" or ".txt" or ".out" => ToolOutput.IsMeant(Head(path)),
         _ => false,
     };
@@ -185,37 +185,32 @@ internal static partial class FileTriage
     }
 
     // Settings can be in any text but prose, logs, old copies, data, and lists of a program's libraries.
-    [GeneratedRegex(
+    private static Regex WithoutSettings => field ??= new(
         """
         \.(md|mdx|rst|adoc|html?|svg|drawio|ipynb|pdf|png|jpe?g|gif|csv|jsonl|ndjson|gz|tgz|zip|jar|class|dll|map|css|lock|sum|mod
           |bak|orig|old|example|sample|tfstate|backup|patch|diff)$
         |(\.log($|[.-])|^(readme|changelog|license|notice))(?!.*\b(ya?ml|json|tf|sh)$)|~$
         |^(gradle\.properties|pom\.xml|package(-lock)?\.json|requirements.*\.txt|.*versions\.toml)
         """,
-        RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
-    private static partial Regex WithoutSettings();
+        RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture);
 
-    [GeneratedRegex(
+    private static Regex SourceCode => field ??= new(
         @"\.(java|kt|kts|gradle|sbt|scala|groovy|cs|csproj|go|[cm]?[jt]sx?|vue|php|py|rs|c|cpp|h|sql|proto|avsc)$",
-        RegexOptions.IgnoreCase)]
-    private static partial Regex SourceCode();
+        RegexOptions.IgnoreCase);
 
     // These may change a cluster without any word of it.
-    [GeneratedRegex(@"compose.*\.ya?ml$|^kustomization\.|\.tf(vars)?$", RegexOptions.IgnoreCase)]
-    private static partial Regex AlwaysRead();
+    private static Regex AlwaysRead => field ??= new(
+        @"compose.*\.ya?ml$|^kustomization\.|\.tf(vars)?$", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(
-        @"acks\b(?<!(b|p|st|tr|h|r|l|tt)acks)|\bzks?\b|\bmsk\b|topics? create|create topics?|--topic", RegexOptions.IgnoreCase)]
-    private static partial Regex ShortWords();
+    private static Regex ShortWords => field ??= new(
+        @"acks\b(?<!(b|p|st|tr|h|r|l|tt)acks)|\bzks?\b|\bmsk\b|topics? create|create topics?|--topic", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(
-        @"kind""?: *""?(Kafka(NodePool|Topic)?|KRaftController|Zookeeper)\b|KAFKA_(CFG_)?(PROCESS_ROLES|ZOOKEEPER_CONNECT)")]
-    private static partial Regex ClusterResource();
+    private static Regex ClusterResource => field ??= new(
+        @"kind""?: *""?(Kafka(NodePool|Topic)?|KRaftController|Zookeeper)\b|KAFKA_(CFG_)?(PROCESS_ROLES|ZOOKEEPER_CONNECT)");
 
-    [GeneratedRegex(@"\A\[?[0-9]{4}-[0-9]{2}-[0-9]{2}[ T][0-9]{2}:")]
-    private static partial Regex LogLine();
+    private static Regex LogLine => field ??= new(@"\A\[?[0-9]{4}-[0-9]{2}-[0-9]{2}[ T][0-9]{2}:");
 
     // A nightly job keeps these in the repository's folder, and they quote the settings of earlier nights.
-    [GeneratedRegex(@"\A(\{\s*""format"": [0-9]+,\s*""(nights|suite)"":|(<\?xml[^>]*>\s*)?<testsuites\b)")]
-    private static partial Regex ResultsOfSuite();
+    private static Regex ResultsOfSuite => field ??= new(
+        @"\A(\{\s*""format"": [0-9]+,\s*""(nights|suite)"":|(<\?xml[^>]*>\s*)?<testsuites\b)");
 }

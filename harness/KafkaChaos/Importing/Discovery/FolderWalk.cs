@@ -11,7 +11,7 @@ namespace KafkaChaos.Importing;
 internal readonly record struct WalkedFile(string Path, long Length, bool IsHidden, bool IsBorrowed);
 
 /// <summary>Lists the files of a folder. Every command that takes a folder finds its files here.</summary>
-internal static partial class FolderWalk
+internal static class FolderWalk
 {
     private static readonly string[] PackageFolders = ["node_modules", "venv"];
     private static readonly string[] GeneratedFolders = ["vendor", "obj", "target", "Debug", "Release"];
@@ -48,7 +48,7 @@ internal static partial class FolderWalk
 
     // Other hidden files and folders hold the state of tools, and credentials.
     private static bool MayConfigure(ref FileSystemEntry entry) => !entry.IsHidden
-        || (OfDeployments().IsMatch(entry.FileName) && !(entry.IsDirectory && entry.FileName is ".env"));
+        || (OfDeployments.IsMatch(entry.FileName) && !(entry.IsDirectory && entry.FileName is ".env"));
 
     private static long LengthOfTarget(string link)
     {
@@ -69,8 +69,7 @@ internal static partial class FolderWalk
     private static bool IsTheTeams(string folder) => !PackageFolders.Contains(Path.GetFileName(folder))
         && !MarksOfOurFolders.Any(mark => File.Exists(Path.Combine(folder, mark)));
 
-    [GeneratedRegex(
+    private static Regex OfDeployments => field ??= new(
         @"^\.(env|git(hub|lab|ea)|forgejo|circleci|buildkite|woodpecker|drone|travis|azure(-pipelines|devops)|tekton|ci|cd"
-        + @"|argocd|flux|helm|k8s|kubernetes|deploy|infra)\b")]
-    private static partial Regex OfDeployments();
+        + @"|argocd|flux|helm|k8s|kubernetes|deploy|infra)\b");
 }

@@ -5,14 +5,14 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Tells whether a file that nobody has named is really of its format. One matching key doesn't show that.</summary>
-internal static partial class FormatEvidence
+internal static class FormatEvidence
 {
     private static readonly string[] OnlyOfServers =
         ["process.roles", "broker.id", "node.id", "log.dirs", "listeners", "advertised.listeners", "controller.quorum.voters"];
 
     public static bool IsEnough(Source source) => source.Format switch
     {
-        Format.Properties => !Template().IsMatch(source.File.Text) && AreOfServer(source),
+        Format.Properties => !Template.IsMatch(source.File.Text) && AreOfServer(source),
         Format.HelmValues => source.Documents.Any(root => HelmReader.IsCertain(root, source)),
         Format.Inventory => source.Root is not null || IsListOfHosts(source.File.Text),
         _ => true,
@@ -30,14 +30,11 @@ internal static partial class FormatEvidence
     // The settings of an application may have a section [kafka], too.
     private static bool IsListOfHosts(string text) => !text.StartsWith("#!", StringComparison.Ordinal)
         && !text.Contains("{%", StringComparison.Ordinal)
-        && !HostSection().Matches(text).Any(section => Setting().IsMatch(section.Value));
+        && !HostSection.Matches(text).Any(section => Setting.IsMatch(section.Value));
 
-    [GeneratedRegex(@"^[^#\n]*(\{[{%]|<%)", RegexOptions.Multiline)]
-    private static partial Regex Template();
+    private static Regex Template => field ??= new(@"^[^#\n]*(\{[{%]|<%)", RegexOptions.Multiline);
 
-    [GeneratedRegex(@"^\[[^\]:\n]+\].*(\n(?!\[).*)*", RegexOptions.Multiline)]
-    private static partial Regex HostSection();
+    private static Regex HostSection => field ??= new(@"^\[[^\]:\n]+\].*(\n(?!\[).*)*", RegexOptions.Multiline);
 
-    [GeneratedRegex(@"^[ \t]*[\w.-]+[ \t]*=", RegexOptions.Multiline)]
-    private static partial Regex Setting();
+    private static Regex Setting => field ??= new(@"^[ \t]*[\w.-]+[ \t]*=", RegexOptions.Multiline);
 }

@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Collects the files of a kustomization, and applies its simple patches. Other changes are unconfirmed.</summary>
-internal sealed partial class Kustomization
+internal sealed class Kustomization
 {
     private static readonly string[] FileNames = ["kustomization.yaml", "kustomization.yml"];
     private static readonly string[] Inputs = ["bases", "resources", "components"];
@@ -109,7 +109,7 @@ internal sealed partial class Kustomization
             else if (!Is(file.Path))
             {
                 _hasRepeats |= _files.Exists(known => known.FullPath == file.FullPath && PartsOfCluster(known).Count > 0);
-                _files.AddRange(FileTriage.MentionsKafka(file.File.Text) || UsedByPods().IsMatch(file.File.Text) ? [file] : []);
+                _files.AddRange(FileTriage.MentionsKafka(file.File.Text) || UsedByPods.IsMatch(file.File.Text) ? [file] : []);
             }
             else if (!callers.Contains(file.FullPath))
             {
@@ -133,7 +133,7 @@ internal sealed partial class Kustomization
             var isOfCluster = change is YamlScalar
                 ? names.Count > 0
                 : named.Exists(name => name == "kafka" || names.Contains(name));
-            Doubt(change, when: isOfCluster && !Harmless().IsMatch(TextOf(change)));
+            Doubt(change, when: isOfCluster && !Harmless.IsMatch(TextOf(change)));
         }
 
         foreach (var change in _files.Skip(first).SelectMany(PartsOfCluster).SelectMany(part => Renamings(root, part)))
@@ -179,7 +179,7 @@ internal sealed partial class Kustomization
         {
             var isExact = (name ?? resource.Name) == resource.Name && target.At("labelSelector") is null;
             var isMerged = isExact && Merge(index, resource, patch);
-            Doubt(entry, when: !isMerged && Decisive().IsMatch(TextOf(WithoutName(patch))));
+            Doubt(entry, when: !isMerged && Decisive.IsMatch(TextOf(WithoutName(patch))));
         }
 
         return meant.Count > 0;
@@ -239,13 +239,11 @@ internal sealed partial class Kustomization
         }
     }
 
-    [GeneratedRegex(
-        @"replica|config|rack|affinity|selector|spread|role|version|image|env|command|args|class|\$patch|remove", RegexOptions.IgnoreCase)]
-    private static partial Regex Decisive();
+    private static Regex Decisive => field ??= new(
+        @"replica|config|rack|affinity|selector|spread|role|version|image|env|command|args|class|\$patch|remove", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"kind""?: *""?(ConfigMap|Secret|Service|StorageClass|Namespace)\b")]
-    private static partial Regex UsedByPods();
+    private static Regex UsedByPods => field ??= new(
+        @"kind""?: *""?(ConfigMap|Secret|Service|StorageClass|Namespace)\b");
 
-    [GeneratedRegex("metrics|jmx|log4j|logging|dashboard")]
-    private static partial Regex Harmless();
+    private static Regex Harmless => field ??= new("metrics|jmx|log4j|logging|dashboard");
 }

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Importing;
 
 /// <summary>What the names of files and folders tell of which files belong together.</summary>
-internal static partial class PathWords
+internal static class PathWords
 {
     private const string Production = "prod";
 
@@ -55,7 +55,7 @@ internal static partial class PathWords
 
     /// <summary>Whether a file that deploys could be for a cluster. A pipeline that is called ci may deploy anything.</summary>
     public static bool MayDeploy(string file, string cluster) =>
-        !AreOfDifferentStages(Path.Combine(FolderOf(file), Pipeline().Replace(Path.GetFileName(file), "")), cluster);
+        !AreOfDifferentStages(Path.Combine(FolderOf(file), Pipeline.Replace(Path.GetFileName(file), "")), cluster);
 
     /// <summary>Whether a file such as <c>.env.prod</c> could be for a cluster. One without a stage is production.</summary>
     public static bool MayHoldVariables(string file, string cluster)
@@ -117,7 +117,7 @@ internal static partial class PathWords
         var below = Path.GetFullPath(file)[part.Length..];
         var twins =
             from stage in WordsBeside(cluster, file).Where(IsStage)
-            let name = Word().Replace(Path.GetFileName(part), word => IsStage(word.Value) ? stage : word.Value)
+            let name = Word.Replace(Path.GetFileName(part), word => IsStage(word.Value) ? stage : word.Value)
             select Path.Combine(FolderOf(part), name);
         return twins.Any(twin => twin != part && Path.Exists(WithFolders(cluster).Contains(twin) ? twin + below : twin));
     }
@@ -130,11 +130,9 @@ internal static partial class PathWords
 
     /// <summary>The words of a path, without its ending.</summary>
     public static HashSet<string> WordsOf(string path) =>
-        [.. Word().Matches(Path.ChangeExtension(path, null).ToLowerInvariant()).Select(word => word.Value)];
+        [.. Word.Matches(Path.ChangeExtension(path, null).ToLowerInvariant()).Select(word => word.Value)];
 
-    [GeneratedRegex("[a-z]+|[0-9]+")]
-    private static partial Regex Word();
+    private static Regex Word => field ??= new("[a-z]+|[0-9]+");
 
-    [GeneratedRegex(@"\bci\b")]
-    private static partial Regex Pipeline();
+    private static Regex Pipeline => field ??= new(@"\bci\b");
 }

@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Gives the last pass the files that no reader took, but that a reference ties to the cluster.</summary>
-internal sealed partial class SideFiles(ClusterSearch search, ClusterFiles chosen)
+internal sealed class SideFiles(ClusterSearch search, ClusterFiles chosen)
 {
     private readonly ClusterReferences _references = new(chosen);
     private readonly TopicOwners _owners = new(search.Files, search.Found.Prepend(chosen));
@@ -51,7 +51,7 @@ internal sealed partial class SideFiles(ClusterSearch search, ClusterFiles chose
 
     /// <summary>Whether a file that no reader took describes nodes.</summary>
     public static bool LooksLikeCluster(Source file) =>
-        Nodes().IsMatch(file.File.Text) && !FileTriage.IsEnvironment(file.Path);
+        Nodes.IsMatch(file.File.Text) && !FileTriage.IsEnvironment(file.Path);
 
     // Returns the full paths of the files whose topics are for another environment.
     private HashSet<string> AddTopics()
@@ -176,13 +176,13 @@ internal sealed partial class SideFiles(ClusterSearch search, ClusterFiles chose
     }
 
     // Any other login module is a plug-in, or one that Kafka forbids.
-    private static bool IsStockJaas(Source file) => LoginModule().Matches(file.File.Text) is { Count: > 0 } modules
+    private static bool IsStockJaas(Source file) => LoginModule.Matches(file.File.Text) is { Count: > 0 } modules
         && modules.All(module => module.Groups["stock"].Success) && !Has(file.File.Text, "sasl.jaas.config");
 
     private void Report(Source file, bool isInput)
     {
         var context = chosen.Context;
-        var hasOnlyTopics = Topics().IsMatch(file.File.Text) && !LooksLikeCluster(file);
+        var hasOnlyTopics = Topics.IsMatch(file.File.Text) && !LooksLikeCluster(file);
         var isLayer = LooksLikeCluster(file)
             || (chosen.Format is not (Format.Inventory or Format.Properties) && !IsTemplate(file));
         var isUnreadTopic = hasOnlyTopics && _owners.Naming(chosen, file).Any();
@@ -225,7 +225,7 @@ internal sealed partial class SideFiles(ClusterSearch search, ClusterFiles chose
         return chosen.Format switch
         {
             Format.Compose => chosen.Context.Mounted.Contains(file.FullPath)
-                || (isBeside && file.Error is not null && (Has(name, "compose") || Services().IsMatch(text))),
+                || (isBeside && file.Error is not null && (Has(name, "compose") || Services.IsMatch(text))),
             Format.Kubernetes when Kustomization.Is(name) => file.Error is not null && (isBeside || namesFolder),
             Format.Kubernetes => file.Error is not null
                 && ((file.Format == Format.Kubernetes && IsNearest(file))
@@ -237,7 +237,7 @@ internal sealed partial class SideFiles(ClusterSearch search, ClusterFiles chose
             Format.Terraform => MaySetVariables(file) || chosen.Set.Sources.Any(own => Has(own.File.Text, name)),
             Format.CloudFormation => Has(text, "ParameterKey"),
             Format.Inventory or Format.Properties =>
-                IsNearest(file) && (OfServers().IsMatch($"{file.Path}\n{text}") || MaySetVariables(file)),
+                IsNearest(file) && (OfServers.IsMatch($"{file.Path}\n{text}") || MaySetVariables(file)),
             _ => false,
         };
     }
@@ -263,26 +263,23 @@ internal sealed partial class SideFiles(ClusterSearch search, ClusterFiles chose
         : chosen.Format is Format.Compose or Format.Terraform or Format.Inventory
             && FileTriage.MayPassVariables(file.File.Text);
 
-    [GeneratedRegex(
+    private static Regex Nodes => field ??= new(
         @"(^|[{,] |"")kind""?: *""?(Kafka|KafkaCluster|KafkaNodePool|KRaftController|Zookeeper)\b(?! \})"
         + @"|KAFKA_(CFG_)?(PROCESS_ROLES|BROKER_ID|NODE_ID)|^(process\.roles|broker\.id) *=|^(kraft|kafka_broker):"
         + @"|^resource ""(aws_msk_(serverless_)?cluster|\w+_kafka(_cluster)?)""|^ *chart: *[""']?kafka[""']?$"
         + "|AWS::MSK::Cluster|AWS::MSK::ServerlessCluster",
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
-    private static partial Regex Nodes();
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture);
 
     // These are the folders and playbooks of Ansible, and whatever starts a server.
-    [GeneratedRegex(@"\A(.*/)?(roles|templates|files|tasks|\w*vars)/|\A.*\.j2\n|\n[ -]*(hosts|tasks):"
-        + @"|server-start|--override|server\.properties|KAFKA_\w*OPTS|JVMFLAGS")]
-    private static partial Regex OfServers();
+    private static Regex OfServers => field ??= new(
+        @"\A(.*/)?(roles|templates|files|tasks|\w*vars)/|\A.*\.j2\n|\n[ -]*(hosts|tasks):"
+        + @"|server-start|--override|server\.properties|KAFKA_\w*OPTS|JVMFLAGS");
 
-    [GeneratedRegex(@"kind""?: *""?KafkaTopic\b|PartitionCount:")]
-    private static partial Regex Topics();
+    private static Regex Topics => field ??= new(@"kind""?: *""?KafkaTopic\b|PartitionCount:");
 
-    [GeneratedRegex(@"(?<![\w.])((?<stock>org\.apache\.(kafka|zookeeper)\.|com\.sun\.[\w.]*Krb5)|\w+\.)[\w.]+"
-        + @"\s+(required|requisite|sufficient|optional)\b")]
-    private static partial Regex LoginModule();
+    private static Regex LoginModule => field ??= new(
+        @"(?<![\w.])((?<stock>org\.apache\.(kafka|zookeeper)\.|com\.sun\.[\w.]*Krb5)|\w+\.)[\w.]+"
+        + @"\s+(required|requisite|sufficient|optional)\b");
 
-    [GeneratedRegex("^services:", RegexOptions.Multiline)]
-    private static partial Regex Services();
+    private static Regex Services => field ??= new("^services:", RegexOptions.Multiline);
 }

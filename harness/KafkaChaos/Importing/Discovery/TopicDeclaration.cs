@@ -21,7 +21,7 @@ internal enum TopicForm
 /// <param name="Passage">All that may belong to the topic.</param>
 /// <param name="Line">Of the words by which it was found.</param>
 /// <param name="Form">What these words are.</param>
-internal sealed partial record TopicDeclaration(Passage Passage, int Line, TopicForm Form)
+internal sealed record TopicDeclaration(Passage Passage, int Line, TopicForm Form)
 {
     private const RegexOptions Spaced = RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture;
 
@@ -32,27 +32,27 @@ internal sealed partial record TopicDeclaration(Passage Passage, int Line, Topic
         """;
 
     /// <summary>The clusters that a resource names. One that is an expression, or is left out, is empty.</summary>
-    public IReadOnlyList<string> Clusters => field ??= [.. ValuesOf(ClusterName(), Passage.Text)];
+    public IReadOnlyList<string> Clusters => field ??= [.. ValuesOf(ClusterName, Passage.Text)];
 
     /// <summary>The same of its namespaces. Those of other things in a script don't count.</summary>
     public IReadOnlyList<string> Namespaces =>
-        field ??= [.. Head().Matches(Passage.Text).SelectMany(head => ValuesOf(Namespace(), head.Value)).Distinct()];
+        field ??= [.. Head.Matches(Passage.Text).SelectMany(head => ValuesOf(Namespace, head.Value)).Distinct()];
 
     public static bool MayBeIn(ReadOnlySpan<char> text) =>
-        text.Contains("topic", StringComparison.OrdinalIgnoreCase) && Sign().IsMatch(text);
+        text.Contains("topic", StringComparison.OrdinalIgnoreCase) && Sign.IsMatch(text);
 
     public static List<TopicDeclaration> In(Source file)
     {
         var whole = Passage.Whole(file);
         var found = new List<TopicDeclaration>();
-        foreach (var document in (whole with { Text = CodeComment().Replace(whole.Text, "") }).Documents())
+        foreach (var document in (whole with { Text = CodeComment.Replace(whole.Text, "") }).Documents())
         {
-            if (Head().Match(document.Text) is { Success: true } kind && IsWholeResource(document))
+            if (Head.Match(document.Text) is { Success: true } kind && IsWholeResource(document))
             {
                 found.Add(new(document, document.LineOf(kind), TopicForm.Resource));
             }
 
-            foreach (Match statement in Statement().Matches(document.Text))
+            foreach (Match statement in Statement.Matches(document.Text))
             {
                 var form = Enum.GetValues<TopicForm>().First(name => statement.Groups[$"{name}"].Success);
                 var passage = document with { Line = document.LineOf(statement), Text = statement.Value };
@@ -60,19 +60,19 @@ internal sealed partial record TopicDeclaration(Passage Passage, int Line, Topic
             }
         }
 
-        return found.FindAll(declared => declared.Form != TopicForm.Command || Create().IsMatch(declared.Passage.Text));
+        return found.FindAll(declared => declared.Form != TopicForm.Command || Create.IsMatch(declared.Passage.Text));
     }
 
     /// <summary>Whether a resource of another kind has a topic's inside, as a Job's script or a template has.</summary>
     public static bool IsInside(Resource resource) => resource.Kind != "KafkaTopic"
         && resource.Node.WithAllBelow().Any(node =>
-            (node.TextAt("kind") == "KafkaTopic" && node.At("spec") is not null) || Head().IsMatch(node.Text() ?? ""));
+            (node.TextAt("kind") == "KafkaTopic" && node.At("spec") is not null) || Head.IsMatch(node.Text() ?? ""));
 
     // Patches, policies and schemas name the kind, too.
     private static bool IsWholeResource(Passage document)
     {
-        var hasCluster = ClusterName().IsMatch(document.Text);
-        var hasBody = ApiVersion().IsMatch(document.Text) && Numbers().IsMatch(document.Text);
+        var hasCluster = ClusterName.IsMatch(document.Text);
+        var hasBody = ApiVersion.IsMatch(document.Text) && Numbers.IsMatch(document.Text);
         return document.Kind switch
         {
             "KafkaTopic" => true,
@@ -84,38 +84,29 @@ internal sealed partial record TopicDeclaration(Passage Passage, int Line, Topic
     private static IEnumerable<string> ValuesOf(Regex key, string text) =>
         key.Matches(text).Select(match => match.Groups["value"].Value).Distinct().DefaultIfEmpty("");
 
-    [GeneratedRegex(
-        @"KafkaTopic\b|kafka-topics|topics? create|create topic|_topic""|MSK::Topic|NewTopic|TopicBuilder|createTopics")]
-    private static partial Regex Sign();
+    private static Regex Sign => field ??= new(
+        @"KafkaTopic\b|kafka-topics|topics? create|create topic|_topic""|MSK::Topic|NewTopic|TopicBuilder|createTopics");
 
-    [GeneratedRegex(
-        """([kK]ind\\?["']?[ ]*[:=][ ]*\\?["']?KafkaTopic\b|new[ ][\w.]*KafkaTopic\()((?!\b(spec|kind)\b)[\s\S])*""", Spaced)]
-    private static partial Regex Head();
+    private static Regex Head => field ??= new(
+        """([kK]ind\\?["']?[ ]*[:=][ ]*\\?["']?KafkaTopic\b|new[ ][\w.]*KafkaTopic\()((?!\b(spec|kind)\b)[\s\S])*""", Spaced);
 
-    [GeneratedRegex(@"(kafka\.strimzi|platform\.confluent)\.io/v")]
-    private static partial Regex ApiVersion();
+    private static Regex ApiVersion => field ??= new(@"(kafka\.strimzi|platform\.confluent)\.io/v");
 
-    [GeneratedRegex(
+    private static Regex Statement => field ??= new(
         """
         (?<Infrastructure>resource[ ]+"\w*(kafka|msk)\w*_topic".*(\n(?![\w}]).*)*|AWS::MSK::Topic\b.*(\n(?!.*AWS::).*)*)
         |(?<Command>(kafka-topics|\b(rpk|kafkactl|kaf)[ ].*\btopics?\b)((?!kafka-topics).|(?<=[\\,])\n|\n(?=[ \t]*-))*)
         |(?<Code>(\b(NewTopic|createTopics)\(|\bTopicBuilder\.).*((?<=[,(\[{])\n.*)*)
         """,
-        Spaced)]
-    private static partial Regex Statement();
+        Spaced);
 
-    [GeneratedRegex(@"(--| )create(?![\w-])")]
-    private static partial Regex Create();
+    private static Regex Create => field ??= new(@"(--| )create(?![\w-])");
 
-    [GeneratedRegex(@"\b(partitions|partitionCount|replicas)\b")]
-    private static partial Regex Numbers();
+    private static Regex Numbers => field ??= new(@"\b(partitions|partitionCount|replicas)\b");
 
-    [GeneratedRegex(@"(strimzi\.io/cluster|kafkaClusterRef\W+name)" + Value, Spaced)]
-    private static partial Regex ClusterName();
+    private static Regex ClusterName => field ??= new(@"(strimzi\.io/cluster|kafkaClusterRef\W+name)" + Value, Spaced);
 
-    [GeneratedRegex("namespace" + Value, Spaced)]
-    private static partial Regex Namespace();
+    private static Regex Namespace => field ??= new("namespace" + Value, Spaced);
 
-    [GeneratedRegex(@"^[ \t]*(//|/?\*+ ).*", RegexOptions.Multiline)]
-    private static partial Regex CodeComment();
+    private static Regex CodeComment => field ??= new(@"^[ \t]*(//|/?\*+ ).*", RegexOptions.Multiline);
 }

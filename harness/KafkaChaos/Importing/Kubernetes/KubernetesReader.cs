@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Reads resources of Kubernetes, from files, from a rendered chart or from <c>kubectl get -o yaml</c>.</summary>
-internal static partial class KubernetesReader
+internal static class KubernetesReader
 {
     public static IReadOnlyList<FoundCluster> Read(IReadOnlyList<Source> files, ImportContext context)
     {
@@ -38,7 +38,7 @@ internal static partial class KubernetesReader
 
     /// <summary>Whether a resource describes nodes of a cluster, or installs a chart that does.</summary>
     public static bool DescribesNodes(Resource resource) => resource.Kind != "KafkaTopic" && resource.Kind != "Job"
-        && (Decisive().IsMatch(resource.Kind) || HasServers(resource) || (resource.Kind != "Kustomization" && IsIndirect(resource)));
+        && (Decisive.IsMatch(resource.Kind) || HasServers(resource) || (resource.Kind != "Kustomization" && IsIndirect(resource)));
 
     /// <summary>Reads a number of replicas. If it is missing or an expression, the user is asked for it.</summary>
     public static int CountOf(FoundCluster cluster, string name, NodeRole role, YamlNode? written)
@@ -57,7 +57,7 @@ internal static partial class KubernetesReader
     {
         var names = all.Where(resource => resource.Kind == "Kafka").Select(resource => resource.Name).ToList();
         if (names.Count == 0 || names.Exists(Expressions.Is)
-            || context.Given.Exists(file => Kustomization.Is(file.Path) && Relabels().IsMatch(file.File.Text)))
+            || context.Given.Exists(file => Kustomization.Is(file.Path) && Relabels.IsMatch(file.File.Text)))
         {
             return;
         }
@@ -77,8 +77,8 @@ internal static partial class KubernetesReader
 
     private static void ReportUnused(List<Resource> unused, ImportContext context)
     {
-        var related = unused.Where(resource => Related().IsMatch($"{resource.Group} {resource.Kind}") || IsIndirect(resource) || HasServers(resource))
-            .ToLookup(resource => Decisive().IsMatch(resource.Kind) || IsIndirect(resource) || HasServers(resource));
+        var related = unused.Where(resource => Related.IsMatch($"{resource.Group} {resource.Kind}") || IsIndirect(resource) || HasServers(resource))
+            .ToLookup(resource => Decisive.IsMatch(resource.Kind) || IsIndirect(resource) || HasServers(resource));
         context.Remarks.AddRange(SettingRules.LeftOut(Part.Whole, "they describe no nodes or topics", related[false].Select(resource => resource.Kind)));
         foreach (var kind in related[true].GroupBy(resource => (resource.Kind, resource.Group)))
         {
@@ -106,24 +106,24 @@ internal static partial class KubernetesReader
     // A workload of a kind that is not known here, such as a Rollout. The pods of an operator have an owner.
     private static bool HasServers(Resource resource) => resource.Kind != "CronJob"
         && resource.Node.At("metadata", "ownerReferences") is null
-        && resource.Node.WithAllBelow().SelectMany(node => node.At("containers").Items()).Any(container => ServerImage().IsMatch(container.TextAt("image") ?? ""));
+        && resource.Node.WithAllBelow().SelectMany(node => node.At("containers").Items()).Any(container => ServerImage.IsMatch(container.TextAt("image") ?? ""));
 
     // These make or change other resources, which are only known once they are rendered.
     private static bool IsIndirect(Resource resource) => resource.Kind is "HelmRelease" or "Application"
         ? resource.Node.WithAllBelow().Select(node => Path.GetFileName(node.TextAt("chart") ?? ""))
             .Any(chart =>
-                Related().IsMatch(chart) && chart != "confluent-for-kubernetes" && !Mention.IsOfOtherProgram(chart))
+                Related.IsMatch(chart) && chart != "confluent-for-kubernetes" && !Mention.IsOfOtherProgram(chart))
         : resource is { Kind: "Kustomization", Group: "kustomize.config.k8s.io" };
 
-    [GeneratedRegex(@"strimzi\.io(/|~1)cluster|replacements:")]
-    private static partial Regex Relabels();
+    private static Regex Relabels => field ??= new(@"strimzi\.io(/|~1)cluster|replacements:");
 
-    [GeneratedRegex(@"kafka|zookeeper|confluent", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex Related();
+    private static Regex Related => field ??= new(
+        @"kafka|zookeeper|confluent", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"^((kafka|zookeeper)(cluster|nodepool|topic)?|kraftcontroller)$", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex Decisive();
+    private static Regex Decisive => field ??= new(
+        @"^((kafka|zookeeper)(cluster|nodepool|topic)?|kraftcontroller)$",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"(kafka|zookeeper|cp-server)([:@]|$)", RegexOptions.CultureInvariant)]
-    private static partial Regex ServerImage();
+    private static Regex ServerImage => field ??= new(
+        @"(kafka|zookeeper|cp-server)([:@]|$)", RegexOptions.CultureInvariant);
 }

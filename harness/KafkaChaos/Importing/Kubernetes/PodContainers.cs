@@ -6,7 +6,7 @@ namespace KafkaChaos.Importing;
 /// <summary>Describes the containers of a workload's pods, with what they get from ConfigMaps.</summary>
 /// <param name="workload">Such as a StatefulSet.</param>
 /// <param name="resources">Of all files.</param>
-internal sealed partial class PodContainers(Resource workload, IReadOnlyList<Resource> resources)
+internal sealed class PodContainers(Resource workload, IReadOnlyList<Resource> resources)
 {
     private readonly IReadOnlyList<YamlNode> _initContainers = workload.Pod.At("initContainers").Items();
 
@@ -51,7 +51,7 @@ internal sealed partial class PodContainers(Resource workload, IReadOnlyList<Res
         {
             variables[variable.TextAt("name")!] = variable.At("valueFrom") is { } from
                 ? ValueFrom(from.At("configMapKeyRef"))
-                : Reference().Replace(variable.TextAt("value") ?? "", reference => variables.GetValueOrDefault(reference.Groups[1].Value, reference.Value));
+                : Reference.Replace(variable.TextAt("value") ?? "", reference => variables.GetValueOrDefault(reference.Groups[1].Value, reference.Value));
         }
 
         return variables;
@@ -66,8 +66,8 @@ internal sealed partial class PodContainers(Resource workload, IReadOnlyList<Res
         var sources = volume.At("projected", "sources").Items().Append(volume).ToList();
 
         // What is only there for logging, metrics or certificates says nothing about the cluster.
-        var gaps = Unrelated().IsMatch($"{mount.TextAt("name")} {mount.TextAt("subPath")}") ? [] : missing;
-        if (Configuration().IsMatch($"{mount.TextAt("name")} {mount.TextAt("subPath")}"))
+        var gaps = Unrelated.IsMatch($"{mount.TextAt("name")} {mount.TextAt("subPath")}") ? [] : missing;
+        if (Configuration.IsMatch($"{mount.TextAt("name")} {mount.TextAt("subPath")}"))
         {
             var secrets = sources.Select(source => source.TextAt("secret", "secretName") ?? source.TextAt("secret", "name")).OfType<string>();
             gaps.AddRange(secrets.Select(secret => $"the content of the Secret {secret}"));
@@ -103,12 +103,12 @@ internal sealed partial class PodContainers(Resource workload, IReadOnlyList<Res
             : found.Node.At("data").Values().Keys.Union(found.Node.At("stringData").Values().Keys).ToDictionary(key => key, _ => Expressions.Unknown);
     }
 
-    [GeneratedRegex(@"\$\((\w+)\)", RegexOptions.CultureInvariant)]
-    private static partial Regex Reference();
+    private static Regex Reference => field ??= new(@"\$\((\w+)\)", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"log4j|logging|jmx|metrics|exporter|jaas|tls|ssl|cert|client", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex Unrelated();
+    private static Regex Unrelated => field ??= new(
+        @"log4j|logging|jmx|metrics|exporter|jaas|tls|ssl|cert|client",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"config|properties", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
-    private static partial Regex Configuration();
+    private static Regex Configuration => field ??= new(
+        @"config|properties", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 }

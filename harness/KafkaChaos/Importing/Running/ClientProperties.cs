@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Reads the <c>client.properties</c> of Kafka's own tools for the client in this program, which calls some settings otherwise. Only encryption and login count.</summary>
-internal static partial class ClientProperties
+internal static class ClientProperties
 {
     private const string Option = "--client";
 
@@ -27,7 +27,7 @@ internal static partial class ClientProperties
 
     internal static IReadOnlyDictionary<string, string> Of(IReadOnlyDictionary<string, string> given)
     {
-        var settings = given.Where(one => one.Key != "sasl.mechanisms" && IsSecurity().IsMatch(one.Key) && one.Value.Length > 0 && KnownSettings.Producer.Find(one.Key) is not null).ToDictionary(StringComparer.Ordinal);
+        var settings = given.Where(one => one.Key != "sasl.mechanisms" && IsSecurity.IsMatch(one.Key) && one.Value.Length > 0 && KnownSettings.Producer.Find(one.Key) is not null).ToDictionary(StringComparer.Ordinal);
         if (given.GetValueOrDefault("security.protocol") is { } protocol && protocol.StartsWith("SASL", StringComparison.OrdinalIgnoreCase))
         {
             Login(given, settings);
@@ -65,11 +65,11 @@ internal static partial class ClientProperties
         }
 
         settings["sasl.mechanism"] = mechanism;
-        foreach (Match option in JaasOption().Matches(given.GetValueOrDefault("sasl.jaas.config") ?? ""))
+        foreach (Match option in JaasOption.Matches(given.GetValueOrDefault("sasl.jaas.config") ?? ""))
         {
             if (Array.Find(Logins, one => one.Java == option.Groups[1].Value) is { Name: { } name })
             {
-                settings[name] = Escaped().Replace(option.Groups[2].Value, "$1");
+                settings[name] = Escaped.Replace(option.Groups[2].Value, "$1");
             }
         }
 
@@ -97,12 +97,11 @@ internal static partial class ClientProperties
     }
 
     // Ciphers have other names in Java.
-    [GeneratedRegex(@"^(security\.protocol|enable\.ssl\.|sasl\.|ssl\.(?!cipher|providers|engine))", RegexOptions.CultureInvariant)]
-    private static partial Regex IsSecurity();
+    private static Regex IsSecurity => field ??= new(
+        @"^(security\.protocol|enable\.ssl\.|sasl\.|ssl\.(?!cipher|providers|engine))", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"(\w+)\s*=\s*""((?:[^""\\]|\\.)*)""", RegexOptions.CultureInvariant)]
-    private static partial Regex JaasOption();
+    private static Regex JaasOption => field ??= new(
+        @"(\w+)\s*=\s*""((?:[^""\\]|\\.)*)""", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"\\(.)", RegexOptions.CultureInvariant)]
-    private static partial Regex Escaped();
+    private static Regex Escaped => field ??= new(@"\\(.)", RegexOptions.CultureInvariant);
 }

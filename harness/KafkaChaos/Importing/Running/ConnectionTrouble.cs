@@ -5,7 +5,7 @@ using KafkaChaos.Clusters;
 namespace KafkaChaos.Importing;
 
 /// <summary>Says why a cluster does not answer, and what to do.</summary>
-internal static partial class ConnectionTrouble
+internal static class ConnectionTrouble
 {
     /// <param name="bootstrap">Who was asked.</param>
     /// <param name="error">The last that the client said.</param>
@@ -24,12 +24,12 @@ internal static partial class ConnectionTrouble
             _ when error.Code == ErrorCode.Local_Ssl || Says("certificate verify failed") => ("a certificate that this machine trusts", $"name the file with its issuer in {words.Issuer}, or ask by the name in the certificate"),
             _ => ("an answer", $"if the brokers ask for a login or encryption, {words.Encryption}"),
         };
-        return new EnvironmentException("The cluster doesn't answer.", bootstrap, Said().Replace(error.Reason, ""), expected, remedy);
+        return new EnvironmentException("The cluster doesn't answer.", bootstrap, Said.Replace(error.Reason, ""), expected, remedy);
 
         bool Says(string words) => error.Reason.Contains(words, StringComparison.OrdinalIgnoreCase);
     }
 
     // Whom the client asked stands above, and how it counts the time helps nobody.
-    [GeneratedRegex(@"^\S+/(bootstrap|[0-9]+): | \(after [0-9]+ms in state .*\)$", RegexOptions.CultureInvariant)]
-    private static partial Regex Said();
+    private static Regex Said => field ??= new(
+        @"^\S+/(bootstrap|[0-9]+): | \(after [0-9]+ms in state .*\)$", RegexOptions.CultureInvariant);
 }

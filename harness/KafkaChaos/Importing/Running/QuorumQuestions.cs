@@ -7,7 +7,7 @@ using org.apache.zookeeper;
 namespace KafkaChaos.Importing;
 
 /// <summary>Asks a cluster what Kafka's client has no question for: its release, and who votes. Where a listener is encrypted or asks for a login, nobody answers, and somebody must say it.</summary>
-internal static partial class QuorumQuestions
+internal static class QuorumQuestions
 {
     private static TimeSpan Patience { get; } = TimeSpan.FromSeconds(3);
 
@@ -44,12 +44,12 @@ internal static partial class QuorumQuestions
     private static async Task<(IReadOnlyDictionary<string, string>? Ensemble, string? Release)> EnsembleAsync(string connect, CancellationToken token)
     {
         var addresses = connect.Split('/')[0];
-        foreach (var address in addresses.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Where(address => Port().IsMatch(address)))
+        foreach (var address in addresses.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Where(address => Port.IsMatch(address)))
         {
             // Whoever does not answer this costs a second, and the client would ask for long.
             if (await FourLetterWord.AskAsync(address, "srvr", token) is { } status)
             {
-                return (await MembersAsync(address, token), Release().Match(status) is { Success: true } release ? release.Groups[1].Value : null);
+                return (await MembersAsync(address, token), Release.Match(status) is { Success: true } release ? release.Groups[1].Value : null);
             }
         }
 
@@ -70,9 +70,7 @@ internal static partial class QuorumQuestions
         }
     }
 
-    [GeneratedRegex(@":[0-9]+\z", RegexOptions.CultureInvariant)]
-    private static partial Regex Port();
+    private static Regex Port => field ??= new(@":[0-9]+\z", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"version: ([0-9]+\.[0-9]+\.[0-9]+)", RegexOptions.CultureInvariant)]
-    private static partial Regex Release();
+    private static Regex Release => field ??= new(@"version: ([0-9]+\.[0-9]+\.[0-9]+)", RegexOptions.CultureInvariant);
 }

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Importing;
 
 /// <summary>Reads the lists by which nodes of a quorum find each other.</summary>
-internal static partial class MemberLists
+internal static class MemberLists
 {
     /// <summary><c>controller.quorum.voters</c>: <c>1@one:9093,2@two:9093</c>.</summary>
     public static IReadOnlyList<Member> Voters(string? list) => [.. Split(list, ",").Select(item => item.Split('@', 2)).Where(parts => parts.Length == 2)
@@ -20,7 +20,7 @@ internal static partial class MemberLists
 
         if (list.Contains("server.", StringComparison.Ordinal))
         {
-            return [.. NamedServer().Matches(list).Select(found => Server(found.Groups[1].Value, found.Groups[2].Value))];
+            return [.. NamedServer.Matches(list).Select(found => Server(found.Groups[1].Value, found.Groups[2].Value))];
         }
 
         // Bitnami's have `::1` behind an address, which is the id.
@@ -42,7 +42,7 @@ internal static partial class MemberLists
     public static Member Server(string id, string value) =>
         new(id, HostOf(value), value.Split(';')[0].EndsWith(":observer", StringComparison.OrdinalIgnoreCase), PortOf(value))
         {
-            ElectionPort = Address().Match(value.Trim()).Groups["election"].Value,
+            ElectionPort = Address.Match(value.Trim()).Groups["election"].Value,
             Client = Split(value, ";") is not [_, var client, ..] ? null
                 : Numbers.Count(client) is null ? new(id, HostOf(client), Port: PortOf(client))
                 : new(id, "", Port: client),
@@ -58,13 +58,14 @@ internal static partial class MemberLists
     private static string[] Split(string? list, string between) =>
         (list ?? "").Split(between.ToCharArray(), StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
-    private static string HostOf(string address) => Address().Match(address.Trim()).Groups["host"].Value.Trim('[', ']');
+    private static string HostOf(string address) => Address.Match(address.Trim()).Groups["host"].Value.Trim('[', ']');
 
-    private static string PortOf(string address) => Address().Match(address.Trim()).Groups["port"].Value;
+    private static string PortOf(string address) => Address.Match(address.Trim()).Groups["port"].Value;
 
-    [GeneratedRegex(@"^(?:[A-Za-z_]+://)?(?<host>\[[^\]]*\]|[^:;/]*)(?::(?<port>[0-9]+))?(?::(?<election>[0-9]+))?", RegexOptions.CultureInvariant)]
-    private static partial Regex Address();
+    private static Regex Address => field ??= new(
+        @"^(?:[A-Za-z_]+://)?(?<host>\[[^\]]*\]|[^:;/]*)(?::(?<port>[0-9]+))?(?::(?<election>[0-9]+))?",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"server\.([0-9]+)\s*=\s*(\S+?)(?=[\s,]|\z)", RegexOptions.CultureInvariant)]
-    private static partial Regex NamedServer();
+    private static Regex NamedServer => field ??= new(
+        @"server\.([0-9]+)\s*=\s*(\S+?)(?=[\s,]|\z)", RegexOptions.CultureInvariant);
 }

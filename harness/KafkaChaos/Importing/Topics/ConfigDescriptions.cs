@@ -16,17 +16,17 @@ internal sealed class DescribedConfigs
 }
 
 /// <summary>Reads the lines of <c>kafka-configs --describe</c>. It keeps nothing of users, clients or groups.</summary>
-internal sealed partial class ConfigDescriptions(DescribedConfigs found)
+internal sealed class ConfigDescriptions(DescribedConfigs found)
 {
     private Heading? _heading;
 
     public static bool IsMeant(string text) =>
-        Header().IsMatch(text) || text.Contains(" sensitive=false synonyms={", StringComparison.Ordinal);
+        Header.IsMatch(text) || text.Contains(" sensitive=false synonyms={", StringComparison.Ordinal);
 
     /// <returns>The line's deciding values, as the last pass reads them; null if it is no line of this tool.</returns>
     public string? Read(string line, string place)
     {
-        if ((OfHeader(Header().Match(line)) ?? OfEntry(Entry().Match(line))) is not { } settings)
+        if ((OfHeader(Header.Match(line)) ?? OfEntry(Entry.Match(line))) is not { } settings)
         {
             return null;
         }
@@ -66,7 +66,7 @@ internal sealed partial class ConfigDescriptions(DescribedConfigs found)
             return [];
         }
 
-        var pairs = Separator().Split(list).Select(pair => pair.Split('=', 2)).ToList();
+        var pairs = Separator.Split(list).Select(pair => pair.Split('=', 2)).ToList();
         return pairs.TrueForAll(pair => pair.Length == 2) && !list.EndsWith(',')
             ? pairs.ConvertAll(pair => _heading.Own(pair[0], pair[1]))
             : null;
@@ -84,7 +84,7 @@ internal sealed partial class ConfigDescriptions(DescribedConfigs found)
             return [];
         }
 
-        var synonyms = Synonym().Matches(entry.Groups["synonyms"].Value);
+        var synonyms = Synonym.Matches(entry.Groups["synonyms"].Value);
         return synonyms.Count == 0 && !heading.HasAll
             ? [SettingOf(entry)]
             : [.. synonyms.Select(OfSynonym).OfType<StatedSetting>()];
@@ -112,7 +112,7 @@ internal sealed partial class ConfigDescriptions(DescribedConfigs found)
         }
     }
 
-    [GeneratedRegex(
+    private static Regex Header => field ??= new(
         """
         ^[ \t]*((?<all>All\ )|(Dynamic|Default|Quota|SCRAM\ credential)\ )?[Cc]onfigs?\ for[ ]
         (topics?[ :]'?(?<topic>[\w.-]+)'?
@@ -121,19 +121,17 @@ internal sealed partial class ConfigDescriptions(DescribedConfigs found)
         |(the\ )?(default\ )?(user|client|ip|group|broker-logger).*?)
         \ are\b:?(?<list>.*)
         """,
-        RegexOptions.Multiline | RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
-    private static partial Regex Header();
+        RegexOptions.Multiline | RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture);
 
     // The lookahead refuses two lines that have become one.
-    [GeneratedRegex(@"^(?!.* sensitive=.* sensitive=)(?<name>[^\s=]+)=(?<value>.*) sensitive=(false|(?<secret>true)) "
-        + @"synonyms=\{(?<synonyms>([A-Z_]+_CONFIG:.*)?)\}$")]
-    private static partial Regex Entry();
+    private static Regex Entry => field ??= new(
+        @"^(?!.* sensitive=.* sensitive=)(?<name>[^\s=]+)=(?<value>.*) sensitive=(false|(?<secret>true)) "
+        + @"synonyms=\{(?<synonyms>([A-Z_]+_CONFIG:.*)?)\}$");
 
-    [GeneratedRegex(@"(?<source>[A-Z_]+)_CONFIG:(?<name>[^\s=]+)=(?<value>.*?)(, ?(?=[A-Z_]+_CONFIG:)|$)")]
-    private static partial Regex Synonym();
+    private static Regex Synonym => field ??= new(
+        @"(?<source>[A-Z_]+)_CONFIG:(?<name>[^\s=]+)=(?<value>.*?)(, ?(?=[A-Z_]+_CONFIG:)|$)");
 
-    [GeneratedRegex(@", ?(?=[a-z][\w.-]*=)")]
-    private static partial Regex Separator();
+    private static Regex Separator => field ??= new(@", ?(?=[a-z][\w.-]*=)");
 
     private sealed record Heading(string? Topic, string? Broker, bool HasAll)
     {

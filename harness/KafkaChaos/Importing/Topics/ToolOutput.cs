@@ -4,7 +4,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Reads what <c>kafka-topics</c> and <c>kafka-configs</c> print, and accounts for each line.</summary>
-internal static partial class ToolOutput
+internal static class ToolOutput
 {
     private const int NarrowestTerminal = 60;
     private const int TabWidth = 8;
@@ -25,7 +25,7 @@ internal static partial class ToolOutput
             {
                 lines[index] = inEffect;
             }
-            else if (!TopicDescriptions.IsWhole(line) && !Noise().IsMatch(line))
+            else if (!TopicDescriptions.IsWhole(line) && !Noise.IsMatch(line))
             {
                 context.NotUnderstood.Add(place);
             }
@@ -43,7 +43,7 @@ internal static partial class ToolOutput
         var terminal = Math.Max(NarrowestTerminal, widths.Max());
         var rests = Enumerable.Range(1, lines.Length - 1)
             .Where(index => widths[index - 1] == terminal)
-            .Where(index => !Start().IsMatch(lines[index]) && !Noise().IsMatch(lines[index].Trim()))
+            .Where(index => !Start.IsMatch(lines[index]) && !Noise.IsMatch(lines[index].Trim()))
             .ToList();
 
         // One word or number below the longest line may be anything.
@@ -63,17 +63,16 @@ internal static partial class ToolOutput
     private static int WidthOf(string line) =>
         line.Aggregate(0, (column, letter) => column + (letter == '\t' ? TabWidth - (column % TabWidth) : 1));
 
-    [GeneratedRegex(@"^\s*(Topic:|(\w+ ){0,2}[Cc]onfigs? for )|^\s+[a-z][\w.-]*=.* sensitive=")]
-    private static partial Regex Start();
+    private static Regex Start => field ??= new(
+        @"^\s*(Topic:|(\w+ ){0,2}[Cc]onfigs? for )|^\s+[a-z][\w.-]*=.* sensitive=");
 
     // These are prompts, comments and warnings. An error is none of them, because a part of the answer may be missing.
-    [GeneratedRegex(
+    private static Regex Noise => field ??= new(
         """
         ^(?!.*(PartitionCount:|sensitive=|synonyms=))
         ($|[#$]|```|[-=]{3,}$|[^=]*[$#>%]$|.*kafka-(topics|configs)(\.sh|\.bat)?\ +[-\\]|(>\ *)?--[a-z]
         |log4j:WARN|SLF4J|\[[0-9][^\]]*\]\ (INFO|WARN)|Picked\ up\ |Default(ed|ing)\ container|OpenJDK.*\ warning:
         |Warning:\ --zookeeper|Use\ --bootstrap-server|Error\ retrieving\ SCRAM)
         """,
-        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
-    private static partial Regex Noise();
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture);
 }

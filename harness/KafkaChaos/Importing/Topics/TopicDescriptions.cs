@@ -4,25 +4,25 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Reads what <c>kafka-topics --describe</c> prints.</summary>
-internal static partial class TopicDescriptions
+internal static class TopicDescriptions
 {
-    public static bool IsMeant(string text) => Header().IsMatch(text) || Row().IsMatch(text);
+    public static bool IsMeant(string text) => Header.IsMatch(text) || Row.IsMatch(text);
 
     /// <summary>Whether a line is that of a partition, or that of a topic with settings that can all be read.</summary>
-    public static bool IsWhole(string line) => Header().IsMatch(line)
-        ? WholeConfigs().IsMatch(line)
-        : Row().IsMatch(line) && !line.Contains('=', StringComparison.Ordinal);
+    public static bool IsWhole(string line) => Header.IsMatch(line)
+        ? WholeConfigs.IsMatch(line)
+        : Row.IsMatch(line) && !line.Contains('=', StringComparison.Ordinal);
 
     /// <summary>Empties the lines of partitions, whose <c>Replicas</c> are ids and would be taken for counts.</summary>
     public static Source WithoutRows(Source source) =>
-        source with { File = source.File with { Text = Row().Replace(source.File.Text, "") } };
+        source with { File = source.File with { Text = Row.Replace(source.File.Text, "") } };
 
     /// <returns>The topics, with the ids of their brokers if the file has every partition.</returns>
     public static List<FoundTopic> Read(SourceFile file, ImportContext context)
     {
-        var rows = file.Text.Split('\n').Select(line => Row().Match(line)).Where(row => row.Success)
+        var rows = file.Text.Split('\n').Select(line => Row.Match(line)).Where(row => row.Success)
             .ToLookup(row => row.Groups["topic"].Value, PartitionOf);
-        var topics = Header().Matches(file.Text).Select(header => TopicOf(header, rows)).ToList();
+        var topics = Header.Matches(file.Text).Select(header => TopicOf(header, rows)).ToList();
         var headless = rows.Select(topic => topic.Key).Except(topics.Select(topic => topic.Name)).ToList();
         if (headless.Count > 0)
         {
@@ -52,10 +52,10 @@ internal static partial class TopicDescriptions
 
     private static Partition PartitionOf(Match row)
     {
-        var observers = Ids(Observers().Match(row.Value));
-        var isMoving = Moving().IsMatch(row.Value);
+        var observers = Ids(Observers.Match(row.Value));
+        var isMoving = Moving.IsMatch(row.Value);
         string[] replicas = [.. Ids(row).Except(observers)];
-        var isBehind = !isMoving && InSync().Match(row.Value) is { Success: true } isr && replicas.Except(Ids(isr)).Any();
+        var isBehind = !isMoving && InSync.Match(row.Value) is { Success: true } isr && replicas.Except(Ids(isr)).Any();
         return new(Numbers.Count(row.Groups["number"].Value), replicas, observers, isMoving, isBehind);
 
         static string[] Ids(Match list) => [.. list.Groups["id"].Captures.Select(id => id.Value)];
@@ -64,7 +64,7 @@ internal static partial class TopicDescriptions
     private static FoundTopic TopicOf(Match header, ILookup<string, Partition> rows)
     {
         var name = header.Groups["topic"].Value;
-        var settings = Setting().Matches(header.Value)
+        var settings = Setting.Matches(header.Value)
             .Select(setting => (Name: setting.Groups[1].Value, setting.Groups[2].Value))
             .DistinctBy(setting => setting.Name)
             .ToDictionary();
@@ -85,36 +85,29 @@ internal static partial class TopicDescriptions
         };
     }
 
-    [GeneratedRegex(
+    private static Regex Header => field ??= new(
         @"^[^\S\n]*Topic:\s*(?<topic>\S+)\s+(TopicId:\s*\S+\s*)?PartitionCount:\s*(?<partitions>[0-9]+)\s+"
         + @"ReplicationFactor:\s*(?<replicas>[0-9]+)\s*(Configs:.*)?",
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
-    private static partial Regex Header();
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture);
 
-    [GeneratedRegex(
+    private static Regex Row => field ??= new(
         @"^[^\S\n]*Topic:\s*(?<topic>\S+)\s+Partition:\s*(?<number>[0-9]+)\s.*?Replicas:\s*((?<id>[0-9]+)(, ?|\b))+.*",
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
-    private static partial Regex Row();
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture);
 
-    [GeneratedRegex(@"\bObservers: *((?<id>[0-9]+)(,|\b))+")]
-    private static partial Regex Observers();
+    private static Regex Observers => field ??= new(@"\bObservers: *((?<id>[0-9]+)(,|\b))+");
 
-    [GeneratedRegex(@"\bIsr: *((?<id>[0-9]+)(, ?|\b))*")]
-    private static partial Regex InSync();
+    private static Regex InSync => field ??= new(@"\bIsr: *((?<id>[0-9]+)(, ?|\b))*");
 
-    [GeneratedRegex("(Adding|Removing) Replicas: *[0-9]")]
-    private static partial Regex Moving();
+    private static Regex Moving => field ??= new("(Adding|Removing) Replicas: *[0-9]");
 
     // A comma also separates the items of a value, as in cleanup.policy=compact,delete.
-    [GeneratedRegex(@"([a-z][a-z0-9.]*)=((?:[^,\s]|,(?![a-z][a-z0-9.]*=|\s|$))*)")]
-    private static partial Regex Setting();
+    private static Regex Setting => field ??= new(@"([a-z][a-z0-9.]*)=((?:[^,\s]|,(?![a-z][a-z0-9.]*=|\s|$))*)");
 
     // No item of a list has a dot, so such a word is a name that has lost its value.
-    [GeneratedRegex(
+    private static Regex WholeConfigs => field ??= new(
         @"ReplicationFactor:\s*[0-9]+\s*Configs:(?>,?\s*[a-z][a-z0-9.]*=(\{.*\}|[^,\s=]*(,[\w:*]+(?![\w:.=]))*))*"
         + @"(\s+MarkedForDeletion:\s*true)?$",
-        RegexOptions.ExplicitCapture)]
-    private static partial Regex WholeConfigs();
+        RegexOptions.ExplicitCapture);
 
     private sealed record Partition(int? Number, string[] Replicas, string[] Observers, bool IsMoving, bool IsUnderReplicated);
 }

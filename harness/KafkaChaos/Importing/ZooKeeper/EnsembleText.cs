@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Searches a cluster's files, in whatever format, for what is about its ZooKeeper servers.</summary>
-internal sealed partial class EnsembleText
+internal sealed class EnsembleText
 {
     private readonly List<TextFile> _files;
     private readonly ILookup<string, TextLine> _byWord;
@@ -21,15 +21,15 @@ internal sealed partial class EnsembleText
                let name = names[source.FullPath].FirstOrDefault() ?? audit!.Context.NameOf(source.FullPath)
                select new TextFile(source.FullPath, name, WithoutComments(source.File.Text)),
         ];
-        _byWord = Lines.SelectMany(line => Word().Matches(line.Text), (line, word) => (line, word.Value))
+        _byWord = Lines.SelectMany(line => Word.Matches(line.Text), (line, word) => (line, word.Value))
             .ToLookup(found => KeyOf(found.Value), found => found.line);
     }
 
     /// <summary>Those that health checks and scripts send.</summary>
     public IEnumerable<StatedSetting> FourLetterWords =>
         from line in Lines
-        where Sender().IsMatch(line.Text)
-        from sent in FourLetterWord().Matches(line.Text)
+        where Sender.IsMatch(line.Text)
+        from sent in FourLetterWord.Matches(line.Text)
         select new StatedSetting(ZooKeeperFact.FourLetterWord, sent.Groups["word"].Value, line.Place);
 
     private IEnumerable<TextLine> Lines =>
@@ -58,7 +58,7 @@ internal sealed partial class EnsembleText
     /// <summary>The mechanism of each JAAS section of a name. Nothing else of a section is read.</summary>
     public IEnumerable<StatedSetting> Logins(string section, string login) =>
         from file in _files
-        from found in Section().Matches(file.Text)
+        from found in Section.Matches(file.Text)
         where found.Groups["name"].Value == section
         let line = file.Text.AsSpan(0, found.Index).Count('\n') + 1
         select new StatedSetting(login, MechanismOf(found.Groups["module"].Value), $"{file.Name}:{line}");
@@ -71,29 +71,25 @@ internal sealed partial class EnsembleText
         _ => null,
     };
 
-    private static string KeyOf(string word) => SettingNames.OfZooKeeper(Prefix().Replace(word, "")) ?? word;
+    private static string KeyOf(string word) => SettingNames.OfZooKeeper(Prefix.Replace(word, "")) ?? word;
 
     private static string WithoutComments(string text) =>
-        Comment().Replace(text, comment => new string('\n', comment.ValueSpan.Count('\n')));
+        Comment.Replace(text, comment => new string('\n', comment.ValueSpan.Count('\n')));
 
-    [GeneratedRegex(@"(^|[ \t])((#|//).*|/\*(?s:.*?)\*/)", RegexOptions.Multiline | RegexOptions.NonBacktracking)]
-    private static partial Regex Comment();
+    private static Regex Comment => field ??= new(
+        @"(^|[ \t])((#|//).*|/\*(?s:.*?)\*/)", RegexOptions.Multiline | RegexOptions.NonBacktracking);
 
-    [GeneratedRegex(@"[\w.-]+")]
-    private static partial Regex Word();
+    private static Regex Word => field ??= new(@"[\w.-]+");
 
-    [GeneratedRegex("^(zoo|zookeeper|zk)_", RegexOptions.IgnoreCase)]
-    private static partial Regex Prefix();
+    private static Regex Prefix => field ??= new("^(zoo|zookeeper|zk)_", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"\b(?<name>\w+)""?\s*\{\s*(?<module>[\w.$]+)\s+(?i:required|requisite|sufficient|optional)\b")]
-    private static partial Regex Section();
+    private static Regex Section => field ??= new(
+        @"\b(?<name>\w+)""?\s*\{\s*(?<module>[\w.$]+)\s+(?i:required|requisite|sufficient|optional)\b");
 
-    [GeneratedRegex(@"\b(nc|ncat|netcat|socat|telnet|s_client)\b|/dev/tcp/")]
-    private static partial Regex Sender();
+    private static Regex Sender => field ??= new(@"\b(nc|ncat|netcat|socat|telnet|s_client)\b|/dev/tcp/");
 
-    [GeneratedRegex(
-        @"(echo|printf|<<<)\W*([ne]+\W+)?(?<word>ruok|stat|mntr|conf|cons|envi|dump|isro|wch[scp]|[cs]rst)\b")]
-    private static partial Regex FourLetterWord();
+    private static Regex FourLetterWord => field ??= new(
+        @"(echo|printf|<<<)\W*([ne]+\W+)?(?<word>ruok|stat|mntr|conf|cons|envi|dump|isro|wch[scp]|[cs]rst)\b");
 
     private sealed record TextFile(string Path, string Name, string Text);
 

@@ -7,7 +7,7 @@ namespace KafkaChaos.Importing;
 /// <summary>
 /// Lists every setting of a cluster's ZooKeeper servers with its place, and with its value if that is harmless.
 /// </summary>
-internal sealed partial class FoundEnsemble(Draft draft, TextAudit? audit)
+internal sealed class FoundEnsemble(Draft draft, TextAudit? audit)
 {
     private readonly List<Server> _servers = draft.Cluster.ZooKeepers;
     private readonly EnsembleText _text = new(audit);
@@ -47,7 +47,7 @@ internal sealed partial class FoundEnsemble(Draft draft, TextAudit? audit)
         var value = written.Split('#')[0].Trim();
         var comment = written.Contains('#', StringComparison.Ordinal) ? " #" : "";
         var isTyped = ZooKeeperKeys.Table.Find(ZooKeeperKeys.Bare(name)) is { Kind: not "string" };
-        var isPlausible = (isTyped ? NumberOrSwitch() : PlainValue()).IsMatch(value) && !Expressions.Is(written);
+        var isPlausible = (isTyped ? NumberOrSwitch : PlainValue).IsMatch(value) && !Expressions.Is(written);
         return ZooKeeperKeys.IsHarmless(name) && isPlausible ? value + comment : null;
     }
 
@@ -106,10 +106,8 @@ internal sealed partial class FoundEnsemble(Draft draft, TextAudit? audit)
         return isUnseen ? [new(ZooKeeperFact.ClientLogin, null)] : logins;
     }
 
-    [GeneratedRegex(
-        @"^([+-]?[0-9.]+[a-z]{0,2}|'?(true|false|yes|no|on|off|enabled?|disabled?)[';]?|)\z", RegexOptions.IgnoreCase)]
-    private static partial Regex NumberOrSwitch();
+    private static Regex NumberOrSwitch => field ??= new(
+        @"^([+-]?[0-9.]+[a-z]{0,2}|'?(true|false|yes|no|on|off|enabled?|disabled?)[';]?|)\z", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"^([A-Za-z0-9_.:;*|/\[\]-]|, *)*\z")]
-    private static partial Regex PlainValue();
+    private static Regex PlainValue => field ??= new(@"^([A-Za-z0-9_.:;*|/\[\]-]|, *)*\z");
 }

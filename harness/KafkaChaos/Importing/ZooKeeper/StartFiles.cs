@@ -7,14 +7,14 @@ namespace KafkaChaos.Importing;
 /// Finds ZooKeeper's options in units, scripts and files of variables. Whether they reach Java depends on the package,
 /// and <c>java.env</c> may replace them, so they are only a reason for doubt.
 /// </summary>
-internal static partial class StartFiles
+internal static class StartFiles
 {
     private const int MaxBytes = 100_000;
 
     /// <summary>Those with options in a folder, and in its folders of defaults and of a unit's overrides.</summary>
     public static IEnumerable<string> In(DirectoryInfo folder) =>
         from near in folder.Exists ? folder.GetDirectories("*", new EnumerationOptions()).Prepend(folder) : []
-        where near == folder || SharedFolder().IsMatch(near.Name)
+        where near == folder || SharedFolder.IsMatch(near.Name)
         from file in near.GetFiles("*", new EnumerationOptions())
         where MayStartServer(file.FullName) && file is { Exists: true, Length: > 0 and < MaxBytes }
         where (ImportContext.TextOf(file.FullName) ?? "").Split('\n').SelectMany(OptionsIn).Any()
@@ -25,7 +25,7 @@ internal static partial class StartFiles
         var (folder, name) = (Path.GetFileName(Path.GetDirectoryName(path)), Path.GetFileName(path));
         var owner = Path.GetExtension(folder) == ".d" ? folder! : name;
         return Path.GetExtension(name) is "" or ".service" or ".conf" or ".env" or ".default" or ".sysconfig" or ".sh"
-            && !OfOthers().IsMatch(owner);
+            && !OfOthers.IsMatch(owner);
     }
 
     /// <summary>Whether a line has an option that the import has found for no server.</summary>
@@ -41,16 +41,14 @@ internal static partial class StartFiles
     private static IEnumerable<KeyValuePair<string, string>> OptionsIn(string line) =>
         from option in new ZooKeeperStart(line).Options
         where !line.Contains("CLIENT_JVMFLAGS", StringComparison.Ordinal)
-        where !ZooKeeperKeys.IsOfLogs(option.Key) && !ClientOption().IsMatch(option.Key)
+        where !ZooKeeperKeys.IsOfLogs(option.Key) && !ClientOption.IsMatch(option.Key)
         select option;
 
-    [GeneratedRegex(@"^(default|sysconfig|systemd|.*\.service\.d)\z")]
-    private static partial Regex SharedFolder();
+    private static Regex SharedFolder => field ??= new(@"^(default|sysconfig|systemd|.*\.service\.d)\z");
 
     // These are ZooKeeper's own scripts, and the files of brokers.
-    [GeneratedRegex(@"^zk(Server|Env|Cli|Cleanup)\b|^(?!.*(zoo|zk)).*(kafka|broker)", RegexOptions.IgnoreCase)]
-    private static partial Regex OfOthers();
+    private static Regex OfOthers => field ??= new(
+        @"^zk(Server|Env|Cli|Cleanup)\b|^(?!.*(zoo|zk)).*(kafka|broker)", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"^-Dzookeeper\.(sasl\.client|clientCnxnSocket|client\.secure)")]
-    private static partial Regex ClientOption();
+    private static Regex ClientOption => field ??= new(@"^-Dzookeeper\.(sasl\.client|clientCnxnSocket|client\.secure)");
 }

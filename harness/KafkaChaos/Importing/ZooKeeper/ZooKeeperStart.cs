@@ -6,7 +6,7 @@ namespace KafkaChaos.Importing;
 
 /// <summary>What a ZooKeeper server is started with, beside its <c>zoo.cfg</c>.</summary>
 /// <param name="JavaOptions">In the order in which Java gets them.</param>
-internal sealed partial record ZooKeeperStart(string JavaOptions)
+internal sealed record ZooKeeperStart(string JavaOptions)
 {
     /// <summary>The paths of its own files, its <c>zoo.cfg</c> first.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
@@ -18,15 +18,15 @@ internal sealed partial record ZooKeeperStart(string JavaOptions)
     public IReadOnlyList<(StatedSetting Fact, string Word)> Facts { get; init; } = [];
 
     /// <summary>The options that ZooKeeper reads, by names such as <c>-Dzookeeper.forceSync</c>.</summary>
-    public Dictionary<string, string> Options => Option().Matches(JavaOptions)
+    public Dictionary<string, string> Options => Option.Matches(JavaOptions)
         .GroupBy(option => option.Groups["name"].Value, option => option.Groups["value"].Value)
         .ToDictionary(same => same.Key, same => same.Last().TrimEnd(';'));
 
     /// <summary>Those on which JMX and agents listen.</summary>
-    public IEnumerable<string> Ports => Port().Matches(JavaOptions).Select(found => found.Groups["port"].Value);
+    public IEnumerable<string> Ports => Port.Matches(JavaOptions).Select(found => found.Groups["port"].Value);
 
     /// <summary>The name of its JAAS file; null if no option names one.</summary>
-    public string? LoginFile => Path.GetFileName(LoginOption().Matches(JavaOptions).LastOrDefault()?.Groups[1].Value);
+    public string? LoginFile => Path.GetFileName(LoginOption.Matches(JavaOptions).LastOrDefault()?.Groups[1].Value);
 
     /// <param name="configuration">The path of a server's <c>zoo.cfg</c>, beside its other files.</param>
     public static ZooKeeperStart OfServer(string configuration)
@@ -52,11 +52,11 @@ internal sealed partial record ZooKeeperStart(string JavaOptions)
     }
 
     /// <summary>Whether a variable without a value stands for further options.</summary>
-    public static bool HidesOptions(string options) => UnknownVariable().IsMatch(options);
+    public static bool HidesOptions(string options) => UnknownVariable.IsMatch(options);
 
     /// <summary>Whether a file's name says that it has the server's variables or logins.</summary>
     public bool Reads(string path) =>
-        Path.GetFileName(path) is var name && (OwnFile().IsMatch(name) || name == LoginFile);
+        Path.GetFileName(path) is var name && (OwnFile.IsMatch(name) || name == LoginFile);
 
     /// <summary>A server whose settings include those that it gets as options.</summary>
     public static Server WithOptions(Server server)
@@ -81,24 +81,20 @@ internal sealed partial record ZooKeeperStart(string JavaOptions)
     }
 
     // Scripts add to these variables, which begin empty.
-    [GeneratedRegex(@"(^|\s)(\{\{|\$(?!\{?((SERVER_)?JVMFLAGS|KAFKA_(HEAP_)?OPTS)\b))")]
-    private static partial Regex UnknownVariable();
+    private static Regex UnknownVariable => field ??= new(
+        @"(^|\s)(\{\{|\$(?!\{?((SERVER_)?JVMFLAGS|KAFKA_(HEAP_)?OPTS)\b))");
 
-    [GeneratedRegex("""-Djava\.security\.auth\.login\.config=+["']?([^\s"']+)""")]
-    private static partial Regex LoginOption();
+    private static Regex LoginOption => field ??= new("""-Djava\.security\.auth\.login\.config=+["']?([^\s"']+)""");
 
     // With three dashes, Confluent's operator removes an option.
-    [GeneratedRegex("""
+    private static Regex Option => field ??= new("""
         (?<![\w-])(?<name>-D(zookeeper|jute|readonlymode|znode)\.[\w.-]+)
         (=("(?<value>[^"]*)"|'(?<value>[^']*)'|(?<value>[^\s"']*)))?
-        """, RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Option();
+        """, RegexOptions.IgnorePatternWhitespace);
 
-    [GeneratedRegex(
-        @"(-javaagent:[^\s=]+=(\S*\bport=|[\w.-]+:)??|jmxremote\.(rmi\.)?port=)(?<port>[0-9]{2,5})(?![\w.])")]
-    private static partial Regex Port();
+    private static Regex Port => field ??= new(
+        @"(-javaagent:[^\s=]+=(\S*\bport=|[\w.-]+:)??|jmxremote\.(rmi\.)?port=)(?<port>[0-9]{2,5})(?![\w.])");
 
-    [GeneratedRegex(
-        @"^(java\.env|zookeeper-env\.sh|.*jaas[\w-]*(\.(conf|config|cfg|ini))?)\z", RegexOptions.IgnoreCase)]
-    private static partial Regex OwnFile();
+    private static Regex OwnFile => field ??= new(
+        @"^(java\.env|zookeeper-env\.sh|.*jaas[\w-]*(\.(conf|config|cfg|ini))?)\z", RegexOptions.IgnoreCase);
 }

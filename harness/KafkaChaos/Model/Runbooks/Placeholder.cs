@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Model;
 
 /// <summary>Stands for what a runbook doesn't know. A shell refuses a command with one until its variable is set.</summary>
-internal static partial class Placeholder
+internal static class Placeholder
 {
     public const string Config = "CONFIG";
     public const string ClientConfig = "CLIENT_CONFIG";
@@ -34,25 +34,23 @@ internal static partial class Placeholder
     public static string For(string variable) => $"${{{variable}:?}}";
 
     public static IEnumerable<string> VariablesIn(string text) =>
-        Pattern().Matches(text).Select(match => match.Groups[1].Value);
+        Pattern.Matches(text).Select(match => match.Groups[1].Value);
 
     public static string Fill(string text, Func<string, string> valueOf) =>
-        Pattern().Replace(text, match => valueOf(match.Groups[1].Value));
+        Pattern.Replace(text, match => valueOf(match.Groups[1].Value));
 
     /// <summary>Makes one word of a shell, in which only the placeholders are expanded.</summary>
     public static string Quoted(string word)
     {
         // Literal parts and the names of variables take turns.
-        var parts = Pattern().Split(word);
-        var escaped = parts.Select((part, index) => index % 2 == 1 ? For(part) : Special().Replace(part, @"\$0"));
+        var parts = Pattern.Split(word);
+        var escaped = parts.Select((part, index) => index % 2 == 1 ? For(part) : Special.Replace(part, @"\$0"));
         return parts.Length == 1 ? FilledCommand.Quoted(word) : $"\"{string.Concat(escaped)}\"";
     }
 
     private static string Prefix(Node node) => node.Name.ToUpperInvariant().Replace('-', '_');
 
-    [GeneratedRegex(@"\$\{([A-Z][A-Z0-9_]*):\?\}")]
-    private static partial Regex Pattern();
+    private static Regex Pattern => field ??= new(@"\$\{([A-Z][A-Z0-9_]*):\?\}");
 
-    [GeneratedRegex(@"[""$`\\]")]
-    private static partial Regex Special();
+    private static Regex Special => field ??= new(@"[""$`\\]");
 }

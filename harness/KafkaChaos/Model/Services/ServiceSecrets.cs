@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Model;
 
 /// <summary>Knows the secrets that a service was given, and keeps them out of what a run stores.</summary>
-internal sealed partial class ServiceSecrets
+internal sealed class ServiceSecrets
 {
     public const string Hidden = "***";
 
@@ -15,7 +15,7 @@ internal sealed partial class ServiceSecrets
 
     /// <summary>Replaces each <c>${NAME}</c> for which the user has an environment variable.</summary>
     public static string Expand(string text) =>
-        Variable().Replace(text, found => UserEnvironment.Variable(found.Groups[1].Value) ?? found.Value);
+        Variable.Replace(text, found => UserEnvironment.Variable(found.Groups[1].Value) ?? found.Value);
 
     public static bool AreIn(string name, string value)
     {
@@ -27,12 +27,12 @@ internal sealed partial class ServiceSecrets
     /// <summary>Takes note of a variable, an argument or a header, if it is a secret or has one in it.</summary>
     public void AddSetting(string name, string value)
     {
-        if (SecretName().IsMatch(name) && !bool.TryParse(value, out _) && !InputIds.AreIn(value))
+        if (SecretName.IsMatch(name) && !bool.TryParse(value, out _) && !InputIds.AreIn(value))
         {
             Add(value);
         }
 
-        foreach (Match embedded in Embedded().Matches(value))
+        foreach (Match embedded in Embedded.Matches(value))
         {
             Add(embedded.Groups["secret"].Value);
         }
@@ -49,7 +49,7 @@ internal sealed partial class ServiceSecrets
     /// <summary>Takes note of each line, because logs are read line by line.</summary>
     public void Add(string secret) => _values.UnionWith(
         secret.Split('\n', StringSplitOptions.TrimEntries).Where(line =>
-            line.Length >= MinLength && !Variable().IsMatch(line)));
+            line.Length >= MinLength && !Variable.IsMatch(line)));
 
     public string Hide(string text) => _values
         .Where(secret => text.Contains(secret, StringComparison.Ordinal))
@@ -63,15 +63,13 @@ internal sealed partial class ServiceSecrets
         return line.Length > MaxExcerptLength ? $"{line[..MaxExcerptLength]}..." : line;
     }
 
-    [GeneratedRegex(@"\$\{([A-Za-z_][A-Za-z0-9_]*)\}")]
-    private static partial Regex Variable();
+    private static Regex Variable => field ??= new(@"\$\{([A-Za-z_][A-Za-z0-9_]*)\}");
 
-    [GeneratedRegex("pass|pwd|secret|token|credential|auth|cookie|jaas|private|license|dsn|key$", RegexOptions.IgnoreCase)]
-    private static partial Regex SecretName();
+    private static Regex SecretName => field ??= new(
+        "pass|pwd|secret|token|credential|auth|cookie|jaas|private|license|dsn|key$", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(
+    private static Regex Embedded => field ??= new(
         """://[^/:@\s]*:(?<secret>[^/\s]+)@|((pass(word)?|pwd|secret|token|api.?key)(=|"\s?:\s?|: )|key=|bearer )"""
             + """["']?(?<secret>[^"';&\s${][^"';&\s]*)""",
-        RegexOptions.IgnoreCase)]
-    private static partial Regex Embedded();
+        RegexOptions.IgnoreCase);
 }

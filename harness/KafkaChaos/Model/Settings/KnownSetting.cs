@@ -8,7 +8,7 @@ namespace KafkaChaos.Model;
 /// <param name="Kind">Such as <c>int</c>; <c>string</c> where any value is right.</param>
 /// <param name="Values">A range such as <c>1..9</c> or <c>0..</c>, or words with <c>|</c> between them, and <c>~</c> in front where case does not count; empty for any.</param>
 /// <param name="Only">The versions that have it, or the kind of client; empty for all.</param>
-internal sealed partial record KnownSetting(string Name, string Kind, string Values, IReadOnlyList<string> Only)
+internal sealed record KnownSetting(string Name, string Kind, string Values, IReadOnlyList<string> Only)
 {
     public bool IsPrefix => Name.EndsWith('.');
 
@@ -56,7 +56,7 @@ internal sealed partial record KnownSetting(string Name, string Kind, string Val
         "int" => Whole(value, int.MinValue, int.MaxValue),
         "long" => Whole(value, long.MinValue, long.MaxValue),
         "double" => IsFraction(value) ? null : $"a number{Range}",
-        "version" => Release().IsMatch(value.Trim()) ? null : "a version such as 3.9",
+        "version" => Release.IsMatch(value.Trim()) ? null : "a version such as 3.9",
         _ when Values.Length == 0 || Values.Contains("..", StringComparison.Ordinal) => null,
         "list" => value.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).All(IsAWord) ? null : $"some of {Words}",
         _ => IsAWord(value.Trim()) ? null : $"one of {Words}",
@@ -87,6 +87,5 @@ internal sealed partial record KnownSetting(string Name, string Kind, string Val
     private bool IsWithin(decimal number) => Values.Split("..") is not [var least, var most]
         || (number >= decimal.Parse(least, CultureInfo.InvariantCulture) && (most.Length == 0 || number <= decimal.Parse(most, CultureInfo.InvariantCulture)));
 
-    [GeneratedRegex(@"^[0-9]+\.[0-9]+(\.[0-9]+)*(-IV[0-9]+)?\z")]
-    private static partial Regex Release();
+    private static Regex Release => field ??= new(@"^[0-9]+\.[0-9]+(\.[0-9]+)*(-IV[0-9]+)?\z");
 }

@@ -6,7 +6,7 @@ namespace KafkaChaos.Model;
 /// <param name="Name">As Kafka reads it.</param>
 /// <param name="Value">Null if it may be a secret, or if the files only have an expression.</param>
 /// <param name="Place">Its file and line; null if it stands only in the topology.</param>
-internal sealed partial record StatedSetting(string Name, string? Value, string? Place = null)
+internal sealed record StatedSetting(string Name, string? Value, string? Place = null)
 {
     /// <summary>In <see cref="DynamicFor"/>, it stands for all brokers.</summary>
     public const string AllBrokers = "default";
@@ -28,7 +28,7 @@ internal sealed partial record StatedSetting(string Name, string? Value, string?
     public SettingTable Table => Topic is null ? SettingTable.Brokers : SettingTable.Topics;
 
     /// <summary>Its name without the listener and the mechanism that it may be limited to.</summary>
-    public string BaseName => ListenerPrefix().Replace(Name, "");
+    public string BaseName => ListenerPrefix.Replace(Name, "");
 
     /// <summary>As the newest release that has it declares it; null if it is not Kafka's.</summary>
     public KnownSetting? Known => Table.Find(BaseName);
@@ -37,25 +37,25 @@ internal sealed partial record StatedSetting(string Name, string? Value, string?
         (Value ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Whether its name says that its value is code which a node loads.</summary>
-    public bool TakesClass => ClassSetting().IsMatch(Name);
+    public bool TakesClass => ClassSetting.IsMatch(Name);
 
     /// <summary>Whether it configures a login module. Then an import keeps only the module's class as its value.</summary>
     public bool IsJaas => BaseName == "sasl.jaas.config";
 
-    public IEnumerable<string> Classes => TakesClass || IsJaas ? Items.Where(item => ClassName().IsMatch(item)) : [];
+    public IEnumerable<string> Classes => TakesClass || IsJaas ? Items.Where(item => ClassName.IsMatch(item)) : [];
 
     /// <summary>Those of its classes that no release of Kafka has.</summary>
     public IEnumerable<string> PlugIns => Classes.Where(name => SettingTable.Classes.Find(name) is null);
 
     public override string ToString() => Value is null ? Name : $"{Name}={Value}";
 
-    [GeneratedRegex(@"^listener\.name\.[^.]+\.([^.]+\.(?=sasl\.|connections\.max\.reauth))?")]
-    private static partial Regex ListenerPrefix();
+    private static Regex ListenerPrefix => field ??= new(
+        @"^listener\.name\.[^.]+\.([^.]+\.(?=sasl\.|connections\.max\.reauth))?");
 
-    [GeneratedRegex(@"\.(class|classes|class\.name|reporters|assignors)$|^security\.providers$")]
-    private static partial Regex ClassSetting();
+    private static Regex ClassSetting => field ??= new(
+        @"\.(class|classes|class\.name|reporters|assignors)$|^security\.providers$");
 
     // Java's own login modules come with every release.
-    [GeneratedRegex(@"^(?!com\.sun\.security\.)(([A-Za-z_][A-Za-z0-9_]*\.)+[A-Za-z]|[A-Z])[A-Za-z0-9_$]*\z")]
-    private static partial Regex ClassName();
+    private static Regex ClassName => field ??= new(
+        @"^(?!com\.sun\.security\.)(([A-Za-z_][A-Za-z0-9_]*\.)+[A-Za-z]|[A-Z])[A-Za-z0-9_$]*\z");
 }

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Model;
 
 /// <summary>What the name of one of ZooKeeper's settings tells. That of a Java option begins with <c>-D</c>.</summary>
-internal static partial class ZooKeeperKeys
+internal static class ZooKeeperKeys
 {
     public const string FipsMode = "fips-mode";
     public const string SecurePort = "secureClientPort";
@@ -37,58 +37,52 @@ internal static partial class ZooKeeperKeys
         var key = Bare(name);
         var isParsed =
             Table.Find(key) is { Kind: not "string" } && !key.StartsWith("multiAddress.", StringComparison.Ordinal);
-        return isParsed || IsMember(key) || OnlyInFile().IsMatch(key) ? name : key;
+        return isParsed || IsMember(key) || OnlyInFile.IsMatch(key) ? name : key;
     }
 
     /// <summary>Whether it says who the servers are.</summary>
-    public static bool IsMember(string name) => Member().IsMatch(name);
+    public static bool IsMember(string name) => Member.IsMatch(name);
 
     /// <summary>Whether it is known what every release does with it.</summary>
     public static bool IsKnown(string name) => Table.Find(Bare(name)) is { IsPrefix: false }
-        || IsMember(name) || TakesClass(name) || IsOfLogs(name) || BesideTable().IsMatch(Bare(name));
+        || IsMember(name) || TakesClass(name) || IsOfLogs(name) || BesideTable.IsMatch(Bare(name));
 
     /// <summary>Whether its value is known to be no secret.</summary>
     public static bool IsHarmless(string name) => IsKnown(name) && !IsCredential(name);
 
-    public static bool IsCredential(string name) => Credential().IsMatch(name);
+    public static bool IsCredential(string name) => Credential.IsMatch(name);
 
-    public static bool IsOfLogs(string name) => OfLogs().IsMatch(Bare(name));
+    public static bool IsOfLogs(string name) => OfLogs.IsMatch(Bare(name));
 
-    public static bool TakesClass(string name) => ClassKey().IsMatch(Bare(name));
+    public static bool TakesClass(string name) => ClassKey.IsMatch(Bare(name));
 
     /// <summary>Whether it names code that doesn't come with ZooKeeper.</summary>
     public static bool IsPlugIn(StatedSetting setting) =>
-        TakesClass(setting.Name) && setting.Value is { } name && !OwnClass().IsMatch(name);
+        TakesClass(setting.Name) && setting.Value is { } name && !OwnClass.IsMatch(name);
 
-    [GeneratedRegex(@"^(server|group|weight)\.[0-9]+\z")]
-    private static partial Regex Member();
+    private static Regex Member => field ??= new(@"^(server|group|weight)\.[0-9]+\z");
 
-    [GeneratedRegex(
-        @"^(data(Log)?Dir|\w+PortAddress|peerType|dynamicConfigFile|oraclePath|quorum\.auth\.|metricsProvider\.)")]
-    private static partial Regex OnlyInFile();
+    private static Regex OnlyInFile => field ??= new(
+        @"^(data(Log)?Dir|\w+PortAddress|peerType|dynamicConfigFile|oraclePath|quorum\.auth\.|metricsProvider\.)");
 
     // No release reads the first three, but many manuals have them. The others are not found by their prefix.
-    [GeneratedRegex(
+    private static Regex BesideTable => field ??= new(
         @"^(requireClientAuthScheme|jaasLoginRenew|(-D)?jute\.maxbuffer|-Dreadonlymode\.enabled|superUser\..+"
         + @"|-Dznode\.container\.(checkIntervalMs|maxPerMinute|maxNeverUsedIntervalMs)"
-        + @"|metricsProvider\.(httpHost|httpPort|exportJvmInfo|numWorkerThreads|maxQueueSize))\z")]
-    private static partial Regex BesideTable();
+        + @"|metricsProvider\.(httpHost|httpPort|exportJvmInfo|numWorkerThreads|maxQueueSize))\z");
 
-    [GeneratedRegex("password|superDigest|superUser|Store[._](location|file)", RegexOptions.IgnoreCase)]
-    private static partial Regex Credential();
+    private static Regex Credential => field ??= new(
+        "password|superDigest|superUser|Store[._](location|file)", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(
-        @"^(root\.logger|(log|tracelog|console|auditlog)\.(dir|file|threshold|maxfilesize|maxbackupindex))\z")]
-    private static partial Regex OfLogs();
+    private static Regex OfLogs => field ??= new(
+        @"^(root\.logger|(log|tracelog|console|auditlog)\.(dir|file|threshold|maxfilesize|maxbackupindex))\z");
 
-    [GeneratedRegex(
+    private static Regex ClassKey => field ??= new(
         @"^(authProvider\.\w+|serverCnxnFactory|watchManagerName|metricsProvider\.className|audit\.impl\.class"
-        + @"|ssl\.(quorum\.)?context\.supplier\.class)\z")]
-    private static partial Regex ClassKey();
+        + @"|ssl\.(quorum\.)?context\.supplier\.class)\z");
 
-    [GeneratedRegex(
+    private static Regex OwnClass => field ??= new(
         @"^org\.apache\.zookeeper\.(server\.auth\.(SASL|X509|Digest|IP|Key|Ensemble)AuthenticationProvider"
         + @"|server\.(NIO|Netty)ServerCnxnFactory|server\.watch\.WatchManager(Optimized)?|audit\.(Log|Slf)4jAuditLogger"
-        + @"|metrics\.(prometheus\.Prometheus|impl\.Default|impl\.Null)MetricsProvider)\z")]
-    private static partial Regex OwnClass();
+        + @"|metrics\.(prometheus\.Prometheus|impl\.Default|impl\.Null)MetricsProvider)\z");
 }

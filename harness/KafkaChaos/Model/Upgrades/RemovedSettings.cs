@@ -3,11 +3,11 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Model;
 
 /// <summary>What the jars can't tell of a setting that a later release lacks: whether anything is lost with it.</summary>
-internal static partial class RemovedSettings
+internal static class RemovedSettings
 {
     /// <summary>Whether nodes work as before without it: what it tuned is gone, too, or it has the default.</summary>
     public static bool IsHarmless(StatedSetting setting) =>
-        Obsolete().IsMatch(setting.Name)
+        Obsolete.IsMatch(setting.Name)
         || string.Equals(setting.Value, setting.Known?.Default, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Whether the newest release lacks it, and nobody misses it.</summary>
@@ -25,9 +25,8 @@ internal static partial class RemovedSettings
         _ => null,
     };
 
-    [GeneratedRegex(
+    private static Regex Obsolete => field ??= new(
         @"^(zookeeper\.|password\.encoder\.|controlled\.shutdown\.(max\.)?retr|inter\.broker\.protocol\."
         + @"|log\.message\.(format|downconversion)\.|offsets\.commit\.required\."
-        + @"|leader\.imbalance\.per\.|broker\.id\.generation\.|reserved\.broker\.|auto\.include\.jmx\.)")]
-    private static partial Regex Obsolete();
+        + @"|leader\.imbalance\.per\.|broker\.id\.generation\.|reserved\.broker\.|auto\.include\.jmx\.)");
 }

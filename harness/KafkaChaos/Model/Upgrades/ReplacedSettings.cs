@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Model;
 
 /// <summary>The only keys of a Kafka node's file for which a rehearsal has other values without saying so.</summary>
-internal static partial class ReplacedSettings
+internal static class ReplacedSettings
 {
     /// <summary>A broker fills that buffer at its start, and Kafka's default would take half of a run's heap.</summary>
     public const string Memory = "log.cleaner.dedupe.buffer.size";
@@ -13,15 +13,14 @@ internal static partial class ReplacedSettings
 
     public static bool Has(string key) => key == Memory || IsAddressOrPath(key) || IsCredential(key);
 
-    public static bool IsAddressOrPath(string key) => AddressOrPath().IsMatch(key);
+    public static bool IsAddressOrPath(string key) => AddressOrPath.IsMatch(key);
 
-    public static bool IsCredential(string key) => Credential().IsMatch(key);
+    public static bool IsCredential(string key) => Credential.IsMatch(key);
 
-    [GeneratedRegex(
+    private static Regex AddressOrPath => field ??= new(
         @"^((broker|node)\.id|broker\.rack|(advertised\.)?(listeners|host\.name|port)|(metadata\.)?log\.dirs?"
-        + @"|zookeeper\.connect|controller\.quorum\.(voters|bootstrap\.servers))$")]
-    private static partial Regex AddressOrPath();
+        + @"|zookeeper\.connect|controller\.quorum\.(voters|bootstrap\.servers))$");
 
-    [GeneratedRegex(@"(^|\.)(ssl\.(key|keystore|truststore|principal)\.|sasl\.jaas\.config$)")]
-    private static partial Regex Credential();
+    private static Regex Credential => field ??= new(
+        @"(^|\.)(ssl\.(key|keystore|truststore|principal)\.|sasl\.jaas\.config$)");
 }

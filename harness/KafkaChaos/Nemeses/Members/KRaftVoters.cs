@@ -6,7 +6,7 @@ using KafkaChaos.Probing;
 namespace KafkaChaos.Nemeses;
 
 /// <summary>Changes the voters of KRaft's dynamic quorum, one at a time.</summary>
-internal sealed partial class KRaftVoters(MemberWork work) : IVoterChanges
+internal sealed class KRaftVoters(MemberWork work) : IVoterChanges
 {
     public async Task MakeDynamicAsync(MemberStep step)
     {
@@ -19,7 +19,7 @@ internal sealed partial class KRaftVoters(MemberWork work) : IVoterChanges
         await work.UntilAsync(step, "kraft.version to be finalized at level 1", async token =>
         {
             var features = await work.Tools.TryAsync(asked, ToolCall.DescribeFeatures(asked.ControllerEndpoint), token);
-            return new(DynamicLevel().IsMatch(features.Output), features.Gist);
+            return new(DynamicLevel.IsMatch(features.Output), features.Gist);
         });
         work.IsDynamic = true;
     }
@@ -102,6 +102,5 @@ internal sealed partial class KRaftVoters(MemberWork work) : IVoterChanges
         });
     }
 
-    [GeneratedRegex(@"kraft\.version\s.*FinalizedVersionLevel: [1-9]")]
-    private static partial Regex DynamicLevel();
+    private static Regex DynamicLevel => field ??= new(@"kraft\.version\s.*FinalizedVersionLevel: [1-9]");
 }

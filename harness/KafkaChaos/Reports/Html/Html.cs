@@ -6,13 +6,13 @@ using KafkaChaos.Checking;
 namespace KafkaChaos.Reports;
 
 /// <summary>Small parts of a page. Whatever a run or a user wrote goes through <see cref="Text"/>, so that it stays text.</summary>
-internal static partial class Html
+internal static class Html
 {
     public static string Text(string text) => WebUtility.HtmlEncode(Printable.Lines(text));
 
     /// <summary>As <see cref="Text"/>; times such as <c>74.2 s</c> after "at" lead to their place on the time axis.</summary>
     public static string Sentence(string text) =>
-        MomentInText().Replace(Text(text), match => $"at {Moment((long)(double.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture) * 1000), match.Groups[1].Value + " s")}");
+        MomentInText.Replace(Text(text), match => $"at {Moment((long)(double.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture) * 1000), match.Groups[1].Value + " s")}");
 
     /// <summary>A time that moves the cursor there. It is a link, so that its address can be copied.</summary>
     public static string Moment(long at, string? label = null)
@@ -53,6 +53,5 @@ internal static partial class Html
         return $"""<svg class="mark {style ?? Class(verdict)}" viewBox="0 0 24 24" role="img" aria-label="{label}">{sign}</svg>""";
     }
 
-    [GeneratedRegex(@"\bat ([0-9]+(?:\.[0-9]+)?) s\b")]
-    private static partial Regex MomentInText();
+    private static Regex MomentInText => field ??= new(@"\bat ([0-9]+(?:\.[0-9]+)?) s\b");
 }

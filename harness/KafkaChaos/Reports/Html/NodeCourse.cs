@@ -6,7 +6,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Reports;
 
 /// <summary>The lane of a node: what the ledger, its process and the polls say of each moment.</summary>
-internal sealed partial class NodeCourse(Trial trial, Node node)
+internal sealed class NodeCourse(Trial trial, Node node)
 {
     private readonly Timeline _timeline = Timeline.Of(trial);
     private readonly List<FaultEntry> _faults = [.. trial.Faults.Proved.Where(fault => fault.Node == node.Name)];
@@ -35,7 +35,7 @@ internal sealed partial class NodeCourse(Trial trial, Node node)
     public StateChange At(TimeSpan at)
     {
         var (state, text) = LookAt(at);
-        var release = Version().Match(Versions.FindLast(line => line.At <= at)?.Text ?? "");
+        var release = Version.Match(Versions.FindLast(line => line.At <= at)?.Text ?? "");
         return new(FaultBands.Milliseconds(at), state, release.Success ? release.Groups[1].Value : null) { Text = text };
     }
 
@@ -126,6 +126,5 @@ internal sealed partial class NodeCourse(Trial trial, Node node)
     private bool LeadsOustedVoters(TimeSpan at) =>
         _timeline.Rebuilds.IsOusted(node.Name, at) && _roles.FindLast(role => role.At <= at)?.Mode == MemberMode.Leader;
 
-    [GeneratedRegex(@"version[:=] ?(\d[\d.]*\d)")]
-    private static partial Regex Version();
+    private static Regex Version => field ??= new(@"version[:=] ?(\d[\d.]*\d)");
 }

@@ -5,7 +5,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Reports;
 
 /// <summary>The pages' templates, styles and scripts, which are embedded resources.</summary>
-internal static partial class PageTemplate
+internal static class PageTemplate
 {
     /// <summary>The style of the picture of the sites, and of the timeline.</summary>
     public const string SitesStyle = "sites.css";
@@ -29,7 +29,7 @@ internal static partial class PageTemplate
         };
         // Before anything of a run stands in the page: that is never taken for a place.
         var template = Read($"{page}.html", owner).Replace("{{head}}", Read("head.html"), StringComparison.Ordinal);
-        return Place().Replace(template, match => all[match.Groups[1].Value]);
+        return Place.Replace(template, match => all[match.Groups[1].Value]);
     }
 
     private static string Read(string name, Type? owner = null)
@@ -40,6 +40,5 @@ internal static partial class PageTemplate
         return reader.ReadToEnd().ReplaceLineEndings("\n");
     }
 
-    [GeneratedRegex(@"\{\{([a-z-]+)\}\}")]
-    private static partial Regex Place();
+    private static Regex Place => field ??= new(@"\{\{([a-z-]+)\}\}");
 }

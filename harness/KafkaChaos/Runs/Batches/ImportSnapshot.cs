@@ -9,7 +9,7 @@ namespace KafkaChaos.Runs;
 
 /// <summary>A topology that knows from which files it was imported, and so can tell when they say something else.</summary>
 /// <remarks>That is in a comment, so that no file which is derived from the topology inherits it.</remarks>
-internal static partial class ImportSnapshot
+internal static class ImportSnapshot
 {
     private const int ChecksumLength = 12;
 
@@ -66,7 +66,7 @@ internal static partial class ImportSnapshot
     // From a copy in another place, the paths would lead to any folder at all.
     private static YamlNode? OriginOf(SourceFile file)
     {
-        var line = Origin().Match(file.Text);
+        var line = Origin.Match(file.Text);
         var origin = line.Success ? YamlDocument.Parse(line.Groups[1].Value, file.Path, new Problems()) : null;
         return YamlEdit.ValueOf(origin, "path") is YamlScalar path
             && Path.GetFullPath(file.Path).EndsWith(Path.DirectorySeparatorChar + path.Value, StringComparison.Ordinal)
@@ -95,6 +95,5 @@ internal static partial class ImportSnapshot
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))))[..ChecksumLength];
     }
 
-    [GeneratedRegex(@"^# snapshot: (\{.*)$", RegexOptions.Multiline)]
-    private static partial Regex Origin();
+    private static Regex Origin => field ??= new(@"^# snapshot: (\{.*)$", RegexOptions.Multiline);
 }

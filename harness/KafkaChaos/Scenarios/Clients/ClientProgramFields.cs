@@ -5,14 +5,14 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>The fields that make a producer or a consumer run in a container.</summary>
-internal static partial class ClientProgramFields
+internal static class ClientProgramFields
 {
     public static readonly Field<ClientLibrary> Client = new(
         "client",
         Words.Choice([.. ClientLibrary.All.Select(library => (library.Name, library))]),
         "A ready client, with its stock settings; KafkaChaos's own tuned client where left out.");
 
-    public static readonly Field<string> Image = new("image", Words.Matching("an image with its tag, such as team/client:1.4", ImagePattern()),
+    public static readonly Field<string> Image = new("image", Words.Matching("an image with its tag, such as team/client:1.4", ImagePattern),
         "Your own client, which reports as Kafka's verifiable clients do.");
 
     public static readonly Field<string> StartsDuring = new(
@@ -29,7 +29,7 @@ internal static partial class ClientProgramFields
 
     private static readonly Field<IReadOnlyList<Named<string>>> Environment = new(
         "env",
-        new NamedReader<string>("values", Words.Matching("a name such as BROKERS", VariablePattern()), Words.Text("a value")),
+        new NamedReader<string>("values", Words.Matching("a name such as BROKERS", VariablePattern), Words.Text("a value")),
         "With image, its environment variables.");
 
     private static readonly Field<string> Zone = new(
@@ -116,9 +116,9 @@ internal static partial class ClientProgramFields
         }
     }
 
-    [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9._/:-]*(:[A-Za-z0-9_][A-Za-z0-9._-]*|@sha256:[0-9a-f]{64})\z", RegexOptions.CultureInvariant)]
-    private static partial Regex ImagePattern();
+    private static Regex ImagePattern => field ??= new(
+        @"^[A-Za-z0-9][A-Za-z0-9._/:-]*(:[A-Za-z0-9_][A-Za-z0-9._-]*|@sha256:[0-9a-f]{64})\z",
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^[A-Za-z_][A-Za-z0-9_]*\z", RegexOptions.CultureInvariant)]
-    private static partial Regex VariablePattern();
+    private static Regex VariablePattern => field ??= new(@"^[A-Za-z_][A-Za-z0-9_]*\z", RegexOptions.CultureInvariant);
 }

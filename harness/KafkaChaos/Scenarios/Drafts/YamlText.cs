@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Writes YAML that <see cref="YamlDocument"/> reads as the same parts.</summary>
-internal static partial class YamlText
+internal static class YamlText
 {
     // What has more parts gets lines of its own.
     private const int MostInLine = 16;
@@ -73,7 +73,7 @@ internal static partial class YamlText
     private static string Scalar(YamlScalar scalar) => scalar switch
     {
         { IsNothing: true } => "~",
-        { Plain: true } when Simple().IsMatch(scalar.Value) => scalar.Value,
+        { Plain: true } when Simple.IsMatch(scalar.Value) => scalar.Value,
         _ => $"\"{string.Concat(scalar.Value.Select(Escape))}\"",
     };
 
@@ -88,6 +88,5 @@ internal static partial class YamlText
         _ => $"{letter}",
     };
 
-    [GeneratedRegex(@"^[A-Za-z0-9_./][A-Za-z0-9_./%+-]*\z")]
-    private static partial Regex Simple();
+    private static Regex Simple => field ??= new(@"^[A-Za-z0-9_./][A-Za-z0-9_./%+-]*\z");
 }

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>What comes along when text is copied from a page, a chat or a word processor, and makes YAML into something else.</summary>
-internal static partial class PastedText
+internal static class PastedText
 {
     // To the eye a space, to YAML a letter.
     private const string Foreign = @"[\u00A0\u202F\u3000\u200B\u2000-\u200A]";
@@ -13,12 +13,12 @@ internal static partial class PastedText
     /// <param name="file">For the place.</param>
     public static (Position At, string Message)? Mistake(string text, string file)
     {
-        if (Fence().Match(text) is { Success: true } fence)
+        if (Fence.Match(text) is { Success: true } fence)
         {
             return (Place(fence.Groups[1]), "the fence of a Markdown block; take out the lines with three backticks");
         }
 
-        return Space().Match(text) is { Success: true } space
+        return Space.Match(text) is { Success: true } space
             ? (Place(space.Groups[1]), $"{Name(space.Groups[1].Value[0])} stands here, where YAML needs an ordinary one")
             : null;
 
@@ -41,10 +41,10 @@ internal static partial class PastedText
     };
 
     // At the top, with comments and empty lines above it at most.
-    [GeneratedRegex(@"\A(?>(?:[ \t]*(?:#[^\n]*)?\r?\n)*)[ \t]*(```|~~~)", RegexOptions.CultureInvariant)]
-    private static partial Regex Fence();
+    private static Regex Fence => field ??= new(
+        @"\A(?>(?:[ \t]*(?:#[^\n]*)?\r?\n)*)[ \t]*(```|~~~)", RegexOptions.CultureInvariant);
 
     // In the indentation, or behind the colon of a line's first key. Spaces in a text are nobody's mistake.
-    [GeneratedRegex(@"^(?>[ -]*)(?:[A-Za-z0-9._-]+:)?(" + Foreign + @")", RegexOptions.Multiline | RegexOptions.CultureInvariant)]
-    private static partial Regex Space();
+    private static Regex Space => field ??= new(
+        @"^(?>[ -]*)(?:[A-Za-z0-9._-]+:)?(" + Foreign + @")", RegexOptions.Multiline | RegexOptions.CultureInvariant);
 }

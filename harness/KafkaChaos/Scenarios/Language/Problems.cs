@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Collects what is wrong, so that all of it is shown at once.</summary>
-internal sealed partial class Problems
+internal sealed class Problems
 {
     private readonly List<Problem> found = [];
 
@@ -39,10 +39,11 @@ internal sealed partial class Problems
     internal void Warning(Position at, string key, string message) =>
         found.Add(new Problem(at.File, at.Line, at.Column, key, message, null, [], Severity.Warning));
 
-    private static string WithoutPassword(string text) => Password().Replace(text, "$1...");
+    private static string WithoutPassword(string text) => Password.Replace(text, "$1...");
 
-    [GeneratedRegex(@"((?:password|secret|jaas\.config)\s*[=:]).+", RegexOptions.IgnoreCase | RegexOptions.Singleline | RegexOptions.CultureInvariant)]
-    private static partial Regex Password();
+    private static Regex Password => field ??= new(
+        @"((?:password|secret|jaas\.config)\s*[=:]).+",
+        RegexOptions.IgnoreCase | RegexOptions.Singleline | RegexOptions.CultureInvariant);
 
     // A part that an alias repeats would report the same mistake at the same place each time it is read.
     private sealed class SameText : IEqualityComparer<Problem>

@@ -9,7 +9,7 @@ namespace KafkaChaos.Scenarios;
 /// <param name="owned">From <see cref="OwnedSettings"/>.</param>
 /// <param name="counted">Settings that deadlines and bounds are derived from: whole numbers above 0.</param>
 /// <param name="flags">Settings that predictions are derived from: true or false.</param>
-internal sealed partial class SettingsReader(string file, IReadOnlyDictionary<string, string> owned, IReadOnlyList<string> counted, IReadOnlyList<string> flags)
+internal sealed class SettingsReader(string file, IReadOnlyDictionary<string, string> owned, IReadOnlyList<string> counted, IReadOnlyList<string> flags)
     : Reader<IReadOnlyDictionary<string, string>>
 {
     private static readonly string[] TrueOrFalse = ["true", "false"];
@@ -19,7 +19,7 @@ internal sealed partial class SettingsReader(string file, IReadOnlyDictionary<st
     internal override JsonObject Schema(Definitions definitions)
     {
         var names = owned.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one => (Name: one.Key, Refusal: Shape.Refused($"The harness sets this itself: {one.Value}."))).ToList();
-        var shape = Shape.Map(SettingName().ToString(), Shape.AnyLine());
+        var shape = Shape.Map(SettingName.ToString(), Shape.AnyLine());
         shape.Insert(1, "properties", new JsonObject(
         [
             .. counted.Select(name => KeyValuePair.Create(name, (JsonNode?)Shape.WholeInQuotesOrNot())),
@@ -56,7 +56,7 @@ internal sealed partial class SettingsReader(string file, IReadOnlyDictionary<st
 
                 reading.Problems.Error(name.At, path, $"the harness sets this itself: {reason}; leave it out", (value as YamlScalar)?.Value);
             }
-            else if (!SettingName().IsMatch(name.Value))
+            else if (!SettingName.IsMatch(name.Value))
             {
                 reading.Problems.Error(name.At, path, "a setting's name has letters, digits, ., _ and - only", name.Value);
             }
@@ -89,6 +89,5 @@ internal sealed partial class SettingsReader(string file, IReadOnlyDictionary<st
 
     private static bool IsCount(string text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number > 0;
 
-    [GeneratedRegex(@"^[A-Za-z0-9._-]{1,200}\z", RegexOptions.CultureInvariant)]
-    internal static partial Regex SettingName();
+    internal static Regex SettingName => field ??= new(@"^[A-Za-z0-9._-]{1,200}\z", RegexOptions.CultureInvariant);
 }

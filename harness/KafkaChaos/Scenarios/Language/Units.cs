@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Quantities as scenarios write them: always with a unit, never rounded, never clamped.</summary>
-internal static partial class Units
+internal static class Units
 {
     private const decimal Mebibyte = 1_048_576;
 
@@ -131,7 +131,7 @@ internal static partial class Units
         refusal = "";
         var canonical = text == "0" || (text.Length > 0 && text[0] != '0');
         var right = int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out value) && canonical && value >= least && value <= most;
-        if (!right && Grouped().IsMatch(text))
+        if (!right && Grouped.IsMatch(text))
         {
             refusal = $"write {string.Concat(text.Where(char.IsAsciiDigit))}, without {Separator(text)}";
         }
@@ -149,8 +149,7 @@ internal static partial class Units
     };
 
     // Thousands as people part them.
-    [GeneratedRegex(@"^[0-9]{1,3}([,._'\u2019 \u00A0\u202F][0-9]{3})+\z")]
-    private static partial Regex Grouped();
+    private static Regex Grouped => field ??= new(@"^[0-9]{1,3}([,._'\u2019 \u00A0\u202F][0-9]{3})+\z");
 
     // The number is decimal, so that 0.1s is exactly 100 ms on every machine.
     internal static bool Quantity(string text, (string Unit, decimal Factor)[] units, out decimal amount, out string refusal)

@@ -5,7 +5,7 @@ namespace KafkaChaos.Scenarios;
 /// <summary>The entries of one YAML map while it is read: refuses repeated keys and does merges (<c>&lt;&lt;</c>).</summary>
 /// <param name="problems">Gets what is wrong.</param>
 /// <param name="isForeign">Whether another program reads the file, for which the last of several equal keys holds.</param>
-internal sealed partial class YamlEntries(Problems problems, bool isForeign)
+internal sealed class YamlEntries(Problems problems, bool isForeign)
 {
     private const string MergeKey = "<<";
 
@@ -17,8 +17,8 @@ internal sealed partial class YamlEntries(Problems problems, bool isForeign)
     /// <summary>Whether a key of braces is what follows the comma in a number such as 1,000 or 1,5s; that is reported.</summary>
     internal bool IsRestOfNumber(YamlNode key, YamlNode value)
     {
-        if (key is not YamlScalar { Plain: true } rest || value is not YamlScalar { IsNothing: true } || !(Thousands().IsMatch(rest.Value) || Decimals().IsMatch(rest.Value))
-            || inOrder.Count == 0 || inOrder[^1].Value is not YamlScalar { Plain: true } number || !Start().IsMatch(number.Value))
+        if (key is not YamlScalar { Plain: true } rest || value is not YamlScalar { IsNothing: true } || !(Thousands.IsMatch(rest.Value) || Decimals.IsMatch(rest.Value))
+            || inOrder.Count == 0 || inOrder[^1].Value is not YamlScalar { Plain: true } number || !Start.IsMatch(number.Value))
         {
             return false;
         }
@@ -85,7 +85,7 @@ internal sealed partial class YamlEntries(Problems problems, bool isForeign)
         }
 
         var given = number.Value + more;
-        var isDecimal = !Thousands().IsMatch(more[1..].Split(',')[0]);
+        var isDecimal = !Thousands.IsMatch(more[1..].Split(',')[0]);
         var meant = given.Replace(",", isDecimal ? "." : "", StringComparison.Ordinal);
         problems.Error(number.At, key, $"write {meant}, {(isDecimal ? "with a point" : "without a comma")}: in braces a comma ends the value", given);
         inOrder[^1] = own[key] = new YamlEntry(inOrder[^1].Key, number with { Value = meant });
@@ -107,13 +107,10 @@ internal sealed partial class YamlEntries(Problems problems, bool isForeign)
         }
     }
 
-    [GeneratedRegex(@"^[0-9]{3}([^0-9].*)?\z")]
-    private static partial Regex Thousands();
+    private static Regex Thousands => field ??= new(@"^[0-9]{3}([^0-9].*)?\z");
 
     // With a unit, for nothing is counted in parts.
-    [GeneratedRegex(@"^[0-9]{1,2}[A-Za-z%][A-Za-z/]*\z")]
-    private static partial Regex Decimals();
+    private static Regex Decimals => field ??= new(@"^[0-9]{1,2}[A-Za-z%][A-Za-z/]*\z");
 
-    [GeneratedRegex(@"^[0-9]{1,3}\z")]
-    private static partial Regex Start();
+    private static Regex Start => field ??= new(@"^[0-9]{1,3}\z");
 }

@@ -6,7 +6,7 @@ namespace KafkaChaos.Scenarios;
 /// <summary>
 /// Gives the ZooKeeper servers of a rehearsal the team's settings, logins and TLS, and names what they lack.
 /// </summary>
-internal sealed partial class RehearsedEnsemble
+internal sealed class RehearsedEnsemble
 {
     private readonly Topology _topology;
     private readonly ZooKeeperSoftware _software;
@@ -54,7 +54,7 @@ internal sealed partial class RehearsedEnsemble
     }
 
     /// <summary>Whether a run has its own: addresses, paths, credentials, and access for its clients.</summary>
-    private static bool IsReplaced(StatedSetting setting) => Replaced().IsMatch(ZooKeeperKeys.Bare(setting.Name))
+    private static bool IsReplaced(StatedSetting setting) => Replaced.IsMatch(ZooKeeperKeys.Bare(setting.Name))
         || ZooKeeperKeys.IsMember(setting.Name) || ZooKeeperKeys.IsCredential(setting.Name)
         || ZooKeeperKeys.IsOfLogs(setting.Name) || RunLimits.LimitsConnections(setting.Name, setting.Value ?? "");
 
@@ -63,7 +63,7 @@ internal sealed partial class RehearsedEnsemble
         var theirs = _stated.All.Where(setting => !IsReplaced(setting)).ToList();
         var kept = theirs.FindAll(setting => Lacked(setting) is null);
         var ofBrokers = _ofKafka.OfBrokers.Where(
-            setting => setting.Value is not null && OfConnection().IsMatch(setting.Name)).ToList();
+            setting => setting.Value is not null && OfConnection.IsMatch(setting.Name)).ToList();
         var suites = kept.Concat(ofBrokers).Where(setting => setting.Name.EndsWith("suites", StringComparison.Ordinal));
         var servers = _topology.Ensemble.Select((node, index) => (node.Name, SettingsOf(index, kept)));
         var ensemble = new EnsembleSetup(servers.ToDictionary())
@@ -152,7 +152,7 @@ internal sealed partial class RehearsedEnsemble
             "ssl.authProvider" => setting.Value != "x509",
             _ => false,
         };
-        return setting.Value is null || Unusable().IsMatch($"{key}={setting.Value}")
+        return setting.Value is null || Unusable.IsMatch($"{key}={setting.Value}")
             || (lacksCode && _software.TeamImage is not { HasEveryRelease: true })
             ? $"ZooKeeper's {setting.Name}"
             : null;
@@ -193,18 +193,16 @@ internal sealed partial class RehearsedEnsemble
         }
     }
 
-    [GeneratedRegex(
+    private static Regex Replaced => field ??= new(
         @"^((secureC|c)lientPort(Address)?|admin\.serverAddress|metricsProvider\.httpHost|peerType|version"
-        + @"|data(Log)?Dir|dynamicConfigFile|ssl\.(quorum\.)?(key|trust)Store\.type|4lw\.commands\.whitelist)\z")]
-    private static partial Regex Replaced();
+        + @"|data(Log)?Dir|dynamicConfigFile|ssl\.(quorum\.)?(key|trust)Store\.type|4lw\.commands\.whitelist)\z");
 
     // These lock our own clients out, or need the team's files and services.
-    [GeneratedRegex(
+    private static Regex Unusable => field ??= new(
         @"^((sessionRequireClientSASLAuth|enforce\.auth\.enabled|ssl\.(quorum\.)?(crl|ocsp))=true|(oraclePath|kinit)=.*"
         + @"|DigestAuthenticationProvider\.(enabled=false|digestAlg=(?!SHA1).*)|(db|datadir)\.autocreate=false)\z",
-        RegexOptions.IgnoreCase)]
-    private static partial Regex Unusable();
+        RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"^zookeeper\.(set\.acl|clientCnxnSocket|ssl\.(?!keystore|truststore|crl|ocsp))")]
-    private static partial Regex OfConnection();
+    private static Regex OfConnection => field ??= new(
+        @"^zookeeper\.(set\.acl|clientCnxnSocket|ssl\.(?!keystore|truststore|crl|ocsp))");
 }

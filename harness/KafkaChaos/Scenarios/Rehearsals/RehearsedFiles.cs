@@ -6,7 +6,7 @@ namespace KafkaChaos.Scenarios;
 /// <summary>The files with which Kafka's nodes begin an upgrade's runbook: the team's, less what can't run here.</summary>
 /// <param name="topology">As the team has written it.</param>
 /// <param name="mayRun">Whether the nodes have a setting's code, and it stays within the run.</param>
-internal sealed partial class RehearsedFiles(Topology topology, Func<StatedSetting, bool> mayRun)
+internal sealed class RehearsedFiles(Topology topology, Func<StatedSetting, bool> mayRun)
 {
     private readonly StatedFiles _files = new(topology);
 
@@ -66,7 +66,7 @@ internal sealed partial class RehearsedFiles(Topology topology, Func<StatedSetti
 
     // The headline has words of its own for plug-ins, remote storage and logins. Users' names are credentials.
     private static bool IsNamedElsewhere(StatedSetting line) => line.PlugIns.Any() || line is { TakesClass: true, Value: null }
-        || line.Name == MigrationSettings.SuperUsers || OfMissingFeatures().IsMatch(line.BaseName);
+        || line.Name == MigrationSettings.SuperUsers || OfMissingFeatures.IsMatch(line.BaseName);
 
     // A chart or a playbook writes these lines, so its own files lack them.
     private void AddIdentity(Dictionary<string, string> file, Node node)
@@ -90,7 +90,7 @@ internal sealed partial class RehearsedFiles(Topology topology, Func<StatedSetti
 
     private bool IsKept(StatedSetting line) => line.Value is { } value && mayRun(line)
         && !RunLimits.LimitsConnections(line.BaseName, value) && !RunLimits.LimitsThroughput(line.Name)
-        && (!RunLimits.IsOfLogins(line.BaseName) || WorksWithOurCredentials().IsMatch(line.BaseName));
+        && (!RunLimits.IsOfLogins(line.BaseName) || WorksWithOurCredentials.IsMatch(line.BaseName));
 
     // With fewer than three brokers, Kafka's defaults leave our clients without the internal topics.
     private Dictionary<string, string> FewerReplicas()
@@ -101,10 +101,8 @@ internal sealed partial class RehearsedFiles(Topology topology, Func<StatedSetti
             .ToDictionary(known => known.Name, known => ours[known.Name]);
     }
 
-    [GeneratedRegex(
-        @"^(sasl\.(enabled\.)?mechanism|ssl\.(client\.auth|endpoint\.)|super\.users|zookeeper\.(?!ssl\.(crl|ocsp)))")]
-    private static partial Regex WorksWithOurCredentials();
+    private static Regex WorksWithOurCredentials => field ??= new(
+        @"^(sasl\.(enabled\.)?mechanism|ssl\.(client\.auth|endpoint\.)|super\.users|zookeeper\.(?!ssl\.(crl|ocsp)))");
 
-    [GeneratedRegex(@"^(remote\.|rsm\.|rlmm\.|sasl\.(kerberos|oauthbearer)\.)")]
-    private static partial Regex OfMissingFeatures();
+    private static Regex OfMissingFeatures => field ??= new(@"^(remote\.|rsm\.|rlmm\.|sasl\.(kerberos|oauthbearer)\.)");
 }

@@ -7,7 +7,7 @@ namespace KafkaChaos.Scenarios;
 /// <param name="Bootstrap">Some of its brokers.</param>
 /// <param name="ZooKeeper">Some of its ensemble; empty where nobody may ask it.</param>
 /// <param name="Client">Encryption and login, as written: values may name variables.</param>
-internal sealed partial record ClusterPlace(IReadOnlyList<string> Bootstrap, IReadOnlyList<string> ZooKeeper, IReadOnlyDictionary<string, string> Client)
+internal sealed record ClusterPlace(IReadOnlyList<string> Bootstrap, IReadOnlyList<string> ZooKeeper, IReadOnlyDictionary<string, string> Client)
 {
     private const string FileName = ".location";
 
@@ -35,7 +35,7 @@ internal sealed partial record ClusterPlace(IReadOnlyList<string> Bootstrap, IRe
     /// <exception cref="Runs.ScenarioException">A variable is missing.</exception>
     public ClusterAccess Access(string path, Func<string, string?> variable)
     {
-        var missing = Client.Values.SelectMany(value => Variable().Matches(value)).Select(match => match.Groups[1].Value).Distinct().Where(name => variable(name) is null).ToList();
+        var missing = Client.Values.SelectMany(value => Variable.Matches(value)).Select(match => match.Groups[1].Value).Distinct().Where(name => variable(name) is null).ToList();
         return missing.Count > 0
             ? throw new Runs.ScenarioException([.. missing.Select(name => new Problem(path, 0, 0, "cluster.client", $"the environment has no variable {name}; set it before you start", null, []))])
             : new ClusterAccess(string.Join(',', Bootstrap))
@@ -44,7 +44,7 @@ internal sealed partial record ClusterPlace(IReadOnlyList<string> Bootstrap, IRe
                 Security = Client.ToDictionary(one => one.Key, one => Filled(one.Value) is var value && one.Key.EndsWith(FileName, StringComparison.Ordinal) ? Path.Combine(Path.GetDirectoryName(Path.GetFullPath(path))!, value) : value),
             };
 
-        string Filled(string value) => Variable().Replace(value, match => variable(match.Groups[1].Value)!);
+        string Filled(string value) => Variable.Replace(value, match => variable(match.Groups[1].Value)!);
     }
 
     /// <summary>Where a node listens as a ZooKeeper; null where it is a broker.</summary>
@@ -56,8 +56,7 @@ internal sealed partial record ClusterPlace(IReadOnlyList<string> Bootstrap, IRe
         return node.ZooKeeper ?? addresses.FirstOrDefault(address => node.IsAt(address[..address.LastIndexOf(':')]));
     }
 
-    [GeneratedRegex(@"\$\{([A-Za-z_][A-Za-z0-9_]*)\}", RegexOptions.CultureInvariant)]
-    private static partial Regex Variable();
+    private static Regex Variable => field ??= new(@"\$\{([A-Za-z_][A-Za-z0-9_]*)\}", RegexOptions.CultureInvariant);
 }
 
 /// <summary>A node that may be broken.</summary>

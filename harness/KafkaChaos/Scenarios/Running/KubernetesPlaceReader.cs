@@ -4,11 +4,11 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Reads where the pods of a running cluster are.</summary>
-internal sealed partial class KubernetesPlaceReader : SectionReader<KubernetesPlace>
+internal sealed class KubernetesPlaceReader : SectionReader<KubernetesPlace>
 {
-    private static readonly Field<string> Namespace = new("namespace", Words.Matching("the name of a namespace", NamespacePattern()), "The namespace of the pods.", Required: true);
-    private static readonly Field<string> Context = new("context", Words.Matching("a context of your kubeconfig", ContextPattern()), "The context of your kubeconfig. Left out, its current one.");
-    private static readonly Field<string> Selector = new("selector", Words.Matching("labels such as strimzi.io/name=my-cluster-kafka", SelectorPattern()), "Labels that the pods have, as for kubectl get pods -l. Without nodes, all brokers among these pods may be broken.");
+    private static readonly Field<string> Namespace = new("namespace", Words.Matching("the name of a namespace", NamespacePattern), "The namespace of the pods.", Required: true);
+    private static readonly Field<string> Context = new("context", Words.Matching("a context of your kubeconfig", ContextPattern), "The context of your kubeconfig. Left out, its current one.");
+    private static readonly Field<string> Selector = new("selector", Words.Matching("labels such as strimzi.io/name=my-cluster-kafka", SelectorPattern), "Labels that the pods have, as for kubectl get pods -l. Without nodes, all brokers among these pods may be broken.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Namespace, Context, Selector];
 
@@ -20,12 +20,11 @@ internal sealed partial class KubernetesPlaceReader : SectionReader<KubernetesPl
         return name is null ? null : new KubernetesPlace(name.Value, context?.Value, selector?.Value);
     }
 
-    [GeneratedRegex(@"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\z", RegexOptions.CultureInvariant)]
-    private static partial Regex NamespacePattern();
+    private static Regex NamespacePattern => field ??= new(
+        @"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\z", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^[^\s-]\S*\z", RegexOptions.CultureInvariant)]
-    private static partial Regex ContextPattern();
+    private static Regex ContextPattern => field ??= new(@"^[^\s-]\S*\z", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^[A-Za-z0-9!][A-Za-z0-9 ._/=!,()-]*\z", RegexOptions.CultureInvariant)]
-    private static partial Regex SelectorPattern();
+    private static Regex SelectorPattern => field ??= new(
+        @"^[A-Za-z0-9!][A-Za-z0-9 ._/=!,()-]*\z", RegexOptions.CultureInvariant);
 }

@@ -5,11 +5,11 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Reads a client's settings for encryption and login. No problem shows a value, which may be a password.</summary>
-internal sealed partial class SecurityReader : Reader<IReadOnlyDictionary<string, string>>
+internal sealed class SecurityReader : Reader<IReadOnlyDictionary<string, string>>
 {
     internal override string Expected => "a map of settings for encryption and login, such as security.protocol";
 
-    internal override JsonObject Schema(Definitions definitions) => Shape.Map(Security().ToString(), Shape.AnyValue());
+    internal override JsonObject Schema(Definitions definitions) => Shape.Map(Security.ToString(), Shape.AnyValue());
 
     internal override Placed<IReadOnlyDictionary<string, string>>? Read(YamlNode node, string key, Reading reading)
     {
@@ -23,13 +23,13 @@ internal sealed partial class SecurityReader : Reader<IReadOnlyDictionary<string
         foreach (var (name, value) in map.Entries)
         {
             var path = $"{key}.{name.Value}";
-            var isMalformed = value is YamlScalar { IsNothing: true } || !Name().IsMatch(name.Value);
+            var isMalformed = value is YamlScalar { IsNothing: true } || !Name.IsMatch(name.Value);
             if (isMalformed && KnownSettings.Producer.Find(name.Value) is null)
             {
                 // It may be NAME=VALUE, or what follows a comma in a password.
                 reading.Problems.Error(name.At, key, "expected NAME: VALUE, with a space after the colon; put a value with a comma in quotes");
             }
-            else if (!Security().IsMatch(name.Value))
+            else if (!Security.IsMatch(name.Value))
             {
                 reading.Problems.Error(name.At, path, "only settings for encryption and login belong here: security.protocol, and those that begin with sasl. or ssl.", name.Value);
             }
@@ -55,9 +55,8 @@ internal sealed partial class SecurityReader : Reader<IReadOnlyDictionary<string
         return new Placed<IReadOnlyDictionary<string, string>>(settings, node);
     }
 
-    [GeneratedRegex(@"^[A-Za-z0-9._-]+\z", RegexOptions.CultureInvariant)]
-    private static partial Regex Name();
+    private static Regex Name => field ??= new(@"^[A-Za-z0-9._-]+\z", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^(security\.protocol$|enable\.(ssl|sasl)\.|sasl\.|ssl\.)", RegexOptions.CultureInvariant)]
-    private static partial Regex Security();
+    private static Regex Security => field ??= new(
+        @"^(security\.protocol$|enable\.(ssl|sasl)\.|sasl\.|ssl\.)", RegexOptions.CultureInvariant);
 }

@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Reads the <c>input:</c> of a service.</summary>
-internal sealed partial class ServiceFeedReader : SectionReader<ServiceFeed>
+internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
 {
     private const int MaxRate = 2000;
 
@@ -14,7 +14,7 @@ internal sealed partial class ServiceFeedReader : SectionReader<ServiceFeed>
     private static readonly Field<string> Topic = new("topic", Words.TopicName, "The topic that the service reads.");
 
     private static readonly Field<string> Url = new(
-        "url", Words.Matching("a URL such as http://billing:8080/orders", UrlPattern()), "Where it takes HTTP requests.");
+        "url", Words.Matching("a URL such as http://billing:8080/orders", UrlPattern), "Where it takes HTTP requests.");
 
     private static readonly Field<string> Method = new(
         "method",
@@ -30,12 +30,12 @@ internal sealed partial class ServiceFeedReader : SectionReader<ServiceFeed>
     private static readonly Field<IReadOnlyList<Named<string>>> Headers = new(
         "headers",
         new NamedReader<string>(
-            "values", Words.Matching("a header's name", HeaderPattern()), Words.Matching("one line of ASCII", LinePattern())),
+            "values", Words.Matching("a header's name", HeaderPattern), Words.Matching("one line of ASCII", LinePattern)),
         "Of each record or request. ${NAME} takes a value from KafkaChaos's environment.");
 
     private static readonly Field<string> Sample = new(
         "sample",
-        Words.Matching($"a marker of at least {InputIds.Length} ASCII characters, such as KAFKACHAOS-ID", MarkerPattern()),
+        Words.Matching($"a marker of at least {InputIds.Length} ASCII characters, such as KAFKACHAOS-ID", MarkerPattern),
         "A text in one record that your own code writes to the topic. That record is the template, in any format.");
 
     private static readonly Field<double> Rate =
@@ -99,15 +99,11 @@ internal sealed partial class ServiceFeedReader : SectionReader<ServiceFeed>
         }
     }
 
-    [GeneratedRegex(@"^http://[A-Za-z0-9._-]+(:[0-9]{1,5})?(/\S*)?\z")]
-    private static partial Regex UrlPattern();
+    private static Regex UrlPattern => field ??= new(@"^http://[A-Za-z0-9._-]+(:[0-9]{1,5})?(/\S*)?\z");
 
-    [GeneratedRegex(@"^[A-Za-z0-9._-]+\z")]
-    private static partial Regex HeaderPattern();
+    private static Regex HeaderPattern => field ??= new(@"^[A-Za-z0-9._-]+\z");
 
-    [GeneratedRegex(@"^[ -~]+\z")]
-    private static partial Regex LinePattern();
+    private static Regex LinePattern => field ??= new(@"^[ -~]+\z");
 
-    [GeneratedRegex(@"^[ -~]{12,}\z")]
-    private static partial Regex MarkerPattern();
+    private static Regex MarkerPattern => field ??= new(@"^[ -~]{12,}\z");
 }

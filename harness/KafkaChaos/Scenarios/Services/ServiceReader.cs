@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Reads <c>service:</c>.</summary>
-internal sealed partial class ServiceReader : SectionReader<TeamService>
+internal sealed class ServiceReader : SectionReader<TeamService>
 {
     public const string Key = "service";
     public const string ComposeKey = "compose";
@@ -18,7 +18,7 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
     private const int MaxInstances = 12;
 
     private static readonly Reader<string> ServiceName =
-        Words.Matching("the name of a service, such as billing", NamePattern());
+        Words.Matching("the name of a service, such as billing", NamePattern);
 
     private static readonly Field<string> Name =
         new("name", ServiceName, "As its Compose file and steps call it.", Required: true);
@@ -51,13 +51,13 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
 
     private static readonly Field<IReadOnlyList<Named<string>>> Variables = new(
         "env",
-        new NamedReader<string>("values", Words.Matching("a name such as BROKERS", VariablePattern()), Words.Text("a value")),
+        new NamedReader<string>("values", Words.Matching("a name such as BROKERS", VariablePattern), Words.Text("a value")),
         "Environment variables on top of its own. ${NAME} takes a value from KafkaChaos's environment.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Brokers = new(
         "brokers",
         new NamesReader(
-            "an address or a list of addresses", Words.Matching("a name and port such as kafka:9092", AddressPattern())),
+            "an address or a list of addresses", Words.Matching("a name and port such as kafka:9092", AddressPattern)),
         "Where it expects Kafka, if neither its Compose file nor its environment shows that.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Zone = new(
@@ -74,7 +74,7 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Output = new(
         "output",
-        new NamesReader("a topic or a list of topics", Words.Matching($"{Words.TopicName.Expected}, or log:NAME", OutputPattern())),
+        new NamesReader("a topic or a list of topics", Words.Matching($"{Words.TopicName.Expected}, or log:NAME", OutputPattern)),
         "Its output topics, with dead letters. log:NAME is the log of a service; by default, its own log counts.");
 
     private static readonly Field<string> OutputCommand = new(
@@ -107,7 +107,7 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
     internal override IReadOnlyList<IReadOnlyList<Field>> Ways { get; } = [[Compose], [Image], [HostCommand]];
 
     /// <summary>Whether the text can be the name of a service.</summary>
-    internal static bool IsName(string text) => NamePattern().IsMatch(text);
+    internal static bool IsName(string text) => NamePattern.IsMatch(text);
 
     internal static Dictionary<string, string> Map(Placed<IReadOnlyList<Named<string>>>? entries) => (entries?.Value ?? [])
         .Where(entry => entry.Value is not null)
@@ -247,15 +247,12 @@ internal sealed partial class ServiceReader : SectionReader<TeamService>
         }
     }
 
-    [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9._-]{0,49}\z")]
-    private static partial Regex NamePattern();
+    private static Regex NamePattern => field ??= new(@"^[A-Za-z0-9][A-Za-z0-9._-]{0,49}\z");
 
-    [GeneratedRegex(@"^((?!\.{1,2}\z)(?!__)[A-Za-z0-9._-]{1,249}|log:[A-Za-z0-9][A-Za-z0-9._-]{0,49})\z")]
-    private static partial Regex OutputPattern();
+    private static Regex OutputPattern => field ??= new(
+        @"^((?!\.{1,2}\z)(?!__)[A-Za-z0-9._-]{1,249}|log:[A-Za-z0-9][A-Za-z0-9._-]{0,49})\z");
 
-    [GeneratedRegex(@"^[A-Za-z_][A-Za-z0-9_.:-]*\z")]
-    private static partial Regex VariablePattern();
+    private static Regex VariablePattern => field ??= new(@"^[A-Za-z_][A-Za-z0-9_.:-]*\z");
 
-    [GeneratedRegex(@"^[A-Za-z][A-Za-z0-9._-]*:[1-9][0-9]{0,4}\z")]
-    private static partial Regex AddressPattern();
+    private static Regex AddressPattern => field ??= new(@"^[A-Za-z][A-Za-z0-9._-]*:[1-9][0-9]{0,4}\z");
 }

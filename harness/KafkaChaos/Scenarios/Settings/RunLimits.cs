@@ -5,7 +5,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Which of a team's settings a run can't have, although Kafka would take them.</summary>
-internal static partial class RunLimits
+internal static class RunLimits
 {
     private const int MostNamed = 5;
 
@@ -31,10 +31,10 @@ internal static partial class RunLimits
     public static bool LimitsThroughput(string name) => name is "quota.producer.default" or "quota.consumer.default";
 
     /// <summary>Whether it would make a node read or write production's files, secrets or buckets.</summary>
-    public static bool ReachesOut(string name) => OfOutside().IsMatch(name);
+    public static bool ReachesOut(string name) => OfOutside.IsMatch(name);
 
     /// <summary>Whether it depends on the team's keys, users or listeners, in whose place a run has its own.</summary>
-    public static bool IsOfLogins(string name) => OfLogins().IsMatch(name);
+    public static bool IsOfLogins(string name) => OfLogins.IsMatch(name);
 
     /// <summary>Whether it says who or where a node is.</summary>
     public static bool IsOfPlace(StatedSetting setting) => setting.Topic is null
@@ -91,19 +91,18 @@ internal static partial class RunLimits
     }
 
     private static bool IsReplaced(string name, ClusterSecurity? security) =>
-        security is not null && ClusterSecurityReader.Owned().IsMatch(name);
+        security is not null && ClusterSecurityReader.Owned.IsMatch(name);
 
     // A negative number is no limit.
     private static bool IsBelow(Dictionary<string, long> least, string name, string value) =>
         long.TryParse(value, NumberStyles.Integer, CultureInfo.InvariantCulture, out var number)
         && number >= 0 && number < least.GetValueOrDefault(name);
 
-    [GeneratedRegex(@"^(config\.providers|remote\.|rsm\.|rlmm\.|(log\.)?local\.retention\.)")]
-    private static partial Regex OfOutside();
+    private static Regex OfOutside => field ??= new(
+        @"^(config\.providers|remote\.|rsm\.|rlmm\.|(log\.)?local\.retention\.)");
 
-    [GeneratedRegex(
+    private static Regex OfLogins => field ??= new(
         @"^(listener\.name\.|sasl\.|ssl\.(?!protocol|enabled\.protocols)|super\.users|max\.connections\.per\.ip\.overrides"
         + @"|zookeeper\.(ssl\.|set\.acl|clientCnxn))",
-        RegexOptions.IgnoreCase)]
-    private static partial Regex OfLogins();
+        RegexOptions.IgnoreCase);
 }

@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Reads <c>security:</c> of a topology: how the brokers of a run are reached.</summary>
-internal sealed partial class ClusterSecurityReader : SectionReader<ClusterSecurity>
+internal sealed class ClusterSecurityReader : SectionReader<ClusterSecurity>
 {
     private static readonly Field<string> Protocol = new(
         "protocol", Choice(ClusterSecurity.None, "SSL", "SASL_PLAINTEXT", "SASL_SSL"), "How clients and brokers connect to brokers. With SSL alone, they log in by certificate.", Required: true);
@@ -47,7 +47,7 @@ internal sealed partial class ClusterSecurityReader : SectionReader<ClusterSecur
     /// <summary>Refuses what would stand beside the same from <paramref name="field"/>.</summary>
     internal static void CheckSettings(Section section, Field field, KafkaSoftware? kafka, Places places)
     {
-        var own = (kafka?.Settings.Keys ?? []).Concat(places.Nodes.SelectMany(node => node.Settings.Keys)).Where(name => Owned().IsMatch(name)).Distinct().Order(StringComparer.Ordinal).ToList();
+        var own = (kafka?.Settings.Keys ?? []).Concat(places.Nodes.SelectMany(node => node.Settings.Keys)).Where(name => Owned.IsMatch(name)).Distinct().Order(StringComparer.Ordinal).ToList();
         if (own.Count > 0)
         {
             section.Error(field, $"it sets {string.Join(", ", own)} itself; leave {(own.Count == 1 ? "that" : "those")} out of the settings");
@@ -56,6 +56,7 @@ internal sealed partial class ClusterSecurityReader : SectionReader<ClusterSecur
 
     private static Reader<string> Choice(params string[] words) => Words.Choice([.. words.Select(word => (word, word))]);
 
-    [GeneratedRegex(@"^(listener\.name\.|authorizer\.class\.name$|super\.users$|allow\.everyone\.|principal\.builder\.|sasl\.(enabled|mechanism|jaas|server\.callback)|ssl\.(client\.auth|key|keystore|truststore|principal)\b)", RegexOptions.CultureInvariant)]
-    internal static partial Regex Owned();
+    internal static Regex Owned => field ??= new(
+        @"^(listener\.name\.|authorizer\.class\.name$|super\.users$|allow\.everyone\.|principal\.builder\.|sasl\.(enabled|mechanism|jaas|server\.callback)|ssl\.(client\.auth|key|keystore|truststore|principal)\b)",
+        RegexOptions.CultureInvariant);
 }

@@ -10,9 +10,9 @@ internal sealed record DeployedNode(int? Id, NodeAddress Address)
 }
 
 /// <summary>Reads and writes one node of <c>deployment:</c>.</summary>
-internal sealed partial class DeployedNodeReader : SectionReader<DeployedNode>
+internal sealed class DeployedNodeReader : SectionReader<DeployedNode>
 {
-    private static readonly Reader<string> HostName = Words.Matching("a host name or an IP address", HostPattern());
+    private static readonly Reader<string> HostName = Words.Matching("a host name or an IP address", HostPattern);
     private static readonly Reader<int> PortNumber = Units.Count(1, ushort.MaxValue);
     private static readonly Reader<long> Size = Units.Capacity(1, DeployedResources.MostMebibytes);
 
@@ -47,7 +47,7 @@ internal sealed partial class DeployedNodeReader : SectionReader<DeployedNode>
     internal override IReadOnlyList<Field> Fields { get; } =
         [Id, Host, Port, QuorumPort, ElectionPort, ClientHost, AdvertisedHost, Heap, Memory, Disk, LogLevel];
 
-    public static bool IsHost(string text) => HostPattern().IsMatch(text);
+    public static bool IsHost(string text) => HostPattern.IsMatch(text);
 
     public static IEnumerable<(string Key, string Value)> Write(DeployedNode node)
     {
@@ -86,6 +86,6 @@ internal sealed partial class DeployedNodeReader : SectionReader<DeployedNode>
     };
 
     // Neither a shell nor a tool can take it for anything else, such as an option or a second address.
-    [GeneratedRegex(@"^([A-Za-z0-9][A-Za-z0-9._-]*|([0-9A-Fa-f]*:){2,7}[0-9A-Fa-f]+)\z", RegexOptions.CultureInvariant)]
-    private static partial Regex HostPattern();
+    private static Regex HostPattern => field ??= new(
+        @"^([A-Za-z0-9][A-Za-z0-9._-]*|([0-9A-Fa-f]*:){2,7}[0-9A-Fa-f]+)\z", RegexOptions.CultureInvariant);
 }

@@ -4,13 +4,13 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Reads and writes <c>deployment:</c>. Reading gives the nodes their real ids and addresses.</summary>
-internal sealed partial class DeploymentReader : SectionReader<Deployment>
+internal sealed class DeploymentReader : SectionReader<Deployment>
 {
     public const string Key = "deployment";
 
     private static readonly Field<string> Chroot = new(
         "chroot",
-        Words.Matching("a path such as /kafka, or / for none", ChrootPattern()),
+        Words.Matching("a path such as /kafka, or / for none", ChrootPattern),
         "The path at the end of zookeeper.connect; / if there is none.");
 
     private static readonly Field<bool> Quorum = new(
@@ -38,7 +38,7 @@ internal sealed partial class DeploymentReader : SectionReader<Deployment>
 
     internal override IReadOnlyList<Field> Fields { get; } = [Chroot, Quorum, ClientPort, Login, Operator, Nodes];
 
-    public static bool IsChroot(string text) => ChrootPattern().IsMatch(text);
+    public static bool IsChroot(string text) => ChrootPattern.IsMatch(text);
 
     /// <returns>The key with all that is known; empty if nothing is.</returns>
     public static string Write(Deployment deployment, IEnumerable<(string Name, DeployedNode Facts)> nodes)
@@ -115,6 +115,5 @@ internal sealed partial class DeploymentReader : SectionReader<Deployment>
         nodes[index] = named with { ExistingId = id ?? named.ExistingId, Address = address, Resources = entry.Value.Value.Resources };
     }
 
-    [GeneratedRegex(@"^(/|(/[A-Za-z0-9._-]+)+)\z", RegexOptions.CultureInvariant)]
-    private static partial Regex ChrootPattern();
+    private static Regex ChrootPattern => field ??= new(@"^(/|(/[A-Za-z0-9._-]+)+)\z", RegexOptions.CultureInvariant);
 }

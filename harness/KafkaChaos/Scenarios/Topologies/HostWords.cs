@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Turns names of zones into words that host names can have: <c>eastus2_1</c> into <c>eastus2-1</c>, <c>Zürich</c> into <c>zurich</c>.</summary>
-internal static partial class HostWords
+internal static class HostWords
 {
     // A host name has 63 characters at most; a node's has its role before the zone, and behind it a number and "-sandbox".
     private const int Longest = 36;
@@ -35,7 +35,7 @@ internal static partial class HostWords
 
     private static string Plain(string name)
     {
-        if (HostWord().IsMatch(name))
+        if (HostWord.IsMatch(name))
         {
             return name;
         }
@@ -46,6 +46,5 @@ internal static partial class HostWords
         return word.Length == 0 ? "zone" : word[..Math.Min(word.Length, Longest)].TrimEnd('-');
     }
 
-    [GeneratedRegex(@"^[a-z][a-z0-9-]{0,19}\z", RegexOptions.CultureInvariant)]
-    private static partial Regex HostWord();
+    private static Regex HostWord => field ??= new(@"^[a-z][a-z0-9-]{0,19}\z", RegexOptions.CultureInvariant);
 }

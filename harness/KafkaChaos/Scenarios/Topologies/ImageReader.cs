@@ -8,13 +8,13 @@ namespace KafkaChaos.Scenarios;
 internal sealed record ImageChoice(ImageFlavour Flavour, TeamImage? Named = null);
 
 /// <summary>Reads <c>image:</c> as a word, as the name of an image, or as a map that also says what is where in it.</summary>
-internal sealed partial class ImageReader() : EitherReader<ImageChoice>(Flavour, Name, Described)
+internal sealed class ImageReader() : EitherReader<ImageChoice>(Flavour, Name, Described)
 {
     private static readonly Reader<ImageFlavour> Flavour = Words.Choice(
         ("official", ImageFlavour.Official), ("built", ImageFlavour.Built), ("confluent", ImageFlavour.Confluent));
 
     private static readonly Reader<string> Name = Words.Matching(
-        "an image with its tag or digest, such as registry.example.com/kafka:3.9.2", NamePattern());
+        "an image with its tag or digest, such as registry.example.com/kafka:3.9.2", NamePattern);
 
     private static readonly DescribedImage Described = new();
 
@@ -39,20 +39,16 @@ internal sealed partial class ImageReader() : EitherReader<ImageChoice>(Flavour,
     }
 
     // A registry, a path, and then a tag, a digest or both.
-    [GeneratedRegex(
+    private static Regex NamePattern => field ??= new(
         @"^([A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]{1,5})?/)?[a-z0-9][a-z0-9._/-]*"
         + @"(:([A-Za-z0-9_]|\{version\})([A-Za-z0-9._-]|\{version\})*(@sha256:[0-9a-f]{64})?|@sha256:[0-9a-f]{64})\z",
-        RegexOptions.CultureInvariant)]
-    private static partial Regex NamePattern();
+        RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^(/[A-Za-z0-9._+@-]+)*/java\z", RegexOptions.CultureInvariant)]
-    private static partial Regex JavaPattern();
+    private static Regex JavaPattern => field ??= new(@"^(/[A-Za-z0-9._+@-]+)*/java\z", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^(/[A-Za-z0-9._+@-]+)+/?\z", RegexOptions.CultureInvariant)]
-    private static partial Regex FolderPattern();
+    private static Regex FolderPattern => field ??= new(@"^(/[A-Za-z0-9._+@-]+)+/?\z", RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"^[A-Za-z_][A-Za-z0-9_]*\z", RegexOptions.CultureInvariant)]
-    private static partial Regex VariablePattern();
+    private static Regex VariablePattern => field ??= new(@"^[A-Za-z_][A-Za-z0-9_]*\z", RegexOptions.CultureInvariant);
 
     private sealed class DescribedImage : SectionReader<TeamImage>
     {
@@ -61,18 +57,18 @@ internal sealed partial class ImageReader() : EitherReader<ImageChoice>(Flavour,
 
         private readonly Field<string> _java = new(
             "java",
-            Words.Matching("a full path that ends in /java, such as /opt/jdk/bin/java", JavaPattern()),
+            Words.Matching("a full path that ends in /java, such as /opt/jdk/bin/java", JavaPattern),
             "The program java, if it is not found.");
 
         private readonly Field<IReadOnlyList<Placed<string>>> _jars = new(
             "jars",
-            new ListReader<string>("folders", Words.Matching("a folder such as /app/kafka/libs", FolderPattern())),
+            new ListReader<string>("folders", Words.Matching("a folder such as /app/kafka/libs", FolderPattern)),
             "The folders with the jars, if they are not found.");
 
         private readonly Field<IReadOnlyList<Named<string>>> _environment = new(
             "env",
             new NamedReader<string>(
-                "values", Words.Matching("a name such as JAVA_TOOL_OPTIONS", VariablePattern()), Words.Text("a value")),
+                "values", Words.Matching("a name such as JAVA_TOOL_OPTIONS", VariablePattern), Words.Text("a value")),
             "Environment variables for its containers.");
 
         internal override IReadOnlyList<Field> Fields => [_name, _java, _jars, _environment];

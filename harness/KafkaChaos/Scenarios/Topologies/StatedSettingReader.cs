@@ -4,28 +4,28 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Reads and writes one entry of <c>original-settings:</c>.</summary>
-internal sealed partial class StatedSettingReader : SectionReader<StatedSetting>
+internal sealed class StatedSettingReader : SectionReader<StatedSetting>
 {
     private static readonly Field<string> Name = new(
-        "name", Words.Matching("a setting's name", SettingsReader.SettingName()), "Its name.", Required: true);
+        "name", Words.Matching("a setting's name", SettingsReader.SettingName), "Its name.", Required: true);
 
     private static readonly Field<string> Value = new(
         "value",
-        Words.Matching("one line of printable ASCII", ValuePattern()),
+        Words.Matching("one line of printable ASCII", ValuePattern),
         "Its value. An import leaves out what may be a secret, and expressions.");
 
     private static readonly Field<string> Place = new("at", Words.Text("a file and a line"), "Where your files have it.");
 
     private static readonly Field<string> Dynamic = new(
         "dynamic",
-        Words.Matching("a broker's id, or default", EntityPattern()),
+        Words.Matching("a broker's id, or default", EntityPattern),
         "If brokers got it from kafka-configs: the broker's id, or default for all.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Name, Value, Dynamic, Place];
 
-    public static bool IsName(string text) => SettingsReader.SettingName().IsMatch(text);
+    public static bool IsName(string text) => SettingsReader.SettingName.IsMatch(text);
 
-    public static bool IsValue(string text) => ValuePattern().IsMatch(text);
+    public static bool IsValue(string text) => ValuePattern.IsMatch(text);
 
     public static string Write(StatedSetting setting)
     {
@@ -43,9 +43,7 @@ internal sealed partial class StatedSettingReader : SectionReader<StatedSetting>
         return name is null ? null : new(name.Value, value?.Value.Trim(), place?.Value) { DynamicFor = broker };
     }
 
-    [GeneratedRegex(@"^([0-9]+|default|ID)\z")]
-    private static partial Regex EntityPattern();
+    private static Regex EntityPattern => field ??= new(@"^([0-9]+|default|ID)\z");
 
-    [GeneratedRegex(@"^[ -~]*\z")]
-    private static partial Regex ValuePattern();
+    private static Regex ValuePattern => field ??= new(@"^[ -~]*\z");
 }

@@ -24,19 +24,19 @@ internal enum AlertSubject
 internal sealed record SilentAlert(EvaluatedRule Rule, AlertSubject Subject, TimeSpan Lasted);
 
 /// <summary>Finds alerts that should have fired: those whose metric shows something that was there for long enough.</summary>
-internal static partial class AlertTruths
+internal static class AlertTruths
 {
     // Two scrapes, two evaluations, and a broker that reports a change a moment later than the cluster's metadata.
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(10);
 
     private static readonly (Regex Metric, AlertSubject Subject)[] Subjects =
     [
-        (OfflinePartitions(), AlertSubject.OfflinePartition),
-        (UnderMinIsr(), AlertSubject.BelowMinIsr),
-        (UnderReplicated(), AlertSubject.ReplicaOutOfSync),
-        (ActiveController(), AlertSubject.NoController),
-        (ZooKeeperQuorum(), AlertSubject.NoZooKeeperQuorum),
-        (RaftQuorum(), AlertSubject.NoRaftQuorum),
+        (OfflinePartitions, AlertSubject.OfflinePartition),
+        (UnderMinIsr, AlertSubject.BelowMinIsr),
+        (UnderReplicated, AlertSubject.ReplicaOutOfSync),
+        (ActiveController, AlertSubject.NoController),
+        (ZooKeeperQuorum, AlertSubject.NoZooKeeperQuorum),
+        (RaftQuorum, AlertSubject.NoRaftQuorum),
     ];
 
     /// <param name="trial">What really happened.</param>
@@ -67,7 +67,7 @@ internal static partial class AlertTruths
     private static SilentAlert? NeverRaised(Trial trial, EvaluatedRule rule, Span window)
     {
         var (metric, subject) = Array.Find(Subjects, known => known.Metric.IsMatch(rule.Expression));
-        if (metric is null || Threshold().IsMatch(rule.Expression))
+        if (metric is null || Threshold.IsMatch(rule.Expression))
         {
             return null;
         }
@@ -130,25 +130,19 @@ internal static partial class AlertTruths
     }
 
     // A rule that waits for many partitions says nothing of a single one.
-    [GeneratedRegex(@"[<>=]\s*(?!0*[01](?:\.0*)?(?![\d.e]))\d")]
-    private static partial Regex Threshold();
+    private static Regex Threshold => field ??= new(@"[<>=]\s*(?!0*[01](?:\.0*)?(?![\d.e]))\d");
 
-    [GeneratedRegex("offline_?partitions?_?count", RegexOptions.IgnoreCase)]
-    private static partial Regex OfflinePartitions();
+    private static Regex OfflinePartitions => field ??= new("offline_?partitions?_?count", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex("under_?min_?isr", RegexOptions.IgnoreCase)]
-    private static partial Regex UnderMinIsr();
+    private static Regex UnderMinIsr => field ??= new("under_?min_?isr", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex("under_?replicated", RegexOptions.IgnoreCase)]
-    private static partial Regex UnderReplicated();
+    private static Regex UnderReplicated => field ??= new("under_?replicated", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex("active_?controller", RegexOptions.IgnoreCase)]
-    private static partial Regex ActiveController();
+    private static Regex ActiveController => field ??= new("active_?controller", RegexOptions.IgnoreCase);
 
     // Where there is no quorum, its size is not reported.
-    [GeneratedRegex(@"(?:absent|unless).*\bquorum_size\b|sessionexpirelistener_sessionstate", RegexOptions.IgnoreCase)]
-    private static partial Regex ZooKeeperQuorum();
+    private static Regex ZooKeeperQuorum => field ??= new(
+        @"(?:absent|unless).*\bquorum_size\b|sessionexpirelistener_sessionstate", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex("raft_?metrics_current_leader", RegexOptions.IgnoreCase)]
-    private static partial Regex RaftQuorum();
+    private static Regex RaftQuorum => field ??= new("raft_?metrics_current_leader", RegexOptions.IgnoreCase);
 }

@@ -8,7 +8,7 @@ using static KafkaChaos.Model.Plurals;
 namespace KafkaChaos.Checking;
 
 /// <summary>Collects the figures and the evidence of a <c>quorum</c> finding.</summary>
-internal sealed partial class QuorumEvidence
+internal sealed class QuorumEvidence
 {
     private readonly Trial _trial;
     private readonly Timeline _timeline;
@@ -90,7 +90,7 @@ internal sealed partial class QuorumEvidence
             .Where(line => line.Sign is LogSign.ElectionWon or LogSign.LeaderServes)
             .ToList();
         Evidence.AddRange(lines.Select(line => new Evidence(line.At, $"log of {node}", line.Text) { On = [line] }));
-        if (lines.Select(line => ElectionTook().Match(line.Text)).FirstOrDefault(match => match.Success) is { } took)
+        if (lines.Select(line => ElectionTook.Match(line.Text)).FirstOrDefault(match => match.Success) is { } took)
         {
             var milliseconds = double.Parse(took.Groups[1].Value, CultureInfo.InvariantCulture);
             Figures.Add(new("election by ZooKeeper's log", milliseconds, "ms"));
@@ -107,6 +107,5 @@ internal sealed partial class QuorumEvidence
 
     private static string Describe(QuorumWrite write) => $"write {write.Sequence}, begun at {Seconds(write.Invoked)}";
 
-    [GeneratedRegex(@"ELECTION TOOK - (\d+)( MS| \(|\s*$)", RegexOptions.IgnoreCase)]
-    private static partial Regex ElectionTook();
+    private static Regex ElectionTook => field ??= new(@"ELECTION TOOK - (\d+)( MS| \(|\s*$)", RegexOptions.IgnoreCase);
 }

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Clusters;
 
 /// <summary>What the kernel still holds of a run's disks: loop devices and mounts, which the engine's labels do not show.</summary>
-internal static partial class DiskTraces
+internal static class DiskTraces
 {
     private const string Blocks = "/sys/block";
     private const string MountTable = "/proc/self/mountinfo";
@@ -15,7 +15,7 @@ internal static partial class DiskTraces
     public static IReadOnlyList<(string Run, string Name)> Of(string? run, string blocks = Blocks, string mounts = MountTable) =>
         [.. Devices(blocks).Select(device => (Words: device.File, Name: $"loop device {device.Name} ({device.File})"))
             .Concat(Lines(mounts).Select(line => (Words: line, Name: $"mount {line.Split(' ').ElementAtOrDefault(4)}")))
-            .Select(trace => (Run: RunName().Match(trace.Words).Groups[1].Value, trace.Name))
+            .Select(trace => (Run: RunName.Match(trace.Words).Groups[1].Value, trace.Name))
             .Where(trace => run is null ? trace.Run.Length > 0 : trace.Run == run)];
 
     private static IEnumerable<(string Name, string File)> Devices(string blocks) => Directory.Exists(blocks)
@@ -37,6 +37,5 @@ internal static partial class DiskTraces
     }
 
     // What a run's volumes begin with.
-    [GeneratedRegex(@"\bkafkachaos-([0-9a-f]{8})-")]
-    private static partial Regex RunName();
+    private static Regex RunName => field ??= new(@"\bkafkachaos-([0-9a-f]{8})-");
 }

@@ -5,7 +5,7 @@ using Docker.DotNet.Models;
 namespace KafkaChaos.Clusters;
 
 /// <summary>Runs a script as root on an engine's machine, in a short-lived container of an image that is there.</summary>
-internal static partial class EngineShell
+internal static class EngineShell
 {
     // The exit code can't tell a script that failed from a shell that never started.
     private const string Started = "started\n";
@@ -43,7 +43,7 @@ internal static partial class EngineShell
     /// <param name="names">Of all images that the engine has.</param>
     /// <param name="ofNodes">What the run's nodes ran, if known. With a team's image and no agent, there is no other.</param>
     internal static IEnumerable<string> Candidates(IEnumerable<string> names, string? ofNodes) => names
-        .Where(name => AgentOrNode().IsMatch(name))
+        .Where(name => AgentOrNode.IsMatch(name))
         .Append(ofNodes)
         .OfType<string>()
         .OrderByDescending(name => name == AgentImage.Name)
@@ -74,6 +74,6 @@ internal static partial class EngineShell
         }
     }
 
-    [GeneratedRegex("(^|/)(kafkachaos/(agent|base|tool|(apache-)?(kafka|zookeeper))|zookeeper|apache/kafka):[^/]+$")]
-    private static partial Regex AgentOrNode();
+    private static Regex AgentOrNode => field ??= new(
+        "(^|/)(kafkachaos/(agent|base|tool|(apache-)?(kafka|zookeeper))|zookeeper|apache/kafka):[^/]+$");
 }

@@ -12,12 +12,12 @@ namespace KafkaChaos.Clusters;
 /// Testcontainers reads Docker's configuration and asks its credential helpers, but only to start a container. So this
 /// starts one that ends at once. Such a pull reports no progress, and so is only the second try.
 /// </remarks>
-internal static partial class AuthenticatedPull
+internal static class AuthenticatedPull
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(30);
 
     /// <summary>Whether a registry's refusal says that credentials could help.</summary>
-    public static bool CouldHelp(string refusal) => AsksForCredentials().IsMatch(refusal);
+    public static bool CouldHelp(string refusal) => AsksForCredentials.IsMatch(refusal);
 
     /// <returns>Why the image could not be pulled; null if it was.</returns>
     public static async Task<string?> PullAsync(DockerEngine engine, string reference, CancellationToken token)
@@ -65,8 +65,7 @@ internal static partial class AuthenticatedPull
         return await ImageSource.IsHereAsync(engine, reference, token) ? null : failure ?? "Docker doesn't have it";
     }
 
-    [GeneratedRegex(
+    private static Regex AsksForCredentials => field ??= new(
         @"unauthori[sz]ed|denied|forbidden|credentials|authenticat|docker login|toomanyrequests|\b40[13]\b",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex AsksForCredentials();
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
 }

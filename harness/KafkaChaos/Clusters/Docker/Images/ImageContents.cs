@@ -8,7 +8,7 @@ namespace KafkaChaos.Clusters;
 /// <param name="Java">The path of a <c>java</c> that starts; null if there is none.</param>
 /// <param name="Jar">The path of the server's jar; null if there is none.</param>
 /// <param name="MissingTools">Programs that a node needs and the image lacks.</param>
-internal sealed partial record ImageContents(
+internal sealed record ImageContents(
     string SearchPath, string? Java, string? Jar, IReadOnlyList<string> MissingTools)
 {
     // Apache and Strimzi, Bitnami, and Confluent.
@@ -19,10 +19,10 @@ internal sealed partial record ImageContents(
         ["/apache-zookeeper-*", "/zookeeper-*", "/opt/bitnami/zookeeper", "/opt/zookeeper*"];
 
     /// <summary>The version in the jar's name, with a vendor's suffix such as <c>-ccs</c>.</summary>
-    public string FullVersion => JarName().Match(Jar ?? "").Groups["full"].Value;
+    public string FullVersion => JarName.Match(Jar ?? "").Groups["full"].Value;
 
     /// <summary>The same without the suffix.</summary>
-    public string Version => JarName().Match(Jar ?? "").Groups["numbers"].Value;
+    public string Version => JarName.Match(Jar ?? "").Groups["numbers"].Value;
 
     /// <summary>Where the jar is looked for, as patterns of the shell.</summary>
     public static IReadOnlyList<string> Folders(NodeKind kind, TeamImage image)
@@ -61,13 +61,12 @@ internal sealed partial record ImageContents(
             .Select(line => line.Split(' ', 2))
             .Where(words => words.Length == 2)
             .ToLookup(words => words[0], words => words[1]);
-        var jar = values["jar"].FirstOrDefault(JarName().IsMatch);
+        var jar = values["jar"].FirstOrDefault(JarName.IsMatch);
         return new(values["path"].FirstOrDefault() ?? "", values["java"].FirstOrDefault(), jar, [.. values["missing"]]);
     }
 
     // Packages of Confluent also have the server's tests and sources, in jars of the same name with another ending.
-    [GeneratedRegex(
+    private static Regex JarName => field ??= new(
         @"/(kafka_2\.[0-9.]+|zookeeper)-(?<full>(?<numbers>[0-9]+(\.[0-9]+)+)[^/]*)(?<!-tests?|sources|doc)\.jar\z",
-        RegexOptions.CultureInvariant)]
-    private static partial Regex JarName();
+        RegexOptions.CultureInvariant);
 }

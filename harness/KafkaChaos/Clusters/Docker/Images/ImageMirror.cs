@@ -5,7 +5,7 @@ namespace KafkaChaos.Clusters;
 
 /// <summary>Where the official images are pulled from: the public registry, or a mirror that serves them under the same names.</summary>
 /// <param name="Prefix">Stands before an official name, with its slash; empty for the public registry.</param>
-internal sealed partial record ImageMirror(string Prefix)
+internal sealed record ImageMirror(string Prefix)
 {
     /// <summary>The same variable as Testcontainers'.</summary>
     public const string Variable = "TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX";
@@ -24,7 +24,7 @@ internal sealed partial record ImageMirror(string Prefix)
             return Public;
         }
 
-        return Name().IsMatch(text) ? new(text.TrimEnd('/') + "/") : throw new EnvironmentException(
+        return Name.IsMatch(text) ? new(text.TrimEnd('/') + "/") : throw new EnvironmentException(
             "The mirror of the registry of images cannot be understood.",
             $"the environment variable {Variable}",
             $"\"{text}\"",
@@ -45,6 +45,7 @@ internal sealed partial record ImageMirror(string Prefix)
         return namesRegistry ? image : Prefix + image;
     }
 
-    [GeneratedRegex(@"^(\[[0-9a-fA-F:]+\]|[a-zA-Z0-9]+([._-]+[a-zA-Z0-9]+)*)(:[0-9]+)?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*/?\z", RegexOptions.CultureInvariant)]
-    private static partial Regex Name();
+    private static Regex Name => field ??= new(
+        @"^(\[[0-9a-fA-F:]+\]|[a-zA-Z0-9]+([._-]+[a-zA-Z0-9]+)*)(:[0-9]+)?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*/?\z",
+        RegexOptions.CultureInvariant);
 }

@@ -6,7 +6,7 @@ using CliWrap.Buffered;
 namespace KafkaChaos.Clusters;
 
 /// <summary>Finds the shared libraries of this machine that native programs are linked against.</summary>
-internal static partial class SystemLibraries
+internal static class SystemLibraries
 {
     /// <summary>The name given to the dynamic loader, whose own differs by C library and architecture.</summary>
     public const string Loader = "loader";
@@ -36,7 +36,7 @@ internal static partial class SystemLibraries
     internal static Dictionary<string, string> Parse(string listing)
     {
         var libraries = new Dictionary<string, string>();
-        foreach (Match line in Library().Matches(listing))
+        foreach (Match line in Library.Matches(listing))
         {
             var path = line.Groups["path"].Value;
             var name = Path.GetFileName(line.Groups["name"].Success ? line.Groups["name"].Value : path);
@@ -46,6 +46,5 @@ internal static partial class SystemLibraries
         return libraries;
     }
 
-    [GeneratedRegex(@"^\s*((?<name>\S+) => )?(?<path>/.*) \(0x", RegexOptions.Multiline)]
-    private static partial Regex Library();
+    private static Regex Library => field ??= new(@"^\s*((?<name>\S+) => )?(?<path>/.*) \(0x", RegexOptions.Multiline);
 }

@@ -8,7 +8,7 @@ namespace KafkaChaos.Clusters;
 /// <param name="Device">Its file system; places with the same one share its room.</param>
 /// <param name="Free">Bytes that this user can write; null where that cannot be seen.</param>
 /// <param name="Need">Bytes that a run writes.</param>
-internal sealed partial record DiskPlace(string Purpose, string Path, string Device, long? Free, long Need)
+internal sealed record DiskPlace(string Purpose, string Path, string Device, long? Free, long Need)
 {
     private const int ToWrite = 2;
 
@@ -37,6 +37,6 @@ internal sealed partial record DiskPlace(string Purpose, string Path, string Dev
         }
     }
 
-    [LibraryImport("libc", EntryPoint = "access", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Access(string path, int mode);
+    [DllImport("libc", EntryPoint = "access", CharSet = CharSet.Ansi, BestFitMapping = false)]
+    private static extern int Access(string path, int mode);
 }

@@ -6,7 +6,7 @@ namespace KafkaChaos.Extensions.Monitoring;
 /// <param name="groups">All rules: alerts may ask for what others record.</param>
 /// <param name="names">Of every series of the run.</param>
 /// <param name="exists">Whether the run had a series that a selector finds.</param>
-internal sealed partial class AlertOutlooks(IReadOnlyList<RuleGroup> groups, IReadOnlyCollection<string> names, Func<Selector, bool> exists)
+internal sealed class AlertOutlooks(IReadOnlyList<RuleGroup> groups, IReadOnlyCollection<string> names, Func<Selector, bool> exists)
 {
     // More than a rule has that is not built from itself.
     private const int MostRecords = 10;
@@ -25,7 +25,7 @@ internal sealed partial class AlertOutlooks(IReadOnlyList<RuleGroup> groups, IRe
         var missing = wanted.FindAll(selector => !exists(selector));
 
         // One side of an "or" is enough.
-        return missing.Count < wanted.Count && Alternative().IsMatch(rule.Expression) ? [] : missing;
+        return missing.Count < wanted.Count && Alternative.IsMatch(rule.Expression) ? [] : missing;
     }
 
     private AlertOutlook Of(AlertRule rule)
@@ -60,6 +60,6 @@ internal sealed partial class AlertOutlooks(IReadOnlyList<RuleGroup> groups, IRe
         return $"Nothing makes {name}.{(MetricNames.Near(name, names) is { } near ? $" Did you mean {near}?" : "")}";
     }
 
-    [GeneratedRegex(@"\)?\s+or\s+", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Alternative();
+    private static Regex Alternative => field ??= new(
+        @"\)?\s+or\s+", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
 }

@@ -5,7 +5,7 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Extensions.Monitoring;
 
 /// <summary>Reads a team's own configuration of the JMX exporter.</summary>
-internal static partial class ExporterRules
+internal static class ExporterRules
 {
     /// <returns>Its text without what holds for the team's own machines.</returns>
     /// <exception cref="Runs.ScenarioException">It cannot be read, or is something else.</exception>
@@ -18,10 +18,11 @@ internal static partial class ExporterRules
             problems.Error(Position.Whole(path), "", "no configuration of the JMX exporter; it is a map with rules:");
         }
 
-        return problems.HasErrors ? throw new Runs.ScenarioException(problems.InOrder()) : Elsewhere().Replace(file!.Text, "");
+        return problems.HasErrors ? throw new Runs.ScenarioException(problems.InOrder()) : Elsewhere.Replace(file!.Text, "");
     }
 
     // An address or a login for JMX, which an exporter in the same process has no use for, and a delay that is longer than most runs.
-    [GeneratedRegex(@"^(startDelaySeconds|hostPort|jmxUrl|username|password|ssl):.*\n?", RegexOptions.Multiline | RegexOptions.CultureInvariant)]
-    private static partial Regex Elsewhere();
+    private static Regex Elsewhere => field ??= new(
+        @"^(startDelaySeconds|hostPort|jmxUrl|username|password|ssl):.*\n?",
+        RegexOptions.Multiline | RegexOptions.CultureInvariant);
 }

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Extensions.Monitoring;
 
 /// <summary>Times as Prometheus writes them: <c>1h30m</c>, <c>500ms</c>, <c>0</c>.</summary>
-internal static partial class PrometheusTime
+internal static class PrometheusTime
 {
     private static readonly Dictionary<string, double> Seconds = new() { ["y"] = 31_536_000, ["w"] = 604_800, ["d"] = 86_400, ["h"] = 3600, ["m"] = 60, ["s"] = 1, ["ms"] = 0.001 };
 
@@ -16,11 +16,11 @@ internal static partial class PrometheusTime
             return TimeSpan.Zero;
         }
 
-        var match = Parts().Match(text);
+        var match = Parts.Match(text);
         var seconds = match.Groups["count"].Captures.Zip(match.Groups["unit"].Captures, (count, unit) => double.Parse(count.Value, CultureInfo.InvariantCulture) * Seconds[unit.Value]).Sum();
         return match.Success && seconds < TimeSpan.MaxValue.TotalSeconds ? TimeSpan.FromSeconds(seconds) : null;
     }
 
-    [GeneratedRegex(@"^((?<count>\d{1,9})(?<unit>ms|[ywdhms]))+\z", RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant)]
-    private static partial Regex Parts();
+    private static Regex Parts => field ??= new(
+        @"^((?<count>\d{1,9})(?<unit>ms|[ywdhms]))+\z", RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant);
 }

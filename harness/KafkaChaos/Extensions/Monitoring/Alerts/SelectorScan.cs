@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Extensions.Monitoring;
 
 /// <summary>Finds the selectors of a PromQL expression. Whether the expression is right is for Prometheus to say.</summary>
-internal static partial class SelectorScan
+internal static class SelectorScan
 {
     private static readonly HashSet<string> Operators = new(["and", "or", "unless", "atan2", "bool", "offset", "inf", "nan"], StringComparer.OrdinalIgnoreCase);
 
@@ -14,7 +14,7 @@ internal static partial class SelectorScan
     {
         var found = new List<Selector>();
         var calls = new Stack<string>();
-        var tokens = Token().Matches(expression).Where(token => !token.Groups["skipped"].Success).ToList();
+        var tokens = Token.Matches(expression).Where(token => !token.Groups["skipped"].Success).ToList();
         for (var i = 0; i < tokens.Count; i++)
         {
             var (word, next) = (tokens[i].Value, tokens.ElementAtOrDefault(i + 1)?.Value);
@@ -78,14 +78,14 @@ internal static partial class SelectorScan
     private static string Unquoted(string word) => word.Length < 2 ? word : word[0] switch
     {
         '`' => word.Trim('`'),
-        '"' or '\'' => Escaped().Replace(word[1..^1], match => match.Value[1] switch { 'n' => "\n", 't' => "\t", var other => other.ToString() }),
+        '"' or '\'' => Escaped.Replace(word[1..^1], match => match.Value[1] switch { 'n' => "\n", 't' => "\t", var other => other.ToString() }),
         _ => word,
     };
 
     // Comments, numbers and durations are no names; a range in brackets holds nothing else.
-    [GeneratedRegex("""(?<skipped>#[^\n]*|\[[^\]]*\]|\d[\w.]*|@\s*(start|end)\(\)|\s+)|(?<text>"(\\.|[^"\\])*"|'(\\.|[^'\\])*'|`[^`]*`)|(?<name>[A-Za-z_:][\w:]*)|[=!]~|[=!<>]=|.""", RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant)]
-    private static partial Regex Token();
+    private static Regex Token => field ??= new(
+        """(?<skipped>#[^\n]*|\[[^\]]*\]|\d[\w.]*|@\s*(start|end)\(\)|\s+)|(?<text>"(\\.|[^"\\])*"|'(\\.|[^'\\])*'|`[^`]*`)|(?<name>[A-Za-z_:][\w:]*)|[=!]~|[=!<>]=|.""",
+        RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"\\.", RegexOptions.CultureInvariant)]
-    private static partial Regex Escaped();
+    private static Regex Escaped => field ??= new(@"\\.", RegexOptions.CultureInvariant);
 }

@@ -8,7 +8,7 @@ using static KafkaChaos.Scenarios.YamlEdit;
 namespace KafkaChaos.Extensions.Services;
 
 /// <summary>Gives a layout the settings and ids of the brokers that it replaces, and names what differs.</summary>
-internal sealed partial class BrokerReplacement
+internal sealed class BrokerReplacement
 {
     public const string SuperUsers = "super.users";
 
@@ -102,7 +102,7 @@ internal sealed partial class BrokerReplacement
     // An image's entry point reads these, so they are not among the settings.
     private IEnumerable<string> IdleVariables => _project.Replaced.Where(entry => !entry.IsZooKeeper)
         .SelectMany(entry => entry.Variables, (_, variable) => variable.Name)
-        .Where(name => OfEntryPoint().IsMatch(name));
+        .Where(name => OfEntryPoint.IsMatch(name));
 
     public Layout Apply(Layout layout)
     {
@@ -169,7 +169,7 @@ internal sealed partial class BrokerReplacement
 
     // A developer's broker must not change what a layout of production survives.
     private bool IsUpToLayout(string name) => name == "broker.rack"
-        || (_topology.Security is not null && ClusterSecurityReader.Owned().IsMatch(name))
+        || (_topology.Security is not null && ClusterSecurityReader.Owned.IsMatch(name))
         || (_isOwnLayout && (_topology.Kafka!.Settings.ContainsKey(name) || RunLimits.IsShared(name) || SettingRules.Decides(name)));
 
     private bool IsInRelease(StatedSetting setting) => setting.Known is not null
@@ -197,6 +197,5 @@ internal sealed partial class BrokerReplacement
         return listeners.Concat(notes);
     }
 
-    [GeneratedRegex("CLUSTER_ID$|JMX|HEAP|_SSL_.*(PASSWORD|FILENAME|CREDENTIALS)$")]
-    private static partial Regex OfEntryPoint();
+    private static Regex OfEntryPoint => field ??= new("CLUSTER_ID$|JMX|HEAP|_SSL_.*(PASSWORD|FILENAME|CREDENTIALS)$");
 }

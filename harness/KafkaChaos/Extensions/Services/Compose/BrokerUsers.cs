@@ -5,7 +5,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Extensions.Services;
 
 /// <summary>Finds the SASL users of brokers: in JAAS settings and files, in start scripts, and in Bitnami's variables.</summary>
-internal sealed partial class BrokerUsers
+internal sealed class BrokerUsers
 {
     private const string Quoted = """ "(?:[^"\\\n]|\\.)*"|'[^'\n]*' """;
     private const RegexOptions Spaced = RegexOptions.IgnorePatternWhitespace;
@@ -48,7 +48,7 @@ internal sealed partial class BrokerUsers
     /// <summary>The users of the setting or the section in which a place of a text lies.</summary>
     private Dictionary<string, string> UsersAt(string text, int index)
     {
-        if (Scope().Matches(text[..index]) is not [.., var scope] || !scope.Groups["listener"].Success)
+        if (Scope.Matches(text[..index]) is not [.., var scope] || !scope.Groups["listener"].Success)
         {
             return _plain;
         }
@@ -66,12 +66,12 @@ internal sealed partial class BrokerUsers
 
         var settings = new KafkaContainer(broker).Settings.Select(setting => $"{setting.Key}={setting.Value}");
         var texts = settings.Concat(files.Select(file => file.Read() ?? ""));
-        foreach (var text in texts.Select(text => Comment().Replace(text, "${kept}")).Append(broker.AllScripts))
+        foreach (var text in texts.Select(text => Comment.Replace(text, "${kept}")).Append(broker.AllScripts))
         {
             AddModules(text);
         }
 
-        foreach (Match credential in ScramArgument().Matches(broker.AllScripts))
+        foreach (Match credential in ScramArgument.Matches(broker.AllScripts))
         {
             var options = OptionsIn(credential.Groups["options"].Value);
             Add(_scram, options.GetValueOrDefault("name", credential.Groups["name"].Value), options.GetValueOrDefault("password"));
@@ -92,7 +92,7 @@ internal sealed partial class BrokerUsers
     private void AddModules(string text)
     {
         const string UserPrefix = "user_";
-        foreach (Match module in Module().Matches(text))
+        foreach (Match module in Module.Matches(text))
         {
             var options = OptionsIn(module.Groups["options"].Value);
             if (module.Groups["scram"].Success)
@@ -130,35 +130,31 @@ internal sealed partial class BrokerUsers
         }
     }
 
-    private static Dictionary<string, string> OptionsIn(string text) => Option().Matches(text)
+    private static Dictionary<string, string> OptionsIn(string text) => Option.Matches(text)
         .Select(option => (Key: Unquote(option.Groups["key"].Value), Value: Unquote(option.Groups["value"].Value)))
         .DistinctBy(option => option.Key)
         .ToDictionary();
 
-    private static string Unquote(string word) => word is ['"' or '\'', .., _] ? Escaped().Replace(word[1..^1], "$1") : word;
+    private static string Unquote(string word) => word is ['"' or '\'', .., _] ? Escaped.Replace(word[1..^1], "$1") : word;
 
-    [GeneratedRegex($@"(?<kept>{Quoted}) | //.* | /\*[\s\S]*?\*/", Spaced)]
-    private static partial Regex Comment();
+    private static Regex Comment => field ??= new($@"(?<kept>{Quoted}) | //.* | /\*[\s\S]*?\*/", Spaced);
 
-    [GeneratedRegex($@"(Plain|(?<scram>Scram))LoginModule \s+ \w+ (?<options>({Quoted}|[^;""'])*)", Spaced)]
-    private static partial Regex Module();
+    private static Regex Module => field ??= new(
+        $@"(Plain|(?<scram>Scram))LoginModule \s+ \w+ (?<options>({Quoted}|[^;""'])*)", Spaced);
 
-    [GeneratedRegex($@"(?<key>{Quoted}|[\w.@-]+) \s*=\s* (?<value>{Quoted}|[^\s,""']+)", Spaced)]
-    private static partial Regex Option();
+    private static Regex Option => field ??= new(
+        $@"(?<key>{Quoted}|[\w.@-]+) \s*=\s* (?<value>{Quoted}|[^\s,""']+)", Spaced);
 
-    [GeneratedRegex("""
+    private static Regex Scope => field ??= new("""
         (?<setting>listener\.name\.) (?<listener>[\w.-]+) \.plain\.sasl\.jaas\.config
         | ((?<listener>[\w-]+)\.)? KafkaServer \s* \{
-        """, Spaced)]
-    private static partial Regex Scope();
+        """, Spaced);
 
     // kafka-storage has the user's name among the options, and kafka-configs anywhere else in its command.
-    [GeneratedRegex("""
+    private static Regex ScramArgument => field ??= new("""
         (?<=(--entity-name[\s=]+["']?(?<name>[\w.@-]+)["'\s][^\n;&]*?)?) SCRAM-SHA-\d+=\[(?<options>[^\]]*)\]
         ([^\n;&]*?--entity-name[\s=]+["']?(?<name>[\w.@-]+))?
-        """, Spaced)]
-    private static partial Regex ScramArgument();
+        """, Spaced);
 
-    [GeneratedRegex(@"\\(.)")]
-    private static partial Regex Escaped();
+    private static Regex Escaped => field ??= new(@"\\(.)");
 }

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace KafkaChaos.Extensions.Services;
 
 /// <summary>One service in the output of <c>docker compose config</c>.</summary>
-internal sealed partial record ComposeEntry(string Name, JsonObject Definition)
+internal sealed record ComposeEntry(string Name, JsonObject Definition)
 {
     public string? Image => Text("image");
 
@@ -45,11 +45,11 @@ internal sealed partial record ComposeEntry(string Name, JsonObject Definition)
         select parts[1];
 
     /// <summary>Also true of a job that uses only the tools in it.</summary>
-    public bool HasBrokerImage => BrokerImage().IsMatch(Image ?? "");
+    public bool HasBrokerImage => BrokerImage.IsMatch(Image ?? "");
 
-    public bool HasBrokerSettings => Variables.Any(variable => BrokerVariable().IsMatch(variable.Name));
+    public bool HasBrokerSettings => Variables.Any(variable => BrokerVariable.IsMatch(variable.Name));
 
-    public bool IsZooKeeper => ZooKeeperImage().IsMatch(Image ?? "")
+    public bool IsZooKeeper => ZooKeeperImage.IsMatch(Image ?? "")
         || Texts("command").Any(word => word.Contains("zookeeper-server-start", StringComparison.Ordinal));
 
     public bool HasReplicas => $"{Map("deploy")["replicas"] ?? Text("scale")}" != "0";
@@ -82,19 +82,17 @@ internal sealed partial record ComposeEntry(string Name, JsonObject Definition)
         var name = Regex.Escape(host);
         var address = new Regex($@"(//|@|\b(host|server)=){name}(?![\w.-])|(?<![\w.-]){name}:\d", RegexOptions.IgnoreCase);
         return Settings.Any(setting =>
-            address.IsMatch(setting.Value) || (setting.Value == host && HostKey().IsMatch(setting.Name)));
+            address.IsMatch(setting.Value) || (setting.Value == host && HostKey.IsMatch(setting.Name)));
     }
 
-    [GeneratedRegex("^KAFKA_(CFG_)?(ADVERTISED_LISTENERS|ADVERTISED_HOST_NAME|PROCESS_ROLES)$")]
-    private static partial Regex BrokerVariable();
+    private static Regex BrokerVariable => field ??= new(
+        "^KAFKA_(CFG_)?(ADVERTISED_LISTENERS|ADVERTISED_HOST_NAME|PROCESS_ROLES)$");
 
-    [GeneratedRegex("(^|/)(kafka|kafka-native|cp-kafka|cp-server|cp-enterprise-kafka|"
-        + "confluent-local|redpanda|fast-data-dev)([:@][^/]*)?$")]
-    private static partial Regex BrokerImage();
+    private static Regex BrokerImage => field ??= new(
+        "(^|/)(kafka|kafka-native|cp-kafka|cp-server|cp-enterprise-kafka|"
+        + "confluent-local|redpanda|fast-data-dev)([:@][^/]*)?$");
 
-    [GeneratedRegex("(^|/)(cp-)?zookeeper([:@][^/]*)?$")]
-    private static partial Regex ZooKeeperImage();
+    private static Regex ZooKeeperImage => field ??= new("(^|/)(cp-)?zookeeper([:@][^/]*)?$");
 
-    [GeneratedRegex("host|server|addr|ur[il]|endpoint", RegexOptions.IgnoreCase)]
-    private static partial Regex HostKey();
+    private static Regex HostKey => field ??= new("host|server|addr|ur[il]|endpoint", RegexOptions.IgnoreCase);
 }

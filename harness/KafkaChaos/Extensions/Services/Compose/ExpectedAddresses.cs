@@ -6,7 +6,7 @@ using KafkaChaos.Clusters;
 namespace KafkaChaos.Extensions.Services;
 
 /// <summary>The names and ports at which a project expects Kafka and ZooKeeper. The run's cluster answers there.</summary>
-internal sealed partial class ExpectedAddresses
+internal sealed class ExpectedAddresses
 {
     private const string UsualName = "kafka";
     private const int UsualKafkaPort = 9092;
@@ -25,7 +25,7 @@ internal sealed partial class ExpectedAddresses
         [
             .. brokers
             .SelectMany(project.SettingsOf)
-            .Where(setting => Advertised().IsMatch(setting.Name))
+            .Where(setting => Advertised.IsMatch(setting.Name))
             .SelectMany(Find),
             .. used.Where(address => !zooKeeperNames.Contains(address.Host)
                 && (brokerNames.Contains(address.Host) || IsOfKafka(address))),
@@ -54,23 +54,22 @@ internal sealed partial class ExpectedAddresses
 
     // Services pass the address under many names, so its port counts, too, unless they may listen there themselves.
     private static bool IsOfKafka(Address address) =>
-        BootstrapKey().IsMatch(address.Setting)
+        BootstrapKey.IsMatch(address.Setting)
             || (NeedsEntry(address.Host) && address.Port % 10_000 is >= 9092 and <= 9099);
 
     private static IEnumerable<Address> Find((string Name, string Value) setting) =>
-        from Match found in HostAndPort().Matches(setting.Value)
+        from Match found in HostAndPort.Matches(setting.Value)
         let port = int.Parse(found.Groups["port"].Value, CultureInfo.InvariantCulture)
         where port is > 0 and <= IPEndPoint.MaxPort
         select new Address(setting.Name, found.Groups["host"].Value, port);
 
-    [GeneratedRegex(@"(?<![\w.-]|https?://)(?<host>[A-Za-z0-9][A-Za-z0-9._-]*):(?<port>[0-9]{1,5})\b")]
-    private static partial Regex HostAndPort();
+    private static Regex HostAndPort => field ??= new(
+        @"(?<![\w.-]|https?://)(?<host>[A-Za-z0-9][A-Za-z0-9._-]*):(?<port>[0-9]{1,5})\b");
 
-    [GeneratedRegex("advertised.listeners|advertise-kafka", RegexOptions.IgnoreCase)]
-    private static partial Regex Advertised();
+    private static Regex Advertised => field ??= new("advertised.listeners|advertise-kafka", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex("bootstrap|brokers|kafka.{0,2}(broker|server|host|addr|ur[il])", RegexOptions.IgnoreCase)]
-    private static partial Regex BootstrapKey();
+    private static Regex BootstrapKey => field ??= new(
+        "bootstrap|brokers|kafka.{0,2}(broker|server|host|addr|ur[il])", RegexOptions.IgnoreCase);
 
     private sealed record Address(string Setting, string Host, int Port);
 }

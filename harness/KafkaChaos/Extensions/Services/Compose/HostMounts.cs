@@ -18,7 +18,7 @@ internal enum HostPath
 }
 
 /// <summary>Keeps containers from writing to the user's files, so that all runs begin alike, and none changes any.</summary>
-internal static partial class HostMounts
+internal static class HostMounts
 {
     /// <summary>The paths of the user's machine that a service mounts, also as configs and secrets.</summary>
     public static IEnumerable<string> PathsOf(ComposeEntry entry, JsonObject project)
@@ -98,19 +98,18 @@ internal static partial class HostMounts
 
     // The team's own service may have its sample files in /data, so that name counts only for a database's image.
     private static bool IsForData(ComposeEntry entry, string target) =>
-        DataTarget().IsMatch(target) || (DataName().IsMatch(target) && StoreImage().IsMatch(entry.Image ?? ""));
+        DataTarget.IsMatch(target) || (DataName.IsMatch(target) && StoreImage.IsMatch(entry.Image ?? ""));
 
     private static bool MayHoldSocket(string path) => path.EndsWith(".sock", StringComparison.Ordinal)
         || path.Split('/', StringSplitOptions.RemoveEmptyEntries) is [] or ["var"] or ["run", ..] or ["var", "run", ..]
         || Path.Exists(Path.Combine(path, "docker.sock"));
 
-    [GeneratedRegex(@"^/var/(lib/[\w-]+(/[\w.]+)?(/data|/pgdata|/docker)?|opt/mssql(/data)?|log/.*)/?$|"
-        + @"^/bitnami(/[\w-]+(/data)?)?/?$|/logs?/?$")]
-    private static partial Regex DataTarget();
+    private static Regex DataTarget => field ??= new(
+        @"^/var/(lib/[\w-]+(/[\w.]+)?(/data|/pgdata|/docker)?|opt/mssql(/data)?|log/.*)/?$|"
+        + @"^/bitnami(/[\w-]+(/data)?)?/?$|/logs?/?$");
 
-    [GeneratedRegex("/(data|pgdata|data/(db|configdb|postgres))/?$")]
-    private static partial Regex DataName();
+    private static Regex DataName => field ??= new("/(data|pgdata|data/(db|configdb|postgres))/?$");
 
-    [GeneratedRegex("postg|timescale|mysql|maria|mongo|redis|valkey|minio|search|neo4j|cockroach|cassandra|influx|keycloak")]
-    private static partial Regex StoreImage();
+    private static Regex StoreImage => field ??= new(
+        "postg|timescale|mysql|maria|mongo|redis|valkey|minio|search|neo4j|cockroach|cassandra|influx|keycloak");
 }

@@ -6,7 +6,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Extensions.Services;
 
 /// <summary>The ports at which programs on the user's machine find the parts of a project.</summary>
-internal sealed partial class PublishedPorts(ComposeProject project)
+internal sealed class PublishedPorts(ComposeProject project)
 {
     /// <summary>The ports at which the user's clients expect Kafka. Those that a broker advertises on localhost come first.</summary>
     public IEnumerable<PublishedPort> OfKafka => project.Replaced.Where(entry => !entry.IsZooKeeper)
@@ -61,17 +61,15 @@ internal sealed partial class PublishedPorts(ComposeProject project)
     private IEnumerable<(string Name, int Port, bool IsLocal, bool IsOfController)> ListenersOf(ComposeEntry broker) =>
         from setting in project.SettingsOf(broker)
         let text = $"{setting.Name}={setting.Value}"
-        where ListenerSetting().IsMatch(text)
-        from Match listener in Listener().Matches(text)
+        where ListenerSetting.IsMatch(text)
+        from Match listener in Listener.Matches(text)
         select (
             BrokerListeners.NameOf(listener.Groups["name"].Value),
             int.Parse(listener.Groups["port"].Value, CultureInfo.InvariantCulture),
             listener.Groups["host"].Value is "localhost" or "127.0.0.1",
             listener.Groups["name"].Value.Contains("CONTROLLER", StringComparison.OrdinalIgnoreCase));
 
-    [GeneratedRegex("listeners=|kafka-addr[= ]", RegexOptions.IgnoreCase)]
-    private static partial Regex ListenerSetting();
+    private static Regex ListenerSetting => field ??= new("listeners=|kafka-addr[= ]", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"(?<name>\w[\w-]*)://(?<host>[^:,/\s]*):(?<port>[0-9]{1,5})\b")]
-    private static partial Regex Listener();
+    private static Regex Listener => field ??= new(@"(?<name>\w[\w-]*)://(?<host>[^:,/\s]*):(?<port>[0-9]{1,5})\b");
 }

@@ -8,7 +8,7 @@ using KafkaChaos.Clusters;
 namespace KafkaChaos.Extensions.Services;
 
 /// <summary>What the containers of a service printed, without its secrets.</summary>
-internal sealed partial class ServiceLogs(DockerEngine engine, ServiceLaunch launch)
+internal sealed class ServiceLogs(DockerEngine engine, ServiceLaunch launch)
 {
     // Docker stamps the lines of the two streams apart, so one may be stored after a later one of the other.
     private static readonly TimeSpan Overlap = TimeSpan.FromSeconds(2);
@@ -42,7 +42,7 @@ internal sealed partial class ServiceLogs(DockerEngine engine, ServiceLaunch lau
         await foreach (var (text, isError) in log.LinesAsync(cancellationToken))
         {
             // The stamps have a fixed width, so they compare as text. Only the first piece of an endless line has one.
-            var stamp = Stamp().Match(text).Value;
+            var stamp = Stamp.Match(text).Value;
             if (string.CompareOrdinal(stamp, read.GetValueOrDefault(isError, "")) > 0)
             {
                 _lastStamps[(container, isError)] = stamp;
@@ -82,6 +82,5 @@ internal sealed partial class ServiceLogs(DockerEngine engine, ServiceLaunch lau
             launch.Isolated.ContainerOf(container), part, cancellationToken);
     }
 
-    [GeneratedRegex(@"^\d{4}-\d\d-\d\dT[\d:.]+Z")]
-    private static partial Regex Stamp();
+    private static Regex Stamp => field ??= new(@"^\d{4}-\d\d-\d\dT[\d:.]+Z");
 }

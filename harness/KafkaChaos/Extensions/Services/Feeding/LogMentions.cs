@@ -9,7 +9,7 @@ namespace KafkaChaos.Extensions.Services;
 /// A service may name an input when it gets it, when it fails, and when it is done. So the warm-up shows what is logged of
 /// an input that is done: how many lines, and with which words. A later input must have as much.
 /// </remarks>
-internal sealed partial class LogMentions(InputIds ids)
+internal sealed class LogMentions(InputIds ids)
 {
     private readonly Dictionary<int, Mentions> _inputs = [];
     private readonly Lock _lock = new();
@@ -31,7 +31,7 @@ internal sealed partial class LogMentions(InputIds ids)
         }
 
         // An error may repeat all the usual words, and a service that rejects every input must not pass its warm-up.
-        if (Error().IsMatch(line))
+        if (Error.IsMatch(line))
         {
             LastError = line;
             return [];
@@ -89,11 +89,10 @@ internal sealed partial class LogMentions(InputIds ids)
     }
 
     // Structured logs have such a word in every line, with an empty value.
-    [GeneratedRegex(
+    private static Regex Error => field ??= new(
         """(error|exception|\b(err|wrn|fatal|severe|critical|warn(ing)?|fail(ed|ure)?|could not|cannot|unable to|dropp(ed|ing)))\b"""
             + """(?!"?\s*[:=]\s*(null|<?nil|none|false|""))|"level":\s?[456]0\b|^[EWF]\d{4}\s""",
-        RegexOptions.IgnoreCase)]
-    private static partial Regex Error();
+        RegexOptions.IgnoreCase);
 
     /// <summary>What the lines about one input add up to.</summary>
     private sealed class Mentions

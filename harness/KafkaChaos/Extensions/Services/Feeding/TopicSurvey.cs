@@ -10,7 +10,7 @@ using KafkaChaos.Workloads;
 namespace KafkaChaos.Extensions.Services;
 
 /// <summary>Finds out which topics a service really uses, whatever the user has named.</summary>
-internal sealed partial class TopicSurvey(Scenario scenario, ICluster cluster, InputIds ids, Recorder recorder)
+internal sealed class TopicSurvey(Scenario scenario, ICluster cluster, InputIds ids, Recorder recorder)
 {
     private const string RequestLogger = "kafka.request.logger";
     private const int RequestLines = 2000;
@@ -70,7 +70,7 @@ internal sealed partial class TopicSurvey(Scenario scenario, ICluster cluster, I
     public async Task<List<string>> MissingAsync(CancellationToken cancellationToken)
     {
         var logs = await Task.WhenAll(cluster.Brokers.Select(broker => broker.LastLinesAsync(RequestLines, cancellationToken)));
-        var answers = logs.SelectMany(lines => lines).SelectMany(line => UnknownTopic().Matches(line.Text));
+        var answers = logs.SelectMany(lines => lines).SelectMany(line => UnknownTopic.Matches(line.Text));
         return OfService(answers.Select(answer => answer.Groups["topic"].Value));
     }
 
@@ -99,6 +99,5 @@ internal sealed partial class TopicSurvey(Scenario scenario, ICluster cluster, I
     ];
 
     // The answer to a metadata request has the error UNKNOWN_TOPIC_OR_PARTITION.
-    [GeneratedRegex("""\{"errorCode":3,"name":"(?<topic>[\w.-]+)",""")]
-    private static partial Regex UnknownTopic();
+    private static Regex UnknownTopic => field ??= new("""\{"errorCode":3,"name":"(?<topic>[\w.-]+)",""");
 }

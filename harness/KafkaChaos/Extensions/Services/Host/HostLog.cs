@@ -8,7 +8,7 @@ namespace KafkaChaos.Extensions.Services;
 /// <summary>What a command on the host has printed, in bounded memory.</summary>
 /// <param name="secrets">They are hidden in all that is shown or kept.</param>
 /// <param name="isOutput">Whether the run looks for its inputs here, and so must get every line.</param>
-internal sealed partial class HostLog(ServiceSecrets secrets, bool isOutput = false)
+internal sealed class HostLog(ServiceSecrets secrets, bool isOutput = false)
 {
     private const int MaxCharacters = 16 * 1024 * 1024;
 
@@ -30,7 +30,7 @@ internal sealed partial class HostLog(ServiceSecrets secrets, bool isOutput = fa
 
     public void Add(HostLine line)
     {
-        var text = Color().Replace(line.Text, "");
+        var text = Color.Replace(line.Text, "");
         if (isOutput)
         {
             _unread.Enqueue(text);
@@ -61,6 +61,5 @@ internal sealed partial class HostLog(ServiceSecrets secrets, bool isOutput = fa
     }
 
     // Many programs print colors even without a terminal.
-    [GeneratedRegex(@"\x1B\[[0-9;]*[A-Za-z]")]
-    private static partial Regex Color();
+    private static Regex Color => field ??= new(@"\x1B\[[0-9;]*[A-Za-z]");
 }

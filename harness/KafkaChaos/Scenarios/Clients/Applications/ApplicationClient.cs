@@ -7,7 +7,7 @@ namespace KafkaChaos.Scenarios;
 /// <param name="Section">Such as <c>spring.kafka.producer</c>; empty in a client's own file.</param>
 /// <param name="Settings">By the library's names, with what it inherits. Lines that are no settings keep their names.</param>
 /// <param name="Library">Null unless the framework tells it.</param>
-internal sealed partial record ApplicationClient(
+internal sealed record ApplicationClient(
     string Section, Dictionary<string, string> Settings, ClientLibrary? Library)
 {
     /// <summary>Lines that Spring Boot doesn't pass on by itself, although they are named like a setting.</summary>
@@ -48,7 +48,7 @@ internal sealed partial record ApplicationClient(
                 .ToDictionary(same => same.Key, same => same.Last());
 
             // These frameworks have acks of their own, so the library's default would be a guess.
-            if (isProducer && lines.Keys.Any(OwnDefaults().IsMatch))
+            if (isProducer && lines.Keys.Any(OwnDefaults.IsMatch))
             {
                 settings.TryAdd("acks", "${acks}");
             }
@@ -68,7 +68,7 @@ internal sealed partial record ApplicationClient(
 
     private static string Role(bool isProducer) => isProducer ? "producer" : "consumer";
 
-    private static string? RoleOf(string section) => RoleWord().Match(NameWords.Of(section)).Groups[1].Value switch
+    private static string? RoleOf(string section) => RoleWord.Match(NameWords.Of(section)).Groups[1].Value switch
     {
         "" => null,
         "publisher" or "outgoing" => Role(isProducer: true),
@@ -99,17 +99,15 @@ internal sealed partial record ApplicationClient(
     private static bool IsBelow(string name, string start) => name.StartsWith(start, StringComparison.Ordinal);
 
     private static bool IsUnbound(ClientLine line) =>
-        IsBelow(line.Section, "spring.kafka") && !line.IsPassedOn && !Bound().IsMatch(Synonyms.Plain(line.Written));
+        IsBelow(line.Section, "spring.kafka") && !line.IsPassedOn && !Bound.IsMatch(Synonyms.Plain(line.Written));
 
-    [GeneratedRegex(@"\b(producer|publisher|outgoing|consumer|subscriber|incoming|admin|listener|streams|registry)s?\b",
-        RegexOptions.RightToLeft)]
-    private static partial Regex RoleWord();
+    private static Regex RoleWord => field ??= new(
+        @"\b(producer|publisher|outgoing|consumer|subscriber|incoming|admin|listener|streams|registry)s?\b",
+        RegexOptions.RightToLeft);
 
-    [GeneratedRegex(@"^(spring\.cloud\.stream|mp\.messaging\.outgoing)\.")]
-    private static partial Regex OwnDefaults();
+    private static Regex OwnDefaults => field ??= new(@"^(spring\.cloud\.stream|mp\.messaging\.outgoing)\.");
 
-    [GeneratedRegex(
+    private static Regex Bound => field ??= new(
         "^springkafka(producer(acks|batchsize|buffermemory|compressiontype|retries)|consumer(autocommitinterval"
-        + "|fetchmaxwait|fetchminsize|heartbeatinterval|isolationlevel|maxpollinterval|maxpollrecords))$")]
-    private static partial Regex Bound();
+        + "|fetchmaxwait|fetchminsize|heartbeatinterval|isolationlevel|maxpollinterval|maxpollrecords))$");
 }

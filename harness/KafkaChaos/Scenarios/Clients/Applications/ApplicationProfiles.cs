@@ -6,7 +6,7 @@ namespace KafkaChaos.Scenarios;
 /// <summary>
 /// An application's settings with their profiles: Spring's documents, and the files of Spring and .NET beside it.
 /// </summary>
-internal sealed partial class ApplicationProfiles
+internal sealed class ApplicationProfiles
 {
     public const string Default = "default";
 
@@ -17,7 +17,7 @@ internal sealed partial class ApplicationProfiles
 
     public ApplicationProfiles(SourceFile given, Problems problems)
     {
-        var name = FileName().Match(Path.GetFileName(given.Path));
+        var name = FileName.Match(Path.GetFileName(given.Path));
         OfFile = name.Groups["profile"].Success ? name.Groups["profile"].Value : null;
         foreach (var (path, profile) in name.Success
             ? Family(given.Path, name.Groups["stem"].Value)
@@ -37,8 +37,8 @@ internal sealed partial class ApplicationProfiles
 
     public IReadOnlyList<string> Names =>
     [
-        .. _layers.SelectMany(layer => ProfileName().Matches(layer.Condition ?? "").Select(name => name.Value)
-            .Concat(layer.Lines.Keys.Select(key => Group().Match(key).Groups[1].Value).Where(group => group.Length > 0)))
+        .. _layers.SelectMany(layer => ProfileName.Matches(layer.Condition ?? "").Select(name => name.Value)
+            .Concat(layer.Lines.Keys.Select(key => Group.Match(key).Groups[1].Value).Where(group => group.Length > 0)))
             .Prepend(Default).Distinct(),
     ];
 
@@ -59,7 +59,7 @@ internal sealed partial class ApplicationProfiles
     {
         for (var depth = 0; depth < DeepestReference && value.Length < LongestValue; depth++)
         {
-            value = Placeholder().Replace(value, found =>
+            value = Placeholder.Replace(value, found =>
                 valueOf(found.Groups["name"].Value)
                     ?? (found.Groups["default"] is { Success: true } usual ? usual.Value.Trim() : found.Value));
         }
@@ -70,7 +70,7 @@ internal sealed partial class ApplicationProfiles
     // The file without a profile comes first, and Spring lays properties over YAML.
     private static IEnumerable<(string Path, string? Profile)> Family(string given, string stem) =>
         from path in Directory.EnumerateFiles(Path.GetDirectoryName(given) is { Length: > 0 } folder ? folder : ".")
-        let name = FileName().Match(Path.GetFileName(path))
+        let name = FileName.Match(Path.GetFileName(path))
         where name.Groups["stem"].Value == stem
         orderby name.Groups["profile"].Value, path.EndsWith(".properties", StringComparison.Ordinal)
         select (path, name.Groups["profile"].Success ? name.Groups["profile"].Value : null);
@@ -83,9 +83,9 @@ internal sealed partial class ApplicationProfiles
     private static bool Holds(string condition, IReadOnlyList<string> active)
     {
         const string True = "<true>";
-        while (Brackets().IsMatch(condition))
+        while (Brackets.IsMatch(condition))
         {
-            condition = Brackets().Replace(condition, inner => Holds(inner.Groups[1].Value, active) ? True : "<false>");
+            condition = Brackets.Replace(condition, inner => Holds(inner.Groups[1].Value, active) ? True : "<false>");
         }
 
         return condition.Split(',', '|').Any(choice => choice.Split('&', StringSplitOptions.TrimEntries)
@@ -106,18 +106,14 @@ internal sealed partial class ApplicationProfiles
         return merged;
     }
 
-    [GeneratedRegex(@"^((?<stem>application)(-(?<profile>[\w-]+))?\.(properties|ya?ml)|(?<stem>app[sS]ettings)(\.(?<profile>[\w-]+))?\.json)$")]
-    private static partial Regex FileName();
+    private static Regex FileName => field ??= new(
+        @"^((?<stem>application)(-(?<profile>[\w-]+))?\.(properties|ya?ml)|(?<stem>app[sS]ettings)(\.(?<profile>[\w-]+))?\.json)$");
 
-    [GeneratedRegex(@"[\w.-]+")]
-    private static partial Regex ProfileName();
+    private static Regex ProfileName => field ??= new(@"[\w.-]+");
 
-    [GeneratedRegex(@"^spring\.profiles\.group\.([\w-]+)$")]
-    private static partial Regex Group();
+    private static Regex Group => field ??= new(@"^spring\.profiles\.group\.([\w-]+)$");
 
-    [GeneratedRegex(@"\(([^()]*)\)")]
-    private static partial Regex Brackets();
+    private static Regex Brackets => field ??= new(@"\(([^()]*)\)");
 
-    [GeneratedRegex(@"\$\{(?<name>[\w.-]+)(:(?<default>[^{}]*))?\}")]
-    private static partial Regex Placeholder();
+    private static Regex Placeholder => field ??= new(@"\$\{(?<name>[\w.-]+)(:(?<default>[^{}]*))?\}");
 }

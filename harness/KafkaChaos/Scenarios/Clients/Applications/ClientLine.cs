@@ -11,7 +11,7 @@ namespace KafkaChaos.Scenarios;
 /// <param name="Section">What stands in front of the setting; empty in a client's own file.</param>
 /// <param name="Name">By Java's or librdkafka's names.</param>
 /// <param name="Value">As that library takes it.</param>
-internal sealed partial record ClientLine(string Written, string Section, string Name, string Value)
+internal sealed record ClientLine(string Written, string Section, string Name, string Value)
 {
     private static readonly (string Written, string Name)[] OfFrameworks =
     [
@@ -46,16 +46,16 @@ internal sealed partial record ClientLine(string Written, string Section, string
     public static ClientLine? Of(string written, string value)
     {
         // A variable such as KAFKA_LINGER_MS has no dots, and acks must be found behind any word.
-        var usual = AcksValue().IsMatch(value) ? OwnAcks().Replace(written, ".acks") : written;
+        var usual = AcksValue.IsMatch(value) ? OwnAcks.Replace(written, ".acks") : written;
         var parts = usual.Split(written.Any(char.IsLower) ? ['.'] : ['.', '_']);
         for (var start = 0; start < parts.Length; start++)
         {
             if (Known[Synonyms.Plain(string.Concat(parts[start..]))].FirstOrDefault() is { } name)
             {
                 var section = string.Join('.', parts[..start]);
-                return new(written, Map().Replace(section, ""), name, ValueOf(name, value))
+                return new(written, Map.Replace(section, ""), name, ValueOf(name, value))
                 {
-                    IsPassedOn = Map().IsMatch(section),
+                    IsPassedOn = Map.IsMatch(section),
                     IsOfDotNet = start == parts.Length - 1 && parts[start] is [>= 'A' and <= 'Z', >= 'a' and <= 'z', ..],
                 };
             }
@@ -66,7 +66,7 @@ internal sealed partial record ClientLine(string Written, string Section, string
 
     private static string ValueOf(string name, string value)
     {
-        if (Amount().Match(value) is { Success: true } amount
+        if (Amount.Match(value) is { Success: true } amount
             && Units.TryGetValue(amount.Groups["unit"].Value, out var unit))
         {
             var number = long.Parse(amount.Groups["number"].Value, CultureInfo.InvariantCulture);
@@ -95,15 +95,14 @@ internal sealed partial record ClientLine(string Written, string Section, string
         return null;
     }
 
-    [GeneratedRegex(@"(?<![Rr]equired)((?<=[a-z])A|[-_.](?!Acks$)[aA])ck(s(?i:[-_.]?(config|setting|mode|level))?)?$")]
-    private static partial Regex OwnAcks();
+    private static Regex OwnAcks => field ??= new(
+        @"(?<![Rr]equired)((?<=[a-z])A|[-_.](?!Acks$)[aA])ck(s(?i:[-_.]?(config|setting|mode|level))?)?$");
 
-    [GeneratedRegex(@"^(-?1|0|all|leader|none|\$\{.*)$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex AcksValue();
+    private static Regex AcksValue => field ??= new(
+        @"^(-?1|0|all|leader|none|\$\{.*)$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
 
-    [GeneratedRegex(@"[.-]?(properties|\.configuration)$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Map();
+    private static Regex Map => field ??= new(
+        @"[.-]?(properties|\.configuration)$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
 
-    [GeneratedRegex("^(PT)?(?<number>[0-9]{1,9})(?<unit>[A-Za-z]{1,2})$")]
-    private static partial Regex Amount();
+    private static Regex Amount => field ??= new("^(PT)?(?<number>[0-9]{1,9})(?<unit>[A-Za-z]{1,2})$");
 }

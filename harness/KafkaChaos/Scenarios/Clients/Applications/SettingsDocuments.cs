@@ -5,7 +5,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Reads an application's properties, YAML or JSON as documents of dotted names with values.</summary>
-internal static partial class SettingsDocuments
+internal static class SettingsDocuments
 {
     // .NET's own configuration allows both.
     private static readonly JsonDocumentOptions Lenient =
@@ -15,16 +15,16 @@ internal static partial class SettingsDocuments
     public static List<Dictionary<string, string>> Read(SourceFile file, Problems problems)
     {
         var (text, ending) = (file.Text.ReplaceLineEndings("\n"), Path.GetExtension(file.Path).ToLowerInvariant());
-        if (ending is ".yml" or ".yaml" || (ending is not (".json" or ".properties") && Nesting().IsMatch(text)))
+        if (ending is ".yml" or ".yaml" || (ending is not (".json" or ".properties") && Nesting.IsMatch(text)))
         {
             // Maven replaces @project.version@ before Spring reads the file, and no YAML value may begin so.
-            var documents = YamlDocument.ParseForeign(MavenValue().Replace(text, "$${$1}"), file.Path, problems);
+            var documents = YamlDocument.ParseForeign(MavenValue.Replace(text, "$${$1}"), file.Path, problems);
             return [.. documents.Select(root => LastOfEach(Flatten("", root)))];
         }
 
         return ending == ".json" || text.TrimStart().StartsWith('{')
             ? OfJson(text, file.Path, problems)
-            : [.. Separator().Split(text)
+            : [.. Separator.Split(text)
                 .Select(part => LastOfEach(JavaProperties.Parse(part).Select(line => (line.Key, line.Value))))];
     }
 
@@ -65,18 +65,14 @@ internal static partial class SettingsDocuments
 
     // Spring writes properties[linger.ms], and .NET writes Kafka:Acks or Kafka__Acks.
     private static Dictionary<string, string> LastOfEach(IEnumerable<(string Name, string Value)> lines) => lines
-        .GroupBy(line => Dots().Replace(line.Name, ".").Trim('.'), line => line.Value)
+        .GroupBy(line => Dots.Replace(line.Name, ".").Trim('.'), line => line.Value)
         .ToDictionary(same => same.Key, same => same.Last());
 
-    [GeneratedRegex(@"^[\w.-]+:[ \t]*\n\s*^[ \t]+\S", RegexOptions.Multiline)]
-    private static partial Regex Nesting();
+    private static Regex Nesting => field ??= new(@"^[\w.-]+:[ \t]*\n\s*^[ \t]+\S", RegexOptions.Multiline);
 
-    [GeneratedRegex(@"(?<=[:-] +)@([\w.-]+)@")]
-    private static partial Regex MavenValue();
+    private static Regex MavenValue => field ??= new(@"(?<=[:-] +)@([\w.-]+)@");
 
-    [GeneratedRegex("^[#!]---[ \t]*$", RegexOptions.Multiline)]
-    private static partial Regex Separator();
+    private static Regex Separator => field ??= new("^[#!]---[ \t]*$", RegexOptions.Multiline);
 
-    [GeneratedRegex(@"[.:\[\]]+|__")]
-    private static partial Regex Dots();
+    private static Regex Dots => field ??= new(@"[.:\[\]]+|__");
 }
