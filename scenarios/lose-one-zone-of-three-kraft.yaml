@@ -13,7 +13,7 @@ topology:
     version: 3.9.2
     metadata: kraft
     # A broker that says nothing for this long is fenced, and loses its partitions.
-    settings: { broker.session.timeout.ms: 6000, broker.heartbeat.interval.ms: 1000 }
+    settings: { broker.session.timeout.ms: 6000, broker.heartbeat.interval.ms: 1000, offsets.topic.num.partitions: 3 }
   topics:
     # One replica a zone; two of three must hold a record before it is acknowledged.
     orders: { partitions: 6, replication: 3, min.insync.replicas: 2 }

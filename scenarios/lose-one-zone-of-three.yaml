@@ -18,7 +18,8 @@ topology:
     version: 3.9.2
     metadata: zookeeper
     # A dead broker loses its partitions when its session expires: about this long after its last sign of life.
-    settings: { zookeeper.session.timeout.ms: 6000 }
+    # On two cores, brokers would still be creating the stock 50 partitions for offsets when the zone dies.
+    settings: { zookeeper.session.timeout.ms: 6000, offsets.topic.num.partitions: 3 }
   topics:
     # One replica a zone; two of three must hold a record before it is acknowledged.
     orders: { partitions: 6, replication: 3, min.insync.replicas: 2 }
