@@ -8,7 +8,7 @@ using YamlDotNet.RepresentationModel;
 namespace KafkaChaos.ClusterTests;
 
 /// <summary>The GitHub Action and the GitLab template, as a team's own repository uses them.</summary>
-/// <remarks>Their steps build the tool, which would starve other tests' clusters.</remarks>
+/// <remarks>With <c>--all</c> their steps build the tool, which would starve other tests' clusters.</remarks>
 [NonParallelizable]
 internal sealed class NightlyTemplateTests : ClusterTest
 {
@@ -20,6 +20,11 @@ internal sealed class NightlyTemplateTests : ClusterTest
     private static YamlNode ReleaseStep => GitHubAction["runs"]["steps"][0];
 
     private static YamlNode ActionStep => GitHubAction["runs"]["steps"][3];
+
+    // Without a program the jobs build the tool three times. StrangerTests and ReleaseArchiveTests have such builds.
+    private static string Program => OnlyWithAllAttribute.IsAll
+        ? ""
+        : Path.Combine(ToolProcess.Home, "harness/KafkaChaos.Tool/bin/Release/net10.0/KafkaChaos.Tool");
 
     private string Team => Path.Combine(Runs, "team");
 
@@ -50,7 +55,7 @@ internal sealed class NightlyTemplateTests : ClusterTest
                 '\n', GitLabScript("kafkachaos"), GitLabScript("kafkachaos-report"), ReleaseStep["run"], ActionStep["run"])));
     }
 
-    // One suite goes through both systems. That also shows that an archive and a shallow clone are the same build.
+    // One suite goes through both systems. With --all, that shows that an archive and a shallow clone are the same build.
     [Test]
     public async Task Shards_FromAnEmptyRepository_AreGreenOnlyWhenAllHaveRun()
     {
@@ -96,6 +101,7 @@ internal sealed class NightlyTemplateTests : ClusterTest
             .. variables,
             ("GITHUB_ACTION_PATH", Path.Combine(Runs, "action")),
             ("GITHUB_RUN_ID", "17"),
+            ("KAFKACHAOS_PROGRAM", Program),
             ("KAFKACHAOS_STRICT", ""),
         ]);
     }
@@ -108,6 +114,7 @@ internal sealed class NightlyTemplateTests : ClusterTest
         ("KAFKACHAOS_SCENARIOS", Batch),
         ("KAFKACHAOS_OPTIONS", $"{GitLabTemplate["variables"]["KAFKACHAOS_OPTIONS"]}"),
         ("KAFKACHAOS_STRICT", ""),
+        ("KAFKACHAOS_PROGRAM", Program),
         ("CI_PIPELINE_ID", "17"),
         ("CI_NODE_INDEX", "2"),
         ("CI_NODE_TOTAL", "2"));

@@ -12,7 +12,6 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Architecture;
 
 /// <summary>A new fault is five edits: the enum, its row, how it is done, how it is proved, and its line in docs/faults.md.</summary>
-[NonParallelizable]
 public sealed class FaultKindTests
 {
     private const string Voter = "zookeeper-a-1";

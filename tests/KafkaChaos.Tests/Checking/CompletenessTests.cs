@@ -10,7 +10,8 @@ namespace KafkaChaos.Tests.Checking;
 public sealed class CompletenessTests
 {
     private const int Seed = 20261223;
-    private const int Cuts = 60;
+
+    private static readonly int Cuts = RandomCases.Of(60);
 
     private static Story Whole { get; } = new Story(interval: 2).Transact().Consume().LogVersions();
 
@@ -22,7 +23,7 @@ public sealed class CompletenessTests
         Assert.That(Recording(judgement).Statement, Is.EqualTo("The history has all lines that it says it has."));
     }
 
-    [Test]
+    [Test, BothTiers]
     public void WithoutASingleLineItIsInconclusiveAndNamesTheGapOnce()
     {
         var (events, random) = (Declared(Whole.History), new Random(Seed));
@@ -33,7 +34,7 @@ public sealed class CompletenessTests
         }
     }
 
-    [Test]
+    [Test, BothTiers]
     public void WithoutSeveralLinesInARowItIsInconclusive()
     {
         var (events, random) = (Declared(Whole.History), new Random(Seed));
@@ -54,7 +55,7 @@ public sealed class CompletenessTests
         }
     }
 
-    [Test]
+    [Test, BothTiers]
     public async Task ARunThatFailedNeverPassesForMissingLines()
     {
         // One that was really made, with a record lost.
@@ -73,7 +74,7 @@ public sealed class CompletenessTests
     }
 
     /// <summary>A seeded part of what can go wrong, and of what can be missing then.</summary>
-    [Test]
+    [Test, BothTiers]
     public void ARandomHistoryThatDidNotPassNeverPassesForMissingLines()
     {
         var random = new Random(Seed);

@@ -8,9 +8,10 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Checking;
 
 /// <summary>Whatever is cut out of a history's file or swapped in it: it passes only in its order, and with the acknowledged records that it had.</summary>
+[BothTiers]
 public sealed class DamagedHistoryTests
 {
-    private const int Cases = 300;
+    private static readonly int Cases = RandomCases.Of(300);
 
     private string _path = "";
 
@@ -20,27 +21,27 @@ public sealed class DamagedHistoryTests
     [TearDown]
     public void Remove() => File.Delete(_path);
 
-    [Test]
-    public void AHistoryWithBytesCutOutNeverPassesWithOtherAcknowledgedRecords()
+    [Seeded(1)]
+    public void AHistoryWithBytesCutOutNeverPassesWithOtherAcknowledgedRecords(int? seed)
     {
         var story = new Story(interval: 2);
         var bytes = Encoding.UTF8.GetBytes(Text(story.History.Events.Select(Line)));
         var cuts = Gen.Choose(0, bytes.Length - 1).SelectMany(from => Gen.Frequency((3, Gen.Choose(1, 3)), (2, Gen.Choose(4, 400)), (1, Gen.Choose(1, bytes.Length))), (from, length) => (From: from, Length: length));
-        var ends = Judged(story, cuts, cut => [.. bytes[..cut.From], .. bytes[Math.Min(bytes.Length, cut.From + cut.Length)..]]);
+        var ends = Judged(story, seed, cuts, cut => [.. bytes[..cut.From], .. bytes[Math.Min(bytes.Length, cut.From + cut.Length)..]]);
         Assert.That(ends["refused"], Is.GreaterThan(Cases / 10), "a cut is often no event");
     }
 
-    [Test]
-    public void AHistoryWithALineRemovedNeverPassesWithOtherAcknowledgedRecords()
+    [Seeded(1)]
+    public void AHistoryWithALineRemovedNeverPassesWithOtherAcknowledgedRecords(int? seed)
     {
         var story = new Story(interval: 2);
         string[] lines = [.. story.History.Events.Select(Line)];
-        var ends = Judged(story, Gen.Choose(0, lines.Length - 1), one => Encoding.UTF8.GetBytes(Text(lines.Where((_, place) => place != one))));
+        var ends = Judged(story, seed, Gen.Choose(0, lines.Length - 1), one => Encoding.UTF8.GetBytes(Text(lines.Where((_, place) => place != one))));
         Assert.That(ends["passed"], Is.GreaterThan(Cases / 10), "a sample of the lag, or a write of the probe, may be missing");
     }
 
-    [Test]
-    public void AHistoryWithTwoLinesSwappedIsRefusedUnlessTheyAreOfOneMomentOrByTheWallClock()
+    [Seeded(1)]
+    public void AHistoryWithTwoLinesSwappedIsRefusedUnlessTheyAreOfOneMomentOrByTheWallClock(int? seed)
     {
         var events = new Story(interval: 2).Consume().History.Events;
         string[] lines = [.. events.Select(Line)];
@@ -56,12 +57,12 @@ public sealed class DamagedHistoryTests
             var right = order[0] is RunStarted && times.SequenceEqual(times.Order());
             refused += right ? 0 : 1;
             return Read() is not null == right;
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(Cases));
+        }).Check(RandomCases.ForFsCheck(Cases, seed));
         Assert.That(refused, Is.GreaterThan(Cases / 2), "most are of two moments");
     }
 
     /// <returns>How often the file was refused, passed, and did not pass.</returns>
-    private Dictionary<string, int> Judged<T>(Story story, Gen<T> damage, Func<T, byte[]> damaged)
+    private Dictionary<string, int> Judged<T>(Story story, int? seed, Gen<T> damage, Func<T, byte[]> damaged)
     {
         var expected = Acknowledged(story.History);
         var ends = new Dictionary<string, int> { ["refused"] = 0, ["passed"] = 0, ["objected"] = 0 };
@@ -77,7 +78,7 @@ public sealed class DamagedHistoryTests
             var passed = KafkaChaos.Checking.Judge.Of(Trials.Prepare(story.Scenario, history).Trial).Verdict == Verdict.Passed;
             ends[passed ? "passed" : "objected"]++;
             return !passed || Acknowledged(history).SetEquals(expected);
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(Cases));
+        }).Check(RandomCases.ForFsCheck(Cases, seed));
         return ends;
     }
 

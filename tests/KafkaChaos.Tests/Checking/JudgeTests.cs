@@ -50,21 +50,6 @@ public sealed class JudgeTests
         Assert.That(story.Judge().Verdict, Is.EqualTo(Verdict.Inconclusive));
     }
 
-    /// <summary>Wherever a run dies, what is left of its history must not pass.</summary>
-    [Test]
-    public void AHistoryCutOffAnywhereNeverPasses()
-    {
-        var story = new Story(interval: 2);
-        var whole = story.History.Events;
-        Assert.That(Judge.Of(story.Trial).Verdict, Is.EqualTo(Verdict.Passed));
-
-        for (var length = 0; length < whole.Count; length++)
-        {
-            var trial = Trials.Prepare(story.Scenario, new History([.. whole.Take(length)])).Trial;
-            Assert.That(Judge.Of(trial).Verdict, Is.Not.EqualTo(Verdict.Passed), $"cut off after {length} of {whole.Count} events");
-        }
-    }
-
     [Test]
     public void TheSameTrialGivesTheSameFindings()
     {

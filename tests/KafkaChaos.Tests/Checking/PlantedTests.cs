@@ -11,7 +11,7 @@ namespace KafkaChaos.Tests.Checking;
 /// <summary>One anomaly of a random kind, at a random place, in a random story that went well: exactly its checker objects.</summary>
 public sealed class PlantedTests
 {
-    private static readonly int Cases = RandomCases.Of(10_000);
+    private static readonly int Cases = RandomCases.AreAll ? 10_000 : RandomCases.Of(1_250);
 
     // Judged once each, and not once a case.
     private const int StoryCount = 100;
@@ -169,11 +169,11 @@ public sealed class PlantedTests
         }),
     ];
 
-    [Test]
-    public void ExactlyTheCheckerOfAPlantedAnomalyObjects()
+    [Seeded(1), BothTiers]
+    public void ExactlyTheCheckerOfAPlantedAnomalyObjects(int? given)
     {
         var cases = Gen.Choose(0, Anomalies.Length - 1).SelectMany(kind => Gen.Choose(0, int.MaxValue).Select(seed => (Kind: kind, Seed: seed))).ToArbitrary();
-        Prop.ForAll(cases, one => Objects(one.Kind, one.Seed)).Check(Config.QuickThrowOnFailure.WithMaxTest(Cases));
+        Prop.ForAll(cases, one => Objects(one.Kind, one.Seed)).Check(RandomCases.ForFsCheck(Cases, given));
     }
 
     [Test]

@@ -283,9 +283,9 @@ public sealed class RecordTests
         var story = new Story();
         story.Add(story.Sent(0, 5) with { Sequence = long.MaxValue - 1, Offset = long.MaxValue - 2 });
         story.Add(story.Read(0, 5) with { Sequence = long.MaxValue - 1, Offset = long.MaxValue - 2 });
-        var before = GC.GetTotalAllocatedBytes();
+        var before = GC.GetAllocatedBytesForCurrentThread();
         Assert.That(story.OnlyObjects("recording", Verdict.Inconclusive).Statement, Does.Contain("#74 to #9223372036854775805 of producer-1 are missing"));
-        Assert.That(GC.GetTotalAllocatedBytes() - before, Is.LessThan(100_000_000));
+        Assert.That(GC.GetAllocatedBytesForCurrentThread() - before, Is.LessThan(100_000_000));
     }
 
     internal static void Swap(Story story, int partition, long one, long other)

@@ -142,8 +142,10 @@ public sealed class StarvationTests
         Assert.That(story.Find("leaders").Verdict, Is.EqualTo(Verdict.Failed));
     }
 
-    [Test]
-    public void ItNeverMakesAnythingPassAndExcusesNothingButTimes([Range(1, 200)] int seed)
+    private static IEnumerable<int> Seeds => Enumerable.Range(1, RandomCases.Of(200));
+
+    [TestCaseSource(nameof(Seeds)), BothTiers]
+    public void ItNeverMakesAnythingPassAndExcusesNothingButTimes(int seed)
     {
         var random = new Random(seed);
         var story = new Story

@@ -157,6 +157,7 @@ public sealed class CommandLineTests
     [TestCase("echo 'nothing: here' > upgrade", "upgrade --from 3.6.0", 64, "needs --to")]
     [TestCase("mkdir move && cp scenarios/lose-the-controller.yaml move", "move --keep", 64, "these are 2 runs")]
     [TestCase("mkdir move", "move", 64, "needs one --topology and --move-to")]
+    [SecondTier]
     public async Task Run_PathWithASubcommandsName_GoesFirstWithoutItsOptions(string setup, string line, int code, string text)
     {
         using var folder = new ReadersFolder(Repository.Root);
@@ -172,6 +173,7 @@ public sealed class CommandLineTests
     [TestCase("plan three-zone")]
     [TestCase("plan three-zones --move-to three-zone")]
     [TestCase("advise --voters 3 --brokers 3 three-zone")]
+    [SecondTier]
     public async Task Topology_UnknownName_IsNotCalledAScenario(string line)
     {
         using var folder = new ReadersFolder(Repository.Root);
@@ -183,7 +185,7 @@ public sealed class CommandLineTests
         Assert.That(ended.Code, Is.EqualTo(64));
     }
 
-    [Test]
+    [Test, SecondTier]
     public async Task Format_Json_PrintsWhatTheOlderOptionPrints()
     {
         using var folder = new ReadersFolder(Repository.Root);

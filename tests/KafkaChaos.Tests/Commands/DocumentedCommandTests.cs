@@ -4,6 +4,7 @@ namespace KafkaChaos.Tests.Commands;
 
 /// <summary>Readers copy commands: each that a page shows and that needs no containers is run as it stands.</summary>
 [SecondTier]
+[Parallelizable(ParallelScope.All)]
 public sealed class DocumentedCommandTests
 {
     private static IEnumerable<DocumentedCommand> All => DocumentedCommand.Below(Repository.Root).Where(command => command is { IsTest: false, NeedsContainers: false });

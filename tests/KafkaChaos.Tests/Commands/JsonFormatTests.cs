@@ -4,6 +4,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Commands;
 
 /// <summary>What scripts read from <c>runs</c>, <c>list</c> and <c>validate</c>.</summary>
+[SecondTier]
 public sealed class JsonFormatTests
 {
     private readonly ReadersFolder _folder = new(Repository.Root);

@@ -6,6 +6,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Commands;
 
 /// <summary>Ctrl-C and SIGTERM end every verb within seconds, whatever it waits for.</summary>
+[SecondTier]
 public sealed class SignalTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);

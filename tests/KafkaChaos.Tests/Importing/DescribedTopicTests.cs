@@ -57,7 +57,7 @@ public sealed class DescribedTopicTests
         Assert.That(found.Survival.Reasons[0], Does.Contain("consumer groups"));
     }
 
-    [Test]
+    [Test, SecondTier]
     public void Import_RunningClusterOfTheLargestSize_OpensAgainWithItsPlacement()
     {
         var settings = new Dictionary<string, string> { ["controller.quorum.voters"] = "0@k0:9093,1@k1:9093,2@k2:9093" };

@@ -12,7 +12,7 @@ public sealed class PushTests
 {
     private static readonly IReadOnlyList<MetricFamily> Metrics = [new("kafkachaos_fault_active", "Faults.", [new([("fault", "kill"), ("target", "kafka-a-1")], 1)])];
 
-    [Test]
+    [Test, SecondTier]
     public async Task APushgatewayHasTheGroupOfTheRunWhileItLasts()
     {
         using var receiver = new Receiver();

@@ -10,7 +10,7 @@ public sealed class AgentDiskTests : AgentFixture
 {
     private const string Empty = """{"$type":"empty-disk","disk":"zookeeper-b-1","group":"/zone-b/zookeeper-b-1"}""";
 
-    [Test]
+    [Test, SecondTier]
     public async Task ADiskIsFullWhenTheLogSaysSoAndItsUndoWaitsUntilTheNodeServes()
     {
         await DoAsync(Fault.FillDisk, "zookeeper-b-1");

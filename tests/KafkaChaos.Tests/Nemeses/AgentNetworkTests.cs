@@ -132,6 +132,7 @@ public sealed class AgentNetworkTests : AgentFixture
 
     [TestCase(Fault.Isolate, "dropped")]
     [TestCase(Fault.Slow, "slowed")]
+    [SecondTier]
     public async Task WhatNoPacketMeetsForTwoSessionsDoesNotBiteAndIsTakenAwayByTheUndo(Fault fault, string word)
     {
         Paper.Agent.Met = (_, sandbox) => sandbox == Sandbox ? new(7, 0, 0) : new(0, 0, 0);

@@ -82,6 +82,7 @@ public sealed class OpenFaultTests : AgentFixture
     [TestCase(Fault.FillDisk, Fault.Restart)]
     [TestCase(Fault.Isolate, Fault.PowerOff)]
     [TestCase(Fault.Pause, Fault.Isolate)]
+    [SecondTier]
     public async Task Proof_KernelHasTheFaultThroughout_HasNoGap(Fault fault, Fault step)
     {
         await TakeAsync(fault, step);

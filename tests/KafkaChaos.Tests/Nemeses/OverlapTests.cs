@@ -156,7 +156,7 @@ public sealed class OverlapTests : AgentFixture
         Assert.That(Applied(Fault.Empty), Is.EqualTo((string[])["zookeeper-a-1: 8192 bytes are free again; srvr says follower, epoch 1"]));
     }
 
-    [Test]
+    [Test, SecondTier]
     public async Task AFullDiskOfAMachineWithoutPowerIsEmptiedWhenItIsOn()
     {
         await DoneAsync(Fault.FillDisk, Node, NodeState.Full, "fill-disk");

@@ -12,14 +12,18 @@ internal sealed class EveryStoredRunTests
 {
     private static string Folder => Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests");
 
-    public static IEnumerable<string> Histories =>
-        from file in Directory.EnumerateFiles(Folder, "history.jsonl*", SearchOption.AllDirectories)
+    public static IReadOnlyList<string> Histories { get; } =
+    [
+        .. from file in Directory.EnumerateFiles(Folder, "history.jsonl*", SearchOption.AllDirectories)
         let path = Path.GetRelativePath(Folder, file)
         where !path.StartsWith("bin", StringComparison.Ordinal)
         orderby path
-        select path;
+        select path,
+    ];
 
-    [TestCaseSource(nameof(Histories))]
+    private static string[] SampledHistories => RandomCases.From(Histories, seed: 1);
+
+    [TestCaseSource(nameof(SampledHistories)), BothTiers]
     public async Task ThreeNumbers_ByAPlainReaderOfTheHistory_AreTheSame(string history) =>
         new SecondOpinion(Path.Combine(Folder, history)).AssertAgrees(VerdictFile.Of([await JudgeAsync(history)]));
 

@@ -3,6 +3,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Packages;
 
 /// <summary>What MSBuild makes of the project's settings, in a repository that has nothing else.</summary>
+[SecondTier]
 internal sealed class BuildSettingsTests
 {
     private string _folder = "";

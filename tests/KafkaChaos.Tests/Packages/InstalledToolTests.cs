@@ -4,6 +4,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Packages;
 
 /// <summary>What can be done without a checkout and without containers, and what the packages hold.</summary>
+[SecondTier]
 public sealed class InstalledToolTests
 {
     private InstalledTool _tool = null!;

@@ -12,11 +12,13 @@ internal sealed class DerivedLimitTests
 {
     [TestCase("zookeeper", "zookeeper")]
     [TestCase("kraft", "controllers")]
+    [BothTiers]
     public void Limits_OfEachFaultAloneAndInPairs_LeaveRoomForAHealthyCluster(string mode, string voters)
     {
         var layout = Read(mode, voters);
         var (first, second) = (StepsIn(layout, "north"), StepsIn(layout, "south"));
-        var cases = first.SelectMany(step => second.Select(next => new[] { step, next }).Prepend([step]));
+        var pairs = first.SelectMany(step => second.Select(next => new[] { step, next }));
+        var cases = first.Select(step => new[] { step }).Concat(RandomCases.From(pairs, seed: 1));
 
         var tooShort =
             from steps in cases

@@ -10,7 +10,7 @@ public sealed class PlanPropertyTests
     private const int Topologies = 1_500;
     private const int LossesOfEach = 12;
 
-    [Test]
+    [Test, BothTiers]
     public void LosingMoreNeverSurvivesMore() => Each((topology, acks, random) =>
     {
         var table = new LossTable(topology, acks);
@@ -71,7 +71,7 @@ public sealed class PlanPropertyTests
         }
     });
 
-    [Test]
+    [Test, BothTiers]
     public void PredictionsNeverPromiseMoreThanAPlan() => Each((topology, acks, random) =>
     {
         var table = new LossTable(topology, acks);
@@ -92,7 +92,7 @@ public sealed class PlanPropertyTests
 
     private static void Each(Action<Topology, Acks, Random> holds)
     {
-        for (var seed = 1; seed <= Topologies; seed++)
+        for (var seed = 1; seed <= RandomCases.Of(Topologies); seed++)
         {
             var random = new Random(seed);
             var topology = Topology(random);

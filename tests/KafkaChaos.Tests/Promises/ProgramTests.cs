@@ -21,7 +21,7 @@ public sealed class ProgramTests
         });
     }
 
-    [Test]
+    [Test, SecondTier]
     public async Task AProgramWrittenAgainstTheFirstVersionRuns()
     {
         var (code, output, errors) = await FirstVersion.RunAsync("KafkaChaos.OldProgram.dll", FirstVersion.Run);

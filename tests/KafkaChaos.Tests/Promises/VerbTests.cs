@@ -4,6 +4,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Promises;
 
 /// <summary>Scripts that call the first version go on working: every verb takes what it took, and ends as it did.</summary>
+[SecondTier]
 public sealed partial class VerbTests
 {
     private const string Tool = "KafkaChaos.Tool.dll";

@@ -7,7 +7,7 @@ namespace KafkaChaos.Tests.Scenarios;
 
 public sealed partial class FuzzTests
 {
-    private const int Mutations = 3_000;
+    private static readonly int Mutations = RandomCases.Of(3_000);
 
     private static readonly string[] Pieces =
     [

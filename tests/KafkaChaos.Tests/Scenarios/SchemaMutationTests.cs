@@ -1,5 +1,4 @@
 using KafkaChaos.Scenarios;
-using NJsonSchema;
 using NJsonSchema.Validation;
 using NUnit.Framework;
 
@@ -16,11 +15,11 @@ public sealed class SchemaMutationTests
 
     [Seeded(Fixed)]
     public async Task TheSchemaOfScenariosAndTheReaderAgree(int? given) =>
-        Assert.That(await DisagreementAsync(given ?? Environment.TickCount, Schemas.Scenario.Text, Corpus.Texts, ReadScenario), Is.Null);
+        Assert.That(await DisagreementAsync(given, RandomCases.Of(Mutations), Schemas.Scenario.Text, Corpus.Texts, ReadScenario), Is.Null);
 
     [Seeded(Fixed)]
     public async Task TheSchemaOfTopologiesAndTheReaderAgree(int? given) =>
-        Assert.That(await DisagreementAsync(given ?? Environment.TickCount, Schemas.Topology.Text, OwnTopologies, ReadTopology), Is.Null);
+        Assert.That(await DisagreementAsync(given, RandomCases.Of(Mutations), Schemas.Topology.Text, OwnTopologies, ReadTopology), Is.Null);
 
     [TestCase("[\n                \"string\",\n                \"boolean\",\n                \"number\"\n              ]", "\"number\"", "stricter")]
     [TestCase("\"maximum\": 999", "\"maximum\": 0", "stricter")]
@@ -33,7 +32,7 @@ public sealed class SchemaMutationTests
     {
         Assert.That(Schemas.Topology.Text, Does.Contain(part));
         var wrong = Schemas.Topology.Text.Replace(part, planted, StringComparison.Ordinal);
-        Assert.That(await DisagreementAsync(Fixed, wrong, OwnTopologies, ReadTopology), Does.Contain(found));
+        Assert.That(await DisagreementAsync(Fixed, Mutations, wrong, OwnTopologies, ReadTopology), Does.Contain(found));
     }
 
     private static IReadOnlyList<Problem> ReadScenario(string text) => ScenarioReader.ReadText(text, Path.Combine(Corpus.Folder, "mutation.yaml")).Problems;
@@ -41,12 +40,14 @@ public sealed class SchemaMutationTests
     private static IReadOnlyList<Problem> ReadTopology(string text) => ScenarioReader.ReadOwnTopology(text, "mutation.yaml").Problems;
 
     // The first file on which the two disagree; null where there is none.
-    private static async Task<string?> DisagreementAsync(int seed, string schemaText, IReadOnlyList<string> seeds, Func<string, IReadOnlyList<Problem>> read)
+    private static async Task<string?> DisagreementAsync(
+        int? given, int count, string schemaText, IReadOnlyList<string> seeds, Func<string, IReadOnlyList<Problem>> read)
     {
+        var seed = given ?? Environment.TickCount;
         var mutation = new FileMutation(new Random(seed), seeds);
-        var schema = await JsonSchema.FromJsonAsync(schemaText);
+        var schema = await ParsedSchemas.OfAsync(schemaText);
         var (refused, right) = (0, 0);
-        for (var i = 0; i < Mutations; i++)
+        for (var i = 0; i < count; i++)
         {
             var text = mutation.Next();
             var seen = schema.Validate(EditorView.Json(text)).Select(PathOf).ToList();
@@ -63,8 +64,8 @@ public sealed class SchemaMutationTests
             right += problems.Count == 0 ? 1 : 0;
         }
 
-        TestContext.Out.WriteLine($"seed {seed}: of {Mutations} files the schema refuses {refused}, and the reader reads {right}");
-        return right > Mutations / 50 ? null : $"too few right files to show that the schema is not too strict: {right} of {Mutations}";
+        TestContext.Out.WriteLine($"seed {seed}: of {count} files the schema refuses {refused}, and the reader reads {right}");
+        return right > count / 50 ? null : $"too few right files to show that the schema is not too strict: {right} of {count}";
     }
 
     // What follows from the shape of the language alone, and not from names, numbers of nodes or the order of steps.

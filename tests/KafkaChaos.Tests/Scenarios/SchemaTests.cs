@@ -29,7 +29,7 @@ public sealed class SchemaTests
     public async Task EveryFileThatIsShippedSatisfiesItsSchema(string relative)
     {
         var path = Path.Combine(Repository.Root, relative);
-        var schema = await JsonSchema.FromJsonAsync(SchemaOf(path).Text);
+        var schema = await ParsedSchemas.OfAsync(SchemaOf(path).Text);
         Assert.That(schema.Validate(EditorView.Json(await File.ReadAllTextAsync(path))), Is.Empty);
     }
 
@@ -112,5 +112,5 @@ public sealed class SchemaTests
         }
     }
 
-    private static Task<JsonSchema> ScenarioSchemaAsync() => JsonSchema.FromJsonAsync(Schemas.Scenario.Text);
+    private static Task<JsonSchema> ScenarioSchemaAsync() => ParsedSchemas.OfAsync(Schemas.Scenario.Text);
 }

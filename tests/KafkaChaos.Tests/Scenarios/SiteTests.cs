@@ -1,6 +1,5 @@
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
-using NJsonSchema;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Scenarios;
@@ -38,7 +37,7 @@ public sealed class SiteTests
     public async Task Section_WithBothWords_IsRefusedByReaderAndSchema(string part, string both, string message)
     {
         var text = Text.Replace(part, both, StringComparison.Ordinal);
-        var schema = await JsonSchema.FromJsonAsync(Schemas.Scenario.Text);
+        var schema = await ParsedSchemas.OfAsync(Schemas.Scenario.Text);
 
         Assert.That(Read(text).Problems.Select(problem => problem.Message), Is.EqualTo([message]));
         Assert.That(schema.Validate(EditorView.Json(Text)), Is.Empty);

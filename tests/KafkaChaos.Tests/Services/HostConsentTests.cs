@@ -7,6 +7,7 @@ namespace KafkaChaos.Tests.Services;
 /// <summary>A file alone runs nothing on the user's machine. The tool asks before it looks for Docker.</summary>
 [Platform("Linux")]
 [CancelAfter(120_000)]
+[SecondTier]
 internal sealed class HostConsentTests
 {
     [TestCase("host-command: [touch, ran], env: { LD_PRELOAD: evil.so }", "LD_PRELOAD=evil.so touch ran", "")]

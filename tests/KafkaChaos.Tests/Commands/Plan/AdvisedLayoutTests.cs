@@ -27,11 +27,11 @@ internal sealed class AdvisedLayoutTests
         int VotersIn(string zone) => wanted.Members.Count(node => node.Zone == zone);
     }
 
-    [Test]
+    [Test, BothTiers]
     public void Advice_OnRandomLayouts_PromisesNoMoreThanThePlanOfItsResult()
     {
         var (random, promises, limited) = (new Random(64), 0, 0);
-        for (var round = 0; round < 300; round++)
+        for (var round = 0; round < RandomCases.Of(300); round++)
         {
             var layout = RandomLayout(random);
             var (today, replicas) = (layout.Read(), random.Next(1, 5));
@@ -52,7 +52,7 @@ internal sealed class AdvisedLayoutTests
             limited += advice.Answer.SequenceEqual(Advisor.Advise(question, 1).Answer) ? 0 : 1;
         }
 
-        Assert.That((int[])[promises, limited], Is.All.GreaterThan(20), "The layouts must show both cases.");
+        Assert.That((int[])[promises, limited], Is.All.GreaterThan(RandomCases.Of(20)), "The layouts must show both cases.");
     }
 
     [TestCase("unclean.leader.election.enable", "true")]

@@ -5,6 +5,7 @@ namespace KafkaChaos.Tests.Commands;
 
 /// <summary>Has the kubeconfig of this process name a server of the test's own, and no other.</summary>
 [NonParallelizable]
+[SecondTier]
 public abstract class KubernetesFixture
 {
     private const string Variable = "KUBECONFIG";

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Reports;
@@ -58,6 +59,8 @@ public sealed class LayoutSuiteTests
     private static readonly IReadOnlyList<BatchItem> BuiltIn =
         BatchInput.Choose(BatchInput.Read([Path.Combine(Repository.Root, "scenarios")]).Items, [], []);
 
+    private static readonly ConcurrentDictionary<string, IReadOnlyList<BatchItem>> Suites = new();
+
     [TestCase("stock", Stock)]
     [TestCase("other-names", Stock)]
     [TestCase("one-partition", Stock)]
@@ -73,7 +76,7 @@ public sealed class LayoutSuiteTests
 
         Assert.That(Due(layout).Select(item => item.Name), Is.EquivalentTo(expected.Select(name => $"{name} on {layout}")));
         Assert.That(Due(layout).Select(item => item.Read.Required.Name), Is.EquivalentTo(expected));
-        Assert.That(On(BuiltIn, Layouts[layout]).Select(item => item.Name), Is.Unique);
+        Assert.That(SuiteOn(layout).Select(item => item.Name), Is.Unique);
     }
 
     [Test]
@@ -228,8 +231,10 @@ public sealed class LayoutSuiteTests
 
     private static List<BatchItem> Named(string name) => [.. BuiltIn.Where(item => item.Name == name)];
 
-    private static List<BatchItem> Due(string layout) =>
-        [.. BatchVariants.On(BuiltIn, [LayoutOf(Layouts[layout]) with { Name = layout }]).Where(item => item.Skipped is null)];
+    private static List<BatchItem> Due(string layout) => [.. SuiteOn(layout).Where(item => item.Skipped is null)];
+
+    private static IReadOnlyList<BatchItem> SuiteOn(string layout) =>
+        Suites.GetOrAdd(layout, name => BatchVariants.On(BuiltIn, [LayoutOf(Layouts[name]) with { Name = name }]));
 
     private static IReadOnlyList<BatchItem> On(IReadOnlyList<BatchItem> items, string layout) =>
         BatchVariants.On(items, [LayoutOf(layout)]);

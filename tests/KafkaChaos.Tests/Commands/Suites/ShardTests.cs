@@ -48,6 +48,7 @@ internal sealed class ShardTests
     [TestCase(Verdict.Passed, 0)]
     [TestCase(Verdict.Failed, 1)]
     [TestCase(Verdict.Inconclusive, 2)]
+    [SecondTier]
     public async Task Check_WithAllShards_WritesOneSuiteAndEndsAsTheWorst(Verdict second, int expected)
     {
         Finished(1).Write(Path.Combine(_folder, "first"));
