@@ -39,7 +39,7 @@ public sealed class BreakTests : ClusterTest
         await Command.TryAsync("", Path.GetTempPath(), "docker", "network", "rm", _project);
     }
 
-    [Test]
+    [Test, OnlyWithAll]
     public async Task ItLosesAZoneAndGetsItsVerdict()
     {
         var ports = await StartAsync();

@@ -30,7 +30,7 @@ public sealed class OrdinaryUserTests : ClusterTest
     [TearDown]
     public void Forget() => _user?.Dispose();
 
-    [Test]
+    [Test, OnlyWithAll]
     public async Task HisRunPassesAndLeavesNothing()
     {
         var scenario = Scenario(EveryRight);

@@ -43,7 +43,7 @@ public sealed partial class OwnTestsTests : ClusterTest
         Assert.That(output, Does.Contain("The quorum survived"));
     }
 
-    [Test]
+    [Test, OnlyWithAll]
     public Task PythonExample_ZoneLosesPower_CountsItsRecords() =>
         AssertExamplePassesAsync("/usr/bin/python3", Example("test_zone_loss.py"));
 

@@ -15,7 +15,10 @@ internal sealed class StrangerTests : ClusterTest
 
     // The launcher builds the whole solution for any filter. These tests use the package or the images.
     private static readonly string[] Tests =
-        ["Packages", "MigrationZnodes", "QuorumProbe", "ZnodePoll", "ZooKeeperSession", "LaunchTests", "Producer_ZoneLosesPower"];
+    [
+        "InstalledTool", "ZooKeeperPackage", "MigrationZnodes", "QuorumProbe", "ZnodePoll", "ZooKeeperSession",
+        "LaunchTests", "Producer_ZoneLosesPower",
+    ];
 
     private static readonly string[] Mirror = ["--registry-mirror", $"http://{Hub}"];
 
@@ -53,7 +56,13 @@ internal sealed class StrangerTests : ClusterTest
         await registry.ServeWithinAsync(engine.Inside, Hub);
 
         Assert.That(await SucceedsAsync(stranger, "./kafkachaos run"), Does.Contain("PASSED").And.Not.Contain("no agent"));
-        await SucceedsAsync(stranger, "./kafkachaos run lose-power-of-one-of-two-sites");
+
+        // One of the tests below has a power loss, too.
+        if (OnlyWithAllAttribute.IsAll)
+        {
+            await SucceedsAsync(stranger, "./kafkachaos run lose-power-of-one-of-two-sites");
+        }
+
         var filter = string.Join('|', Tests.Select(name => $"FullyQualifiedName~{name}"));
         var options = wholeTier ? "" : $"--filter '{filter}'";
         await SucceedsAsync(stranger, $"./kafkachaos test {options}");

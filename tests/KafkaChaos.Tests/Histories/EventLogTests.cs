@@ -13,13 +13,13 @@ public sealed class EventLogTests
         var history = new History(events);
         using (Assert.EnterMultipleScope())
         {
-            AssertSame(history.Events, events);
-            AssertSame(history.Of<SendOperation>(), events.OfType<SendOperation>());
-            AssertSame(history.Of<ReadRecord>(), events.OfType<ReadRecord>());
-            AssertSame(history.Of<ConsumedRecord>(), events.OfType<ConsumedRecord>());
-            AssertSame(history.Of<HarnessLag>(), events.OfType<HarnessLag>());
+            Assert.That(history.Events, Is.EqualTo(events));
+            Assert.That(history.Of<SendOperation>(), Is.EqualTo(events.OfType<SendOperation>()));
+            Assert.That(history.Of<ReadRecord>(), Is.EqualTo(events.OfType<ReadRecord>()));
+            Assert.That(history.Of<ConsumedRecord>(), Is.EqualTo(events.OfType<ConsumedRecord>()));
+            Assert.That(history.Of<HarnessLag>(), Is.EqualTo(events.OfType<HarnessLag>()));
             Assert.That(history.Of<RunStarted>(), Is.Empty);
-            AssertSame(history.Others.Select(other => events[other.Place]), events.OfType<HarnessLag>());
+            Assert.That(history.Others.Select(other => events[other.Place]), Is.EqualTo(events.OfType<HarnessLag>()));
             Assert.That(history.Latest, Is.EqualTo(events.Max(one => one.At)));
         }
     }
@@ -40,7 +40,7 @@ public sealed class EventLogTests
             .. wild.SelectMany(one => wild.Select(other => new SendOperation("p", "t", (int)one, one, TimeSpan.FromTicks(other), TimeSpan.FromTicks(one), Outcome.Unknown, other, "e") { At = TimeSpan.FromTicks(one), Transaction = other })),
             .. wild.Select(one => new ReadRecord("t", int.MinValue, one, null, null) { At = TimeSpan.FromTicks(-one) }),
         ];
-        AssertSame(new History(events).Events, events);
+        Assert.That(new History(events).Events, Is.EqualTo(events));
     }
 
     [Test]
@@ -63,7 +63,7 @@ public sealed class EventLogTests
         {
             foreach (var one in taken)
             {
-                AssertSame(one.Events, events.Take(one.Events.Count));
+                Assert.That(one.Events, Is.EqualTo(events.Take(one.Events.Count)));
                 Assert.That(one.Of<SendOperation>().Count(), Is.EqualTo(one.Events.OfType<SendOperation>().Count()));
             }
         }
@@ -104,14 +104,5 @@ public sealed class EventLogTests
         }
 
         await adding;
-    }
-
-    // NUnit compares each pair by reflection, which takes seconds here. It is only asked to show a difference.
-    private static void AssertSame(IEnumerable<HistoryEvent> actual, IEnumerable<HistoryEvent> expected)
-    {
-        if (!actual.SequenceEqual(expected))
-        {
-            Assert.That(actual, Is.EqualTo(expected));
-        }
     }
 }

@@ -37,12 +37,14 @@ public sealed partial class SamplePropertyTests
         Assert.That(Decided.CountBy(sample => sample.Answer).Select(alike => alike.Value), Has.Exactly(2).GreaterThan(10));
 
     [Seeded(20261230)]
+    [BothTiers]
     public void MustSurvive_SplitIntoLayers_StaysOrDoesNotTell(int? given)
     {
         var seed = given ?? Environment.TickCount;
         var layers = new SampleLayers(new Random(seed));
         var (all, same) = (0, 0);
-        foreach (var sample in Enumerable.Repeat(Decided, RandomCases.AreAll ? 20 : 2).SelectMany(samples => samples))
+        var repeated = Enumerable.Repeat(Decided, RandomCases.AreAll ? 20 : 2).SelectMany(samples => samples);
+        foreach (var sample in RandomCases.From(repeated, seed))
         {
             if (layers.Split(sample.Files) is { } files)
             {
@@ -57,6 +59,7 @@ public sealed partial class SamplePropertyTests
     }
 
     [Seeded(20261230)]
+    [BothTiers]
     public void MustSurvive_OneValueUnreadable_StaysOnlyIfNoValueChangesIt(int? given)
     {
         var seed = given ?? Environment.TickCount;
@@ -64,7 +67,7 @@ public sealed partial class SamplePropertyTests
         var outcomes = new HashSet<Answer>();
 
         // With --topics, the user answers for a described topic that can't be read, but not for one that can.
-        foreach (var sample in Decided.Where(sample =>
+        foreach (var sample in RandomCases.From(Decided, seed).Where(sample =>
             sample.Name != "described topics" || sample.Answers.Topics.Count == 0))
         {
             var places = sample.Files

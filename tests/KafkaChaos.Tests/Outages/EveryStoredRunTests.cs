@@ -21,7 +21,7 @@ internal sealed class EveryStoredRunTests
         select path,
     ];
 
-    private static string[] SampledHistories => RandomCases.From(Histories, seed: 1);
+    public static string[] SampledHistories => RandomCases.From(Histories, seed: 1);
 
     [TestCaseSource(nameof(SampledHistories)), BothTiers]
     public async Task ThreeNumbers_ByAPlainReaderOfTheHistory_AreTheSame(string history) =>

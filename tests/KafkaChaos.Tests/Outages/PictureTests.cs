@@ -13,7 +13,7 @@ namespace KafkaChaos.Tests.Outages;
 /// <summary>Lanes and timelines never contradict the history.</summary>
 internal sealed class PictureTests
 {
-    [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.Histories))]
+    [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.SampledHistories)), BothTiers]
     public async Task LanesAndLines_OfAStoredRun_AreInItsHistory(string history)
     {
         var run = await ReadAsync(history);

@@ -42,8 +42,13 @@ internal sealed class RecordStream(bool isSend)
         {
             if (!_origins.TryGetValue(origin, out var number))
             {
-                number = _originOf.Length;
-                _originOf = [.. _originOf, origin];
+                number = _origins.Count;
+                if (number == _originOf.Length)
+                {
+                    Array.Resize(ref _originOf, Math.Max(4, 2 * number));
+                }
+
+                _originOf[number] = origin;
                 _origins.Add(origin, number);
             }
 

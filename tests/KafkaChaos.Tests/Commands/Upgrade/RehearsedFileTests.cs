@@ -11,7 +11,7 @@ namespace KafkaChaos.Tests.Commands;
 /// <summary>Each node of a rehearsal starts with the team's file and the printed edits, and with nothing else.</summary>
 internal sealed partial class RehearsedFileTests
 {
-    private const int Clusters = 40;
+    private static IEnumerable<int> Seeds => Enumerable.Range(1, RandomCases.Of(40));
 
     private static string SampleFolder => Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Importing", "Samples");
 
@@ -20,8 +20,8 @@ internal sealed partial class RehearsedFileTests
         where File.ReadLines(file).Any(line => line.StartsWith("kafka:", StringComparison.Ordinal))
         select Path.GetFileName(Path.GetDirectoryName(file));
 
-    [Test]
-    public void RealFiles_OfDrawnClusters_AreTheTeamsWithThePrintedEdits([Range(1, Clusters)] int seed)
+    [TestCaseSource(nameof(Seeds)), BothTiers]
+    public void RealFiles_OfDrawnClusters_AreTheTeamsWithThePrintedEdits(int seed)
     {
         var cluster = Draw(new Random(seed));
         var plan = cluster.Plan();
