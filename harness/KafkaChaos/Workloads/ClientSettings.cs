@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using Confluent.Kafka;
 using KafkaChaos.Clusters;
@@ -9,12 +10,21 @@ namespace KafkaChaos.Workloads;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClientSettings
 {
+    // Starting and closing a client is slow, and most scenarios of a suite have the same settings.
+    private static readonly ConcurrentDictionary<(Type Kind, string Settings), bool> Accepted = new();
+
     /// <summary>What librdkafka does not take of the scenario's settings: a client that was given them would not start.</summary>
     /// <returns>Client and its objection; empty where all can start. Nothing is connected to.</returns>
     public static IReadOnlyList<(string Client, string Objection)> Refused(Load load) =>
     [
-        .. load.Producers.Where(producer => producer.Program is null).SelectMany(producer => Objection(producer.Name, () => new ProducerBuilder<byte[]?, byte[]>(ProducerSettings.Of(producer, "", producer.Name)).SetLogHandler((_, _) => { }).Build().Dispose())),
-        .. load.Consumers.Where(consumer => consumer.Program is null).SelectMany(consumer => Objection(consumer.Name, () => new ConsumerBuilder<Ignore, byte[]>(ConsumerSettings.Of(consumer, "", consumer.Name)).SetLogHandler((_, _) => { }).Build().Dispose())),
+        .. load.Producers.Where(producer => producer.Program is null).SelectMany(producer => Objection(
+            producer.Name,
+            () => ProducerSettings.Of(producer, "", producer.Name),
+            config => new ProducerBuilder<byte[]?, byte[]>(config).SetLogHandler((_, _) => { }).Build())),
+        .. load.Consumers.Where(consumer => consumer.Program is null).SelectMany(consumer => Objection(
+            consumer.Name,
+            () => ConsumerSettings.Of(consumer, "", consumer.Name),
+            config => new ConsumerBuilder<Ignore, byte[]>(config).SetLogHandler((_, _) => { }).Build())),
     ];
 
     internal static T Bounded<T>(T config, ClusterAccess access, string client)
@@ -43,11 +53,19 @@ public static class ClientSettings
     /// <summary>A time in milliseconds that was written explicitly.</summary>
     internal static TimeSpan Time(ClientConfig config, string name) => TimeSpan.FromMilliseconds(int.Parse(config.Get(name), CultureInfo.InvariantCulture));
 
-    private static IEnumerable<(string Client, string Objection)> Objection(string client, Action make)
+    private static IEnumerable<(string Client, string Objection)> Objection(
+        string client, Func<ClientConfig> configure, Func<ClientConfig, IClient> start)
     {
         try
         {
-            make();
+            var config = configure();
+            var key = (config.GetType(), string.Join('\0', config));
+            if (!Accepted.ContainsKey(key))
+            {
+                start(config).Dispose();
+                Accepted[key] = true;
+            }
+
             return [];
         }
         catch (Exception refused) when (refused is InvalidOperationException or ArgumentException or KafkaException)
