@@ -91,7 +91,7 @@ internal sealed class CertainHarm(Topology topology, Plan plan)
     {
         // Only the loss of a single broker does the same wherever the replicas are.
         var unit = _unknown.HasAny(Deciding.Brokers | Deciding.Racks | Deciding.Placement) ? Unit.Node : place;
-        var cases = Minimums().Select(BestCase).Select(best => Plans.SingleLosses(best, new LossTable(best, plan.Acks))).ToList();
+        var cases = Minimums().Select(BestCase).Select(best => Plans.SingleLosses(best, new LossTable(best, plan.TopicAcks))).ToList();
         var losses = cases.ConvertAll(rows => rows.FindAll(row => IsOf(row, unit)));
         var groupsStop = losses.TrueForAll(rows => rows.Exists(StopsGroups))
             && !DependsOnBrokers(TopicClass.Offsets(topology, ClusterSettings.Of(BestCase(1))).Replication);

@@ -5,7 +5,7 @@ namespace KafkaChaos.Tool;
 /// <summary>Decides <c>--must-survive</c> for a team's files, which may say more than the topology that was imported.</summary>
 /// <param name="unit">What may be lost.</param>
 /// <param name="acks">Of the producers.</param>
-internal sealed class ImportGate(Unit unit, Acks acks)
+internal sealed class ImportGate(Unit unit, TopicAcks acks)
 {
     private const int MostClustersNamed = 3;
 

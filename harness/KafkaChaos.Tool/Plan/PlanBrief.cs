@@ -40,7 +40,7 @@ internal static class PlanBrief
     {
         var notes = verdict switch
         {
-            Answer.No => PlanWarnings.OfHarm(topology, plan.Acks).Take(MostNotes),
+            Answer.No => PlanWarnings.OfHarm(topology, plan.TopicAcks).Take(MostNotes),
             Answer.Conditional => topology.Unconfirmed.Select(entry => $"Unconfirmed: {entry}"),
             _ => [],
         };

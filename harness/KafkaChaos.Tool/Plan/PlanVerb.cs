@@ -107,12 +107,6 @@ internal static class PlanVerb
                 return Fix(name, path, topology, moves);
             }
 
-            if (parsed.GetValue(acks) is null && read.Scenario?.Load is { Acks: not Acks.All, StrictestAcks: Acks.All })
-            {
-                Console.Error.WriteLine("warning: the producers have different acks, and this plan is for the weakest. "
-                    + "Add --acks all to see whether the others can write.");
-            }
-
             var scope = new PlanScope(parsed.GetValue(pairs), parsed.GetValue(transient));
             if (Make(name, topology, AcksOf(parsed.GetValue(acks), read.Scenario), scope, heartbeat) is not { } plan)
             {
@@ -138,7 +132,7 @@ internal static class PlanVerb
         return verb;
     }
 
-    private static Plan? Make(string name, Topology topology, Acks acks, PlanScope scope, Heartbeat heartbeat)
+    private static Plan? Make(string name, Topology topology, TopicAcks acks, PlanScope scope, Heartbeat heartbeat)
     {
         try
         {
@@ -217,7 +211,7 @@ internal static class PlanVerb
     {
         var unit = place switch { Site => Unit.Domain, "zone" => Unit.Zone, _ => Unit.Machine };
         var demand = SurvivalDemand.Of(topology, plan, unit);
-        demand = imported is null ? demand : new ImportGate(unit, plan.Acks).Decide(demand, imported);
+        demand = imported is null ? demand : new ImportGate(unit, plan.TopicAcks).Decide(demand, imported);
         var verdict = SafeText.Line(demand.Verdict(plan.Name, unit));
         (format == ReportFormat.Table ? Console.Out : Console.Error).WriteLine(verdict);
         if (format == ReportFormat.Markdown)
@@ -238,9 +232,9 @@ internal static class PlanVerb
         }
     }
 
-    private static Acks AcksOf(string? asked, Scenario? scenario) => asked switch
+    private static TopicAcks AcksOf(string? asked, Scenario? scenario) => asked switch
     {
-        null => scenario?.Load?.Acks ?? Acks.All,
+        null => TopicAcks.Of(scenario?.Load),
         "0" => Acks.None,
         "1" => Acks.Leader,
         _ => Acks.All,

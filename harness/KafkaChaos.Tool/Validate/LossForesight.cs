@@ -3,13 +3,15 @@ namespace KafkaChaos.Tool;
 /// <summary>Steps that take records, by the rules of `plan`, in a scenario that allows no loss.</summary>
 internal sealed class LossForesight(Scenario scenario)
 {
-    private readonly Dictionary<Acks, LossTable> _tables = [];
+    private readonly TopicAcks _acks = TopicAcks.Of(scenario.Load);
     private readonly Planning.Spread _spread = new(scenario.Topology);
     private readonly bool _allowed = scenario.Expect.Lost is { Bound: > 0 } or { Comparison: Model.Comparison.AtLeast };
 
     // Only a crash costs a replica its place among the eligible leaders.
     private readonly bool _crashesOnce =
         scenario.Steps.Count(step => step.Fault.TakesData() || step.Fault == Fault.Kill) == 1;
+
+    private LossTable Table => field ??= new(scenario.Topology, _acks);
 
     /// <param name="step">What is done.</param>
     /// <param name="nodes">To whom.</param>
@@ -36,33 +38,17 @@ internal sealed class LossForesight(Scenario scenario)
         }
 
         var topology = scenario.Topology;
-        if (_crashesOnce && topology.Topics.All(topic => LastReplica.KeepsRecords(topology, topic, scenario.Load.Acks, hit.Count)))
+        if (_crashesOnce && topology.Topics.All(topic => LastReplica.KeepsRecords(topology, topic, _acks, hit.Count)))
         {
             return null;
         }
 
-        return topology.Topics.GroupBy(topic => WeakestAcks(scenario.Load, topic.Name), topic => topic.Name)
-            .OrderBy(topics => topics.Key)
-            .Select(topics => LossIn([.. topics], topics.Key, lost, kind.TakesData))
-            .FirstOrDefault(warning => warning is not null);
-    }
-
-    private static Acks WeakestAcks(Load load, string topic) =>
-        load.Producers.Where(producer => producer.Writes(topic)).Min(producer => (Acks?)producer.Acks) ?? load.StrictestAcks;
-
-    private string? LossIn(HashSet<string> topics, Acks acks, List<string> lost, bool takesData)
-    {
-        if (!_tables.TryGetValue(acks, out var table))
-        {
-            _tables[acks] = table = new(scenario.Topology, acks);
-        }
-
         var warnings =
-            from alike in table.Row(LossKind.Single, Unit.Node, "", lost, 1).Topics
-            let loss = takesData ? alike.LostByPowerLoss : alike.LostByKill
-            let names = alike.Topics.Where(topics.Contains).ToList()
-            where loss.Answer == Answer.Yes && names.Count > 0
-            select $"expect allows no lost record, and `plan` predicts a loss in {Names.Some(names)}: {loss.Reason} "
+            from alike in Table.Row(LossKind.Single, Unit.Node, "", lost, 1).Topics
+            let loss = kind.TakesData ? alike.LostByPowerLoss : alike.LostByKill
+            where loss.Answer == Answer.Yes
+            orderby _acks.WeakestOf(alike.Topics[0])
+            select $"expect allows no lost record, and `plan` predicts a loss in {Names.Some(alike.Topics)}: {loss.Reason} "
                 + "If you want to see that loss, give expect.producer.lost, such as { at-least: 1 }";
         return warnings.FirstOrDefault();
     }

@@ -113,7 +113,7 @@ internal sealed class OutageForesight(Scenario scenario, IReadOnlyList<IReadOnly
     private (TimeSpan Needed, string What) Needed(List<string> lost, bool silent)
     {
         var (topology, settings) = (scenario.Topology, ClusterSettings.Of(scenario.Topology));
-        var prediction = Planner.Predict(topology, scenario.Load?.StrictestAcks ?? Acks.All, lost, []);
+        var prediction = Planner.Predict(topology, TopicAcks.Of(scenario.Load), lost, []);
         if (!prediction.QuorumSurvives)
         {
             return default;

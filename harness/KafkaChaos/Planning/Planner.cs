@@ -11,7 +11,12 @@ public static class Planner
     /// <param name="lost">Names of the nodes that are down.</param>
     /// <param name="replicas">As seen; for a topic that is not in it, the worst placement that Kafka may choose.</param>
     public static Prediction Predict(
-        Topology topology, Acks acks, IReadOnlyCollection<string> lost, IReadOnlyList<PartitionReplicas> replicas)
+        Topology topology, Acks acks, IReadOnlyCollection<string> lost, IReadOnlyList<PartitionReplicas> replicas) =>
+        Predict(topology, (TopicAcks)acks, lost, replicas);
+
+    /// <summary>The same with each topic's own acks.</summary>
+    internal static Prediction Predict(
+        Topology topology, TopicAcks topicAcks, IReadOnlyCollection<string> lost, IReadOnlyList<PartitionReplicas> replicas)
     {
         var because = new List<string>();
         var survives = Quorum.Survives(topology, lost);
@@ -29,6 +34,7 @@ public static class Planner
             var fewest = seen.Count > 0
                 ? Fewest(topology, seen, lost)
                 : Math.Max(0, topic.Replication - spread.Hit(TopicClass.Of([topic])[0], dead).Most);
+            var acks = topicAcks.StrictestOf(topic.Name);
             var one = PredictTopic(topic, acks, fewest);
             topics.Add(one);
             if (one.Writable && !survives && fewest < topic.Replication)
@@ -39,7 +45,7 @@ public static class Planner
 
             because.Add($"{topic.Name} {(one.Writable ? "stays writable" : "cannot be written")}: "
                 + $"at least {fewest} of {topic.Replication} replicas of each partition live, "
-                + $"acks={Name(acks)} needs {Needed(topic, acks)} (in-sync set full)");
+                + $"acks={TopicAcks.NameOf(acks)} needs {Needed(topic, acks)} (in-sync set full)");
         }
 
         return new Prediction(survives, topics, because);
@@ -73,13 +79,12 @@ public static class Planner
         IReadOnlyList<PartitionReplicas> replicas,
         IReadOnlyList<TimeSpan>? leaderReturns = null)
     {
-        var acks = scenario.Load?.Acks ?? Acks.All;
-        var strictest = scenario.Load?.StrictestAcks ?? Acks.All;
+        var acks = TopicAcks.Of(scenario.Load);
         var plans = outages
             .Select(outage => new PlannedOutage(
                 outage,
                 Predict(
-                    outage.Layout?.Topology ?? scenario.Topology, strictest, outage.Nodes, outage.Layout?.Replicas ?? replicas)))
+                    outage.Layout?.Topology ?? scenario.Topology, acks, outage.Nodes, outage.Layout?.Replicas ?? replicas)))
             .ToList();
         var bounds = Bounds.Of(scenario, settings, plans).WithReturns(scenario.Topology, leaderReturns ?? []);
         var said = plans.SelectMany(plan => plan.Prediction.Because).Distinct().ToList();
@@ -102,9 +107,9 @@ public static class Planner
             said.Add($"duplicates and reorderings of {string.Join(", ", load.Producers.Where(producer => !producer.Idempotence).Select(producer => producer.Name))} are counted, not judged: without idempotence retries may make them");
         }
 
-        if (brokers && acks != Acks.All && given.Lost is null)
+        if (brokers && acks.Weakest != Acks.All && given.Lost is null)
         {
-            said.Add($"no acknowledged record may be lost, although acks={Name(acks)} does not protect it: what is lost fails the run unless the scenario allows it");
+            said.Add($"no acknowledged record may be lost, although acks={TopicAcks.NameOf(acks.Weakest)} does not protect it: what is lost fails the run unless the scenario allows it");
         }
 
         return (new Expectations(
@@ -137,11 +142,4 @@ public static class Planner
         var dead = topology.Brokers.Where(broker => lost.Contains(broker.Name)).Select(broker => broker.Id).ToHashSet();
         return seen.Min(one => one.Brokers.Count(id => !dead.Contains(id)));
     }
-
-    private static string Name(Acks acks) => acks switch
-    {
-        Acks.None => "0",
-        Acks.Leader => "1",
-        _ => "all",
-    };
 }

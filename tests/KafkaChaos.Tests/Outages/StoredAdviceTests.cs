@@ -44,10 +44,51 @@ internal sealed class StoredAdviceTests
     public async Task Advice_ForSeveralNodes_NamesThemAll(string run, string advice) =>
         Assert.That((await StoredOutages.JudgeAsync(run)).Summary!.Remedy, Does.StartWith(advice));
 
-    [Test]
-    public async Task Advice_ForOneProducer_WarnsOfNoTopicThatAnotherWrites() => Assert.That(
-        (await StoredOutages.JudgeAsync("others/producers-with-different-acks")).Summary!.Remedy,
-        Is.EqualTo("Use acks=all in the producer web."));
+    [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.Histories))]
+    public async Task Advice_ForALayoutAfterFaultsInOneSite_IsPartOfThePlans(string history)
+    {
+        var judgement = await StoredOutages.JudgeHistoryAsync(history);
+        var (scenario, topology) = (judgement.Trial!.Scenario, judgement.Trial.Scenario.Topology.AtLaunch);
+        var hit = judgement.Trial.Faults.EffectsOf(kind => !kind.IsUndo).Select(fault => fault.Node);
+        var sites = topology.Nodes.IntersectBy(hit, node => node.Name).Select(topology.DomainOf).Distinct().Count();
+
+        // A plan advises only against the loss of one site.
+        var beyond =
+            from part in LayoutsOf(judgement).SelectMany(change => change.Parts)
+            where sites == 1 && part.IsLayout
+            let planned = Change.Of(PlanChanges.Followed(topology, TopicAcks.Of(scenario.Load)))
+            where !planned.Includes(part, topology)
+            select (part.Label, planned.Label);
+        Assert.That(beyond, Is.Empty);
+    }
+
+    [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.Histories))]
+    public async Task Advice_OfTheSummaryAndAllChecks_HasOneLayout(string history)
+    {
+        var layouts = LayoutsOf(await StoredOutages.JudgeHistoryAsync(history))
+            .Select(change => Change.Of(change.Parts.Where(part => part.IsLayout)).Remedy);
+
+        Assert.That(layouts.Distinct().ToList(), Has.Count.AtMost(1));
+    }
+
+    [TestCase("producers-with-different-acks", "give tickets replication 3", "use acks=all in the producer web")]
+    [TestCase("site-with-two-brokers", "move one broker from zone p to zone s", "give meters replication 3 and min.insync.replicas 2")]
+    public async Task Advice_AgainstALossAndAnOutage_HasTheWordsOfThePlan(string run, string first, string second)
+    {
+        var judgement = await StoredOutages.JudgeAsync($"others/{run}");
+        var scenario = judgement.Trial!.Scenario;
+
+        var plan = Plans.Of(run, scenario.Topology, TopicAcks.Of(scenario.Load), new PlanScope(false, false));
+
+        Assert.That(plan.Advice, Is.EqualTo($"To survive more, {first}; {second}."));
+        Assert.That(judgement.Summary!.Remedy, Does.Contain(first).IgnoreCase.And.Contain(second).IgnoreCase.And.Not.Contain("Then"));
+    }
+
+    [TestCase("producers-with-different-acks", "acks=1", "tickets/")]
+    [TestCase("clients-lose-two-zones", "combined-k-1", "combined-m-1")]
+    [TestCase("prefill-wiped", "The only copy of archive/0", "The final read")]
+    public async Task Why_OfARunWithTwoCauses_TellsBoth(string run, string first, string second) =>
+        Assert.That((await StoredOutages.JudgeAsync($"others/{run}")).Summary!.Why, Does.Contain(first).And.Contain(second));
 
     [TestCase("kafka-a-2", "a kill of kafka-b-1 and kafka-b-2")]
     [TestCase("kafka-b-1", "a kill of kafka-a-1 and kafka-a-2")]
@@ -65,6 +106,11 @@ internal sealed class StoredAdviceTests
         Assert.That(fixes.Single().Label, Is.EqualTo(label));
     }
 
+    private static IEnumerable<Change> LayoutsOf(Judgement judgement) => judgement.Findings.Select(finding => finding.Change)
+        .Append(judgement.Summary!.Change)
+        .OfType<Change>()
+        .Where(change => change.IsLayout);
+
     private static bool IsThere(Change part, Trial trial)
     {
         var (scenario, timeline) = (trial.Scenario, Timeline.Of(trial));
@@ -77,7 +123,8 @@ internal sealed class StoredAdviceTests
             AcksAll or Idempotence => scenario.Load!.Producers.All(producer => part.Apply(producer) == producer),
             CleanElections => !topics.Any(topic => trial.Settings.HasUncleanElectionsWith(topic.UncleanElections)),
             ReplicaCount count => timeline.Partitions.All(partition => partition.Replication == count.Replication)
-                || topics.All(topic => topic.MinInsyncReplicas == count.MinInSync),
+                || topics.All(topic => topic.MinInsyncReplicas == count.MinInSync)
+                || topics.Any(topic => count.Topics?.ContainsKey(topic.Name) == true && !count.Changes(topic)),
             NodeSpread => part.Apply(scenario.Topology).Nodes.SequenceEqual(scenario.Topology.Nodes),
             RackAwareness => scenario.Topology.Kafka is { Racks: true },
             RestartInTurn => scenario.Steps.Select(step => step.Options).OfType<FaultOptions.Replacement>()

@@ -18,7 +18,7 @@ internal sealed class TwoFaultTests
     [TestCase(StartBeforeDns, "1 2")]
     [TestCase("new-leader-never-hears-of-it", "1 2")]
     [TestCase("zookeeper-stops-before-kafka", "1 2")]
-    [TestCase("disk-fills-during-a-patch", "1")]
+    [TestCase("disk-fills-during-a-patch", "1 2")]
     [TestCase("broker-restarts-without-zookeepers-name", "1 2")]
     public async Task Cause_OfTheDamage_RestsOnTheRightSteps(string name, string steps) =>
         Assert.That(string.Join(' ', RunSummary.Of((await ReadAsync(name)).Judge()).Steps), Is.EqualTo(steps));

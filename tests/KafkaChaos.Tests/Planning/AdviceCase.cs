@@ -461,7 +461,7 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
         .Row(LossKind.Single, Unit.Node, "", FirstOutage(scenario).Nodes, 1);
 
     /// <summary>The first step that ends processes, and the nodes that it has down at a time.</summary>
-    private static (Step Step, List<string> Nodes) FirstOutage(Scenario scenario)
+    public static (Step Step, List<string> Nodes) FirstOutage(Scenario scenario)
     {
         var step = scenario.Steps.First(step => step.Fault != Fault.Isolate);
         var nodes = new StepTargets(scenario.Topology).Take(step).Single().Select(node => node.Name);

@@ -38,10 +38,11 @@ internal static class AdviceFollower
             (file, _) => file.Set("load/settings/message.timeout.ms", "120000")),
         new(
             nameof(Remedies.SetReplicas),
-            @"set (?=replication|min\.)(?:replication to (?<all>\d+))?(?: and )?(?:min.insync.replicas to (?<min>\d+))?(?=[.,]|$)",
+            $@"(?:set|give {Nodes}) (?=replication|min\.)(?:replication (?:to )?(?<all>\d+))?(?: and )?"
+                + @"(?:min.insync.replicas (?:to )?(?<min>\d+))?(?=[.,]|$)",
             SetReplicas),
         new(nameof(Remedies.AddSpareReplica), "give topics at least one replica more than min.insync.replicas", AddSpareReplica),
-        new(nameof(Remedies.MoveBrokers), Moves("(?<noun>broker)"), Move),
+        new(nameof(Remedies.MoveBrokers), Moves("(?<noun>broker|combined node)"), Move),
         new(nameof(Remedies.MoveVoters), Moves("(?<noun>ZooKeeper node|controller)"), Move),
         new(
             nameof(Remedies.SpreadNodes),
@@ -185,11 +186,13 @@ internal static class AdviceFollower
 
     private static void SetReplicas(YamlMappingNode file, Match words)
     {
+        var named = words.Groups["node"].Captures.Select(name => file.At($"topology/topics/{name.Value}")).ToList();
+        var topics = named.Count > 0 ? named : file.Topics();
         foreach (var (key, value) in new[] { ("replication", words.Groups["all"]), ("min.insync.replicas", words.Groups["min"]) })
         {
             if (value.Success)
             {
-                file.Topics().ForEach(topic => topic.Set(key, value.Value));
+                topics.ForEach(topic => topic.Set(key, value.Value));
             }
         }
     }
@@ -200,7 +203,7 @@ internal static class AdviceFollower
     private static void Move(YamlMappingNode file, Match words)
     {
         var noun = words.Groups["noun"].Value;
-        var key = noun switch { "broker" => "kafka", "controller" => "controllers", _ => "zookeeper" };
+        var key = noun switch { "broker" => "kafka", "controller" => "controllers", "combined node" => "combined", _ => "zookeeper" };
         foreach (var route in Regex.Matches(words.Value, Route.Replace("NOUN", noun, StringComparison.Ordinal)).Select(match => match.Groups))
         {
             var count = route["count"].Value == "one" ? 1 : int.Parse(route["count"].Value, CultureInfo.InvariantCulture);

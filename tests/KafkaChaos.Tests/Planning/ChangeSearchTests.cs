@@ -37,6 +37,30 @@ public sealed class ChangeSearchTests
     }
 
     [Test]
+    public void ForRecordsAndWrites_BothBrokersInTheLostSite_AddsASpareReplica()
+    {
+        var topology = Sketch.Of("a=east:1/1 b=east:0/1 c=west:1/0 d=north:1/0", Sketch.Topic(2, 2));
+
+        Assert.That(
+            WithoutSite(topology, "east").ForRecordsAndWrites()?.Remedy,
+            Is.EqualTo("Spread 3 brokers over 3 sites, and set replication to 3."));
+    }
+
+    [Test]
+    public void OfQuorum_OnlyCombinedNodes_SaysWhatMoves()
+    {
+        var brokers = Sketch.Of("a=a:0/2 b=b:0/1 c=c:0/0", Sketch.Topic(3, 2));
+        var topology = brokers with
+        {
+            Nodes = [.. brokers.Nodes.Select(node => node with { Role = NodeRole.Combined })],
+            Kafka = brokers.Kafka! with { Metadata = MetadataMode.KRaft },
+            ZooKeeper = null,
+        };
+
+        Assert.That(WithoutSite(topology, "a").OfQuorum()?.Advice, Is.EqualTo("Move one combined node from zone a to zone c."));
+    }
+
+    [Test]
     public void OfWrites_OneReplicaInThreeSites_HasTheNumbersOfThePlan()
     {
         var topology = Sketch.Of("a=a:1/1 b=b:1/1 c=c:1/1", Sketch.Topic(1, 1));

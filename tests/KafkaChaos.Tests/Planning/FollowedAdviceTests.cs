@@ -63,6 +63,33 @@ internal sealed class FollowedAdviceTests
         }
     }
 
+    // The runs of these cases are rare, so another order of the search must show here.
+    [TestCase("BothReplicasInOneSite")]
+    [TestCase("OnlyReplicaLosesPower")]
+    [TestCase("OffsetsHaveOneReplica")]
+    [TestCase("MajorityInOneZone")]
+    [TestCase("OnlyVoterDies")]
+    [TestCase("TwoReplicasArePlacedInOneSite")]
+    [TestCase("ReplicasIgnoreTheZones")]
+    public void Advice_OfACaseWithOneLoss_IsWhatTheSearchFindsFirst(string name)
+    {
+        var example = AdviceCase.All.Single(example => example.Name == name);
+        var scenario = Read(example.Text);
+        var (step, nodes) = AdviceCase.FirstOutage(scenario);
+        var lost = new LostNodes(scenario.Topology, nodes, step.Target.IsOfPlaces ? [] : nodes);
+        var search = new ChangeSearch(scenario.Topology, Acks.All, lost);
+
+        var fix = example.Check switch
+        {
+            "lost" => search.ForRecords(wiped: false),
+            "quorum" => search.ForQuorum(),
+            "consumer-delay" => search.ForGroups(),
+            _ => search.ForWrites(),
+        };
+
+        Assert.That(new FixCosts(scenario, fix!).Priced.Advice, Is.EqualTo(example.Advice));
+    }
+
     [TestCaseSource(nameof(ReplayAdvice))]
     public void Advice_FollowedInAReplay_MakesTheChangeThatItNames(string advice)
     {

@@ -19,7 +19,7 @@ public sealed class PlanAnswerTests
         "You can lose any one node or site elsewhere (w).",
         "You can't lose site east (a, b) or site west (c, d): payments can't be written.",
         "Acknowledged records can be lost if site east (a, b) or site west (c, d) loses power.",
-        "To survive more, spread the brokers over three sites.")]
+        "To survive more, move one broker from zone c to zone w; give orders and payments replication 3 and min.insync.replicas 2.")]
     public void ItSaysWhatYouCanLoseWhatYouCannotAndWhatToChange(string file, params string[] answer) =>
         Assert.That(PlanTests.PlanOf(file).Answer, Is.EqualTo(answer));
 
@@ -46,8 +46,8 @@ public sealed class PlanAnswerTests
 
     // Each topology, what is advised, and the topology that follows the advice.
     [TestCase("a=x:2/1 b=y:1/1 c=z:1/1", 3, 2, "use 5 voters, at most 2 in each site", "a=x:2/1 b=y:2/1 c=z:1/1", 3, 2)]
-    [TestCase("a=x:1/1 b=y:1/1 c=z:1/1", 3, 3, "give orders replication 3 and min.insync.replicas 2", "a=x:1/1 b=y:1/1 c=z:1/1", 3, 2)]
-    [TestCase("a=x:1/1 b=y:1/1 c=z:1/1", 2, 2, "give orders replication 3 and min.insync.replicas 2", "a=x:1/1 b=y:1/1 c=z:1/1", 3, 2)]
+    [TestCase("a=x:1/1 b=y:1/1 c=z:1/1", 3, 3, "give orders min.insync.replicas 2", "a=x:1/1 b=y:1/1 c=z:1/1", 3, 2)]
+    [TestCase("a=x:1/1 b=y:1/1 c=z:1/1", 2, 2, "give orders replication 3", "a=x:1/1 b=y:1/1 c=z:1/1", 3, 2)]
     [TestCase("a=x:2/2 b=y:1/1", 3, 2, "spread the voters and brokers over three sites", "a=x:1/1 b=y:1/1 c=z:1/1", 3, 2)]
     [TestCase("a=x:1/1 b=x:0/1 c=y:1/1 d=z:1/1", 3, 2, "keep the brokers of each site in one zone", "a=x:1/2 b=x:0/0 c=y:1/1 d=z:1/1", 3, 2)]
     public void WhoeverFollowsTheAdviceSurvivesEveryDomain(string zones, int replication, int least, string advice, string better, int then, int thenLeast)

@@ -26,13 +26,13 @@ public sealed class PlanReportTests
     [TestCase("spread-over-a-and-b")]
     [TestCase("spread-over-a-and-c")]
     [TestCase("spread-over-a-c-and-a-witness")]
-    public void TheFirstFiveLinesAreTheAnswerAndReasonsWait(string layout)
+    public void TheFirstSixLinesAreTheAnswerAndReasonsWait(string layout)
     {
         var plan = PlanTests.PlanOf(layout);
         var (console, text) = Plain(100);
         PlanConsole.Write(console, plan, reasons: false);
         var lines = Seen(text).Split('\n');
-        Assert.That(string.Join('\n', lines.Take(5)).TrimEnd(), Is.EqualTo(string.Join('\n', plan.Answer)));
+        Assert.That(string.Join(' ', lines.Take(6)).TrimEnd(), Is.EqualTo(string.Join(' ', plan.Answer)));
         Assert.That(lines, Has.All.Length.LessThanOrEqualTo(100).And.Some.StartsWith("--reasons"));
         Assert.That(lines, Has.None.Contains("[1]").And.Length.LessThan(25));
     }

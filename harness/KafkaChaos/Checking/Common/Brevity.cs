@@ -9,6 +9,9 @@ internal static class Brevity
     /// <summary>The most words of a summary's why.</summary>
     public const int WhyWords = 45;
 
+    /// <summary>The most words of a summary's advice.</summary>
+    public const int RemedyWords = 36;
+
     /// <summary>Counts as <c>wc</c> does, so <c>7 s</c> is two words.</summary>
     public static int WordsIn(string text) => Split(text).Length;
 
@@ -23,6 +26,12 @@ internal static class Brevity
     public static string Fit(int maxWords, params IEnumerable<string?> sentences) =>
         sentences.OfType<string>().Distinct().Aggregate("", (text, next) =>
             text.Length == 0 || WordsIn(text) + WordsIn(next) <= maxWords ? $"{text} {next}".TrimStart() : text);
+
+    /// <summary>Leaves sentences out from the end until the text fits. The first one stays.</summary>
+    public static string Shorten(string text, int maxWords) =>
+        WordsIn(text) > maxWords && text.LastIndexOf(". ", StringComparison.Ordinal) is > 0 and var end
+            ? Shorten(text[..(end + 1)], maxWords)
+            : text;
 
     private static string[] Split(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 }

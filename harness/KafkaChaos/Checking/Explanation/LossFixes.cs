@@ -25,8 +25,12 @@ internal sealed class LossFixes(Trial trial)
     {
         var losses = causes.SelectMany(cause => cause.DataLosses).ToList();
         var (damaged, at) = (DamagedNodes(causes), losses.Max(loss => loss.Effect));
-        var fix = new RemedyFinder(trial, at).Search(Topology, Acks.All, damaged)
-            .ForRecords(wiped: losses.TrueForAll(loss => loss.Fault.Harm() != DataHarm.Unsynced));
+        var search = new RemedyFinder(trial, at).Search(Topology, Acks.All, damaged);
+
+        // A layout that only keeps the records would fail such a scenario again.
+        var mustWrite = trial.Scenario.Expect is { RecoversByItself: true } or { UnavailableAtMost: not null };
+        var fix = (mustWrite ? search.ForRecordsAndWrites() : null)
+            ?? search.ForRecords(wiped: losses.TrueForAll(loss => loss.Fault.Harm() != DataHarm.Unsynced));
 
         // The planner allows for replicas that are out of sync for no reason. Those that no fault has touched are in sync.
         var hit = trial.Faults.Effects.Where(fault => fault.Effect <= at).Select(fault => fault.Node);
@@ -46,8 +50,9 @@ internal sealed class LossFixes(Trial trial)
 
         // Without a replica to spare, the loss of any broker would stop writing.
         var replicas = Math.Min(needed + 1, Topology.AtLaunch.Brokers.Count());
-        var lacksReplicas = Topology.Topics.Any(topic => topic.Replication < replicas);
-        return replicas < needed ? null : new ReplicaCount(lacksReplicas ? replicas : null, needed);
+        var lacksReplicas = TopicsOf(causes).Any(topic => topic.Replication < replicas);
+        var count = new ReplicaCount(lacksReplicas ? replicas : null, needed);
+        return replicas < needed ? null : count.For(TopicsOf(causes), Topology);
     }
 
     /// <param name="losses">The faults that took the records from the replicas that then led.</param>
@@ -79,9 +84,13 @@ internal sealed class LossFixes(Trial trial)
 
     private Change WithUsualMinimum(Change change)
     {
-        var lacksIt = Topology.Topics.Any(topic => topic.MinInsyncReplicas < UsualMinimum);
-        return change is ReplicaCount { Replication: { } replicas, MinInSync: > UsualMinimum }
-            ? new ReplicaCount(replicas, lacksIt ? UsualMinimum : null)
-            : change;
+        if (change is not ReplicaCount { Replication: { } replicas, MinInSync: > UsualMinimum } count)
+        {
+            return change;
+        }
+
+        var topics = Topology.Topics.Where(count.Changes).ToList();
+        var lacksIt = topics.Exists(topic => topic.MinInsyncReplicas < UsualMinimum);
+        return new ReplicaCount(replicas, lacksIt ? UsualMinimum : null).For(topics, Topology);
     }
 }

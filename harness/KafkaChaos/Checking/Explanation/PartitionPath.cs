@@ -168,7 +168,9 @@ internal sealed class PartitionPath
 
     private Change? MoreReplicas(Acks acks, int down)
     {
-        var search = _advice.Search(acks);
+        // A fix must serve the producers, even if this request only needed a leader. A reader may need more than they do.
+        var ofLoad = TopicAcks.Of(_trial.Scenario.Load);
+        var search = _advice.Search(acks > ofLoad.StrictestOf(_partition.Topic) ? acks : ofLoad);
         var planned = _partition.Topic == TopicClass.OffsetsName ? search.OfGroups() : search.OfWrites();
         return planned ?? (down == 1 ? _advice.MoreInternalReplicas(_partition.Topic, _replicas.Count) : null);
     }

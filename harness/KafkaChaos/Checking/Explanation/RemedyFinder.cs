@@ -49,7 +49,7 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
         blocker.Troubles.Select(Against).Prepend(InTurn(blocker)).OfType<Change>();
 
     /// <summary>The fixes for the loss of the nodes that were down. They also survive the run's other faults.</summary>
-    public ChangeSearch Search(Acks acks) => Search(acks, NodeHealth.Of(trial).Down(at), at);
+    public ChangeSearch Search(TopicAcks acks) => Search(acks, NodeHealth.Of(trial).Down(at), at);
 
     /// <summary>The fixes for the loss of these nodes.</summary>
     public ChangeSearch Search(Topology topology, Acks acks, IReadOnlyCollection<string> lost) =>
@@ -77,7 +77,7 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
         }
     }
 
-    private ChangeSearch Search(Acks acks, List<string> lost, TimeSpan when)
+    private ChangeSearch Search(TopicAcks acks, List<string> lost, TimeSpan when)
     {
         var kafka = Layout.Kafka is { } software ? software with { Settings = trial.Settings.Kafka } : null;
         var layout = Layout with { Kafka = kafka };
@@ -180,7 +180,7 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
             return fencing;
         }
 
-        var more = Search(trial.Scenario.Load?.StrictestAcks ?? Acks.All, fatal.Lost, fatal.At).ForWrites();
+        var more = Search(TopicAcks.Of(trial.Scenario.Load), fatal.Lost, fatal.At).ForWrites();
         return more is { Parts: [ReplicaCount replicas] } ? Change.Of(fencing, replicas) : null;
 
         bool IsLivePeer(Node node) => IsPeer(node, fault) && (node.Name == fault.Node || _timeline.IsUp(node.Name, at));
@@ -194,7 +194,7 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
 
     public bool GoesOnWithout(IReadOnlyList<string> nodes)
     {
-        var row = new LossTable(Layout, trial.Scenario.Load?.StrictestAcks ?? Acks.All).Row(
+        var row = new LossTable(Layout, TopicAcks.Of(trial.Scenario.Load)).Row(
             LossKind.Single, Unit.Node, "", nodes, 1);
         return row.Quorum?.Answer is null or Answer.Yes && row.Topics.All(topic => topic.Writable.Answer == Answer.Yes);
     }

@@ -26,6 +26,9 @@ internal abstract record Change(string Remedy, string Label)
     /// <summary>Whether nodes or replicas stand elsewhere, so that a fault in another site may now do the harm.</summary>
     public bool IsPlacement => Parts.Any(part => part is NodeSpread or ReplicaSpread or RackAwareness);
 
+    /// <summary>Whether it changes how many nodes or replicas there are, or where.</summary>
+    public bool IsLayout => IsPlacement || Parts.Any(part => part is ReplicaCount);
+
     /// <summary>Changes that are needed together.</summary>
     public static Change Of(params IEnumerable<Change?> changes)
     {
@@ -47,12 +50,16 @@ internal abstract record Change(string Remedy, string Label)
         var parts = changes.Where(change => !change.IsPlacement || change == placement).SelectMany(change => change.Parts).ToList();
         if (parts.OfType<ReplicaCount>().ToList() is [_, _, ..] counts)
         {
-            var highest = new ReplicaCount(counts.Max(count => count.Replication), counts.Max(count => count.MinInSync));
+            var highest = ReplicaCount.Highest(counts);
             parts = parts.ConvertAll(part => part is ReplicaCount ? highest : part);
         }
 
         return Of(parts.Distinct());
     }
+
+    /// <summary>Whether nothing of another change is left to do in a topology after this one.</summary>
+    public bool Includes(Change other, Topology topology) => other.Parts.Count > 0 && other.Parts.All(part =>
+        part is ReplicaCount count ? !Apply(topology).Topics.Any(count.Changes) : Parts.Any(own => own.Label == part.Label));
 
     public virtual Topology Apply(Topology topology) => topology;
 

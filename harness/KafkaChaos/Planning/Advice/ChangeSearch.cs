@@ -8,7 +8,7 @@ namespace KafkaChaos.Planning;
 /// <param name="acks">The producer's.</param>
 /// <param name="loss">The one that did the harm.</param>
 /// <param name="others">What was lost at other moments of the run. A fix must survive that, too.</param>
-internal sealed class ChangeSearch(Topology topology, Acks acks, LostNodes loss, IEnumerable<LostNodes>? others = null)
+internal sealed class ChangeSearch(Topology topology, TopicAcks acks, LostNodes loss, IEnumerable<LostNodes>? others = null)
 {
     private readonly Dictionary<Topology, LossTable> _tables = new(ReferenceEqualityComparer.Instance);
 
@@ -26,6 +26,9 @@ internal sealed class ChangeSearch(Topology topology, Acks acks, LostNodes loss,
     /// <param name="wiped">Whether the disks were lost, too.</param>
     public Change? ForRecords(bool wiped) =>
         First(wiped ? Candidates(IsSafe) : Candidates(IsSafe).Append(BrokerSetting.Flush), IsSafe);
+
+    /// <summary>So that a loss of power takes no acknowledged record, and stops no write either.</summary>
+    public Change? ForRecordsAndWrites() => First(Candidates(IsSafeAndWritable), IsSafeAndWritable);
 
     /// <summary>So that every topic stays writable, for which the quorum must survive as well.</summary>
     public Change? ForWrites() => First(Candidates(IsWritable).Concat(Smallest(NodeSpread.OfMoreBrokers)), IsWritable);
@@ -61,24 +64,50 @@ internal sealed class ChangeSearch(Topology topology, Acks acks, LostNodes loss,
 
     private bool IsWritable(PlanRow row) => AreTopicsWritable(row) && (!HasTransactions || row.Transactions?.Answer == Answer.Yes);
 
+    private bool IsSafeAndWritable(PlanRow row) => IsSafe(row) && IsWritable(row);
+
     private static bool HasGroups(PlanRow row) => row.Groups?.Answer == Answer.Yes;
 
     private static bool KeepsQuorum(Topology layout, List<string> lost) => Quorum.Survives(layout, lost);
 
     // If the plan sees no harm in the loss, it cannot tell what would help.
     private Change? First(IEnumerable<Change> fixes, Func<PlanRow, bool> survives) =>
-        survives(Row(topology, loss.In(topology))) ? null : fixes.FirstOrDefault(fix => Helps(fix, survives));
+        !survives(Row(topology, loss.In(topology))) && fixes.FirstOrDefault(fix => Helps(fix, survives)) is { } found
+            ? ForHarmedTopics(found, survives)
+            : null;
+
+    /// <summary>Leaves the replicas of those topics as they are for which the rest of a fix is enough.</summary>
+    private Change ForHarmedTopics(Change fix, Func<PlanRow, bool> survives)
+    {
+        if (topology.Topics.Count < 2 || !fix.Parts.OfType<ReplicaCount>().Any())
+        {
+            return fix;
+        }
+
+        var rest = Change.Of(fix.Parts.Where(part => part is not ReplicaCount)).Apply(topology);
+        var names =
+            from lost in LossesIn(rest, fix)
+            let row = Row(rest, lost)
+            from alike in row.Topics
+            where !survives(row with { Topics = [alike] })
+            from name in alike.Topics
+            select name;
+        var harmed = topology.Topics.IntersectBy(names, topic => topic.Name).ToList();
+        return Change.Of(fix.Parts.Select(part => part is ReplicaCount count ? count.For(harmed, topology) : part));
+    }
+
+    // A placement that only gets out of this run's way would fail when another site does.
+    private IEnumerable<List<string>> LossesIn(Topology changed, Change fix) =>
+        Losses.SelectMany(lost => fix.IsPlacement ? lost.InEachPlace(changed) : [lost.In(changed)]);
 
     private bool Helps(Change fix, Func<PlanRow, bool> survives) => Helps(fix, (layout, lost) => survives(Row(layout, lost)));
 
-    // A placement that only gets out of this run's way would fail when another site does.
     private bool Helps(Change fix, Func<Topology, List<string>, bool> survives)
     {
         var changed = fix.Apply(topology);
         return fix.Parts.All(IsFair)
             && !fix.Parts.OfType<ReplicaCount>().Any(count => count.Replication > changed.Brokers.Count())
-            && Losses.SelectMany(lost => fix.IsPlacement ? lost.InEachPlace(changed) : [lost.In(changed)])
-                .All(lost => survives(changed, lost));
+            && LossesIn(changed, fix).All(lost => survives(changed, lost));
     }
 
     // Nodes that a fault singles out don't get away by standing elsewhere.

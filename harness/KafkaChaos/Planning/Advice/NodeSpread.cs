@@ -20,6 +20,8 @@ internal sealed record NodeSpread(
     /// <summary>The fewest sites of which any one may be lost, and the fewest nodes that can be in them.</summary>
     public const int Sites = 3;
 
+    public bool HasOneRoute => Remedy != BriefRemedy;
+
     /// <summary>The ways to spread the voters, the smallest first.</summary>
     public static IEnumerable<NodeSpread> OfVoters(Topology topology)
     {
@@ -61,9 +63,8 @@ internal sealed record NodeSpread(
 
         while (InPlace(Fullest()) - InPlace(Emptiest()) > 1)
         {
-            var (from, to) = (Fullest(), Emptiest());
-            var last = nodes.FindLastIndex(node => node.Zone == from.Name);
-            nodes[last] = nodes[last] with { Zone = to.Name };
+            var next = NextToLeave(Fullest());
+            nodes[next] = nodes[next] with { Zone = Emptiest().Name };
         }
 
         var moves = old.Zip(nodes).Where(node => node.First.Zone != node.Second.Zone).ToList();
@@ -94,9 +95,16 @@ internal sealed record NodeSpread(
 
         Zone Fullest() => zones.MaxBy(zone => (InPlace(zone), InZone(zone), zones.IndexOf(zone)))!;
 
+        // A combined node would take its other role along, so any other node of that place goes first.
+        int NextToLeave(Zone fullest) => nodes.Index()
+            .Where(node => zones.Exists(zone => zone.Name == node.Item.Zone && PlaceOf(zone) == PlaceOf(fullest)))
+            .MaxBy(node => (node.Item.Role != NodeRole.Combined, node.Item.Zone == fullest.Name, node.Index))
+            .Index;
+
         string OfRoute(int moved, string from, string to)
         {
-            var move = new NodeMove(moved, from, newSites.Exists(zone => zone.Name == to) ? null : to);
+            var isCombined = moves.TrueForAll(node => node.First.Role == NodeRole.Combined);
+            var move = new NodeMove(moved, from, newSites.Exists(zone => zone.Name == to) ? null : to, isCombined);
             return ofVoters ? Remedies.MoveVoters(topology.IsKRaft, move) : Remedies.MoveBrokers(move);
         }
     }

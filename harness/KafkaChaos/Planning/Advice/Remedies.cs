@@ -123,6 +123,10 @@ internal static class Remedies
     internal static string UseAcksAllIn(IReadOnlyList<string> producers) =>
         $"Use acks=all in the {Plurals.Noun(producers.Count, "producer")} {Names.And(producers)}.";
 
+    /// <summary><see cref="SetReplicas"/> for some topics.</summary>
+    internal static string GiveReplicas(string topics, int? replication, int? minInSync) =>
+        $"Give {topics} {Names.And(ReplicaCount.Settings(replication, minInSync))}.";
+
     /// <summary>One sentence of changes that are needed together; null if there is none.</summary>
     internal static string? Together(params IEnumerable<string?> remedies) =>
         remedies.OfType<string>().Distinct().Aggregate((string?)null, (all, next) =>
@@ -132,8 +136,9 @@ internal static class Remedies
     internal static string Clause(string remedy) =>
         remedy.Length == 0 ? "" : $"{char.ToLowerInvariant(remedy[0])}{remedy[1..].TrimEnd('.')}";
 
-    private static string Move(string noun, NodeMove move)
+    private static string Move(string role, NodeMove move)
     {
+        var noun = move.IsCombined ? "combined node" : role;
         var nodes = move.Count == 1 ? $"one {noun}" : $"{move.Count} {noun}s";
         return $"Move {nodes} from zone {move.From} to {(move.To is null ? "a new site" : $"zone {move.To}")}.";
     }
@@ -141,4 +146,5 @@ internal static class Remedies
 
 /// <summary>Nodes of one kind that go from one zone to another.</summary>
 /// <param name="To">Null for a site that doesn't exist yet.</param>
-internal sealed record NodeMove(int Count, string From, string? To);
+/// <param name="IsCombined">Whether each is both a broker and a voter.</param>
+internal sealed record NodeMove(int Count, string From, string? To, bool IsCombined);

@@ -4,15 +4,15 @@ namespace KafkaChaos.Planning;
 
 /// <summary>Topics get another number of replicas, or another <c>min.insync.replicas</c>. One of the two is given.</summary>
 internal sealed record ReplicaCount(int? Replication, int? MinInSync)
-    : Change(Remedies.SetReplicas(Replication, MinInSync), Describe(Replication, MinInSync))
+    : Change(Remedies.SetReplicas(Replication, MinInSync), string.Join(", ", Settings(Replication, MinInSync)))
 {
     private const int MostAdded = 3;
 
     /// <summary>Whether higher numbers come down to these.</summary>
     public bool MayLower { get; init; }
 
-    /// <summary>The topics that it is for; null for all.</summary>
-    public IReadOnlySet<string>? Topics { get; init; }
+    /// <summary>The topics that it is for, by their names; null for all.</summary>
+    public IReadOnlyDictionary<string, TopicLayout>? Topics { get; private init; }
 
     /// <summary>Whether it goes beyond the 3 replicas and 2 in sync that a plan advises.</summary>
     public bool IsUnusual => Replication > 3 || MinInSync > 2;
@@ -34,18 +34,41 @@ internal sealed record ReplicaCount(int? Replication, int? MinInSync)
                select new ReplicaCount(all > replicas ? all : null, needed > minimum ? needed : null);
     }
 
-    /// <summary>Gives topics these numbers, and names only those that are new to one of them.</summary>
+    /// <summary>These numbers, without one that all of the topics have already.</summary>
     public static ReplicaCount Exactly(int replication, int minInSync, IReadOnlyList<TopicLayout> topics) => new(
         topics.Any(topic => topic.Replication != replication) ? replication : null,
         topics.All(topic => topic.MinInsyncReplicas == minInSync && topic.Replication != replication) ? null : minInSync)
     {
         MayLower = true,
-        Topics = topics.Select(topic => topic.Name).ToHashSet(),
     };
+
+    /// <summary>The higher of each number, for the topics of all.</summary>
+    public static ReplicaCount Highest(IReadOnlyList<ReplicaCount> counts)
+    {
+        var highest = new ReplicaCount(counts.Max(count => count.Replication), counts.Max(count => count.MinInSync));
+        return counts.Any(count => count.Topics is null)
+            ? highest
+            : highest.Naming([.. counts.SelectMany(count => count.Topics!.Values).DistinctBy(topic => topic.Name)]);
+    }
+
+    /// <summary>Only for those of the topics that it changes. It names them, unless the topology has no others.</summary>
+    public ReplicaCount For(IEnumerable<TopicLayout> topics, Topology topology)
+    {
+        var changed = topics.Where(Changes).ToList();
+        return changed.Count == 0 || changed.Count == topology.Topics.Count ? this : Naming(changed);
+    }
+
+    public bool Changes(TopicLayout topic)
+    {
+        return Topics?.ContainsKey(topic.Name) != false
+            && (Differs(Replication, topic.Replication) || Differs(MinInSync, topic.MinInsyncReplicas));
+
+        bool Differs(int? wanted, int present) => wanted > present || (MayLower && wanted < present);
+    }
 
     public override Topology Apply(Topology topology) => topology with
     {
-        Topics = [.. topology.Topics.Select(topic => Topics?.Contains(topic.Name) == false ? topic : Apply(topic, topology))],
+        Topics = [.. topology.Topics.Select(topic => Topics?.ContainsKey(topic.Name) == false ? topic : Apply(topic, topology))],
     };
 
     private TopicLayout Apply(TopicLayout topic, Topology topology)
@@ -61,14 +84,25 @@ internal sealed record ReplicaCount(int? Replication, int? MinInSync)
         };
     }
 
-    private static string Describe(int? replication, int? minInSync)
+    private ReplicaCount Naming(List<TopicLayout> topics) => this with
+    {
+        Topics = topics.ToDictionary(topic => topic.Name),
+        Remedy = Remedies.GiveReplicas(NamesOf(topics), Replication, MinInSync),
+    };
+
+    /// <summary>A twin goes by the names of the user's topics that it stands in for.</summary>
+    public static string NamesOf(IEnumerable<TopicLayout> topics) =>
+        Names.Some([.. topics.SelectMany(topic => topic.TwinOf.DefaultIfEmpty(topic.Name)).Distinct()]);
+
+    /// <summary>Each number that is given, such as <c>replication 3</c>.</summary>
+    public static IEnumerable<string> Settings(int? replication, int? minInSync)
     {
         string?[] parts =
         [
             replication is null ? null : $"replication {replication}",
             minInSync is null ? null : $"min.insync.replicas {minInSync}",
         ];
-        return string.Join(", ", parts.OfType<string>());
+        return parts.OfType<string>();
     }
 }
 

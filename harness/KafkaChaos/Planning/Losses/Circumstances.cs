@@ -29,12 +29,7 @@ internal sealed record Circumstances(
     /// <summary>Live in-sync replicas without which nothing is written.</summary>
     public int Needed => Acks == Acks.All ? Smallest : 1;
 
-    public string AcksName => Acks switch
-    {
-        Acks.None => "0",
-        Acks.Leader => "1",
-        _ => "all",
-    };
+    public string AcksName => TopicAcks.NameOf(Acks);
 
     /// <summary>Appended to a reason that depends on the placement: the chance where there is one.</summary>
     public string Chance(int atLeast)

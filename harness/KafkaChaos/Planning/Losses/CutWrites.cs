@@ -3,7 +3,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Planning;
 
 /// <summary>Whether writing goes on in a <see cref="CutNetwork"/>, for every choice of leaders.</summary>
-internal sealed class CutWrites(Topology topology, Acks acks, LossTable table)
+internal sealed class CutWrites(Topology topology, TopicAcks acks, LossTable table)
 {
     public const string DependsOnLeader = "depends on who leads";
 
@@ -49,7 +49,8 @@ internal sealed class CutWrites(Topology topology, Acks acks, LossTable table)
             .Where(others => others.Count > 0)
             .DistinctBy(others => string.Join(' ', others))
             .ToList();
-        if (missed.Count == 0 || acks != Acks.All || table.Topics[topic].Replication == 1)
+        var alike = table.Topics[topic];
+        if (missed.Count == 0 || acks.StrictestOf(alike.Topics[0]) != Acks.All || alike.Replication == 1)
         {
             var outcome = WithoutBrokers(lost, topic);
             yield return outcome.Answer == Answer.Yes ? outcome : outcome with { Reason = Lost(lost, topic) };

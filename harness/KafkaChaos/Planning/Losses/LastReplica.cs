@@ -10,13 +10,13 @@ internal static class LastReplica
     /// <param name="topic">One of its topics.</param>
     /// <param name="acks">The producer's.</param>
     /// <param name="unclean">How many brokers end without a clean shutdown, which costs them their eligibility.</param>
-    public static bool KeepsRecords(Topology topology, TopicLayout topic, Acks acks, int unclean = 1) =>
+    public static bool KeepsRecords(Topology topology, TopicLayout topic, TopicAcks acks, int unclean = 1) =>
         topology.Kafka is { HasEligibleLeaders: true }
-        && acks == Acks.All
+        && acks.WeakestOf(topic.Name) == Acks.All
         && unclean < topic.MinimumThatCounts
         && !ClusterSettings.Of(topology).HasUncleanElectionsWith(topic.UncleanElections);
 
-    public static string Note(Topology topology, Acks acks)
+    public static string Note(Topology topology, TopicAcks acks)
     {
         const string Case = "If an ISR shrinks to one broker, which then loses power";
         if (!topology.Kafka!.HasEligibleLeaders)

@@ -11,7 +11,7 @@ public sealed record LinkLoss(IReadOnlyList<string> Sites, Cell Quorum, Cell? Wr
 {
     /// <summary>One for each pair of sites with nodes; none if the sites or the voters are unknown.</summary>
     internal static IReadOnlyList<LinkLoss> All(
-        Topology topology, Acks acks, LossTable table, Action<long, long>? looked = null)
+        Topology topology, TopicAcks acks, LossTable table, Action<long, long>? looked = null)
     {
         if (topology.Unknown.Count > 0 || topology.HidesVoters || !QuorumRules.VotersOf(topology).Any())
         {

@@ -30,6 +30,7 @@ internal static class LossEffect
     {
         (Answer.Yes, Answer.Yes) => null,
         (Answer.Yes, Answer.No) => "can't be written",
+        (_, Answer.No) when topic.Readable.Verdict == TopicRules.UpToTheLoss => "can't be written with acks=all",
         (Answer.No, _) => "can't be read or written",
         (Answer.Yes, _) => "may not be writable",
         (_, Answer.Yes) => "may not be readable to the end",

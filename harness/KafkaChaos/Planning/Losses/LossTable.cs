@@ -6,7 +6,7 @@ namespace KafkaChaos.Planning;
 internal sealed class LossTable
 {
     private readonly Topology _topology;
-    private readonly Acks _acks;
+    private readonly TopicAcks _acks;
     private readonly Spread _spread;
     private readonly ClusterSettings _settings;
     private readonly bool _held;
@@ -19,7 +19,7 @@ internal sealed class LossTable
     private readonly Dictionary<(int Topic, Hit Hit, Answer Quorum, int Lost), TopicCells> _topics = [];
     private readonly Dictionary<(string Topic, Hit Hit, Answer Quorum, int Lost), Cell> _internal = [];
 
-    public LossTable(Topology topology, Acks acks)
+    public LossTable(Topology topology, TopicAcks acks)
     {
         _topology = topology;
         _acks = acks;
@@ -31,14 +31,17 @@ internal sealed class LossTable
         var places = DeadIn(Loss.Zones(topology).Concat(Loss.Domains(topology)));
         var single = DeadIn(Loss.All(topology).SelectMany(unit => unit));
         var lots = new Dictionary<(int Replication, int Partitions), string>();
-        Topics = TopicClass.Of(topology.Topics, topic =>
+        Topics = TopicClass.Of(
+            topology.Topics, topic => $"{acks.WeakestOf(topic.Name)} {acks.StrictestOf(topic.Name)} {LotOf(topic)}");
+        _offsets = _spread.Brokers > 0 ? TopicClass.Offsets(topology, _settings) : null;
+        _transactions = _spread.Brokers > 0 ? TopicClass.TransactionState(topology, _settings) : null;
+
+        string LotOf(TopicLayout topic)
         {
             var key = (topic.Replication, topic.Placement is null ? Math.Min(topic.Partitions, _spread.Brokers) : 0);
             return key.Item2 == 0 ? HarmTo(topic, places) : lots.TryGetValue(key, out var lot) ? lot
                 : lots[key] = string.Join(' ', single.Select(dead => _spread.Hit(TopicClass.Of([topic])[0], dead).Least));
-        });
-        _offsets = _spread.Brokers > 0 ? TopicClass.Offsets(topology, _settings) : null;
-        _transactions = _spread.Brokers > 0 ? TopicClass.TransactionState(topology, _settings) : null;
+        }
     }
 
     public IReadOnlyList<TopicClass> Topics { get; }
@@ -93,11 +96,18 @@ internal sealed class LossTable
 
     private TopicCells Cells(int index, TopicClass topic, IReadOnlyList<int> dead, Answer quorum)
     {
-        var now = Now(topic, dead, quorum, _acks);
+        var now = Now(topic, dead, quorum);
         var key = (index, now.Hit, quorum, now.Lost);
         if (!_topics.TryGetValue(key, out var cells))
         {
-            _topics[key] = cells = new(topic.Topics, TopicRules.Readable(now), TopicRules.Writable(now), RecordRules.ByKill(now), RecordRules.ByPowerLoss(now));
+            var weakest = now with { Acks = _acks.WeakestOf(topic.Topics[0]) };
+            var strictest = now with { Acks = _acks.StrictestOf(topic.Topics[0]) };
+            _topics[key] = cells = new(
+                topic.Topics,
+                TopicRules.Readable(weakest),
+                TopicRules.Writable(strictest),
+                RecordRules.ByKill(weakest),
+                RecordRules.ByPowerLoss(weakest));
         }
 
         return cells;
@@ -107,7 +117,7 @@ internal sealed class LossTable
     private Cell Internal(TopicClass topic, string never, string factor, IReadOnlyList<int> dead, Answer quorum)
     {
         // Offsets and the state of transactions are always written with acks=all.
-        var now = Now(topic, dead, quorum, Acks.All);
+        var now = Now(topic, dead, quorum);
         var key = (topic.Topics[0], now.Hit, quorum, now.Lost);
         if (!_internal.TryGetValue(key, out var cell))
         {
@@ -120,12 +130,12 @@ internal sealed class LossTable
         return cell;
     }
 
-    private Circumstances Now(TopicClass topic, IReadOnlyList<int> dead, Answer quorum, Acks acks)
+    private Circumstances Now(TopicClass topic, IReadOnlyList<int> dead, Answer quorum)
     {
         var lost = _spread.IsByChance(topic) ? dead.Count : 0;
         var unclean = _settings.HasUncleanElectionsWith(topic.UncleanElections);
         var flushed = _settings.FlushesEachRecordWith(topic.FlushesEachRecord);
-        return new(topic, acks, _spread.Hit(topic, dead), quorum, _spread.Brokers, lost, unclean, flushed, _stall)
+        return new(topic, Acks.All, _spread.Hit(topic, dead), quorum, _spread.Brokers, lost, unclean, flushed, _stall)
         {
             HoldsBack = _held,
             Registers = _topology.IsKRaft,

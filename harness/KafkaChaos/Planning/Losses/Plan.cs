@@ -19,7 +19,7 @@ public enum LossKind
 /// <summary>What happens to topics of one class.</summary>
 /// <param name="Topics">Their names.</param>
 /// <param name="Readable">Whether every partition keeps a leader.</param>
-/// <param name="Writable">Whether every partition takes records with the plan's acks.</param>
+/// <param name="Writable">Whether every partition takes records from all of its producers.</param>
 /// <param name="LostByKill">Whether acknowledged records can be lost when the processes are killed; yes is bad.</param>
 /// <param name="LostByPowerLoss">Whether they can when the machines lose power; yes is bad.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -76,7 +76,7 @@ public sealed record PlanCount(LossKind Kind, Unit Unit, long Losses, long SaidB
 
 /// <summary>What survives which loss, from the topology alone.</summary>
 /// <param name="Name">Of the scenario or the topology file.</param>
-/// <param name="Acks">The producer's, for which topics are writable and records safe.</param>
+/// <param name="Acks">The weakest of the producers. Each topic is planned for those that write it.</param>
 /// <param name="Topics">The classes of topics that the rows name; empty where there is no topic.</param>
 /// <param name="Notes">What a reader must know of the topology before the rows.</param>
 /// <param name="Rows">Every node, zone and domain; then, where asked for, what losses of several at once add to their parts.</param>
@@ -94,6 +94,8 @@ public sealed record Plan(
 {
     /// <summary>What you can lose, what you can't, and what to change: one sentence each, which <see cref="Meaning"/> begins with, too.</summary>
     public IReadOnlyList<string> Answer { get; init; } = [];
+
+    internal TopicAcks TopicAcks { get; init; } = Acks;
 
     /// <summary>The answer for single losses in at most three lines, with the condition on which it holds.</summary>
     internal IReadOnlyList<string> Headline { get; init; } = [];

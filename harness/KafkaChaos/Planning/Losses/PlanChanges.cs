@@ -3,7 +3,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Planning;
 
 /// <summary>What would cure a domain loss that a topology does not survive, and what would not.</summary>
-internal sealed class PlanChanges(Topology topology, Acks acks, IReadOnlyList<PlanRow> domains)
+internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyList<PlanRow> domains)
 {
     private const int Sites = NodeSpread.Sites;
 
@@ -14,7 +14,8 @@ internal sealed class PlanChanges(Topology topology, Acks acks, IReadOnlyList<Pl
     private readonly List<PlanRow> _fatal = [.. domains.Where(row => row.Quorum is { Answer: not Answer.Yes })];
 
     // Classes of topics that some domain's loss stops or robs, for want of replicas. Without a quorum, all topics are in doubt.
-    private readonly List<TopicCells> _weak = [.. domains
+    // Replicas are judged for acks=all, which is advised with them.
+    private readonly List<TopicCells> _weak = [.. (acks.Weakest == Acks.All ? domains : SiteLosses(topology, Acks.All))
         .SelectMany(row => row.Topics.Where(topic => topic.Writable.Answer == Answer.No || topic.LostByPowerLoss.Answer == Answer.Yes
             || (row.Quorum is not { Answer: not Answer.Yes } && (topic.Writable.Answer != Answer.Yes || topic.LostByPowerLoss.Answer != Answer.No))))
         .DistinctBy(topic => topic.Topics[0])];
@@ -24,34 +25,29 @@ internal sealed class PlanChanges(Topology topology, Acks acks, IReadOnlyList<Pl
         ? $"{Names.And(witnesses)} is a witness: it has a vote and no broker. It keeps the quorum if another site is lost. It holds no replica, so it protects no records."
         : null;
 
+    public IReadOnlyList<Change> All => field ??= [.. Find()];
+
     /// <summary>The changes of somebody who follows a plan, and plans again until it advises nothing new.</summary>
-    public static IReadOnlyList<Change> Followed(Topology topology, Acks acks)
+    public static IReadOnlyList<Change> Followed(Topology topology, TopicAcks acks)
     {
         var changes = new List<Change>();
         for (var before = -1; changes.Count > before;)
         {
             before = changes.Count;
             var layout = Change.Of(changes).Apply(topology);
-            var table = new LossTable(layout, acks);
-            var sites = Loss.Domains(layout).Select(site => table.Row(LossKind.Single, site.Unit, "", site.Members[0].Nodes, 1));
-            var advised = new PlanChanges(layout, acks, [.. sites]).All().SelectMany(change => change.Parts);
+            var advised = new PlanChanges(layout, acks, SiteLosses(layout, acks)).All.SelectMany(change => change.Parts);
             changes = [.. changes.UnionBy(advised, change => change.Remedy)];
         }
 
         return changes;
     }
 
-    public IEnumerable<Change> All()
+    private IEnumerable<Change> Find()
     {
-        var spread = new[] { ("voters", _fatal.Count > 0 && _voters.Count < Sites), ("brokers", _weak.Count > 0 && _brokers.Count < Sites) }
-            .Where(one => one.Item2).Select(one => one.Item1).ToList();
-        if (spread.Count > 0)
+        var ofSites = OfTooFewSites();
+        if (ofSites is not null)
         {
-            yield return Advise(
-                $"spread the {Names.And(spread)} over three sites",
-                string.Join(" ", new[] { spread.Contains("voters") ? WhyVoters() : null, spread.Contains("brokers") ? WhyBrokers() : null }.OfType<string>()),
-                spread.Contains("voters") ? SpreadVoters() : null,
-                spread.Contains("brokers") ? SpreadBrokers() : null);
+            yield return ofSites;
         }
 
         if (_fatal.Count > 0 && _voters.Count >= Sites)
@@ -59,10 +55,9 @@ internal sealed class PlanChanges(Topology topology, Acks acks, IReadOnlyList<Pl
             yield return Advise(Split(), $"Without {Names.Or(_fatal.Select(row => row.Name))}, too few votes are left.", SpreadVoters());
         }
 
-        // With fewer acks it is not the place of the replicas that counts.
-        if (_weak.Count > 0 && _brokers.Count >= Sites && acks == Acks.All)
+        if (_weak.Count > 0 && (_brokers.Count < Sites ? OfCountsAfter(ofSites!) : OfReplicas()) is { } ofReplicas)
         {
-            yield return OfReplicas();
+            yield return ofReplicas;
         }
 
         if (OfConsumerGroups() is { } ofGroups)
@@ -70,16 +65,49 @@ internal sealed class PlanChanges(Topology topology, Acks acks, IReadOnlyList<Pl
             yield return ofGroups;
         }
 
-        if (_weak.Count > 0 && acks != Acks.All)
+        if (acks.Weakest != Acks.All && domains.Any(row => LossEffect.LosesRecords(row, byKill: false)))
         {
-            yield return Advise("use acks=all", "Without acks=all, replicas don't protect acknowledged records.", new AcksAll());
+            yield return AcksAll.For(acks.Load) with { Why = "Without acks=all, replicas don't protect acknowledged records." };
         }
     }
 
     /// <summary>What protects records, but costs more than a better place for replicas.</summary>
-    public string? Flush => acks == Acks.All && domains.Any(row => LossEffect.LosesRecords(row, byKill: false)) && topology.Kafka?.Settings.GetValueOrDefault("log.flush.interval.messages") != "1"
+    public string? Flush => acks.Weakest == Acks.All && domains.Any(row => LossEffect.LosesRecords(row, byKill: false)) && topology.Kafka?.Settings.GetValueOrDefault("log.flush.interval.messages") != "1"
         ? "log.flush.interval.messages=1 also protects acknowledged records from a power loss, but writes each one to disk first. It doesn't keep the cluster available."
         : null;
+
+    private static List<PlanRow> SiteLosses(Topology layout, TopicAcks acks)
+    {
+        var table = new LossTable(layout, acks);
+        var sites = Loss.Domains(layout).SelectMany(alike => alike.Members);
+        return [.. sites.Select(site => table.Row(LossKind.Single, Unit.Domain, site.Name, site.Nodes, 1))];
+    }
+
+    private Change? OfTooFewSites()
+    {
+        var needsBrokers = _weak.Count > 0 && _brokers.Count < Sites;
+        if (_fatal.Count == 0 || _voters.Count >= Sites)
+        {
+            return needsBrokers ? AdviseSpread("brokers", WhyBrokers(), SpreadBrokers(topology)) : null;
+        }
+
+        var voters = SpreadVoters();
+        if (!needsBrokers)
+        {
+            return AdviseSpread("voters", WhyVoters(), voters);
+        }
+
+        // A combined node takes its broker along.
+        var movesBrokers = voters is not null && topology.Brokers.Any(broker => voters.Moved.ContainsKey(broker.Name));
+        var brokers = SpreadBrokers(movesBrokers ? voters!.Apply(topology) : topology);
+        return Advise("spread the voters and brokers over three sites", $"{WhyVoters()} {WhyBrokers()}", voters, brokers);
+    }
+
+    // A plan names the same move as a run does, but not between zones that are only assumed.
+    private Change AdviseSpread(string nodes, string why, NodeSpread? spread) =>
+        spread is { HasOneRoute: true } && topology.Unknown.Count == 0
+            ? spread with { Why = why }
+            : Advise($"spread the {nodes} over three sites", why, spread);
 
     private string WhyVoters() =>
         $"{(_voters.Count == 1 ? $"All voters are in {_voters[0]}" : "With voters in only two sites, losing the one with the majority stops the quorum")}. {Names.Sentence(Split())} One site may have a witness: a voter without a broker. It holds no replica, so it doesn't help min.insync.replicas.";
@@ -91,7 +119,7 @@ internal sealed class PlanChanges(Topology topology, Acks acks, IReadOnlyList<Pl
     private NodeSpread? SpreadVoters() =>
         topology.ZooKeeper is { Groups.Count: > 0 } ? null : NodeSpread.Of(topology, ofVoters: true, NodeSpread.VotersInSites(topology));
 
-    private NodeSpread? SpreadBrokers() => NodeSpread.Of(topology, ofVoters: false, Sites);
+    private static NodeSpread? SpreadBrokers(Topology layout) => NodeSpread.Of(layout, ofVoters: false, Sites);
 
     // Votes that weigh differently are for their owner to divide.
     private string Split()
@@ -101,25 +129,31 @@ internal sealed class PlanChanges(Topology topology, Acks acks, IReadOnlyList<Pl
             : $"use {voters} voters, at most {voters - Quorum.Majority(voters)} in each site";
     }
 
-    private Change OfReplicas()
+    private List<TopicLayout> WeakTopics()
     {
         var byName = topology.Topics.ToLookup(topic => topic.Name);
-        var weak = _weak.SelectMany(alike => alike.Topics).Select(name => byName[name].First()).ToList();
-        var names = topology.HasUnknownTopics ? "your topics" : Names.Some([.. weak.Select(topic => topic.Name)]);
-        if (!weak.TrueForAll(topic => topic is { Replication: 3, MinInsyncReplicas: 2 }))
+        return [.. _weak.SelectMany(alike => alike.Topics).Select(name => byName[name].First())];
+    }
+
+    private Change? OfCountsAfter(Change spread)
+    {
+        var layout = spread.Apply(topology);
+        return OfCounts(new PlanChanges(layout, Acks.All, SiteLosses(layout, Acks.All)).WeakTopics());
+    }
+
+    private Change OfReplicas()
+    {
+        var weak = WeakTopics();
+        if (OfCounts(weak) is { } ofCounts)
         {
-            return Advise(
-                $"give {names} replication 3 and min.insync.replicas 2",
-                "Then a partition can lose any one replica: two are left, which is enough to write, "
-                    + "and an acknowledged record is on one of them.",
-                ReplicaCount.Exactly(3, 2, weak));
+            return ofCounts;
         }
 
         var settings = ClusterSettings.Of(topology);
         var unclean = weak.FindAll(topic => settings.HasUncleanElectionsWith(topic.UncleanElections));
         if (unclean.Count == 0)
         {
-            return OfPlacement(names, isPlaced: weak.TrueForAll(topic => topic.Placement is not null));
+            return OfPlacement(NamesOf(weak), isPlaced: weak.TrueForAll(topic => topic.Placement is not null));
         }
 
         var own = unclean.Where(topic => topic.UncleanElections == true).Select(topic => topic.Name).ToList();
@@ -128,6 +162,26 @@ internal sealed class PlanChanges(Topology topology, Acks acks, IReadOnlyList<Pl
             "It lets a replica lead that lacks acknowledged records.",
             new CleanElections());
     }
+
+    private Change? OfCounts(List<TopicLayout> weak)
+    {
+        var unusual = weak.Where(topic => topic is not { Replication: 3, MinInsyncReplicas: 2 }).ToList();
+        if (unusual.Count == 0)
+        {
+            return null;
+        }
+
+        var count = ReplicaCount.Exactly(3, 2, unusual).For(unusual, topology);
+        var told = topology.HasUnknownTopics ? new ReplicaCount(3, 2) : count;
+        return Advise(
+            Remedies.Clause(Remedies.GiveReplicas(NamesOf(unusual), told.Replication, told.MinInSync)),
+            "Then a partition can lose any one replica: two are left, which is enough to write, "
+                + "and an acknowledged record is on one of them.",
+            count);
+    }
+
+    private string NamesOf(List<TopicLayout> topics) =>
+        topology.HasUnknownTopics ? "your topics" : ReplicaCount.NamesOf(topics);
 
     private Change OfPlacement(string names, bool isPlaced)
     {
@@ -198,17 +252,12 @@ internal sealed class PlanChanges(Topology topology, Acks acks, IReadOnlyList<Pl
 
         // With weak topics, the advice on their placement comes first.
         return _weak.Count > 0 ? null
-            : _brokers.Count < Sites ? Advise("spread the brokers over three sites", WhyBrokers(), SpreadBrokers())
+            : _brokers.Count < Sites ? AdviseSpread("brokers", WhyBrokers(), SpreadBrokers(topology))
             : OfPlacement(offsets.Topics[0], isPlaced: offsets.Placed is not null);
     }
 
-    private bool KeepsGroups(Change change)
-    {
-        var layout = change.Apply(topology);
-        var table = new LossTable(layout, acks);
-        return Loss.Domains(layout).SelectMany(alike => alike.Members)
-            .All(site => table.Row(LossKind.Single, Unit.Domain, "", site.Nodes, 1).Groups?.Answer == Answer.Yes);
-    }
+    private bool KeepsGroups(Change change) =>
+        SiteLosses(change.Apply(topology), acks).TrueForAll(row => row.Groups?.Answer == Answer.Yes);
 
     /// <param name="what">Such as <c>use acks=all</c>.</param>
     /// <param name="why">In sentences.</param>

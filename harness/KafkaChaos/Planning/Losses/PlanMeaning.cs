@@ -15,7 +15,7 @@ internal static class PlanMeaning
         [
             string.Join(" ", answer),
             .. domains.Select(Paragraph),
-            .. advice.All().Select(change => $"{change.Remedy} {change.Why}"),
+            .. advice.All.Select(change => $"{change.Remedy} {change.Why}"),
             .. new[] { advice.Witness, topology.Topics.Count > 0 ? advice.Flush : null }.OfType<string>(),
         ];
 

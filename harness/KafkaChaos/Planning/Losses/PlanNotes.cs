@@ -5,7 +5,7 @@ namespace KafkaChaos.Planning;
 /// <summary>What a reader should know of a topology before any loss, beside <see cref="PlanWarnings"/>.</summary>
 internal static class PlanNotes
 {
-    public static IReadOnlyList<string> Of(Topology topology, Acks acks) =>
+    public static IReadOnlyList<string> Of(Topology topology, TopicAcks acks) =>
         [.. QuorumNotes.Of(topology), .. Places(topology), .. ZooKeeper(topology), .. Kafka(topology, acks), .. ObserverReplicas.Notes(topology)];
 
     private static IEnumerable<string> Places(Topology topology)
@@ -41,7 +41,7 @@ internal static class PlanNotes
         }
     }
 
-    private static IEnumerable<string> Kafka(Topology topology, Acks acks)
+    private static IEnumerable<string> Kafka(Topology topology, TopicAcks acks)
     {
         if (topology.Kafka is not { } kafka)
         {
@@ -54,9 +54,12 @@ internal static class PlanNotes
             yield return LastReplica.Note(topology, acks);
         }
 
-        if (acks != Acks.All)
+        var byAcks = topology.Topics.ToLookup(topic => acks.WeakestOf(topic.Name), topic => topic.Name);
+        foreach (var weak in byAcks.Where(topics => topics.Key != Acks.All))
         {
-            yield return $"Planned for acks={(acks == Acks.None ? "0" : "1")}: an acknowledgement doesn't cover other replicas, and min.insync.replicas doesn't apply.";
+            var where = byAcks.Count > 1 ? $" in {Names.Some([.. weak])}" : "";
+            yield return $"Planned for acks={TopicAcks.NameOf(weak.Key)}{where}: "
+                + "an acknowledgement doesn't cover other replicas, and min.insync.replicas doesn't apply.";
         }
 
         var transactions = TopicClass.TransactionState(topology, ClusterSettings.Of(topology));

@@ -5,14 +5,14 @@ namespace KafkaChaos.Planning;
 /// <summary>What of a topology somebody should change, whatever is lost.</summary>
 internal static class PlanWarnings
 {
-    public static IEnumerable<string> Of(Topology topology, Acks acks) =>
+    public static IEnumerable<string> Of(Topology topology, TopicAcks acks) =>
     [
         .. ControllerMinimum(topology), .. QuorumNotes.Warnings(topology), .. ZooKeeper(topology),
         .. Session(topology), .. Kafka(topology, acks), .. Releases(topology), .. HardwareAdvice.Of(topology),
     ];
 
     /// <summary>Those that may explain why a loss does harm.</summary>
-    public static IEnumerable<string> OfHarm(Topology topology, Acks acks) =>
+    public static IEnumerable<string> OfHarm(Topology topology, TopicAcks acks) =>
         [.. ControllerMinimum(topology), .. Kafka(topology, acks)];
 
     private static IEnumerable<string> ControllerMinimum(Topology topology)
@@ -58,7 +58,7 @@ internal static class PlanWarnings
         }
     }
 
-    private static IEnumerable<string> Kafka(Topology topology, Acks acks)
+    private static IEnumerable<string> Kafka(Topology topology, TopicAcks acks)
     {
         if (topology.Kafka is not { } kafka)
         {
@@ -104,9 +104,9 @@ internal static class PlanWarnings
             yield return $"offsets.topic.replication.factor is left at Kafka's default of 3 with {Plurals.Count(brokers, "broker")}: no consumer group can start. (KafkaChaos sets {brokers} in a run.)";
         }
 
-        foreach (var topic in TopicClass.Of(topology.Topics))
+        foreach (var topic in TopicClass.Of(topology.Topics.Where(topic => acks.StrictestOf(topic.Name) == Acks.All)))
         {
-            if (topic.MinInsyncReplicas == topic.Replication && topic.Replication > 1 && acks == Acks.All)
+            if (topic.MinInsyncReplicas == topic.Replication && topic.Replication > 1)
             {
                 yield return $"{Names.Some(topic.Topics)}: min.insync.replicas is no less than the replication of {topic.Replication}, so the loss of any replica stops acks=all.";
             }

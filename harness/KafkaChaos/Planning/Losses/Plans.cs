@@ -18,7 +18,7 @@ public static class Plans
     /// <param name="acks">The producer's.</param>
     /// <param name="scope">Which losses of several at once to look at.</param>
     /// <param name="looked">Told of each of these losses: how many were looked at, and how many there are.</param>
-    internal static Plan Of(string name, Topology topology, Acks acks, PlanScope scope, Action<long, long>? looked)
+    internal static Plan Of(string name, Topology topology, TopicAcks acks, PlanScope scope, Action<long, long>? looked = null)
     {
         var table = new LossTable(topology, acks);
         var units = Loss.All(topology);
@@ -46,7 +46,7 @@ public static class Plans
         IReadOnlyList<string> answer =
         [
             .. topology.HidesVoters ? ["If the quorum survives, this holds:"] : Array.Empty<string>(),
-            .. PlanAnswer.Of(topology, rows, counts, [.. advice.All()]),
+            .. PlanAnswer.Of(topology, rows, counts, advice.All),
             .. UnknownPlaces.SharedSites(topology, table),
             .. UnknownPlaces.OfPlan(topology),
         ];
@@ -55,11 +55,12 @@ public static class Plans
         var rebuild = RebuildOutlook.Of(topology);
         var ofLoad = new[] { rebuild, pause, new LoadGrowth(topology).Describe(single) }.OfType<string>().ToList();
         List<string> notes = [.. warnings, .. ofLoad, .. PlanNotes.Of(topology, acks)];
-        return new Plan(name, acks, table.Topics, notes, rows, counts, PlanMeaning.Of(topology, answer, domains, advice))
+        return new Plan(name, acks.Weakest, table.Topics, notes, rows, counts, PlanMeaning.Of(topology, answer, domains, advice))
         {
+            TopicAcks = acks,
             Answer = answer,
             Headline = PlanAnswer.Headline(topology, single),
-            Advice = PlanAnswer.AdviceOf(single, [.. advice.All()]),
+            Advice = PlanAnswer.AdviceOf(single, advice.All),
             Partitions = PartitionLoss.Of(topology, single),
             Links = LinkLoss.All(topology, acks, table, looked),
             Warnings = warnings,

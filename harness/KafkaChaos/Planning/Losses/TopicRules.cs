@@ -7,6 +7,8 @@ internal static class TopicRules
 {
     internal const string UntilNextChange = "until the next change";
 
+    internal const string UpToTheLoss = "up to the loss";
+
     internal const string Stalls = "stalls";
 
     internal const string Untouched = "No replica is lost, whichever are in sync.";
@@ -37,7 +39,7 @@ internal static class TopicRules
         // Whoever does not wait for the minimum writes on, and consumers wait.
         if (now is { Acks: not Acks.All, HoldsBack: true } && most > 0 && all - most < now.Smallest)
         {
-            return Cell.When("up to the loss", $"If all replicas were in sync, every partition keeps a leader. But consumers don't get what is written after the loss with acks={now.AcksName} until {now.Smallest} replicas are in sync again (min.insync.replicas).");
+            return Cell.When(UpToTheLoss, $"If all replicas were in sync, every partition keeps a leader. But consumers don't get what is written after the loss with acks={now.AcksName} until {now.Smallest} replicas are in sync again (min.insync.replicas).");
         }
 
         return Cell.Yes(most == 0

@@ -35,7 +35,7 @@ internal static class PredictionTable
         var scenario = trial.Scenario;
         var answer = trial.History.IsWatched || scenario.Service is not null
             ? []
-            : Plans.Of(scenario.Name, scenario.Topology, scenario.Load?.Acks ?? Acks.All, new PlanScope(false, false)).Answer;
+            : Plans.Of(scenario.Name, scenario.Topology, TopicAcks.Of(scenario.Load), new PlanScope(false, false)).Answer;
         var reasons = string.Concat(judgement.Derivations.Select(reason => $"<li>{Html.Text(reason)}</li>"));
         return $"""
             <p>{Html.Text(string.Join(" ", answer))}</p>

@@ -84,13 +84,6 @@ public static class PlanConsole
         }
     }
 
-    internal static string AcksOf(Plan plan) => plan.Acks switch
-    {
-        Model.Acks.None => "0",
-        Model.Acks.Leader => "1",
-        _ => "all",
-    };
-
     // Worst first, and no more than one looks at: JSON has all.
     private static void Partitions(IAnsiConsole console, Plan plan)
     {

@@ -12,7 +12,7 @@ public static class PlanMarkdown
     public static string Of(Plan plan)
     {
         var text = new StringBuilder();
-        Line($"# Plan of {Markdown.Text(plan.Name)}, for acks={PlanConsole.AcksOf(plan)}");
+        Line($"# Plan of {Markdown.Text(plan.Name)}, for acks={Names.And(plan.TopicAcks.Values.Select(TopicAcks.NameOf))}");
         Items(plan.Answer);
         Items([.. plan.Partitions.Where(loss => !loss.IsSaid).Select(loss => loss.Sentence)]);
         Items([.. LinkText.Of(plan, withReasons: true)]);

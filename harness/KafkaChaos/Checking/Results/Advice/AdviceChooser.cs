@@ -35,8 +35,14 @@ internal sealed class AdviceChooser(Trial trial)
 
         var wait = steps.HasSeveralSteps ? steps.Wait() : null;
         var repair = suggested.IsPlacement ? steps.Speed() ?? steps.SeparateStorage() : null;
-        return wait ?? steps.DiskSpace() ?? repair ?? suggested;
+        return wait ?? steps.DiskSpace() ?? repair ?? OfWorstDamage(suggested);
     }
+
+    // The checks of one outage give one answer, and not each the part of it that would be enough for itself.
+    private Change OfWorstDamage(Change suggested) =>
+        WorstDamage.Of(trial)?.Reason?.Change is { } whole && whole.Includes(suggested, trial.Scenario.Topology)
+            ? whole
+            : suggested;
 
     /// <summary>What to do next if no change is known to help.</summary>
     public string NextStep(Judgement judgement, CauseTrail? trail)
@@ -52,6 +58,12 @@ internal sealed class AdviceChooser(Trial trial)
         {
             var risk = new FixCosts(trial.Scenario, fix).RisksLoss ? ", which risks a loss of records" : "";
             return $"No change is sure to help. `{ToolName.Here} explain` can try {fix.Label}{risk}.";
+        }
+
+        if (judgement.Findings.FirstOrDefault(finding => finding is { Verdict: Verdict.Failed, Change.Parts.Count: > 0 }) is { } other)
+        {
+            return $"No change is known for all of it. For the {Property.TitleOf(other.Property)} check, "
+                + $"{Remedies.Clause(other.Change!.Advice)}.";
         }
 
         // Nobody needs an alert for a shutdown of their own.

@@ -60,7 +60,7 @@ internal sealed class FixCandidates(Trial trial, Judgement judgement, CauseTrail
     // The longest waits come first, and then every other moment at which nodes were lost.
     private IEnumerable<Change?> OfOutages()
     {
-        var acks = trial.Scenario.Load?.StrictestAcks ?? Acks.All;
+        var acks = TopicAcks.Of(trial.Scenario.Load);
         var hurt = _damage.Symptoms().Select(symptom => symptom.Kind).ToList();
         var moments = Waits.Select(piece => piece.Span.Middle).Concat(Timeline.Of(trial).Strikes.Select(loss => loss.Last));
         foreach (var moment in moments.DistinctBy(at => string.Join(' ', NodeHealth.Of(trial).Down(at))))

@@ -18,6 +18,7 @@ internal sealed record Focus(Span Span, CauseTrail Trail, Stall? Stall)
             .Where(explained => when is not { } span || explained.Stall.Span.Overlap(span) > TimeSpan.Zero)
             .Where(explained => !IsUsualWait(explained.Stall))
             .OrderByDescending(explained => explained.Stall.Kind == (kind ?? StallKind.Write))
+            .ThenByDescending(explained => kind is null && trail is not null && IsCauseOf(explained, trail))
             .FirstOrDefault();
 
         // A loss, or a doubt about the run, has its own events, whoever waited meanwhile.

@@ -8,7 +8,6 @@ internal sealed class SummaryWriter(Judgement judgement)
 {
     // With these, the sentences leave room for a timeline. Only text that others wrote, such as an error, gets cut.
     private const int SentenceWords = 36;
-    private const int RemedyWords = 36;
     private const int ExampleWords = 20;
 
     // An analysis that crashed has no impact, and would crash again.
@@ -34,16 +33,34 @@ internal sealed class SummaryWriter(Judgement judgement)
     private RunSummary OfObjection(Finding lead)
     {
         var change = lead.Change ?? Change.InWords(lead.Remedy);
-        var own = lead.Cause is null ? null : new Reason(lead.Cause) { Change = change, Gist = lead.BriefCause, Trail = lead.Trail };
+        var own = ReasonOf(lead);
         var damage = _trial is null ? null : WorstDamage.Of(_trial);
 
         // Running it again would not help against what the clients suffered before the run broke off.
         var earlier = lead is { Property: Completed.Property, ReasonCode: null } ? damage?.Reason : null;
-        var reason = earlier ?? own;
+        var reason = earlier ?? OfLossAndMore(lead, damage) ?? own;
         var sentence = Brevity.Fit(SentenceWords, SentencesOf(lead, damage, earlier is null ? null : own));
         var focus = _trial is null ? null : Focus.Of(_trial, lead, reason?.Trail);
         var summary = Tell(sentence, reason, change, focus) with { Check = lead.Property };
         return reason is null && lead.Verdict == Verdict.Failed ? WithExample(summary, lead) : summary;
+    }
+
+    private static Reason? ReasonOf(Finding? finding) => finding?.Cause is null ? null : new(finding.Cause)
+    {
+        Change = finding.Change ?? Change.InWords(finding.Remedy),
+        Gist = finding.BriefCause,
+        Trail = finding.Trail,
+    };
+
+    /// <summary>Both reasons, if the sentence tells a doubt or a broken limit beside a loss; otherwise null.</summary>
+    private Reason? OfLossAndMore(Finding lead, WorstDamage? damage)
+    {
+        var (loss, other) = lead.Verdict == Verdict.Inconclusive
+            ? (damage?.Reason, ReasonOf(lead))
+            : (ReasonOf(lead), ReasonOf(LeadFinding.LimitBeside(lead, judgement)));
+        return damage is { IsLoss: true } && loss is not null && other is not null && loss.Cause != other.Cause
+            ? new FurtherCauses(_trial!).AfterLoss(loss, other)
+            : null;
     }
 
     /// <param name="lead">The finding that weighs most.</param>
@@ -132,7 +149,12 @@ internal sealed class SummaryWriter(Judgement judgement)
         var change = chooser?.Choose(reason?.Trail, suggested) ?? suggested;
         var remedy = change?.Advice ?? chooser?.NextStep(judgement, focus?.Trail) ?? AdviceChooser.ReadLogs;
         var why = reason is null ? null : Brevity.Cut(reason.Gist ?? reason.Cause, Brevity.WhyWords);
-        return new(Brevity.Cut(sentence, SentenceWords), why, Brevity.Cut(remedy, RemedyWords))
+        if (why is not null && focus is not null && reason?.Trail is not null)
+        {
+            why = Brevity.Fit(Brevity.WhyWords, why, new FurtherCauses(_trial!).OtherNodes(focus));
+        }
+
+        return new(Brevity.Cut(sentence, SentenceWords), why, Brevity.Cut(remedy, Brevity.RemedyWords))
         {
             Steps = [.. (focus?.Trail.Steps ?? []).Select(step => step + 1).Order()],
             Timeline = focus is null ? [] : IncidentTimeline.Of(_trial!, judgement.Impact!, focus),

@@ -58,7 +58,7 @@ internal static class LostWords
         { Verdict: Verdict.Failed } => FactText.Sentences($"{Loss(fact)}.", fact.CountAllowance(fact.Allowed)),
         { Count: > 0 } => $"{Loss(fact)}, and maybe more: the final read was incomplete.",
         { Unread: > 0 } => Unread(fact),
-        _ => "The final read was incomplete, so it doesn't prove that no record was lost.",
+        _ => "The final read was incomplete, so the count of lost records may be too low.",
     };
 
     private static string Loss(LostFact fact) =>

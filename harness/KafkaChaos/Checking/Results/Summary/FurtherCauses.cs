@@ -1,0 +1,74 @@
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Extends a summary's why and advice to all that its sentence tells, as far as there is room.</summary>
+internal sealed class FurtherCauses(Trial trial)
+{
+    /// <summary>Tells why records were lost, and then the reason of another finding.</summary>
+    /// <returns>Null if there is no room for both.</returns>
+    public Reason? AfterLoss(Reason loss, Reason other)
+    {
+        // What took the records of a partition also explains why it stood still.
+        var isExplained = (loss.Trail, other.Trail) is ({ } ofLoss, { } ofOther)
+            && ofLoss.Partition == ofOther.Partition
+            && ofOther.Steps.All(ofLoss.Steps.Contains);
+        var why = isExplained ? loss.Gist ?? loss.Cause : Join(loss.Gist ?? loss.Cause, other.Gist ?? other.Cause);
+        return Brevity.WordsIn(why) > Brevity.WhyWords ? null : loss with
+        {
+            Gist = why,
+            Change = Both(new AdviceChooser(trial).Choose(loss.Trail, loss.Change), other.Change),
+            Trail = loss.Trail is { } trail ? trail with { Steps = [.. trail.Steps.Union(other.Trail?.Steps ?? [])] } : null,
+        };
+    }
+
+    /// <summary>Names the other nodes that held up partitions at the same time; null if none did.</summary>
+    public string? OtherNodes(Focus focus)
+    {
+        if (focus is not { Stall: { } told, Trail: { Partition: not null, LostAt: null } })
+        {
+            return null;
+        }
+
+        var others = (
+            from other in StallExplainer.Of(trial).All
+            where other.Stall.Kind == told.Kind && other.Stall.Span.Overlap(told.Span) > TimeSpan.Zero
+            where other.Length > told.Span.Length / 2 || DamagingStalls.Of(trial).IsDamage(other)
+            let blocker = new StallGist(other).Blocker
+            where blocker is { Kind: BlockerKind.Broken, Partition: not null } && $"{blocker.Partition}" != focus.Trail.Partition
+            from trouble in blocker.Troubles
+            where trouble.Kind != TroubleKind.Possible && !focus.Trail.Nodes.Contains(trouble.Node)
+            orderby trouble.Node
+            select (Partition: $"{blocker.Partition}", Trouble: trouble with { Words = trouble.Brief })).ToList();
+        if (others.Count == 0)
+        {
+            return null;
+        }
+
+        var partitions = LimitText.NamedOrCounted(others.Select(other => other.Partition), "other partition");
+        var troubles = others.Select(other => other.Trouble).DistinctBy(trouble => trouble.Node);
+        return $"{partitions} waited because {Names.And(Trouble.Clauses(troubles))}.";
+    }
+
+    private string Join(string ofLoss, string ofOther)
+    {
+        var second = Brevity.Shorten(ofOther, Math.Max(Brevity.WhyWords / 2, Brevity.WhyWords - Brevity.WordsIn(ofLoss)));
+
+        // A shorter text would not say that some of the records are unexplained.
+        var mustStay = LossReasons.OfAll(trial).Unexplained > 0;
+        var first = mustStay ? ofLoss : Brevity.Shorten(ofLoss, Brevity.WhyWords - Brevity.WordsIn(second));
+        return $"{first} {second}";
+    }
+
+    private Change? Both(Change? first, Change? second)
+    {
+        // Two layouts would contradict each other.
+        if (first is null || second is null || (first.IsLayout && second.IsLayout) || first.Includes(second, trial.Scenario.Topology))
+        {
+            return first;
+        }
+
+        var advice = Brevity.Fit(Brevity.RemedyWords, first.Advice, second.Advice);
+        return advice == first.Advice ? first : Change.Of(first, second) with { Remedy = advice };
+    }
+}
