@@ -35,11 +35,24 @@ public abstract class ClusterFixture(TestLayout layout)
     private static bool ExpectsDamage =>
         TestContext.CurrentContext.Test.Method!.IsDefined<ExpectsDamageAttribute>(inherit: true);
 
+    // Only the launcher sets this, for KafkaChaos's own suite. A team's test that can't run must be red. So must ours,
+    // if the engine goes away between two tests.
+    private bool MaySkip => !_isUsed && Environment.GetEnvironmentVariable("KAFKACHAOS_SELF_TEST_MAY_SKIP") == "true";
+
     /// <summary>NUnit calls this before your own one-time setup.</summary>
     [OneTimeSetUp]
     protected async Task StartClusterAsync()
     {
-        _cluster ??= await TestCluster.StartAsync(layout, Options);
+        try
+        {
+            _cluster ??= await TestCluster.StartAsync(layout, Options);
+        }
+        catch (EnvironmentException missing) when (MaySkip && missing.Unavailable is { } unavailable)
+        {
+            Options.Progress?.WriteLine(missing.Message);
+            throw new IgnoreException($"{missing.What} To get one, {unavailable.HowToGet}.");
+        }
+
         _cluster.OnReset = _results.Enqueue;
     }
 

@@ -47,16 +47,27 @@ engine_answers() {
 
 # After engine_answers said no: 0 when one answers now; else a message and 3.
 get_engine() {
+  if set_up_engine; then return; fi
+  say 'these work without Docker: ./kafkachaos plan three-zones, and ./kafkachaos test --fast'
+  return 3
+}
+
+set_up_engine() {
   case $docker_said in
     *'permission denied'* | *'Permission denied'*)
-      problem 'no permission to use Docker' "where:    ${DOCKER_HOST:-$default_socket}, as $(id -un)" "seen:     $docker_said" \
-        "do:       sudo usermod -aG docker $(id -un), then log in anew; or run as root"
+      no_permission
       return 3
       ;;
   esac
   if [ -n "${DOCKER_HOST:-}" ] && [ "$DOCKER_HOST" != "unix://$default_socket" ]; then
     problem 'no Docker engine answers' "where:    $DOCKER_HOST (DOCKER_HOST or the Docker context)" "seen:     $docker_said" \
       'do:       start that engine; or unset DOCKER_HOST, and the default socket is used'
+    return 3
+  fi
+  if ! may_start_docker; then
+    problem 'no Docker engine answers, and none can start here' "where:    $default_socket" "seen:     $docker_said" \
+      'expected: the capabilities SYS_ADMIN and NET_ADMIN, which even root lacks in an unprivileged container' \
+      "do:       $container_remedy"
     return 3
   fi
   if [ "$(id -u)" != 0 ] || ! { is_debian || command -v dockerd >/dev/null; }; then
@@ -71,11 +82,28 @@ get_engine() {
 }
 
 docker_packages=(docker.io iptables ca-certificates)
+container_remedy='start the container with --privileged, or name another engine in DOCKER_HOST'
+
+# Not even sudo gets beyond the bounding set of capabilities. A daemon that systemd starts has its own.
+may_start_docker() {
+  local bounding net_admin=12 sys_admin=21
+  bounding=$(sed -n 's/^CapBnd:[[:space:]]*//p' /proc/self/status 2>/dev/null) || true
+  if [ -z "$bounding" ] || has_systemd; then return 0; fi
+  (((16#$bounding >> net_admin & 1) && (16#$bounding >> sys_admin & 1)))
+}
+
+no_permission() {
+  local remedy='allow the socket in what confines root here (a container, SELinux or AppArmor), or set DOCKER_HOST'
+  [ "$(id -u)" = 0 ] || remedy="sudo usermod -aG docker $(id -un), then log in anew; or run as root"
+  problem 'no permission to use Docker' "where:    ${DOCKER_HOST:-$default_socket}, as $(id -un)" "seen:     $docker_said" \
+    "do:       $remedy"
+}
 
 no_docker() {
   local remedy='install and start it: https://docs.docker.com/engine/install/'
   if command -v dockerd >/dev/null; then
-    remedy='start it: sudo systemctl start docker; or run this as root, which starts it'
+    remedy='run this as root, which starts it'
+    if has_systemd; then remedy="start it: sudo systemctl start docker; or $remedy"; fi
   elif is_debian; then
     remedy="sudo apt-get install --no-install-recommends ${docker_packages[*]}; or run this as root, which does that"
   fi
@@ -138,7 +166,7 @@ start_docker() {
   if step 'starting Docker' "$state/log/docker-start.log" start_detached "$log"; then return; fi
   problem "Docker does not start: $(tail -n 1 "$state/log/docker-start.log")" "where:    dockerd, log $log" \
     "$(seen "$log" 6 level=info)" \
-    'expected: an answer on its socket within 60 s' 'do:       read the log; containers may be impossible on this machine'
+    'expected: an answer on its socket within 60 s' "do:       read the log. If this is a container: $container_remedy"
   return 3
 }
 

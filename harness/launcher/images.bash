@@ -10,7 +10,7 @@ start_default_images() {
 
 await_default_images() {
   local start=$SECONDS
-  printf 'kafkachaos: getting the images of Kafka and ZooKeeper ... ' >&2
+  printf 'kafkachaos: looking for the images of Kafka and ZooKeeper ... ' >&2
   await_background_jobs
   echo "$((SECONDS - start)) s" >&2
 }
@@ -28,7 +28,10 @@ get_image() {
   # A pull that is slower is left to the tool, which shows its progress and notices a registry that hangs.
   local code=0
   within 180 docker pull "$official" || code=$?
-  if [ $code = 1 ]; then "$KAFKACHAOS_HOME/offline/images/build" "$kind" "$version"; fi
+  [ $code = 1 ] || return 0
+
+  # Without a distribution, every way that the tool has left needs the base.
+  "$KAFKACHAOS_HOME/offline/images/build" "$kind" "$version" || "$KAFKACHAOS_HOME/offline/images/build" base
 }
 
 default_version() {

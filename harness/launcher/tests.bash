@@ -6,7 +6,7 @@ test_help() {
   cat <<'END'
 Description:
   Run the project's own tests: those without containers, then the resilience suite's three quick runs.
-  They need only what run needs.
+  A run whose Docker engine or image can't be had is skipped. With --all, and in .ci/run, it fails.
 
 Usage:
   kafkachaos test [--fast | --second-tier | --all] [<arguments of dotnet test>]
@@ -19,7 +19,7 @@ Options:
   -?, -h, --help         Show help and usage information
 
 The last line is the sum, such as "812 passed, 0 failed". Skipped and failed tests are named above it.
-The exit code is 0 if every test passed.
+The exit code is 0 if no test failed.
 KAFKACHAOS_TESTS_AT_ONCE says how many cluster tests run at a time: 2 if it is not set.
 END
 }
@@ -38,7 +38,7 @@ passed=0 failed=0 skipped=0
 failures='' skips=''
 
 run_tests() {
-  local tier=first cluster=yes filtered='' engine='' argument
+  local tier=first cluster=yes filtered='' engine='' may_skip='' argument
   trap 'sum $?' EXIT
   case ${1:-} in
     --fast) cluster=''; shift ;;
@@ -47,6 +47,7 @@ run_tests() {
   esac
   # The test projects choose their tests by it.
   export KAFKACHAOS_TESTS=$tier
+  if [ $tier = first ] && [ "${KAFKACHAOS_STRICT:-}" != true ]; then may_skip=true; fi
   for argument in "$@"; do
     case $argument in --filter | --filter=* | --test-case-filter*) filtered=yes ;; esac
   done
@@ -61,8 +62,9 @@ run_tests() {
   await_background_jobs
   [ $tier = second ] || run_project KafkaChaos.StandInTests "$filtered" "$@"
   run_project KafkaChaos.Tests "$filtered" "$@"
-  if [ -n "$engine" ]; then
-    [ $tier = second ] || run_project KafkaChaos.ResilienceTests "$filtered" "$@"
+  # Each fixture finds out what it lacks, so the runner's counts are true.
+  if [ -n "$cluster" ] && [ -n "$engine$may_skip" ]; then
+    [ $tier = second ] || KAFKACHAOS_SELF_TEST_MAY_SKIP=$may_skip run_project KafkaChaos.ResilienceTests "$filtered" "$@"
     if [ $tier != first ] || [ -n "$filtered" ]; then run_project KafkaChaos.ClusterTests "$filtered" "$@"; fi
   elif [ -n "$cluster" ]; then
     count_failure 'the real runs: not run, for they need containers (see above)'
@@ -112,7 +114,8 @@ sum() {
   if [ "$1" != 0 ] && [ "$failed" = 0 ]; then count_failure 'the tests did not come to their end'; fi
   # Once more, for a log of which only the end is read.
   list_repeats
-  printf '%s' "$skips$failures"
+  list_skips
+  printf '%s' "$failures"
   echo "$passed passed, $failed failed$([ "$skipped" = 0 ] || echo ", $skipped skipped")"
   exit "$1"
 }
@@ -122,6 +125,22 @@ list_repeats() {
   local repeats
   repeats=$(sed -n 's/^\( *<StdOut>\)\{0,1\}\(repeated: [^<]*\).*/\2/p' "$results"/*.trx 2>/dev/null | sort -u) || true
   [ -z "$repeats" ] || printf '%s\n' "$repeats" "repeated runs: $(grep -c . <<<"$repeats")"
+}
+
+# Each reason once, with the count and the names of its tests.
+list_skips() {
+  local reason names
+  printf '%s' "$skips" | cut -f1 | sort -u | while IFS= read -r reason; do
+    names=$(skipped_for "$reason")
+    printf '%s\n' "skipped $(grep -c . <<<"$names"): $reason" "$names"
+  done
+}
+
+skipped_for() {
+  local reason name
+  while IFS=$'\t' read -r reason name; do
+    [ "$reason" != "$1" ] || echo "    $name"
+  done <<<"$skips"
 }
 
 count_failure() {
@@ -155,19 +174,31 @@ read_counts() {
   passed=$((passed + ok))
   failed=$((failed + executed - ok))
   skipped=$((skipped + total - executed))
-  named=$(results_in "$1" skipped ' outcome="NotExecuted"') || true
+  named=$(results_in "$1" describe_skip ' outcome="NotExecuted"') || true
   [ -z "$named" ] || skips=$skips$named$'\n'
-  named=$(results_in "$1" failed -Ev ' outcome="(Passed|NotExecuted)"') || true
+  named=$(results_in "$1" describe_failure -Ev ' outcome="(Passed|NotExecuted)"') || true
   [ -z "$named" ] || failures=$failures$named$'\n'
 }
 
-# results_in <TRX file> <label> <arguments of grep that choose the results>...
-# Each name, and below it the end of its message: there a run has its verdict.
+# These get a test's name, and read its message. A run has its verdict at the end of that.
+describe_failure() {
+  echo "failed: $1"
+  sed 's/^/    /' | tail -n 12
+}
+
+describe_skip() {
+  local reason
+  reason=$(sed -n '1{s/^OneTimeSetUp://; s/[[:space:]]/ /g; s/^ *//; p;}')
+  printf '%s\t%s\n' "${reason:-no reason given}" "$1"
+}
+
+# results_in <TRX file> <function that describes one> <arguments of grep that choose the results>...
 results_in() {
-  local result at
+  local result at name
   grep -n '<UnitTestResult ' "$1" | grep "${@:3}" | while IFS=: read -r at result; do
-    sed -E 's/.* testName="([^"]*)".*/'"$2"': \1/' <<<"$result"
-    sed -n "1,${at}d"'; /<UnitTestResult /q; /^ *<Message>/,$p; /<\/Message>/q' "$1" | sed -E 's/^ *<Message>|<\/Message>//g; /^[[:space:]]*$/d; s/^/    /' | tail -n 12
+    name=$(sed -E 's/.* testName="([^"]*)".*/\1/' <<<"$result")
+    sed -n "1,${at}d"'; /<UnitTestResult /q; /^ *<Message>/,$p; /<\/Message>/q' "$1" |
+      sed -E 's/^ *<Message>|<\/Message>//g; /^[[:space:]]*$/d' | "$2" "$name"
   done | sed 's/&quot;/"/g; s/&lt;/</g; s/&gt;/>/g; s/&amp;/\&/g'
 }
 

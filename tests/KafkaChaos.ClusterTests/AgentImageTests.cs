@@ -54,7 +54,7 @@ public sealed class AgentImageTests : ClusterTest
         try
         {
             var (code, output) = await Command.TryAsync("", "/", "mmdebstrap", ["--variant=minbase", .. Slim.Select(path => $"--dpkgopt=path-exclude=/usr/share/{path}/*"), "trixie", archive]);
-            Assume.That(code, Is.Zero, $"there is no Debian to put into the registry: {output}");
+            Assert.That(code, Is.Zero, $"there is no Debian to put into the registry: {output}");
             await Command.DockerAsync("", "import", archive, name);
         }
         finally

@@ -55,7 +55,8 @@ internal sealed class StrangerTests : ClusterTest
         await Bash.RunAsync(Path.GetDirectoryName(socket.AbsolutePath)!, openEngine);
         await registry.ServeWithinAsync(engine.Inside, Hub);
 
-        Assert.That(await SucceedsAsync(stranger, "./kafkachaos run"), Does.Contain("PASSED").And.Not.Contain("no agent"));
+        var run = await SucceedsAsync(stranger, "./kafkachaos run");
+        Assert.That(run, Does.Contain("PASSED  lose-one-zone-of-three").And.Not.Contain("no agent"));
 
         // One of the tests below has a power loss, too.
         if (OnlyWithAllAttribute.IsAll)
@@ -65,7 +66,7 @@ internal sealed class StrangerTests : ClusterTest
 
         var filter = string.Join('|', Tests.Select(name => $"FullyQualifiedName~{name}"));
         var options = wholeTier ? "" : $"--filter '{filter}'";
-        await SucceedsAsync(stranger, $"./kafkachaos test {options}");
+        Assert.That(await SucceedsAsync(stranger, $"./kafkachaos test {options}"), Does.Contain("Passed Producer_ZoneLosesPower"));
 
         var client = Path.Combine(stranger.Clone, "tests/KafkaChaos.Tests/bin/Release/net10.0/ZooKeeperNetEx.dll");
         Assert.That(AssemblyName.GetAssemblyName(client).GetPublicKeyToken(), Is.Not.Empty);

@@ -43,7 +43,7 @@ internal static class Browser
     /// <returns>Why nobody would see a browser that is started here; null where somebody may.</returns>
     internal static string? Obstacle(Func<string, string?> variable, bool isLinux = true)
     {
-        return Has("CI") && variable("CI") != "false" ? "This is a CI job."
+        return CiVariables.IsJob(variable) ? "This is a CI job."
             : Has("SSH_CONNECTION") || Has("SSH_TTY") ? "This is an SSH session."
             : isLinux && !Has("DISPLAY") && !Has("WAYLAND_DISPLAY") ? "There is no desktop here."
             : null;

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using KafkaChaos.Checking;
 
 namespace KafkaChaos.Tool;
 
@@ -24,12 +25,12 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
 
     /// <param name="given">Scenario files, folders and built-in names, or one batch file.</param>
     /// <param name="token">Ends the runs.</param>
-    public Task<int> RunFilesAsync(IReadOnlyList<string> given, CancellationToken token)
+    public async Task<int> RunFilesAsync(IReadOnlyList<string> given, CancellationToken token)
     {
         var paths = BuiltIns.FindAll(given);
         if (paths is not [var path] || Directory.Exists(path))
         {
-            return RunAsync(Plan(string.Join(", ", given), BatchInput.Read(paths)), token);
+            return await RunAsync(Plan(string.Join(", ", given), BatchInput.Read(paths)), token);
         }
 
         // The file is read once, because it may be a pipe.
@@ -37,16 +38,22 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         if (ScenarioReader.IsBatch(read.Text))
         {
             var (input, file) = BatchFile.Read(new SourceFile(path, read.Text), BuiltIns.Named);
-            return RunAsync(Plan(BuiltIns.NameOf(path), input, file), token);
+            return await RunAsync(Plan(BuiltIns.NameOf(path), input, file), token);
         }
 
         if (shared.Batch.AreIn(parsed))
         {
             var modes = ScenarioReader.ReadModes(read.Text, path).Select(mode => (path, mode));
-            return RunAsync(Plan(BuiltIns.NameOf(path), BatchInput.Of([.. modes], [])), token);
+            return await RunAsync(Plan(BuiltIns.NameOf(path), BatchInput.Of([.. modes], [])), token);
         }
 
-        return read.Running is null ? RunOneAsync(read, path, token) : BreakAsync(read, path, token);
+        return read.Running is null ? (await RunOneAsync(read, path, token)).Code : await BreakAsync(read, path, token);
+    }
+
+    public Task<(int Code, Judgement Judgement)> RunBuiltInAsync(string name, CancellationToken token)
+    {
+        var path = BuiltIns.Named(name) ?? throw new ScenarioException([BuiltIns.Unknown(name)]);
+        return RunOneAsync(ScenarioReader.Read(path), path, token);
     }
 
     /// <summary>Plans scenarios, and moves them to the layouts that <c>--topology</c> or the batch file names.</summary>
@@ -114,7 +121,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         return code;
     }
 
-    private async Task<int> RunOneAsync(ReadResult read, string path, CancellationToken token)
+    private async Task<(int Code, Judgement Judgement)> RunOneAsync(ReadResult read, string path, CancellationToken token)
     {
         Report([.. read.Problems, .. ImportSnapshot.Warnings(read.TopologyFile)], hasErrors: read.Scenario is null);
         InputCheck.StopHere(needsDocker: true);
@@ -122,7 +129,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         var options = Options with { Command = BuiltIns.CommandOf([path, .. shared.Again(parsed)]) };
         var result = await WithProgressAsync(view => Run.ExecuteAsync(read, options, view, token));
         NextStepsConsole.Write(result.NextSteps);
-        return result.Code;
+        return (result.Code, result.Judgement);
     }
 
     private async Task<int> BreakAsync(ReadResult read, string path, CancellationToken token)

@@ -40,7 +40,13 @@ internal static class RunVerb
             Reserve(verb, subcommand);
         }
 
-        verb.SetAction((parsed, token) => new RunInvocation(parsed, shared).RunFilesAsync(parsed.GetValue(scenarios)!, token));
+        verb.SetAction((parsed, token) =>
+        {
+            var invocation = new RunInvocation(parsed, shared);
+            return DefaultRun.MayFallBack(parsed, Environment.GetEnvironmentVariable)
+                ? DefaultRun.ExecuteAsync(name => invocation.RunBuiltInAsync(name, token), Console.Out)
+                : invocation.RunFilesAsync(parsed.GetValue(scenarios)!, token);
+        });
         return verb;
     }
 

@@ -13,6 +13,9 @@ public class EnvironmentException(string what, string where, string seen, string
     /// <summary>Whether it may be over when the same is tried again, as where an engine is busy: waits then go on.</summary>
     public bool MayPass { get; init; }
 
+    /// <summary>Set if the cause is an engine or an image that can't be had.</summary>
+    internal Unavailable? Unavailable { get; init; }
+
     /// <summary>All but the place, in one line, for a list of problems.</summary>
     internal string Summary => string.Join(' ', $"{What} Seen: {Seen}. Do: {Remedy}".Split('\n', StringSplitOptions.TrimEntries));
 

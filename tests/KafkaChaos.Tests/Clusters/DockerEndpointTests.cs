@@ -88,8 +88,14 @@ public sealed class DockerEndpointTests
     {
         Environment.SetEnvironmentVariable("DOCKER_HOST", $"unix://{_folder}/none.sock");
         var refusal = await Assert.ThrowsAsync<EnvironmentException>(() => DockerEndpoint.FindAsync(CancellationToken.None));
-        Assert.That(refusal!.Message, Does.Contain("none.sock").And.Contain("do:"));
+        Assert.That(refusal!.Message, Does.Contain("none.sock").And.Contain("do:").And.Contain("plan needs no Docker"));
+        Assert.That(refusal.Unavailable?.Prerequisite, Is.EqualTo(Prerequisite.Engine));
     }
+
+    [TestCase(false, "run as a member of the socket's group")]
+    [TestCase(true, "allow the socket in what confines root")]
+    public void Remedy_PermissionIsDenied_FitsTheUser(bool isRoot, string remedy) =>
+        Assert.That(DockerEndpoint.HowToGetOne("Permission denied", isRoot), Does.StartWith(remedy));
 
     [Test]
     public async Task AnAddressOfAnotherKindIsRefusedByName()

@@ -40,6 +40,7 @@ public sealed class ImageSourceTests
     {
         var refused = await Assert.ThrowsAsync<EnvironmentException>(() => Get("3.9.4", standIn: true));
         Assert.That(refused!.Seen, Does.Contain("build: zookeeper 3.9.4: its jars are not what SHA256SUMS lists"));
+        Assert.That(refused.Unavailable, Is.Null, "a broken build must lead to no fallback and no skip");
         Assert.That(_built, Is.EqualTo(["zookeeper 3.9.4"]));
     }
 
@@ -48,6 +49,8 @@ public sealed class ImageSourceTests
     {
         var refused = await Assert.ThrowsAsync<EnvironmentException>(() => Get("3.9.5", standIn: false));
         Assert.That(refused!.Seen, Does.Contain("build: no apache-zookeeper-3.9.5-bin.tar.gz in "));
+        Assert.That(refused.Remedy, Does.Contain("run lose-one-zone-zookeeper-only").And.Contain("plan"));
+        Assert.That(refused.Unavailable?.Prerequisite, Is.EqualTo(Prerequisite.ZooKeeperImage));
         Assert.That(_built, Is.Empty);
     }
 
@@ -56,6 +59,7 @@ public sealed class ImageSourceTests
     {
         var refused = await Assert.ThrowsAsync<EnvironmentException>(() => Get("3.9.5", standIn: true, debian: false));
         Assert.That(refused!.Seen, Does.Contain("build: no apache-zookeeper-3.9.5-bin.tar.gz in ").And.Contain("build of Debian's: zookeeper debian: its jars"));
+        Assert.That(refused.Remedy, Does.Not.Contain("zookeeper-only"));
     }
 
     private Task<NodeImage> Get(string version, bool standIn, bool debian = true, List<string>? said = null) => new ImageSource(null!, null, line => said?.Add(line))

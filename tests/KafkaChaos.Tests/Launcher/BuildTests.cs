@@ -5,7 +5,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Launcher;
 
 /// <summary>How the launcher builds.</summary>
-[TestFixture]
+[SecondTier]
 internal sealed class BuildTests
 {
     private PlayedMachine _machine = null!;

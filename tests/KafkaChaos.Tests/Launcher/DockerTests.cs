@@ -4,7 +4,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Launcher;
 
 /// <summary>What the launcher does for a verb that needs an engine.</summary>
-[TestFixture]
+[SecondTier]
 internal sealed class DockerTests
 {
     private const string Refuse = "if [ $1 = needs-docker ]; then exit 3; fi; echo 'the tool ran'; exit 2";
@@ -30,16 +30,44 @@ internal sealed class DockerTests
         Assert.That(_machine.Calls, Has.None.StartsWith("apt-get"));
     }
 
-    [Test]
-    public async Task Who_may_not_use_the_socket_is_told_so_and_nothing_is_installed()
+    // Docker's default set, and the same with one of the two that a daemon needs.
+    [TestCase("00000000a80425fb", true)]
+    [TestCase("00000000a80425fb", false)]
+    [TestCase("00000000a80435fb", true)]
+    [TestCase("00000000a82425fb", true)]
+    public async Task Run_InAnUnprivilegedContainer_InstallsNothingAndNamesWhatWorks(string capabilities, bool isRoot)
     {
-        _machine.IsRoot();
+        if (isRoot)
+        {
+            _machine.IsRoot();
+        }
+
+        _machine.HasPackages();
+        _machine.HasCapabilities(capabilities);
+
+        var ended = await _machine.RunAsync("run");
+
+        Assert.That(ended.Code, Is.EqualTo(3), ended.Errors);
+        Assert.That(ended.Errors, Does.Contain("--privileged").And.Contain("DOCKER_HOST").And.Contain("./kafkachaos plan"));
+        Assert.That(ended.Errors, Does.Not.Contain("as root"));
+        Assert.That(_machine.Calls, Has.None.StartsWith("apt-get"));
+    }
+
+    [TestCase(false, "sudo usermod -aG docker user")]
+    [TestCase(true, "allow the socket in what confines root")]
+    public async Task Who_may_not_use_the_socket_is_told_so_and_nothing_is_installed(bool isRoot, string remedy)
+    {
+        if (isRoot)
+        {
+            _machine.IsRoot();
+        }
+
         _machine.HasPackages();
         _machine.HasDocker("Got permission denied while trying to connect to the Docker daemon socket");
         _machine.IsTool(Refuse);
         var ended = await _machine.RunAsync("run");
         Assert.That(ended.Code, Is.EqualTo(3), ended.Errors);
-        Assert.That(ended.Errors, Does.Contain("no permission to use Docker").And.Contain("Got permission denied").And.Contain("usermod -aG docker root"));
+        Assert.That(ended.Errors, Does.Contain("no permission to use Docker").And.Contain("Got permission denied").And.Contain(remedy));
         Assert.That(_machine.Calls, Has.None.StartsWith("apt-get"));
     }
 

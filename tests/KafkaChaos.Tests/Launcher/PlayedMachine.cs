@@ -13,7 +13,7 @@ internal sealed class PlayedMachine : IDisposable
     private static readonly string[] Real =
     [
         "basename", "bash", "cat", "cksum", "dirname", "env", "find", "flock", "grep", "head", "mkdir", "mkfifo", "mv", "nohup", "paste", "readlink",
-        "ln", "rm", "sed", "setsid", "sleep", "sort", "tail", "touch",
+        "cut", "ln", "rm", "sed", "setsid", "sleep", "sort", "tail", "touch",
     ];
 
     private static string Launcher { get; } = Path.Combine(Repository.Root, "kafkachaos");
@@ -49,6 +49,7 @@ internal sealed class PlayedMachine : IDisposable
         File.WriteAllText(At("checkout/global.json"), """{ "sdk": { "version": "10.0.100" } }""");
         File.WriteAllText(At("checkout/offline/packages/ZooKeeperNetEx/ZooKeeperNetEx.csproj"), "");
         Is("debian");
+        HasCapabilities("000001ffffffffff");
         Plays("id", "case $1 in -u) echo 1000 ;; *) echo user ;; esac");
         Plays("mountpoint", "");
         Plays("curl", "echo 'curl: (7) Failed to connect' >&2; exit 7");
@@ -78,6 +79,8 @@ internal sealed class PlayedMachine : IDisposable
     public string At(params string[] path) => Path.Combine([_root, .. path]);
 
     public void Is(string distribution) => File.WriteAllText(At("os-release"), $"ID={distribution}\n");
+
+    public void HasCapabilities(string boundingSet) => File.WriteAllText(At("status"), $"CapBnd:\t{boundingSet}\n");
 
     public void IsRoot() => Plays("id", "case $1 in -u) echo 0 ;; *) echo root ;; esac");
 
@@ -178,6 +181,7 @@ internal sealed class PlayedMachine : IDisposable
         .Replace("/var/run/", At("run/"), StringComparison.Ordinal)
         .Replace("/run/systemd/", At("systemd/"), StringComparison.Ordinal)
         .Replace("/sys/fs/cgroup", At("cgroup"), StringComparison.Ordinal)
+        .Replace("/proc/self/status", At("status"), StringComparison.Ordinal)
         .Replace("/var/log", At("log"), StringComparison.Ordinal)
         .Replace("/etc/os-release", At("os-release"), StringComparison.Ordinal);
 

@@ -29,7 +29,7 @@ internal sealed class PortabilityTests
         Assert.That(code.Where(line => Regex.IsMatch(line, pattern)), Is.Empty);
     }
 
-    [Test]
+    [Test, SecondTier]
     public async Task Launcher_ThroughLinksAndWithoutLinuxPrograms_RunsTheTool()
     {
         using var machine = new PlayedMachine();

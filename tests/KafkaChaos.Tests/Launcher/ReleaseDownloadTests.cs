@@ -3,7 +3,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Launcher;
 
 /// <summary>How a nightly job chooses between the archive of its tag and the source.</summary>
-[Platform("Linux")]
+[Platform("Linux"), SecondTier]
 internal sealed class ReleaseDownloadTests
 {
     // The archive's program only prints its arguments, and the source can't be built.

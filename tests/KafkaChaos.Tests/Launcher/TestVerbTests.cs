@@ -5,7 +5,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Launcher;
 
 /// <summary><c>./kafkachaos test</c>: its last line and its exit code.</summary>
-[TestFixture]
+[SecondTier]
 internal sealed class TestVerbTests
 {
     // Leaves a result as the runner does, with the counts of fast-tests or cluster-tests.
@@ -71,8 +71,9 @@ internal sealed class TestVerbTests
         var ended = await _machine.RunAsync("test");
         Assert.That(ended.Output, Does.EndWith("""
             on cluster tests
-            skipped: Skipped
-            skipped: Skipped
+            skipped 2: no reason given
+                Skipped
+                Skipped
             failed: Bad("fast <&lt;> *")
             failed: Bad("cluster <&lt;> *")
             12 passed, 2 failed, 2 skipped
@@ -100,8 +101,8 @@ internal sealed class TestVerbTests
         var ended = await _machine.RunAsync("test", "--fast");
         Assert.That(ended.Output, Does.EndWith($"""
             on fast tests
-            skipped: Skipped
-                needs root
+            skipped 1: needs root
+                Skipped
             failed: Long
             {string.Join('\n', Enumerable.Range(19, 12).Select(line => $"    {line}"))}
             failed: Short
@@ -120,10 +121,48 @@ internal sealed class TestVerbTests
     }
 
     [Test]
-    public async Task Without_an_engine_the_cluster_tests_have_failed()
+    public async Task FirstTier_WithoutAnEngine_CountsTheSkipsOfEachReason()
     {
         File.Delete(_machine.At("engine"));
+        File.WriteAllText(_machine.At("cluster"), """
+            total=4 executed=1 passed=1
+            printf '<UnitTestResult testName="%s" outcome="NotExecuted">\n<Message>OneTimeSetUp: %s</Message>\n' \
+              A 'No engine.' B 'No image.' C 'No engine.' >"$folder/$file"
+            """);
+
         var ended = await _machine.RunAsync("test");
+
+        Assert.That(ended.Code, Is.Zero, ended.Errors);
+        Assert.That(ended.Output, Does.EndWith("""
+            skipped 2: No engine.
+                A
+                C
+            skipped 1: No image.
+                B
+            16 passed, 0 failed, 3 skipped
+
+            """));
+    }
+
+    [TestCase("", "--filter=x", "KafkaChaos.ResilienceTests.trx\n")]
+    [TestCase("true", "--filter=x", "")]
+    [TestCase("", "--all", "")]
+    public async Task Skips_AreAllowed_OnlyToTheResilienceSuiteOfALenientFirstTier(string strict, string option, string allowed)
+    {
+        const string Record = """{ [ "$KAFKACHAOS_SELF_TEST_MAY_SKIP" != true ] || echo "$file"; } >>"$machine/allowed"; mkdir -p""";
+        _machine.Tests(Runner.Replace("mkdir -p", Record, StringComparison.Ordinal));
+
+        await TestAsync(strict, option);
+
+        Assert.That(File.ReadAllText(_machine.At("allowed")), Is.EqualTo(allowed));
+    }
+
+    [TestCase("true")]
+    [TestCase("", "--all")]
+    public async Task RealRuns_WithoutAnEngineInCiOrWithAll_HaveFailed(string strict, params string[] options)
+    {
+        File.Delete(_machine.At("engine"));
+        var ended = await TestAsync(strict, options);
         Assert.That((ended.Code, ended.Output), Is.EqualTo((1, "the runner's own words on fast tests\n15 passed, 1 failed\n")), ended.Errors);
         Assert.That(ended.Errors, Does.Contain("no Docker engine answers").And.Contain("the real runs: not run"));
     }
@@ -269,6 +308,9 @@ internal sealed class TestVerbTests
 
             """));
     }
+
+    private Task<PlayedMachine.Ended> TestAsync(string strict, params string[] options) => PlayedMachine.EndAsync(
+        _machine.Start("env", [$"KAFKACHAOS_STRICT={strict}", _machine.At("checkout/kafkachaos"), "test", .. options]));
 
     private void Counts(string which, int total, int executed, int passed) =>
         File.WriteAllText(_machine.At(which), $"total={total} executed={executed} passed={passed}\n");

@@ -46,16 +46,30 @@ public sealed record DockerEndpoint(Uri Address, Version ApiVersion)
             throw NeedsLinux();
         }
 
-        throw new EnvironmentException(
+        throw EngineSupport.NoEngine(
             "No Docker engine answers.",
             string.Join(", ", Candidates()),
             string.Join("; ", failures),
             $"an engine with API {OldestApi} or newer (Docker Engine 20.10)",
-            failures.Any(one => one.Contains(WrongScheme, StringComparison.Ordinal))
-                ? "set DOCKER_HOST to the unix:// socket of an engine on this machine, or choose such a context"
-                : failures.Any(one => one.Contains("Permission denied", StringComparison.OrdinalIgnoreCase))
-                ? "run as a member of the socket's group (usually: sudo usermod -aG docker $USER, then log in again), or as root"
-                : "start Docker (systemctl start docker), install it (Debian, Ubuntu: apt-get install docker.io), or set DOCKER_HOST");
+            HowToGetOne(string.Join('\n', failures), Environment.IsPrivilegedProcess));
+    }
+
+    internal static string HowToGetOne(string failures, bool isRoot)
+    {
+        if (failures.Contains(WrongScheme, StringComparison.Ordinal))
+        {
+            return "set DOCKER_HOST to the unix:// socket of an engine on this machine, or choose such a context";
+        }
+
+        if (failures.Contains("Permission denied", StringComparison.OrdinalIgnoreCase))
+        {
+            return isRoot
+                ? "allow the socket in what confines root here (a container, SELinux or AppArmor), or set DOCKER_HOST"
+                : "run as a member of the socket's group (usually: sudo usermod -aG docker $USER, then log in again), or as root";
+        }
+
+        return "start Docker (a container must be privileged for that), install it (Debian, Ubuntu: apt-get install docker.io), "
+            + "or set DOCKER_HOST";
     }
 
     /// <summary>The refusal of a command that needs containers on Windows.</summary>
@@ -181,7 +195,7 @@ public sealed record DockerEndpoint(Uri Address, Version ApiVersion)
         }
     }
 
-    private static EnvironmentException TooOld(DockerEndpoint endpoint) => new(
+    private static EnvironmentException TooOld(DockerEndpoint endpoint) => EngineSupport.NoEngine(
         "The Docker engine is too old.",
         endpoint.Address.ToString(),
         $"API {endpoint.ApiVersion}",

@@ -1,3 +1,5 @@
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Clusters;
 
 /// <summary>Refuses engines that speak Docker's API, but on which a run would fail only minutes later.</summary>
@@ -8,6 +10,13 @@ internal static class EngineSupport
     /// <exception cref="EnvironmentException">There is no engine on which a cluster can be launched.</exception>
     public static Task<DockerEngine> ConnectAsync(CancellationToken cancellationToken) =>
         DockerEngine.ConnectAsync(engine => RequireAsync(engine, cancellationToken), cancellationToken);
+
+    /// <summary>The error of a machine without an engine that a run can use. It names what works all the same.</summary>
+    public static EnvironmentException NoEngine(string what, string where, string seen, string expected, string remedy) =>
+        new(what, where, seen, expected, $"{remedy}; {ToolName.Here} plan needs no Docker")
+        {
+            Unavailable = new(Prerequisite.Engine, remedy),
+        };
 
     /// <returns>What is missing, in one sentence; null if nothing is.</returns>
     internal static string? Obstacle(IEnumerable<string> components, ICollection<string> securityOptions, string? dataFolder)
@@ -36,7 +45,7 @@ internal static class EngineSupport
         var components = (version.Components ?? []).Select(component => component.Name);
         if (Obstacle(components, engine.Info.SecurityOptions ?? [], engine.Info.DockerRootDir) is { } obstacle)
         {
-            throw new EnvironmentException(
+            throw NoEngine(
                 obstacle,
                 engine.Endpoint.Address.OriginalString,
                 $"version {engine.Info.ServerVersion}",

@@ -66,7 +66,11 @@ internal abstract record LinkRequest
 /// <summary>What came of <see cref="LinkRequest.BuildImage"/>.</summary>
 /// <param name="Reference">Null if there is no image.</param>
 /// <param name="Refusals">Why not, for each way that was tried.</param>
-internal sealed record ImageBuild(string? Reference, IReadOnlyList<string> Refusals);
+internal sealed record ImageBuild(string? Reference, IReadOnlyList<string> Refusals)
+{
+    /// <summary>Whether there was neither a distribution nor an archive to build from.</summary>
+    public bool LacksSource { get; init; }
+}
 
 /// <summary>The answer to a <see cref="LinkRequest"/>.</summary>
 /// <param name="Value">Unless it failed.</param>

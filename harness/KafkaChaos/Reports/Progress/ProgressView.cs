@@ -1,3 +1,4 @@
+using KafkaChaos.Model;
 using Spectre.Console;
 
 namespace KafkaChaos.Reports;
@@ -20,6 +21,6 @@ public static class ProgressView
             ? new LiveProgress(console)
             : new PlainProgress(console.Profile.Out.Writer);
 
-    // What nearly every CI system sets; the console library knows only some of them by name.
-    private static bool IsAutomation() => Environment.GetEnvironmentVariable("CI") is { Length: > 0 } ci && ci != "false";
+    // The console library knows only some CI systems by name.
+    private static bool IsAutomation() => CiVariables.IsJob(Environment.GetEnvironmentVariable);
 }

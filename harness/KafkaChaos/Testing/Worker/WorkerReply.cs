@@ -17,6 +17,8 @@ internal sealed record WorkerReply(int Id)
 
     public IReadOnlyList<string>? Environment { get; init; }
 
+    public Unavailable? Unavailable { get; init; }
+
     public string? FileError { get; init; }
 
     public string? Bug { get; init; }
@@ -24,7 +26,11 @@ internal sealed record WorkerReply(int Id)
     public static WorkerReply Of(int id, Exception failure) => failure switch
     {
         ScenarioException invalid => new(id) { Problems = invalid.Problems },
-        EnvironmentException lack => new(id) { Environment = [lack.What, lack.Where, lack.Seen, lack.Expected, lack.Remedy] },
+        EnvironmentException lack => new(id)
+        {
+            Environment = [lack.What, lack.Where, lack.Seen, lack.Expected, lack.Remedy],
+            Unavailable = lack.Unavailable,
+        },
         IOException or UnauthorizedAccessException => new(id) { FileError = failure.Message },
         _ => new(id) { Bug = StepAnswer.OfBug(failure).Error },
     };
@@ -37,7 +43,7 @@ internal sealed record WorkerReply(int Id)
         { Value: { } value } => value.Deserialize<T>()!,
         { Problems: { } problems } => throw new ScenarioException(problems),
         { Environment: [var what, var where, var seen, var expected, var remedy] } =>
-            throw new EnvironmentException(what, where, seen, expected, remedy),
+            throw new EnvironmentException(what, where, seen, expected, remedy) { Unavailable = Unavailable },
         { FileError: { } message } => throw new IOException(message),
         _ => throw new InvalidOperationException(Bug),
     };

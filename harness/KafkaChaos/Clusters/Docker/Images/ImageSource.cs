@@ -12,6 +12,9 @@ namespace KafkaChaos.Clusters;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ImageSource(DockerEngine engine, string? home, Action<string> say)
 {
+    /// <summary>The built-in scenario that needs nothing but Debian's packages.</summary>
+    internal const string ZooKeeperOnlyScenario = "lose-one-zone-zookeeper-only";
+
     // apache/kafka is published from this version on.
     private static Version FirstOfficialKafka { get; } = new(3, 7, 0);
 
@@ -45,7 +48,9 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
     {
         var source = new ImageSource(engine, home, say) { StandIn = !topology.Brokers.Any() };
         var images = new Dictionary<Release, NodeImage>();
-        foreach (var release in releases)
+
+        // Kafka has no substitute, so a machine that lacks both images must hear of Kafka's.
+        foreach (var release in releases.OrderBy(release => release.Kind != NodeKind.Kafka))
         {
             var flavour = topology.FlavourOf(release.Kind);
             images[release] = TeamImage.Of(topology, release) is { } named
@@ -105,12 +110,19 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
             }
         }
 
-        if (built is not null && await BuildAsync(kind, version, built, refusals, token) is { } made)
-        {
-            return made;
-        }
+        var build = built is null ? new ImageBuild(null, []) { LacksSource = true } : await BuildAsync(kind, version, token);
+        NodeImage[] possible = [NodeImage.Built(kind, version), NodeImage.OfArchive(kind, version), NodeImage.Debian];
+        return possible.FirstOrDefault(image => image.Reference == build.Reference)
+            ?? throw NoImage(kind, version, flavour, [.. refusals, .. build.Refusals], build.LacksSource);
+    }
 
-        throw new EnvironmentException(
+    private EnvironmentException NoImage(NodeKind kind, string version, ImageFlavour flavour, string[] refusals, bool lacksSource)
+    {
+        var (official, built) = Ways(Mirror, kind, version, flavour);
+        var remedy = Remedy(Mirror, kind, version, official, built);
+        var instead = StandIn ? "" : $"; or try a ZooKeeper-only scenario: {ToolName.Here} run {ZooKeeperOnlyScenario}";
+        var image = kind == NodeKind.Kafka ? Prerequisite.KafkaImage : Prerequisite.ZooKeeperImage;
+        return new EnvironmentException(
             $"There is no image for {NodeImage.Official(kind, version).Software}{(flavour == ImageFlavour.Any ? "" : $" of the flavour {flavour.ToString().ToLowerInvariant()}")}.",
             string.Join(", ", new[] { official is null ? null : $"{official.Reference} (pull)", built is null ? null : $"{built.Reference} (build)" }.OfType<string>()),
             string.Join('\n', refusals).Replace("\n", "\n            ", StringComparison.Ordinal),
@@ -121,7 +133,10 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
                 ImageFlavour.Confluent => "a version of Confluent Platform, such as 7.9.0",
                 _ => "a registry of images that can be reached and has it, or the distribution's archives",
             },
-            Remedy(Mirror, kind, version, official, built));
+            $"{remedy}{instead}; {ToolName.Here} plan needs no image")
+        {
+            Unavailable = lacksSource ? new(image, remedy) : null,
+        };
     }
 
     /// <summary>The image that the engine has already; null where it has none.</summary>
@@ -132,13 +147,10 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
     }
 
     /// <summary>Builds an image for the program that runs on Docker's machine.</summary>
-    internal async Task<ImageBuild> AnswerAsync(LinkRequest.BuildImage wanted, CancellationToken token)
+    internal Task<ImageBuild> AnswerAsync(LinkRequest.BuildImage wanted, CancellationToken token)
     {
         var (kind, version, standIn) = wanted;
-        var refusals = new List<string>();
-        var source = new ImageSource(engine, home, say) { StandIn = standIn };
-        var image = await source.BuildAsync(kind, version, NodeImage.Built(kind, version), refusals, token);
-        return new(image?.Reference, refusals);
+        return new ImageSource(engine, home, say) { StandIn = standIn }.BuildAsync(kind, version, token);
     }
 
     /// <summary>What may be pulled, and what may be built; null where the flavour excludes it.</summary>
@@ -156,8 +168,7 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
             : mirror.Named ? $"put {official.Reference} into that registry (or set {ImageMirror.Variable} to another, or unset it)"
             : $"name a registry that has it in {ImageMirror.Variable}";
         var build = built is null ? "leave image out of the topology, so that an image is built here"
-            : $"name a server that has {archive.Path} in {ArchiveSource.Variable}; or save {archive.Name} and its {ReleaseArchive.SumEnding} file in a folder, and name that in {Distributions.Variable}"
-            + (kind == NodeKind.Kafka ? "; or run a ZooKeeper-only scenario such as scenarios/lose-one-zone-zookeeper-only.yaml" : "");
+            : $"name a server that has {archive.Path} in {ArchiveSource.Variable}; or save {archive.Name} and its {ReleaseArchive.SumEnding} file in a folder, and name that in {Distributions.Variable}";
         return pull is null ? build : $"{pull}; or {build}";
     }
 
@@ -167,47 +178,43 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
         : NodeImage.OfArchive(kind, version) is var other && await IsHereAsync(other, token) ? other
         : null;
 
-    private async Task<NodeImage?> BuildAsync(NodeKind kind, string version, NodeImage built, List<string> refusals, CancellationToken token)
+    private async Task<ImageBuild> BuildAsync(NodeKind kind, string version, CancellationToken token)
     {
         // Only the user's machine has their distributions, and keeps downloads.
         if (LinkedMachine.Current is { } user)
         {
-            var build = await user.AskAsync<ImageBuild>(new LinkRequest.BuildImage(kind, version, StandIn), token);
-            refusals.AddRange(build.Refusals);
-            NodeImage[] possible = [built, NodeImage.OfArchive(kind, version), NodeImage.Debian];
-            return possible.FirstOrDefault(image => image.Reference == build.Reference);
+            return await user.AskAsync<ImageBuild>(new LinkRequest.BuildImage(kind, version, StandIn), token);
         }
 
         if (Distributions.Find(kind, version) is not null)
         {
             var (done, output) = await Build([kind == NodeKind.Kafka ? "kafka" : "zookeeper", version], token);
-            refusals.Add($"build: {output}");
-            return done ? built : null;
+            return done ? new(NodeImage.Built(kind, version).Reference, []) : new(null, [$"build: {output}"]);
         }
 
         var (missing, refusal) = await new ArchiveImage(engine, home, say) { Mirror = Mirror, Has = Has }.MakeAsync(new(kind, version), Archives, token);
         if ((missing ?? refusal) is not { } why)
         {
-            return NodeImage.OfArchive(kind, version);
+            return new(NodeImage.OfArchive(kind, version).Reference, []);
         }
 
-        refusals.Add($"build: {why}");
-        return missing is not null && kind == NodeKind.ZooKeeper && StandIn ? await StandInAsync(version, missing, refusals, token) : null;
+        return missing is not null && kind == NodeKind.ZooKeeper && StandIn
+            ? await StandInAsync(version, missing, token)
+            : new(null, [$"build: {why}"]) { LacksSource = missing is not null };
     }
 
     // Asked for last and every time: a stand-in that is at hand must not keep the right version from being found,
     // nor hide that it is there and cannot be used.
-    private async Task<NodeImage?> StandInAsync(string version, string missing, List<string> refusals, CancellationToken token)
+    private async Task<ImageBuild> StandInAsync(string version, string missing, CancellationToken token)
     {
         var (stood, said) = await Build(["zookeeper", "debian"], token);
         if (!stood)
         {
-            refusals.Add($"build of Debian's: {said}");
-            return null;
+            return new(null, [$"build: {missing}", $"build of Debian's: {said}"]) { LacksSource = true };
         }
 
         say($"no distribution of ZooKeeper {version} ({missing}): running {NodeImage.Debian.Software} in its place");
-        return NodeImage.Debian;
+        return new(NodeImage.Debian.Reference, []);
     }
 
     private Task<bool> IsHereAsync(NodeImage? image, CancellationToken token) => image is null ? Task.FromResult(false) : Has(image.Reference, token);
