@@ -188,7 +188,7 @@ describe_failure() {
 
 describe_skip() {
   local reason
-  reason=$(sed -n '1{s/^OneTimeSetUp://; s/[[:space:]]/ /g; s/^ *//; p;}')
+  reason=$(sed -n '1{s/^OneTimeSetUp: //; s/^SetUp : //; s/[[:space:]]/ /g; s/^ *//; p;}')
   printf '%s\t%s\n' "${reason:-no reason given}" "$1"
 }
 

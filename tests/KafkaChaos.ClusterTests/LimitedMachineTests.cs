@@ -50,9 +50,10 @@ internal sealed class LimitedMachineTests : ClusterTest
         Assert.That(run, Does.Contain("PASSED  lose-one-zone-zookeeper-only").And.Contain("ran ZooKeeper 3.8.0 of Debian"));
         Assert.That(run, Does.Match(@"\nKafka did not run.*\nTo get it, .*KAFKACHAOS_DIST\.$"));
 
-        Assert.That(
-            await TypeAsync(machine, RealRuns, 0),
-            Does.Contain("\nskipped 2: There is no image for Kafka 3.9.2.").And.EndWith("\n3 passed, 0 failed, 2 skipped\n"));
+        var tests = await TypeAsync(machine, RealRuns, 0);
+        Assert.That(tests, Does.Contain("ZooKeeper 3.8.0 of Debian ran in its place"));
+        Assert.That(tests, Does.Contain("\nskipped 2: There is no image for Kafka 3.9.2."));
+        Assert.That(tests, Does.EndWith("\n3 passed, 0 failed, 2 skipped\n"));
     }
 
     [Test]

@@ -27,7 +27,6 @@ internal static class DefaultRun
                 Kafka does not run, so this run has ZooKeeper alone. {missing.What}
                   seen:     {missing.Seen}
                 {remedy}
-
                 """));
 
             var (code, judgement) = await run(ImageSource.ZooKeeperOnlyScenario);

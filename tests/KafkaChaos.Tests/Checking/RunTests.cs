@@ -149,6 +149,9 @@ public sealed class RunTests
         story.Passes();
         Assert.That(story.Find("software").Statement, Does.StartWith(
             "zookeeper-a-1, zookeeper-b-1, zookeeper-c-1 ran ZooKeeper 3.8.0 of Debian instead of ZooKeeper 3.9.4, so this run says nothing"));
+        Assert.That(
+            new RecordedRun(story.Scenario, story.History, new Dictionary<string, string>()).Judge().NotChecked,
+            Has.One.EqualTo("ZooKeeper 3.9.4, because ZooKeeper 3.8.0 of Debian ran in its place."));
         Run(story, "zookeeper-a-1", null);
         story.OnlyObjects("software", Verdict.Inconclusive);
     }

@@ -126,7 +126,7 @@ internal sealed class TestVerbTests
         File.Delete(_machine.At("engine"));
         File.WriteAllText(_machine.At("cluster"), """
             total=4 executed=1 passed=1
-            printf '<UnitTestResult testName="%s" outcome="NotExecuted">\n<Message>OneTimeSetUp: %s</Message>\n' \
+            printf '<UnitTestResult testName="%s" outcome="NotExecuted">\n<Message>OneTimeSetUp: SetUp : %s</Message>\n' \
               A 'No engine.' B 'No image.' C 'No engine.' >"$folder/$file"
             """);
 

@@ -58,12 +58,14 @@ public sealed record RecordedRun(Scenario Scenario, History History, IReadOnlyDi
     {
         var (trial, derivations) = Trials.Prepare(Scenario, History);
         var topology = Scenario.Topology;
-        return TwinVerdict.Excuse(judge(trial), judge) with
+        var judgement = TwinVerdict.Excuse(judge(trial), judge);
+        return judgement with
         {
             RestsOn = History.Lacks is null ? Tuning.Of(Scenario) : null,
             Derivations = derivations,
             NotChecked =
             [
+                .. SoftwareWords.NotChecked(judgement.Findings),
                 .. Scenario.NotChecked, .. Unwritten.Of(Scenario), .. Unwritten.BesideTwins(trial),
                 .. UnknownPlaces.Of(topology), .. ObserverReplicas.LeftOut(topology), .. RunLimits.LeftOut(topology),
                 .. RunLimits.OfQuorum(topology, History.Format >= FirstFormatWithDynamicQuorums),

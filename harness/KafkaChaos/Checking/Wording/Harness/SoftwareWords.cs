@@ -16,6 +16,12 @@ internal static class SoftwareWords
         _ => OfOtherVersions(fact, trial.History.Of<ClusterDescribed>().Last()),
     };
 
+    /// <summary>A substitute passes this check, and a short result shows no check that passed.</summary>
+    public static IEnumerable<string> NotChecked(IEnumerable<Finding> findings) => findings
+        .SelectMany(finding => finding.Fact is SoftwareFact { Outcome: SoftwareOutcome.Substituted } fact ? fact.Differing : [])
+        .Select(node => $"{node.Asked}, because {node.Ran} ran in its place.")
+        .Distinct();
+
     private static Finding AsRequested(SoftwareFact fact, Topology topology)
     {
         var releases = List(fact.Nodes.GroupBy(node => node.Asked).Select(Named));
