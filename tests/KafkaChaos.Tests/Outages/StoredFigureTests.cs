@@ -1,4 +1,7 @@
 using System.Text.RegularExpressions;
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Outages;
@@ -11,7 +14,7 @@ internal sealed class StoredFigureTests
     private static readonly string[] Facts =
     [
         @"stall: writing|[Ww]riting(?: \S*[^.\s])*? stopped for|Producers waited",
-        @", reading|got nothing for|got no record for|Reading(?: \S*[^.\s])*? stopped for",
+        @", reading|got nothing (?:from \S+ )?for|got no record for|Reading(?: \S*[^.\s])*? stopped for",
         ", quorum|of the quorum:|accepted no write (?:for|after)|quorum was lost for|lost quorum took",
     ];
 
@@ -26,5 +29,17 @@ internal sealed class StoredFigureTests
             var lengths = Regex.Matches(text, $"(?:{fact}){Figure}").Select(match => match.Groups[1].Value).ToHashSet();
             Assert.That(lengths, Has.Count.AtMost(1), text);
         }
+    }
+
+    [Test]
+    public async Task Impact_SomePartitionsAreOutOfReach_TellsTheLongestGapOfOne()
+    {
+        var run = await StoredOutages.ReadAsync("others/clients-lose-two-zones");
+        var times = run.History.Events.OfType<ConsumedRecord>().Where(got => got.Partition == 2).Select(got => got.At).ToList();
+        var gap = times.Zip(times.Skip(1), (last, next) => next - last).Max();
+
+        Assert.That(
+            run.Judge().Impact!.ToString(),
+            Does.EndWith($"writing 44.8 s. consumer.1 got nothing from parcels/2 for {Durations.Seconds(gap)}."));
     }
 }

@@ -17,7 +17,7 @@ public sealed class VisibleTypesTests
         "Measurements", "QuorumResult", "ControllerResult", "PartitionsResult", "ClientResult", "RecordsResult",
         "LeadershipChange", "HealthResult", "RunImpact", "StallResult", "StallCause", "StallKind", "FaultResult",
         "Intervention", "InterventionKind", "NodeExit",
-        "ServiceResult",
+        "ServiceResult", "PartitionGap",
         "Problem", "ScenarioException", "EnvironmentException",
     ];
 

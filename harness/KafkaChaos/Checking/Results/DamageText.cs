@@ -68,6 +68,7 @@ internal sealed class DamageText(Trial trial)
                 QuorumOutage = clients.QuorumOutage?.Span.Length,
                 LongestConsumerGap = clients.Starved?.LongestGap.Length,
                 StarvedConsumer = clients.Starved?.Name,
+                LongestPartitionGap = LongestPartitionGap(),
                 RecordsReadAgain = clients.Intakes.Sum(intake => intake.ReadAgain),
                 FailedClients = trial.Scenario.Load is { } load ? FailedClients(load) : [],
                 StalledTime = Span.Total(stalls.Select(explained => explained.Length)),
@@ -86,6 +87,19 @@ internal sealed class DamageText(Trial trial)
 
     public TimeSpan? QuorumLostAt =>
         Standstills.Of(trial).QuorumLosses is [var first, ..] ? first.QuorumLost() : HeldQuorum.Of(trial).LostAt;
+
+    private PartitionGap? LongestPartitionGap()
+    {
+        var outages = _damage.All.Select(explained => explained.Stall)
+            .Where(stall => stall.Kind == StallKind.Write)
+            .ToLookup(stall => $"{stall.Partition}", stall => stall.Span);
+        var gaps =
+            from delays in outages.Count > 0 ? Consumption.Of(trial).Delays : []
+            let gap = delays.PartitionIntake.LongestGap
+            where outages[delays.Log.Name].Any(outage => outage.Overlap(gap) > LongWaits.Notable)
+            select new PartitionGap(delays.Reader.Name, delays.Log.Name, gap.Length);
+        return gaps.MaxBy(gap => gap.Length);
+    }
 
     private List<string> FailedClients(Load load)
     {

@@ -33,6 +33,9 @@ public sealed record RunImpact
     /// <summary>Who had that gap.</summary>
     public string? StarvedConsumer { get; init; }
 
+    /// <summary>The longest gap of a reader in a partition that had an outage of writing; null without one.</summary>
+    public PartitionGap? LongestPartitionGap { get; init; }
+
     /// <summary>How often consumers got a record again because they had gone back to an older offset.</summary>
     public long RecordsReadAgain { get; init; }
 
@@ -100,12 +103,12 @@ public sealed record RunImpact
             $"Records lost: {DescribeLoss()}.",
             RecordsReadAgain == 0 ? null : $"Read again: {Plurals.Count(RecordsReadAgain)}.",
             $"Longest stall: writing {writing}{reading}{quorum}.",
-            gap is null ? null : $"{StarvedConsumer} got nothing for {Durations.Seconds(gap.Value)}.",
+            gap,
             FailedClients.Count == 0 ? null : $"A client of {Names.Some(FailedClients)} failed for good.");
     }
 
     // A record waits only from its acknowledgement, so the stall of reading lacks the time in which nothing was written.
-    private TimeSpan? GapInPlaceOfReadStall()
+    private string? GapInPlaceOfReadStall()
     {
         // A summary tells an outage of readers alone by their stall.
         var outages = Stalls.Where(stall => stall.IsDamage).Select(stall => stall.Kind).ToHashSet();
@@ -116,7 +119,15 @@ public sealed record RunImpact
 
         // In an ordinary failover, the stall of writing says as much as the gap.
         var told = outages.Count > 0 ? LongestReadStall : new[] { LongestReadStall, LongestWriteStall }.Max();
-        return LongestConsumerGap > told + LongWaits.Notable ? LongestConsumerGap : null;
+        var ofAll = LongestConsumerGap > told + LongWaits.Notable ? LongestConsumerGap : null;
+
+        // Records from the other partitions must not hide one that delivered nothing.
+        if (LongestPartitionGap is { } gap && gap.Length > (ofAll ?? told) + LongWaits.Notable)
+        {
+            return $"{gap.Consumer} got nothing from {gap.Partition} for {Durations.Seconds(gap.Length)}.";
+        }
+
+        return ofAll is null ? null : $"{StarvedConsumer} got nothing for {Durations.Seconds(ofAll.Value)}.";
     }
 
     private string DescribeLoss()
@@ -172,6 +183,12 @@ public sealed record StallResult(StallKind Kind, string Client, string? Partitio
         _ => "writing to the quorum",
     };
 }
+
+/// <summary>A time in which a reader got no record from one partition.</summary>
+/// <param name="Consumer">A group, or a consumer without one.</param>
+/// <param name="Partition">Such as <c>orders/0</c>.</param>
+/// <param name="Length">How long it got none.</param>
+public sealed record PartitionGap(string Consumer, string Partition, TimeSpan Length);
 
 /// <summary>One cause of a stall.</summary>
 /// <param name="Length">How much of the stall it explains.</param>

@@ -101,6 +101,7 @@ internal sealed class Consumption
         {
             delays.Close(Timeline.Of(_trial).Ended, reads);
             delays.Intake.Close();
+            delays.PartitionIntake.Close();
         }
     }
 
@@ -141,6 +142,7 @@ internal sealed class Consumption
                 Load = consumer,
                 Absences = absences,
                 Intake = _intakes[reader.Name],
+                PartitionIntake = new(reader.Name, during, absences),
             };
         }
 

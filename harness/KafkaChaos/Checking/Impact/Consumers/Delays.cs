@@ -25,6 +25,9 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
     /// <summary>It is shared with the reader's other partitions.</summary>
     public required Intake Intake { get; init; }
 
+    /// <summary>What the reader got from this partition alone.</summary>
+    public required Intake PartitionIntake { get; init; }
+
     /// <summary>Null if the scenario doesn't name the reader.</summary>
     public ConsumerLoad? Load { get; init; }
 
@@ -58,7 +61,9 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
     {
         // A copy that a producer wrote at a higher offset is a duplicate, and no reader's doing.
         var isNew = delivery is not { Session: { } writer, Sent: { } value } || _received[writer.Index].Add(value.Sequence);
-        Intake.Add(delivery, isReadAgain: !isNew && delivery.Handed.Offset <= _highestOffset);
+        var isReadAgain = !isNew && delivery.Handed.Offset <= _highestOffset;
+        Intake.Add(delivery, isReadAgain);
+        PartitionIntake.Add(delivery, isReadAgain);
         _highestOffset = Math.Max(_highestOffset, delivery.Handed.Offset);
         if (isNew && delivery is { Session: { } session, Sent: { Outcome: Outcome.Ok } sent })
         {

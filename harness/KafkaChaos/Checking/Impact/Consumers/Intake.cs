@@ -1,6 +1,6 @@
 namespace KafkaChaos.Checking;
 
-/// <summary>What a group, or a consumer without one, got from all of its partitions together.</summary>
+/// <summary>What a group, or a consumer without one, got from one partition, or from all of them together.</summary>
 /// <param name="reader">Its name.</param>
 /// <param name="load">The time in which there was something to get.</param>
 /// <param name="absences">When it had not started, or was lost with its zone.</param>
