@@ -42,4 +42,17 @@ internal sealed class StoredFigureTests
             run.Judge().Impact!.ToString(),
             Does.EndWith($"writing 44.8 s. consumer.1 got nothing from parcels/2 for {Durations.Seconds(gap)}."));
     }
+
+    [Test]
+    public async Task Survival_WritingStopped_ShowsTheStallOfTheHeadlineAtItsTime()
+    {
+        var judgement = await StoredOutages.JudgeAsync("others/site-with-two-brokers");
+        var stall = judgement.Impact!.Stalls[0];
+
+        var survival = judgement.Findings.Single(finding => finding.Property == Survival.Property);
+
+        Assert.That(
+            survival.Evidence.Where(evidence => evidence.At == stall.From).Select(evidence => evidence.Text),
+            Has.Member("tariffs/1 had no acknowledgement for 62.2 s"));
+    }
 }

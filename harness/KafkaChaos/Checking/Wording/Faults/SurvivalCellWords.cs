@@ -82,7 +82,9 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
         }
 
         EventSubject[] marks = cell.FirstFailed is { } failed ? [MarkOf(failed)] : [];
-        return new(cell.FailingSince, $"no write of the {probe} succeeded up to {Seconds(window.To)}", marks) { Until = window.To };
+        var judged = new Span(cell.FailingSince, window.To);
+        var stall = ClientImpact.Of(trial).QuorumStallIn(judged)?.Span ?? judged;
+        return new(stall.From, $"no write of the {probe} succeeded for {Seconds(stall.Length)}", marks) { Until = stall.To };
 
         static EventSubject MarkOf(QuorumWrite tried) => EventSubject.QuorumWrite(tried.Session, tried.Sequence);
     }
@@ -93,7 +95,7 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
         EventSubject[] marks = state is null ? [] : [EventSubject.State(partition.Topic, partition.Partition, state.At)];
         return cell.Survived == true
             ? new(state!.At, $"{partition} was led by {_timeline.NameOf(state.Leader)}", marks)
-            : new(window.From, $"{partition} had no live leader at {Seconds(window.To)}", marks);
+            : new(window.To, $"{partition} still had no live leader", marks);
     }
 
     private Flaw OfWriter(WriterCell cell)
@@ -107,8 +109,15 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
             return new(first, got, [.. writer.MarksOf(first), .. writer.MarksOf(last)]) { Until = last };
         }
 
-        var lastBefore = writer.Acknowledged(TimeSpan.Zero, cell.Since).TakeLast(1);
-        var none = $"{writer.Name} got no acknowledgement from {Seconds(cell.Since)} to {Seconds(window.To)}";
-        return new(window.From, none, [.. lastBefore.SelectMany(writer.MarksOf)]) { Until = window.To };
+        // The check looks only at a part of the pause. The evidence has all of it, as the rest of the result does.
+        var judged = new Span(cell.Since, window.To);
+        var pause = ProducerPauses.Of(trial, out _)
+            .Where(pauses => pauses.Writer.Name == writer.Name)
+            .SelectMany(pauses => pauses.All, (_, found) => new Span(found.From, found.To))
+            .Where(span => span.Overlap(judged) > TimeSpan.Zero)
+            .DefaultIfEmpty(judged)
+            .MaxBy(span => span.Overlap(judged));
+        var none = $"{writer.Name} had no acknowledgement for {Seconds(pause.Length)}";
+        return new(pause.From, none, [.. writer.MarksOf(pause.From), .. writer.MarksOf(pause.To)]) { Until = pause.To };
     }
 }
