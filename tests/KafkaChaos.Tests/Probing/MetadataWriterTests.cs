@@ -12,7 +12,7 @@ public sealed class MetadataWriterTests : IDisposable
     private readonly PaperController[] _controllers = [.. Enumerable.Range(1, 3).Select(id => new PaperController(id) { Other = Answer(NotController) })];
     private readonly MetadataWriter _writer;
 
-    public MetadataWriterTests() => _writer = new([.. _controllers.Select(one => one.Endpoint)], TimeSpan.FromSeconds(1));
+    public MetadataWriterTests() => _writer = new([.. _controllers.Select(one => one.Endpoint)], TimeSpan.FromHours(1));
 
     public void Dispose()
     {
@@ -24,33 +24,43 @@ public sealed class MetadataWriterTests : IDisposable
     }
 
     [Test]
-    public async Task TheOneThatTakesItIsFoundAndAskedFirstFromThenOn()
+    public async Task Write_AfterOneThatSucceeded_GoesOnlyToThatLeaderUntilItRefuses()
     {
         _controllers[1].Other = Answer(0);
         Assert.That(await WriteAsync(), Is.Null);
-        Assert.That(await WriteAsync(), Is.Null);
-        Assert.That(_controllers.Select(one => one.Connections), Is.EqualTo((int[])[1, 1, 0]));
 
-        // Another one leads.
+        // It would throw if this one were asked.
+        _controllers[0].Other = [1, 2, 3];
+        Assert.That(await WriteAsync(), Is.Null);
+
         (_controllers[1].Other, _controllers[0].Other) = (Answer(NotController), Answer(0));
         Assert.That(await WriteAsync(), Is.Null);
     }
 
     [Test]
-    public async Task WhereNobodyTakesItTheLastRefusalIsTold()
-    {
+    public async Task Write_AllRefuse_FailsWithoutWaitingForTheTimeout() =>
         Assert.That(await WriteAsync(), Is.EqualTo($"{_controllers[2].Endpoint}: error 41, no leader"));
-        Assert.That(_controllers.Select(one => one.Connections), Is.EqualTo((int[])[1, 1, 1]));
+
+    [Test]
+    public async Task Write_OneIsElectedWhileTheOthersAreUnresponsive_SucceedsWithoutWaitingForThem()
+    {
+        _controllers[0].Silent = _controllers[1].Silent = true;
+        var write = WriteAsync();
+        Assert.That(() => _controllers[2].Connections, Is.GreaterThan(1).After(20_000, 10));
+        Assert.That(write.IsCompleted, Is.False);
+
+        _controllers[2].Other = Answer(0);
+
+        Assert.That(await write, Is.Null);
     }
 
     [Test]
-    public async Task OneThatIsSilentIsPassedByAndIsNotTheFirstTheNextTime()
+    public async Task Write_NobodyAnswers_FailsAtTheTimeout()
     {
         _controllers[0].Silent = true;
-        Assert.That(await WriteAsync(), Does.StartWith(_controllers[2].Endpoint));
-        _controllers[1].Other = Answer(0);
-        Assert.That(await WriteAsync(), Is.Null);
-        Assert.That(_controllers[0].Connections, Is.EqualTo(1));
+        using var writer = new MetadataWriter([_controllers[0].Endpoint], TimeSpan.FromMilliseconds(50));
+
+        Assert.That(await writer.AlterAsync("probe", "retention.ms", "7", CancellationToken.None), Does.EndWith("no answer"));
     }
 
     [Test]
@@ -60,7 +70,8 @@ public sealed class MetadataWriterTests : IDisposable
         Assert.That(WriteAsync, Throws.TypeOf<InvalidDataException>());
     }
 
-    private Task<string?> WriteAsync() => _writer.AlterAsync("probe", "retention.ms", "7", CancellationToken.None);
+    private Task<string?> WriteAsync() =>
+        _writer.AlterAsync("probe", "retention.ms", "7", CancellationToken.None).WaitAsync(TimeSpan.FromSeconds(30));
 
     private static byte[] Answer(short error) => (error == 0 ? new KafkaWriter().Int32(0).Count(1).Int16(0).Unsigned(0) : new KafkaWriter().Int32(0).Count(1).Int16(error).Text("no leader"))
         .Int8(2).Text("probe").Untagged().Untagged().Written.ToArray();
