@@ -78,8 +78,12 @@ internal sealed class StallGist
             let length = Span.Total(root)
             where ShareOf(length) >= ShareWorthTelling
             orderby length descending
-            select $"Another {Seconds(length)} passed because {root.Key}";
+            select $"{Opening(length)} because {root.Key}";
         return others.FirstOrDefault();
+
+        // A service's longest own pause may be that of another input, so a part of this wait would not add up with it.
+        string Opening(TimeSpan part) =>
+            _stall.Stall.Kind == StallKind.Service ? "Inputs also waited" : $"Another {Seconds(part)} passed";
 
         // A node that starts or catches up is only getting over its fault.
         bool IsUntold(Trouble trouble) =>
