@@ -95,7 +95,9 @@ internal sealed class NetworkFaults(ICluster cluster, NodeStarter starter, NodeS
         await Task.WhenAll(nodes.Select(async node =>
         {
             var seen = (states[node.Name] & NoProcess) != 0 ? "its process does not run" : await starter.SeenAsync(node, token);
-            var left = remains[node].Count == 0 ? "nothing stands of it any more" : $"there still stood: {string.Join("; ", remains[node])}";
+            var left = remains[node].Count == 0
+                ? "its network rules are removed"
+                : $"these network rules remain: {string.Join("; ", remains[node])}";
             recorder.Record(new FaultApplied(step, Fault.Heal, node.Name, sent, recorder.Now, looked, $"{Met(met[node], "dropped")} until then; {left}; {seen}")
             {
                 At = recorder.Now,
@@ -107,7 +109,7 @@ internal sealed class NetworkFaults(ICluster cluster, NodeStarter starter, NodeS
         }));
     }
 
-    private static string Met(PacketCounts counts, string dropped) => counts.Words(dropped) is { Length: > 0 } words ? words : "no packet met them";
+    private static string Met(PacketCounts counts, string dropped) => counts.Words(dropped) is { Length: > 0 } words ? words : "no packet was affected";
 
     private bool Runs(INode node) => (states[node.Name] & NoProcess) == 0;
 
@@ -117,8 +119,8 @@ internal sealed class NetworkFaults(ICluster cluster, NodeStarter starter, NodeS
 
     private string Proof(INode node, PacketCounts met, string dropped) =>
         met != default ? $"{met.Words(dropped)} so far"
-        : Runs(node) ? "its rules stand; no packet met them so far"
-        : "its rules stand; its process does not run, so that no packet could meet them";
+        : Runs(node) ? "its network rules are in place; no packet was affected so far"
+        : "its network rules are in place; its process does not run, so no packet was affected";
 
     // Waits until every node whose process runs has met them; where they are toward some, for one that has, and the others as long as those that talk need.
     private async Task<Dictionary<INode, PacketCounts>> MetAsync(Fault fault, IReadOnlyList<INode> nodes, NetworkRuleSet rules, string word, CancellationToken token)

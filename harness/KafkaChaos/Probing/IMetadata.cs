@@ -10,7 +10,7 @@ public partial interface IMetadata : IAsyncDisposable
     /// <summary>Who <see cref="LookAsync"/> is among the <see cref="Observers"/>.</summary>
     string Observer { get; }
 
-    /// <summary>What members are asked, as it stands before "says".</summary>
+    /// <summary>The request by which members are asked for their role.</summary>
     string Means { get; }
 
     /// <summary>What a member says of itself.</summary>

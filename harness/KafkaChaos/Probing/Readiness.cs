@@ -77,8 +77,9 @@ public sealed class Readiness(ICluster cluster, IMetadata metadata)
     {
         var status = await metadata.MemberAsync(node, token);
         var hasRole = status.Mode is not (MemberMode.Silent or MemberMode.NotServing);
+        var epoch = status.Epoch is { } number ? $" in epoch {number}" : "";
         var said = hasRole
-            ? $"{metadata.Means} says {Describe(status.Mode)}, epoch {status.Epoch ?? 0}"
+            ? $"its role is {Describe(status.Mode)}{epoch}"
             : $"it {Describe(status.Mode)}";
 
         // A newcomer can only follow. Whom it follows is for the step that adds it to find out.
@@ -93,7 +94,7 @@ public sealed class Readiness(ICluster cluster, IMetadata metadata)
             var modes = await Task.WhenAll(others.Select(other => metadata.MemberAsync(other, token)));
             if (others.Where((_, place) => modes[place].Mode == MemberMode.Leader).FirstOrDefault() is { } rival)
             {
-                return new(false, $"{metadata.Means} says leader, epoch {status.Epoch ?? 0}, and so does {rival.Name}");
+                return new(false, $"{said}, but {rival.Name} also claims to lead");
             }
         }
 
@@ -111,7 +112,7 @@ public sealed class Readiness(ICluster cluster, IMetadata metadata)
         // A registration older than the process is the one of its life before, waiting for its session to expire. Other machines have clocks of their own.
         if (!cluster.Topology.Exists && stand.Since < (await node.StateAsync(token)).Started)
         {
-            return new(false, "still registered from its life before");
+            return new(false, "its registration from before the restart has not expired");
         }
 
         return await Task.Run(() => AskMetadata(node), token);

@@ -106,6 +106,7 @@ public sealed class CauseTests
 
     [TestCase(RunEnd.Cancelled, "cancelled before its end", "Someone stopped the run at 52 s, as Ctrl+C or the time limit of a CI job does.", "Run the scenario again and let it finish.")]
     [TestCase(RunEnd.Disturbed, "The run's network was removed while it went on.\n  where:    this machine\n  seen:     its bridge is gone\n  expected: a network that stays\n  do:       prune no networks beside a run", "The run's network was removed while it went on. Its bridge is gone.", "Prune no networks beside a run.")]
+    [TestCase(RunEnd.Aborted, "the reassignment failed", "The reassignment failed.", null)]
     [TestCase(RunEnd.Aborted, "kafka-b-1 is already down", "kafka-b-1 is already down.", null)]
     public void ARunThatWasCutOffSaysByWhom(RunEnd how, string reason, string cause, string? remedy)
     {

@@ -64,7 +64,7 @@ public sealed class RecoveryTests
         Assert.That(story.Find("completed").Statement, Is.EqualTo("KafkaChaos left out the rest of the steps: waited 60 s for all replicas to be in sync, before step 3; last seen: orders/0 in sync 1."));
         var bite = story.Judge().Findings.Last(finding => finding.Property == "bite");
         Assert.That((bite.Verdict, bite.Statement), Is.EqualTo((Verdict.Inconclusive, "Step 3 (kill) was never reached.")));
-        Assert.That(bite.Cause, Does.StartWith("waited 60 s"));
+        Assert.That(bite.Cause, Does.StartWith("Waited 60 s"));
     }
 
     [Test]

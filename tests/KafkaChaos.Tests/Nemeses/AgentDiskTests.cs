@@ -20,7 +20,7 @@ public sealed class AgentDiskTests : AgentFixture
         Assert.That(Paper.States["zookeeper-b-1"], Is.EqualTo(NodeState.Full));
         await DoAsync(Fault.Empty, "zookeeper-b-1");
         Asked(Empty);
-        Assert.That(Applied(Fault.Empty), Is.EqualTo((string[])["zookeeper-b-1: 8192 bytes are free again; srvr says leader, epoch 1"]));
+        Assert.That(Applied(Fault.Empty), Is.EqualTo((string[])["zookeeper-b-1: 8192 bytes are free again; its role is leader in epoch 1"]));
         Assert.That((Paper.Recorded<FaultApplied>()[^1].RoomBefore, Paper.Recorded<FaultApplied>()[^1].RoomAfter), Is.EqualTo(((long?)0, (long?)8192)));
         Assert.That(Paper.States["zookeeper-b-1"], Is.EqualTo(NodeState.Well));
     }
@@ -61,7 +61,7 @@ public sealed class AgentDiskTests : AgentFixture
     {
         await DoAsync(Fault.FillDisk, "zookeeper-b-1");
         await WipeAsync();
-        Assert.That(Applied(Fault.Start), Is.EqualTo((string[])["zookeeper-b-1: srvr says leader, epoch 1"]));
+        Assert.That(Applied(Fault.Start), Is.EqualTo((string[])["zookeeper-b-1: its role is leader in epoch 1"]));
         Assert.That(Paper.States["zookeeper-b-1"], Is.EqualTo(NodeState.Well));
     }
 

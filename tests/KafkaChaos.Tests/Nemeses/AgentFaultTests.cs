@@ -37,7 +37,7 @@ public sealed class AgentFaultTests : AgentFixture
         Assert.That(Paper.Recorded<FaultApplied>().Select(one => new[] { one.Sent, one.Freezing, one.Effect, one.Seen }), Has.All.Ordered);
         await DoAsync(Fault.Resume, "zookeeper-b-1");
         Asked("""{"$type":"thaw","groups":["/zone-b/zookeeper-b-1"]}""");
-        Assert.That(Applied(Fault.Resume), Is.EqualTo((string[])["zookeeper-b-1: thawed; srvr says leader, epoch 1"]));
+        Assert.That(Applied(Fault.Resume), Is.EqualTo((string[])["zookeeper-b-1: thawed; its role is leader in epoch 1"]));
         Assert.That((Paper.States["zookeeper-b-1"], Paper.States["zookeeper-c-1"]), Is.EqualTo((NodeState.Well, NodeState.Paused)));
     }
 
@@ -57,7 +57,7 @@ public sealed class AgentFaultTests : AgentFixture
             """{"$type":"count-sent","sandboxes":["/sandboxes/zookeeper-c-1"]}""",
             """{"$type":"drop-rules","name":"off","sandboxes":["/sandboxes/zookeeper-c-1"]}""",
             "POST /containers/zookeeper-c-1/start");
-        Assert.That(Applied(Fault.PowerOn), Is.EqualTo((string[])["zookeeper-c-1: 2 packets left it while it was off; srvr says follower, epoch 1"]));
+        Assert.That(Applied(Fault.PowerOn), Is.EqualTo((string[])["zookeeper-c-1: 2 packets left it while it was off; its role is follower in epoch 1"]));
         Assert.That(Paper.Recorded<FaultApplied>()[^1].Packets, Is.EqualTo(2));
         Assert.That(Paper.States["zookeeper-c-1"], Is.EqualTo(NodeState.Well));
     }

@@ -38,7 +38,7 @@ public sealed class AgentNetworkTests : AgentFixture
             """{"$type":"count-packets","name":"cut1","sandboxes":["/sandboxes/zookeeper-a-1"]}""",
             """{"$type":"drop-rules","name":"cut1","sandboxes":["/sandboxes/zookeeper-a-1"]}""",
             Remains);
-        Assert.That(Applied(Fault.Heal), Is.EqualTo((string[])["zookeeper-a-1: 7 packets dropped until then; nothing stands of it any more; srvr says follower, epoch 1"]));
+        Assert.That(Applied(Fault.Heal), Is.EqualTo((string[])["zookeeper-a-1: 7 packets dropped until then; its network rules are removed; its role is follower in epoch 1"]));
         Assert.That(Paper.Recorded<FaultApplied>()[^1], Has.Property("Packets").EqualTo(7).And.Property("Remains").Empty);
         Assert.That(Paper.States["zookeeper-a-1"], Is.EqualTo(NodeState.Well));
     }
@@ -119,7 +119,7 @@ public sealed class AgentNetworkTests : AgentFixture
     {
         Paper.Agent.Met = (_, _) => new(0, 0, 0);
         await DoAsync(Fault.Slow, new FaultOptions.Slowness(new Target.Nodes(["zookeeper-c-1"]), null, null, 0.25, null), ["zookeeper-c-1"], "zookeeper-a-1");
-        Assert.That(Applied(Fault.Slow), Is.EqualTo((string[])["zookeeper-a-1: its rules stand; no packet met them so far"]));
+        Assert.That(Applied(Fault.Slow), Is.EqualTo((string[])["zookeeper-a-1: its network rules are in place; no packet was affected so far"]));
     }
 
     [Test]
@@ -127,7 +127,7 @@ public sealed class AgentNetworkTests : AgentFixture
     {
         Paper.Agent.Met = (_, _) => new(0, 0, 0);
         await DoAsync(Fault.Isolate, new FaultOptions.Isolation(Peers.Clients, Direction.Both), "kafka-a-1");
-        Assert.That(Applied(Fault.Isolate), Is.EqualTo((string[])["kafka-a-1: its rules stand; no packet met them so far"]));
+        Assert.That(Applied(Fault.Isolate), Is.EqualTo((string[])["kafka-a-1: its network rules are in place; no packet was affected so far"]));
     }
 
     [TestCase(Fault.Isolate, "dropped")]
@@ -137,7 +137,7 @@ public sealed class AgentNetworkTests : AgentFixture
     {
         Paper.Agent.Met = (_, sandbox) => sandbox == Sandbox ? new(7, 0, 0) : new(0, 0, 0);
         var late = await Assert.ThrowsAsync<FaultException>(() => DoAsync(fault, fault == Fault.Slow ? Loss : Everybody, Two));
-        Assert.That(late!.Message, Is.EqualTo($"the {FaultKind.Of(fault).Noun} was not seen to take effect: waited 2 s for a packet of each node to be {word}; last seen: zookeeper-c-1: no packet met them"));
+        Assert.That(late!.Message, Is.EqualTo($"the {FaultKind.Of(fault).Noun} was not seen to take effect: waited 2 s for a packet of each node to be {word}; last seen: zookeeper-c-1: no packet was affected"));
         Assert.That(Failed(), Is.EqualTo(Two.Select(node => $"{fault} {node}: {late.Message}")));
         Calls();
         await DoAsync(Fault.Heal, "zookeeper-c-1");
@@ -152,7 +152,7 @@ public sealed class AgentNetworkTests : AgentFixture
         Calls();
         await DoAsync(Fault.Isolate, Everybody, "zookeeper-a-1");
         Assert.That(Kinds(), Is.EqualTo((string[])["set-rules cut2"]));
-        Assert.That(Applied(Fault.Isolate), Is.EqualTo((string[])["zookeeper-a-1: its rules stand; its process does not run, so that no packet could meet them"]));
+        Assert.That(Applied(Fault.Isolate), Is.EqualTo((string[])["zookeeper-a-1: its network rules are in place; its process does not run, so no packet was affected"]));
     }
 
     [Test]
@@ -171,7 +171,7 @@ public sealed class AgentNetworkTests : AgentFixture
         await DoAsync(Fault.Isolate, Everybody, "zookeeper-a-1");
         Paper.Agent.Remains = ["-N kc-cut1-in", "-A INPUT -j kc-cut1-in"];
         await DoAsync(Fault.Heal, "zookeeper-a-1");
-        Assert.That(Applied(Fault.Heal), Is.EqualTo((string[])["zookeeper-a-1: 7 packets dropped until then; there still stood: -N kc-cut1-in; -A INPUT -j kc-cut1-in; srvr says follower, epoch 1"]));
+        Assert.That(Applied(Fault.Heal), Is.EqualTo((string[])["zookeeper-a-1: 7 packets dropped until then; these network rules remain: -N kc-cut1-in; -A INPUT -j kc-cut1-in; its role is follower in epoch 1"]));
         Assert.That(Paper.Recorded<FaultApplied>()[^1].Remains, Is.EqualTo(Paper.Agent.Remains));
     }
 

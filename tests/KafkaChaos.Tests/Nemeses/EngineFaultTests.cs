@@ -25,7 +25,7 @@ public sealed class EngineFaultTests
         Assert.That(Applied(Fault.Kill), Is.EquivalentTo((string[])["zookeeper-a-1: process gone, exit code 137", "kafka-a-1: process gone, exit code 137"]));
         await DoAsync(Fault.Start, "zookeeper-a-1");
         Assert.That(_paper.Engine.Calls.Skip(2), Is.EqualTo((string[])["POST /containers/zookeeper-a-1/start"]));
-        Assert.That(Applied(Fault.Start), Is.EqualTo((string[])["zookeeper-a-1: srvr says follower, epoch 1"]));
+        Assert.That(Applied(Fault.Start), Is.EqualTo((string[])["zookeeper-a-1: its role is follower in epoch 1"]));
     }
 
     [Test]
@@ -44,7 +44,7 @@ public sealed class EngineFaultTests
         Assert.That(Applied(Fault.Pause), Is.EqualTo((string[])["zookeeper-b-1: frozen: the engine says that it is paused"]));
         await DoAsync(Fault.Resume, "zookeeper-b-1");
         Assert.That(_paper.Engine.Calls, Is.EqualTo((string[])["POST /containers/zookeeper-b-1/pause", "POST /containers/zookeeper-b-1/unpause"]));
-        Assert.That(Applied(Fault.Resume), Is.EqualTo((string[])["zookeeper-b-1: thawed; srvr says leader, epoch 1"]));
+        Assert.That(Applied(Fault.Resume), Is.EqualTo((string[])["zookeeper-b-1: thawed; its role is leader in epoch 1"]));
     }
 
     [Test]

@@ -63,7 +63,7 @@ public sealed class OpenFaultTests : AgentFixture
         await TakeAsync(Fault.StallDisk, Fault.HardRestart, Fault.ReleaseDisk);
 
         Assert.That(Applied(Fault.Start).Single(), Does.EndWith("whether it serves shows when that is released"));
-        Assert.That(Applied(Fault.ReleaseDisk).Single(), Does.Contain("srvr says"));
+        Assert.That(Applied(Fault.ReleaseDisk).Single(), Does.Contain("its role is"));
     }
 
     [Test]

@@ -18,7 +18,7 @@ public sealed class OverlapTests : AgentFixture
         await DoneAsync(Fault.Slow, Node, NodeState.Slow, "set-rules slow1", "count-packets slow1");
         await DoneAsync(Fault.Isolate, Node, NodeState.Slow | Cut, "set-rules cut2", "count-packets cut2");
         await DoneAsync(Fault.Heal, Node, NodeState.Well, "count-packets slow1", "drop-rules slow1", "count-packets cut2", "drop-rules cut2", "find-remains");
-        Assert.That(Applied(Fault.Heal), Is.EqualTo((string[])["zookeeper-a-1: 9 packets dropped, 5 packets delayed, 1 packets not delayed, as they should have been until then; nothing stands of it any more; srvr says follower, epoch 1"]));
+        Assert.That(Applied(Fault.Heal), Is.EqualTo((string[])["zookeeper-a-1: 9 packets dropped, 5 packets delayed, 1 packets not delayed, as they should have been until then; its network rules are removed; its role is follower in epoch 1"]));
     }
 
     [TestCase(Node, "zookeeper-c-1")]
@@ -43,7 +43,7 @@ public sealed class OverlapTests : AgentFixture
         await DoneAsync(Fault.Start, Node, Cut, Start);
         Assert.That(Applied(Fault.Start), Is.EqualTo((string[])["zookeeper-a-1: its process runs; it is isolated, so whether it serves shows when it is healed"]));
         await DoneAsync(Fault.Heal, Node, NodeState.Well, "count-packets cut1", "drop-rules cut1", "find-remains");
-        Assert.That(Applied(Fault.Heal).Single(), Does.EndWith("nothing stands of it any more; srvr says follower, epoch 1"));
+        Assert.That(Applied(Fault.Heal).Single(), Does.EndWith("its network rules are removed; its role is follower in epoch 1"));
     }
 
     [Test]
@@ -51,9 +51,9 @@ public sealed class OverlapTests : AgentFixture
     {
         await KillIsolatedAsync();
         await DoneAsync(Fault.Heal, Node, NodeState.Dead, "count-packets cut1", "drop-rules cut1", "find-remains");
-        Assert.That(Applied(Fault.Heal).Single(), Does.EndWith("nothing stands of it any more; its process does not run"));
+        Assert.That(Applied(Fault.Heal).Single(), Does.EndWith("its network rules are removed; its process does not run"));
         await DoneAsync(Fault.Start, Node, NodeState.Well, Start);
-        Assert.That(Applied(Fault.Start), Is.EqualTo((string[])["zookeeper-a-1: srvr says follower, epoch 1"]));
+        Assert.That(Applied(Fault.Start), Is.EqualTo((string[])["zookeeper-a-1: its role is follower in epoch 1"]));
     }
 
     [TestCase(true)]
@@ -74,7 +74,7 @@ public sealed class OverlapTests : AgentFixture
             }
         }
 
-        Assert.That(Paper.Recorded<FaultApplied>()[^1].Proof, Does.EndWith("srvr says follower, epoch 1"), "it serves when the last is undone");
+        Assert.That(Paper.Recorded<FaultApplied>()[^1].Proof, Does.EndWith("its role is follower in epoch 1"), "it serves when the last is undone");
     }
 
     [TestCase(true)]
@@ -95,7 +95,7 @@ public sealed class OverlapTests : AgentFixture
             }
         }
 
-        Assert.That(Paper.Recorded<FaultApplied>()[^1].Proof, Does.EndWith("srvr says follower, epoch 1"), "it serves when the last is undone");
+        Assert.That(Paper.Recorded<FaultApplied>()[^1].Proof, Does.EndWith("its role is follower in epoch 1"), "it serves when the last is undone");
     }
 
     [Test]
@@ -107,7 +107,7 @@ public sealed class OverlapTests : AgentFixture
         await DoneAsync(Fault.Slow, Node, NodeState.Off | NodeState.Slow | Cut, "set-rules slow3");
         await DoneAsync(Fault.PowerOn, Node, NodeState.Slow | Cut, "find-mounted", "count-sent", "drop-rules off", Start);
         await DoneAsync(Fault.Heal, Node, NodeState.Well, "count-packets cut2", "drop-rules cut2", "count-packets slow3", "drop-rules slow3", "find-remains");
-        Assert.That(Applied(Fault.Heal), Is.EqualTo((string[])["zookeeper-a-1: no packet met them until then; nothing stands of it any more; srvr says follower, epoch 1"]));
+        Assert.That(Applied(Fault.Heal), Is.EqualTo((string[])["zookeeper-a-1: no packet was affected until then; its network rules are removed; its role is follower in epoch 1"]));
     }
 
     [Test]
@@ -153,7 +153,7 @@ public sealed class OverlapTests : AgentFixture
         Assert.That(Applied(Fault.Start), Is.EqualTo((string[])["zookeeper-a-1: started; its disk is full, so whether it serves shows when there is room again"]));
         await DoneAsync(Fault.Kill, Node, NodeState.Full | NodeState.Dead, "kill");
         await DoneAsync(Fault.Empty, Node, NodeState.Well, "empty-disk", Start);
-        Assert.That(Applied(Fault.Empty), Is.EqualTo((string[])["zookeeper-a-1: 8192 bytes are free again; srvr says follower, epoch 1"]));
+        Assert.That(Applied(Fault.Empty), Is.EqualTo((string[])["zookeeper-a-1: 8192 bytes are free again; its role is follower in epoch 1"]));
     }
 
     [Test, SecondTier]

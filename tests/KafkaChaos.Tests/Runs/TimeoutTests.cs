@@ -104,6 +104,6 @@ public sealed class TimeoutTests
         var finding = story.Find("completed");
 
         Assert.That((finding.Verdict, finding.ReasonCode), Is.EqualTo((Verdict.Inconclusive, code)));
-        Assert.That(finding.Cause, Does.StartWith(Message));
+        Assert.That(finding.Cause, Does.StartWith(Message).IgnoreCase);
     }
 }

@@ -8,7 +8,7 @@ internal static class AbortedRun
     public static Reason Explain(History history, RunEnded end)
     {
         var (seen, remedy) = OlderFormats.DetailsOf(end);
-        var cause = RunCauses.What(end.Reason) + (Sentence(seen) is { } observed ? $" {observed}" : "");
+        var cause = RunCauses.Sentence(end.Reason) + (Sentence(seen) is { } observed ? $" {observed}" : "");
         if (history.Of<WaitTimedOut>().LastOrDefault(wait => wait.Aborted) is { } timeout)
         {
             if (StalledDualWrite.Of(history) is { } stalled)

@@ -19,7 +19,7 @@ internal static class RunCauses
 
     /// <returns>Why a run came to its end without all of its steps; null where it took them.</returns>
     public static Reason? OfSteps(History history) =>
-        history.Of<RunEnded>().LastOrDefault() is { How: RunEnd.Completed, Reason: { Length: > 0 } reason } ? new(What(reason)) : null;
+        history.Of<RunEnded>().LastOrDefault() is { How: RunEnd.Completed, Reason: { Length: > 0 } reason } ? new(Sentence(reason)) : null;
 
     /// <summary>Why the final read proves nothing of some partitions; null if it proves all.</summary>
     public static Reason? OfFinalRead(Trial trial)
@@ -44,6 +44,15 @@ internal static class RunCauses
 
     /// <summary>Of a message with several parts the first, which says what happened.</summary>
     public static string What(string? reason) => reason?.Split('\n')[0].TrimEnd('.', ' ') is { Length: > 0 } first ? $"{first}." : "Nobody recorded why.";
+
+    /// <summary>The same as a sentence of its own. Any other first word than these may be a name, which keeps its case.</summary>
+    public static string Sentence(string? reason)
+    {
+        var what = What(reason);
+        return what.Split(' ')[0] is "the" or "a" or "an" or "no" or "it" or "its" or "this" or "step" or "waited"
+            ? $"{char.ToUpperInvariant(what[0])}{what[1..]}"
+            : what;
+    }
 
     /// <summary>What a run was doing when it ended, such as <c>, while the load ran</c>; empty where that is not known.</summary>
     public static string While(History history) => history.Of<PhaseBegan>().LastOrDefault(phase => phase.Phase != Phase.CleaningUp)?.Phase switch
