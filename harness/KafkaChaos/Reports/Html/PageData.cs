@@ -32,6 +32,9 @@ internal sealed record Stretch(long From, long To)
 {
     /// <summary>Whether only the end of the measurement ended it.</summary>
     public bool IsOpen { get; init; }
+
+    /// <summary>What its bar says; null if the page words that itself.</summary>
+    public string? Label { get; init; }
 }
 
 /// <summary>A physical site with its zones, empty ones included.</summary>

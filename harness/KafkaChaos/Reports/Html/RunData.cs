@@ -41,7 +41,7 @@ internal static class RunData
             lanes.Quorum(),
             writes.Count == 0 ? [] : Stretches.Of(writes, load.From, FaultBands.Milliseconds((tries.FindLast(write => write.Session is null) ?? tries[^1]).At), LeastWithoutQuorum),
             topology.IsKRaft ? [] : lanes.Controller(),
-            buckets.Silent,
+            WritingLines.Labeled(buckets.Silent, trial),
             Partitions(trial, lanes, buckets, most),
             topology.Topics.Sum(topic => topic.Partitions),
             buckets.Series,

@@ -3,7 +3,7 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Reports;
 
-/// <summary>The lines of a page's list of events that say when writing stopped, and when it came back.</summary>
+/// <summary>What a page's bars and its list of events say of when writing stopped, and when it came back.</summary>
 internal static class WritingLines
 {
     // A shorter outage belongs to how a cluster works, and a shorter time of writing doesn't end one.
@@ -33,16 +33,30 @@ internal static class WritingLines
             var isAllBack = !stopsAgain && !during.Exists(pause => pause.IsOpen);
             if (!isAllBack || allBack - stop.To > LeastOutage)
             {
-                yield return (stop.To, $"Some writing is back after {Seconds(stop.To - stop.From)}");
+                yield return (stop.To, $"Some writing is back after {LengthOf(stop, trial)}");
             }
 
             impairedSince ??= Math.Min(stop.From, last.From);
             if (isAllBack)
             {
-                yield return (allBack, $"All writing is back after {Seconds(allBack - impairedSince.Value)}");
+                yield return (allBack, $"All writing is back after {LengthOf(new(impairedSince.Value, allBack), trial)}");
                 impairedSince = null;
             }
         }
+    }
+
+    public static List<Stretch> Labeled(IEnumerable<Stretch> stops, Trial trial) =>
+        [.. stops.Select(stop => stop with { Label = $"stopped for {LengthOf(stop, trial)}" })];
+
+    // Partitions stop and return moments apart. That is one stall, and it has the length that the headline gives it.
+    private static string LengthOf(Stretch stop, Trial trial)
+    {
+        var span = new Span(TimeSpan.FromMilliseconds(stop.From), TimeSpan.FromMilliseconds(stop.To));
+        var longest = ClientImpact.Of(trial).Stalls
+            .Where(stall => stall.Kind == StallKind.Write && stall.Span.Contains(span.Middle))
+            .Max(stall => (TimeSpan?)stall.Span.Length) ?? span.Length;
+        var isSame = Math.Abs((longest - span.Length).TotalMilliseconds) <= LeastOutage;
+        return Durations.Seconds(isSame ? longest : span.Length);
     }
 
     private static List<Stretch> Pauses(Trial trial) =>
@@ -71,6 +85,4 @@ internal static class WritingLines
 
         return stops;
     }
-
-    private static string Seconds(long milliseconds) => Durations.Seconds(TimeSpan.FromMilliseconds(milliseconds));
 }

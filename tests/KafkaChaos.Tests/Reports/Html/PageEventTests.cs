@@ -42,6 +42,10 @@ public sealed class PageEventTests
         Does.Contain("kafka-d-1: the addition").And.Not.Contain("kafka-d-1 was started again"));
 
     [Test]
+    public async Task WritingBar_PartitionsReturnMomentsApart_HasTheLengthOfTheHeadline() => Assert.That(
+        RunData.Of(await TrialOfAsync("all-brokers-lose-power")).Silent.Single().Label, Is.EqualTo("stopped for 13.2 s"));
+
+    [Test]
     public void Heading_NothingWasLost_GoesOnToWhatFailed() => Assert.That(
         SummaryHtml.Heading(new("Nothing was lost. shop exited. It was late.", null, null)),
         Is.EqualTo("Nothing was lost. shop exited."));

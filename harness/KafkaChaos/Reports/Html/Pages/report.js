@@ -179,7 +179,7 @@ function build() {
   loadRow('Records per second', acknowledged, t => [rateAt(bucket(t))], 'chart');
   loadRow('Writing', track => {
     for (const partition of data.partitions) for (const one of partition.stalled) bar(track, one.from, one.to, 'some', '', partition.name);
-    for (const one of data.silent) bar(track, one.from, one.to, 'gone', `none ${lasting(one)}`, 'no writing');
+    for (const one of data.silent) bar(track, one.from, one.to, 'gone', one.label, 'no writing');
   }, t => {
     const some = data.partitions.filter(partition => within(partition.stalled, t)).length;
     return within(data.silent, t) ? ['stopped', true] : [some ? `${some} of ${data.partitionCount} partitions stall` : 'goes on'];
