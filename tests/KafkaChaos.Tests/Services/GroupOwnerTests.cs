@@ -15,7 +15,7 @@ internal sealed class GroupOwnerTests
     [TestCase(null, "audit", Verdict.Passed, Description = "The service commits without being a member.")]
     [TestCase("shipping", null, Verdict.Passed)]
     [TestCase("audit", "shipping", Verdict.Failed)]
-    [TestCase("audit", null, Verdict.Failed)]
+    [TestCase("audit", null, Verdict.Inconclusive, Description = "A neighbor may commit without being a member.")]
     [TestCase(null, "shipping", Verdict.Failed)]
     [TestCase(null, null, Verdict.Inconclusive)]
     [TestCase("audit", "audit", null, Description = "The service has no group.")]
@@ -31,6 +31,24 @@ internal sealed class GroupOwnerTests
 
         var commits = judgement.Findings.SingleOrDefault(finding => finding.Property == ServiceCommits.Property);
         Assert.That(commits?.Verdict, Is.EqualTo(verdict));
+    }
+
+    [Test]
+    public async Task Commits_StopWithoutAMemberOrAnotherContainer_Fail()
+    {
+        var judgement = await StoredServices.JudgeAsync("commits-stop", happened => happened is GroupChanged ? [] : [happened]);
+
+        Assert.That(RunSummary.Of(judgement).Sentence, Does.Contain("stopped committing"));
+        Assert.That(judgement.Verdict, Is.EqualTo(Verdict.Failed));
+    }
+
+    [Test]
+    public async Task Loss_BesideANeighborThatCommitsWithoutJoining_FailsWithoutSayingWhoCommitted()
+    {
+        var judgement = await StoredServices.JudgeAsync("restart-skips", happened => happened is GroupChanged ? [] : [happened]);
+
+        Assert.That((judgement.Verdict, judgement.Service.Lost), Is.EqualTo((Verdict.Failed, (long?)144)));
+        Assert.That(RunSummary.Of(judgement).Why, Does.EndWith("may be those of shipping or of another container."));
     }
 
     [Test]

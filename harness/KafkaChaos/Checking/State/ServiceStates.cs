@@ -39,6 +39,10 @@ internal sealed class ServiceStates
     /// <summary>Whether its group ever had a member. A consumer that assigns its partitions itself has no session.</summary>
     public bool HasJoined => _history.Of<GroupChanged>().Any(change => change.Group == Group);
 
+    /// <summary>Whether its group may as well be another container's. Kafka records only who joins, not who commits.</summary>
+    public bool IsGroupAssumed => Group is not null && Service.Group is null && !HasJoined
+        && _history.Of<ServiceProcess>().Any(process => !Service.InstanceNames.Contains(process.Instance));
+
     /// <summary>Null before format 11, and if the warm-up didn't end.</summary>
     public ServiceLearned? Learned => _history.Of<ServiceLearned>().FirstOrDefault();
 

@@ -28,7 +28,8 @@ internal sealed class DuplicateInputReasons(Trial trial, InputFates fates)
     public Reason Explain()
     {
         var input = fates.Duplicated[0];
-        return OfRewind(input) ?? OfShortCommits() ?? OfNoCommits(input) ?? OfUncommitted(input);
+        return AssumedGroup.ReasonOf(_states)
+            ?? OfRewind(input) ?? OfShortCommits() ?? OfNoCommits(input) ?? OfUncommitted(input);
     }
 
     private Reason? OfRewind(ServiceInput input)

@@ -124,6 +124,9 @@ internal sealed class InputLossReasons(Trial trial, InputFates fates)
             (_, not null) when _states.IsInChain => (
                 $"Input {id} was read from {partition}, and got lost in the chain before {outputs}.",
                 $"In each service, commit an offset only when its output is {Written}, and never skip a failed write."),
+            _ when _states.IsGroupAssumed => (
+                $"The input at offset {input.Offset} of {partition} never reached {outputs}. {AssumedGroup.Clause(_states)}.",
+                $"Commit each offset only when its output is {Written}. {AssumedGroup.Advice}"),
             (_, not null) => (
                 $"{Name} committed offset {commit.Offset} of {partition} at {Seconds(commit.At)}, "
                     + $"before the input at offset {input.Offset} had reached {outputs}.",
@@ -141,7 +144,7 @@ internal sealed class InputLossReasons(Trial trial, InputFates fates)
         var ended = end is null ? "" : $" The process of {end.Instance} ended at {Seconds(_states.TimeOf(end))}.";
         return new(deed + pauses.Meanwhile(inFlight) + ended, remedy)
         {
-            Gist = Brevity.Fit(Brevity.GistWords, deed, end is null ? null : "Then its process ended."),
+            Gist = Brevity.Fit(Brevity.GistWords, deed, end is null || _states.IsGroupAssumed ? null : "Then its process ended."),
             Trail = (pauses.ClusterOutage(inFlight)?.Trail ?? new([], [])) with { LostAt = new(input.At, end?.At ?? last.At) },
         };
     }

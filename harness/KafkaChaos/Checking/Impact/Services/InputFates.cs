@@ -91,7 +91,9 @@ internal sealed class InputFates
     // From the last input back, because each is judged by what came after it.
     private void Follow(ServiceStates states, TimeSpan? began)
     {
-        var committed = states.Commits.ToDictionary(commits => commits.Key!.Value, commits => commits.Last().Offset);
+        // A neighbor's commits would say nothing of how far the service has come.
+        var committed = states.Commits.Where(_ => !states.IsGroupAssumed)
+            .ToDictionary(commits => commits.Key!.Value, commits => commits.Last().Offset);
         var overtaken = new HashSet<int?>();
         TimeSpan? nextArrival = null;
         foreach (var input in Inputs.Reverse())

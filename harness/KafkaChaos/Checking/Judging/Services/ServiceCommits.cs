@@ -59,7 +59,8 @@ internal static class ServiceCommits
         }
 
         var outage = ServicePauses.Of(trial).AtEnd;
-        return new(outage is null ? Verdict.Failed : Verdict.Inconclusive)
+        var isCertain = outage is null && !ServiceStates.Of(trial).IsGroupAssumed;
+        return new(isCertain ? Verdict.Failed : Verdict.Inconclusive)
         {
             Last = last,
             Uncommitted = behind.Sum(commit => inputs[commit.Partition].Count(input => input.Offset >= commit.Offset)),

@@ -12,14 +12,17 @@ internal static class ServiceCommitsWords
         var states = ServiceStates.Of(trial);
         if (fact.Last is not { } last)
         {
-            return fact.Say($"Group {states.Group} went on committing its offsets.");
+            var caveat = states.IsGroupAssumed ? $" {AssumedGroup.Clause(states)}." : "";
+            return fact.Say($"Group {states.Group} went on committing its offsets.{caveat}");
         }
 
-        if (fact.Alternative is { } other)
+        if (fact.Alternative is not null || states.IsGroupAssumed)
         {
-            return fact.Say($"It is unknown whether {states.Service.Name} went on committing.").For(new(
-                $"Group {last.Group} stopped, and group {other} went on. No member shows which is the service's.",
-                "Name its group with --group (in a scenario: group), or leave the other reader out with --without."));
+            var doubt = fact.Alternative is { } other
+                ? $"Group {last.Group} stopped, and group {other} went on. No member shows which is the service's."
+                : $"{AssumedGroup.Clause(states)}. They stopped at {Seconds(last.At)}.";
+            return fact.Say($"It is unknown whether {states.Service.Name} went on committing.")
+                .For(new(doubt, AssumedGroup.Advice));
         }
 
         var statement = $"{states.Service.Name} went on working, but stopped committing. "

@@ -17,8 +17,10 @@ internal static class ServiceDuplicatesWords
 
         var multiples = service.Outputs.Where(output => fates.UsualTimes(output) > 1)
             .Select(output => $"Even without a fault, each input was in {output} {fates.UsualTimes(output)} times");
-        var oneShort = ShortCommits.AreShown(ServiceStates.Of(trial), fates)
-            ? "Its commits are one short; commit the input's offset plus one"
+        var states = ServiceStates.Of(trial);
+        var commits = states.IsGroupAssumed ? $"The commits of group {states.Group}" : "Its commits";
+        var oneShort = ShortCommits.AreShown(states, fates)
+            ? $"{commits} are one short; commit the input's offset plus one"
             : null;
         var allowed = count > 0 ? ", which at-least-once allows" : "";
         return fact.Say($"{claim}{allowed}.", figures) with { Note = oneShort ?? multiples.FirstOrDefault() };

@@ -82,10 +82,12 @@ internal static class ServiceRiskWords
             (_, 0) => waiting,
             _ => $"{waiting}, and it had not accepted {refused} that it couldn't write",
         };
+        var committer = states.IsGroupAssumed ? $"Group {states.Group}" : "It";
         var commits = (states.Group, atRisk.Commit, states.Learned?.CommitInterval) switch
         {
-            (not null, { } commit, _) => $"It had committed at {Seconds(commit.At)}, during the outage.",
-            (not null, _, { } interval) when atRisk.Wait > interval => $"It usually commits within {Seconds(interval)}.",
+            (not null, { } commit, _) => $"{committer} had committed at {Seconds(commit.At)}, during the outage.",
+            (not null, _, { } interval) when atRisk.Wait > interval =>
+                $"{committer} usually commits within {Seconds(interval)}.",
             _ => null,
         };
 

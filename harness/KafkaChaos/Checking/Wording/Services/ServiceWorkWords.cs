@@ -51,12 +51,13 @@ internal static class ServiceWorkWords
             $"{Count(fates.Inputs.Count(input => fates.Outputs.Arrival(output, input.Number) is not null))} in {output}");
         var statement = $"Of {Count(fates.Inputs.Count, "input")} for {service.Name}, {Count(fates.Accepted)} were accepted. "
             + $"KafkaChaos found {Names.And(outputs)}.";
-        if (ServiceStates.Of(trial).Learned is not { } learned)
+        var states = ServiceStates.Of(trial);
+        if (states.Learned is not { } learned)
         {
             return fact.Say(statement);
         }
 
-        var commits = learned is { Group: not null, CommitInterval: { } interval }
+        var commits = learned is { Group: not null, CommitInterval: { } interval } && !states.IsGroupAssumed
             ? $", and committed within {Seconds(interval)}"
             : "";
         var warmUp = $"In the warm-up, it wrote its first output after {Seconds(learned.Startup)}{commits}.";
@@ -68,7 +69,6 @@ internal static class ServiceWorkWords
         }
 
         // The why of a loss says this itself, and so does the note on a stand-in.
-        var states = ServiceStates.Of(trial);
         if (states.NeverCommits && fates.Lost.Count == 0 && !ServiceWork.AimsAtCoordinator(trial.Scenario))
         {
             note = note is null ? MissingCommits.Clause(states) : $"{note}. {MissingCommits.Clause(states)}";
