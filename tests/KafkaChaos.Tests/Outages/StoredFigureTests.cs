@@ -47,7 +47,7 @@ internal sealed class StoredFigureTests
     public async Task Survival_WritingStopped_ShowsTheStallOfTheHeadlineAtItsTime()
     {
         var judgement = await StoredOutages.JudgeAsync("others/site-with-two-brokers");
-        var stall = judgement.Impact!.Stalls[0];
+        var stall = judgement.Impact!.Stalls.First(longest => longest.Kind == StallKind.Write);
 
         var survival = judgement.Findings.Single(finding => finding.Property == Survival.Property);
 

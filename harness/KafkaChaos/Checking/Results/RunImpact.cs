@@ -121,8 +121,9 @@ public sealed record RunImpact
         var told = outages.Count > 0 ? LongestReadStall : new[] { LongestReadStall, LongestWriteStall }.Max();
         var ofAll = LongestConsumerGap > told + LongWaits.Notable ? LongestConsumerGap : null;
 
-        // Records from the other partitions must not hide one that delivered nothing.
-        if (LongestPartitionGap is { } gap && gap.Length > (ofAll ?? told) + LongWaits.Notable)
+        // Other partitions must not hide one that delivered nothing. But a gap in all says more, unless it is much shorter.
+        var least = (1.5 * ofAll) ?? (told + LongWaits.Notable);
+        if (LongestPartitionGap is { } gap && gap.Length > least)
         {
             return $"{gap.Consumer} got nothing from {gap.Partition} for {Durations.Seconds(gap.Length)}.";
         }
