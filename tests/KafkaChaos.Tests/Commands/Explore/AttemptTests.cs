@@ -44,7 +44,7 @@ public sealed class AttemptTests
 
         var attempt = Of(ExitCode.Inconclusive, story);
         Assert.That((attempt.Find?.Kind, attempt.Left), Is.EqualTo((kind, default(string))));
-        Assert.That(attempt.Said, Does.Contain("it did not go on"));
+        Assert.That(attempt.Said, Does.Contain("It did not go on"));
     }
 
     [Test]
