@@ -16,10 +16,17 @@ public sealed class ApiTests
         ("KafkaChaos.Clusters.ClusterNode", "KafkaChaos.Clusters.INode"),
     ];
 
+    private static IReadOnlyList<string> Current => field ??=
+    [
+        .. PublicApi.Of(typeof(Run).Assembly),
+        .. PublicApi.Of(typeof(AgentRequest).Assembly),
+        .. PublicApi.Of(typeof(ClusterFixture).Assembly),
+    ];
+
     [Test]
     public void NothingOfTheFirstApiIsGoneButWhatTakesMoreNow()
     {
-        var now = PublicApi.Of(typeof(Run).Assembly).Select(PublicApi.WithoutEnumValue).ToHashSet();
+        var now = Current.Select(PublicApi.WithoutEnumValue).ToHashSet();
         var gone = FirstVersion.Lines("api.txt").Where(line => !now.Contains(line) && !Wider(line).Any(now.Contains));
         Assert.That(gone, Is.Empty);
         Assert.That(Widened.Where(one => !now.Contains($"{one.Type} is {one.Wider}")), Is.Empty, "who has the old type can give it in place of the wider one");
@@ -31,10 +38,10 @@ public sealed class ApiTests
     [TestCase("611f2048", 10)]
     [TestCase("010b2a48", 13)]
     [TestCase("36c979c2", 15)]
+    [TestCase("a109fcc5", 17)]
     public void Api_OfAnEarlierCommit_IsStillThereWithItsEnumValues(string commit, int itsFormat)
     {
         var promised = File.ReadAllLines(Path.Combine(FirstVersion.Folder, "..", commit, "api.txt"));
-        var now = PublicApi.Of(typeof(Run).Assembly).Concat(PublicApi.Of(typeof(AgentRequest).Assembly));
 
         Assert.That(promised, Has.Member("KafkaChaos.Model.Fault: Upgrade = 15,"));
 
@@ -44,7 +51,7 @@ public sealed class ApiTests
             line,
             (text, format) => text.Replace(
                 $"{format}{itsFormat};", $"{format}{HistoryFormat.Version};", StringComparison.Ordinal)));
-        Assert.That(current.Except(now), Is.Empty);
+        Assert.That(current.Except(Current), Is.Empty);
     }
 
     /// <summary>A member's line with one or several of its parameters' types widened.</summary>
