@@ -35,12 +35,13 @@ internal sealed class KRaftTimes(Topology topology, ClusterSettings settings) : 
         ? Election(silent).Add("a silent controller is asked in vain who leads (controller.quorum.request.timeout.ms)", settings.QuorumRequestTimeout)
         : Election(silent);
 
-    // The probe waits so long for one that does not commit, before it asks the next; those that are silent are asked, too.
+    // The probe of older stored runs waited for each unresponsive controller in turn, and their verdicts must stay.
     public ExplainedTime Write(bool silent)
     {
-        var patience = 1.5 * settings.FetchTimeout;
+        const string Timeout = "1.5 times controller.quorum.fetch.timeout.ms";
+        var (timeout, controllers) = (1.5 * settings.FetchTimeout, topology.Controllers.Count());
         return silent
-            ? Election(silent).Add($"the probe gives up each of {topology.Controllers.Count()} controllers after 1.5 times controller.quorum.fetch.timeout.ms", topology.Controllers.Count() * patience)
-            : Election(silent).Add("the probe gives up a leader that does not commit after 1.5 times controller.quorum.fetch.timeout.ms", patience);
+            ? Election(silent).Add($"the probe is allowed {Timeout} for each of {controllers} controllers", controllers * timeout)
+            : Election(silent).Add($"the probe gives up a leader that does not commit after {Timeout}", timeout);
     }
 }
