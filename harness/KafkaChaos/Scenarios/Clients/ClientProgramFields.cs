@@ -7,6 +7,12 @@ namespace KafkaChaos.Scenarios;
 /// <summary>The fields that make a producer or a consumer run in a container.</summary>
 internal static class ClientProgramFields
 {
+    private static readonly Regex ImagePattern = new(
+        @"^[A-Za-z0-9][A-Za-z0-9._/:-]*(:[A-Za-z0-9_][A-Za-z0-9._-]*|@sha256:[0-9a-f]{64})\z",
+        RegexOptions.CultureInvariant);
+
+    private static readonly Regex VariablePattern = new(@"^[A-Za-z_][A-Za-z0-9_]*\z", RegexOptions.CultureInvariant);
+
     public static readonly Field<ClientLibrary> Client = new(
         "client",
         Words.Choice([.. ClientLibrary.All.Select(library => (library.Name, library))]),
@@ -115,10 +121,4 @@ internal static class ClientProgramFields
             section.Error(Zone, "with several hosts, clients run on this machine, outside of all zones; leave it out");
         }
     }
-
-    private static Regex ImagePattern => field ??= new(
-        @"^[A-Za-z0-9][A-Za-z0-9._/:-]*(:[A-Za-z0-9_][A-Za-z0-9._-]*|@sha256:[0-9a-f]{64})\z",
-        RegexOptions.CultureInvariant);
-
-    private static Regex VariablePattern => field ??= new(@"^[A-Za-z_][A-Za-z0-9_]*\z", RegexOptions.CultureInvariant);
 }

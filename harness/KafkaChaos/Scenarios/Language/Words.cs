@@ -5,6 +5,46 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Readers of words: names, versions, choices, sentences.</summary>
 internal static class Words
 {
+    // Its host must not look like an option of ssh.
+    private static readonly Regex EnginePattern = new(
+        @"^(unix:///\S+|tcp://[A-Za-z0-9][A-Za-z0-9._-]*:[0-9]{1,5}|ssh://([A-Za-z0-9_][A-Za-z0-9._-]*@)?[A-Za-z0-9][A-Za-z0-9._-]*(:[0-9]{1,5})?)\z",
+        RegexOptions.CultureInvariant);
+
+    private static readonly Regex IPv4Pattern = new(
+        @"^((25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])(\.(?!\z)|\z)){4}\z", RegexOptions.CultureInvariant);
+
+    private static readonly Regex AddressPattern = new(
+        @"^(\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+):[0-9]{1,5}\z", RegexOptions.CultureInvariant);
+
+    private static readonly Regex ZooKeeperPattern = new(
+        @"^(\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+):[0-9]{1,5}(/[A-Za-z0-9._/-]+)?\z", RegexOptions.CultureInvariant);
+
+    private static readonly Regex CommandPattern = new(
+        @"^[A-Za-z0-9][A-Za-z0-9._-]*\z", RegexOptions.CultureInvariant);
+
+    private static readonly Regex NamePattern = new(@"^[a-z][a-z0-9-]{0,19}\z", RegexOptions.CultureInvariant);
+    private static readonly Regex PlacePattern = new(@"^\S(.{0,58}\S)?\z", RegexOptions.CultureInvariant);
+    private static readonly Regex PairPattern = new(@"^\S.{0,59}-.{0,59}\S\z", RegexOptions.CultureInvariant);
+
+    private static readonly Regex NodePattern = new(
+        @"^(?!.*-sandbox\z)[a-z]([a-z0-9-]{0,38}[a-z0-9])?\z", RegexOptions.CultureInvariant);
+
+    private static readonly Regex TopicPattern = new(
+        @"^(?!\.{1,2}\z)(?!__)[A-Za-z0-9._-]{1,249}\z", RegexOptions.CultureInvariant);
+
+    private static readonly Regex TopicOrOwnPattern = new(
+        @"^(?!\.{1,2}\z)(?!__(?!(consumer_offsets|transaction_state)\z))[A-Za-z0-9._-]{1,249}\z",
+        RegexOptions.CultureInvariant);
+
+    private static readonly Regex Numbers = new(
+        @"(?<![0-9.])[0-9]{1,4}\.[0-9]{1,4}(\.[0-9]{1,4})?(?![0-9]|\.[0-9])", RegexOptions.CultureInvariant);
+
+    private static readonly Regex VersionPattern = new(
+        @"^([0-9]{1,4}\.[0-9]{1,4}\.[0-9]{1,4}|[56]\.[0-9]{1,4}\.[0-9]{1,4}-ccs)\z", RegexOptions.CultureInvariant);
+
+    private static readonly Regex KRaftLinePattern = new(
+        @"^(3\.[3-9]|[4-9]\.[0-9]{1,2})\z", RegexOptions.CultureInvariant);
+
     /// <summary>A zone, a domain or a consumer group, as a cloud or its people call it.</summary>
     internal static Reader<string> PlaceName { get; } = Matching("a name of at most 60 characters in one line", PlacePattern);
 
@@ -104,46 +144,4 @@ internal static class Words
             return pattern.IsMatch(text);
         },
         pattern: pattern.ToString());
-
-    // Its host must not look like an option of ssh.
-    private static Regex EnginePattern => field ??= new(
-        @"^(unix:///\S+|tcp://[A-Za-z0-9][A-Za-z0-9._-]*:[0-9]{1,5}|ssh://([A-Za-z0-9_][A-Za-z0-9._-]*@)?[A-Za-z0-9][A-Za-z0-9._-]*(:[0-9]{1,5})?)\z",
-        RegexOptions.CultureInvariant);
-
-    private static Regex IPv4Pattern => field ??= new(
-        @"^((25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])(\.(?!\z)|\z)){4}\z", RegexOptions.CultureInvariant);
-
-    private static Regex AddressPattern => field ??= new(
-        @"^(\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+):[0-9]{1,5}\z", RegexOptions.CultureInvariant);
-
-    private static Regex ZooKeeperPattern => field ??= new(
-        @"^(\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+):[0-9]{1,5}(/[A-Za-z0-9._/-]+)?\z", RegexOptions.CultureInvariant);
-
-    private static Regex CommandPattern => field ??= new(
-        @"^[A-Za-z0-9][A-Za-z0-9._-]*\z", RegexOptions.CultureInvariant);
-
-    private static Regex NamePattern => field ??= new(@"^[a-z][a-z0-9-]{0,19}\z", RegexOptions.CultureInvariant);
-
-    private static Regex PlacePattern => field ??= new(@"^\S(.{0,58}\S)?\z", RegexOptions.CultureInvariant);
-
-    private static Regex PairPattern => field ??= new(@"^\S.{0,59}-.{0,59}\S\z", RegexOptions.CultureInvariant);
-
-    private static Regex NodePattern => field ??= new(
-        @"^(?!.*-sandbox\z)[a-z]([a-z0-9-]{0,38}[a-z0-9])?\z", RegexOptions.CultureInvariant);
-
-    private static Regex TopicPattern => field ??= new(
-        @"^(?!\.{1,2}\z)(?!__)[A-Za-z0-9._-]{1,249}\z", RegexOptions.CultureInvariant);
-
-    private static Regex TopicOrOwnPattern => field ??= new(
-        @"^(?!\.{1,2}\z)(?!__(?!(consumer_offsets|transaction_state)\z))[A-Za-z0-9._-]{1,249}\z",
-        RegexOptions.CultureInvariant);
-
-    private static Regex Numbers => field ??= new(
-        @"(?<![0-9.])[0-9]{1,4}\.[0-9]{1,4}(\.[0-9]{1,4})?(?![0-9]|\.[0-9])", RegexOptions.CultureInvariant);
-
-    private static Regex VersionPattern => field ??= new(
-        @"^([0-9]{1,4}\.[0-9]{1,4}\.[0-9]{1,4}|[56]\.[0-9]{1,4}\.[0-9]{1,4}-ccs)\z", RegexOptions.CultureInvariant);
-
-    private static Regex KRaftLinePattern => field ??= new(
-        @"^(3\.[3-9]|[4-9]\.[0-9]{1,2})\z", RegexOptions.CultureInvariant);
 }

@@ -6,6 +6,14 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Reads where the pods of a running cluster are.</summary>
 internal sealed class KubernetesPlaceReader : SectionReader<KubernetesPlace>
 {
+    private static readonly Regex NamespacePattern = new(
+        @"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\z", RegexOptions.CultureInvariant);
+
+    private static readonly Regex ContextPattern = new(@"^[^\s-]\S*\z", RegexOptions.CultureInvariant);
+
+    private static readonly Regex SelectorPattern = new(
+        @"^[A-Za-z0-9!][A-Za-z0-9 ._/=!,()-]*\z", RegexOptions.CultureInvariant);
+
     private static readonly Field<string> Namespace = new("namespace", Words.Matching("the name of a namespace", NamespacePattern), "The namespace of the pods.", Required: true);
     private static readonly Field<string> Context = new("context", Words.Matching("a context of your kubeconfig", ContextPattern), "The context of your kubeconfig. Left out, its current one.");
     private static readonly Field<string> Selector = new("selector", Words.Matching("labels such as strimzi.io/name=my-cluster-kafka", SelectorPattern), "Labels that the pods have, as for kubectl get pods -l. Without nodes, all brokers among these pods may be broken.");
@@ -19,12 +27,4 @@ internal sealed class KubernetesPlaceReader : SectionReader<KubernetesPlace>
         var selector = section.Get(Selector);
         return name is null ? null : new KubernetesPlace(name.Value, context?.Value, selector?.Value);
     }
-
-    private static Regex NamespacePattern => field ??= new(
-        @"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\z", RegexOptions.CultureInvariant);
-
-    private static Regex ContextPattern => field ??= new(@"^[^\s-]\S*\z", RegexOptions.CultureInvariant);
-
-    private static Regex SelectorPattern => field ??= new(
-        @"^[A-Za-z0-9!][A-Za-z0-9 ._/=!,()-]*\z", RegexOptions.CultureInvariant);
 }

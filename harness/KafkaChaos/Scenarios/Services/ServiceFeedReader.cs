@@ -6,6 +6,11 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Reads the <c>input:</c> of a service.</summary>
 internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
 {
+    private static readonly Regex UrlPattern = new(@"^http://[A-Za-z0-9._-]+(:[0-9]{1,5})?(/\S*)?\z");
+    private static readonly Regex HeaderPattern = new(@"^[A-Za-z0-9._-]+\z");
+    private static readonly Regex LinePattern = new(@"^[ -~]+\z");
+    private static readonly Regex MarkerPattern = new(@"^[ -~]{12,}\z");
+
     private const int MaxRate = 2000;
 
     // Each request that hangs keeps a connection open.
@@ -98,12 +103,4 @@ internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
             section.Error(Value, "no part of an input has {id} or {uuid}, so it could not be found again; put one in");
         }
     }
-
-    private static Regex UrlPattern => field ??= new(@"^http://[A-Za-z0-9._-]+(:[0-9]{1,5})?(/\S*)?\z");
-
-    private static Regex HeaderPattern => field ??= new(@"^[A-Za-z0-9._-]+\z");
-
-    private static Regex LinePattern => field ??= new(@"^[ -~]+\z");
-
-    private static Regex MarkerPattern => field ??= new(@"^[ -~]{12,}\z");
 }

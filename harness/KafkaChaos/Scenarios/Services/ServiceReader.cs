@@ -6,6 +6,14 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Reads <c>service:</c>.</summary>
 internal sealed class ServiceReader : SectionReader<TeamService>
 {
+    private static readonly Regex NamePattern = new(@"^[A-Za-z0-9][A-Za-z0-9._-]{0,49}\z");
+
+    private static readonly Regex OutputPattern = new(
+        @"^((?!\.{1,2}\z)(?!__)[A-Za-z0-9._-]{1,249}|log:[A-Za-z0-9][A-Za-z0-9._-]{0,49})\z");
+
+    private static readonly Regex VariablePattern = new(@"^[A-Za-z_][A-Za-z0-9_.:-]*\z");
+    private static readonly Regex AddressPattern = new(@"^[A-Za-z][A-Za-z0-9._-]*:[1-9][0-9]{0,4}\z");
+
     public const string Key = "service";
     public const string ComposeKey = "compose";
     public const string CommandKey = "command";
@@ -246,13 +254,4 @@ internal sealed class ServiceReader : SectionReader<TeamService>
             section.Error(Zone, "unknown zone", zones);
         }
     }
-
-    private static Regex NamePattern => field ??= new(@"^[A-Za-z0-9][A-Za-z0-9._-]{0,49}\z");
-
-    private static Regex OutputPattern => field ??= new(
-        @"^((?!\.{1,2}\z)(?!__)[A-Za-z0-9._-]{1,249}|log:[A-Za-z0-9][A-Za-z0-9._-]{0,49})\z");
-
-    private static Regex VariablePattern => field ??= new(@"^[A-Za-z_][A-Za-z0-9_.:-]*\z");
-
-    private static Regex AddressPattern => field ??= new(@"^[A-Za-z][A-Za-z0-9._-]*:[1-9][0-9]{0,4}\z");
 }

@@ -12,6 +12,10 @@ internal sealed record DeployedNode(int? Id, NodeAddress Address)
 /// <summary>Reads and writes one node of <c>deployment:</c>.</summary>
 internal sealed class DeployedNodeReader : SectionReader<DeployedNode>
 {
+    // Neither a shell nor a tool can take it for anything else, such as an option or a second address.
+    private static readonly Regex HostPattern = new(
+        @"^([A-Za-z0-9][A-Za-z0-9._-]*|([0-9A-Fa-f]*:){2,7}[0-9A-Fa-f]+)\z", RegexOptions.CultureInvariant);
+
     private static readonly Reader<string> HostName = Words.Matching("a host name or an IP address", HostPattern);
     private static readonly Reader<int> PortNumber = Units.Count(1, ushort.MaxValue);
     private static readonly Reader<long> Size = Units.Capacity(1, DeployedResources.MostMebibytes);
@@ -84,8 +88,4 @@ internal sealed class DeployedNodeReader : SectionReader<DeployedNode>
         _ when bytes % 1_000_000 == 0 => $"{bytes / 1_000_000}MB",
         _ => $"{bytes >> 20}MiB",
     };
-
-    // Neither a shell nor a tool can take it for anything else, such as an option or a second address.
-    private static Regex HostPattern => field ??= new(
-        @"^([A-Za-z0-9][A-Za-z0-9._-]*|([0-9A-Fa-f]*:){2,7}[0-9A-Fa-f]+)\z", RegexOptions.CultureInvariant);
 }

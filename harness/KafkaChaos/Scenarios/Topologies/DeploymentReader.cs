@@ -6,6 +6,8 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Reads and writes <c>deployment:</c>. Reading gives the nodes their real ids and addresses.</summary>
 internal sealed class DeploymentReader : SectionReader<Deployment>
 {
+    private static readonly Regex ChrootPattern = new(@"^(/|(/[A-Za-z0-9._-]+)+)\z", RegexOptions.CultureInvariant);
+
     public const string Key = "deployment";
 
     private static readonly Field<string> Chroot = new(
@@ -114,6 +116,4 @@ internal sealed class DeploymentReader : SectionReader<Deployment>
 
         nodes[index] = named with { ExistingId = id ?? named.ExistingId, Address = address, Resources = entry.Value.Value.Resources };
     }
-
-    private static Regex ChrootPattern => field ??= new(@"^(/|(/[A-Za-z0-9._-]+)+)\z", RegexOptions.CultureInvariant);
 }

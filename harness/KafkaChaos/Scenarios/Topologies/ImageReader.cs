@@ -10,6 +10,16 @@ internal sealed record ImageChoice(ImageFlavour Flavour, TeamImage? Named = null
 /// <summary>Reads <c>image:</c> as a word, as the name of an image, or as a map that also says what is where in it.</summary>
 internal sealed class ImageReader() : EitherReader<ImageChoice>(Flavour, Name, Described)
 {
+    // A registry, a path, and then a tag, a digest or both.
+    private static readonly Regex NamePattern = new(
+        @"^([A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]{1,5})?/)?[a-z0-9][a-z0-9._/-]*"
+        + @"(:([A-Za-z0-9_]|\{version\})([A-Za-z0-9._-]|\{version\})*(@sha256:[0-9a-f]{64})?|@sha256:[0-9a-f]{64})\z",
+        RegexOptions.CultureInvariant);
+
+    private static readonly Regex JavaPattern = new(@"^(/[A-Za-z0-9._+@-]+)*/java\z", RegexOptions.CultureInvariant);
+    private static readonly Regex FolderPattern = new(@"^(/[A-Za-z0-9._+@-]+)+/?\z", RegexOptions.CultureInvariant);
+    private static readonly Regex VariablePattern = new(@"^[A-Za-z_][A-Za-z0-9_]*\z", RegexOptions.CultureInvariant);
+
     private static readonly Reader<ImageFlavour> Flavour = Words.Choice(
         ("official", ImageFlavour.Official), ("built", ImageFlavour.Built), ("confluent", ImageFlavour.Confluent));
 
@@ -37,18 +47,6 @@ internal sealed class ImageReader() : EitherReader<ImageChoice>(Flavour, Name, D
 
         return Flavour.Read(node, key, reading) is { } flavour ? new(new(flavour.Value), node) : null;
     }
-
-    // A registry, a path, and then a tag, a digest or both.
-    private static Regex NamePattern => field ??= new(
-        @"^([A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]{1,5})?/)?[a-z0-9][a-z0-9._/-]*"
-        + @"(:([A-Za-z0-9_]|\{version\})([A-Za-z0-9._-]|\{version\})*(@sha256:[0-9a-f]{64})?|@sha256:[0-9a-f]{64})\z",
-        RegexOptions.CultureInvariant);
-
-    private static Regex JavaPattern => field ??= new(@"^(/[A-Za-z0-9._+@-]+)*/java\z", RegexOptions.CultureInvariant);
-
-    private static Regex FolderPattern => field ??= new(@"^(/[A-Za-z0-9._+@-]+)+/?\z", RegexOptions.CultureInvariant);
-
-    private static Regex VariablePattern => field ??= new(@"^[A-Za-z_][A-Za-z0-9_]*\z", RegexOptions.CultureInvariant);
 
     private sealed class DescribedImage : SectionReader<TeamImage>
     {

@@ -6,6 +6,9 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Reads and writes one entry of <c>original-settings:</c>.</summary>
 internal sealed class StatedSettingReader : SectionReader<StatedSetting>
 {
+    private static readonly Regex EntityPattern = new(@"^([0-9]+|default|ID)\z");
+    private static readonly Regex ValuePattern = new(@"^[ -~]*\z");
+
     private static readonly Field<string> Name = new(
         "name", Words.Matching("a setting's name", SettingsReader.SettingName), "Its name.", Required: true);
 
@@ -42,8 +45,4 @@ internal sealed class StatedSettingReader : SectionReader<StatedSetting>
         var broker = section.Get(Dynamic)?.Value;
         return name is null ? null : new(name.Value, value?.Value.Trim(), place?.Value) { DynamicFor = broker };
     }
-
-    private static Regex EntityPattern => field ??= new(@"^([0-9]+|default|ID)\z");
-
-    private static Regex ValuePattern => field ??= new(@"^[ -~]*\z");
 }

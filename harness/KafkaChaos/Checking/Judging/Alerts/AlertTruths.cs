@@ -26,6 +26,20 @@ internal sealed record SilentAlert(EvaluatedRule Rule, AlertSubject Subject, Tim
 /// <summary>Finds alerts that should have fired: those whose metric shows something that was there for long enough.</summary>
 internal static class AlertTruths
 {
+    // A rule that waits for many partitions says nothing of a single one.
+    private static readonly Regex Threshold = new(@"[<>=]\s*(?!0*[01](?:\.0*)?(?![\d.e]))\d");
+
+    private static readonly Regex OfflinePartitions = new("offline_?partitions?_?count", RegexOptions.IgnoreCase);
+    private static readonly Regex UnderMinIsr = new("under_?min_?isr", RegexOptions.IgnoreCase);
+    private static readonly Regex UnderReplicated = new("under_?replicated", RegexOptions.IgnoreCase);
+    private static readonly Regex ActiveController = new("active_?controller", RegexOptions.IgnoreCase);
+
+    // Where there is no quorum, its size is not reported.
+    private static readonly Regex ZooKeeperQuorum = new(
+        @"(?:absent|unless).*\bquorum_size\b|sessionexpirelistener_sessionstate", RegexOptions.IgnoreCase);
+
+    private static readonly Regex RaftQuorum = new("raft_?metrics_current_leader", RegexOptions.IgnoreCase);
+
     // Two scrapes, two evaluations, and a broker that reports a change a moment later than the cluster's metadata.
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(10);
 
@@ -128,21 +142,4 @@ internal static class AlertTruths
 
         return longest;
     }
-
-    // A rule that waits for many partitions says nothing of a single one.
-    private static Regex Threshold => field ??= new(@"[<>=]\s*(?!0*[01](?:\.0*)?(?![\d.e]))\d");
-
-    private static Regex OfflinePartitions => field ??= new("offline_?partitions?_?count", RegexOptions.IgnoreCase);
-
-    private static Regex UnderMinIsr => field ??= new("under_?min_?isr", RegexOptions.IgnoreCase);
-
-    private static Regex UnderReplicated => field ??= new("under_?replicated", RegexOptions.IgnoreCase);
-
-    private static Regex ActiveController => field ??= new("active_?controller", RegexOptions.IgnoreCase);
-
-    // Where there is no quorum, its size is not reported.
-    private static Regex ZooKeeperQuorum => field ??= new(
-        @"(?:absent|unless).*\bquorum_size\b|sessionexpirelistener_sessionstate", RegexOptions.IgnoreCase);
-
-    private static Regex RaftQuorum => field ??= new("raft_?metrics_current_leader", RegexOptions.IgnoreCase);
 }
