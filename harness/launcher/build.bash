@@ -93,11 +93,15 @@ with_compiler() {
   local name
   name=kafkachaos-$(cksum <<<"$KAFKACHAOS_HOME" | cut -d' ' -f1)
   rm -f "/tmp/$name" 2>/dev/null || true
-  # The compiler ends before profiling its own code could pay. So .NET optimizes only its hottest methods, but at once,
-  # and collects its garbage 256 MiB at a time. The numbers are hexadecimal.
-  SharedCompilationId=$name DOTNET_EnableDiagnostics=0 \
-    DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=4000 DOTNET_TC_CallCountingDelayMs=0 \
-    DOTNET_GCgen0size=10000000 DOTNET_gcConcurrent=0 "$@"
+  tune_compiler
+  SharedCompilationId=$name DOTNET_EnableDiagnostics=0 "$@"
+}
+
+# The compiler ends before profiling its own code could pay. So .NET optimizes only its hottest methods, but at once,
+# and collects its garbage 256 MiB at a time. The numbers are hexadecimal. Call this only in a process that builds.
+tune_compiler() {
+  export DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=4000 DOTNET_TC_CallCountingDelayMs=0
+  export DOTNET_GCgen0size=10000000 DOTNET_gcConcurrent=0
 }
 
 # build_failed <project folder or solution> <log>
