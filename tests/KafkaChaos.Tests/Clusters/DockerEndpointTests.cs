@@ -88,7 +88,7 @@ public sealed class DockerEndpointTests
     {
         Environment.SetEnvironmentVariable("DOCKER_HOST", $"unix://{_folder}/none.sock");
         var refusal = await Assert.ThrowsAsync<EnvironmentException>(() => DockerEndpoint.FindAsync(CancellationToken.None));
-        Assert.That(refusal!.Message, Does.Contain("none.sock").And.Contain("do:").And.Contain("plan needs no Docker"));
+        Assert.That(refusal!.Message, Does.Contain("none.sock: no such socket").And.Contain("do:").And.Contain("plan needs no Docker"));
         Assert.That(refusal.Unavailable?.Prerequisite, Is.EqualTo(Prerequisite.Engine));
     }
 

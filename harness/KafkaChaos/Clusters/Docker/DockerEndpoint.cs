@@ -37,7 +37,10 @@ public sealed record DockerEndpoint(Uri Address, Version ApiVersion)
             }
             catch (Exception problem) when (IsSilence(problem, token))
             {
-                failures.Add($"{text}: {Innermost(problem).Message}");
+                // This is what .NET makes of a socket file that is missing.
+                var isMissing = text.StartsWith("unix:", StringComparison.Ordinal)
+                    && Innermost(problem) is SocketException { SocketErrorCode: SocketError.AddressNotAvailable };
+                failures.Add($"{text}: {(isMissing ? "no such socket" : Innermost(problem).Message)}");
             }
         }
 
@@ -69,7 +72,7 @@ public sealed record DockerEndpoint(Uri Address, Version ApiVersion)
         }
 
         return "start Docker (a container must be privileged for that), install it (Debian, Ubuntu: apt-get install docker.io), "
-            + "or set DOCKER_HOST";
+            + "or set DOCKER_HOST to an engine that runs";
     }
 
     /// <summary>The refusal of a command that needs containers on Windows.</summary>
