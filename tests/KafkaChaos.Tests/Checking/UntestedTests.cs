@@ -66,7 +66,7 @@ internal sealed class UntestedTests
     public void UpperLimit_FaultCouldHaveBrokenItButDidNot_IsTested(string key) =>
         Assert.That(Missed(SlowLink(Follower), Stated[key]), Is.Empty);
 
-    [TestCase("quorum.elected-within", "No fault cost the quorum its leader.")]
+    [TestCase("quorum.elected-within", "No fault tested a failover of the quorum's leader.")]
     [TestCase("leaders.elected-within", "No partition lost its leader.")]
     [TestCase("recovered-within", "No replica fell out of sync, and no node dropped out.")]
     [TestCase("stale-leader-at-most", "No quorum leader was replaced while its process lived.")]

@@ -57,7 +57,7 @@ internal sealed class FaultText(Trial trial)
     private static string Describe(ExplainedStall explained) => explained.Stall.Kind switch
     {
         StallKind.Write => $"{Seconds(explained.Length)} without writing",
-        StallKind.Read => $"{Seconds(explained.Length)} without reading",
+        StallKind.Read => $"a record's wait of {Seconds(explained.Length)} for its consumer",
         StallKind.SlowWrite => $"a write that took {Seconds(explained.Length)}",
         StallKind.Service => $"a wait of {Seconds(explained.Length)} for {explained.Stall.Client}",
         _ => $"{Seconds(explained.Length)} without a quorum",

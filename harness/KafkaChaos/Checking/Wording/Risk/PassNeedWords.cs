@@ -14,13 +14,15 @@ internal static class PassNeedWords
             new("Every fault was undone before it could show whether writing goes on.", "Wait longer before the undo."),
         NeedKind.VoterFault => new("No fault hit a voter.", "Aim a fault at a voter."),
         NeedKind.WriteBeforeVoterFault => new("No fault hit a voter after a write was acknowledged.", "Aim a fault at a voter."),
-        NeedKind.QuorumElection => new("No fault cost the quorum its leader.", "Aim a fault at role: quorum-leader."),
+        NeedKind.QuorumElection =>
+            new("No fault tested a failover of the quorum's leader.", "Aim a fault at role: quorum-leader."),
         NeedKind.DeposedLeader => new(
             "No quorum leader was replaced while its process lived.",
             "Isolate or pause role: quorum-leader for longer than an election takes."),
         NeedKind.NewVoter => new("No voter was added.", "Add a step add-voter."),
         NeedKind.Contention => new("No session of the lock load lost the lock or a write to another.", "Let the load run longer."),
-        NeedKind.ControllerFailover => new("No fault cost the cluster its controller.", "Aim a fault at role: controller."),
+        NeedKind.ControllerFailover =>
+            new("No fault tested a failover of the controller.", "Aim a fault at role: controller."),
         NeedKind.LeaderFailover => new(
             "No partition lost its leader.", "Aim a fault at a leader with leader-of, and let it outlast the broker's session."),
         NeedKind.BrokerRestart => new("No broker was restarted.", "Restart a broker."),
