@@ -47,6 +47,27 @@ internal sealed class PictureTests
         }
     }
 
+    [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.SampledHistories)), BothTiers]
+    public async Task DelaysAndLosses_OfAStoredRun_AreThoseOfItsResult(string history)
+    {
+        var judgement = await StoredOutages.JudgeHistoryAsync(history);
+        var trial = judgement.Trial!;
+
+        var page = RunData.Of(trial, most: int.MaxValue);
+
+        // The picture ends with the load, and a record may wait longer.
+        var waits = Consumption.Of(trial).Delays.SelectMany(delays => delays.LongestBetweenSteps).Append(default).ToList();
+        var least = waits.Where(wait => wait.To.TotalMilliseconds <= page.Load.To).Max(wait => wait.Length.TotalMilliseconds);
+        var drawn = page.Readers.SelectMany(reader => reader.Delay).Max() ?? 0;
+        Assert.That(drawn, Is.InRange(least - 1, waits.Max(wait => wait.Length.TotalMilliseconds) + 1));
+
+        // The lanes have only the records of KafkaChaos's own producers.
+        if (judgement.Impact is { LostRecords: { } lost, Service: null } && !trial.History.Of<TopicPrefilled>().Any())
+        {
+            Assert.That(page.Partitions.Sum(partition => partition.Lost), Is.EqualTo(lost));
+        }
+    }
+
     [Test]
     public void Timeline_PreferredLeaderReturnsSoonAfterAFailover_TellsEachTurn()
     {

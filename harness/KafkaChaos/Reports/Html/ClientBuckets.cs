@@ -7,30 +7,23 @@ namespace KafkaChaos.Reports;
 internal static class ClientBuckets
 {
     /// <summary>By consumer group, or by consumer where it has none.</summary>
-    public static IReadOnlyList<ReaderSeries> Readers(History history, Buckets buckets)
+    public static IReadOnlyList<ReaderSeries> Readers(Trial trial, Buckets buckets)
     {
-        var groups = history.Of<ClientStarted>()
+        var names = trial.History.Of<ClientStarted>()
             .Where(client => client.Kind == ClientKind.Consumer)
             .DistinctBy(client => client.Client)
-            .ToDictionary(client => client.Client, client => client.Group ?? client.Client);
-        var readers = groups.Values.Distinct().ToDictionary(group => group, _ => new ReaderBuckets(buckets));
-        var ledger = Ledger.Of(history);
-        foreach (var record in history.Of<ConsumedRecord>())
+            .ToDictionary(client => client.Client, client => Reader.Of(client.Client, client).Name);
+        var readers = names.Values.Distinct().ToDictionary(name => name, _ => new ReaderBuckets(buckets));
+        foreach (var record in trial.History.Of<ConsumedRecord>())
         {
-            if (readers.TryGetValue(groups.GetValueOrDefault(record.Consumer, record.Consumer), out var reader))
-            {
-                reader.Add(FaultBands.Milliseconds(record.At), AcknowledgedAt(ledger, record));
-            }
+            var name = names.GetValueOrDefault(record.Consumer, record.Consumer);
+            readers.GetValueOrDefault(name)?.AddRecord(FaultBands.Milliseconds(record.At));
         }
 
+        Consumption.ForEachWait(trial, (reader, wait) => readers.GetValueOrDefault(reader.Name)
+            ?.AddWait(FaultBands.Milliseconds(wait.From), FaultBands.Milliseconds(wait.To)));
         return [.. readers.OrderBy(reader => reader.Key, StringComparer.Ordinal).Select(reader => reader.Value.Series(reader.Key))];
     }
-
-    private static long? AcknowledgedAt(Ledger ledger, ConsumedRecord record) =>
-        record is { Producer: { } producer, Sequence: { } sequence }
-        && ledger.Log(record.Topic, record.Partition)?.Session(producer)?.Of(sequence) is { Outcome: Outcome.Ok } sent
-            ? FaultBands.Milliseconds(sent.At)
-            : null;
 
     /// <summary>Null where there were none.</summary>
     public static TransactionSeries? Transactions(History history, Buckets buckets)

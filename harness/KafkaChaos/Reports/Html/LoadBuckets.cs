@@ -57,6 +57,7 @@ internal sealed class LoadBuckets
                 continue;
             }
 
+            places[sends.Number].TotalAcked++;
             if (_buckets.Of(FaultBands.Milliseconds(send.Scheduled)) is { } due)
             {
                 _waited[due].Add(send.At - send.Scheduled);
@@ -80,6 +81,7 @@ internal sealed class LoadBuckets
         {
             foreach (var (_, record) in LostRecords.Missing(log).Where(one => reads.Proves(log, one.Record.Acknowledged, one.Record.At)))
             {
+                _partitions[log.Name].TotalLost++;
                 if (_buckets.Of(FaultBands.Milliseconds(record.At)) is { } place)
                 {
                     _lost[place]++;
@@ -93,4 +95,10 @@ internal sealed class LoadBuckets
 }
 
 /// <summary>One partition's part of the load.</summary>
-internal sealed record PartitionBuckets(long[] Acked, long[] Lost, Stretches Stalls);
+internal sealed record PartitionBuckets(long[] Acked, long[] Lost, Stretches Stalls)
+{
+    /// <summary>Like a result's figures, the totals include the warm-up, which has no buckets.</summary>
+    public long TotalAcked { get; set; }
+
+    public long TotalLost { get; set; }
+}

@@ -7,29 +7,29 @@ internal sealed class ReaderBuckets(Buckets buckets)
     private readonly long[] _received = new long[buckets.Count];
     private readonly double?[] _delay = new double?[buckets.Count];
 
-    // These are the earliest acknowledgements of what was received in each bucket. The last is for all after the load.
+    // These are the earliest beginnings of the waits that end in each bucket. The last is for all after the load.
     private readonly long?[] _oldest = new long?[buckets.Count + 1];
 
-    /// <param name="at">When the consumer received a record.</param>
-    /// <param name="acknowledged">When its producer got the acknowledgement; null if it got none.</param>
-    public void Add(long at, long? acknowledged)
+    public void AddRecord(long at)
     {
-        if (at < buckets.From)
+        if (buckets.Of(at) is { } place)
+        {
+            _received[place]++;
+        }
+    }
+
+    public void AddWait(long from, long to)
+    {
+        if (to < buckets.From)
         {
             return;
         }
 
-        var place = buckets.Of(at) ?? buckets.Count;
-        _oldest[place] = Earlier(_oldest[place], acknowledged);
-        if (place == buckets.Count)
+        var place = buckets.Of(to) ?? buckets.Count;
+        _oldest[place] = Earlier(_oldest[place], from);
+        if (place < buckets.Count)
         {
-            return;
-        }
-
-        _received[place]++;
-        if (acknowledged is { } since)
-        {
-            _delay[place] = Math.Max(_delay[place] ?? 0, at - since);
+            _delay[place] = Math.Max(_delay[place] ?? 0, to - from);
         }
     }
 

@@ -45,7 +45,7 @@ internal static class RunData
             Partitions(trial, lanes, buckets, most),
             topology.Topics.Sum(topic => topic.Partitions),
             buckets.Series,
-            ClientBuckets.Readers(history, parts),
+            ClientBuckets.Readers(trial, parts),
             ClientBuckets.Transactions(history, parts),
             ServiceLanes.Of(trial, load));
     }
@@ -62,7 +62,7 @@ internal static class RunData
     private static List<PartitionCourse> Partitions(Trial trial, ClusterLanes lanes, LoadBuckets buckets, int most)
     {
         var all = Timeline.Of(trial).Partitions;
-        var worst = all.OrderByDescending(partition => buckets.Of($"{partition}")?.Lost.Sum() ?? 0)
+        var worst = all.OrderByDescending(partition => buckets.Of($"{partition}")?.TotalLost ?? 0)
             .ThenByDescending(partition => buckets.StalledOf($"{partition}").Max(gap => (long?)gap.To - gap.From));
         return [.. (all.Count <= most ? all : worst.Take(most)).Select(partition => Course(partition, lanes, buckets))];
     }
@@ -70,12 +70,12 @@ internal static class RunData
     private static PartitionCourse Course(PartitionName partition, ClusterLanes lanes, LoadBuckets buckets)
     {
         var own = buckets.Of(partition.ToString());
-        var lost = own?.Lost.Sum() ?? 0;
+        var lost = own?.TotalLost ?? 0;
         return new PartitionCourse(
             partition.ToString(),
             lanes.Copies(partition),
             buckets.StalledOf(partition.ToString()),
-            own?.Acked.Sum() ?? 0,
+            own?.TotalAcked ?? 0,
             lost,
             lost > 0 ? own!.Acked : null,
             lost > 0 ? own!.Lost : null);

@@ -86,9 +86,11 @@ public sealed class PageEventTests
     {
         var reader = new ReaderBuckets(new Buckets(0, 6500));
 
-        reader.Add(at: 510, acknowledged: 500);
-        reader.Add(at: 4200, acknowledged: 1500);
-        reader.Add(at: 9000, acknowledged: 6100);
+        foreach (var (acknowledged, received) in ((int, int)[])[(500, 510), (1500, 4200), (6100, 9000)])
+        {
+            reader.AddRecord(received);
+            reader.AddWait(acknowledged, received);
+        }
 
         var series = reader.Series("readers");
         Assert.That(series.Delay, Is.EqualTo((double?[])[10, 500, 1500, 2500, 2700, null, 400]));

@@ -16,9 +16,11 @@ internal sealed class Consumption
     private readonly List<Delivery> _odd = [];
     private readonly Trial _trial;
     private readonly TimeSpan[] _steps;
+    private readonly Action<Reader, Span>? _onWait;
 
-    private Consumption(Trial trial)
+    private Consumption(Trial trial, Action<Reader, Span>? onWait = null)
     {
+        _onWait = onWait;
         (_trial, _ledger) = (trial, Ledger.Of(trial.History));
         _steps = [.. Disruptions.Of(trial).DistinctBy(action => action.Step).Select(action => action.Requested)];
         _clients = trial.History.Of<ClientStarted>().Where(client => client.Kind == ClientKind.Consumer).GroupBy(client => client.Client).ToDictionary(group => group.Key, group => group.Last());
@@ -81,6 +83,9 @@ internal sealed class Consumption
 
     public static Consumption Of(Trial trial) => RunAnalysis.PartOf(trial, one => new Consumption(one));
 
+    /// <summary>Goes through the records again, and reports every wait that the checks count.</summary>
+    public static void ForEachWait(Trial trial, Action<Reader, Span> onWait) => _ = new Consumption(trial, onWait);
+
     private void CloseDelays(FinalReads reads)
     {
         // Another tool's output doesn't say when its consumers were stopped.
@@ -140,6 +145,7 @@ internal sealed class Consumption
             known = new Delays(reader, log, limit, during.From, _steps)
             {
                 Load = consumer,
+                OnWait = _onWait,
                 Absences = absences,
                 Intake = _intakes[reader.Name],
                 PartitionIntake = new(reader.Name, during, absences),

@@ -34,6 +34,9 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
     /// <summary>When the reader had not started, or was lost with its zone. A record waits for it only from its return.</summary>
     public List<(TimeSpan From, TimeSpan To)> Absences { get; init; } = [];
 
+    /// <summary>Gets each wait, because only the long ones are kept.</summary>
+    public Action<Reader, Span>? OnWait { get; init; }
+
     /// <summary>How many records arrived.</summary>
     public long Arrived { get; private set; }
 
@@ -109,6 +112,7 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
     private void Add(ProducerSession session, SentRecord sent, Span wait)
     {
         Waits.Add(wait);
+        OnWait?.Invoke(Reader, wait);
         while (_stepsTaken < steps.Length && steps[_stepsTaken] <= wait.To)
         {
             _stepsTaken++;
