@@ -120,10 +120,10 @@ sum() {
   exit "$1"
 }
 
-# A test that repeats a run says so in a line of its output.
+# A test that repeats a run says so in a line of its output. Tests without containers only imitate that.
 list_repeats() {
-  local repeats
-  repeats=$(sed -n 's/^\( *<StdOut>\)\{0,1\}\(repeated: [^<]*\).*/\2/p' "$results"/*.trx 2>/dev/null | sort -u) || true
+  local repeats files=("$results"/KafkaChaos.{Resilience,Cluster}Tests.trx)
+  repeats=$(sed -n 's/^\( *<StdOut>\)\{0,1\}\(repeated: [^<]*\).*/\2/p' "${files[@]}" 2>/dev/null | sort -u) || true
   [ -z "$repeats" ] || printf '%s\n' "$repeats" "repeated runs: $(grep -c . <<<"$repeats")"
 }
 

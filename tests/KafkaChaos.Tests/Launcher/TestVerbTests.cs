@@ -290,6 +290,7 @@ internal sealed class TestVerbTests
     [Test]
     public async Task RepeatedRuns_AreListedAndCounted_AboveTheSum()
     {
+        File.AppendAllText(_machine.At("fast"), "echo 'repeated: imitated (host-overloaded)' >\"$folder/$file\"");
         File.AppendAllText(_machine.At("cluster"), """
             cat >"$folder/$file" <<END
                     <StdOut>repeated: one (host-overloaded)
