@@ -83,8 +83,10 @@ public sealed class RunPageInBrowserTests
     {
         await using var page = await OpenStoredAsync("shared-storage-stalls");
 
-        var times = (await TextsAsync(page, "#rows svg text")).Where(text => text.Contains('.', StringComparison.Ordinal));
-        Assert.That(times.ToList(), Has.Count.EqualTo(5).And.All.Match(@"for \d+\.\d s\)?$"));
+        // A stop is worded as in the headline, which gives whole seconds no decimal.
+        var times = (await TextsAsync(page, "#rows svg text"))
+            .Where(text => text.Contains('.', StringComparison.Ordinal) || text.StartsWith("stopped", StringComparison.Ordinal));
+        Assert.That(times.ToList(), Has.Count.EqualTo(5).And.All.Match(@"for \d+(\.\d)? s\)?$"));
     }
 
     [Test]
