@@ -176,7 +176,7 @@ public sealed class TestClusterTests : ClusterTest
         await NothingIsLeftAsync(ScenarioTests.RunOf(folder));
         var judgement = await Recheck.RunAsync(StoredRun.Find(folder, null, out _)!, CancellationToken.None);
         Assert.That(judgement.Verdict, Is.EqualTo(Verdict.Inconclusive));
-        Assert.That(judgement.ToString(), Does.Contain("the test ended without a judgement"));
+        Assert.That(judgement.ToString(), Does.Contain("The test ended without a judgement"));
     }
 
     [Test]
