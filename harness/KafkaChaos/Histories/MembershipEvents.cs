@@ -21,8 +21,12 @@ internal sealed record QuorumRebuilt(int Step, long? LostRecords) : HistoryEvent
     public static TimeSpan WritesReturnWithin { get; } = TimeSpan.FromSeconds(60);
 }
 
-/// <summary>A voter that a rebuild had left out starts next without its old metadata and its old list of voters.</summary>
-internal sealed record VoterErased(int Step, string Node) : HistoryEvent;
+/// <summary>A voter that a rebuild had left out has erased its old metadata, and has the new voters.</summary>
+internal sealed record VoterErased(int Step, string Node) : HistoryEvent
+{
+    /// <summary>The first format that has these events.</summary>
+    public const int FirstFormat = 16;
+}
 
 /// <summary>The leader of the old quorum has accepted a write, and after it the leader of the rebuilt one.</summary>
 internal sealed record QuorumSplit(string Former, string Rebuilt) : HistoryEvent;

@@ -68,6 +68,8 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
 
     internal PendingStarts Pending { get; } = new(cluster, states, recorder);
 
+    internal PendingErasures Erasures { get; } = new(recorder);
+
     /// <summary>Waits for the deferred nodes that can get ready by now.</summary>
     /// <exception cref="NotServingException">As <see cref="LaunchedAsync"/>.</exception>
     internal Task AwaitPendingAsync(CancellationToken token) =>
@@ -141,6 +143,7 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
         Exited?.NoteStart(node);
         Pending.NoteStart(node);
         await node.StartAsync(token);
+        await Erasures.ProveAsync(node, token);
         var seen = await SeenAsync(node, MostEnds, token);
         return (recorder.OnClock((await node.StateAsync(token)).Started), seen);
     }

@@ -192,7 +192,7 @@ internal static class KafkaConfiguration
         var log = $"{DataOf(node)}/__cluster_metadata-0";
         return node.Quorum switch
         {
-            { ErasesMetadata: true } => NodeConfiguration.DeleteOnce(log),
+            { ErasesMetadata: true } => NodeConfiguration.EraseOnce(log),
             { IsForced: true } when !VersionRule.QuorumStateWithoutVoters.Holds(version) =>
                 NodeConfiguration.DeleteOnce($"{log}/quorum-state"),
             _ => "",

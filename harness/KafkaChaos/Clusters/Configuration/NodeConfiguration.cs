@@ -36,6 +36,9 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
 
     public const string ZooKeeperFile = $"{Folder}/zoo.cfg";
 
+    /// <summary>What a node logs once its metadata is gone, before its process starts.</summary>
+    public const string ErasedLine = "KafkaChaos has erased the metadata of this node";
+
     /// <summary>Where a container finds its files.</summary>
     public const string Folder = "/kafkachaos";
 
@@ -137,7 +140,7 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
         const string Main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
         string[] command = [.. java, .. ZooKeeperOptions(node, topology), Main, ZooKeeperFile];
         var secrets = topology.Rehearsal?.Ensemble is { } ensemble ? EnsembleSecurity.SecretsOf(node, ensemble) : [];
-        var erasure = node.Quorum is { ErasesMetadata: true } ? DeleteOnce($"{Data}/version-2") : "";
+        var erasure = node.Quorum is { ErasesMetadata: true } ? EraseOnce($"{Data}/version-2") : "";
         return new NodeConfiguration(files, command) { Secrets = secrets, Then = erasure }
             .WithIdentityBy(node.Installation, Identity);
     }
@@ -153,10 +156,16 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
         node.Quorum?.IsDynamic ?? (topology.StartsDynamic || topology.Deployment is { IsRehearsed: true, IsDynamic: true });
 
     /// <summary>A shell's command that deletes a path at the first start of a container, and at no later one.</summary>
-    internal static string DeleteOnce(string path)
+    internal static string DeleteOnce(string path) => AtFirstStart($"rm -rf {path}");
+
+    /// <summary>The same for a voter's metadata. It logs <see cref="ErasedLine"/> if the folder was there.</summary>
+    internal static string EraseOnce(string folder) =>
+        AtFirstStart($"if rm -r {folder}; then echo {Quoted(ErasedLine)}; fi");
+
+    private static string AtFirstStart(string command)
     {
         const string Marker = $"{Folder}/forced";
-        return $"[ -e {Marker} ] || {{ rm -rf {path}; : >{Marker}; }}; ";
+        return $"[ -e {Marker} ] || {{ {command}; : >{Marker}; }}; ";
     }
 
     // Who the members are, which of them vote, and in which groups with how many votes.

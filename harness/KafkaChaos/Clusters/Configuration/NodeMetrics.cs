@@ -34,7 +34,8 @@ internal static class NodeMetrics
     {
         Files = new Dictionary<string, string>(configuration.Files) { [Rules] = kind == NodeKind.Kafka ? rules ?? MonitoringFile.Read("jmx-kafka.yaml") : MonitoringFile.Read("jmx-zookeeper.yaml") },
         Command = [configuration.Command[0], $"-javaagent:{Folder}/{AgentName}={NodeConfiguration.Text(ExporterPort)}:{Rules}", .. configuration.Command.Skip(1)],
-        Then = kind == NodeKind.Kafka ? configuration.Then : AddProvider(configuration.Command[^1], image.ClassPath),
+        Then = configuration.Then
+            + (kind == NodeKind.Kafka ? "" : AddProvider(configuration.Command[^1], image.ClassPath)),
     };
 
     /// <summary>Whether a member has a provider of its own.</summary>

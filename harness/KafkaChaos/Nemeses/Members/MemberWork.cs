@@ -97,7 +97,7 @@ internal sealed class MemberWork(
         _membership.Configure(node, quorum with { ErasesMetadata = true });
         _membership.Note(node, quorum);
         _membership.Current = Members with { Ousted = [.. Members.Ousted.Except([node.Name])] };
-        recorder.Record(new VoterErased(step.Index, node.Name) { At = recorder.Now });
+        faults.Starter.Erasures.Expect(step.Index, node);
     }
 
     /// <summary>Gives a stopped node these voters for its next start.</summary>

@@ -20,6 +20,7 @@ internal static class MemberProof
             // Newcomers that elect a leader of their own have done what the step made them do.
             Fault.AddVoter when SplitBrain.All(trial).Any(split => !split.IsOfOldQuorum && split.From <= applied.At) => null,
             Fault.AddVoter when after is not { CanVote: true } || before is { CanVote: true } => NodeGap.GotNoVote,
+            Fault.AddVoter when HasOldMetadata(applied, trial) => NodeGap.NotErased,
             Fault.RemoveVoter when after is { CanVote: true } => NodeGap.KeptItsVote,
             Fault.AddBroker when after is null || before is not null => NodeGap.DidNotJoin,
             Fault.RemoveBroker when after is not null => NodeGap.DidNotLeave,
@@ -29,6 +30,9 @@ internal static class MemberProof
             _ => null,
         };
     }
+
+    private static bool HasOldMetadata(FaultApplied added, Trial trial) =>
+        trial.History.Format >= VoterErased.FirstFormat && Timeline.Of(trial).Rebuilds.IsOusted(added.Node, added.At);
 
     // Where the replicas are in the end is for `placement` to judge. A step that doesn't wait is there for the next one.
     private static bool FinishedTooSoon(FaultApplied reassignment, Trial trial)

@@ -65,6 +65,7 @@ internal enum NodeGap
     NameNotLookedUp,
     NotAProducer,
     GotNoVote,
+    NotErased,
     KeptItsVote,
     DidNotJoin,
     DidNotLeave,

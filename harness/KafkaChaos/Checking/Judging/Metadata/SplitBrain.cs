@@ -61,7 +61,7 @@ internal static class SplitBrain
     public static List<string> Returned(Trial trial) =>
     [
         .. trial.Faults.EffectsOf(kind => kind.Fault.StartsProcesses())
-            .Where(start => start.Step >= 0 && Timeline.Of(trial).Rebuilds.IsOusted(start.Node, start.Sent))
+            .Where(start => start.Step >= 0 && Timeline.Of(trial).Rebuilds.IsOusted(start.Node, start.Seen))
             .Select(start => start.Node)
             .Distinct()
             .Order(StringComparer.Ordinal),

@@ -49,6 +49,7 @@ internal static class ProofGapWords
         NodeGap.NameNotLookedUp => $"nobody looked the name {node} up afterward",
         NodeGap.NotAProducer => $"a rate is a producer's, and {node} is a node",
         NodeGap.GotNoVote => $"{node} was not seen to get a vote",
+        NodeGap.NotErased => $"{node} was not seen to erase its old metadata",
         NodeGap.KeptItsVote => $"{node} was not seen to lose its vote",
         NodeGap.DidNotJoin => $"{node} was not seen to join",
         NodeGap.DidNotLeave => $"{node} was not seen to leave",
