@@ -100,6 +100,11 @@ internal sealed class DiskFaults(ICluster cluster, SupervisedStart starter, Node
         var wiped = new Dictionary<INode, (string? Before, string? After)>();
         foreach (var node in nodes)
         {
+            if (states[node.Name].HasFlag(NodeState.Off))
+            {
+                await cluster.Power!.AwaitDisksAsync(step, [node], token);
+            }
+
             wiped[node] = await Disks.WipeAsync(step, node, token);
         }
 

@@ -182,7 +182,7 @@ public sealed partial class Faults
     {
         foreach (var node in nodes)
         {
-            _states.Take(fault, node.Name, options is FaultOptions.Isolation isolation && FaultOptions.Isolation.Loses(node.Node.Kind, isolation.Each, _cluster.Metadata == MetadataMode.KRaft));
+            _states.TakeWithoutParts(fault, node.Name, options is FaultOptions.Isolation isolation && FaultOptions.Isolation.Loses(node.Node.Kind, isolation.Each, _cluster.Metadata == MetadataMode.KRaft));
         }
     }
 }

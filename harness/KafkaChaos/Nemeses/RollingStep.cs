@@ -57,7 +57,12 @@ internal sealed class RollingStep(Faults faults, Func<Condition, CancellationTok
         foreach (var (batch, place) in batches.Select((batch, place) => (batch, place)))
         {
             var sent = recorder.Now;
-            await PartAsync(step, begins, round.Options, batch, fault, token);
+            var running = batch.Where(node => (faults.States[node.Name] & FaultKind.Of(fault).Revives) == 0).ToList();
+            if (running.Count > 0)
+            {
+                await PartAsync(step, begins, round.Options, running, fault, token);
+            }
+
             var wiped = fault == Fault.Wipe ? await faults.WipeAsync(step, batch, token) : null;
             var changed = new Dictionary<INode, string>();
             foreach (var node in batch)
@@ -65,12 +70,13 @@ internal sealed class RollingStep(Faults faults, Func<Condition, CancellationTok
                 changed[node] = wiped is not null ? "its disk made new, " : round.Change is { } change ? await change(node, token) : "";
             }
 
-            await PartAsync(step, Fault.Start, round.Options, batch, fault, token);
+            await StartAsync(step, round.Options, batch, fault, token);
             foreach (var node in batch)
             {
+                var before = running.Contains(node) ? FaultKind.Of(begins).Did : "was down";
                 var unready = faults.IsUnready(node);
                 var outcome = unready is true || faults.States.In(NodeState.Unresolved).Count > 0 ? "started again" : "serves again";
-                recorder.Record(new FaultApplied(step, fault, node.Name, sent, recorder.Now, recorder.Now, $"{FaultKind.Of(begins).Did}, {changed[node]}{outcome}")
+                recorder.Record(new FaultApplied(step, fault, node.Name, sent, recorder.Now, recorder.Now, $"{before}, {changed[node]}{outcome}")
                 {
                     At = recorder.Now,
                     FileSystemBefore = wiped?[node].Before,
@@ -97,6 +103,15 @@ internal sealed class RollingStep(Faults faults, Func<Condition, CancellationTok
             Injector = faults.InjectorOf(part),
         });
         await faults.ApplyAsync(step, part, options, nodes, null, token);
+    }
+
+    /// <summary>Starts nodes as a part of another fault. Those without power get it back.</summary>
+    public Task StartAsync(
+        int step, FaultOptions? options, IReadOnlyList<INode> nodes, Fault whole, CancellationToken token)
+    {
+        var byUndo = nodes.ToLookup(node =>
+            faults.States[node.Name].HasFlag(NodeState.Off) ? Fault.PowerOn : Fault.Start);
+        return Task.WhenAll(byUndo.Select(alike => PartAsync(step, alike.Key, options, [.. alike], whole, token)));
     }
 
     /// <summary>Waits until every member of the quorum serves, and was seen to.</summary>

@@ -82,7 +82,6 @@ public sealed class StepOrderTests
     [TestCase("kill", "pause", "all of this is down")]
     [TestCase("kill", "restart", "kafka-a-1, zookeeper-a-1 are down since an earlier step")]
     [TestCase("power-off", "restart", "are down since an earlier step")]
-    [TestCase("stop", "wipe", "are down since an earlier step")]
     [TestCase("pause", "start", "no earlier step killed or stopped")]
     [TestCase("slow", "start", "no earlier step killed or stopped")]
     [TestCase("power-off", "start", "no earlier step killed or stopped")]

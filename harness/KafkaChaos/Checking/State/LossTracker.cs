@@ -70,7 +70,7 @@ internal sealed class LossTracker(MetadataModes modes)
     /// <summary>Takes a request on one of its nodes.</summary>
     public void Take(FaultRequested request, string node)
     {
-        _states.Take(request.Fault, node);
+        _states.TakeWithoutParts(request.Fault, node);
         _isolations.Topology = modes.TopologyAt(request.At);
         _isolations.Take(request, node);
     }

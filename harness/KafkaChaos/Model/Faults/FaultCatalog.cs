@@ -133,7 +133,8 @@ internal static class FaultCatalog
         new(Fault.Wipe, "wipe", "The data is lost; the node comes back empty.", Ability.Disks)
         {
             Noun = "disk wipe", Did = "wiped", Done = "lost its data", Lost = "all data",
-            Leaves = Full | Paused, BeginsWith = Fault.Stop, Running = true, NotWhile = Paused, Harm = DataHarm.All,
+            Leaves = Full | Paused, BeginsWith = Fault.Stop, Revives = Dead | Off, NotWhile = Paused | Damaged,
+            Harm = DataHarm.All,
         },
     ];
 

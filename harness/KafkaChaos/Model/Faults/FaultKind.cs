@@ -61,6 +61,9 @@ internal sealed record FaultKind(Fault Fault, string Key, string Meaning, Abilit
     /// <summary>How a restart takes its nodes down; null if it is no restart.</summary>
     public Fault? BeginsWith { get; init; }
 
+    /// <summary>The states of stopped nodes that a restart takes, too. Its start ends these, not its request.</summary>
+    public NodeState Revives { get; init; }
+
     /// <summary>Whether its step may stop and start nodes, each by a request of its own.</summary>
     public bool HasParts => BeginsWith is not null || Needs.HasFlag(Ability.Members);
 

@@ -83,6 +83,13 @@ public sealed class NodeStates
     /// <param name="cut">Of an isolation: whether the node is lost to the cluster by it.</param>
     public void Take(Fault fault, string node, bool cut = false) => this[node] = After(this[node], fault, cut);
 
+    /// <summary>Takes a step without the starts within it, for a caller that takes those when they come.</summary>
+    internal void TakeWithoutParts(Fault fault, string node, bool cut = false) =>
+        this[node] = WithoutParts(this[node], fault, cut);
+
     internal static NodeState After(NodeState now, Fault fault, bool cut = false) =>
+        WithoutParts(now, fault, cut) & ~FaultKind.Of(fault).Revives;
+
+    private static NodeState WithoutParts(NodeState now, Fault fault, bool cut) =>
         (now & ~FaultKind.Of(fault).Leaves) | FaultKind.Of(fault).Enters | (cut ? NodeState.Cut : NodeState.Well);
 }

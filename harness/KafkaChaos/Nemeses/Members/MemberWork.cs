@@ -86,9 +86,7 @@ internal sealed class MemberWork(
     public Task StartAsync(MemberStep step, IReadOnlyList<INode> nodes)
     {
         _started.UnionWith(nodes);
-        var byUndo = nodes.ToLookup(node => faults.States[node.Name].HasFlag(NodeState.Off) ? Fault.PowerOn : Fault.Start);
-        return Task.WhenAll(byUndo.Select(alike =>
-            rolling.PartAsync(step.Index, alike.Key, null, [.. alike], step.Fault, step.Token)));
+        return rolling.StartAsync(step.Index, null, nodes, step.Fault, step.Token);
     }
 
     /// <summary>Has a stopped voter of the old quorum start next with these voters, and without its metadata.</summary>

@@ -28,13 +28,14 @@ internal sealed class ReplayTimes(Topology topology)
     /// <param name="step">The next one.</param>
     /// <param name="after">The time since the step before.</param>
     /// <param name="isInOutage">Whether a fault is open.</param>
-    public Step Take(Step step, TimeSpan after, bool isInOutage)
+    /// <param name="endsFault">Whether it ends such a fault, as the wipe of a dead node does.</param>
+    public Step Take(Step step, TimeSpan after, bool isInOutage, bool endsFault)
     {
         var longest = isInOutage ? LongestOutage : LongestIdleTime;
         var delay = TimeSpan.FromMilliseconds(Math.Floor(Math.Min(after.TotalMilliseconds, longest.TotalMilliseconds)));
         var (kind, awaited, owed) = (FaultKind.Of(step.Fault), Awaited, _owed);
         Awaited = null;
-        if (kind.IsUndo)
+        if (kind.IsUndo || endsFault)
         {
             _owed = TimeSpan.Zero;
             _hasLengthened |= delay < owed;

@@ -128,6 +128,7 @@ internal sealed class RequestedSteps(OrderedSteps steps, StepLog log, RunStage s
             if ((await stage.Observers.Cluster.Named(name).StateAsync(token)).Running)
             {
                 stage.Nemesis.States.Take(kind.IsUndo ? fault : Fault.Start, name);
+                stage.Nemesis.States[name] &= ~kind.Revives;
             }
         }
     }

@@ -92,7 +92,8 @@ internal sealed class StepLog(ScenarioDraft draft)
     /// <returns>The scenario so far.</returns>
     public ReadResult Add(ValidStep next, IReadOnlyList<string> nodes, TimeSpan after)
     {
-        var step = _times.Take(next.Step, after, isInOutage: Open.Count > 0);
+        var undoes = Open.Any(open => Undoes(next.Step, open) && open.Nodes.Intersect(nodes).Any());
+        var step = _times.Take(next.Step, after, isInOutage: Open.Count > 0, undoes);
         var replayable = Replayable(step, nodes);
         var read = draft.With(replayable);
         _steps = read.Scenario is null ? _steps.Add(step) : replayable;
@@ -134,6 +135,12 @@ internal sealed class StepLog(ScenarioDraft draft)
 
     private static bool MayDifferInReplay(Step step) => step.Target.IsLookedUp || step.Target.Innermost is Target.SameAs;
 
+    private static bool Undoes(Step step, OpenStep open)
+    {
+        var (later, earlier) = (FaultKind.Of(step.Fault), FaultKind.Of(open.Fault));
+        return later.IsUndo ? later.Ends(earlier) : (later.Revives & earlier.Enters) != 0;
+    }
+
     private static YamlMap MapScalars(YamlMap map, string key, Func<string, string> change) => map with
     {
         Entries =
@@ -173,9 +180,8 @@ internal sealed class StepLog(ScenarioDraft draft)
     // In a replay another node may hold a role, so an undo that names today's holder would miss it.
     private ImmutableList<Step> Replayable(Step step, IReadOnlyList<string> nodes)
     {
-        var kind = FaultKind.Of(step.Fault);
         var undone = Open
-            .Where(open => kind.IsUndo && !MayDifferInReplay(step) && kind.Ends(FaultKind.Of(open.Fault)))
+            .Where(open => !MayDifferInReplay(step) && Undoes(step, open))
             .Where(open => _steps[open.Index].Fault == open.Fault)
             .Where(open => MayDifferInReplay(_steps[open.Index]) && open.Nodes.Intersect(nodes).Any())
             .Select(open => open.Index)

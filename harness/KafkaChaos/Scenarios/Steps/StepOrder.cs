@@ -116,7 +116,8 @@ internal sealed class StepOrder
         }
 
         // Its nodes come back together or not at all.
-        if (subjects.Where(subject => kind.BeginsWith is not null && subject.IsDown).ToList() is { Count: > 0 } down)
+        var needsAllUp = kind is { BeginsWith: not null, Running: true };
+        if (subjects.Where(subject => needsAllUp && subject.IsDown).ToList() is { Count: > 0 } down)
         {
             return $"{string.Join(", ", Names(down))} {(Names(down).Count == 1 ? "is" : "are")} down since an earlier step; start first, or leave out";
         }
@@ -143,7 +144,7 @@ internal sealed class StepOrder
     private void NoteReplaced(string subject, FaultKind kind)
     {
         replaced.Remove((subject, kind.Fault));
-        var ended = maybe[subject] & kind.Leaves;
+        var ended = maybe[subject] & (kind.Leaves | kind.Revives);
         foreach (var undo in FaultKind.Undos.Where(undo => undo.Fault != kind.Fault && (undo.Undoes & ended) != 0))
         {
             replaced[(subject, undo.Fault)] = kind;

@@ -50,6 +50,15 @@ public sealed class StepLogTests
     }
 
     [Test]
+    public void Add_KilledRoleIsWiped_TheReplayTakesThatAsItsUndo()
+    {
+        Take("{'kill': {'role': 'controller'}}", A);
+        Take($"{{'wipe': {{'node': '{A}'}}}}", A);
+
+        Assert.That(SavedSteps()[1], Is.EqualTo("{ after: 17000ms, wipe: { same-as: step-1 } }"));
+    }
+
+    [Test]
     public void Add_RoleIsUndoneWithOtherNodes_TheReplayNamesItsNode()
     {
         Take("{'kill': {'role': 'controller'}}", A);

@@ -21,7 +21,9 @@ internal sealed class BiteEvidence(Trial trial, Timeline timeline)
         var losses = timeline.Strikes
             .Where(loss => loss.Requested == request || (isRestart && loss.Requested.Step == request.Step))
             .ToList();
+        var takesStopped = FaultKind.Of(request.Fault).Revives != NodeState.Well;
         var neverStopped = request.Nodes
+            .Where(node => !takesStopped || timeline.IsUp(node, request.At))
             .Where(node => isRestart && !losses.Exists(loss => loss.Applied.Any(fault => fault.Node == node)));
         ProofGap?[] gaps =
         [
