@@ -26,6 +26,10 @@ public abstract record Condition
     /// <param name="Leader">Names the partition, as in <see cref="Target.FollowersOf"/>.</param>
     /// <param name="To">The most replicas that may be left in it; null for any number.</param>
     internal sealed record IsrShrunk(Target Leader, int? To) : Condition;
+
+    /// <summary>The quorum and all ISRs are as full as the open faults let them be.</summary>
+    /// <param name="Absent">The nodes that can't take part until a later step.</param>
+    internal sealed record HealthyWithout(IReadOnlySet<string> Absent) : Condition;
 }
 
 /// <summary>A condition, and how long it may take.</summary>

@@ -64,6 +64,11 @@ internal sealed class PendingStarts(ICluster cluster, NodeStates states, Recorde
         }
     }
 
+    /// <summary>Whether a node can't take part in the cluster until a later step.</summary>
+    /// <remarks>A node may still do so with some of its links cut, or without a name.</remarks>
+    public bool IsKeptOut(INode node) => (states[node.Name] & NodeState.Down & ~NodeState.Cut) != 0
+        || (ObstaclesOf(node) & ~(StartObstacles.Isolation | StartObstacles.HiddenName)) != 0;
+
     /// <returns>What to say of a node that has no quorum to join; null if it has one.</returns>
     public string? DeferIfBlocked(INode node)
     {

@@ -138,9 +138,21 @@ internal sealed class RollingStep(Faults faults, Func<Condition, CancellationTok
             + string.Concat((with.Settings ?? new Dictionary<string, string>()).Select(setting => $"{setting.Key} set to {setting.Value}, "));
     }
 
+    private Condition[] ConditionsBetweenNodes()
+    {
+        // A team's own cluster has more to lose than time, so it must be healthy before its next node goes down.
+        if (faults.Cluster.Topology.Exists || faults.States.In(~NodeState.Well).Count == 0)
+        {
+            return Whole;
+        }
+
+        var absent = faults.Cluster.Nodes.Where(faults.Starter.Pending.IsKeptOut).Select(node => node.Name);
+        return [new Condition.HealthyWithout(absent.ToHashSet())];
+    }
+
     private async Task WholeAsync(int step, CancellationToken token)
     {
-        foreach (var condition in Whole)
+        foreach (var condition in ConditionsBetweenNodes())
         {
             await Wait.UntilAsync(string.Create(CultureInfo.InvariantCulture, $"the cluster to be whole between the nodes of step {step + 1}"), patience(), cancelled => conditions(condition, cancelled), token);
         }

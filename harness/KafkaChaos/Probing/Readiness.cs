@@ -41,6 +41,29 @@ public sealed class Readiness(ICluster cluster, IMetadata metadata)
         return OfMembers(modes, synced);
     }
 
+    /// <summary>These members serve. If one of them leads, the other voters among them are in step with it.</summary>
+    internal async Task<Look> LookAtSomeMembersAsync(IReadOnlyList<string> names, CancellationToken token)
+    {
+        var members = names.Except(cluster.VotersWithNewDisks).Select(name => cluster.Named(name)).ToList();
+        var statuses = await Task.WhenAll(members.Select(member => metadata.MemberAsync(member, token)));
+        var followers = statuses.Count(status => status.Mode == MemberMode.Follower);
+        foreach (var (member, status) in members.Zip(statuses))
+        {
+            if (!Serves(member.Node, status.Mode))
+            {
+                return new(false, $"{member.Name} {Describe(status.Mode)}");
+            }
+
+            var isFollowed = status.Mode == MemberMode.Leader && followers > 0;
+            if (isFollowed && (await metadata.SyncedFollowersAsync(member, token) ?? 0) < followers)
+            {
+                return new(false, $"not all followers of {member.Name} are in sync");
+            }
+        }
+
+        return new(statuses.Count(status => status.Mode == MemberMode.Leader) <= 1, "more than one member leads");
+    }
+
     /// <param name="modes">What each member says of itself.</param>
     /// <param name="synced">Voters in step with the leader, as it says; null where it does not, or where there is not one.</param>
     internal static Look OfMembers(IReadOnlyList<(Node Member, MemberMode Mode)> modes, int? synced)

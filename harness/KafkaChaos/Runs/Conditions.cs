@@ -32,6 +32,8 @@ internal sealed class Conditions(ICluster cluster, Readiness readiness, ClusterS
                 return _inSync.Look();
             case Condition.QuorumWhole:
                 return await readiness.LookAtMembersAsync(token) is { Holds: false } apart ? apart : Observed(state, cluster);
+            case Condition.HealthyWithout healthy:
+                return await LookWithinAsync(_inSync.ScopeWithout(healthy.Absent), token);
             case Condition.EveryNodeServes:
                 var nodes = cluster.Nodes.ToList();
                 var looks = await Task.WhenAll(nodes.Select(node => readiness.LookAsync(node, token)));
@@ -47,6 +49,14 @@ internal sealed class Conditions(ICluster cluster, Readiness readiness, ClusterS
             default:
                 throw new InvalidOperationException($"condition {condition} is not known");
         }
+    }
+
+    private async Task<Look> LookWithinAsync(RecoveryScope scope, CancellationToken token)
+    {
+        var members = scope.AwaitedMembers(cluster.Members.Select(member => member.Node), state);
+        var quorum = await readiness.LookAtSomeMembersAsync(members, token);
+        Look[] conditions = [quorum, Observed(state, members), _inSync.Look(scope)];
+        return conditions.FirstOrDefault(condition => !condition.Holds, quorum);
     }
 
     internal static Look HasShrunk(ClusterState state, Target.LeaderOf partition, int? to)

@@ -29,12 +29,13 @@ internal sealed class InSyncRecovery(ClusterState state, Topology topology)
     /// <summary>The run's clock.</summary>
     public Func<TimeSpan> Now { get; init; } = () => TimeSpan.Zero;
 
-    public Look Look()
+    /// <param name="scope">Null if every replica must be in sync.</param>
+    public Look Look(RecoveryScope? scope = null)
     {
         _restarted.UnionWith(state.Brokers.Where(one => _registrations.TryGetValue(one.Key, out var epoch) && epoch != one.Value.Epoch).Select(one => one.Key));
         var expected = topology.Topics.Sum(topic => topic.Partitions)
             + state.Assignments.Keys.Count(partition => InternalTopics.Contains(partition.Topic));
-        var behind = state.Partitions.Where(one => !IsWhole(one.Key, one.Value)).Select(one => one.Value).ToList();
+        var behind = state.Partitions.Where(one => !IsWhole(one.Key, one.Value, scope)).Select(one => one.Value).ToList();
         var isWhole = behind.Count == 0 && state.Partitions.Count == expected && state.Assignments.Count == expected;
         _wholeSince = isWhole ? _wholeSince ?? Now() : null;
         return new(
@@ -51,11 +52,18 @@ internal sealed class InSyncRecovery(ClusterState state, Topology topology)
 
     private bool IsKRaft => state.Metadata is { } moved ? moved == MetadataMode.KRaft : topology.IsKRaft;
 
-    private bool IsWhole((string, int) partition, PartitionState seen) =>
-        state.Assignments.TryGetValue(partition, out var assignment)
-        && assignment.Replicas.All(seen.InSync.Contains)
-        && seen.Leader >= 0
-        && (IsKRaft || !assignment.Replicas.Any(_restarted.Contains) || IsCurrent(partition, seen));
+    private bool IsWhole((string, int) partition, PartitionState seen, RecoveryScope? scope)
+    {
+        if (!state.Assignments.TryGetValue(partition, out var assignment))
+        {
+            return false;
+        }
+
+        var awaited = scope?.AwaitedReplicas(assignment.Replicas, seen) ?? assignment.Replicas;
+        var hasLeader = seen.Leader >= 0 && scope?.IsAbsent(seen.Leader) != true;
+        var isCurrent = IsKRaft || !awaited.Any(_restarted.Contains) || IsCurrent(partition, seen);
+        return awaited.Count == 0 || (hasLeader && isCurrent && awaited.All(seen.InSync.Contains));
+    }
 
     // Only changes are recorded, so another event is a later write.
     private bool IsCurrent((string, int) partition, PartitionState seen) =>

@@ -74,6 +74,23 @@ internal sealed class InSyncWatch(ClusterState state, Topology topology)
         return _killed.Count == 0 ? _recovery.Look() : Away(_killed.Keys);
     }
 
+    /// <summary>What can recover beside the faults that hold now.</summary>
+    public RecoveryScope ScopeWithout(IReadOnlySet<string> absent)
+    {
+        lock (_killed)
+        {
+            return new(topology, absent, [.. Faults.Open]);
+        }
+    }
+
+    /// <summary>Whether every replica is in sync that can be.</summary>
+    public Look Look(RecoveryScope scope)
+    {
+        Forget();
+        var restarted = Away(_killed.Keys.Where(broker => _ended.Contains(broker) && !scope.IsAbsent(broker)));
+        return restarted.Holds ? _recovery.Look(scope) : restarted;
+    }
+
     /// <summary>Whether every broker whose process ended is registered anew, whatever its in-sync sets.</summary>
     public Look LookAtEnded()
     {
