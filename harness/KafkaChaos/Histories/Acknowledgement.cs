@@ -6,4 +6,8 @@ namespace KafkaChaos.Histories;
 /// <param name="Partition">Its partition.</param>
 /// <param name="Transaction">See <see cref="SendOperation.Transaction"/>.</param>
 /// <param name="At">When its delivery report came, on the run's clock.</param>
-internal readonly record struct Acknowledgement(string Producer, string Topic, int Partition, long? Transaction, TimeSpan At);
+internal readonly record struct Acknowledgement(string Producer, string Topic, int Partition, long? Transaction, TimeSpan At)
+{
+    /// <summary>How long before that the record was given to its client.</summary>
+    public TimeSpan Latency { get; init; }
+}

@@ -148,7 +148,10 @@ public sealed class Recorder : IAsyncDisposable
 
         if (send.Outcome == Outcome.Ok)
         {
-            Acknowledged?.Invoke(new Acknowledgement(of.Producer!, of.Topic, of.Partition, send.Transaction, send.At));
+            Acknowledged?.Invoke(new Acknowledgement(of.Producer!, of.Topic, of.Partition, send.Transaction, send.At)
+            {
+                Latency = send.At - send.Invoked,
+            });
         }
     }
 

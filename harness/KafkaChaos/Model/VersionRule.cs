@@ -45,6 +45,9 @@ internal sealed record VersionRule(NodeKind Software, string What, string Source
     public static VersionRule FeaturesFromFormatting { get; } = new(
         NodeKind.Kafka, "formatting gives a new cluster more features than the metadata version", "KIP-1022", new Version(4, 0, 0));
 
+    public static VersionRule FlexibleLogDirs { get; } = new(
+        NodeKind.Kafka, "DescribeLogDirs has a flexible version", "KIP-482", new Version(2, 6, 0));
+
     public static VersionRule ControllerShrinksInSync { get; } = new(
         NodeKind.Kafka, "a leader asks the controller to change its in-sync replicas", "KIP-497", new Version(2, 7, 0));
 

@@ -9,6 +9,7 @@ namespace KafkaChaos.Runs;
 internal sealed class Conditions(ICluster cluster, Readiness readiness, ClusterState state, Load? load, Func<ProducerLoad, bool>? canWrite = null)
 {
     private readonly InSyncWatch _inSync = new(state, cluster.Topology);
+    private readonly long _acknowledgedInWarmUp = state.Acknowledged;
 
     // A twin may stop as predicted, which must not hold up a test that waits for the failover.
     private readonly WriteWatch _writes = new(
@@ -42,7 +43,7 @@ internal sealed class Conditions(ICluster cluster, Readiness readiness, ClusterS
             case Condition.WritesSucceed:
                 return _writes.Look();
             case Condition.Acknowledged wanted:
-                var count = state.Acknowledged;
+                var count = state.Acknowledged - _acknowledgedInWarmUp;
                 return new Look(count >= wanted.Records, string.Create(null, $"{count} acknowledged"));
             case Condition.IsrShrunk { Leader: Target.LeaderOf partition } shrunk:
                 return HasShrunk(state, partition, shrunk.To);

@@ -76,7 +76,7 @@ internal sealed class Sentences(NotableChange story)
         {
             Phase.StartingCluster =>
                 $": {members}, {brokers} in {Plurals.Noun(zones.Count, "zone")} {string.Join(", ", zones)}",
-            Phase.WarmingUp when story.Scenario.Load is not null => " until every producer has written to each of its partitions",
+            Phase.WarmingUp when story.Scenario.Load is not null => " until every producer writes and the cluster has settled",
             Phase.Load when story.Scenario.Load is { } load && double.IsInfinity(load.Rate) => ": as fast as possible",
             Phase.Load when story.Scenario.Load is { } load => FormattableString.Invariant($": {load.Rate:0.##} records per second"),
             _ => "",

@@ -1,6 +1,7 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Probing;
 using KafkaChaos.Workloads;
 
 namespace KafkaChaos.Runs;
@@ -28,8 +29,15 @@ internal sealed class ClientLoad(Scenario scenario, ICluster cluster, ClusterSta
         return Task.CompletedTask;
     }
 
-    public Task WarmUpAsync(CancellationToken cancellationToken) =>
-        WaitForWritesAsync($"{Acknowledgements}, and every consumer a record", withConsumers: true, cancellationToken);
+    public async Task WarmUpAsync(CancellationToken cancellationToken)
+    {
+        const string Condition = $"{Acknowledgements}, and every consumer a record";
+        await WaitForWritesAsync(Condition, withConsumers: true, cancellationToken);
+        if (scenario is { Load: not null, Topology.Exists: false })
+        {
+            await SettleAsync(cancellationToken);
+        }
+    }
 
     public async Task RunAsync(CancellationToken stop, CancellationToken abort)
     {
@@ -86,6 +94,26 @@ internal sealed class ClientLoad(Scenario scenario, ICluster cluster, ClusterSta
     {
         Clients?.Dispose();
         Clients = null;
+    }
+
+    private async Task SettleAsync(CancellationToken cancellationToken)
+    {
+        var brokers = cluster.Brokers.ToDictionary(broker => broker.Node.Id);
+        var settling = new Settling(
+            scenario, state, (id, token) => BrokerLogs.AskAsync(brokers[id], cluster.Access.Security, token));
+        recorder.Acknowledged += settling.Add;
+        try
+        {
+            await Wait.UntilAsync("the cluster to settle", Settling.Timeout, settling.PollAsync, cancellationToken);
+        }
+        catch (WaitException)
+        {
+            // A slow cluster can still be tested, and the checks tell if the machine was too busy for that.
+        }
+        finally
+        {
+            recorder.Acknowledged -= settling.Add;
+        }
     }
 
     private async Task WaitForWritesAsync(string condition, bool withConsumers, CancellationToken cancellationToken)
