@@ -30,7 +30,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         var paths = BuiltIns.FindAll(given);
         if (paths is not [var path] || Directory.Exists(path))
         {
-            return await RunAsync(Plan(string.Join(", ", given), BatchInput.Read(paths)), token);
+            return await RunAsync(Plan(string.Join(", ", given), WithWarnings(BatchInput.Read(paths))), token);
         }
 
         // The file is read once, because it may be a pipe.
@@ -44,7 +44,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         if (shared.Batch.AreIn(parsed))
         {
             var modes = ScenarioReader.ReadModes(read.Text, path).Select(mode => (path, mode));
-            return await RunAsync(Plan(BuiltIns.NameOf(path), BatchInput.Of([.. modes], [])), token);
+            return await RunAsync(Plan(BuiltIns.NameOf(path), WithWarnings(BatchInput.Of([.. modes], []))), token);
         }
 
         return read.Running is null ? (await RunOneAsync(read, path, token)).Code : await BreakAsync(read, path, token);
@@ -123,7 +123,8 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
 
     private async Task<(int Code, Judgement Judgement)> RunOneAsync(ReadResult read, string path, CancellationToken token)
     {
-        Report([.. read.Problems, .. ImportSnapshot.Warnings(read.TopologyFile)], hasErrors: read.Scenario is null);
+        var warnings = ImportSnapshot.Warnings(read.TopologyFile).Concat(ScenarioWarnings.Of([(path, read)]));
+        Report([.. read.Problems, .. warnings], hasErrors: read.Scenario is null);
         InputCheck.StopHere(needsDocker: true);
         await HostConsent.RequireAsync([read.Scenario], parsed.GetValue(shared.Yes), token);
         var options = Options with { Command = BuiltIns.CommandOf([path, .. shared.Again(parsed)]) };
@@ -145,7 +146,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         InputCheck.StopHere(needsDocker: false);
         UnhealedRun.RequireNone(Options.Runs, string.Join(',', read.Running!.Bootstrap));
         read = await FoundNodes.FillInAsync(read, path, token);
-        Report(read.Problems, hasErrors: read.Scenario is null);
+        Report([.. read.Problems, .. ScenarioWarnings.Of([(path, read)])], hasErrors: read.Scenario is null);
 
         using var experiment = await Experiment.PrepareAsync(read, path, token);
         if (!await Agreement.GivenAsync(experiment.Warning, parsed.GetValue(shared.Yes), Console.In, Console.Error, token))
@@ -169,6 +170,12 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
 
         shared.Result.Write(parsed, result.Judgement, result.Folder.Path, result.Code);
         return result;
+    }
+
+    private static BatchInput WithWarnings(BatchInput input)
+    {
+        var files = input.Items.Select(item => (item.Arguments[0], (ReadResult?)item.Read));
+        return input with { Problems = [.. input.Problems, .. ScenarioWarnings.Of(files)] };
     }
 
     private static IReadOnlyList<BatchItem> ItemsOf(BatchInput input)

@@ -48,11 +48,10 @@ internal static class ValidateVerb
             .DistinctBy(problem => problem.ToString())
             .ToList();
         var scenarios = read.Files.Select(file => file.Scenario).OfType<ReadResult>().Where(result => result.Scenario is not null).ToList();
-        problems.AddRange(read.Files.SelectMany(UntestableOf).DistinctBy(problem => problem.ToString()));
+        problems.AddRange(ScenarioWarnings.Of(read.Files.Select(file => (file.Path, file.Scenario))));
 
         // What a running cluster bears, only itself can tell, and it is asked before anything is done to it.
         scenarios = [.. scenarios.Where(result => result.Running is null)];
-        problems.AddRange(scenarios.SelectMany(ForeseenOf).DistinctBy(problem => problem.ToString()));
         problems.AddRange(read.Files.SelectMany(RefusedSettingsOf).DistinctBy(problem => problem.ToString()));
         problems.AddRange(await ProjectProblemsAsync(read.Files, token));
         Show(problems);
@@ -139,23 +138,6 @@ internal static class ValidateVerb
 
         return problems;
     }
-
-    private static IEnumerable<Problem> UntestableOf(ScenarioFile file)
-    {
-        if (file.Scenario is not { Scenario: { } scenario } read)
-        {
-            return [];
-        }
-
-        return from untestable in UntestableExpectations.Of(scenario, isRunning: read.Running is not null)
-               let message = $"{untestable.Reason}, so the run will be inconclusive; change the scenario, or leave this out"
-               select new Problem(file.Path, 0, 0, $"expect.{untestable.Key}", message, null, [], Severity.Warning);
-    }
-
-    // The rounds of a repetition are several steps at one place, and so are the steps of both metadata modes.
-    private static IEnumerable<Problem> ForeseenOf(ReadResult result) => Foresight.Of(result.Scenario!)
-        .Select(one => (Place: result.StepPlaces[one.Step], one.Message))
-        .Select(one => new Problem(one.Place.File, one.Place.Line, one.Place.Column, one.Place.Key, one.Message, null, [], Severity.Warning));
 
     private static async Task<IReadOnlyList<Problem>> ObstaclesAsync(IReadOnlyList<ReadResult> scenarios, CancellationToken token)
     {
