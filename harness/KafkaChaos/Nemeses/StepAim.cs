@@ -64,7 +64,11 @@ internal sealed class StepAim(
     public async Task<ResolvedTarget> LeadersLastAsync(int index, ResolvedTarget found, CancellationToken token)
     {
         var leaders = new HashSet<INode>();
-        foreach (var role in Enum.GetValues<Role>())
+
+        // Beside an unresponsive voter a lookup takes seconds, so it is only made for a role that these nodes can have.
+        var roles = found.Nodes
+            .Select(node => node.Node.Kind == NodeKind.Kafka ? Role.Controller : Role.ZooKeeperLeader);
+        foreach (var role in roles.Distinct())
         {
             try
             {

@@ -47,7 +47,7 @@ internal sealed class SettlingTests
             .Int32(7).Int64(512).Int64(0).Int8(0).Untagged()
             .Untagged().Untagged().Untagged();
 
-        var logs = BrokerLogs.Parse(new KafkaReader(answer.Written.ToArray(), "answer"));
+        var logs = BrokerLogs.Parse(new(answer.Written.ToArray(), "answer"));
 
         Assert.That(logs, Is.EquivalentTo(((string, int)[])[("orders", 3), ("orders", 7)]));
     }
