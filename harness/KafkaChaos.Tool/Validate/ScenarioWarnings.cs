@@ -1,6 +1,6 @@
 namespace KafkaChaos.Tool;
 
-/// <summary>What would make a valid scenario fail or prove nothing. <c>validate</c> and <c>run</c> warn of it.</summary>
+/// <summary>What would make a valid scenario fail or prove nothing, for <c>validate</c> and <c>run</c>.</summary>
 internal static class ScenarioWarnings
 {
     // The rounds of a repetition are several steps at one place, and so are the steps of both metadata modes.

@@ -107,8 +107,10 @@ public sealed class ErasureTests : AgentFixture
 
     private static async Task<string> RunAsync(string script)
     {
-        var start = new ProcessStartInfo("sh", ["-c", $"exec 2>/dev/null; set -e; {script}"]);
-        start.RedirectStandardOutput = true;
+        var start = new ProcessStartInfo("sh", ["-c", $"exec 2>/dev/null; set -e; {script}"])
+        {
+            RedirectStandardOutput = true,
+        };
         using var shell = Process.Start(start)!;
         var output = await shell.StandardOutput.ReadToEndAsync();
         await shell.WaitForExitAsync();
