@@ -66,6 +66,7 @@ internal sealed class LossForesight(Scenario scenario)
 
         var names = Names.Some([.. gone.SelectMany(topic => topic.Topics)]);
         var replicas = gone.TrueForAll(topic => topic.Replication == 1) ? "the only replica" : "every in-sync replica";
-        return $"the wipe takes {replicas} of at least one partition of {names}, and all its records with it{(_allowed || scenario.Expect.Lost is null ? "; that loss is expected" : "; expect.producer.lost allows none")}";
+        var expect = _allowed ? "that loss is expected" : "expect.producer.lost allows none";
+        return $"the wipe takes {replicas} of at least one partition of {names}, and all its records with it; {expect}";
     }
 }

@@ -74,10 +74,6 @@ public sealed class History
         return new History(log);
     }
 
-    /// <summary>The same without some events, and with a last line that counts only the others.</summary>
-    internal History Without(Func<HistoryEvent, bool> isLeftOut) =>
-        new History([]).EndedBy(Events.Where(recorded => recorded is not Contents && !isLeftOut(recorded)));
-
     /// <summary>A way through all events, records too, without an object for each.</summary>
     internal EventFollower Follow() => new(_log, () => _extent);
 

@@ -155,6 +155,13 @@ public sealed partial class RoomTests
             Repository.SourcesBelow(Path.Combine(Library, "Checking", "Wording"))),
         Is.Empty);
 
+    // The two checks that remain have the machine and the exits as their subject, and never fail by them.
+    [TestCase("Judging", "Harness.cs")]
+    [TestCase("Wording", "UnexpectedExitsWords.cs")]
+    public void Checks_OfTheCluster_LeaveTheHostToExcuses(string folder, string exception) => Assert.That(
+        FilesWith(@"\b(Casualties|Starvation)\b", Repository.SourcesBelow(Path.Combine(Library, "Checking", folder))),
+        Is.EqualTo([exception]));
+
     [Test]
     public void FaultEvents_InTheLibraryAndTheTool_HaveNoMoreReadersThanBefore()
     {
@@ -186,8 +193,8 @@ public sealed partial class RoomTests
     [Test]
     public void TheRecordsOfAHistoryAreGoneThroughOnceForAllCheckers()
     {
-        // Where something is wrong, the lines of the examples are looked for, too, and what was under way at a wipe or a refusal.
-        string[] allowed = ["Ledger.cs", "Consumption.cs", "Examples.cs", "WipedRecords.cs", "ResentBatches.cs", "ClientLatency.cs", "RateProof.cs"];
+        // Where something is wrong, the lines of the examples are looked for, too, and what was under way at a refusal.
+        string[] allowed = ["Ledger.cs", "Consumption.cs", "Examples.cs", "ResentBatches.cs", "ClientLatency.cs", "RateProof.cs"];
         var wrong = from file in Repository.SourcesBelow(Path.Combine(Library, "Checking"))
                     where !allowed.Contains(Path.GetFileName(file)) && Records().IsMatch(File.ReadAllText(file))
                     select Path.GetRelativePath(Library, file);

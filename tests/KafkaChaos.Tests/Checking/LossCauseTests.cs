@@ -57,7 +57,7 @@ public sealed class LossCauseTests
             story.Remove<FaultApplied>(one => one.Step == 0);
         }
 
-        Assert.That(PredictedLoss.Unpredicted(story.Trial, Judge.Of(story.Trial).Findings).Count(one => one.Property == "lost"), Is.EqualTo(surprises));
+        Assert.That(PredictedHarm.Unpredicted(story.Trial, Judge.Of(story.Trial).Findings).Count(one => one.Property == "lost"), Is.EqualTo(surprises));
     }
 
     [Test]

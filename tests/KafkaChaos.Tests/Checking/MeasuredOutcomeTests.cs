@@ -19,7 +19,7 @@ internal sealed class MeasuredOutcomeTests
 
         Assert.That((quorum.Survived, quorum.NeededUndo), Is.EqualTo((true, false)));
         Assert.That((quorum.LeaderBefore!.Node, quorum.LeaderAfter!.Node), Is.EqualTo(("zookeeper-b-1", "zookeeper-c-1")));
-        Assert.That(quorum.TimeToWrite, Is.EqualTo(S(0.59)).Within(S(0.001)));
+        Assert.That(quorum.Writes.Took, Is.EqualTo(S(0.59)).Within(S(0.001)));
     }
 
     [Test]
@@ -38,7 +38,7 @@ internal sealed class MeasuredOutcomeTests
 
         var quorum = QuorumOutcome.All(story.Trial).Single();
 
-        Assert.That(new object?[] { quorum.Survived, quorum.TimeToWrite, quorum.LeaderAfter }, Is.All.Null);
+        Assert.That(new object?[] { quorum.Survived, quorum.Writes.Took, quorum.LeaderAfter }, Is.All.Null);
         Assert.That(quorum.WhyUnknown, Is.EqualTo(QuorumUnknown.NoWriteTried));
     }
 

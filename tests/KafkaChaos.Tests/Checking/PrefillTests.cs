@@ -60,14 +60,14 @@ internal sealed class PrefillTests
         Assert.That(finding.Figures.Count(figure => figure.Name.EndsWith(", time", StringComparison.Ordinal)), Is.EqualTo(4));
     }
 
-    [TestCase("prefill-segment-missing", 150, Verdict.Failed)]
-    [TestCase("prefill-wiped", 480, Verdict.Passed)]
-    public async Task Prefill_LostInARealRun_CountsAsLostRecordsWithTheirCause(string run, int lost, Verdict verdict)
+    [TestCase("prefill-segment-missing", 150)]
+    [TestCase("prefill-wiped", 480)]
+    public async Task Prefill_LostInARealRun_CountsAsLostRecordsWithTheirCause(string run, int lost)
     {
         var judgement = await StoredOutages.JudgeAsync($"others/{run}");
 
         var finding = judgement.Findings.Single(found => found.Statement.StartsWith("archive lost", StringComparison.Ordinal));
-        Assert.That(finding.Verdict, Is.EqualTo(verdict));
+        Assert.That(finding.Verdict, Is.EqualTo(Verdict.Failed));
         Assert.That(judgement.Impact!.LostRecords, Is.EqualTo(lost));
         Assert.That(judgement.Impact.LossCause, Does.StartWith("The only copy of archive/0"));
     }

@@ -127,6 +127,7 @@ public sealed class RestartTests
         var story = new Story();
         story.Remove<FaultRequested>();
         story.Remove<FaultApplied>();
+        story.Remove<NodeProcess>(process => process.Node == "zookeeper-b-1" && process.At > S(10));
         story.Scenario = story.Scenario with { Expect = new Expectations { RestartsAreHarmless = true } };
         if (restarts.Count > 0)
         {

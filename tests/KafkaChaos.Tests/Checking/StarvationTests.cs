@@ -37,7 +37,7 @@ public sealed class StarvationTests
             Assert.That(findings.Select(finding => finding.Verdict).Distinct(), Is.EqualTo((Verdict[])[Verdict.Inconclusive]));
             Assert.That(findings.Select(finding => finding.Property).Distinct(), Is.EquivalentTo(Timed));
             Assert.That(findings.Select(finding => finding.Cause), Has.All.StartsWith("The machine was short of CPU or disk for "));
-            Assert.That(findings.Select(finding => finding.Figures.Select(figure => figure.Name)), Has.All.Contains(Excuse.Name));
+            Assert.That(findings.Select(finding => finding.Figures.Select(figure => figure.Name)), Has.All.Contains("starved"));
             Assert.That(story.Find("harness").Figures.Single(figure => figure.Name == "machine waited").Value, Is.EqualTo(36).Within(0.001));
         }
     }
@@ -57,7 +57,7 @@ public sealed class StarvationTests
 
         Starve(story, 0.9, 0);
 
-        Assert.That(Timeline.Of(story.Trial).Starvation.ExcuseOf(S(39), S(44), S(3)) is not null, Is.EqualTo(isExcused));
+        Assert.That(Timeline.Of(story.Trial).Starvation.Behind(new(S(39), S(44)), S(3)) is not null, Is.EqualTo(isExcused));
     }
 
     [Test]
@@ -91,7 +91,7 @@ public sealed class StarvationTests
         Starve(story, 0.9, 0);
         var finding = story.Find("survival");
         Assert.That(finding.Verdict, Is.EqualTo(Verdict.Inconclusive));
-        Assert.That(finding.Figures.Select(figure => figure.Name), Has.Member(Excuse.Name));
+        Assert.That(finding.Figures.Select(figure => figure.Name), Has.Member("starved"));
         Assert.That(story.Find("quorum").Verdict, Is.EqualTo(Verdict.Failed));
     }
 
@@ -108,10 +108,10 @@ public sealed class StarvationTests
     public void WhatCameAfterAnUndoIsExcusedByWhatWasWaitedSinceOnly()
     {
         var samples = Enumerable.Range(10, 20).Select(at => (HistoryEvent)Waited(at, at * 0.9, 0)).ToList();
-        Assert.That(new Starvation(new History(samples)).ExcuseOf(S(10), S(22), S(3))!.Starved, Is.EqualTo(S(10.8)).Within(TimeSpan.FromMicroseconds(1)));
+        Assert.That(new Starvation(new History(samples)).Behind(new(S(10), S(22)), S(3)), Is.EqualTo(S(10.8)).Within(TimeSpan.FromMicroseconds(1)));
         var undone = new Starvation(new History(samples), new Undoing(S(20), S(20), S(20)));
-        Assert.That(undone.ExcuseOf(S(10), S(22), S(3)), Is.Null);
-        Assert.That(undone.ExcuseOf(S(20), S(22), S(1))!.Starved, Is.EqualTo(S(1.8)).Within(TimeSpan.FromMicroseconds(1)));
+        Assert.That(undone.Behind(new(S(10), S(22)), S(3)), Is.Null);
+        Assert.That(undone.Behind(new(S(20), S(22)), S(1)), Is.EqualTo(S(1.8)).Within(TimeSpan.FromMicroseconds(1)));
     }
 
     [TestCase(40.1, Verdict.Inconclusive, Description = "no process had started")]

@@ -1,58 +1,50 @@
+using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Tests.Outages;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.Moment;
 
 namespace KafkaChaos.Tests.Checking;
 
-/// <summary>A wipe takes what only its nodes had, and nothing else.</summary>
+/// <summary>What a wipe takes fails the run. It is no surprise to <c>explore</c> if only its nodes had it.</summary>
 public sealed class WipedRecordsTests
 {
-    [Test]
-    public void WhatAWholeInSyncSetHadIsExpectedToBeGone()
+    [TestCase(null, Verdict.Failed)]
+    [TestCase(1L, Verdict.Failed)]
+    [TestCase(2L, Verdict.Passed)]
+    public void Lost_TheWholeIsrIsWiped_PassesOnlyIfExpectAllowsIt(long? allowed, Verdict verdict)
     {
         var story = Wiped(inSync: [2]);
-        var (trial, derivations) = KafkaChaos.Checking.Trials.Prepare(story.Scenario, story.History);
-        Assert.That(trial.Expect.Lost, Is.EqualTo(Limit.AtMost(2L)));
-        Assert.That(derivations, Has.One.EqualTo("2 acknowledged records may be lost: the wipe of step 3 took every in-sync replica of orders/0"));
-        Assert.That(story.Find("lost").Verdict, Is.EqualTo(KafkaChaos.Checking.Verdict.Passed), story.Find("lost").Statement);
+        story.Scenario = story.Scenario with { Expect = new(Lost: allowed is { } most ? Limit.AtMost(most) : null) };
+
+        Assert.That(story.Find("lost").Verdict, Is.EqualTo(verdict));
+    }
+
+    [TestCase("brokers-destroyed-in-three-zones")]
+    [TestCase("others/two-of-three-are-wiped")]
+    public async Task Lost_EveryCopyIsWiped_FailsAndIsNoSurprise(string name)
+    {
+        var run = await StoredOutages.JudgeAsync(name);
+
+        Assert.That(run.Findings.Single(finding => finding.Property == "lost").Verdict, Is.EqualTo(Verdict.Failed));
+        Assert.That(Surprises(run), Is.Empty);
     }
 
     [Test]
-    public void WhatAnotherReplicaHadIsNot()
-    {
-        var story = Wiped(inSync: [2, 3]);
-        Assert.That(story.Trial.Expect.Lost, Is.EqualTo(Limit.AtMost(0L)));
-        Assert.That(story.Find("lost").Verdict, Is.EqualTo(KafkaChaos.Checking.Verdict.Failed));
-    }
+    public void Lost_AnotherReplicaHadIt_IsASurprise() =>
+        Assert.That(Surprises(Wiped(inSync: [2, 3]).Judge()), Has.Member("lost"));
 
     [Test]
-    public void WhatWasAcknowledgedAfterwardsIsNot()
+    public async Task Lost_AcknowledgedAfterTheWipe_IsASurprise()
     {
-        var story = Wiped(inSync: [2]);
-        var last = story.Of<ReadRecord>().Last(one => one.Partition == 0);
-        story.Remove<ReadRecord>(one => one == last);
-        Assert.That(story.Find("lost").Verdict, Is.EqualTo(KafkaChaos.Checking.Verdict.Failed), "3 lost, 2 of them by the wipe");
+        var run = await StoredOutages.ReadAsync("brokers-destroyed-in-three-zones");
+
+        Assert.That(Surprises(PlantedHarm.With(run, "events", "lost")!.Judge()), Has.Member("lost"));
     }
 
-    [TestCase(41.9, true)]
-    [TestCase(44, false)]
-    public void WhatWasUnderWayIsAnsweredAsADuplicateAndGone(double sent, bool expected)
-    {
-        var story = Wiped(inSync: [2]);
-        var last = story.Of<SendOperation>().Last(one => one.Partition == 0 && one.At < S(46));
-        story.Change<SendOperation>(one => one == last, one => one with { Scheduled = S(sent), Invoked = S(sent), At = S(45.9), Offset = null });
-        story.Remove<ReadRecord>(one => one.Partition == 0 && one.Sequence == last.Sequence);
-        Assert.That(story.Trial.Expect.Lost, Is.EqualTo(Limit.AtMost(expected ? 3L : 2L)));
-    }
-
-    [Test]
-    public void TheScenariosOwnLimitHolds()
-    {
-        var story = Wiped(inSync: [2]);
-        story.Scenario = story.Scenario with { Expect = new Expectations(Lost: Limit.AtMost(0L)) };
-        Assert.That(story.Find("lost").Verdict, Is.EqualTo(KafkaChaos.Checking.Verdict.Failed));
-    }
+    private static IEnumerable<string> Surprises(Judgement run) =>
+        PredictedHarm.Unpredicted(run.Trial!, run.Findings).Select(finding => finding.Property);
 
     /// <summary>Broker 2 loses its disk at 42 s, and two records of orders/0 that were acknowledged before are nowhere.</summary>
     private static Story Wiped(int[] inSync)

@@ -240,7 +240,7 @@ internal static class OutageAnswers
 
     private static void NamesTheWipeOfAllCopies(RecordedRun run)
     {
-        var summary = SummaryOf(run.Judge(), Verdict.Passed);
+        var summary = SummaryOf(run.Judge(), Verdict.Failed);
 
         Assert.That(summary.Sentence, Does.Contain("were lost").And.Not.Contain("limit"));
         Assert.That(summary.Why, Does.StartWith("All 3 copies of events/0").And.Contain("lost all data"));

@@ -86,9 +86,17 @@ internal sealed class StoredAdviceTests
 
     [TestCase("producers-with-different-acks", "acks=1", "tickets/")]
     [TestCase("clients-lose-two-zones", "combined-k-1", "combined-m-1")]
-    [TestCase("prefill-wiped", "The only copy of archive/0", "The final read")]
     public async Task Why_OfARunWithTwoCauses_TellsBoth(string run, string first, string second) =>
         Assert.That((await StoredOutages.JudgeAsync($"others/{run}")).Summary!.Why, Does.Contain(first).And.Contain(second));
+
+    [Test]
+    public async Task Why_OfAnAllowedLossInAnInconclusiveRun_TellsBoth()
+    {
+        var stored = await StoredOutages.ReadAsync("others/prefill-wiped");
+        var allowing = stored with { Scenario = stored.Scenario with { Expect = new(Lost: Limit.AtMost(480L)) } };
+
+        Assert.That(allowing.Judge().Summary!.Why, Does.Contain("copy of archive/0").And.Contain("The final read"));
+    }
 
     [TestCase("kafka-a-2", "a kill of kafka-b-1 and kafka-b-2")]
     [TestCase("kafka-b-1", "a kill of kafka-a-1 and kafka-a-2")]

@@ -16,9 +16,9 @@ internal static class AbortedRun
                 return stalled;
             }
 
-            if (new Starvation(history).OverloadIn(timeout.From, timeout.To) is { } overload)
+            if (new Starvation(history).Behind(new(timeout.From, timeout.To)) is { } starved)
             {
-                return Reason.Overloaded($"{cause} {overload.Reason.Cause}");
+                return Reason.Overloaded($"{cause} {Sentence(Starvation.Clause(starved))}");
             }
         }
 

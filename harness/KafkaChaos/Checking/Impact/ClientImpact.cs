@@ -42,11 +42,11 @@ internal sealed class ClientImpact
         .Where(intake => intake.LongestGap.Length > LongWaits.Notable && StallBehind(intake) is not null)
         .MaxBy(intake => intake.LongestGap.Length);
 
-    /// <summary>The stall of a producer or of the reader itself that covers most of its longest gap.</summary>
-    public Stall? StallBehind(Intake intake) => Stalls
+    /// <summary>The stall of a producer or of the reader itself that covers most of a gap, or of its longest.</summary>
+    public Stall? StallBehind(Intake intake, Span? gap = null) => Stalls
         .Where(stall => stall.Kind == StallKind.Write || (stall.Kind == StallKind.Read && stall.Client == intake.Name))
-        .Where(stall => stall.Span.Overlap(intake.LongestGap) > TimeSpan.Zero)
-        .MaxBy(stall => stall.Span.Overlap(intake.LongestGap));
+        .Where(stall => stall.Span.Overlap(gap ?? intake.LongestGap) > TimeSpan.Zero)
+        .MaxBy(stall => stall.Span.Overlap(gap ?? intake.LongestGap));
 
     /// <summary>The quorum's stall that covers most of a time; null if none covers any of it.</summary>
     public Stall? QuorumStallIn(Span time) =>

@@ -20,4 +20,14 @@ internal static class CountLimits
 
         return limit.Allows(count) ? Verdict.Passed : Verdict.Failed;
     }
+
+    /// <summary>The same for a fact. If the count is too high, it fails by the objections to its parts.</summary>
+    public static TFact Decide<TFact>(
+        TFact seen, Limit<long> limit, long count, bool inDoubt, IEnumerable<Objection> counted)
+        where TFact : Fact
+    {
+        List<Objection> objections = limit.Comparison != Comparison.AtLeast && count > limit.Bound ? [.. counted] : [];
+        var apartFromThem = Decide(limit, objections.Count > 0 ? 0 : count, inDoubt);
+        return seen with { Verdict = apartFromThem, Objections = objections };
+    }
 }

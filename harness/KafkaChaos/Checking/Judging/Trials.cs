@@ -13,9 +13,7 @@ public static class Trials
     {
         var (expect, derivations, bounds) = Expected(scenario, history, SettingsWithStarts(scenario, history));
         var trial = new Trial(scenario, history, expect) { Stalls = bounds is [var only] ? only.Stalls : null, Bounds = bounds };
-        return scenario.Expect.Lost is null && WipedRecords.Of(trial) is { } wiped
-            ? (trial with { Expect = expect with { Lost = Limit.AtMost(wiped.Records) } }, [.. derivations, wiped.Derivation])
-            : (trial, derivations);
+        return (trial, derivations);
     }
 
     /// <summary>

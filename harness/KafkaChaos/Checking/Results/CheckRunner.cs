@@ -33,7 +33,7 @@ internal static class CheckRunner
             "Report it, with the run folder.",
             ReasonCodes.CheckerError));
 
-    /// <summary>Drops the line numbers, which match no file if the history was converted or filtered.</summary>
-    public static Finding WithoutLines(Finding finding) =>
+    /// <summary>Drops the line numbers, which match no file if the history was converted.</summary>
+    private static Finding WithoutLines(Finding finding) =>
         finding with { Evidence = [.. finding.Evidence.Select(evidence => evidence with { Lines = null, On = [] })] };
 }

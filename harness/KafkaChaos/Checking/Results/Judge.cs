@@ -13,7 +13,7 @@ public static class Judge
 
     public static Judgement Of(Trial trial, IEnumerable<IChecker> checkers)
     {
-        // 1. Run each check.
+        // 1. Run each check, and excuse what its row allows.
         var chosen = checkers.ToList();
         IReadOnlyList<Finding> findings = [.. chosen.SelectMany(checker => CheckRunner.Run(checker, trial))];
 
@@ -21,7 +21,7 @@ public static class Judge
         findings = Untested.MarkAll(trial, chosen, findings);
 
         // 3. Point out the losses that the plan predicts.
-        findings = PredictedLoss.Mark(trial, findings);
+        findings = PredictedHarm.Mark(trial, findings);
 
         // 4. Take back the failures that a flawed history can't prove, and say why checks are inconclusive.
         findings = HistoryDoubts.WithdrawFailures(trial.History, findings);

@@ -58,7 +58,7 @@ public sealed record RecordedRun(Scenario Scenario, History History, IReadOnlyDi
     {
         var (trial, derivations) = Trials.Prepare(Scenario, History);
         var topology = Scenario.Topology;
-        var judgement = TwinVerdict.Excuse(judge(trial), judge);
+        var judgement = judge(trial);
         return judgement with
         {
             RestsOn = History.Lacks is null ? Tuning.Of(Scenario) : null,

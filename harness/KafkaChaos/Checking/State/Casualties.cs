@@ -27,14 +27,11 @@ internal sealed class Casualties
     public static Casualties Of(Trial trial) => RunAnalysis.PartOf(trial, judged => new Casualties(judged));
 
     /// <summary>Names the first such node that was down between two moments; null if none was.</summary>
-    public string? Between(TimeSpan from, TimeSpan to) => Of(from, to)?.Cause.TrimEnd('.');
-
-    /// <summary>The same as a finding's reason, with a remedy.</summary>
     public Reason? Of(TimeSpan from, TimeSpan to) =>
         Find(from, to) is { } downtime ? new Reason($"{Describe(downtime)}.", Remedy(downtime)) : OfDefaultHeap(from, to);
 
     /// <summary>Null unless a node was hampered by a heap that KafkaChaos chose for it.</summary>
-    public Reason? OfDefaultHeap(TimeSpan from, TimeSpan to) =>
+    private Reason? OfDefaultHeap(TimeSpan from, TimeSpan to) =>
         _fullHeaps.Find(full => full.Error.At < to && full.Restarted > from).Error is { } error
             ? new(
                 $"{error.Node} ran out of KafkaChaos's small default heap at {Durations.Seconds(error.At)}.",
@@ -44,7 +41,17 @@ internal sealed class Casualties
     private static IEnumerable<Downtime> Measure(Trial trial) =>
         from exit in UnplannedExits.All(trial, Timeline.Of(trial))
         where NodeLimits.Of(trial).Behind(exit) is null
-        select new Downtime(exit, ExitCauses.Of(trial.History, exit), NextStart(trial, exit.Node, exit.At));
+        select new Downtime(exit, ExitCauses.Of(trial.History, exit), Back(trial, exit));
+
+    // Clients feel the exit of a broker until it has registered again, and their groups have settled.
+    private static TimeSpan Back(Trial trial, NodeProcess exit)
+    {
+        var started = NextStart(trial, exit.Node, exit.At);
+        var id = trial.Scenario.Topology.Brokers.FirstOrDefault(broker => broker.Name == exit.Node)?.Id;
+        var registered = trial.History.Of<BrokerRegistration>()
+            .FirstOrDefault(seen => seen.Broker == id && seen.Registered && seen.At > started);
+        return (registered?.At + trial.Settings.Session) ?? started;
+    }
 
     private static TimeSpan NextStart(Trial trial, string node, TimeSpan after) => trial.History.Of<NodeProcess>()
         .Where(process => process.Node == node && process.Change == ProcessChange.Started && process.At > after)
@@ -53,7 +60,7 @@ internal sealed class Casualties
     private static bool IsCausedByHost(Downtime downtime) => downtime.Cause is not (ExitCause.OwnError or ExitCause.Fault);
 
     private Downtime? Find(TimeSpan from, TimeSpan to) =>
-        _byHost.Find(downtime => downtime.Exit.At < to && downtime.Restarted > from);
+        _byHost.Find(downtime => downtime.Exit.At < to && downtime.Until > from);
 
     private static string Describe(Downtime downtime)
     {
@@ -83,9 +90,9 @@ internal sealed class Casualties
         };
     }
 
-    /// <summary>The time from an exit that no step asked for to the node's next start.</summary>
+    /// <summary>The time from an exit that no step asked for until the node was back.</summary>
     /// <param name="Exit">As Docker reported it.</param>
     /// <param name="Cause">Why the process exited.</param>
-    /// <param name="Restarted"><see cref="TimeSpan.MaxValue"/> if the node never started again.</param>
-    private sealed record Downtime(NodeProcess Exit, ExitCause Cause, TimeSpan Restarted);
+    /// <param name="Until"><see cref="TimeSpan.MaxValue"/> if the node never started again.</param>
+    private sealed record Downtime(NodeProcess Exit, ExitCause Cause, TimeSpan Until);
 }

@@ -3,34 +3,6 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>Why a time beyond its bound is in doubt.</summary>
-/// <param name="Starved">For how long of it something on the machine waited.</param>
-/// <param name="Words">The same in words.</param>
-internal sealed record Excuse(TimeSpan Starved, string Words)
-{
-    /// <summary>The name of its figure.</summary>
-    public const string Name = "starved";
-
-    public Figure Figure => FindingText.Figure(Name, Starved);
-
-    /// <summary>The same as a finding's reason.</summary>
-    public Reason Reason => Reason.Overloaded(Planning.Names.Sentence(Words));
-
-    /// <summary>The longest, of a finding that is in doubt for several; empty for another.</summary>
-    public static IEnumerable<Figure> FiguresOf(Verdict verdict, IReadOnlyList<Excuse> excuses) =>
-        verdict == Verdict.Inconclusive && excuses.MaxBy(one => one.Starved) is { } longest ? [longest.Figure] : [];
-
-    /// <summary>A finding that failed for a time beyond its bound: in doubt where there is an excuse.</summary>
-    public static Finding Weigh(Finding finding, Excuse? excuse) => finding.Verdict == Verdict.Passed || excuse is null ? finding : finding with
-    {
-        Verdict = Verdict.Inconclusive,
-        Figures = [.. finding.Figures, excuse.Figure],
-        Cause = excuse.Reason.Cause,
-        Remedy = excuse.Reason.Remedy,
-        ReasonCode = excuse.Reason.Code,
-    };
-}
-
 /// <summary>
 /// How long something on the machine waited for a processor or a disk. Nodes that share a machine share its delays, which
 /// nodes on machines of their own do not have: an outage that without them would have kept to its bound refutes nothing.
@@ -80,27 +52,24 @@ internal sealed class Starvation
         .Where(step => step.From < to && step.To > from)
         .Aggregate(TimeSpan.Zero, (sum, step) => sum + (((step.To < to ? step.To : to) - (step.From > from ? step.From : from)) * step.Share));
 
-    /// <summary>Every start causes some pressure. A host is overloaded if tasks waited most of the time.</summary>
-    /// <returns>The excuse of a wait that timed out; null if the host was not overloaded.</returns>
-    public Excuse? OverloadIn(TimeSpan from, TimeSpan to) =>
-        Of(from, to) is var starved && starved > (to - from) / 2 ? Describe(starved) : null;
+    public static string Clause(TimeSpan starved) =>
+        $"the machine was short of CPU or disk for {Durations.Seconds(starved)} of that time";
 
-    private static Excuse Describe(TimeSpan starved) =>
-        new(starved, $"the machine was short of CPU or disk for {Durations.Seconds(starved)} of that time");
-
-    /// <summary>The excuse of a time that ended with what was waited for; null where it keeps to the bound, or would be beyond it on an idle machine, too.</summary>
-    /// <param name="from">From when it counts.</param>
-    /// <param name="to">When what was waited for came.</param>
-    /// <param name="bound">The longest that it may take.</param>
-    public Excuse? ExcuseOf(TimeSpan from, TimeSpan to, TimeSpan bound) => ExcuseOf(from, to, to, bound);
-
-    /// <summary>The same for a time that is known to lie in a bracket: one that is only perhaps beyond is in doubt anyway.</summary>
-    public Excuse? ExcuseOf(TimeSpan from, Bracket took, TimeSpan bound) => ExcuseOf(from, from + (took.Least > bound ? took.Least : took.Most), from + took.Most, bound);
-
-    private Excuse? ExcuseOf(TimeSpan from, TimeSpan to, TimeSpan latest, TimeSpan bound)
+    /// <summary>For how long the machine was short in a wait; null unless that explains why it took too long.</summary>
+    /// <param name="time">The wait, up to when its end was seen.</param>
+    /// <param name="bound">The longest that it may take; null if it timed out.</param>
+    /// <param name="atLeast">How long it certainly took, if it ended between two polls.</param>
+    public TimeSpan? Behind(Span time, TimeSpan? bound = null, TimeSpan? atLeast = null)
     {
+        var (from, to) = (time.From, atLeast > bound ? time.From + atLeast.Value : time.To);
+        if (bound is null)
+        {
+            // Every start causes some pressure. A host is overloaded if tasks waited most of the time.
+            return Of(from, to) > time.Length / 2 ? Of(from, to) : null;
+        }
+
         // What came only after an undo had brought a node back may have waited for that undo, which a busy machine does not delay.
-        var needed = _undos.LastOrDefault(undo => undo.Requested > from && undo.Requested < to && undo.Helps < latest);
+        var needed = _undos.LastOrDefault(undo => undo.Requested > from && undo.Requested < to && undo.Helps < time.To);
         var starved = Of(needed?.Requested ?? from, to);
 
         // Nor does it delay the end of an old session, and the broker's failed starts are themselves what keeps it busy.
@@ -109,6 +78,6 @@ internal sealed class Starvation
             starved -= Of(wait.From, wait.To);
         }
 
-        return to - from > bound && to - from - starved <= bound ? Describe(starved) : null;
+        return to - from > bound && to - from - starved <= bound ? starved : null;
     }
 }

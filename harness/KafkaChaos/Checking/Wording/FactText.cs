@@ -10,10 +10,6 @@ internal static class FactText
         this Fact fact, string statement, IEnumerable<Figure>? figures = null, IEnumerable<Evidence>? evidence = null) =>
         FindingText.Found(fact.Verdict, fact.Property, statement, figures, evidence);
 
-    /// <summary>The same with the busy machine as its cause, and a figure of it; as it is without an excuse.</summary>
-    public static Finding Excused(this Finding finding, Excuse? excuse) =>
-        excuse is null ? finding : finding.For(excuse.Reason) with { Figures = [.. finding.Figures, excuse.Figure] };
-
     /// <summary>Joins the sentences that apply.</summary>
     public static string Sentences(params IEnumerable<string?> sentences) =>
         string.Join(' ', sentences.Where(sentence => !string.IsNullOrEmpty(sentence)));

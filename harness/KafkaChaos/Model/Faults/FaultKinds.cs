@@ -39,17 +39,8 @@ public static class FaultKinds
     /// <inheritdoc cref="FaultKind.HasNodes"/>
     internal static bool HasNodes(this Fault fault) => FaultKind.Of(fault).HasNodes;
 
-    /// <inheritdoc cref="FaultKind.Degrades"/>
-    internal static bool Degrades(this Fault fault) => FaultKind.Of(fault).Degrades;
-
     /// <inheritdoc cref="FaultKind.MayExit"/>
     internal static bool MayExit(this Fault fault) => FaultKind.Of(fault).MayExit;
-
-    /// <inheritdoc cref="FaultKind.DamagesData"/>
-    internal static bool DamagesData(this Fault fault) => FaultKind.Of(fault).DamagesData;
-
-    /// <inheritdoc cref="FaultKind.TouchesDisks"/>
-    internal static bool TouchesDisks(this Fault fault) => FaultKind.Of(fault).TouchesDisks;
 
     /// <inheritdoc cref="FaultKind.Harm"/>
     internal static DataHarm Harm(this Fault fault) => FaultKind.Of(fault).Harm;

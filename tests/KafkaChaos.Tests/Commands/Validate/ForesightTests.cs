@@ -25,7 +25,7 @@ public sealed class ForesightTests
     [TestCase("{ after: 5s, kill: { node: [controller-a-1, controller-b-1] } }, { after: 5s, stop: { node: kafka-c-1, grace: 10s } }", "")]
     [TestCase("{ after: 5s, kill: { node: controller-a-1 } }, { after: 5s, restart: { node: kafka-c-1 } }", "")]
     [TestCase("{ after: 5s, stop: { domain: [a, b] } }", "0: most controllers are down by then")]
-    [TestCase("{ after: 5s, wipe: { node: [kafka-a-1, kafka-b-1, kafka-c-1] } }", "0: the wipe takes every in-sync replica of at least one partition of orders and notes, and all its records with it; that loss is expected")]
+    [TestCase("{ after: 5s, wipe: { node: [kafka-a-1, kafka-b-1, kafka-c-1] } }", "0: the wipe takes every in-sync replica of at least one partition of orders and notes, and all its records with it; expect.producer.lost allows none")]
     [TestCase("{ after: 5s, wipe: { node: kafka-a-1 } }", "")]
     [TestCase("{ after: 5s, kill: { node: [kafka-b-1, kafka-c-1] } }, { after: 60s, wipe: { node: kafka-a-1 } }", "1: the wipe takes every in-sync replica")]
     [TestCase("{ after: 5s, as: x, power-off: { zone: [a, b, c] } }, { after: 60s, power-on: { same-as: x } }", "0: expect allows no lost record, and `plan` predicts a loss in orders")]
@@ -76,7 +76,7 @@ public sealed class ForesightTests
     {
         const string Steps = "{ after: 5s, as: x, power-off: { zone: [a, b, c] } }, { after: 60s, power-on: { same-as: x } }";
         Assert.That(Told(Of(Steps, "expect: { producer: { lost: { at-least: 1 } } }")), Is.Empty);
-        Assert.That(Told(Of("{ after: 5s, wipe: { node: [kafka-a-1, kafka-b-1, kafka-c-1] } }", "expect: { producer: { lost: 0 } }")), Does.EndWith("expect.producer.lost allows none"));
+        Assert.That(Told(Of("{ after: 5s, wipe: { node: [kafka-a-1, kafka-b-1, kafka-c-1] } }", "expect: { producer: { lost: { at-least: 1 } } }")), Does.EndWith("that loss is expected"));
     }
 
     [Test]

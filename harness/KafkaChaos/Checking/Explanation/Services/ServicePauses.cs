@@ -20,16 +20,16 @@ internal sealed class ServicePauses
         _excused = [.. _outages.Select(outage => outage.Span), .. backoffs];
         var waits = fates.Waits.Where(wait => service.Input.Topic is null || wait.Input.Outcome == Outcome.Ok)
             .Select(wait => (Wait: wait, Own: OwnPartOf(wait.WithService)));
-        (Worst, Longest) = waits.DefaultIfEmpty().MaxBy(entry => entry.Own);
-        Late = waits.Count(entry =>
-            entry is { Wait: { IsOpen: false, Input.Outcome: Outcome.Ok } } && entry.Own > service.PauseLimit);
+        Longest = waits.DefaultIfEmpty().Max(entry => entry.Own);
+        TooLong = [.. waits.Where(entry => entry.Own > service.PauseLimit).OrderByDescending(entry => entry.Own)];
+        Late = TooLong.Count(entry => entry.Wait is { IsOpen: false, Input.Outcome: Outcome.Ok });
         AtEnd = _outages.Find(outage => outage.Span.To >= fates.End)?.Blocker;
     }
 
-    /// <summary>The wait with the longest part of the service's own.</summary>
-    public InputWait Worst { get; }
+    /// <summary>The waits of which the service's own part is over its limit, the worst first.</summary>
+    public IReadOnlyList<(InputWait Wait, TimeSpan Own)> TooLong { get; }
 
-    /// <summary>That part.</summary>
+    /// <summary>The longest part of the service's own.</summary>
     public TimeSpan Longest { get; }
 
     /// <summary>How many inputs arrived after the limit.</summary>

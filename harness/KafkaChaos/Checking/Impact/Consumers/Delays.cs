@@ -58,7 +58,10 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
     public IEnumerable<Delay> Shown => Latest is { } latest ? _late.Append(latest).Distinct() : _late;
 
     /// <summary>That by which a limit was broken most; null where none was.</summary>
-    public Delay? Latest { get; private set; }
+    public Delay? Latest => Overdue.MaxBy(delay => delay.Beyond);
+
+    /// <summary>The same for each time in which records were late.</summary>
+    public List<Delay> Overdue { get; } = [];
 
     public void Add(Delivery delivery)
     {
@@ -127,7 +130,12 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
         {
             Late++;
             var delay = new Delay(this, session, sent, wait, allowed);
-            Latest = Latest is { } latest && latest.Beyond >= delay.Beyond ? latest : delay;
+            if (Overdue.Count == 0 || Overdue[^1].Wait.To <= wait.From)
+            {
+                Overdue.Add(delay);
+            }
+
+            Overdue[^1] = Overdue[^1].Beyond >= delay.Beyond ? Overdue[^1] : delay;
             if (_late.Count < Finding.MostEvidence)
             {
                 _late.Add(delay);

@@ -14,7 +14,10 @@ internal sealed class Intake(string reader, Span load, List<(TimeSpan From, Time
     /// <summary>The longest time in which it got no record at all.</summary>
     public Span LongestGap { get; private set; }
 
-    /// <summary>The record that ended that time, or else the last before it; null if it got none.</summary>
+    /// <summary>All such times that are long.</summary>
+    public LongWaits Gaps { get; } = new();
+
+    /// <summary>The record that ended the longest, or else the last before it; null if it got none.</summary>
     public Delivery? NextToGap { get; private set; }
 
     /// <summary>How often it got a record again because it had gone back in a partition.</summary>
@@ -54,6 +57,7 @@ internal sealed class Intake(string reader, Span load, List<(TimeSpan From, Time
 
     private void Measure(TimeSpan until)
     {
+        Gaps.Add(new(_last, until));
         if (until - _last > LongestGap.Length)
         {
             (LongestGap, NextToGap) = (new(_last, until), _latest);

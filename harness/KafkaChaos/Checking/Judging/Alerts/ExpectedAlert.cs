@@ -56,9 +56,6 @@ internal sealed record ExpectedAlertFact(Verdict Verdict, AlertConduct Conduct, 
 
     /// <summary>Its quickest reaction; null unless it fired after a fault.</summary>
     public (FaultSpan Fault, TimeSpan Took)? Reaction { get; init; }
-
-    /// <summary>Why the machine may be to blame for a late reaction; null if it isn't.</summary>
-    public Excuse? Excuse { get; init; }
 }
 
 /// <summary>Decides whether one alert fired in time, or stayed silent, as the scenario expects.</summary>
@@ -94,9 +91,10 @@ internal sealed class ExpectedAlert(Trial trial, AlertsEvaluated evaluated, stri
 
     private ExpectedAlertFact MustStaySilent(List<AlertRaised> fired)
     {
-        if (fired is [{ Fired: { } at } first, ..])
+        if (fired.Count > 0)
         {
-            return new(Verdict.Failed, AlertConduct.FiredUnexpectedly, fired) { When = new Span(at, first.Until ?? at) };
+            var firings = fired.ConvertAll(alert => new Objection(HarmKind.Outage, new(alert.At, alert.Fired!.Value)));
+            return new(Verdict.Inconclusive, AlertConduct.FiredUnexpectedly, fired) { Objections = firings };
         }
 
         var doubt = DoubtOfRule() ?? DoubtOfCoverage() ?? DoubtOfChance(_rule!);
@@ -133,14 +131,8 @@ internal sealed class ExpectedAlert(Trial trial, AlertsEvaluated evaluated, stri
     private ExpectedAlertFact Reacted(List<AlertRaised> fired, (FaultSpan Fault, TimeSpan Took) reaction, TimeSpan limit)
     {
         var fact = new ExpectedAlertFact(Verdict.Passed, AlertConduct.FiredAfterFault, fired) { Reaction = reaction };
-        if (reaction.Took <= limit)
-        {
-            return fact;
-        }
-
         var wait = new Span(reaction.Fault.From, reaction.Fault.From + reaction.Took);
-        var excuse = _timeline.Starvation.ExcuseOf(wait.From, wait.To, limit);
-        return fact with { Verdict = excuse is null ? Verdict.Failed : Verdict.Inconclusive, Excuse = excuse, When = wait };
+        return reaction.Took <= limit ? fact : fact with { Objections = [new(HarmKind.Delay, wait, limit)] };
     }
 
     private ExpectedAlertFact DidNotFire(TimeSpan firstFault, TimeSpan limit)

@@ -6,13 +6,7 @@ namespace KafkaChaos.Checking;
 internal sealed record ConsumerDelayFact(Verdict Verdict, IReadOnlyList<Delays> All) : Fact(ConsumerDelay.Property, Verdict)
 {
     /// <summary>The record that decided; null if none was over its limit.</summary>
-    public Delay? Worst { get; init; }
-
-    /// <summary>Why that record is not held against the cluster.</summary>
-    public Reason? HostCausedExit { get; init; }
-
-    /// <inheritdoc cref="HostCausedExit"/>
-    public Excuse? Excuse { get; init; }
+    public Delay? Worst => Deciding<Delay>().FirstOrDefault();
 
     /// <summary>Within the limits, the stalls of readers that were longer than an ordinary failover.</summary>
     public IReadOnlyList<ExplainedStall> LongStalls { get; init; } = [];
@@ -39,26 +33,19 @@ internal static class ConsumerDelay
             return [new(Verdict.Inconclusive, all) { NotTested = true }];
         }
 
-        // A record that nothing excuses decides.
-        var late = all.Select(delays => delays.Latest).OfType<Delay>().Select(delay => TooLate(trial, all, delay));
-        return [late.MaxBy(fact => (fact.Verdict, fact.Worst!.Beyond)) ?? WithinLimit(trial, all)];
-    }
-
-    private static ConsumerDelayFact TooLate(Trial trial, List<Delays> all, Delay delay)
-    {
-        var (from, to) = delay.Wait;
-        var exit = Casualties.Of(trial).Of(from, to);
-        var excuse = exit is null ? Timeline.Of(trial).Starvation.ExcuseOf(from, to, delay.Allowed) : null;
         var stated = trial.Scenario.Expect;
-        var ownLimit = delay.Of.Load is { } consumer ? stated.Clients.GetValueOrDefault(consumer.Name)?.DeliveredWithin : null;
-        return new(exit is null && excuse is null ? Verdict.Failed : Verdict.Inconclusive, all)
-        {
-            Worst = delay,
-            HostCausedExit = exit,
-            Excuse = excuse,
-            IsLimitStated = (ownLimit ?? stated.DeliveredWithin) is not null,
-            When = delay.Wait,
-        };
+        List<Objection> late =
+        [
+            .. from delay in all.SelectMany(delays => delays.Overdue)
+               orderby delay.Beyond descending
+               let own = stated.Clients.GetValueOrDefault(delay.Of.Load?.Name ?? "")
+               select new Objection(HarmKind.Delay, delay.Wait, delay.Allowed)
+               {
+                   Subject = delay,
+                   IsLimitStated = (own?.DeliveredWithin ?? stated.DeliveredWithin) is not null,
+               },
+        ];
+        return [late.Count > 0 ? new(Verdict.Inconclusive, all) { Objections = late } : WithinLimit(trial, all)];
     }
 
     private static ConsumerDelayFact WithinLimit(Trial trial, List<Delays> all)

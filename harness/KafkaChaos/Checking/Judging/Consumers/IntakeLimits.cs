@@ -6,10 +6,10 @@ namespace KafkaChaos.Checking;
 internal sealed record ReadAgainFact(Verdict Verdict, long Count, Limit<long> Limit) : Fact(IntakeLimits.ReadAgain, Verdict);
 
 /// <summary>The longest time in which a reader got nothing.</summary>
-internal sealed record ConsumerGapFact(Verdict Verdict, Intake Worst, TimeSpan Limit) : Fact(IntakeLimits.Gap, Verdict)
+internal sealed record ConsumerGapFact(Verdict Verdict, Intake Longest, TimeSpan Limit)
+    : Fact(IntakeLimits.Gap, Verdict)
 {
-    /// <summary>Why a gap over the limit is not held against the cluster; null if it is.</summary>
-    public Reason? Doubt { get; init; }
+    public Intake Worst => Deciding<Intake>().FirstOrDefault(Longest);
 }
 
 /// <summary>Kafka promises neither of these, so they are checked only if the scenario states a limit.</summary>
@@ -31,25 +31,19 @@ internal static class IntakeLimits
 
     public static IEnumerable<ConsumerGapFact> CheckGap(Trial trial)
     {
-        if (trial.Scenario.Expect.ConsumerUnavailableAtMost is not { } limit)
+        if (trial.Scenario.Expect.ConsumerUnavailableAtMost is not { } limit
+            || ClientImpact.Of(trial).Intakes.MaxBy(intake => intake.LongestGap.Length) is not { } longest)
         {
             return [];
         }
 
-        return ClientImpact.Of(trial).Intakes.Select(intake => Decide(trial, intake, limit) with { IsLimitStated = true })
-            .OrderByDescending(fact => (fact.Verdict, fact.Worst.LongestGap.Length))
-            .Take(1);
-    }
-
-    private static ConsumerGapFact Decide(Trial trial, Intake intake, TimeSpan limit)
-    {
-        var (from, to) = intake.LongestGap;
-        if (to - from <= limit)
-        {
-            return new(RunCauses.Of(trial.History) is null ? Verdict.Passed : Verdict.Inconclusive, intake, limit);
-        }
-
-        var doubt = Casualties.Of(trial).Of(from, to) ?? Timeline.Of(trial).Starvation.ExcuseOf(from, to, limit)?.Reason;
-        return new(doubt is null ? Verdict.Failed : Verdict.Inconclusive, intake, limit) { Doubt = doubt, When = intake.LongestGap };
+        var tooLong =
+            from intake in ClientImpact.Of(trial).Intakes
+            from gap in intake.Gaps.All.Union([intake.LongestGap])
+            where gap.Length > limit
+            orderby gap.Length descending
+            select new Objection(HarmKind.Delay, gap, limit) { Subject = intake };
+        var verdict = RunCauses.Of(trial.History) is null ? Verdict.Passed : Verdict.Inconclusive;
+        return [new(verdict, longest, limit) { Objections = [.. tooLong], IsLimitStated = true }];
     }
 }

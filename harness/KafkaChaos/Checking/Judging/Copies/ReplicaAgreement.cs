@@ -35,22 +35,14 @@ internal static class ReplicaAgreement
             return isStated ? [seen with { NotTested = true }] : [];
         }
 
-        return [seen with { Verdict = Decide(trial, seen) }];
-    }
-
-    private static Verdict Decide(Trial trial, ReplicaAgreementFact seen)
-    {
         // A leader that lost records writes others at their offsets, and a follower may keep the old ones.
-        if (!seen.IsLimitStated && Counted.AllowsLoss(trial))
+        if (!isStated && Counted.AllowsLoss(trial))
         {
-            return Verdict.Passed;
+            return [seen with { Verdict = Verdict.Passed }];
         }
 
-        if (seen.Differing.Count > 0)
-        {
-            return Verdict.Failed;
-        }
-
-        return seen.Incomplete.Count > 0 ? Verdict.Inconclusive : Verdict.Passed;
+        var differences = seen.Differing.Select(logs => new Objection(HarmKind.Loss) { Topic = logs.Partition.Topic });
+        var verdict = seen.Incomplete.Count > 0 ? Verdict.Inconclusive : Verdict.Passed;
+        return [seen with { Verdict = verdict, Objections = [.. differences] }];
     }
 }

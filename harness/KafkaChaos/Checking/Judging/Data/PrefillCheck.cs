@@ -32,8 +32,7 @@ internal static class PrefillCheck
             return seen.Partitions.All(partition => partition.Log is not null) ? Verdict.Passed : Verdict.Inconclusive;
         }
 
-        var isAllowed = trial.Scenario.Expect.Lost?.Allows(LossReasons.OfAll(trial).Records)
-            ?? seen.Damaged.All(partition => WipedRecords.WasWiped(trial, partition.Partition));
+        var isAllowed = trial.Scenario.Expect.Lost?.Allows(LossReasons.OfAll(trial).Records) == true;
         return isAllowed ? Verdict.Passed : Verdict.Failed;
     }
 }

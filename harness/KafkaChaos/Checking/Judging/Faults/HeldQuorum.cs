@@ -32,11 +32,8 @@ internal enum HeldOutcome
 }
 
 /// <summary>What the quorum did in an episode.</summary>
-internal sealed record HeldQuorumFact(Verdict Verdict, HeldOutcome Outcome, HeldEpisode Episode) : Fact(Quorum.Property, Verdict)
-{
-    /// <summary>Why the machine may be to blame for a loss; null if it isn't.</summary>
-    public Excuse? Excuse { get; init; }
-}
+internal sealed record HeldQuorumFact(Verdict Verdict, HeldOutcome Outcome, HeldEpisode Episode)
+    : Fact(Quorum.Property, Verdict);
 
 /// <summary>What the quorum did while voters waited for their disks. It is a part of the check <c>quorum</c>.</summary>
 internal sealed class HeldQuorum
@@ -101,12 +98,9 @@ internal sealed class HeldQuorum
             return new(Verdict.Passed, HeldOutcome.LostAsExpected, episode);
         }
 
-        var excuse = episode.LeftMajority ? _timeline.Starvation.ExcuseOf(writes.From, episode.End, episode.Election) : null;
-        return new(excuse is null ? Verdict.Failed : Verdict.Inconclusive, HeldOutcome.LostUnexpectedly, episode)
-        {
-            Excuse = excuse,
-            When = new Span(writes.From, episode.End),
-        };
+        var harm = episode.LeftMajority ? HarmKind.Delay : HarmKind.Outage;
+        var silence = new Objection(harm, new(writes.From, episode.End), episode.Election);
+        return new(Verdict.Inconclusive, HeldOutcome.LostUnexpectedly, episode) { Objections = [silence] };
     }
 
     // One expectation covers all faults. If another one costs the quorum, one that leaves a majority need not.

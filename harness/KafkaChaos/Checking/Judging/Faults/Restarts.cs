@@ -17,7 +17,7 @@ internal sealed record RestartsFact(Verdict Verdict) : Fact(Restarts.Property, V
     public required IReadOnlyList<Absence> Restarted { get; init; }
 
     /// <summary>The pauses in which a producer had to wait for a broker, the longest first.</summary>
-    public required IReadOnlyList<Shortage> Waits { get; init; }
+    public IReadOnlyList<Shortage> Waits => [.. Deciding<Shortage>()];
 
     /// <summary>The longest time between two acknowledgements, whatever its cause; null if there were fewer.</summary>
     public required Span? LongestPause { get; init; }
@@ -74,7 +74,8 @@ internal static class Restarts
         var writers = timeline.Partitions.SelectMany(partition => PartitionWriter.Of(partition, load, ledger)).ToList();
         var waits = writers.SelectMany(writer => Shortage.Of(trial, absences, writer))
             .Where(wait => !(wait.Pause.Length <= trial.Scenario.Expect.UnavailableAtMost))
-            .Where(wait => steps is null || IsDueToRestart(timeline, wait.Pause, absences, steps));
+            .Where(wait => steps is null || IsDueToRestart(timeline, wait.Pause, absences, steps))
+            .OrderByDescending(wait => wait.Pause.Length);
         var restarted = absences.FindAll(absence => absence.Until is not null || !timeline.IsRetired(absence.Node, timeline.End));
         var longest = LongestPause(timeline, writers);
         var (lastPoll, lastReturn) = (timeline.ObserverGaps.StaleMetadata, absences.Max(absence => absence.Until ?? timeline.Ended));
@@ -82,7 +83,7 @@ internal static class Restarts
         {
             Absences = absences,
             Restarted = restarted,
-            Waits = [.. waits.OrderByDescending(wait => wait.Pause.Length)],
+            Objections = [.. waits.Select(wait => new Objection(HarmKind.Outage, wait.Pause) { Subject = wait })],
             LongestPause = longest,
             AtLongestPause = longest is { } pause ? Nearest(restarted, pause) : null,
             Unassigned = writers.Find(writer => writer.Partition.Replicas is null)?.Partition,
@@ -91,14 +92,9 @@ internal static class Restarts
         };
     }
 
-    private static RestartsFact Decide(RestartsFact seen) => seen switch
-    {
-        { Waits: [var worst, ..] } => seen with { Verdict = Verdict.Failed, When = worst.Pause },
-
-        // A pause counts as a wait for a broker only if the replicas and the ISR of that time show it.
-        { Unassigned: null, EarlyLastPoll: null } => seen with { Verdict = Verdict.Passed },
-        _ => seen with { Verdict = Verdict.Inconclusive },
-    };
+    // A pause counts as a wait for a broker only if the replicas and the ISR of that time show it.
+    private static RestartsFact Decide(RestartsFact seen) =>
+        seen is { Unassigned: null, EarlyLastPoll: null } ? seen with { Verdict = Verdict.Passed } : seen;
 
     // Another fault at the same time may explain the pause by itself.
     private static bool IsDueToRestart(Timeline timeline, Span pause, List<Absence> absences, HashSet<int> steps)

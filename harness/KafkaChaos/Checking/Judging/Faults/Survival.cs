@@ -12,18 +12,11 @@ internal sealed record PredictionsFact(NodeLoss Loss, Span Window, IReadOnlyList
 
     /// <summary>The predictions that were wrong, the certain ones first.</summary>
     public required IReadOnlyList<SurvivalCell> Refuted { get; init; }
-
-    /// <summary>Why the machine may be to blame, if that makes it inconclusive; else null.</summary>
-    public Excuse? Excuse { get; init; }
 }
 
 /// <summary>Producers or consumers waited for an undo, although no prediction covers that.</summary>
-/// <param name="Verdict">Failed if more time would not have helped.</param>
-/// <param name="Worst">The wait that decides.</param>
 /// <param name="AreProducers">Whether it is about producers, and not consumers.</param>
-/// <param name="HostCausedExit">Null unless the host had ended a node at that time.</param>
-internal sealed record UndoNeededFact(Verdict Verdict, Standstill Worst, bool AreProducers, Reason? HostCausedExit)
-    : Fact(Survival.Property, Verdict);
+internal sealed record UndoNeededFact(bool AreProducers) : Fact(Survival.Property, Verdict.Inconclusive);
 
 /// <summary>In a running cluster, no client waited for an undo.</summary>
 internal sealed record NoUndoNeededFact() : Fact(Survival.Property, Verdict.Passed);
@@ -44,14 +37,14 @@ internal static class Survival
             return [];
         }
 
-        List<Fact> facts = [.. timeline.Strikes.Select(loss => Measure(trial, loss)).OfType<PredictionsFact>().Select(Decide)];
+        List<Fact> facts = [.. timeline.Strikes.Select(loss => Measure(trial, loss)).OfType<PredictionsFact>()];
 
         // Predictions cover neither consumers, nor faults that leave every node in the cluster.
-        if (mustRecover && !facts.Exists(fact => fact.Verdict == Verdict.Failed))
+        if (mustRecover && !facts.Exists(fact => fact.Objections.Any(IsInexcusable)))
         {
             var standstills = Standstills.Of(trial);
-            facts.AddRange(OfStandstills(trial, standstills.Producers, areProducers: true));
-            facts.AddRange(OfStandstills(trial, standstills.Consumers, areProducers: false));
+            facts.AddRange(OfStandstills(standstills.Producers, areProducers: true));
+            facts.AddRange(OfStandstills(standstills.Consumers, areProducers: false));
         }
 
         var isUntroubled = timeline.IsWatched && facts.Count == 0 && timeline.Strikes.Count > 0;
@@ -75,47 +68,38 @@ internal static class Survival
             return null;
         }
 
+        List<SurvivalCell> refuted = [.. cells.Where(cell => cell.IsRefuted).OrderBy(cell => cell.IsThin)];
         return new(loss, measured.Window, cells)
         {
             Damage = damage,
-            Refuted = [.. cells.Where(cell => cell.IsRefuted).OrderByDescending(cell => cell.IsCertain)],
+            Refuted = refuted,
             IsLimitStated = damage.Count > 0,
+            Objections = (damage.Count > 0 ? damage : refuted).ConvertAll(cell => ObjectTo(cell, measured.Window.To)),
         };
     }
 
     // What can't survive by the plan needs the undo, whether the outage was long enough to show it or not.
     private static bool NeedsUndo(SurvivalCell cell) => !(cell.Survived ?? cell.Predicted);
 
-    private static PredictionsFact Decide(PredictionsFact seen)
-    {
-        var objected = seen.Damage.Count > 0 ? seen.Damage : seen.Refuted;
-        if (objected.Count == 0)
+    // What can't survive by the plan could not on any host.
+    private static Objection ObjectTo(SurvivalCell cell, TimeSpan until) =>
+        new(cell.Predicted ? HarmKind.Delay : HarmKind.Violation, new(cell.Due.From, until), cell.Due.Limit)
         {
-            return seen;
-        }
-
-        var isCertain = objected.Any(cell => cell.IsCertain) || seen.Damage.Any(cell => !cell.Predicted);
-        var excuse = objected.Select(cell => cell.Excuse).OfType<Excuse>().MaxBy(longest => longest.Starved);
-        return isCertain
-            ? seen with { Verdict = Verdict.Failed, When = seen.Window }
-            : seen with { Verdict = Verdict.Inconclusive, When = seen.Window, Excuse = excuse };
-    }
-
-    private static IEnumerable<UndoNeededFact> OfStandstills(Trial trial, IReadOnlyList<Standstill> stopped, bool areProducers)
-    {
-        if (stopped.Count == 0)
-        {
-            yield break;
-        }
-
-        var worst = stopped.FirstOrDefault(standstill => standstill.IsLasting) ?? stopped[0];
-        var hostCausedExit = Casualties.Of(trial).Of(worst.Pause.From, worst.Pause.To);
-        var verdict = worst.IsLasting && hostCausedExit is null ? Verdict.Failed : Verdict.Inconclusive;
-        yield return new(verdict, worst, areProducers, hostCausedExit)
-        {
-            NotTested = !worst.IsLasting && hostCausedExit is null,
-            IsLimitStated = true,
-            When = worst.Pause,
+            Verdict = cell.IsThin ? Verdict.Inconclusive : Verdict.Failed,
+            Subject = cell,
         };
+
+    private static bool IsInexcusable(Objection objection) =>
+        objection is { Verdict: Verdict.Failed, Harm: HarmKind.Violation };
+
+    private static IEnumerable<UndoNeededFact> OfStandstills(IReadOnlyList<Standstill> stopped, bool areProducers)
+    {
+        var waits = stopped.Select(standstill => new Objection(HarmKind.Outage, standstill.Pause)
+        {
+            Verdict = standstill.IsLasting ? Verdict.Failed : Verdict.Inconclusive,
+            Subject = standstill,
+        });
+        var fact = new UndoNeededFact(areProducers) { Objections = [.. waits], IsLimitStated = true };
+        return stopped.Count == 0 ? [] : [fact with { NotTested = fact.Verdict != Verdict.Failed }];
     }
 }

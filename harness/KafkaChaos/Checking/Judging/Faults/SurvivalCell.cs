@@ -10,14 +10,11 @@ internal abstract record SurvivalCell(bool Predicted, bool? Survived)
     /// <summary>Whether the scenario itself states the contrary of the prediction.</summary>
     public required bool IsContraryExpected { get; init; }
 
-    /// <summary>Why the machine may have kept it from surviving in time; null if it didn't, or if it need not survive.</summary>
-    public required Excuse? Excuse { get; init; }
+    /// <summary>From when it had to come back if it must survive, and within what time.</summary>
+    public required (TimeSpan From, TimeSpan Limit) Due { get; init; }
 
     /// <summary>Whether it was seen too seldom to be sure of.</summary>
     public bool IsThin { get; init; }
-
-    /// <summary>Whether a refutation would be certain.</summary>
-    public bool IsCertain => !IsThin && Excuse is null;
 
     public bool IsRefuted => Survived is { } survived && survived != Predicted && !IsContraryExpected;
 }

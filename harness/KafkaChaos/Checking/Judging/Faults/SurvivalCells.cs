@@ -78,7 +78,7 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
             FailingSince = lastBeforeRelapse?.At ?? _from,
             FirstFailed = firstFailed,
             IsContraryExpected = Stated.QuorumSurvives is { } stated && stated != predicted,
-            Excuse = predicted ? _timeline.Starvation.ExcuseOf(lastBeforeRelapse?.At ?? loss.Last, _to, election) : null,
+            Due = (lastBeforeRelapse?.At ?? loss.Last, election),
         };
     }
 
@@ -118,7 +118,7 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
             AllReplicas = ReplicasOf(partition)!.Count,
             LastState = state,
             IsContraryExpected = Stated.LeadersElectedWithin is { } stated && (stated >= Lasted) == predicted,
-            Excuse = predicted ? ExcuseOf(limit) : null,
+            Due = (loss.Last, limit),
         };
     }
 
@@ -142,7 +142,7 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
             IsContraryExpected = predicted
                 ? Stated.UnavailableAtMost >= Lasted || Stated.UnavailableAtLeast > TimeSpan.Zero
                 : Stated.UnavailableAtMost < Lasted,
-            Excuse = predicted ? ExcuseOf(trial.Expect.UnavailableAtMost!.Value) : null,
+            Due = (loss.Last, trial.Expect.UnavailableAtMost!.Value),
         };
     }
 
@@ -188,6 +188,4 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
 
     private bool WasFullyInSync(PartitionName partition) =>
         _timeline.StateAt(partition, loss.Requested.At) is { } before && _timeline.IsWhole(partition, before);
-
-    private Excuse? ExcuseOf(TimeSpan limit) => _timeline.Starvation.ExcuseOf(loss.Last, _to, limit);
 }

@@ -24,32 +24,26 @@ internal static class PollDoubts
         QuorumWindowsFact { OfAllSessions.TooLong: [] } => PollReasons.SlowSession,
         ExpectedAlertFact { Doubt: SilenceDoubt.EvaluationsPaused } => PollReasons.AlertsPaused(Evaluations(trial)),
         ExpectedAlertFact { Doubt: SilenceDoubt.EvaluatedInPart } => PollReasons.AlertsInPart(Evaluations(trial)),
-        AvailabilityFact { Objections: [{ HostCausedExit: null, Excuse: null } worst, ..] } => OfPause(worst, trial),
+        AvailabilityFact { Objections: [PauseObjection worst, ..] } => OfPause(worst, trial),
         _ => WasCutOff(trial) ? null : OfCompleteRun(fact, trial),
     };
 
     private static Reason? OfCompleteRun(Fact fact, Trial trial) => fact switch
     {
-        ControllerFact { Doubt: null, Excuse: null } controller =>
+        ControllerFact controller =>
             controller.Case == ControllerCase.Replaced ? PollReasons.ControllerJustInTime : PollReasons.StoppedEarly,
         LeadersFact { Case: LeadersCase.NotSeenBefore } => PollReasons.NotSeenYet,
-        LeadersFact { Late: [_, ..] late } when late.All(failover => failover is { Doubt: null, Excuse: null }) =>
-            PollReasons.LeaderJustInTime,
-        LeadersAtEndFact { Offline.Count: > 0, HostCausedExit: null } => PollReasons.StoppedEarly,
+        LeadersFact { Objections.Count: > 0 } => PollReasons.LeaderJustInTime,
+        LeadersAtEndFact { Offline.Count: > 0 } => PollReasons.StoppedEarly,
         QuorumLeadershipFact { Unpolled: not null } => PollReasons.SecondLeaderUnseen,
         RecoveryFact { Case: RecoveryCase.CutOff or RecoveryCase.VoterStale } => PollReasons.StoppedEarly,
-        RecoveryFact { Case: RecoveryCase.Recovered, Excuse: null } => PollReasons.RecoveryJustInTime,
-        QuorumFact { Case: not QuorumCase.UndoneTooSoon, Doubts: [], Excuse: null } quorum =>
-            OfQuorum(quorum.Outcome.Loss, trial),
+        RecoveryFact { Case: RecoveryCase.Recovered } => PollReasons.RecoveryJustInTime,
+        QuorumFact { Case: not QuorumCase.UndoneTooSoon } quorum => OfQuorum(quorum.Outcome.Loss, trial),
         _ => null,
     };
 
-    private static Reason? OfQuorum(NodeLoss loss, Trial trial)
-    {
-        var limit = trial.Expect.QuorumElectedWithin!.Value;
-        var hadTime = loss.Until - loss.Last >= limit;
-        return hadTime && LossDoubt.OfHost(trial, loss.First, limit) is null ? PollReasons.QuorumUnseen(loss) : null;
-    }
+    private static Reason? OfQuorum(NodeLoss loss, Trial trial) =>
+        loss.Until - loss.Last >= trial.Expect.QuorumElectedWithin ? PollReasons.QuorumUnseen(loss) : null;
 
     private static Reason? OfPause(PauseObjection objection, Trial trial) => objection.Problem switch
     {

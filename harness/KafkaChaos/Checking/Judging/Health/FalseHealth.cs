@@ -6,7 +6,7 @@ namespace KafkaChaos.Checking;
 internal sealed record FalseHealthFact(TimeSpan? Limit) : HealthFact(FalseHealth.Property, Limit)
 {
     /// <summary>The outage with the worst verdict, and of those the longest; null if there was none.</summary>
-    public HiddenOutage? Worst { get; init; }
+    public HiddenOutage? Worst => Deciding<HiddenOutage>().Concat(Outages).FirstOrDefault();
 
     /// <summary>All outages of its kind, the longest first.</summary>
     public IReadOnlyList<HiddenOutage> Outages { get; init; } = [];
@@ -39,11 +39,8 @@ internal static class FalseHealth
 
     private static FalseHealthFact DecideWorst(Trial trial, List<HiddenOutage> outages, TimeSpan? limit)
     {
-        var facts =
-            from outage in outages
-            let measured = new FalseHealthFact(limit) { Worst = outage, Outages = outages }
-            select HealthLimit.Decide(trial, measured, outage.Span, outage.Span.To);
-        return facts.MaxBy(fact => fact.Verdict)!;
+        var times = outages.Select(outage => (outage, outage.Span, outage.Span.To));
+        return HealthLimit.Decide(trial, new FalseHealthFact(limit) { Outages = outages }, times);
     }
 
     private static bool WasObserved(Trial trial)

@@ -5,11 +5,7 @@ namespace KafkaChaos.Checking;
 /// <summary>What a check found of the time in which a node misled its observers.</summary>
 /// <param name="Property">The id of the check.</param>
 /// <param name="Limit">Null if the scenario states none.</param>
-internal abstract record HealthFact(string Property, TimeSpan? Limit) : Fact(Property, Verdict.Passed)
-{
-    /// <summary>How a busy machine explains a time over the limit; null if it doesn't.</summary>
-    public Excuse? Excuse { get; init; }
-}
+internal abstract record HealthFact(string Property, TimeSpan? Limit) : Fact(Property, Verdict.Passed);
 
 /// <summary>Holds a time in which a node misled its observers against the scenario's limit.</summary>
 internal static class HealthLimit
@@ -21,26 +17,23 @@ internal static class HealthLimit
 
     /// <param name="trial">The run.</param>
     /// <param name="fact">As it is without a limit.</param>
-    /// <param name="span">The time that is certain.</param>
-    /// <param name="seenOver">When it was seen to be over.</param>
-    public static TFact Decide<TFact>(Trial trial, TFact fact, Span span, TimeSpan seenOver)
+    /// <param name="times">The longest first, each with its certain part, and when it was seen to be over.</param>
+    public static TFact Decide<TFact, T>(
+        Trial trial, TFact fact, IEnumerable<(T Subject, Span Span, TimeSpan Over)> times)
         where TFact : HealthFact
     {
-        if (fact.Limit is not { } limit)
-        {
-            return fact;
-        }
-
-        if (span.Length > limit)
-        {
-            var excuse = Timeline.Of(trial).Starvation.ExcuseOf(span.From, seenOver, limit);
-            var verdict = excuse is null ? Verdict.Failed : Verdict.Inconclusive;
-            return fact with { Verdict = verdict, Excuse = excuse, IsLimitStated = true, When = span };
-        }
-
-        // Without the undo, it might have gone on beyond the limit.
-        return Standstills.Of(trial).NeededUndo(span.From, seenOver)
-            ? fact with { Verdict = Verdict.Inconclusive, NotTested = true, IsLimitStated = true, When = span }
-            : fact;
+        // Without the undo, a time within the limit might have gone on beyond it.
+        var objections =
+            from time in fact.Limit is null ? [] : times
+            let isTooLong = time.Span.Length > fact.Limit
+            where isTooLong || Standstills.Of(trial).NeededUndo(time.Span.From, time.Over)
+            select new Objection(HarmKind.Delay, new(time.Span.From, time.Over), fact.Limit)
+            {
+                Verdict = isTooLong ? Verdict.Failed : Verdict.Inconclusive,
+                Subject = time.Subject,
+                IsLimitStated = true,
+            };
+        var decided = fact with { Objections = [.. objections] };
+        return decided with { NotTested = decided.Verdict == Verdict.Inconclusive };
     }
 }

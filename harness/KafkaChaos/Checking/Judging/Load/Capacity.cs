@@ -3,19 +3,13 @@ using KafkaChaos.Histories;
 namespace KafkaChaos.Checking;
 
 /// <summary>Nodes ran out of the CPU, memory or heap that the scenario gives them.</summary>
-/// <param name="Verdict">Passed if the scenario expects that.</param>
-/// <param name="All">In order of time. The first one decides.</param>
-internal sealed record OverloadFact(Verdict Verdict, IReadOnlyList<Overload> All) : Fact(Capacity.Property, Verdict)
-{
-    /// <summary>Null unless the host had ended a node at that time.</summary>
-    public Reason? HostCausedExit { get; init; }
-
-    /// <summary>Whether an expected overload came before the fault that was to cause it.</summary>
-    public bool CameTooEarly { get; init; }
-}
+/// <param name="CameTooEarly">Whether an expected overload came before the fault that was to cause it.</param>
+/// <param name="All">In order of time.</param>
+internal sealed record OverloadFact(bool CameTooEarly, IReadOnlyList<Overload> All)
+    : Fact(Capacity.Property, CameTooEarly ? Verdict.Inconclusive : Verdict.Passed);
 
 /// <summary>A heap was full whose size KafkaChaos chose.</summary>
-internal sealed record DefaultHeapFact(Reason Why) : Fact(Capacity.Property, Verdict.Inconclusive);
+internal sealed record DefaultHeapFact() : Fact(Capacity.Property, Verdict.Inconclusive);
 
 /// <summary>The CPU use of a node with a limit was not measured for most of the load.</summary>
 internal sealed record CpuUnmeasuredFact(string Node) : Fact(Capacity.Property, Verdict.Inconclusive);
@@ -41,14 +35,15 @@ internal static class Capacity
     public static IEnumerable<Fact> Check(Trial trial)
     {
         var isStated = trial.Scenario.Expect.ExceedsCapacity;
-        if (Overloads.Of(trial) is [var first, ..] overloads)
+        if (Overloads.Of(trial) is [_, ..] overloads)
         {
-            return [Exceeded(trial, overloads) with { IsLimitStated = isStated, When = first.Limit.Span }];
+            return [Exceeded(trial, overloads) with { IsLimitStated = isStated }];
         }
 
-        if (Casualties.Of(trial).OfDefaultHeap(TimeSpan.Zero, TimeSpan.MaxValue) is { } defaultHeap)
+        if (NodeLimits.Of(trial).OfDefaultHeap is [var error, ..])
         {
-            return [new DefaultHeapFact(defaultHeap)];
+            var since = new Span(error.At, error.At + Timeline.ClockTolerance);
+            return [new DefaultHeapFact { Objections = [ObjectTo(since, Verdict.Inconclusive)] }];
         }
 
         var isJudged = NodeLimits.Of(trial).AreJudged && trial.Scenario.Topology.StatesLimits;
@@ -57,23 +52,20 @@ internal static class Capacity
 
     private static OverloadFact Exceeded(Trial trial, IReadOnlyList<Overload> overloads)
     {
-        // A node that the host ended leaves its load to the others.
-        var began = overloads[0].Limit.Span.From;
-        if (Casualties.Of(trial).Of(began, began + Timeline.ClockTolerance) is { } hostCausedExit)
-        {
-            return new(Verdict.Inconclusive, overloads) { HostCausedExit = hostCausedExit };
-        }
-
-        if (!trial.Scenario.Expect.ExceedsCapacity)
-        {
-            return new(Verdict.Failed, overloads);
-        }
-
         // The control must show what its fault, or else its first step, does to a cluster that coped until then.
+        var isExpected = trial.Scenario.Expect.ExceedsCapacity;
         var firstStep = Timeline.Of(trial).FirstFault ?? trial.History.Of<RateChanged>().FirstOrDefault()?.At;
-        var cameTooEarly = overloads[0].ProvenAt < firstStep;
-        return new(cameTooEarly ? Verdict.Inconclusive : Verdict.Passed, overloads) { CameTooEarly = cameTooEarly };
+        var cameTooEarly = isExpected && overloads[0].ProvenAt < firstStep;
+
+        // A node that the host ended leaves its load to the others, which also puts an expected overload in doubt.
+        var verdict = isExpected ? Verdict.Passed : Verdict.Failed;
+        var objections = overloads.Take(isExpected ? 1 : overloads.Count)
+            .Select(overload => ObjectTo(overload.Limit.Span, verdict) with { Subject = overload });
+        return new(cameTooEarly, overloads) { Objections = [.. objections] };
     }
+
+    private static Objection ObjectTo(Span overloaded, Verdict verdict) =>
+        new(HarmKind.Outage, overloaded, Limit: Timeline.ClockTolerance) { Verdict = verdict };
 
     private static Fact NotExceeded(Trial trial)
     {

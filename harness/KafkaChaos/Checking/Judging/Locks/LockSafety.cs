@@ -17,7 +17,7 @@ internal enum LockProof
 internal sealed record LockFact(Verdict Verdict, LockHistory Locks) : Fact(LockSafety.Property, Verdict)
 {
     /// <summary>Those that nothing excuses come first.</summary>
-    public IReadOnlyList<LockViolation> Violations { get; init; } = [];
+    public IReadOnlyList<LockViolation> Violations => [.. Objections.Cast<LockViolation>()];
 
     /// <summary>What a run without violations lacks for a pass; null if nothing.</summary>
     public LockProof? MissingProof { get; init; }
@@ -41,14 +41,9 @@ internal static class LockSafety
 
     private static LockFact Decide(Trial trial, LockHistory locks)
     {
-        var violations = new LockViolations(trial, locks).All().OrderBy(violation => violation.Excuse is not null).ToList();
-        if (violations is [var worst, ..])
+        if (new LockViolations(trial, locks).All() is [_, ..] violations)
         {
-            return new(worst.Excuse is null ? Verdict.Failed : Verdict.Inconclusive, locks)
-            {
-                Violations = violations,
-                When = new(worst.Proof[^1].Invoked, worst.Proof[^1].At),
-            };
+            return new(Verdict.Inconclusive, locks) { Objections = violations };
         }
 
         var timeline = Timeline.Of(trial);

@@ -29,15 +29,10 @@ internal enum LockViolationKind
 /// <param name="Kind">Which promise.</param>
 /// <param name="Proof">The operations that show it. The last one completes the proof.</param>
 internal sealed record LockViolation(LockViolationKind Kind, params IReadOnlyList<LockOperation> Proof)
+    : Objection(HarmKind.Violation, new(Proof[^1].Invoked, Proof[^1].At))
 {
     /// <summary>Of something that came too early or too late, after how long it came.</summary>
     public TimeSpan Took { get; init; }
-
-    /// <summary>The timeout or limit that <see cref="Took"/> is held against.</summary>
-    public TimeSpan Limit { get; init; }
-
-    /// <summary>Why a time limit may have been missed through no fault of ZooKeeper's; null if nothing excuses it.</summary>
-    public Excuse? Excuse { get; init; }
 }
 
 /// <summary>Finds the violations in the history of the lock load.</summary>
@@ -107,8 +102,9 @@ internal sealed class LockViolations(Trial trial, LockHistory locks)
         return new(LockViolationKind.SurvivingZnode, death, late)
         {
             Took = late.Invoked - since,
+            Harm = HarmKind.Delay,
+            When = new(since, late.Invoked),
             Limit = limit,
-            Excuse = timeline.Starvation.ExcuseOf(since, late.Invoked, limit),
         };
 
         // A new leader gives every session its whole timeout again.

@@ -19,14 +19,7 @@ internal enum ControllerCase
 
 /// <summary>What became of the controller in a loss of nodes, held against the limit.</summary>
 internal sealed record ControllerFact(Verdict Verdict, ControllerCase Case, ControllerOutcome Outcome, TimeSpan Limit)
-    : Fact(Controller.Property, Verdict)
-{
-    /// <summary>Why no failover may have been due; null if one was.</summary>
-    public LossDoubt? Doubt { get; init; }
-
-    /// <summary>How a busy machine explains a late failover; null if it doesn't.</summary>
-    public Excuse? Excuse { get; init; }
-}
+    : Fact(Controller.Property, Verdict);
 
 /// <summary>When the controller is lost, a live node takes over in time, at a higher epoch.</summary>
 /// <remarks><see cref="ControllerOutcome"/> measures, and this class decides.</remarks>
@@ -41,6 +34,7 @@ internal static class Controller
     private static ControllerFact Decide(Trial trial, ControllerOutcome outcome)
     {
         var limit = LimitOf(trial.Expect, outcome.Loss)!.Value;
+        var vacancy = new Objection(HarmKind.Outage, new(outcome.Effect, Timeline.Of(trial).End), limit);
         return outcome switch
         {
             { FoundVacancy: true } => Found(Verdict.Passed, ControllerCase.FoundVacancy),
@@ -51,46 +45,18 @@ internal static class Controller
             { Stayed: true } when Timeline.Of(trial).ObserverGaps.StaleMetadata < outcome.Loss.Undone =>
                 Found(Verdict.Inconclusive, ControllerCase.NotSeenAfter),
             { Stayed: true } => Found(Verdict.Passed, ControllerCase.Stayed),
-            { Took: { } took } => Replaced(trial, outcome, took, limit),
-            _ => NotReplaced(trial, outcome, limit),
+            { Took: { } took } when took.Most <= limit => Found(Verdict.Passed, ControllerCase.Replaced),
+            { Took: { } took } => Objected(ControllerCase.Replaced, Objection.OfPolled(outcome.Effect, took, limit)),
+            _ when Timeline.Of(trial).HadTime(outcome.Effect, limit) => Objected(ControllerCase.NotReplaced, vacancy),
+            _ => Objected(ControllerCase.RunEndedEarly, vacancy with { Verdict = Verdict.Inconclusive }),
         };
 
         ControllerFact Found(Verdict verdict, ControllerCase found) => new(verdict, found, outcome, limit);
-    }
 
-    private static ControllerFact Replaced(Trial trial, ControllerOutcome outcome, Bracket took, TimeSpan limit)
-    {
-        var fact = new ControllerFact(took.Within(limit), ControllerCase.Replaced, outcome, limit);
-        if (fact.Verdict == Verdict.Passed)
+        ControllerFact Objected(ControllerCase found, Objection objection) => Found(Verdict.Inconclusive, found) with
         {
-            return fact;
-        }
-
-        var excuse = Timeline.Of(trial).Starvation.ExcuseOf(outcome.Effect, took, limit);
-        return Objected(trial, fact with { Excuse = excuse }, outcome.Effect + took.Most);
-    }
-
-    private static ControllerFact NotReplaced(Trial trial, ControllerOutcome outcome, TimeSpan limit)
-    {
-        var timeline = Timeline.Of(trial);
-        ControllerFact fact = timeline.HadTime(outcome.Effect, limit)
-            ? new(Verdict.Failed, ControllerCase.NotReplaced, outcome, limit)
-            : new(Verdict.Inconclusive, ControllerCase.RunEndedEarly, outcome, limit);
-        return Objected(trial, fact, timeline.End);
-    }
-
-    // Nothing had to follow if the fault may have missed the controller, or if the host ended a node.
-    private static ControllerFact Objected(Trial trial, ControllerFact fact, TimeSpan until)
-    {
-        var outcome = fact.Outcome;
-        var doubt = LossDoubt.OfFault(trial, outcome.Loss, outcome.NodeBefore!)
-            ?? LossDoubt.OfHost(trial, outcome.Effect, fact.Limit);
-        return fact with
-        {
-            Verdict = doubt is null && fact.Excuse is null ? fact.Verdict : Verdict.Inconclusive,
-            Doubt = doubt,
+            Objections = [objection with { Premise = new(outcome.Loss.Action, outcome.NodeBefore!) }],
             IsLimitStated = LimitOf(trial.Scenario.Expect, outcome.Loss) is not null,
-            When = new(outcome.Effect, until),
         };
     }
 

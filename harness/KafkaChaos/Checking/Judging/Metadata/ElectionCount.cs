@@ -25,8 +25,8 @@ internal static class ElectionCount
         }
 
         var elected = terms.FindAll(term => term.At > timeline.Began);
-        return elected.Count > limit
-            ? new(Verdict.Failed, elected, limit) { When = new(elected[0].At, elected[^1].At) }
-            : new(Verdict.Passed, elected, limit);
+        var tooMany = elected.Where((_, index) => index >= limit)
+            .Select(term => new Objection(HarmKind.Outage, new(timeline.Began!.Value, term.At)));
+        return new(Verdict.Passed, elected, limit) { Objections = [.. tooMany] };
     }
 }

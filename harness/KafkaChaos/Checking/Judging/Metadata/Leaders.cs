@@ -17,14 +17,6 @@ internal enum LeadersCase
     NoLeaderEverHit,
 }
 
-/// <summary>A partition that was not seen to get a leader in time.</summary>
-/// <param name="Failover">What was measured.</param>
-/// <param name="Verdict">Failed or inconclusive.</param>
-/// <param name="HadTime">Whether the run went on for as long as the election might take.</param>
-/// <param name="Doubt">Why no election may have been due; null if one was.</param>
-/// <param name="Excuse">How a busy machine explains the delay; null if it doesn't.</param>
-internal sealed record LateFailover(PartitionFailover Failover, Verdict Verdict, bool HadTime, LossDoubt? Doubt, Excuse? Excuse);
-
 /// <summary>What became of the partition leaders in a loss of brokers, held against the limit.</summary>
 internal sealed record LeadersFact(Verdict Verdict, LeadersCase Case, LeaderElections Elections, TimeSpan Limit)
     : Fact(Leaders.Property, Verdict)
@@ -35,7 +27,8 @@ internal sealed record LeadersFact(Verdict Verdict, LeadersCase Case, LeaderElec
     /// <summary>The internal partitions that had no live candidate. They are only reported.</summary>
     public IReadOnlyList<PartitionFailover> Stranded { get; init; } = [];
 
-    public IReadOnlyList<LateFailover> Late { get; init; } = [];
+    /// <summary>Those that were not seen to end in time.</summary>
+    public IReadOnlyList<PartitionFailover> Late => [.. Objections.Select(late => (PartitionFailover)late.Subject!)];
 
     /// <summary>The longest election of those that ended.</summary>
     public TimeSpan Slowest => Timed.Max(failover => failover.Took?.Most) ?? TimeSpan.Zero;
@@ -83,33 +76,26 @@ internal static class Leaders
         // The limit follows from the topology's topics, so it can't hold for an internal partition without a candidate.
         var stranded = elections.InternalFailovers.Where(failover => HadNoCandidate(trial, elections.Loss, failover)).ToList();
         List<PartitionFailover> timed = [.. elections.Failovers, .. elections.InternalFailovers.Except(stranded)];
-        var late = timed.Select(failover => DecideFailover(trial, elections.Loss, failover, limit)).OfType<LateFailover>().ToList();
-        var worst = late.MaxBy(partition => (partition.Verdict, partition.Failover.Took?.Most ?? TimeSpan.MaxValue));
-        return new(worst?.Verdict ?? Verdict.Passed, LeadersCase.FailedOver, elections, limit)
+        var late = timed.OrderByDescending(failover => failover.Took?.Most ?? TimeSpan.MaxValue)
+            .Select(failover => DecideFailover(Timeline.Of(trial), elections.Loss, failover, limit))
+            .Where(objection => objection.Verdict != Verdict.Passed);
+        return new(Verdict.Passed, LeadersCase.FailedOver, elections, limit)
         {
             Timed = timed,
             Stranded = stranded,
-            Late = late,
+            Objections = [.. late],
             IsLimitStated = trial.Scenario.Expect.LeadersElectedWithin is not null,
-            When = worst is null ? null : new Span(worst.Failover.Effect, worst.Failover.SeenAt ?? Timeline.Of(trial).End),
         };
     }
 
-    /// <returns>Null if the partition had a leader in time.</returns>
-    private static LateFailover? DecideFailover(Trial trial, NodeLoss loss, PartitionFailover failover, TimeSpan limit)
+    private static Objection DecideFailover(
+        Timeline timeline, NodeLoss loss, PartitionFailover failover, TimeSpan limit)
     {
-        var timeline = Timeline.Of(trial);
-        var hadTime = timeline.HadTime(failover.Effect, limit);
-        var verdict = failover.Took?.Within(limit) ?? (hadTime ? Verdict.Failed : Verdict.Inconclusive);
-        if (verdict == Verdict.Passed)
-        {
-            return null;
-        }
-
-        // Nothing had to follow if the fault may have missed the leader, or if the host ended a node.
-        var doubt = LossDoubt.OfFault(trial, loss, failover.OldLeader) ?? LossDoubt.OfHost(trial, loss.First, limit);
-        var excuse = failover.Took is { } took ? timeline.Starvation.ExcuseOf(failover.Effect, took, limit) : null;
-        return new(failover, doubt is null && excuse is null ? verdict : Verdict.Inconclusive, hadTime, doubt, excuse);
+        var withoutLeader = timeline.HadTime(failover.Effect, limit) ? Verdict.Failed : Verdict.Inconclusive;
+        var objection = failover.Took is { } took
+            ? Objection.OfPolled(failover.Effect, took, limit)
+            : new(HarmKind.Outage, new(failover.Effect, timeline.End), limit) { Verdict = withoutLeader };
+        return objection with { Subject = failover, Premise = new(loss.Action, failover.OldLeader) };
     }
 
     private static bool HadNoCandidate(Trial trial, NodeLoss loss, PartitionFailover failover)

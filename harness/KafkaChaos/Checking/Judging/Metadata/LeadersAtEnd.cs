@@ -8,9 +8,6 @@ internal sealed record LeadersAtEndFact(Verdict Verdict) : Fact(LeadersAtEnd.Pro
 
     public IReadOnlyList<PartitionName> Offline { get; init; } = [];
 
-    /// <summary>The node that was down at the end because the host had ended it; null if none was.</summary>
-    public Reason? HostCausedExit { get; init; }
-
     /// <summary>The last poll, if it is too old to show how the run ended.</summary>
     public TimeSpan? StaleSince { get; init; }
 }
@@ -36,9 +33,9 @@ internal static class LeadersAtEnd
             .ToList();
         if (offline.Count > 0)
         {
-            var hostCausedExit = Casualties.Of(trial).Of(end, TimeSpan.MaxValue);
-            var verdict = timeline.SeenThrough && hostCausedExit is null ? Verdict.Failed : Verdict.Inconclusive;
-            return new(verdict) { Offline = offline, HostCausedExit = hostCausedExit, When = new(end, end) };
+            var verdict = timeline.SeenThrough ? Verdict.Failed : Verdict.Inconclusive;
+            var outage = new Objection(HarmKind.Outage, new(end, end)) { Verdict = verdict };
+            return new(Verdict.Inconclusive) { Offline = offline, Objections = [outage] };
         }
 
         var staleSince = timeline.ObserverGaps.StaleMetadata;

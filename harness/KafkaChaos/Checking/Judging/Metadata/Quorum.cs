@@ -28,7 +28,7 @@ internal static class Quorum
 
             // The nodes of a repeated loss were down already, so the loss before it has tested what that costs.
             where !(outcome.Loss.IsRepeated && fact.Verdict == Verdict.Inconclusive)
-            select WithDoubts(trial, fact);
+            select fact;
         Fact[] untouched = Timeline.Of(trial).FirstFault is null ? [new UntouchedQuorumFact { NotTested = true }] : [];
         return [.. untouched, .. facts, .. held.Facts()];
     }
@@ -48,23 +48,4 @@ internal static class Quorum
     // A rebuild restarts the voters of a quorum that is lost already. Its own check judges whether that helped.
     private static bool IsOfRebuild(Trial trial, NodeLoss loss) =>
         loss.FoundNoQuorum && trial.History.Of<QuorumRebuilt>().Any(rebuilt => rebuilt.Step == loss.Requested.Step);
-
-    private static QuorumFact WithDoubts(Trial trial, QuorumFact fact) =>
-        fact.Verdict == Verdict.Failed && Doubts(trial, fact.Outcome.Loss) is { Count: > 0 } doubts
-            ? fact with { Verdict = Verdict.Inconclusive, Doubts = doubts }
-            : fact;
-
-    /// <summary>Why a failure may not be the cluster's: the host ended a node, or a voter may never have been down.</summary>
-    private static List<LossDoubt> Doubts(Trial trial, NodeLoss loss)
-    {
-        var soFar = Timeline.Of(trial).Strikes.TakeWhile(other => other != loss).Append(loss).ToList();
-        var unproven =
-            from voter in loss.Topology.Members
-            where loss.Down.Contains(voter.Name)
-            let lostBy = soFar.FindLast(other => other.Hit(voter.Name))
-            where lostBy is not null
-            select LossDoubt.OfFault(trial, lostBy, voter.Name);
-        var ofHost = LossDoubt.OfHost(trial, loss.First, trial.Expect.QuorumElectedWithin!.Value);
-        return [.. unproven.Prepend(ofHost).OfType<LossDoubt>()];
-    }
 }

@@ -15,6 +15,8 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
     // Without a majority, the undo that counts is the one that gives it back, whichever fault it ends.
     private readonly ProbeWrites _writes = mustSurvive == false ? outcome.SinceMajorityLost : outcome.Writes;
 
+    private Span Wait => new(_writes.From, _writes.From + (_writes.Took ?? _writes.Watched));
+
     public QuorumFact Decide()
     {
         if (DecideWithoutElection() is { } decided)
@@ -28,7 +30,7 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
             // Another fault may keep the quorum away after this one is undone.
             return outcome.LeftMajority && mustSurvive == true && _writes.Took > _limit
                 ? TooLate()
-                : Found(Verdict.Inconclusive, QuorumCase.UndoneTooSoon) with { NotTested = true };
+                : Found(Verdict.Inconclusive, QuorumCase.UndoneTooSoon) with { NotTested = true, When = Wait };
         }
 
         if (!(mustSurvive ?? accepted))
@@ -36,7 +38,7 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
             return DecideExpectedLoss();
         }
 
-        return accepted ? DecideSurvival() : Found(Verdict.Failed, QuorumCase.DidNotSurvive);
+        return accepted ? DecideSurvival() : Failed(QuorumCase.DidNotSurvive, HarmKind.Outage);
     }
 
     /// <returns>Null unless the verdict is the same whatever was expected of the election.</returns>
@@ -44,18 +46,18 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
     {
         if (outcome.LeaderBefore is null)
         {
-            return Found(Verdict.Inconclusive, QuorumCase.LeaderNotSeen);
+            return InDoubt(QuorumCase.LeaderNotSeen);
         }
 
         if (EmptyEnsemble.Of(trial) is { } empty && empty.At <= _loss.Until && _writes.NoneAcceptedFor(empty.At - _writes.From))
         {
-            return Found(Verdict.Failed, QuorumCase.CameBackEmpty);
+            return Failed(QuorumCase.CameBackEmpty, HarmKind.Violation);
         }
 
         var vanished = RemovedPartitions.Of(trial.History).Vanished;
         if (_writes.FirstAccepted is null && vanished.Any(gone => gone.At > _loss.First && gone.At <= _loss.Until))
         {
-            return Found(Verdict.Failed, QuorumCase.CameBackWithoutTopics);
+            return Failed(QuorumCase.CameBackWithoutTopics, HarmKind.Violation);
         }
 
         if (outcome.InterruptedBy(_writes) is not null)
@@ -63,7 +65,7 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
             return Found(Verdict.Passed, QuorumCase.JudgedWithNext);
         }
 
-        return _writes.Tried.Count == 0 ? Found(Verdict.Inconclusive, QuorumCase.NoWriteTried) : null;
+        return _writes.Tried.Count == 0 ? InDoubt(QuorumCase.NoWriteTried) : null;
     }
 
     // For as long as an election may take, a lost quorum looks like one that still elects.
@@ -103,9 +105,10 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
 
     private QuorumFact DecideSuccession() => (outcome.LeaderBefore!.Epoch, outcome.Successor) switch
     {
-        (_, null) => Found(Verdict.Inconclusive, QuorumCase.SuccessorNotSeen),
-        (null, _) or (_, { Epoch: null }) => Found(Verdict.Inconclusive, QuorumCase.EpochsNotSeen),
-        var (oldEpoch, successor) when successor.Epoch <= oldEpoch => Found(Verdict.Failed, QuorumCase.EpochNotHigher),
+        (_, null) => InDoubt(QuorumCase.SuccessorNotSeen),
+        (null, _) or (_, { Epoch: null }) => InDoubt(QuorumCase.EpochsNotSeen),
+        var (oldEpoch, successor) when successor.Epoch <= oldEpoch =>
+            Failed(QuorumCase.EpochNotHigher, HarmKind.Violation),
         _ => Found(Verdict.Passed, QuorumCase.NewLeader),
     };
 
@@ -117,8 +120,7 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
         }
 
         var silence = new Span(last.At, _writes.From + _writes.FaultLasted);
-        var excuse = _timeline.Starvation.ExcuseOf(silence.From, silence.To, outcome.ElectionTime);
-        return FailedUnless(excuse, QuorumCase.Relapsed) with { When = silence };
+        return Found(QuorumCase.Relapsed, new(HarmKind.Delay, silence, outcome.ElectionTime));
     }
 
     // The quorum must accept nothing before the undo, and must be back within the limit, counted from the fault.
@@ -127,7 +129,7 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
         var (first, undone) = (_writes.FirstAccepted, _loss.QuorumUndone);
         if (first is not null && !(first.At >= undone))
         {
-            return Found(Verdict.Failed, QuorumCase.WasNotLost);
+            return Failed(QuorumCase.WasNotLost, HarmKind.Violation);
         }
 
         // Of several faults in a row, the last one shows how the quorum returned.
@@ -142,7 +144,7 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
         }
 
         return _writes.Took > _limit
-            ? FailedUnless(ExcuseOfFirstWrite(), QuorumCase.DidNotReturn)
+            ? Failed(QuorumCase.DidNotReturn, HarmKind.Delay)
             : Found(Verdict.Passed, QuorumCase.LostAndReturned) with { Took = _writes.Took };
     }
 
@@ -150,27 +152,33 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
     {
         if (!_timeline.HadTime(_writes.From, _limit))
         {
-            return Found(Verdict.Inconclusive, QuorumCase.RunEndedBeforeReturn);
+            return InDoubt(QuorumCase.RunEndedBeforeReturn);
         }
 
         // Clients that lost all their servers need some of that time to find them again.
         return _writes.Watched <= _limit
-            ? Found(Verdict.Inconclusive, QuorumCase.ProbeEndedBeforeReturn)
-            : Found(Verdict.Failed, QuorumCase.DidNotReturn);
+            ? InDoubt(QuorumCase.ProbeEndedBeforeReturn)
+            : Failed(QuorumCase.DidNotReturn, HarmKind.Outage);
     }
 
-    private QuorumFact TooLate() => FailedUnless(ExcuseOfFirstWrite(), QuorumCase.TooLate) with { Took = _writes.Took };
+    private QuorumFact TooLate() => Failed(QuorumCase.TooLate, HarmKind.Delay) with { Took = _writes.Took };
 
-    private Excuse? ExcuseOfFirstWrite() => _timeline.Starvation.ExcuseOf(_writes.From, _writes.FirstAccepted!.At, _limit);
+    private QuorumFact Failed(QuorumCase found, HarmKind harm) => Found(found, new(harm, Wait, _limit));
 
-    private QuorumFact FailedUnless(Excuse? excuse, QuorumCase found) =>
-        Found(excuse is null ? Verdict.Failed : Verdict.Inconclusive, found) with { Excuse = excuse };
+    private QuorumFact InDoubt(QuorumCase found) =>
+        Found(found, new(HarmKind.Outage, Wait, _limit) { Verdict = Verdict.Inconclusive });
+
+    private QuorumFact Found(QuorumCase found, Objection objection)
+    {
+        var voters = _loss.Topology.Members.Select(voter => voter.Name);
+        var premise = new Premise(_loss.Action, [.. voters.Intersect(_loss.Down)]);
+        return Found(Verdict.Inconclusive, found) with { Objections = [objection with { Premise = premise }] };
+    }
 
     private QuorumFact Found(Verdict verdict, QuorumCase found) => new(verdict, found, outcome, _writes)
     {
         IsLimitStated = found is QuorumCase.TooLate or QuorumCase.DidNotReturn
             ? trial.Scenario.Expect.QuorumElectedWithin is not null
             : trial.Scenario.Expect.QuorumSurvives == mustSurvive && mustSurvive is not null,
-        When = verdict == Verdict.Passed ? null : new Span(_writes.From, _writes.From + (_writes.Took ?? _writes.Watched)),
     };
 }

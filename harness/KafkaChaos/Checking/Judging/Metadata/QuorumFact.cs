@@ -54,10 +54,4 @@ internal sealed record QuorumFact(Verdict Verdict, QuorumCase Case, QuorumOutcom
 
     /// <summary>The new leader, if the succession was judged and a poll saw one.</summary>
     public QuorumLeader? Successor { get; init; }
-
-    /// <summary>Why what would be a failure may not be the cluster's.</summary>
-    public IReadOnlyList<LossDoubt> Doubts { get; init; } = [];
-
-    /// <summary>How a busy machine explains a late write; null if it doesn't.</summary>
-    public Excuse? Excuse { get; init; }
 }

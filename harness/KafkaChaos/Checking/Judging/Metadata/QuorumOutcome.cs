@@ -75,9 +75,6 @@ internal sealed class QuorumOutcome
         }
     }
 
-    /// <summary>From the fault to the first accepted write; null if none came before the next fault or the end.</summary>
-    public TimeSpan? TimeToWrite => Writes.Took;
-
     /// <summary>Whether writes were accepted again for good, but only after the undo.</summary>
     public bool NeededUndo =>
         Survived == false && Writes.Tried.Any(write => write.Outcome == Outcome.Ok && write.At >= Writes.Undone);

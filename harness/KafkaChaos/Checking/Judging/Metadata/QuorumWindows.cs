@@ -15,16 +15,10 @@ internal sealed record QuorumWindowsFact(Verdict Verdict, WriteWindows OfAllSess
     : Fact(QuorumWindows.Property, Verdict)
 {
     /// <summary>The longest window that is held against the quorum; null if there is none.</summary>
-    public WriteWindow? Outage { get; init; }
+    public WriteWindow? Outage => Deciding<WriteWindow>().FirstOrDefault();
 
     /// <summary>The longest window in which only the roaming session wrote nothing for too long; null if there is none.</summary>
     public WriteWindow? SessionStall { get; init; }
-
-    /// <summary>The node that the host had ended during a window that is too long; null if there was none.</summary>
-    public Reason? HostCausedExit { get; init; }
-
-    /// <summary>How a busy machine explains every outage; null if it doesn't.</summary>
-    public Excuse? Excuse { get; init; }
 }
 
 /// <summary>During the load, and at its end, the quorum never goes without a write for longer than an election may take.</summary>
@@ -62,25 +56,21 @@ internal static class QuorumWindows
 
     private static QuorumWindowsFact Decide(Trial trial, WriteWindows all, WriteWindows roaming)
     {
-        var casualties = Casualties.Of(trial);
         var onKRaft = Hindrances(trial, MetadataMode.KRaft);
-        var outages = all.TooLong.FindAll(window =>
-            !window.IsExplainedBy(onKRaft, all.Limit) && casualties.Of(window.From, window.To) is null);
-        var fact = new QuorumWindowsFact(Verdict.Passed, all, roaming)
+        var outages =
+            from window in all.TooLong.OrderByDescending(window => window.Length)
+            let outage = new Objection(HarmKind.Outage, new(window.From, window.To), all.Limit)
+            select window.IsExplainedBy(onKRaft, all.Limit)
+                ? outage with { Verdict = Verdict.Inconclusive }
+                : outage with { Harm = window.Next is null ? HarmKind.Outage : HarmKind.Delay, Subject = window };
+        var stall = all.TooLong.Count == 0 ? LongestStall(trial, roaming) : null;
+        return new(stall is null ? Verdict.Passed : Verdict.Inconclusive, all, roaming)
         {
-            Outage = outages.MaxBy(window => window.Length),
-            SessionStall = all.TooLong.Count == 0 ? LongestStall(trial, roaming) : null,
-            HostCausedExit = all.TooLong.Select(window => casualties.Of(window.From, window.To)).OfType<Reason>().FirstOrDefault(),
-            Excuse = ExcuseOfAll(trial, outages, all.Limit),
+            Objections = [.. outages],
+            SessionStall = stall,
+            When = stall is null ? null : new Span(stall.From, stall.To),
             IsLimitStated = trial.Scenario.Expect.QuorumElectedWithin is not null,
         };
-        if ((fact.Outage ?? all.TooLong.MaxBy(window => window.Length) ?? fact.SessionStall) is not { } worst)
-        {
-            return fact;
-        }
-
-        var verdict = fact is { Outage: not null, Excuse: null } ? Verdict.Failed : Verdict.Inconclusive;
-        return fact with { Verdict = verdict, When = new(worst.From, worst.To) };
     }
 
     // One session may hang on a ZooKeeper that the scenario cuts off from clients. The others speak for the quorum.
@@ -88,14 +78,6 @@ internal static class QuorumWindows
     {
         var cutOff = Hindrances(trial, MetadataMode.ZooKeeper);
         return roaming.TooLong.Where(window => !window.IsExplainedBy(cutOff, roaming.Limit)).MaxBy(window => window.Length);
-    }
-
-    // One outage that nothing excuses decides, and nothing excuses a write that never came.
-    private static Excuse? ExcuseOfAll(Trial trial, List<WriteWindow> outages, TimeSpan limit)
-    {
-        var starvation = Timeline.Of(trial).Starvation;
-        var excuses = outages.ConvertAll(window => window.Next is null ? null : starvation.ExcuseOf(window.From, window.To, limit));
-        return excuses.Contains(null) ? null : excuses.MaxBy(excuse => excuse!.Starved);
     }
 
     /// <summary>When the probe may not reach a voter of a healthy quorum, or on KRaft not be answered in time.</summary>

@@ -16,9 +16,6 @@ internal sealed record RebuildFact(Verdict Verdict, QuorumRebuilt Rebuilt, TimeS
     /// <summary>How many partitions it left without a leader, if writes did not return.</summary>
     public int Leaderless { get; init; }
 
-    /// <summary>How a busy machine explains that writes did not return; null if it doesn't.</summary>
-    public Excuse? Excuse { get; init; }
-
     /// <summary>The fault that took the quorum; null if no step did.</summary>
     public NodeLoss? Loss { get; init; }
 }
@@ -55,16 +52,10 @@ internal static class Rebuild
 
         // A busy machine delays clients, but takes no leader from a partition.
         var leaderless = timeline.Partitions.Count(partition => timeline.StateAt(partition, unaided) is { Leader: < 0 });
-        var excuse = leaderless > 0 || fact.Returned is null ? null : timeline.Starvation.OverloadIn(done, unaided);
-        var verdict = isProved && excuse is null ? Verdict.Failed : Verdict.Inconclusive;
-        return fact with
-        {
-            Verdict = verdict,
-            Returned = null,
-            Leaderless = leaderless,
-            Excuse = excuse,
-            When = new(began, unaided),
-        };
+        var harm = leaderless > 0 || fact.Returned is null ? HarmKind.Outage : HarmKind.Delay;
+        var verdict = isProved ? Verdict.Failed : Verdict.Inconclusive;
+        var wait = new Objection(harm, new(done, unaided)) { Verdict = verdict };
+        return fact with { Returned = null, Leaderless = leaderless, Objections = [wait], When = new(began, unaided) };
     }
 
     private static TimeSpan? ReturnOfLostBroker(Trial trial, TimeSpan rebuild) => trial.Scenario.Topology.Brokers

@@ -98,12 +98,9 @@ internal sealed class Recovery(Trial trial, LastUndo undo)
             return Found(_timeline.SeenThrough ? Verdict.Failed : Verdict.Inconclusive, RecoveryCase.VoteLost);
         }
 
-        if (trial.History.Of<StartGivenUp>().MaxBy(IsOfCluster) is { } start)
+        if (trial.History.Of<StartGivenUp>().Select(ObjectTo).ToList() is { Count: > 0 } starts)
         {
-            var verdict = IsOfCluster(start) ? Verdict.Failed : Verdict.Inconclusive;
-            var wait = new Span(start.Since ?? start.At, start.At);
-            var excuse = _timeline.Starvation.OverloadIn(wait.From, wait.To);
-            return Found(verdict, RecoveryCase.NotReady) with { Start = start, When = wait, Excuse = excuse };
+            return Found(RecoveryCase.NotReady, starts);
         }
 
         return _state switch
@@ -116,17 +113,18 @@ internal sealed class Recovery(Trial trial, LastUndo undo)
         };
     }
 
-    private bool IsOfCluster(StartGivenUp start)
+    private Objection ObjectTo(StartGivenUp start)
     {
-        if (start.Since is not { } since)
-        {
-            return start.ExitCode is not null && trial.Scenario.Steps.ElementAtOrDefault(start.Step)?.Fault.Replaces() != true;
-        }
-
         // Nobody can say how long a start may take over a slow link or disk.
-        return (trial.Faults.StateAt(start.At) & (NodeState.Slow | NodeState.DiskSlow)) == 0
-            && _timeline.Starvation.OverloadIn(since, start.At) is null
-            && Casualties.Of(trial).Of(since, start.At) is null;
+        var isOfCluster = start.Since is null
+            ? start.ExitCode is not null
+                && trial.Scenario.Steps.ElementAtOrDefault(start.Step)?.Fault.Replaces() != true
+            : (trial.Faults.StateAt(start.At) & (NodeState.Slow | NodeState.DiskSlow)) == 0;
+        return new(start.Since is null ? HarmKind.Violation : HarmKind.Delay, new(start.Since ?? start.At, start.At))
+        {
+            Verdict = isOfCluster ? Verdict.Failed : Verdict.Inconclusive,
+            Subject = start,
+        };
     }
 
     // Only a node on its own software counts. What an upgrade puts in its place may be what doesn't fit.
@@ -143,15 +141,13 @@ internal sealed class Recovery(Trial trial, LastUndo undo)
             return Found(Verdict.Inconclusive, RecoveryCase.CutOff);
         }
 
-        if (Casualties.Of(trial).Of(undo.At, _timeline.End) is not null)
-        {
-            return Found(Verdict.Inconclusive, RecoveryCase.HostEndedNode);
-        }
-
         // Our own runs wait for the limit. Another tool's recording may end while the cluster still recovers.
-        return Observed < _limit && !_state.Unrecovered.Exists(part => part.HasRelapsed)
-            ? Found(Verdict.Inconclusive, RecoveryCase.EndedTooSoon)
-            : Found(Verdict.Failed, RecoveryCase.NotRecovered) with { IsLimitStated = IsLimitStated() };
+        var isTooSoon = Observed < _limit && !_state.Unrecovered.Exists(part => part.HasRelapsed);
+        var outages = _state.Unrecovered.SelectMany(part => part.Unnoticed.DefaultIfEmpty())
+            .Select(premise => new Objection(HarmKind.Outage, new(undo.At, _timeline.End)) { Premise = premise });
+        return isTooSoon
+            ? Found(RecoveryCase.EndedTooSoon, outages.Select(outage => outage with { Verdict = Verdict.Inconclusive }))
+            : Found(RecoveryCase.NotRecovered, outages) with { IsLimitStated = IsLimitStated() };
     }
 
     // An old poll proves no recovery. It is the cluster's failure only if the voters lost their data.
@@ -162,20 +158,14 @@ internal sealed class Recovery(Trial trial, LastUndo undo)
     private RecoveryFact DecideRecovered()
     {
         var took = Bracket.From(undo.At, _state.Latest.Since, _state.Latest.At);
-        var fact = Found(took.Within(_limit), RecoveryCase.Recovered) with { Took = took, IsLimitStated = IsLimitStated() };
-        if (fact.Verdict == Verdict.Passed)
-        {
-            return fact with { When = null };
-        }
-
-        var excuse = _timeline.Starvation.ExcuseOf(undo.At, took, _limit);
-        return fact with
-        {
-            Verdict = _timeline.SeenThrough && excuse is null ? fact.Verdict : Verdict.Inconclusive,
-            Excuse = excuse,
-            When = new(undo.At, _state.Latest.At),
-        };
+        var delay = Objection.OfPolled(undo.At, took, _limit);
+        var late = _timeline.SeenThrough ? delay : delay with { Verdict = Verdict.Inconclusive };
+        var fact = Found(RecoveryCase.Recovered, delay.Verdict == Verdict.Passed ? [] : [late]);
+        return fact with { Took = took, IsLimitStated = IsLimitStated() };
     }
+
+    private RecoveryFact Found(RecoveryCase found, IEnumerable<Objection> objections) =>
+        new(Verdict.Passed, found) { Undo = undo, State = _state, Objections = [.. objections] };
 
     private bool IsLimitStated() => trial.Scenario.Expect.RecoveredWithin is not null;
 

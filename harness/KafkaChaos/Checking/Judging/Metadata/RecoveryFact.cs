@@ -31,9 +31,6 @@ internal enum RecoveryCase
     /// <summary>Something was not healthy when the run was cut off.</summary>
     CutOff,
 
-    /// <summary>Something was not healthy, but the host had ended a node.</summary>
-    HostEndedNode,
-
     /// <summary>Something was not healthy when the recording ended, but there was time left.</summary>
     EndedTooSoon,
 
@@ -64,8 +61,6 @@ internal sealed record RecoveryFact(Verdict Verdict, RecoveryCase Case) : Fact(R
     /// <summary>What was measured since that undo.</summary>
     public RecoveryState? State { get; init; }
 
-    public StartGivenUp? Start { get; init; }
-
     public Absence? Away { get; init; }
 
     /// <summary>The starts that failed because the node exited each time.</summary>
@@ -75,7 +70,4 @@ internal sealed record RecoveryFact(Verdict Verdict, RecoveryCase Case) : Fact(R
 
     /// <summary>How long the recovery took; null if it didn't end.</summary>
     public Bracket? Took { get; init; }
-
-    /// <summary>How a busy machine explains a late recovery; null if it doesn't.</summary>
-    public Excuse? Excuse { get; init; }
 }

@@ -7,17 +7,9 @@ namespace KafkaChaos.Checking;
 /// <param name="Name">Of the partition or node.</param>
 /// <param name="LastSeen">The observation that shows what was wrong with it.</param>
 /// <param name="HasRelapsed">Whether it had been healthy since the undo, so that more time would be no excuse.</param>
-internal sealed record Unrecovered(string Name, HistoryEvent LastSeen, bool HasRelapsed);
-
-/// <summary>Why the history doesn't show whether a partition or node recovered.</summary>
-internal enum RecoveryGap
-{
-    NeverSeen,
-    NeverSeenRegistered,
-
-    /// <summary>The ISR never changed, which is right if the fault missed the broker.</summary>
-    FaultUnproven,
-}
+/// <param name="Unnoticed">The lost brokers that never left its ISR, which is right if the fault missed them.</param>
+internal sealed record Unrecovered(
+    string Name, HistoryEvent LastSeen, bool HasRelapsed, params IReadOnlyList<Premise> Unnoticed);
 
 /// <summary>Measures when each partition, quorum member and broker was healthy for good after the last undo.</summary>
 internal sealed class RecoveryState
@@ -47,11 +39,8 @@ internal sealed class RecoveryState
 
     public List<Unrecovered> Unrecovered { get; } = [];
 
-    /// <summary>The partitions and nodes that may have recovered or not.</summary>
-    public List<(string Name, RecoveryGap Gap)> Unknown { get; } = [];
-
-    /// <summary>Why faults may have missed the brokers whose sessions they should have ended.</summary>
-    public List<LossDoubt> Doubts { get; } = [];
+    /// <summary>The partitions and nodes that no poll saw, or never saw registered.</summary>
+    public List<(string Name, bool IsRegistration)> Unknown { get; } = [];
 
     /// <summary>The poll that saw the last of the others healthy, and the poll before it.</summary>
     public (TimeSpan At, TimeSpan Since) Latest { get; private set; }
@@ -62,18 +51,15 @@ internal sealed class RecoveryState
     {
         var sessions = new Sessions(_trial, _timeline);
         var expired = _timeline.Strikes
-            .SelectMany(sessions.Ended, (loss, broker) => (broker.Id, Doubt: LossDoubt.OfFault(_trial, loss, broker.Name)))
+            .SelectMany(sessions.Ended, (loss, broker) => (broker.Id, new Premise(loss.Action, broker.Name)))
             .ToList();
-        var lost = expired.Select(broker => broker.Id).ToHashSet();
-        var provenLost = expired.Where(broker => broker.Doubt is null).Select(broker => broker.Id).ToHashSet();
-        Doubts.AddRange(expired.Select(broker => broker.Doubt).OfType<LossDoubt>());
         foreach (var partition in _timeline.AllPartitions)
         {
-            MeasurePartition(partition, lost, provenLost);
+            MeasurePartition(partition, expired);
         }
     }
 
-    private void MeasurePartition(PartitionName partition, HashSet<int> lost, HashSet<int> provenLost)
+    private void MeasurePartition(PartitionName partition, List<(int Id, Premise Loss)> expired)
     {
         if (RemovedPartitions.Of(_trial.History).Removed(partition.Topic, partition.Partition) is not null)
         {
@@ -81,20 +67,18 @@ internal sealed class RecoveryState
         }
         else if (_timeline.StateAt(partition, _timeline.End) is not { } last)
         {
-            Unknown.Add((partition.ToString(), RecoveryGap.NeverSeen));
+            Unknown.Add((partition.ToString(), IsRegistration: false));
         }
-        else if (InSyncAgain(partition, lost) is { } again)
+        else if (InSyncAgain(partition, [.. expired.Select(broker => broker.Id)]) is { } again)
         {
             AddRecovered(again);
-        }
-        else if (InSyncAgain(partition, provenLost) is not null)
-        {
-            Unknown.Add((partition.ToString(), RecoveryGap.FaultUnproven));
         }
         else
         {
             var wasInSync = _timeline.StatesAfter(partition, _undo).Any(state => _timeline.IsWhole(partition, state));
-            Unrecovered.Add(new(partition.ToString(), last, wasInSync));
+            var looksFull = InSyncAgain(partition, []) is not null;
+            var unnoticed = expired.FindAll(broker => looksFull && InSyncAgain(partition, [broker.Id]) is null);
+            Unrecovered.Add(new(partition.ToString(), last, wasInSync, unnoticed.ConvertAll(broker => broker.Loss)));
         }
     }
 
@@ -162,7 +146,7 @@ internal sealed class RecoveryState
         var roles = _timeline.Roles.Where(role => role.Node == member && role.At <= _timeline.End).ToList();
         if (roles is not [.., var last])
         {
-            Unknown.Add((member, RecoveryGap.NeverSeen));
+            Unknown.Add((member, IsRegistration: false));
             return;
         }
 
@@ -200,7 +184,7 @@ internal sealed class RecoveryState
             .ToList();
         if (registrations is not [.., var last])
         {
-            Unknown.Add((broker.Name, RecoveryGap.NeverSeenRegistered));
+            Unknown.Add((broker.Name, IsRegistration: true));
         }
         else if (last.Registered)
         {

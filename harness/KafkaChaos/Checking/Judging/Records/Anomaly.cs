@@ -7,6 +7,11 @@ internal abstract record Anomaly(PartitionLog Log, TimeSpan At)
 {
     /// <summary>The producer session that it is about, where that decides whether it is judged.</summary>
     public string? Producer { get; init; }
+
+    /// <summary>A record that came back at another offset had been lost first.</summary>
+    public HarmKind Harm => this is SentAnomaly { Record.IsMoved: true } or SharedOffset { Producer: not null }
+        ? HarmKind.Loss
+        : HarmKind.Violation;
 }
 
 /// <summary>A record that the final read found although it should not, or not there.</summary>

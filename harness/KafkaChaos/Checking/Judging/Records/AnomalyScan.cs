@@ -46,7 +46,7 @@ internal sealed record AnomalyScan(string Property, Func<Trial, IEnumerable<Anom
     public IEnumerable<AnomalyFact> Check(Trial trial)
     {
         var applies = trial.Scenario.Load is not null && (!OfConsumers || ConsumerActivity.HasConsumers(trial));
-        return applies ? [Decide(Measure(trial))] : [];
+        return applies ? [Decide(trial, Measure(trial))] : [];
     }
 
     private AnomalyFact Measure(Trial trial)
@@ -81,11 +81,15 @@ internal sealed record AnomalyScan(string Property, Func<Trial, IEnumerable<Anom
         };
     }
 
-    private static AnomalyFact Decide(AnomalyFact seen)
+    private AnomalyFact Decide(Trial trial, AnomalyFact seen)
     {
         var inDoubt = seen.UnprovenPartitions > 0 || seen.Total == 0;
-        var verdict = CountLimits.Decide(seen.Allowed, seen.Count - seen.Expected, inDoubt);
-        var at = verdict == Verdict.Failed ? seen.First.Min(anomaly => (TimeSpan?)anomaly.At) : null;
-        return seen with { Verdict = verdict, When = at is { } moment ? new Span(moment, moment) : null };
+        var objections =
+            from anomaly in Find(trial)
+            where !IsExpected(trial, anomaly.Producer)
+            group anomaly.At by (anomaly.Log.Topic, anomaly.Harm) into times
+            orderby times.Min()
+            select new Objection(times.Key.Harm, new(times.Min(), times.Min())) { Topic = times.Key.Topic };
+        return CountLimits.Decide(seen, seen.Allowed, seen.Count - seen.Expected, inDoubt, objections);
     }
 }

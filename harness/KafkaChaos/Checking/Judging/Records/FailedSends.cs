@@ -25,8 +25,12 @@ internal static class FailedSends
 
     public static IEnumerable<FailedSendsFact> Check(Trial trial) =>
         trial.Scenario.Load is { } load && load.Producers.Any(producer => producer.Acks != Acks.None)
-            ? [Decide(Measure(trial, load))]
+            ? [Decide(trial, Measure(trial, load))]
             : [];
+
+    public static IEnumerable<SentAnomaly> Unacknowledged(Trial trial) =>
+        LogAnomalies.Sent(trial, record => !record.Reported)
+            .Where(sent => trial.Scenario.Load!.AcksOf(sent.Session.Producer) != Acks.None);
 
     private static FailedSendsFact Measure(Trial trial, Load load)
     {
@@ -50,11 +54,17 @@ internal static class FailedSends
         };
     }
 
-    private static FailedSendsFact Decide(FailedSendsFact seen)
+    private static FailedSendsFact Decide(Trial trial, FailedSendsFact seen)
     {
         var inDoubt = seen.Allowed.Allows(seen.Certain) != seen.Allowed.Allows(seen.Failed + seen.Unanswered);
+        var failures =
+            from failed in Unacknowledged(trial)
+            let pauseEnded = failed.Session.Acknowledgements.First(failed.Record.At)
+            group failed.Record.At by (failed.Log.Topic, pauseEnded) into times
+            let when = new Span(times.Min() - Timeline.ClockTolerance, times.Max())
+            select new Objection(HarmKind.Outage, when) { Topic = times.Key.Topic };
         return seen.Sent == 0
             ? seen with { Verdict = Verdict.Inconclusive, NotTested = true }
-            : seen with { Verdict = CountLimits.Decide(seen.Allowed, seen.Certain, inDoubt) };
+            : CountLimits.Decide(seen, seen.Allowed, seen.Certain, inDoubt, failures);
     }
 }

@@ -62,7 +62,7 @@ internal static class LogAnomalies
 
     private static IEnumerable<PartitionLog> Logs(Trial trial) => Ledger.Of(trial.History).Logs;
 
-    private static IEnumerable<SentAnomaly> Sent(Trial trial, Func<SentRecord, bool> isWrong) =>
+    public static IEnumerable<SentAnomaly> Sent(Trial trial, Func<SentRecord, bool> isWrong) =>
         from log in Logs(trial)
         from session in log.Sessions
         from record in session.Odd.Where(isWrong)

@@ -60,11 +60,11 @@ internal static class Lost
 
     private static LostFact Decide(LostFact seen)
     {
-        var verdict = seen.PromisedMore > 0
-            ? Verdict.Failed
-            : CountLimits.Decide(seen.Allowed, seen.Count, inDoubt: seen.UnprovenPartitions > 0);
-        var times = seen.Gone.Select(lost => lost.Record.At);
-        var hasTime = verdict != Verdict.Passed && times.Any();
-        return seen with { Verdict = verdict, When = hasTime ? new Span(times.Min(), times.Max()) : null };
+        var losses =
+            from lost in seen.Gone
+            group lost.Record.At by lost.Log.Topic into times
+            select new Objection(HarmKind.Loss, new(times.Min(), times.Max())) { Topic = times.Key };
+        var limit = seen.PromisedMore > 0 ? Limit.AtMost(0L) : seen.Allowed;
+        return CountLimits.Decide(seen, limit, seen.Count, inDoubt: seen.UnprovenPartitions > 0, losses);
     }
 }

@@ -6,14 +6,8 @@ namespace KafkaChaos.Checking;
 /// <param name="Verdict">How it stands.</param>
 /// <param name="Slowest">The request that waited longest.</param>
 /// <param name="Slow">How many were over the limit.</param>
-internal sealed record ServiceAnswersFact(Verdict Verdict, ServiceInput Slowest, int Slow) : Fact(ServiceAnswers.Property, Verdict)
-{
-    /// <summary>What in the cluster was in the way of the slowest; null if nothing was.</summary>
-    public Blocker? Outage { get; init; }
-
-    /// <summary>How a busy machine explains the slowest.</summary>
-    public Excuse? Excuse { get; init; }
-}
+internal sealed record ServiceAnswersFact(Verdict Verdict, ServiceInput Slowest, int Slow)
+    : Fact(ServiceAnswers.Property, Verdict);
 
 /// <summary>Checks that a service answers HTTP requests in time, if only with an error, whatever happens to Kafka.</summary>
 internal static class ServiceAnswers
@@ -50,24 +44,15 @@ internal static class ServiceAnswers
     private static ServiceAnswersFact Decide(Trial trial, List<ServiceInput> requests)
     {
         var limit = trial.Scenario.Service!.AnswerLimit;
-        var (slowest, slow) = (requests.MaxBy(TimeOf)!, requests.Count(request => TimeOf(request) > limit));
+        var slow = requests.FindAll(request => TimeOf(request) > limit);
 
         // A service that answers only after its write must wait out an outage, and only its team knows whether it may.
-        if (slow == 0 || trial.Scenario.Service.StatedAnswerLimit is null)
-        {
-            return new(Verdict.Passed, slowest, slow);
-        }
-
-        // A busy machine doesn't excuse a request that waited for Kafka.
-        var wait = new Span(slowest.Invoked, slowest.At);
-        var outage = ServicePauses.Of(trial).ClusterOutage(wait);
-        var excuse = outage is null ? Timeline.Of(trial).Starvation.ExcuseOf(wait.From, wait.To, limit) : null;
-        return new(excuse is null ? Verdict.Failed : Verdict.Inconclusive, slowest, slow)
-        {
-            Outage = outage,
-            Excuse = excuse,
-            IsLimitStated = true,
-            When = wait,
-        };
+        var objections =
+            from request in trial.Scenario.Service.StatedAnswerLimit is null ? [] : slow
+            orderby TimeOf(request) descending
+            let wait = new Span(request.Invoked, request.At)
+            let harm = ServicePauses.Of(trial).ClusterOutage(wait) is null ? HarmKind.Delay : HarmKind.Outage
+            select new Objection(harm, wait, limit) { IsLimitStated = true };
+        return new(Verdict.Passed, requests.MaxBy(TimeOf)!, slow.Count) { Objections = [.. objections] };
     }
 }

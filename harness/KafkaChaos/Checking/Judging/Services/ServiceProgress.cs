@@ -8,9 +8,6 @@ internal sealed record ServiceProgressFact(Verdict Verdict, InputFates Fates, Se
 {
     /// <summary>Whether inputs were stuck at the end, or no new one arrived after the faults.</summary>
     public bool IsUnfinished { get; init; }
-
-    /// <summary>How a busy machine explains its longest pause.</summary>
-    public Excuse? Excuse { get; init; }
 }
 
 /// <summary>Checks that a service goes on soon after the cluster does, and finishes every input.</summary>
@@ -28,27 +25,19 @@ internal static class ServiceProgress
             // An input that a filter dropped breaks a row, and looks stuck if none follows it.
             var isFiltered = LossControl.Of(trial) is { ShowsFilter: true, Stuck: 0 };
             var hadItsChance = RunCauses.Of(trial.History) is null && pauses.AtEnd is null && !isFiltered;
-            return new(hadItsChance ? Verdict.Failed : Verdict.Inconclusive, fates, pauses)
+            var since = fates.Stuck is [var first, ..] ? first.Invoked : Timeline.Of(trial).Recovering;
+            return new(Verdict.Inconclusive, fates, pauses)
             {
                 IsUnfinished = true,
-                When = fates.Stuck is [var first, ..] ? new Span(first.Invoked, fates.End) : null,
+                Objections = hadItsChance ? [new(HarmKind.Outage, new(since, fates.End))] : [],
             };
         }
 
-        var limit = trial.Scenario.Service!.PauseLimit;
-        if (pauses.Longest <= limit)
-        {
-            return new(Verdict.Passed, fates, pauses);
-        }
-
         // The limit is only for the service's own part of the wait.
-        var wait = pauses.Worst.Span;
-        var excuse = Timeline.Of(trial).Starvation.ExcuseOf(wait.From, wait.To, wait.Length - pauses.Longest + limit);
-        return new(excuse is null ? Verdict.Failed : Verdict.Inconclusive, fates, pauses)
-        {
-            Excuse = excuse,
-            IsLimitStated = limit != TeamService.DefaultPauseLimit,
-            When = wait,
-        };
+        var limit = trial.Scenario.Service!.PauseLimit;
+        var delays = pauses.TooLong.Select(late =>
+            new Objection(HarmKind.Delay, late.Wait.Span, late.Wait.Span.Length - late.Own + limit));
+        var isStated = limit != TeamService.DefaultPauseLimit;
+        return new(Verdict.Passed, fates, pauses) { Objections = [.. delays], IsLimitStated = isStated };
     }
 }

@@ -11,7 +11,7 @@ internal sealed record AvailabilityFact(Verdict Verdict) : Fact(Availability.Pro
     public IReadOnlyList<ProducerPauses> Pauses { get; init; } = [];
 
     /// <summary>The worst comes first, and has the verdict.</summary>
-    public IReadOnlyList<PauseObjection> Objections { get; init; } = [];
+    public IReadOnlyList<PauseObjection> Problems => [.. Objections.Cast<PauseObjection>()];
 
     /// <summary>The producer and partition whose longest pause matters most; null if nothing was sent.</summary>
     public ProducerPauses? Worst { get; init; }
@@ -46,17 +46,17 @@ internal static class Availability
     private static AvailabilityFact Decide(Trial trial, List<PartitionName> partitions)
     {
         var measured = ProducerPauses.Of(trial, out _);
-        var objections = new PauseRules(trial, partitions, measured).Objections();
-        var (decisive, worst) = (objections.FirstOrDefault(), WorstOf(trial, measured));
-        return new(decisive?.Verdict ?? Verdict.Passed)
+        var (stated, worst) = (trial.Scenario.Expect, WorstOf(trial, measured));
+        var objections = new PauseRules(trial, partitions, measured).Objections()
+            .ConvertAll(pause => pause with { IsLimitStated = IsStated(stated, pause, pause.Writer?.Load) });
+        return new(Verdict.Passed)
         {
             WasMeasured = true,
             Pauses = measured,
             Objections = objections,
             Worst = worst,
             Limit = worst is null ? trial.Expect.UnavailableAtMost!.Value : WaitLimits.AtMost(trial, worst.Writer.Load),
-            IsLimitStated = IsStated(trial.Scenario.Expect, decisive, (decisive?.Writer ?? worst?.Writer)?.Load),
-            When = decisive?.Pause is { } pause ? new Span(pause.From, pause.To) : null,
+            IsLimitStated = objections.Count == 0 && IsStated(stated, null, worst?.Writer.Load),
         };
     }
 
@@ -64,9 +64,9 @@ internal static class Availability
     private static ProducerPauses? WorstOf(Trial trial, IReadOnlyList<ProducerPauses> measured) => measured.MaxBy(pauses =>
         (pauses.Longest.Length > WaitLimits.AtMost(trial, pauses.Writer.Load), pauses.Longest.Length));
 
-    private static bool IsStated(Expectations stated, PauseObjection? decisive, ProducerLoad? producer)
+    private static bool IsStated(Expectations stated, PauseObjection? objection, ProducerLoad? producer)
     {
-        if (decisive?.Problem is PauseProblem.NoOutage or PauseProblem.OutageWasIdle)
+        if (objection?.Problem is PauseProblem.NoOutage or PauseProblem.OutageWasIdle)
         {
             return stated.UnavailableAtLeast is not null;
         }

@@ -7,25 +7,25 @@ namespace KafkaChaos.Checking;
 internal sealed record ClientLatencyFact(ProducerLoad Producer, TimeSpan Limit, IReadOnlyList<LatencyWindow> Windows)
     : LatencyFact(Verdict.Passed, Windows)
 {
-    /// <summary>The stretch with the highest p99; null if the producer sent nothing.</summary>
-    public LatencyWindow? Worst { get; init; }
+    /// <summary>The stretch that decides, or that with the highest p99; null if the producer sent nothing.</summary>
+    public LatencyWindow? Worst => Slowest is { } slowest
+        ? Windows.First(window => window.Name == slowest.Window)
+        : Windows.MaxBy(window => ClientLatency.P99Of(window) ?? TimeSpan.MaxValue);
 
     /// <summary>That p99; null if more than 1% of the records were never acknowledged.</summary>
-    public TimeSpan? P99 { get; init; }
+    public TimeSpan? P99 => ClientLatency.P99Of(Worst!);
 
     /// <summary>The slowest record of that stretch; null if the check passed.</summary>
-    public SlowSend? Slowest { get; init; }
-
-    /// <summary>Why its wait is not held against the cluster.</summary>
-    public Reason? Doubt { get; init; }
+    public SlowSend? Slowest => Deciding<SlowSend>().FirstOrDefault();
 }
 
 /// <summary>A record that took longer than its producer's limit.</summary>
+/// <param name="Window">The name of its stretch.</param>
 /// <param name="Origin">Its producer and partition.</param>
 /// <param name="Sequence">Its number.</param>
 /// <param name="Wait">From when it was due to its outcome.</param>
 /// <param name="IsAcknowledged">Whether that outcome was an acknowledgement.</param>
-internal sealed record SlowSend(RecordOrigin Origin, long Sequence, Span Wait, bool IsAcknowledged)
+internal sealed record SlowSend(string Window, RecordOrigin Origin, long Sequence, Span Wait, bool IsAcknowledged)
 {
     public TimeSpan Latency => IsAcknowledged ? Wait.Length : TimeSpan.MaxValue;
 }
@@ -38,26 +38,26 @@ internal static class ClientLatency
     {
         var (windows, slowestByWindow) = Measure(trial, producer, limit);
         var fact = new ClientLatencyFact(producer, limit, windows) { IsLimitStated = true };
-        if (windows.MaxBy(window => P99Of(window) ?? TimeSpan.MaxValue) is not { } worst)
+        if (windows.Count == 0)
         {
             return fact with { Verdict = Verdict.Inconclusive, NotTested = true };
         }
 
         // A percentile is rounded up, so it may be over the limit although no record is.
-        fact = fact with { Worst = worst, P99 = P99Of(worst) };
-        if (fact.P99 <= limit || !slowestByWindow.TryGetValue(worst.Name, out var slowest))
-        {
-            return fact;
-        }
-
-        var doubt = DoubtOf(trial, fact, slowest.Wait);
-        return fact with
-        {
-            Verdict = doubt is null ? Verdict.Failed : Verdict.Inconclusive,
-            Slowest = slowest,
-            Doubt = doubt,
-            When = slowest.Wait,
-        };
+        var objections =
+            from window in windows
+            let p99 = P99Of(window)
+            where !(p99 <= limit) && slowestByWindow.ContainsKey(window.Name)
+            orderby p99 ?? TimeSpan.MaxValue descending
+            let slowest = slowestByWindow[window.Name]
+            let wasCutOff = RunCauses.Of(trial.History) is not null
+            select new Objection(p99 is null ? HarmKind.Outage : HarmKind.Delay, slowest.Wait, limit)
+            {
+                // In a run that was cut off, the missing acknowledgements may have been on their way.
+                Verdict = p99 is null && wasCutOff ? Verdict.Inconclusive : Verdict.Failed,
+                Subject = slowest,
+            };
+        return fact with { Objections = [.. objections] };
     }
 
     private static (List<LatencyWindow> Windows, Dictionary<string, SlowSend> Slowest) Measure(
@@ -82,14 +82,15 @@ internal static class ClientLatency
             var took = isAcknowledged ? send.At - send.Scheduled : TimeSpan.MaxValue;
             if (took > limit && !(took <= slowest.GetValueOrDefault(window.Name)?.Latency))
             {
-                slowest[window.Name] = new(sends.Origin, send.Sequence!.Value, new Span(send.Scheduled, send.At), isAcknowledged);
+                var wait = new Span(send.Scheduled, send.At);
+                slowest[window.Name] = new(window.Name, sends.Origin, send.Sequence!.Value, wait, isAcknowledged);
             }
         }
 
         return ([.. latencies.Windows()], slowest);
     }
 
-    private static TimeSpan? P99Of(LatencyWindow window)
+    public static TimeSpan? P99Of(LatencyWindow window)
     {
         var acknowledged = window.Acknowledged.Count;
         if (acknowledged == 0)
@@ -99,18 +100,5 @@ internal static class ClientLatency
 
         var perMille = Math.Ceiling(990.0 * (acknowledged + window.Rest) / acknowledged);
         return perMille <= 1000 ? window.Acknowledged.PerMille((int)perMille) : null;
-    }
-
-    private static Reason? DoubtOf(Trial trial, ClientLatencyFact fact, Span wait)
-    {
-        if (Casualties.Of(trial).Of(wait.From, wait.To) is { } hostCausedExit)
-        {
-            return hostCausedExit;
-        }
-
-        // A busy machine explains a late acknowledgement, and a run that was cut off a missing one.
-        return fact.P99 is null
-            ? RunCauses.Of(trial.History)
-            : Timeline.Of(trial).Starvation.ExcuseOf(wait.From, wait.To, fact.Limit)?.Reason;
     }
 }

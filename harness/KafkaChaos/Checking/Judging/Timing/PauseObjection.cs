@@ -30,18 +30,14 @@ internal enum PauseProblem
 }
 
 /// <summary>One thing that speaks against a pass of <see cref="Availability"/>.</summary>
-/// <param name="Verdict">Failed or inconclusive.</param>
 /// <param name="Problem">What it is.</param>
 /// <param name="Writer">Null if it is about no single producer.</param>
-internal sealed record PauseObjection(Verdict Verdict, PauseProblem Problem, PartitionWriter? Writer = null)
+internal sealed record PauseObjection(PauseProblem Problem, PartitionWriter? Writer = null) : Objection(HarmKind.Outage)
 {
     /// <summary>Null if it is about all partitions.</summary>
     public PartitionName? Partition { get; init; } = Writer?.Partition;
 
     public ProducerPause? Pause { get; init; }
-
-    /// <summary>The limit of that pause.</summary>
-    public TimeSpan Allowed { get; init; }
 
     /// <summary>Whether that limit is lower than the producer's longest, because no node was lost at the time.</summary>
     public bool HasHealthyLimit { get; init; }
@@ -49,21 +45,13 @@ internal sealed record PauseObjection(Verdict Verdict, PauseProblem Problem, Par
     /// <summary>Whether the pause lasted until an undo, and then ended.</summary>
     public bool NeededUndo { get; init; }
 
-    /// <summary>An exit during the pause that the host caused.</summary>
-    public Reason? HostCausedExit { get; init; }
-
     /// <summary>If KafkaChaos had sent nothing for a part of the pause, the longest time with a request in flight.</summary>
     public TimeSpan? OnlyInFlight { get; init; }
 
     public bool WasClientIdle =>
         Problem is PauseProblem.LoadStoppedEarly or PauseProblem.OutageWasIdle || OnlyInFlight is not null;
 
-    /// <summary>How a busy machine explains a pause that would otherwise have failed.</summary>
-    public Excuse? Excuse { get; init; }
-
     /// <summary>Ranks objections of one verdict. A pause that says nothing of the cluster's timing has none.</summary>
     public TimeSpan Weight =>
-        Problem == PauseProblem.OverLimit && (HostCausedExit is not null || OnlyInFlight is not null)
-            ? TimeSpan.Zero
-            : Pause?.Length ?? TimeSpan.Zero;
+        Problem == PauseProblem.OverLimit && OnlyInFlight is not null ? TimeSpan.Zero : Pause?.Length ?? TimeSpan.Zero;
 }

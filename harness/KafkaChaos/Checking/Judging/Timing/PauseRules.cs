@@ -34,18 +34,28 @@ internal sealed class PauseRules
 
     private TimeSpan AtLeast => _trial.Expect.UnavailableAtLeast!.Value;
 
-    /// <summary>All that speaks against a pass, the worst first.</summary>
+    /// <summary>All that speaks against a pass, the weightiest first.</summary>
     public List<PauseObjection> Objections()
     {
         var unwritten = _partitions.Except(_measured.Select(pauses => pauses.Writer.Partition))
-            .Select(partition => new PauseObjection(Verdict.Inconclusive, PauseProblem.NoneBeforeFault) { Partition = partition });
+            .Select(partition => Doubt(PauseProblem.NoneBeforeFault) with { Partition = partition });
         var objections = unwritten.Concat(_measured.SelectMany(ObjectionsTo))
             .Append(RequireExpectedOutage())
             .OfType<PauseObjection>()
-            .ToList();
-        var all = objections.Count > 0 ? objections : _measured.Select(RequireResumption).OfType<PauseObjection>();
-        return [.. all.OrderByDescending(objection => objection.Verdict).ThenByDescending(objection => objection.Weight)];
+            .OrderByDescending(objection => objection.Weight);
+        var unresumed = _measured.Select(RequireResumption).OfType<PauseObjection>();
+        return [.. objections, .. unresumed.OrderByDescending(objection => objection.Weight)];
     }
+
+    private static PauseObjection Doubt(
+        PauseProblem problem, PartitionWriter? writer = null, ProducerPause? pause = null) =>
+        new(problem, writer)
+        {
+            Verdict = Verdict.Inconclusive,
+            Topic = writer?.Partition.Topic,
+            Pause = pause,
+            When = pause is { } known ? new Span(known.From, known.To) : null,
+        };
 
     private IEnumerable<PauseObjection?> ObjectionsTo(ProducerPauses pauses) =>
     [
@@ -67,11 +77,12 @@ internal sealed class PauseRules
         if (writer.Load.Program?.StartsDuring is not null)
         {
             var verdict = _timeline.SeenThrough ? Verdict.Failed : Verdict.Inconclusive;
-            return acknowledgements.Count > 0 ? null : new(verdict, PauseProblem.NoneAfterStart, writer) { Pause = pauses.Longest };
+            var silence = Doubt(PauseProblem.NoneAfterStart, writer, pauses.Longest) with { Verdict = verdict };
+            return acknowledgements.Count > 0 ? null : silence;
         }
 
         var wroteBefore = acknowledgements.Count > 0 && acknowledgements[0] <= _firstFault;
-        return wroteBefore ? null : new(Verdict.Inconclusive, PauseProblem.NoneBeforeFault, writer);
+        return wroteBefore ? null : Doubt(PauseProblem.NoneBeforeFault, writer);
     }
 
     private PauseObjection? RequireWriteAfterFault(ProducerPauses pauses)
@@ -84,13 +95,12 @@ internal sealed class PauseRules
         var (writer, last) = (pauses.Writer, pauses.Last);
         var wasDue = writer.LastOutcome > _firstFault;
         var wasIdle = _inFlight.TryGetValue(SilenceOf(pauses, last), out var inFlight) && inFlight.Longest != last.Length;
-        var hostCausedExit = Casualties.Of(_trial).Of(last.From, last.To);
-        var isFailure = wasDue && !wasIdle && hostCausedExit is null && _timeline.HadTime(_firstFault, AtMost(pauses));
+        var isFailure = wasDue && !wasIdle && _timeline.HadTime(_firstFault, AtMost(pauses));
         var problem = wasDue ? PauseProblem.NoneAfterFault : PauseProblem.NothingDueAfterFault;
-        return new(isFailure ? Verdict.Failed : Verdict.Inconclusive, problem, writer)
+        return Doubt(problem, writer, last) with
         {
-            Pause = last,
-            HostCausedExit = hostCausedExit,
+            Verdict = isFailure ? Verdict.Failed : Verdict.Inconclusive,
+            Limit = AtMost(pauses),
             OnlyInFlight = wasIdle ? inFlight!.Longest : null,
         };
     }
@@ -101,7 +111,7 @@ internal sealed class PauseRules
         var interval = _trial.Scenario.Load!.IntervalOn(_trial.Scenario.Topology);
         var tolerance = TimeSpan.FromSeconds(Math.Max(5, 3 * interval.TotalSeconds));
         return writer.LastOutcome < _timeline.Recovering - tolerance
-            ? new(Verdict.Inconclusive, PauseProblem.LoadStoppedEarly, writer)
+            ? Doubt(PauseProblem.LoadStoppedEarly, writer) with { When = new(writer.LastOutcome, _timeline.Ended) }
             : null;
     }
 
@@ -115,31 +125,19 @@ internal sealed class PauseRules
             return null;
         }
 
-        var doubt = new PauseObjection(Verdict.Inconclusive, PauseProblem.OverLimit, pauses.Writer)
+        var doubt = Doubt(PauseProblem.OverLimit, pauses.Writer, pause) with
         {
-            Pause = pause,
-            Allowed = allowed,
+            Limit = allowed,
             HasHealthyLimit = allowed < AtMost(pauses) && allowed == LimitOf(pauses).Usual,
             NeededUndo = overrun is not null && Standstills.Of(_trial).Includes(pauses.Writer, pause),
         };
-        if (Casualties.Of(_trial).Of(pause.From, pause.To) is { } hostCausedExit)
-        {
-            return doubt with { HostCausedExit = hostCausedExit };
-        }
 
-        if (overrun is not { Part: var part })
-        {
-            return doubt with { OnlyInFlight = inFlight.Longest };
-        }
-
-        return CanBeExcused(pauses, pause) && _timeline.Starvation.ExcuseOf(part.From, part.To, allowed) is { } excuse
-            ? doubt with { Excuse = excuse }
-            : doubt with { Verdict = Verdict.Failed };
+        // An acknowledgement that never came is more than late, unless the run broke off before it could.
+        var harm = pause.To < pauses.Until || !_timeline.SeenThrough ? HarmKind.Delay : HarmKind.Outage;
+        return overrun is null
+            ? doubt with { OnlyInFlight = inFlight.Longest }
+            : doubt with { Verdict = Verdict.Failed, Harm = harm, When = overrun.Part };
     }
-
-    // Nothing excuses an acknowledgement that never came, unless the run broke off before it could.
-    private bool CanBeExcused(ProducerPauses pauses, ProducerPause pause) =>
-        pause.To < pauses.Until || !_timeline.SeenThrough;
 
     // The length of a pause that never ended is only a lower bound, which can't prove that it kept to its limit.
     private PauseObjection? RequireResumption(ProducerPauses pauses)
@@ -157,18 +155,18 @@ internal sealed class PauseRules
 
         // A client in a container is stopped at the end, even in the middle of an ordinary wait.
         var isInDoubt = !_timeline.SeenThrough || DamagingStalls.Of(_trial).IsDamage(StallExplainer.Of(_trial).Explain(stall));
-        return isInDoubt ? new(Verdict.Inconclusive, PauseProblem.NeverResumed, pauses.Writer) { Pause = last } : null;
+        return isInDoubt ? Doubt(PauseProblem.NeverResumed, pauses.Writer, last) : null;
     }
 
     private PauseObjection? RequireExpectedOutage()
     {
         if (_measured.Count > 0 && _measured.All(pauses => pauses.Longest.Length < AtLeast))
         {
-            return new(_timeline.SeenThrough ? Verdict.Failed : Verdict.Inconclusive, PauseProblem.NoOutage);
+            return _timeline.SeenThrough ? new(PauseProblem.NoOutage) : Doubt(PauseProblem.NoOutage);
         }
 
         var wasIdle = AtLeast > TimeSpan.Zero && _inFlight.Values.All(inFlight => inFlight.Longest < AtLeast);
-        return wasIdle ? new(Verdict.Inconclusive, PauseProblem.OutageWasIdle) : null;
+        return wasIdle ? Doubt(PauseProblem.OutageWasIdle) : null;
     }
 
     /// <returns>The part of a pause that is furthest beyond its limit; null if none is.</returns>

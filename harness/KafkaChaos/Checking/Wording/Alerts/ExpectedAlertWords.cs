@@ -18,7 +18,7 @@ internal static class ExpectedAlertWords
             AlertConduct.HadNoFault => finding.For(RunCauses.Of(history)),
             AlertConduct.FiredRegardless =>
                 finding.For(new("Its condition holds in a healthy cluster, so it says nothing about the fault.")),
-            AlertConduct.FiredAfterFault => finding.Against(fact.Reaction!.Value.Took, fact.Within).Excused(fact.Excuse),
+            AlertConduct.FiredAfterFault => finding.Against(fact.Reaction!.Value.Took, fact.Within),
             _ => finding.For(WhyInDoubt(fact, history)),
         };
     }
@@ -37,7 +37,7 @@ internal static class ExpectedAlertWords
         { Conduct: AlertConduct.StayedSilent, Doubt: null } => $"{fact.Alert} stayed silent.",
         { Conduct: AlertConduct.StayedSilent } => $"{fact.Alert} was not seen to fire.",
         { Conduct: AlertConduct.FiredUnexpectedly } =>
-            $"{fact.Alert} fired at {Seconds(fact.Raised[0].Fired!.Value)}, expected it to stay silent.",
+            $"{fact.Alert} fired at {Seconds(fact.When!.Value.To)}, expected it to stay silent.",
         { Conduct: AlertConduct.HadNoFault } => $"No fault took effect for which {fact.Alert} could fire.",
         { Conduct: AlertConduct.FiredRegardless } =>
             $"{fact.Alert} fired, but its condition had held since {Seconds(fact.Raised[0].At)}, before any fault.",

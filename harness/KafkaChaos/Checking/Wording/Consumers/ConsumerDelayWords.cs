@@ -57,13 +57,10 @@ internal static class ConsumerDelayWords
         var subject = worst.IsOpen
             ? $"{worst.Of.Reader.Name} stopped reading"
             : $"{Count(late.Sum(delays => delays.Late), "record")} reached {List(readers)} too late";
-        var doubt = fact.HostCausedExit?.Cause.TrimEnd('.') ?? fact.Excuse?.Words;
-        var statement = FactText.Sentences(
-            $"{subject}: {Place(worst)} {Arrival(trial, worst)}.", doubt is null ? null : $"But {doubt}.");
-
+        var statement = $"{subject}: {Place(worst)} {Arrival(trial, worst)}.";
         var examples = late.SelectMany(delays => delays.Shown).OrderByDescending(delay => delay.Beyond).Take(Finding.MostEvidence);
         var evidence = Examples.Of(trial.History, "consumer", [.. examples.Select(delay => FlawOf(trial, delay))]);
-        var reason = fact.HostCausedExit ?? fact.Excuse?.Reason ?? LimitCauses.Of(trial, Stall.Of(trial, worst.Of, worst.Wait));
+        var reason = LimitCauses.Of(trial, Stall.Of(trial, worst.Of, worst.Wait));
         return fact.Say(statement, evidence: evidence).Against(worst.Wait.Length, worst.Allowed).For(reason) with
         {
             Brief = $"{Brief(fact, worst, readers)} {fact.Allowance(worst.Allowed)}",

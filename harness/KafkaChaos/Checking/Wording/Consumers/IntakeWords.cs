@@ -19,13 +19,13 @@ internal static class IntakeWords
 
     public static Finding DescribeGap(ConsumerGapFact fact, Trial trial)
     {
-        var (reader, gap) = (fact.Worst.Name, fact.Worst.LongestGap.Length);
-        var evidence = Show(fact, trial, [fact.Worst.NextToGap], "is the record next to the gap");
+        var time = fact.When ?? fact.Worst.LongestGap;
+        var (reader, gap) = (fact.Worst.Name, time.Length);
+        var evidence = Show(fact, trial, [fact.Worst.NextToGap], "is the record next to the longest gap");
         var statement = $"{reader} got no record for up to {Limited(gap, fact.Limit)}.";
         var finding = fact.Say(statement, [Figure("longest gap", gap)], evidence)
             .Against(gap, fact.Limit)
-            .WhereInDoubt(fact.Doubt)
-            .WhereFailed(() => Explain(trial, fact.Worst))
+            .WhereFailed(() => Explain(trial, fact.Worst, time))
             .InBrief($"{reader} got no record for {LimitText.Over(gap, fact.Limit)}. {fact.Allowance(fact.Limit)}");
         return finding with { Clients = [reader] };
     }
@@ -35,9 +35,10 @@ internal static class IntakeWords
             ? []
             : Examples.Of(trial.History, "consumer", [.. records.OfType<Delivery>().Select(record => record.Flaw(what))]);
 
-    private static Reason Explain(Trial trial, Intake intake) => ClientImpact.Of(trial).StallBehind(intake) is { } stall
-        ? StallExplainer.Of(trial).Explain(stall).Reason
-        : new(
-            "No client waited for over a second then, so the load is too slow for that limit.",
-            Remedies.RaiseStatedLimit("expect.consumer.unavailable-at-most", 2 + (long)intake.LongestGap.Length.TotalSeconds));
+    private static Reason Explain(Trial trial, Intake intake, Span gap) =>
+        ClientImpact.Of(trial).StallBehind(intake, gap) is { } stall
+            ? StallExplainer.Of(trial).Explain(stall).Reason
+            : new(
+                "No client waited for over a second then, so the load is too slow for that limit.",
+                Remedies.RaiseStatedLimit("expect.consumer.unavailable-at-most", 2 + (long)gap.Length.TotalSeconds));
 }

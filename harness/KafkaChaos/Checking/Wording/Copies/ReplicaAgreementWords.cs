@@ -50,7 +50,8 @@ internal static class ReplicaAgreementWords
         var statement = $"The {summary}, such as {Clause(first, first.Differences[0])}.";
         if (fact.Verdict == Verdict.Passed)
         {
-            return fact.Say($"{statement} The scenario allows lost records.", Figures(fact), evidence) with { Note = summary };
+            var allowed = Counted.AllowsLoss(trial) ? " The scenario allows lost records." : "";
+            return fact.Say(statement + allowed, Figures(fact), evidence) with { Note = summary };
         }
 
         var deviants = fact.DeviantNodes.ToList();

@@ -17,7 +17,7 @@ internal static class HeldQuorumWords
         return fact.Outcome switch
         {
             HeldOutcome.TooShort => finding.For(new(Election(episode), "Wait longer.")),
-            HeldOutcome.LostUnexpectedly => finding.For(new QuorumPath(trial, episode.End).OfWrite()?.Reason).Excused(fact.Excuse),
+            HeldOutcome.LostUnexpectedly => finding.For(new QuorumPath(trial, episode.End).OfWrite()?.Reason),
             _ => finding,
         };
     }

@@ -15,7 +15,7 @@ internal static class RestartsWords
     {
         NoRestartFact { Changes: { } changes } => fact.Say(FactText.Sentences(NoneRestarted, OtherChanges(changes))),
         NoRestartFact => fact.Say("No broker left the cluster, so this run says nothing about restarts.").For(WhyNone(trial)),
-        RestartsFact { Verdict: Verdict.Failed } restarts => Waited(restarts, Timeline.Of(trial)),
+        RestartsFact { Waits.Count: > 0 } restarts => Waited(restarts, Timeline.Of(trial)),
         RestartsFact { Verdict: Verdict.Inconclusive } restarts => Unproven(restarts, trial),
         RestartsFact restarts => Say(restarts, Harmless(restarts, trial)),
         _ => throw new ArgumentOutOfRangeException(nameof(fact), fact, null),

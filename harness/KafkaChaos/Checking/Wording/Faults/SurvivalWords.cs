@@ -30,7 +30,7 @@ internal static class SurvivalWords
             ? $"{Foremost(stopped)} did not survive, and did not return {until}"
             : $"by the plan, {Foremost(fact.Damage)} can't survive this fault";
         var finding = fact.Say(statement, Figures(fact), cells.Shown(fact.Damage)) with { Brief = Names.Sentence(brief) };
-        return finding.WhereFailed(() => cells.Why(fact.Damage)).Excused(fact.Excuse);
+        return finding.WhereFailed(() => cells.Why(fact.Damage));
     }
 
     private static Finding OfRefuted(PredictionsFact fact, SurvivalCellWords cells)
@@ -43,15 +43,14 @@ internal static class SurvivalWords
         var statement = $"{refuted.Count} of {Count(Tried(fact).Count, "prediction")} for the {fact.Loss.Name} {wrong}: "
             + $"{string.Join("; ", clauses)}.";
         var finding = fact.Say(statement, Figures(fact), cells.Shown(refuted)) with { Brief = BriefOfRefuted(fact) };
-        return finding.WhereFailed(() => cells.Why(refuted.Where(cell => cell is { IsCertain: true, Predicted: true })))
-            .WhereInDoubt(new("Fewer than three acknowledgements may be an error about the moment of the fault.", Reason.Again))
-            .Excused(fact.Excuse);
+        return finding.WhereFailed(() => cells.Why(fact.Deciding<SurvivalCell>().Where(cell => cell.Predicted)))
+            .WhereInDoubt(new("Fewer than three acknowledgements may be an error about the moment of the fault.", Reason.Again));
     }
 
     private static string BriefOfRefuted(PredictionsFact fact)
     {
         var isCertain = fact.Verdict == Verdict.Failed;
-        var deciding = fact.Refuted.Where(cell => cell.IsCertain || !isCertain).ToList();
+        var deciding = fact.Deciding<SurvivalCell>().ToList();
         var stopped = deciding.FindAll(cell => cell.Predicted);
         return Names.Sentence(stopped.Count > 0
             ? $"{Foremost(stopped)} did not survive a fault that the plan calls survivable"
@@ -70,10 +69,10 @@ internal static class SurvivalWords
 
     private static Finding OfStandstill(UndoNeededFact fact, Trial trial)
     {
-        var worst = fact.Worst;
+        var worst = fact.Deciding<Standstill>().First();
         var statement = fact.AreProducers ? StandstillText.OfProducers(trial) : StandstillText.OfConsumers(trial);
         var cause = worst.IsLasting ? StallExplainer.Of(trial).Explain(worst.Stall).Reason : null;
-        var reason = fact.HostCausedExit ?? cause ?? new(
+        var reason = cause ?? new(
             "The undo came first, so this run doesn't show whether the cluster recovers by itself.",
             "Wait longer before the undo.");
 

@@ -11,13 +11,13 @@ internal static class ProducerWords
     public static Reason NothingDue { get; } =
         new("The load gave no producer a record.", "Let the load run longer, or raise the rate.");
 
-    public static Finding Describe(ProducerFact fact, Trial trial) => fact.Outcome switch
+    public static Finding Describe(ProducerFact fact, Trial trial) => fact switch
     {
-        ProducerOutcome.Unanswered => Unanswered(fact, trial.History),
-        ProducerOutcome.GaveUp => GaveUp(fact, trial),
-        ProducerOutcome.NothingSent =>
+        { Verdict: Verdict.Failed } => GaveUp(fact, trial),
+        { Unexpected.Count: > 0 } => Unanswered(fact, trial.History),
+        { Sent: 0 } =>
             fact.Say("No producer sent anything.", Figures(fact)).For(RunCauses.Of(trial.History) ?? NothingDue),
-        ProducerOutcome.SomeIdle => Idle(fact, trial.History),
+        { Idle.Count: > 0 } => Idle(fact, trial.History),
         _ => Say(fact, KeptGoing(fact), trial.History),
     };
 

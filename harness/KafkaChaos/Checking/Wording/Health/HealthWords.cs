@@ -38,7 +38,7 @@ internal static class HealthWords
 
     public static Finding Describe(StaleLeaderFact fact, Trial trial)
     {
-        if (fact.Claim is not { } claim)
+        if ((fact.Deciding<StaleClaim>().FirstOrDefault() ?? fact.Longest) is not { } claim)
         {
             return fact.Verdict == Verdict.Passed
                 ? NeverMisled(fact, "No voter claimed to lead after another was elected", StaleLeadership)
@@ -80,7 +80,7 @@ internal static class HealthWords
 
         if (!fact.NotTested)
         {
-            return finding.Against(time, limit).Excused(fact.Excuse).InBrief($"{misled} {fact.Allowance(limit)}");
+            return finding.Against(time, limit).InBrief($"{misled} {fact.Allowance(limit)}");
         }
 
         var reason = new Reason(

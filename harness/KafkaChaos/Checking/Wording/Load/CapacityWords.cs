@@ -15,7 +15,7 @@ internal static class CapacityWords
     public static Finding Describe(Fact fact, Trial trial) => fact switch
     {
         OverloadFact overloaded => Exceeded(overloaded, trial),
-        DefaultHeapFact heap => fact.Say("A heap was full whose size the scenario doesn't state.").For(heap.Why),
+        DefaultHeapFact => fact.Say("A heap was full whose size the scenario doesn't state."),
         CpuUnmeasuredFact unmeasured => fact.Say($"The CPU use of {unmeasured.Node} was not measured for most of the load.")
             .For(RunCauses.Of(trial.History) ?? new("Docker did not report it.", Reason.Again)),
         HeadroomFact headroom => NotExceeded(headroom, trial.History),
@@ -24,7 +24,7 @@ internal static class CapacityWords
 
     private static Finding Exceeded(OverloadFact fact, Trial trial)
     {
-        var first = fact.All[0];
+        var first = fact.Deciding<Overload>().FirstOrDefault(fact.All[0]);
         var evidence = fact.All.Select(overload =>
             new Evidence(overload.Limit.Span.From, overload.Limit.Node, Statement(overload)) { On = [overload.Limit.Seen] });
         var tooEarly = new Reason("The node was overloaded even before the fault.", "Lower the rate, or raise the limit.");
@@ -33,7 +33,7 @@ internal static class CapacityWords
             Brief = Brief(first),
             Nodes = [.. fact.All.Select(overload => overload.Limit.Node).Distinct()],
         };
-        return finding.WhereFailed(() => Why(first, trial)).For(fact.CameTooEarly ? tooEarly : fact.HostCausedExit);
+        return finding.WhereFailed(() => Why(first, trial)).For(fact.CameTooEarly ? tooEarly : null);
     }
 
     private static string Statement(Overload overload)

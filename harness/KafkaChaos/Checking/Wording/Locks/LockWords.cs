@@ -42,13 +42,12 @@ internal static class LockWords
             new Evidence(violation.Proof[^1].At, "lock load", Clause(violation)) { On = violation.Proof });
         return fact.Say(Names.Sentence(Clause(worst)) + others, figures, evidence)
             .WhereFailed(() => MemberLosses.Of(trial))
-            .Excused(worst.Excuse)
             .InBrief($"In ZooKeeper, {Clause(worst)}.");
     }
 
     private static string Clause(LockViolation violation)
     {
-        var (proof, took, limit) = (violation.Proof, violation.Took, violation.Limit);
+        var (proof, took, limit) = (violation.Proof, violation.Took, violation.Limit.GetValueOrDefault());
         var session = $"session {proof[0].Session}";
         return violation.Kind switch
         {

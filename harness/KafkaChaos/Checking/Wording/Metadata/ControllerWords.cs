@@ -51,10 +51,9 @@ internal sealed class ControllerWords(ControllerFact fact, Trial trial)
             .Any(seen => seen.Broker is not null && seen.Epoch > Before.Epoch);
         var nobody = $"No {Candidate} {(hadInterim ? "remained" : "became")} the controller after the";
         var early = endedEarly ? ", but the run ended before one had to" : "";
-        var statement = $"{nobody} {_loss.Name} (limit {Seconds(fact.Limit)}){early}.{LossDoubtText.But(fact.Doubt)}";
+        var statement = $"{nobody} {_loss.Name} (limit {Seconds(fact.Limit)}){early}.";
         return fact.Say(statement, [new("old epoch", Before.Epoch, "epoch")], [_loss.Shown, Show(Before)])
             .WhereFailed(() => new QuorumPath(trial, _outcome.Effect + fact.Limit).OfWrite()?.Lasting)
-            .WhereInDoubt(WhyInDoubt())
             .InBrief(endedEarly ? "The run ended before a new controller had to take over." : $"{nobody} {Briefly(_loss)}.");
     }
 
@@ -64,9 +63,7 @@ internal sealed class ControllerWords(ControllerFact fact, Trial trial)
             + $"from {_outcome.NodeBefore} (epoch {Before.Epoch}) as the controller";
         var when = _outcome.NeededUndo ? $"only after the undo, {Seconds(took.Most)}" : Limited(took.Most, fact.Limit);
         var failover = $"{change} {when} after the {_loss.Name}.";
-        var statement = fact.Verdict == Verdict.Passed
-            ? failover
-            : $"The failover took too long: {failover}{LossDoubtText.But(fact.Doubt)}";
+        var statement = fact.Verdict == Verdict.Passed ? failover : $"The failover took too long: {failover}";
         Figure[] figures =
         [
             Figure("time", took.Most, FigureIds.ControllerElectionTime),
@@ -78,18 +75,12 @@ internal sealed class ControllerWords(ControllerFact fact, Trial trial)
         return fact.Say(statement, figures, evidence)
             .Against(took.Most, fact.Limit)
             .WhereFailed(() => WhyLate(took.Most))
-            .WhereInDoubt(WhyInDoubt())
-            .Excused(fact.Excuse)
             .InBrief($"The cluster had no controller for {LimitText.Over(took.Most, fact.Limit)}. {fact.Allowance(fact.Limit)}");
     }
 
     private Reason? WhyLate(TimeSpan took) => IsKRaft
         ? LimitCauses.Of(trial, "expect.quorum.elected-within", expect => expect.QuorumElectedWithin, took)
         : LimitCauses.Of(trial, "expect.leaders.elected-within", expect => expect.LeadersElectedWithin, took);
-
-    private Reason? WhyInDoubt() =>
-        LossDoubtText.Explain(trial, _loss, new(_outcome.Effect, _outcome.Effect + fact.Limit), fact.Doubt)
-        ?? RunCauses.Of(trial.History);
 
     private Evidence Show(ControllerSeen seen, string note = "")
     {

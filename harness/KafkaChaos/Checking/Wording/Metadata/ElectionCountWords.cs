@@ -8,7 +8,7 @@ internal static class ElectionCountWords
 {
     public static Finding Describe(ElectionCountFact fact, Trial trial)
     {
-        if (fact.Verdict == Verdict.Inconclusive)
+        if (fact is { Verdict: Verdict.Inconclusive, Elected: [] })
         {
             return fact.Say("KafkaChaos saw no quorum leader before the load.").For(AbortedOr(trial, "No voter said that it leads."));
         }

@@ -9,13 +9,13 @@ internal static class FailedStartWords
 {
     public static Finding Describe(RecoveryFact fact, Trial trial)
     {
-        var start = fact.Start!;
+        var start = fact.Deciding<StartGivenUp>().First();
         var when = start.Step < 0 ? "after the last step" : $"in step {start.Step + 1}";
         var statement = start.Since is { } since
             ? $"{start.Node} was not ready within {Seconds(start.At - since)} {when}, although enough voters ran."
             : $"{start.Node} did not get ready {when}.";
         Evidence[] evidence = [new(start.At, $"log of {start.Node}", start.Error ?? "no error") { On = [start] }];
-        var finding = fact.Say(statement, evidence: evidence).For(Quote(trial, start)).Excused(fact.Excuse);
+        var finding = fact.Say(statement, evidence: evidence).For(Quote(trial, start));
         return finding with { Nodes = [start.Node] };
     }
 

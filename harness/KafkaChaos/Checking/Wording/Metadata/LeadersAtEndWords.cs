@@ -31,16 +31,14 @@ internal static class LeadersAtEndWords
     {
         var names = fact.Offline.Select(partition => partition.ToString()).ToList();
         var offline = $"{Count(names.Count)} of {Count(timeline.AllPartitions.Count, "partition")} had no live leader at the end";
-        var but = fact.HostCausedExit is { } exit ? $" But {exit.Cause}" : "";
         var evidence =
             from partition in fact.Offline
             let state = timeline.StateAt(partition, timeline.End)!
             let text = state.Leader < 0 ? "no leader" : $"leader {timeline.NameOf(state.Leader)}, which is down"
             select ShowState(trial, partition, state, text);
         Figure[] figures = [new("without leader", names.Count, "partitions")];
-        var finding = fact.Say($"{offline}: {List(names.Take(MaxNamed))}.{but}", figures, evidence)
-            .WhereFailed(() => PartitionPath.At(trial, fact.Offline[0], timeline.End)?.OfRequest(Acks.Leader)?.Reason)
-            .WhereInDoubt(fact.HostCausedExit ?? RunCauses.Of(trial.History));
+        var finding = fact.Say($"{offline}: {List(names.Take(MaxNamed))}.", figures, evidence)
+            .WhereFailed(() => PartitionPath.At(trial, fact.Offline[0], timeline.End)?.OfRequest(Acks.Leader)?.Reason);
         return finding with { Brief = $"{offline}.", Partitions = names };
     }
 }

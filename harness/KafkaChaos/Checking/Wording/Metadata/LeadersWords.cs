@@ -19,11 +19,6 @@ internal sealed class LeadersWords(LeadersFact fact, Trial trial)
 
     private Figure Kept => new("kept their leader", _elections.Before.Count - _elections.Failovers.Count, "partitions");
 
-    private List<Excuse> Excuses => [.. fact.Late.Select(late => late.Excuse).OfType<Excuse>()];
-
-    private List<LossDoubt> Doubts =>
-        [.. fact.Late.Select(late => late.Doubt).OfType<LossDoubt>().OrderBy(LossDoubtText.Clause, StringComparer.Ordinal)];
-
     public static Finding Describe(LeadersFact fact, Trial trial) => new LeadersWords(fact, trial).ToFinding();
 
     private Finding ToFinding() => fact.Case switch
@@ -83,7 +78,6 @@ internal sealed class LeadersWords(LeadersFact fact, Trial trial)
         return fact.Say(statement, Figures(), fact.Timed.Select(Show).Prepend(_loss.Shown))
             .Against(fact.Slowest, fact.Limit)
             .WhereFailed(WhyFailed)
-            .WhereInDoubt(WhyInDoubt())
             .InBrief(fact.Late.Count == 0 ? null : Brief());
     }
 
@@ -110,36 +104,36 @@ internal sealed class LeadersWords(LeadersFact fact, Trial trial)
 
     private string TooLate() =>
         $"{Count(fact.Late.Count)} of {Count(fact.Timed.Count, "partition")} that lost the leader in the {_loss.Name} "
-        + $"had no new one within {Seconds(fact.Limit)}: {List(fact.Late.Take(MaxNamed).Select(Clause))}.{LossDoubtText.But(Doubts)}";
+        + $"had no new one within {Seconds(fact.Limit)}: {List(fact.Late.Take(MaxNamed).Select(Clause))}.";
 
     private string Brief()
     {
-        var worst = fact.Late.Where(late => late.Verdict == fact.Verdict).ToList();
-        var leaderless = worst.FindAll(late => late.Failover.Took is null);
+        var worst = fact.Deciding<PartitionFailover>().ToList();
+        var leaderless = worst.FindAll(late => late.Took is null);
         if (leaderless.Count > 0)
         {
-            var outcome = leaderless[0].HadTime ? "never got a new leader" : "had no new leader yet when the run ended";
-            return $"{Subject(leaderless)} {outcome}.";
+            var fate = HadTime(leaderless[0]) ? "never got a new leader" : "had no new leader yet when the run ended";
+            return $"{Subject(leaderless)} {fate}.";
         }
 
-        var longest = Over(worst.Max(late => late.Failover.Took!.Value.Most), fact.Limit);
+        var longest = Over(worst.Max(late => late.Took!.Value.Most), fact.Limit);
         return $"{Subject(worst)} had no leader for {Agree(worst.Count, "", "up to ")}{longest}. {fact.Allowance(fact.Limit)}";
 
-        static string Subject(List<LateFailover> partitions) =>
-            NamedOrCounted(partitions.ConvertAll(late => late.Failover.Partition.ToString()), "partition");
+        static string Subject(List<PartitionFailover> partitions) =>
+            NamedOrCounted(partitions.ConvertAll(late => late.Partition.ToString()), "partition");
     }
 
-    private static string Clause(LateFailover late)
+    private bool HadTime(PartitionFailover failover) => _timeline.HadTime(failover.Effect, fact.Limit);
+
+    private string Clause(PartitionFailover failover)
     {
-        var failover = late.Failover;
         if (failover.Took is not { } took)
         {
-            return $"{failover.Partition} {(late.HadTime ? "never got one" : "had none when the run ended")}";
+            return $"{failover.Partition} {(HadTime(failover) ? "never got one" : "had none when the run ended")}";
         }
 
         var when = failover.NeededUndo ? "only after the undo" : $"after {Seconds(took.Most)}";
-        var but = late.Excuse is { } excuse ? $" (but {excuse.Words})" : "";
-        return $"{failover.Partition} got one {when}{but}";
+        return $"{failover.Partition} got one {when}";
     }
 
     private Figure[] Figures() =>
@@ -150,7 +144,6 @@ internal sealed class LeadersWords(LeadersFact fact, Trial trial)
            where failover.Took is not null
            select Figure($"{failover.Partition} elected", failover.Took!.Value.Most, FigureIds.LeaderElectionTime),
         Figure("slowest", fact.Slowest, FigureIds.SlowestLeaderElection),
-        .. Excuse.FiguresOf(fact.Verdict, Excuses),
     ];
 
     private Evidence Show(PartitionFailover failover)
@@ -177,14 +170,9 @@ internal sealed class LeadersWords(LeadersFact fact, Trial trial)
     {
         var outages =
             from late in fact.Late
-            let path = PartitionPath.At(trial, late.Failover.Partition, late.Failover.Effect + fact.Limit)
+            let path = PartitionPath.At(trial, late.Partition, late.Effect + fact.Limit)
             select path?.OfRequest(Acks.Leader)?.Lasting;
         return outages.FirstOrDefault(reason => reason is not null)
             ?? LimitCauses.Of(trial, "expect.leaders.elected-within", expect => expect.LeadersElectedWithin, fact.Slowest);
     }
-
-    private Reason? WhyInDoubt() =>
-        LossDoubtText.Explain(trial, _loss, new(_loss.First, _loss.First + fact.Limit), Doubts.FirstOrDefault())
-        ?? Excuses.MaxBy(excuse => excuse.Starved)?.Reason
-        ?? RunCauses.Of(trial.History);
 }

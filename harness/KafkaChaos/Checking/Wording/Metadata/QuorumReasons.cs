@@ -22,7 +22,6 @@ internal sealed class QuorumReasons(Trial trial, QuorumFact fact)
     public Finding Explain(Finding finding) => fact switch
     {
         { Verdict: Verdict.Passed } => finding,
-        { Excuse: not null } => finding.Excused(fact.Excuse),
         { Case: QuorumCase.CameBackEmpty } => finding.For(EmptyEnsemble.Of(trial)!.Reason),
         { Case: QuorumCase.CameBackWithoutTopics } => finding.For(RemovedPartitions.Of(trial.History).WhyVanished),
         { Case: QuorumCase.UndoneTooSoon } =>
@@ -59,14 +58,7 @@ internal sealed class QuorumReasons(Trial trial, QuorumFact fact)
             : null;
     }
 
-    private Reason OfDoubt()
-    {
-        var limit = trial.Expect.QuorumElectedWithin!.Value;
-        var doubt = fact.Doubts is [var first, ..] ? first : null;
-        return LossDoubtText.Explain(trial, _loss, new(_loss.First, _loss.First + limit), doubt)
-            ?? RunCauses.Of(trial.History)
-            ?? OfObservation(limit);
-    }
+    private Reason OfDoubt() => RunCauses.Of(trial.History) ?? OfObservation(trial.Expect.QuorumElectedWithin!.Value);
 
     private Reason OfObservation(TimeSpan limit)
     {

@@ -40,8 +40,7 @@ internal static class QuorumWindowsWords
         return fact.Say(FactText.Sentences(Longest(trial, all), Doubt(fact)), Figures(fact, trial), Show(fact, trial))
             .Against(all.Longest.Length, all.Limit)
             .WhereFailed(() => WhyFailed(trial, fact.Outage!))
-            .WhereInDoubt(fact.HostCausedExit ?? new("The probe's own connection may have been the slow part.", Reason.Again))
-            .Excused(fact.Excuse)
+            .WhereInDoubt(new("The probe's own connection may have been the slow part.", Reason.Again))
             .InBrief(Brief(fact, trial));
     }
 
@@ -66,7 +65,6 @@ internal static class QuorumWindowsWords
         { Verdict: Verdict.Passed } or { Outage: not null } => null,
         { SessionStall: { } stall } =>
             $"One client wrote nothing for {Seconds(stall.Length)} from {Seconds(stall.From)} while others did, {NotTheQuorum}",
-        { HostCausedExit: { } exit } => $"But {exit.Cause}",
         _ => $"But a controller was cut off from clients then, or slow, {NotTheQuorum}",
     };
 

@@ -34,7 +34,7 @@ internal sealed class QuorumWords(QuorumFact fact, Trial trial)
     {
         var (statement, brief) = Sentences();
         var shown = new QuorumEvidence(trial, fact);
-        var finding = fact.Say(statement + LossDoubtText.But(fact.Doubts), shown.Figures, shown.Evidence).InBrief(brief);
+        var finding = fact.Say(statement, shown.Figures, shown.Evidence).InBrief(brief);
         return new QuorumReasons(trial, fact).Explain(fact.Took is { } took ? finding.Against(took, _limit) : finding);
     }
 

@@ -14,10 +14,8 @@ internal static class RebuildWords
         Evidence[] evidence = [new(fact.Rebuilt.At, "nemesis", "the rebuilt quorum had a leader") { On = [fact.Rebuilt] }];
         if (fact.Returned is not { } returned)
         {
-            var reason = fact.Verdict == Verdict.Failed ? WhyNoWrites(fact, trial) : RunCauses.Of(trial.History);
             return fact.Say($"Writes did not return after the rebuild at {Seconds(fact.Began)}. {Lacked(fact)}", [lost], evidence)
-                .For(reason)
-                .Excused(fact.Excuse)
+                .WhereFailed(() => WhyNoWrites(fact, trial))
                 .InBrief("Writes did not return after the quorum was rebuilt.");
         }
 

@@ -23,12 +23,8 @@ internal sealed class RecoveryEvidence(Trial trial, LastUndo undo)
         _ => $"{part.Name} is {(_timeline.Modes.At(_timeline.End) == MetadataMode.KRaft ? "fenced" : "not registered")}",
     };
 
-    public static IEnumerable<string> ClausesOfUnknown(RecoveryState state) => state.Unknown.Select(part => part.Gap switch
-    {
-        RecoveryGap.NeverSeen => $"{part.Name} was never seen",
-        RecoveryGap.NeverSeenRegistered => $"{part.Name} was never seen to be registered",
-        _ => $"{part.Name} is in sync as before, and {List(state.Doubts.Select(LossDoubtText.Clause).Distinct())}",
-    });
+    public static IEnumerable<string> ClausesOfUnknown(RecoveryState state) =>
+        state.Unknown.Select(part => $"{part.Name} was never seen{(part.IsRegistration ? " to be registered" : "")}");
 
     public List<Evidence> OfUnrecovered(RecoveryState state) => AroundUndo(
         state.Unrecovered.Select(part => new Evidence(part.LastSeen.At, LastObservation, Clause(part)) { On = [part.LastSeen] }));

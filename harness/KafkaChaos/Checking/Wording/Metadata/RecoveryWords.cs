@@ -114,8 +114,6 @@ internal sealed class RecoveryWords(RecoveryFact fact, Trial trial)
             RecoveryCase.CutOff => Say($"The cluster had not recovered when the run was cut off, {details}")
                 .Against(Observed, Limit)
                 .For(_aborted),
-            RecoveryCase.HostEndedNode when Casualties.Of(trial).Of(Undo.At, _timeline.End) is { } exit =>
-                Say($"{named}, but {exit.Cause}").For(exit),
             RecoveryCase.EndedTooSoon => Say($"{named}, but the recording ended {after}, and recovery may take {Seconds(Limit)}.")
                 .For(new($"The recording ended {after}.", $"Record for {Seconds(Limit)} after it.")),
             _ => Say($"{NoRecovery} {details}")
@@ -187,8 +185,6 @@ internal sealed class RecoveryWords(RecoveryFact fact, Trial trial)
         return fact.Say(statement, figures, [last, .. Shown.ProcessEvents()])
             .Against(took.Most, Limit)
             .WhereFailed(() => WhyLate(took.Most, lastChanges.OfType<MemberRole>().FirstOrDefault()))
-            .WhereInDoubt(_aborted)
-            .Excused(fact.Excuse)
             .InBrief($"The cluster took {Over(took.Most, Limit)} to recover. {fact.Allowance(Limit)}");
     }
 

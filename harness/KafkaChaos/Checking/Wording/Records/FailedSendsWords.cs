@@ -1,4 +1,3 @@
-using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using static KafkaChaos.Model.Durations;
 using static KafkaChaos.Model.Plurals;
@@ -24,7 +23,7 @@ internal static class FailedSendsWords
         }
 
         var (hasPassed, outcome) = (fact.Verdict == Verdict.Passed, Outcome(fact));
-        var evidence = Errors(ledger).Concat(hasPassed ? [] : Unacknowledged(trial, ledger));
+        var evidence = Errors(ledger).Concat(hasPassed ? [] : Unacknowledged(trial));
         var finding = fact.Say($"{outcome} ({FindingText.Allowed(fact.Allowed)}).", figures, evidence)
             .Against(fact.Certain, fact.Allowed)
             .WhereInDoubt(cutOff)
@@ -52,15 +51,10 @@ internal static class FailedSendsWords
         .ThenBy(error => error.Key, StringComparer.Ordinal)
         .Select(error => new Evidence(error.Value.First, "delivery report", $"{error.Key}: {Count(error.Value.Count, "record")}"));
 
-    private static IReadOnlyList<Evidence> Unacknowledged(Trial trial, Ledger ledger)
+    private static IReadOnlyList<Evidence> Unacknowledged(Trial trial)
     {
-        var flaws =
-            from log in ledger.Logs
-            from session in log.Sessions
-            where trial.Scenario.Load!.AcksOf(session.Producer) != Acks.None
-            from record in session.Odd
-            where !record.Reported
-            select RecordText.Flaw(log, session, record, "was not acknowledged");
+        var flaws = FailedSends.Unacknowledged(trial)
+            .Select(sent => RecordText.Flaw(sent.Log, sent.Session, sent.Record, "was not acknowledged"));
         return Examples.Of(trial.History, "delivery report", [.. flaws.Take(Finding.MostEvidence)]);
     }
 

@@ -25,7 +25,7 @@ internal static class LostWords
         };
         return finding.Against(fact.Count, fact.Allowed)
             .WhereInDoubt(RunCauses.OfFinalRead(trial))
-            .WhereFailed(() => LossReasons.OfLost(trial).Reason ?? WhyNothingLost(trial));
+            .WhereFailed(() => WhyLost(fact, trial) ?? WhyNothingLost(trial));
     }
 
     /// <summary>Adds to a failed finding of any check that it comes from a loss which the plan predicts.</summary>
@@ -45,7 +45,7 @@ internal static class LostWords
         var level = acks == Acks.Leader ? "1" : "0";
         var promised = $"{Count(fact.PromisedMore)} of them were acknowledged with acks=all, and none of these may be.";
         return FactText.Sentences(
-            fact is { Count: 0, Unread: > 0 } ? Unread(fact) : FactText.Sentences(Loss(fact) + LimitOf(fact, trial), Doubt(fact)),
+            fact is { Count: 0, Unread: > 0 } ? Unread(fact) : FactText.Sentences(Loss(fact) + LimitOf(fact), Doubt(fact)),
             acks == Acks.All ? null : $"With acks={level}, an acknowledgement doesn't cover the replicas.",
             fact.PromisedMore > 0 ? promised : null);
     }
@@ -68,22 +68,10 @@ internal static class LostWords
         $"{Count(fact.Unread)} of {Count(fact.Acknowledged)} acknowledged records were not read back. "
         + "Nothing shows whether they are gone.";
 
-    private static string LimitOf(LostFact fact, Trial trial)
-    {
-        if (fact is { Allowed: { Comparison: Comparison.AtMost, Bound: 0 }, Count: > 0 })
-        {
-            return ". The scenario allows no loss.";
-        }
-
-        // What a wipe may take is counted afterward, so nobody set that as a limit.
-        if (!fact.IsLimitStated && WipedRecords.Of(trial) is not null)
-        {
-            var wiped = fact.Allowed.Bound;
-            return fact.Count <= wiped ? ", all with the wiped disks." : $", and only {Count(wiped)} with the wiped disks.";
-        }
-
-        return $" ({Allowed(fact.Allowed)}).";
-    }
+    private static string LimitOf(LostFact fact) =>
+        fact is { Verdict: Verdict.Failed, Allowed: { Comparison: Comparison.AtMost, Bound: 0 } }
+            ? ". The scenario allows no loss."
+            : $" ({Allowed(fact.Allowed)}).";
 
     private static string? Doubt(LostFact fact) => fact switch
     {
@@ -127,6 +115,17 @@ internal static class LostWords
     private static string Search(PartitionLog log, RemovedPartitions removed) => removed.Removed(log.Topic, log.Partition) is { } at
         ? $"Kafka's metadata has no such partition since {Durations.Seconds(at)}"
         : $"The final read from {log.End!.StartOffset} to {Math.Min(log.End.Position, log.End.EndOffset)} did not find it";
+
+    // A twin's predicted loss is not why the check failed.
+    private static Reason? WhyLost(LostFact fact, Trial trial)
+    {
+        var objected =
+            from lost in fact.Gone
+            where fact.Objections.Any(objection => objection.Topic == lost.Log.Topic)
+            select (lost.Log, lost.Record.At, trial.Scenario.Load!.AcksOf(lost.Session.Producer) == Acks.All);
+        var isPartlyExcused = fact.Objections.Count > 0 && objected.LongCount() < fact.Count;
+        return isPartlyExcused ? LossReasons.Of(trial, objected) : LossReasons.OfLost(trial).Reason;
+    }
 
     private static Reason WhyNoneAcknowledged(Ledger ledger) => ledger.Errors.Count == 0
         ? new("Nothing was sent.", "Give the scenario a load.")

@@ -11,12 +11,7 @@ internal static class ServiceAnswersWords
     {
         var (name, limit) = (trial.Scenario.Service!.Name, trial.Scenario.Service.AnswerLimit);
         var took = ServiceAnswers.TimeOf(fact.Slowest);
-        Figure[] figures =
-        [
-            Figure("slowest-answer", took),
-            new("slow", fact.Slow, "requests"),
-            .. Excuse.FiguresOf(fact.Verdict, fact.Excuse is { } excuse ? [excuse] : []),
-        ];
+        Figure[] figures = [Figure("slowest-answer", took), new("slow", fact.Slow, "requests")];
         if (fact.Slow == 0)
         {
             return fact.Say($"The slowest answer of {name} took {Limited(took, limit)}.", figures).Against(took, limit);
@@ -31,19 +26,20 @@ internal static class ServiceAnswersWords
             };
         }
 
+        var reason = Explain(fact.When!.Value, name, trial);
         var claim = $"{name} let {Count(fact.Slow, "request")} hang. The slowest {fate}";
-        return fact.Say($"{claim} {Limited(took, limit)}.", figures).Against(took, limit).For(Explain(fact, name)) with
+        return fact.Say($"{claim} {Limited(took, limit)}.", figures).Against(took, limit).For(reason) with
         {
             Brief = $"{claim} {LimitText.Over(took, limit)}. {fact.Allowance(limit)}",
         };
     }
 
-    private static Reason Explain(ServiceAnswersFact fact, string service)
+    private static Reason Explain(Span wait, string service, Trial trial)
     {
-        if (fact.Outage is not { } outage)
+        if (ServicePauses.Of(trial).ClusterOutage(wait) is not { } outage)
         {
-            return fact.Excuse?.Reason ?? new(
-                $"Nothing in the cluster was in the way of the request at {Seconds(fact.Slowest.Invoked)}.",
+            return new(
+                $"Nothing in the cluster was in the way of the request at {Seconds(wait.From)}.",
                 "Read its log in logs/services, and lower the rate if it is too slow for it.");
         }
 

@@ -17,7 +17,6 @@ internal static class ServiceProgressWords
             Figure("own-pause", fact.Pauses.Longest),
             new("late", fact.Pauses.Late, "inputs"),
             new("stuck", fact.Fates.Stuck.Count, "inputs"),
-            .. Excuse.FiguresOf(fact.Verdict, fact.Excuse is { } excuse ? [excuse] : []),
         ];
         var finding = fact.IsUnfinished ? Unfinished(fact, service, trial) : Paused(fact, service, trial);
         return finding with { Figures = figures };
@@ -34,7 +33,7 @@ internal static class ServiceProgressWords
 
         var finding = fact.Say($"{statement} {Count(fact.Pauses.Late, "input")} arrived late.")
             .Against(longest, limit)
-            .For(fact.Excuse?.Reason ?? ExplainPause(service, fact.Pauses.Worst.Span, trial));
+            .For(ExplainPause(service, fact.When!.Value, trial));
         return finding with
         {
             Brief = $"{service.Name} stalled for {LimitText.Over(longest, limit)} while the cluster could serve. "
@@ -53,7 +52,7 @@ internal static class ServiceProgressWords
     private static Finding Unfinished(ServiceProgressFact fact, TeamService service, Trial trial)
     {
         var fates = fact.Fates;
-        if (fact.Verdict == Verdict.Inconclusive)
+        if (fact.Objections.Count == 0)
         {
             return fact.Say($"The run ended before {service.Name} could finish its inputs.")
                 .For(RunCauses.Of(trial.History) ?? ServiceText.NotRecovered(trial) ?? ServiceText.Filter(trial));

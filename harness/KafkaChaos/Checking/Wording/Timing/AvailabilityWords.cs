@@ -79,7 +79,6 @@ internal static class AvailabilityWords
     private static Figure[] Figures(AvailabilityFact fact, Trial trial, List<ProducerPauses> longestFirst) =>
     [
         .. fact.Pauses.SelectMany(FiguresOf),
-        .. Excuse.FiguresOf(fact.Verdict, [.. fact.Objections.Select(objection => objection.Excuse).OfType<Excuse>()]),
         .. LongestByDamage(Timeline.Of(trial), fact.Pauses),
         .. longestFirst.Where(pauses => pauses.Writer.Load.Program is not null)
             .DistinctBy(pauses => pauses.Writer.Load.Name)

@@ -80,7 +80,7 @@ internal static class LatencyWords
 
         var partition = Timeline.Of(trial).PartitionOf(slowest.Origin.Topic, slowest.Origin.Partition);
         var stall = Stall.Of(trial, fact.Producer, partition, slowest.Wait) with { Kind = StallKind.SlowWrite };
-        return finding.For(fact.Doubt ?? StallExplainer.Of(trial).Explain(stall).Reason) with
+        return finding.WhereFailed(() => StallExplainer.Of(trial).Explain(stall).Reason) with
         {
             Evidence = Examples.Of(trial.History, "delivery report", [FlawOf(slowest)]),
         };

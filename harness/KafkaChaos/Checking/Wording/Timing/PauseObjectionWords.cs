@@ -18,8 +18,8 @@ internal static class PauseObjectionWords
 
     public static string Statement(AvailabilityFact fact, Trial trial)
     {
-        var worst = fact.Objections[0];
-        var others = fact.Objections.Select(Subject).Distinct().Skip(1).ToList();
+        var worst = fact.Problems[0];
+        var others = fact.Problems.Select(Subject).Distinct().Skip(1).ToList();
         var more = others.Count > MostNamed ? $" and {others.Count - MostNamed} more" : "";
         var also = others.Count > 0 ? $" Also {FindingText.List(others.Take(MostNamed))}{more}." : "";
         return $"{Subject(worst)} {Predicate(worst, trial)}.{also}";
@@ -27,8 +27,8 @@ internal static class PauseObjectionWords
 
     public static string Brief(AvailabilityFact fact, Trial trial)
     {
-        var worst = fact.Objections[0];
-        var alike = fact.Objections.Where(other => (other.Verdict, other.Problem) == (worst.Verdict, worst.Problem)).ToList();
+        var worst = fact.Problems[0];
+        var alike = fact.Problems.Where(other => (other.Verdict, other.Problem) == (worst.Verdict, worst.Problem)).ToList();
         var partitions = LimitText.NamedOrCounted(alike.Select(objection => $"{objection.Partition}"), "partition");
         var producers = alike.Select(objection => objection.Writer?.Load.Name).Distinct().ToList();
         var by = trial.Scenario.Load!.Producers.Count > 1 && producers is [{ } only] ? $" by {only}" : "";
@@ -44,12 +44,12 @@ internal static class PauseObjectionWords
             PauseProblem.NeverResumed => $"{writing} stopped, and was not back when the run ended {Seconds(length)} later.",
             PauseProblem.NoOutage => $"Writing never stopped for as long as the {expected} that you expect.",
             PauseProblem.OutageWasIdle => $"The run doesn't show that writing stopped for the {expected} that you expect.",
-            _ => $"{writing} {Stopped(worst, alike.Count)}. {fact.Allowance(worst.Allowed)}",
+            _ => $"{writing} {Stopped(worst, alike.Count)}. {fact.Allowance(worst.Limit!.Value)}",
         };
     }
 
     /// <summary>Only the worst objection that has a reason is explained, because finding a remedy takes time.</summary>
-    public static Reason? Explain(AvailabilityFact fact, Trial trial) => fact.Objections
+    public static Reason? Explain(AvailabilityFact fact, Trial trial) => fact.Problems
         .Where(objection => objection.Verdict == fact.Verdict)
         .Select(objection => ReasonOf(objection, trial))
         .FirstOrDefault(reason => reason is not null);
@@ -57,7 +57,7 @@ internal static class PauseObjectionWords
     private static string Stopped(PauseObjection worst, int pauses)
     {
         var pause = worst.Pause!.Value;
-        var length = LimitText.Over(pause.Length, worst.Allowed);
+        var length = LimitText.Over(pause.Length, worst.Limit!.Value);
         return (pause.IsOpen, pauses) switch
         {
             (true, _) => $"stopped, and was not back after {length}",
@@ -71,13 +71,12 @@ internal static class PauseObjectionWords
 
     private static string Predicate(PauseObjection objection, Trial trial)
     {
-        var but = objection.HostCausedExit is { } exit ? $", but {exit.Cause.TrimEnd('.')}" : "";
         var expected = Seconds(trial.Expect.UnavailableAtLeast!.Value);
         return objection.Problem switch
         {
             PauseProblem.NoneBeforeFault => "got no acknowledgement before the first fault",
             PauseProblem.NoneAfterStart => "got no acknowledgement after its start",
-            PauseProblem.NoneAfterFault => $"got no acknowledgement after the first fault{but}",
+            PauseProblem.NoneAfterFault => "got no acknowledgement after the first fault",
             PauseProblem.NothingDueAfterFault => "had no record due after the first fault",
             PauseProblem.LoadStoppedEarly =>
                 $"was given its last record at {Seconds(objection.Writer!.LastInvoked)}, before the load's end",
@@ -87,13 +86,13 @@ internal static class PauseObjectionWords
             PauseProblem.OutageWasIdle => $"paused for {expected}, not counting times in which KafkaChaos had sent nothing",
             _ when objection.OnlyInFlight is { } inFlight =>
                 $"{Paused(objection)}, but for all but {Seconds(inFlight)} of it KafkaChaos had sent nothing",
-            _ => Paused(objection) + but,
+            _ => Paused(objection),
         };
     }
 
     private static string Paused(PauseObjection objection)
     {
-        var (length, limit) = Apart(objection.Pause!.Value.Length, objection.Allowed);
+        var (length, limit) = Apart(objection.Pause!.Value.Length, objection.Limit!.Value);
         return objection.NeededUndo
             ? $"paused until the undo ({length}, over the {limit} limit)"
             : $"paused for {length} (limit {limit}{(objection.HasHealthyLimit ? ", as no node was lost" : "")})";
@@ -102,7 +101,7 @@ internal static class PauseObjectionWords
     private static Reason? ReasonOf(PauseObjection objection, Trial trial)
     {
         var cutOff = RunCauses.Of(trial.History);
-        return objection.HostCausedExit ?? objection.Excuse?.Reason ?? objection switch
+        return objection switch
         {
             { Problem: PauseProblem.NoneBeforeFault } => NotWrittenBefore,
             { Problem: PauseProblem.NothingDueAfterFault } => cutOff ?? NotWrittenAfter,

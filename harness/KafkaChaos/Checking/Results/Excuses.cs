@@ -1,0 +1,111 @@
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>What may excuse the objections of a check.</summary>
+[Flags]
+internal enum ExcusedBy
+{
+    Nothing = 0,
+
+    /// <summary>The host had ended a node.</summary>
+    HostExit = 1,
+
+    BusyMachine = 2,
+    Host = HostExit | BusyMachine,
+
+    /// <summary>The fault may have missed a node.</summary>
+    NoProof = 4,
+
+    /// <summary>The plan predicts that harm for a twin, to which nobody asked KafkaChaos to write.</summary>
+    Twin = 8,
+}
+
+/// <summary>The one place that excuses what checks object to, and that has the words for it.</summary>
+internal sealed class Excuses(Trial trial, ExcusedBy allowed)
+{
+    private readonly Timeline _timeline = Timeline.Of(trial);
+
+    /// <summary>Weighs each objection by itself, so that an excused one hides no other, and words the rest.</summary>
+    public Finding Apply<TFact>(TFact fact, Func<TFact, Finding> describe)
+        where TFact : Fact
+    {
+        var byIsPredicted = fact.Objections.ToLookup(IsPredicted);
+        var weighed = (
+            from objection in byIsPredicted[false]
+            let doubt = OfHostExit(objection) ?? OfProof(objection) ?? OfBusyMachine(objection)
+            let left = doubt is null ? objection : objection with { Verdict = Verdict.Inconclusive }
+            orderby left.Verdict descending, doubt is null
+            select (Objection: left, Doubt: doubt)).ToList();
+        var finding = describe(fact with { Objections = weighed.ConvertAll(entry => entry.Objection) });
+        if (finding.Verdict == Verdict.Inconclusive && weighed is [{ Doubt: { } deciding }, ..])
+        {
+            var but = fact.Verdict == Verdict.Failed ? $" But {deciding.Clause}." : "";
+            finding = finding.For(deciding.Reason) with
+            {
+                Statement = finding.Statement + but,
+                Figures = [.. finding.Figures, .. deciding.Figures],
+            };
+        }
+
+        var twins = byIsPredicted[true].Select(objection => objection.Topic!).Distinct().ToList();
+        return twins.Count == 0 ? finding : finding with
+        {
+            Statement = $"{finding.Statement} The verdict leaves out the predicted damage of {Names.Some(twins)}.",
+            Measured = null,
+        };
+    }
+
+    private bool IsPredicted(Objection objection) =>
+        allowed.HasFlag(ExcusedBy.Twin)
+        && trial.Scenario.Topology.Topics.Any(topic => topic.IsTwin && topic.Name == objection.Topic)
+        && new PredictedHarm(trial).Includes(objection);
+
+    private Doubt? OfHostExit(Objection objection)
+    {
+        if (!allowed.HasFlag(ExcusedBy.HostExit)
+            || objection is not { Harm: HarmKind.Outage or HarmKind.Delay, When: var (from, to) })
+        {
+            return null;
+        }
+
+        // An exit explains nothing if the limit had been broken before it.
+        var exit = Casualties.Of(trial).Of(from, Span.Earlier(to, (from + objection.Limit) ?? to));
+        return exit is null ? null : new(exit.Cause.TrimEnd('.'), exit);
+    }
+
+    private Doubt? OfProof(Objection objection)
+    {
+        if (!allowed.HasFlag(ExcusedBy.NoProof) || objection.Premise is not var (fault, nodes))
+        {
+            return null;
+        }
+
+        var doubts =
+            from node in nodes
+            let loss = _timeline.Strikes.LastOrDefault(loss => loss.Requested.At <= fault.Requested && loss.Hit(node))
+            let gap = loss is null ? null : new BiteEvidence(trial, _timeline).Doubt(loss, node)?.Clause()
+            where gap is not null
+            select new Doubt(gap, new($"It is not proven that the {loss.Name} took effect: {gap}.", Reason.Again)
+            {
+                Gist = $"It is not proven that the {MetadataText.Briefly(loss)} took effect.",
+            });
+        return doubts.FirstOrDefault();
+    }
+
+    private Doubt? OfBusyMachine(Objection objection)
+    {
+        if (!allowed.HasFlag(ExcusedBy.BusyMachine)
+            || objection is not { Harm: HarmKind.Delay, When: { } wait }
+            || _timeline.Starvation.Behind(wait, objection.Limit, objection.AtLeast) is not { } starved)
+        {
+            return null;
+        }
+
+        var clause = Starvation.Clause(starved);
+        return new(clause, Reason.Overloaded(Names.Sentence(clause)), FindingText.Figure("starved", starved));
+    }
+
+    /// <summary>Why harm may not be the cluster's failure.</summary>
+    private sealed record Doubt(string Clause, Reason Reason, params IReadOnlyList<Figure> Figures);
+}
