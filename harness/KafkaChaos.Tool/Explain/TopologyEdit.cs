@@ -26,8 +26,21 @@ internal sealed class TopologyEdit(Topology before, Topology after)
         var named = Map(ValueOf(topology, Zones)).Entries
             .SelectMany(zone => Map(ValueOf(zone.Value, ZoneReader.Nodes.Name)).Entries)
             .ToDictionary(node => node.Key.Value, node => node.Value);
-        topology = WithSoftware(after.Topics.Aggregate(WithNodes(topology, named), WithTopic));
+        topology = WithSoftware(after.Topics.Aggregate(WithNodes(WithMachines(topology), named), WithTopic));
         return (YamlMap)Rename(Set(root, "topology", _ => topology), NewNames(topology, named));
+    }
+
+    private YamlMap WithMachines(YamlMap topology)
+    {
+        var placed = after.Nodes.Where(node => node.Machine is not null).ToList();
+        if (placed.Count == before.Nodes.Count(node => node.Machine is not null))
+        {
+            return topology;
+        }
+
+        var machines = placed.GroupBy(node => node.Machine!, node => Name(node.Name))
+            .Aggregate(Map(null), (map, machine) => Set(map, machine.Key, _ => List(machine)));
+        return placed.Count == 0 ? Without(topology, "machines") : Set(topology, "machines", _ => machines);
     }
 
     private YamlMap WithNodes(YamlMap topology, Dictionary<string, YamlNode> named)

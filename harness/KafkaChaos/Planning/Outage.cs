@@ -24,6 +24,9 @@ public sealed record Outage(IReadOnlyCollection<string> Nodes, TimeSpan Began, T
     /// <summary>The cluster as the outage found it, if steps change that; null for the scenario's own.</summary>
     internal (Topology Topology, IReadOnlyList<PartitionReplicas> Replicas)? Layout { get; init; }
 
+    /// <summary>Whether its node only waits for its disk. That has the limits of a loss, but no prediction.</summary>
+    internal bool StandsForHeldDisk { get; init; }
+
     /// <summary>Whether only some links are cut, so that who drops out depends on who leads.</summary>
     internal bool IsPartial { get; init; }
 

@@ -87,7 +87,7 @@ public static class Planner
                     outage.Layout?.Topology ?? scenario.Topology, acks, outage.Nodes, outage.Layout?.Replicas ?? replicas)))
             .ToList();
         var bounds = Bounds.Of(scenario, settings, plans).WithReturns(scenario.Topology, leaderReturns ?? []);
-        var said = plans.SelectMany(plan => plan.Prediction.Because).Distinct().ToList();
+        var said = plans.SelectMany(plan => Reasons(plan, outages)).Distinct().ToList();
 
         var brokers = scenario.Topology.Brokers.Any();
         var ensemble = scenario.Topology.Members.Any();
@@ -135,6 +135,16 @@ public static class Planner
                 said.Add(bound.Derivation);
             }
         }
+    }
+
+    // A count of live nodes would include those that can't write.
+    private static IEnumerable<string> Reasons(PlannedOutage plan, IReadOnlyList<Outage> all)
+    {
+        var began = plan.Outage.Began;
+        var isHeld = all.Any(held => held.StandsForHeldDisk && held.Began <= began && began <= held.Began + held.Lasts);
+        return isHeld && plan.Prediction.QuorumSurvives
+            ? ["a stalled or slow disk allows no outage: the limits are those of one node that falls silent"]
+            : plan.Prediction.Because;
     }
 
     private static int Fewest(Topology topology, List<PartitionReplicas> seen, IReadOnlyCollection<string> lost)

@@ -58,20 +58,23 @@ internal sealed class ResultLayout(Judgement judgement, string report)
     /// <summary>All that a result can do without, the most useful first.</summary>
     private List<Func<Choice, Choice>> Additions()
     {
-        var events = _summary.Timeline.OrderBy(entry => entry.Rank).Select(Adding).ToList();
-
         // What a pass didn't test, and what its scenario asks about, matter more than how it went.
         var early = judgement.Verdict == Verdict.Passed ? EventsBeforeNotesOfPass : EventsBeforeNotes;
         return
         [
-            .. events.Take(early),
+            .. Ranked(0, early),
             .. Notes.Select(Adding),
-            .. events.Take(EventsBeforeNotes).Skip(early),
+            .. Ranked(early, EventsBeforeNotes),
             choice => choice with { HasGaps = true },
-            .. events.Skip(EventsBeforeNotes),
+            .. Ranked(EventsBeforeNotes, int.MaxValue),
             .. _asides.Select(Adding),
         ];
     }
+
+    private IEnumerable<Func<Choice, Choice>> Ranked(int from, int until) => _summary.Timeline
+        .Where(entry => entry.Rank >= from && entry.Rank < until)
+        .OrderBy(entry => entry.Rank)
+        .Select(Adding);
 
     private static Func<Choice, Choice> Adding(TimelineEntry entry) => choice => choice with { Events = [.. choice.Events, entry] };
 

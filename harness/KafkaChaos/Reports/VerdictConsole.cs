@@ -33,6 +33,13 @@ public static class VerdictConsole
             console.Write(new Text($"{impact}\n\n"));
         }
 
+        if (judgement.Summary?.Timeline is [_, ..] timeline)
+        {
+            var lines = timeline.Select(entry => ((IRenderable)new Text(Durations.Tenths(entry.At), Faint), entry.Text));
+            console.Write(List(lines, Style.Plain));
+            console.WriteLine();
+        }
+
         if (judgement.Findings.Count > 0)
         {
             console.Write(console.Profile.Width < NarrowestTable ? Stacked(judgement.Findings) : Table(judgement.Findings));

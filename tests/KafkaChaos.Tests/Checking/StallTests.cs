@@ -122,8 +122,8 @@ internal sealed class StallTests
         var stall = new StallResult(StallKind.Quorum, "quorum probe", null, S(6), S(3.6), "");
 
         Assert.That(
-            new RunImpact { LostRecords = 0, Stalls = [stall] }.ToString(),
-            Is.EqualTo("No acknowledged Kafka record was at risk. Longest stall of the quorum: 3.6 s."));
+            new RunImpact { LostRecords = 0, Stalls = [stall], IsQuorumOnly = true }.ToString(),
+            Is.EqualTo("Longest stall of the quorum: 3.6 s."));
     }
 
     [Test]

@@ -37,15 +37,15 @@ internal sealed class LineOracle(RawRun run, TimeSpan at, string text, TimeSpan 
             line.Saw<NodeProcess>(process => process.Node == part[1] && process.Change == ProcessChange.Started)),
         (new(@"^(\S+) hung, "), (line, part) => line.Saw<BrokerHung>(hung => hung.Node == part[1])),
         (new(@"^(\S+) was ready, "), (line, part) => line.Run.IsReady(line.Run.Topology.NodeNamed(part[1]), line.Now)),
-        (new(@"erased the old metadata of (\S+)$"), (line, part) => line.Saw<VoterErased>(erased => erased.Node == part[1])),
+        (new(@"erased the old metadata of (.+)$"), (line, part) => line.Erased(part[1])),
         (new(@"replaced the failed client"), (line, _) =>
             line.Saw<ClientStarted>(client => client.Kind == ClientKind.Producer)),
         (new(@"^(?:step \d+ set|The rate of) (\S+) (?:to|is now) "), (line, part) =>
             line.Saw<RateChanged>(rate => rate.Producer == part[1])),
-        (new(@"^after the grace period, step \d+ killed (.+)$"), (line, part) =>
+        (new(@"^[Aa]fter the grace period, step \d+ killed (.+)$"), (line, part) =>
             line.Covers(part[1], line.Run.Topology.Nodes.Select(node => node.Name).Where(node => line.Run.IsDown(node, line.Now)))),
-        (new($@"^(?:step \d+|KafkaChaos) ({Deeds}|\S+ began on) (.+?)(?: from (.+)| (?:by|to|with|toward) .*|, (?:with|because) .*)?$"),
-            (line, part) => line.Requested(part[1], part[2], part[3])),
+        (new($@"^(?:step \d+|KafkaChaos) ({Deeds}|\S+ began on) (.+?)(?: from (.+)| (?:by|to|with|toward) .*|, (?:with|because|but) .*)?$"),
+            (line, part) => line.Did(part[1], part[2], part[3])),
         (new(@"^the quorum took writes again$"), (line, _) => line.Saw<QuorumWrite>(write => write.Outcome == Outcome.Ok)),
         (new(@"^the quorum was lost$"), (line, _) => !line.Run.All<QuorumWrite>().Any(write =>
             write.Outcome == Outcome.Ok && write.Invoked > line.Now && write.At < line.Now + TimeSpan.FromSeconds(1))),
@@ -164,16 +164,49 @@ internal sealed class LineOracle(RawRun run, TimeSpan at, string text, TimeSpan 
         Saw<SendOperation>(send => send.Outcome == Outcome.Ok && (partition.Length == 0 || $"{send.Topic}/{send.Partition}" == partition))
         || Saw<TransactionEnded>(_ => true);
 
-    private bool Requested(string deed, string nodes, string others) => Saw<FaultRequested>(request =>
-        (deed == FaultKind.Of(request.Fault).Did || deed == $"({FaultKind.Of(request.Fault).Key}) began on")
-        && Covers(nodes, request.Nodes)
-        && (request.Others is null || Covers(others, request.Others)));
+    private bool Erased(string nodes) => Saw<VoterErased>(_ => true)
+        && Covers(nodes, run.All<VoterErased>().Where(erased => erased.At <= Now).Select(erased => erased.Node));
+
+    private bool Did(string deed, string nodes, string others) => run.All<FaultRequested>().Any(request =>
+        deed == $"({FaultKind.Of(request.Fault).Key}) began on"
+            ? IsNow(request.At) && Covers(nodes, request.Nodes)
+            : deed == FaultKind.Of(request.Fault).Did && TookEffect(request, nodes)
+                && (request.Others is null || Covers(others, request.Others)));
+
+    /// <summary>Whether the last of the nodes got the fault within a second from the line's time.</summary>
+    private bool TookEffect(FaultRequested request, string nodes)
+    {
+        var effects = EffectsOf(request)
+            .Where(effect => request.Nodes.Contains(effect.Node) && effect.At <= Now + TimeSpan.FromSeconds(1))
+            .ToList();
+        return request.At <= Now
+            && effects.Exists(effect => effect.At >= at - Rounding)
+            && Covers(nodes, effects.Select(effect => effect.Node));
+    }
+
+    private IEnumerable<(string Node, TimeSpan At)> EffectsOf(FaultRequested request)
+    {
+        var proofs = run.All<FaultApplied>().Where(proof => (proof.Step, proof.Fault) == (request.Step, request.Fault))
+            .Select(proof => (proof.Node, proof.Effect));
+        return request.Fault switch
+        {
+            Fault.Wipe => run.All<FaultRequested>().Where(part => part.Step == request.Step && part.Fault.IsUndo())
+                .SelectMany(start => start.Nodes, (start, node) => (node, start.At)),
+            Fault.RebuildQuorum => run.All<QuorumRebuilt>()
+                .SelectMany(_ => request.Nodes, (done, node) => (node, done.At)),
+            Fault.Start or Fault.PowerOn => run.All<NodeProcess>()
+                .Where(process => process.Change == ProcessChange.Started && process.At >= request.At)
+                .Select(process => (process.Node, process.At))
+                .Concat(proofs),
+            _ => proofs,
+        };
+    }
 
     /// <param name="deed">Without its first word, which has a plural.</param>
     private bool Underwent(string subject, string deed)
     {
         return Saw<ServiceFault>(fault => fault.Instance == subject && IsDeed(fault.Fault))
-            || Saw<FaultRequested>(request => Covers(subject, request.Nodes) && IsDeed(request.Fault));
+            || run.All<FaultRequested>().Any(request => IsDeed(request.Fault) && TookEffect(request, subject));
 
         bool IsDeed(Fault fault) =>
             !FaultKind.Of(fault).HasParts && deed.StartsWith(FaultKind.Of(fault).Done.Split(' ', 2)[^1], StringComparison.Ordinal);

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
@@ -25,14 +26,14 @@ internal sealed class PictureTests
         var quoted = judgement.Findings.SelectMany(finding => finding.Evidence).Select(evidence => evidence.Text).ToHashSet();
         var chosen = RunSummary.Of(judgement).Timeline.Where(entry => !quoted.Contains(entry.Text));
         var whole = new Focus(new(TimeSpan.Zero, run.History.Latest), new([], []), null);
-        var changes = new ClusterHappenings(trial, whole).Changes().Concat(new StepHappenings(trial, whole).Requested());
+        var changes = new ClusterHappenings(trial, whole).Changes().Concat(new StepHappenings(trial, whole).Steps());
         (TimeSpan At, string Text, TimeSpan Blur)[] lines =
         [
             .. chosen.Select(entry => (entry.At, entry.Text, TimeSpan.Zero)),
             .. changes.Select(change => (change.At, change.Text, TimeSpan.Zero)),
             .. from line in StoryLines.Of(page, trial)
                where !line.Text.EndsWith("from here on", StringComparison.Ordinal)
-               from sentence in line.Text.Split(". ")
+               from sentence in Regex.Replace(line.Text, "\".*?\"", "\"error\"").Split(". ")
                select (TimeSpan.FromMilliseconds(line.At), sentence, S(0.1)),
         ];
 
@@ -107,7 +108,7 @@ internal sealed class PictureTests
     {
         var trial = (await ReadAsync("Members/rebuilt-from-a-stale-voter/history.jsonl.gz")).Judge().Trial!;
 
-        var steps = new StepHappenings(trial, Focus.OfPass(trial)).Requested().Select(step => step.Text);
+        var steps = new StepHappenings(trial, Focus.OfPass(trial)).Steps().Select(step => step.Text);
 
         Assert.That(steps, Does.Contain("step 1 isolated site dc1 from site dc2").And.None.Contain("zone"));
     }

@@ -53,7 +53,7 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
         new(
             "OnlyReplicaLosesPower",
             "lost",
-            "Set replication to 2 and min.insync.replicas to 2.",
+            "Set replication to 2 and min.insync.replicas to 2. Then the loss of one broker may stop writing.",
             Kafka(TwoBrokers, replicas: 1, minInSync: 1) + """
             load: { rate: 20/s, idempotence: false }
             steps:

@@ -48,6 +48,15 @@ internal static class AdviceFollower
             nameof(Remedies.SpreadNodes),
             @"spread (?<count>\d+) (?<noun>voter|broker)s over (?<places>\d+) (?<unit>site|zone)s",
             Spread),
+        new(nameof(Remedies.SpreadOverMachines), $@"spread the \d+ \w+ on {Nodes} over \d+ machines", LeaveOneNode),
+        new(
+            nameof(Remedies.LowerClientTimeout),
+            Remedies.LowerClientTimeout(@"(?<name>[\w.]+)"),
+            (file, words) => SetOnProducer(file, words, "5000")),
+        new(
+            nameof(Remedies.AllowRetries),
+            Remedies.AllowRetries(@"(?<name>[\w.]+)"),
+            (file, words) => SetOnProducer(file, words, "100")),
         new(nameof(Remedies.SpreadReplicas), "place the replicas of each partition in different sites", PlaceInTurn),
         new(nameof(Remedies.TurnOnRacks), "turn on rack awareness", (file, _) => file.Set("topology/kafka/racks", "true")),
         new(nameof(Remedies.SetOnBrokers), @"set (?<name>[\w.]+) to (?<value>\d+) on the brokers", SetOnBrokers),
@@ -183,6 +192,18 @@ internal static class AdviceFollower
 
     private static void SetOnBrokers(YamlMappingNode file, Match words) =>
         file.Set($"topology/kafka/settings/{words.Groups["name"]}", words.Groups["value"].Value);
+
+    private static void SetOnProducer(YamlMappingNode file, Match words, string value) =>
+        ((YamlMappingNode)file.At("load/producers").First().Value).Set($"settings/{words.Groups["name"]}", value);
+
+    private static void LeaveOneNode(YamlMappingNode file, Match words)
+    {
+        var machines = file.At("topology/machines").Children;
+        foreach (var name in words.Groups["node"].Captures.Select(machine => machine.Value))
+        {
+            machines[name] = machines[name][0];
+        }
+    }
 
     private static void SetReplicas(YamlMappingNode file, Match words)
     {

@@ -29,6 +29,12 @@ internal sealed class FollowedAdviceTests
             scenario.Expect.ReadAgain?.Allows(182) == true),
         ("others/wan-cut-with-a-witness", Remedies.KillCutNode("kafka-b-1", "kafka-b-2"), scenario =>
             scenario.Steps is [_, { Fault: Fault.Kill, Target: Target.Nodes { Names: ["kafka-b-1", "kafka-b-2"] } }, _]),
+        ("killed-voters-pass", Remedies.SpreadOverMachines(3, "voter", ["worker-7"]), scenario =>
+            scenario.Topology.Nodes.Count(node => node.Machine == "worker-7") == 1),
+        ("failover-called-until-undo", Remedies.LowerClientTimeout("request.timeout.ms"), scenario =>
+            scenario.Load!.Producers[0].Settings.GetValueOrDefault("request.timeout.ms") == "5000"),
+        ("failover-called-until-undo", Remedies.AllowRetries("retries"), scenario =>
+            scenario.Load!.Producers[0].Settings["retries"] != "0"),
         ("shared-storage-stalls", Remedies.SeparateStorage, scenario =>
             scenario.Steps is [{ Fault: Fault.Kill }, { Fault: Fault.Start }]),
     ];

@@ -100,7 +100,7 @@ internal sealed class GrowingTimeline(Scenario scenario)
         var focus = new Focus(new(since, history.Latest), new([], []), null);
         return
         [
-            .. new StepHappenings(trial, focus).Requested(),
+            .. new StepHappenings(trial, focus).Steps(),
             .. new NodeHappenings(trial, focus).All(),
             .. new ClusterHappenings(trial, focus).Changes(),
         ];

@@ -8,8 +8,6 @@ namespace KafkaChaos.Checking;
 /// <remarks>A wait that is longer than every such setting is not the client's in part. It stays unexplained.</remarks>
 internal sealed class ClientWaits(Trial trial, Stall stall, RequestPath path)
 {
-    public const string TuneClient = "Read what `run clients` recommends for this library.";
-
     // Brokers hear of a change a moment after the poller, and then have a backlog to answer.
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(2);
 
@@ -37,8 +35,20 @@ internal sealed class ClientWaits(Trial trial, Stall stall, RequestPath path)
             ?? (waited > Settling ? Unanswered(client, waited.Value, retry, unresponsive) : null)
             ?? (waited <= retry ? Follows(before!, Waits(client, library.Retry, "had to retry")) : null)
             ?? (waited <= reconnect ? Follows(before!, Waits(client, library.Reconnect, "had to reconnect")) : null)
-            ?? (wait.Length <= retry ? LeaderMoved(client, wait) : null);
+            ?? (wait.Length <= retry ? LeaderMoved(client, wait) : null)
+            ?? BehindOtherPartitions(wait, retry).FirstOrDefault();
     }
+
+    // A broker answers the requests of a connection in order, so one that waits for replicas holds up the rest.
+    private IEnumerable<Blocker> BehindOtherPartitions(Span wait, TimeSpan retry) =>
+        from other in stall.Producer is null ? [] : ClientImpact.Of(trial).Stalls
+        where other.Producer == stall.Producer && wait.Length - other.Span.Overlap(wait) <= retry
+        let leader = _timeline.LeaderOf(other.Partition!, wait.Middle)
+        where other.Span.Contains(wait.Middle) && leader == _timeline.LeaderOf(stall.Partition!, wait.Middle)
+        let ahead = new RequestPath(trial, other).At(wait.Middle)
+        where ahead is { Kind: BlockerKind.Broken or BlockerKind.Failover }
+        let text = $"{stall.Partition} probably waited behind {other.Partition} on the connection to {leader}."
+        select ahead.After(text, text) with { Kind = BlockerKind.Client, IsLasting = false };
 
     // A wait has the faults of what led to it. If that was over before the stall began, or brief, nothing else tells it.
     private Blocker Follows(StallPiece? before, Blocker wait)
@@ -151,7 +161,7 @@ internal sealed class ClientWaits(Trial trial, Stall stall, RequestPath path)
         return Waits(client, setting, words, unresponsive) with
         {
             Briefs = [$"{Subject} probably still waited for answers from {unresponsive.Node}, with {client.Describe(setting)}."],
-            Remedy = () => Change.InWords(TuneClient),
+            Remedy = () => ClientChanges.GiveUpSooner(setting, stall.Producer),
         };
     }
 

@@ -317,7 +317,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         var losses = causes.SelectMany(cause => cause.DataLosses).Distinct().OrderBy(loss => loss.Effect).ToList();
         var steps = losses.Select(loss => loss.Step).ToHashSet();
         var gone = _fixes.DamagedNodes(causes);
-        var inTurn = losses.Select(loss => $"{loss.Node} at {Seconds(RequestTime(loss))} ({Fault(loss.Fault)})");
+        var inTurn = losses.Select(loss => $"{loss.Node} at {Seconds(TimeOf(loss))} ({Fault(loss.Fault)})");
         return steps.Count > 1
             ? new($"{subject} went one after the other: {List(inTurn)}.") { Gist = $"{subject} went one after the other." }
             : new($"{subject} {were} {Place(losses, gone)}, which {LostWhat(losses)}.")
@@ -341,7 +341,7 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
     {
         var leaders = causes.GroupBy(LossOfSuccessor).ToList();
         var sentences = leaders.Select(led =>
-            $"{led.Key.Node} lost them at {Seconds(RequestTime(led.Key))} ({Fault(led.Key.Fault)}), "
+            $"{led.Key.Node} lost them at {Seconds(TimeOf(led.Key))} ({Fault(led.Key.Fault)}), "
             + $"and led {PartitionsOf(led)} again from {Seconds(led.Min(cause => cause.At))} on.");
         var (first, partitions) = (leaders[0].Key, FewPartitionsOf(leaders[0]));
         return new(string.Join(' ', sentences))
@@ -389,14 +389,13 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
     private string LostWhat(List<FaultApplied> losses) => Names.And(
         from loss in losses.OrderBy(loss => loss.Effect)
         group loss by loss.Step into step
-        select $"{Lost([.. step])} at {Seconds(RequestTime(step.Last()))} (step {step.Key + 1})");
+        select $"{Lost([.. step])} at {Seconds(TimeOf(step.Last()))} (step {step.Key + 1})");
 
     /// <summary>Such as <c>lost power</c>.</summary>
     private static string Lost(List<FaultApplied> losses) =>
         $"lost {Names.And(losses.Select(loss => FaultKind.Of(loss.Fault).Lost).Distinct())}";
 
-    // Every report gives a fault the time of its request.
-    private TimeSpan RequestTime(FaultApplied effect) => trial.Faults.EntryOf(effect).Requested;
+    private TimeSpan TimeOf(FaultApplied effect) => FaultOutcome.TimeOf(trial.History, effect);
 
     private static string NodesOf(IEnumerable<FaultApplied> losses) =>
         Names.Some([.. losses.Select(loss => loss.Node).Distinct().Order(StringComparer.Ordinal)]);

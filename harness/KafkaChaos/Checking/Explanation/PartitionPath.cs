@@ -172,7 +172,7 @@ internal sealed class PartitionPath
         var ofLoad = TopicAcks.Of(_trial.Scenario.Load);
         var search = _advice.Search(acks > ofLoad.StrictestOf(_partition.Topic) ? acks : ofLoad);
         var planned = _partition.Topic == TopicClass.OffsetsName ? search.OfGroups() : search.OfWrites();
-        return planned ?? (down == 1 ? _advice.MoreInternalReplicas(_partition.Topic, _replicas.Count) : null);
+        return planned ?? (down == 1 ? search.MoreInternalReplicas(_partition.Topic, _replicas.Count) : null);
     }
 
     private Blocker? NoLeader()

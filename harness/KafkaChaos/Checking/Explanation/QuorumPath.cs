@@ -34,8 +34,8 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
     public Blocker? OfStalledWrite() => MajorityDown() ?? (QuorumStood ? OfWrite() : null);
 
     /// <summary>The same for the probe, which also has to reach a voter that serves it.</summary>
-    public Blocker? OfProbe() =>
-        Blocker.First([OfWrite(), Access("The probe needs the quorum", voter => _links.ToClient(voter, null, at))]);
+    public Blocker? OfProbe() => AfterRebuild(
+        Blocker.First([OfWrite(), Access("The probe needs the quorum", voter => _links.ToClient(voter, null, at))]));
 
     /// <summary>Follows what a new leader or another ISR needs: the quorum, the controller, and the way to it.</summary>
     /// <param name="broker">The one that asks for the change; null if the controller acts by itself.</param>
@@ -82,6 +82,22 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
             Briefs = [$"{noQuorum}."],
             Remedy = () => RemedyFinder.OfOwnExits(outages) ?? Advice.Search(Acks.All).OfQuorum(),
         };
+    }
+
+    // Until a rebuilt quorum has grown back, its restarts stop it only because the other voters were lost.
+    private Blocker? AfterRebuild(Blocker? seen)
+    {
+        var former = new QuorumPath(trial, _timeline.Rebuilds.LastBefore(at));
+        var isShrunk = _timeline.Rebuilds.Separate(TimeSpan.Zero, at) && Voters.Count < former.Voters.Count;
+        var isByChange = seen?.Faults.Any(fault => trial.Faults.Step(fault.Step)?.Fault.ChangesMembers() == true);
+        if (!isShrunk || isByChange != true || former.MajorityDown() is not { } loss)
+        {
+            return seen;
+        }
+
+        var origin = $"{loss.Gist} It was rebuilt.";
+        var brief = $"{origin} {seen!.Gist}";
+        return seen.After(origin) with { Briefs = [brief], Traps = [.. loss.Faults], Remedy = loss.Remedy };
     }
 
     // Whatever was wrong with its voters, a quorum that accepted the probe's writes held nobody up.
@@ -213,6 +229,8 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
             : new(BlockerKind.Failover, $"The quorum had no leader yet: {Names.And(Trouble.Clauses(troubles))}.", troubles)
             {
                 Briefs = [$"The quorum had no leader yet: {Names.And(Trouble.BriefClauses(troubles))}."],
+                Preface = Voters.Count == 2 ? "A quorum of 2 voters needs both." : null,
+                Remedy = () => Voters.Count == 2 ? Advice.Search(Topology, Acks.All, [Voters[0]]).OfQuorum() : null,
             };
     }
 

@@ -26,24 +26,6 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
     public static Change? OfOwnExits(IEnumerable<Trouble> troubles) =>
         troubles.Where(trouble => trouble.Origin is not null).Select(trouble => trouble.Remedy).FirstOrDefault(Exists);
 
-    /// <summary>Gives one of Kafka's own topics the usual three replicas, and the nodes for them; null if it has them.</summary>
-    public Change? MoreInternalReplicas(string topic, int replicas)
-    {
-        const int Usual = 3;
-        var setting = topic switch
-        {
-            TopicClass.OffsetsName => BrokerSetting.OffsetReplicas(Usual),
-            TopicClass.TransactionsName => BrokerSetting.TransactionReplicas(Usual),
-            _ => null,
-        };
-        var brokers = Layout.Brokers.Count() < Usual ? NodeSpread.Of(Layout, ofVoters: false, Usual) : null;
-
-        // A new placement must also survive the loss of the site that has the voters.
-        var needsVoters = brokers is not null && QuorumRules.VotersOf(Layout).Count() < Usual;
-        var voters = needsVoters ? NodeSpread.Of(brokers!.Apply(Layout), ofVoters: true, Usual) : null;
-        return setting is null || replicas >= Usual ? null : Change.Of(brokers, voters, setting);
-    }
-
     /// <summary>The changes of a scenario's steps that would have helped against a blocker.</summary>
     public IEnumerable<Change> StepFixes(Blocker blocker) =>
         blocker.Troubles.Select(Against).Prepend(InTurn(blocker)).OfType<Change>();
@@ -59,7 +41,9 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
     public LostNodes Lost(Topology topology, IReadOnlyCollection<string> lost, TimeSpan moment)
     {
         var applied = trial.Faults.EffectsOf(kind => !kind.IsUndo).Where(fault => fault.Sent <= moment).ToList();
-        return new(topology, lost, lost.Where(node => !WentWithItsZone(node)));
+        var withMachine = lost.Where(node => applied.FindLast(fault => fault.Node == node) is { } last
+            && trial.Scenario.MachinesHit(last.Step, [node]).Count > 0);
+        return new(topology, lost, lost.Where(node => !WentWithItsZone(node)), withMachine);
 
         bool WentWithItsZone(string name)
         {
@@ -72,7 +56,7 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
             var hit = applied.Where(fault => fault.Step == last.Step).Select(fault => fault.Node).ToHashSet();
             var zone = topology.Nodes.FirstOrDefault(node => node.Name == name)?.Zone;
             var neighbors = topology.Nodes.Where(node => node.Zone == zone).ToList();
-            return AimsAtPlaces(trial.Scenario.Steps.ElementAtOrDefault(last.Step)?.Target)
+            return trial.Scenario.AimsAtZones(last.Step)
                 || (neighbors.Count > 1 && neighbors.TrueForAll(node => hit.Contains(node.Name)));
         }
     }
@@ -91,10 +75,6 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
         .Where(fault => !_timeline.Rebuilds.Separate(TimeSpan.Zero, fault.Effect))
         .Select(fault => (At: fault.Effect, Unusable: Unusable(fault.Effect)))
         .DistinctBy(moment => string.Join(' ', moment.Unusable));
-
-    private bool AimsAtPlaces(Target? target) => target is Target.SameAs same
-        ? AimsAtPlaces(trial.Scenario.Steps.FirstOrDefault(step => step.Name == same.Step)?.Target)
-        : target?.IsOfPlaces == true;
 
     // A node that hangs or is cut off holds a vote and replicas that nobody can count on.
     private List<string> Unusable(TimeSpan moment, int? exceptStep = null)

@@ -81,6 +81,7 @@ internal sealed class DamageText(Trial trial)
                 Faults = new FaultText(trial).All(),
                 Interventions = new Interventions(trial).All,
                 Service = ServiceResult.Of(trial),
+                IsQuorumOnly = !trial.Scenario.Topology.Brokers.Any(),
             };
         }
     }

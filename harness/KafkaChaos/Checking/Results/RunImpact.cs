@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 
@@ -72,6 +73,10 @@ public sealed record RunImpact
     /// <summary>What the team's own service did with its inputs; null if the scenario has none.</summary>
     public ServiceResult? Service { get; init; }
 
+    /// <summary>Whether the cluster has no brokers, and so no records.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool IsQuorumOnly { get; init; }
+
     /// <summary>The three numbers and whatever else clients suffered, after the numbers of a service.</summary>
     public override string ToString()
     {
@@ -87,10 +92,10 @@ public sealed record RunImpact
     // Of ZooKeeper alone, the three numbers would read as if nothing had been measured.
     private string DescribeWithoutLoad()
     {
-        const string NoRecords = "No acknowledged Kafka record was at risk.";
+        var records = IsQuorumOnly ? null : "No acknowledged Kafka record was at risk.";
         return Stalls.FirstOrDefault(stall => stall.Kind == StallKind.Quorum) is { } longest
-            ? $"{NoRecords} Longest stall of the quorum: {Describe(longest.Length, StallKind.Quorum)}."
-            : NoRecords;
+            ? FactText.Sentences(records, $"Longest stall of the quorum: {Describe(longest.Length, StallKind.Quorum)}.")
+            : records ?? "No stall of the quorum was seen.";
     }
 
     private string DescribeLoad()

@@ -79,6 +79,18 @@ public abstract record FaultOptions
     {
         /// <summary>Whether packets wait by it.</summary>
         public bool Delays => Delay is not null || Jitter is not null;
+
+        /// <summary>As in "slowed kafka-a-1<c> by 0.3 s</c>".</summary>
+        internal string Describe()
+        {
+            string?[] ways =
+            [
+                BytesPerSecond is { } rate ? $" to {LinkRates.Of(rate)}" : null,
+                Delay is { } delay ? $" by {Durations.Seconds(delay)}" : null,
+                Loss is { } loss ? FormattableString.Invariant($" with {100 * loss:0.#}% packet loss") : null,
+            ];
+            return string.Concat(ways);
+        }
     }
 
     /// <summary>Of a network fault between two targets: the second; else null.</summary>

@@ -24,7 +24,7 @@ internal abstract record Change(string Remedy, string Label)
     public IReadOnlyList<Change> Parts => this is Combined combined ? combined.Edits : [this];
 
     /// <summary>Whether nodes or replicas stand elsewhere, so that a fault in another site may now do the harm.</summary>
-    public bool IsPlacement => Parts.Any(part => part is NodeSpread or ReplicaSpread or RackAwareness);
+    public bool IsPlacement => Parts.Any(part => part is NodeSpread or MachineSpread or ReplicaSpread or RackAwareness);
 
     /// <summary>Whether it changes how many nodes or replicas there are, or where.</summary>
     public bool IsLayout => IsPlacement || Parts.Any(part => part is ReplicaCount);

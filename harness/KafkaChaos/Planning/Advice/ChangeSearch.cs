@@ -16,6 +16,12 @@ internal sealed class ChangeSearch(Topology topology, TopicAcks acks, LostNodes 
 
     private NodeSpread[] NeededVoters => field ??= NeedsVoters() && SpreadVoters() is { } spread ? [spread] : [];
 
+    private IEnumerable<Change> MachineSpreads => loss.HasMachines ? MachineSpread.Ways(topology) : [];
+
+    // Faults that took the brokers of several places, and no voter, don't ask for a quorum that survives as many.
+    private bool SparesVoters => Losses.Exists(lost => lost.Places.Count > 1)
+        && !QuorumRules.VotersOf(topology).Any(voter => Losses.Exists(lost => lost.In(topology).Contains(voter.Name)));
+
     /// <summary>Whether a producer writes transactions, so that writing also needs Kafka's topic for their state.</summary>
     public bool HasTransactions { get; init; }
 
@@ -37,7 +43,9 @@ internal sealed class ChangeSearch(Topology topology, TopicAcks acks, LostNodes 
     public Change? ForTopics() => First(Candidates(AreTopicsWritable), AreTopicsWritable);
 
     /// <summary>So that the quorum survives.</summary>
-    public Change? ForQuorum() => KeepsQuorum(topology, loss.In(topology)) ? null : SpreadVoters();
+    public Change? ForQuorum() => KeepsQuorum(topology, loss.In(topology))
+        ? null
+        : MachineSpreads.FirstOrDefault(fix => Helps(fix, KeepsQuorum)) ?? SpreadVoters();
 
     /// <summary>So that consumer groups keep their coordinator.</summary>
     public Change? ForGroups()
@@ -47,7 +55,7 @@ internal sealed class ChangeSearch(Topology topology, TopicAcks acks, LostNodes 
         var counts = Enumerable.Range(1, brokers)
             .Where(count => count >= Math.Min(NodeSpread.Sites, brokers))
             .Select(BrokerSetting.OffsetReplicas);
-        return First(counts.Concat(OfPlan(HasGroups).Where(fix => !fix.IsPlacement)), HasGroups);
+        return First(MachineSpreads.Concat(counts).Concat(OfPlan(HasGroups).Where(fix => !fix.IsPlacement)), HasGroups);
     }
 
     public Change? OfWrites() => Advise(ForWrites());
@@ -55,6 +63,24 @@ internal sealed class ChangeSearch(Topology topology, TopicAcks acks, LostNodes 
     public Change? OfQuorum() => Advise(ForQuorum());
 
     public Change? OfGroups() => Advise(ForGroups());
+
+    /// <summary>Gives one of Kafka's own topics the usual three replicas, and the nodes for them; null if it has them.</summary>
+    public Change? MoreInternalReplicas(string topic, int replicas)
+    {
+        const int Usual = 3;
+        var setting = topic switch
+        {
+            TopicClass.OffsetsName => BrokerSetting.OffsetReplicas(Usual),
+            TopicClass.TransactionsName => BrokerSetting.TransactionReplicas(Usual),
+            _ => null,
+        };
+        var brokers = topology.Brokers.Count() < Usual ? NodeSpread.Of(topology, ofVoters: false, Usual) : null;
+
+        // A new placement must also survive the loss of the site that has the voters.
+        var needsVoters = brokers is not null && QuorumRules.VotersOf(topology).Count() < Usual;
+        var voters = needsVoters ? NodeSpread.Of(brokers!.Apply(topology), ofVoters: true, Usual) : null;
+        return setting is null || replicas >= Usual ? null : Change.Of(brokers, voters, setting);
+    }
 
     private Change? Advise(Change? fix) => fix is null ? null : new FixCosts(topology, fix, acks).Priced;
 
@@ -97,8 +123,18 @@ internal sealed class ChangeSearch(Topology topology, TopicAcks acks, LostNodes 
     }
 
     // A placement that only gets out of this run's way would fail when another site does.
-    private IEnumerable<List<string>> LossesIn(Topology changed, Change fix) =>
-        Losses.SelectMany(lost => fix.IsPlacement ? lost.InEachPlace(changed) : [lost.In(changed)]);
+    private IEnumerable<List<string>> LossesIn(Topology changed, Change fix) => fix switch
+    {
+        { Parts: [MachineSpread, ..] } => Losses.SelectMany(lost => lost.OnEachMachine(changed)),
+        { IsPlacement: true } => InEachPlace(changed),
+        _ => Losses.Select(lost => lost.In(changed)),
+    };
+
+    private IEnumerable<List<string>> InEachPlace(Topology layout)
+    {
+        var spared = SparesVoters ? layout.Nodes.Except(layout.Brokers).Select(node => node.Name).ToList() : [];
+        return Losses.SelectMany(lost => lost.InEachPlace(layout)).Select(nodes => nodes.Except(spared).ToList());
+    }
 
     private bool Helps(Change fix, Func<PlanRow, bool> survives) => Helps(fix, (layout, lost) => survives(Row(layout, lost)));
 
@@ -119,8 +155,7 @@ internal sealed class ChangeSearch(Topology topology, TopicAcks acks, LostNodes 
         _ => true,
     };
 
-    private bool NeedsVoters() =>
-        !Losses.TrueForAll(lost => lost.InEachPlace(topology).All(nodes => KeepsQuorum(topology, nodes)));
+    private bool NeedsVoters() => !InEachPlace(topology).All(nodes => KeepsQuorum(topology, nodes));
 
     private NodeSpread? SpreadVoters() => NodeSpread.OfVoters(topology).FirstOrDefault(voters => Helps(voters, KeepsQuorum));
 
@@ -129,7 +164,13 @@ internal sealed class ChangeSearch(Topology topology, TopicAcks acks, LostNodes 
     {
         var byUnusual = Smallest(NodeSpread.OfBrokers)
             .ToLookup(fix => fix.Parts.Any(change => change is ReplicaCount { IsUnusual: true }));
-        return OfPlan(survives).Concat(byUnusual[false]).OrderBy(CostOf).Concat(byUnusual[true]);
+        var withReplicas =
+            from spread in MachineSpreads
+            from count in ReplicaCount.Raises(topology)
+            where !count.IsUnusual
+            select Change.Of(spread, count);
+        var usual = MachineSpreads.Concat(withReplicas).Concat(OfPlan(survives)).Concat(byUnusual[false]);
+        return usual.OrderBy(CostOf).Concat(byUnusual[true]);
     }
 
     private (int NewNodes, int NewSites, int Moves, int Changes) CostOf(Change fix)
@@ -157,7 +198,8 @@ internal sealed class ChangeSearch(Topology topology, TopicAcks acks, LostNodes 
     /// <summary>What a plan advises, without the changes that these losses don't need.</summary>
     private IEnumerable<Change> OfPlan(Func<PlanRow, bool> survives)
     {
-        var fix = Change.Of(PlanChanges.Followed(topology, acks).Where(IsFair));
+        var ofSites = PlanChanges.Followed(topology, acks).Where(part => part is not MachineSpread);
+        var fix = Change.Of(ofSites.Where(IsFair));
         if (!Helps(fix, survives))
         {
             yield break;

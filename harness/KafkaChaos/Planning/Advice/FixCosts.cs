@@ -55,6 +55,15 @@ internal sealed class FixCosts(Topology topology, Change fix, TopicAcks acks)
             return $"the loss of one {lost} may stop writing";
         }
 
+        // A topic with one replica has lost some partitions with a broker before. Now it needs more brokers for each.
+        var needsEveryReplica = _before.Topics.Zip(_after.Topics).Any(topic =>
+            topic.Second.MinimumThatCounts > topic.First.MinimumThatCounts
+            && topic.Second.MinimumThatCounts == topic.Second.Replication);
+        if (needsEveryReplica)
+        {
+            return "the loss of one broker may stop writing";
+        }
+
         return fix.Parts.OfType<CleanElections>().Any() ? "a partition stays offline until an in-sync replica is back" : null;
     }
 

@@ -56,7 +56,7 @@ internal static class Remedies
     public static string RepairNetwork(string nodes) => $"Repair the network of {nodes}.";
 
     public static string WaitBefore(string steps, string copies) =>
-        $"Before {steps}, wait until every node is healthy and all {copies} are in sync.";
+        $"Before {steps}, bring every node back, and wait until all {copies} are in sync.";
 
     public static string OneAtATime(string steps, string copies) =>
         $"In {steps}, take one node at a time, and only when all {copies} are in sync.";
@@ -77,6 +77,14 @@ internal static class Remedies
 
     public static string SpreadNodes(int nodes, string noun, int places, string place) =>
         $"Spread {Plurals.Count(nodes, noun)} over {Plurals.Count(places, place)}.";
+
+    public static string SpreadOverMachines(int nodes, string noun, IReadOnlyList<string> shared) =>
+        $"Spread the {Plurals.Count(nodes, noun)} on {Names.Some(shared)} over {nodes} machines.";
+
+    public static string LowerClientTimeout(string setting) =>
+        $"Lower the client's {setting}, so that it leaves an unresponsive broker sooner.";
+
+    public static string AllowRetries(string setting) => $"Set {setting} above 0, so that sends survive a failover.";
 
     public static string SetOnBrokers(string setting, long value) => $"Set {setting} to {value} on the brokers.";
 

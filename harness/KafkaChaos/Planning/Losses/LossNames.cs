@@ -20,7 +20,7 @@ internal sealed class LossNames(IReadOnlyList<PlanRow> all, IReadOnlyList<PlanCo
         var (roles, others) = Whole(rest, row => row.Role ?? "");
         List<string> names =
         [
-            .. others.Where(row => !others.Exists(other => other.Unit.Size() > row.Unit.Size() && IsSame(row, other))).GroupBy(row => row.Unit).SelectMany(unit => Names.Few([.. unit.Select(NameOf)])),
+            .. others.Where(row => !IsImplied(row, others)).GroupBy(row => row.Unit).SelectMany(unit => Names.Few([.. unit.Select(NameOf)])),
             .. some.Where(row => row.Kind != LossKind.Single).GroupBy(row => (row.Kind, row.Unit)).Select(alike => Several([.. alike])),
             .. more,
         ];
@@ -55,6 +55,11 @@ internal sealed class LossNames(IReadOnlyList<PlanRow> all, IReadOnlyList<PlanCo
         kind == LossKind.Pair ? $"any two {unit.Noun()}s at once" : $"any one {unit.Noun()} while a node restarts";
 
     public static string NameOf(PlanRow row) => row.ShortName ?? row.Name;
+
+    // A site is seldom lost. If one machine does the same harm, that is news.
+    private static bool IsImplied(PlanRow row, List<PlanRow> named) =>
+        (row is not { Unit: Unit.Machine, Nodes.Count: > 1 } || LossEffect.IsHarmless(row))
+        && named.Exists(other => other.Unit.Size() > row.Unit.Size() && IsSame(row, other));
 
     private static bool IsSame(PlanRow one, PlanRow other) => one.Nodes.Count == other.Nodes.Count && one.Nodes.All(other.Nodes.Contains);
 

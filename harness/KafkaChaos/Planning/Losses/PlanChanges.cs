@@ -2,7 +2,7 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Planning;
 
-/// <summary>What would cure a domain loss that a topology does not survive, and what would not.</summary>
+/// <summary>What would let a topology survive the loss of a machine or a site, and what would not.</summary>
 internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyList<PlanRow> domains)
 {
     private const int Sites = NodeSpread.Sites;
@@ -27,6 +27,8 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
 
     public IReadOnlyList<Change> All => field ??= [.. Find()];
 
+    private LossTable Table => field ??= new(topology, acks);
+
     /// <summary>The changes of somebody who follows a plan, and plans again until it advises nothing new.</summary>
     public static IReadOnlyList<Change> Followed(Topology topology, TopicAcks acks)
     {
@@ -44,6 +46,11 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
 
     private IEnumerable<Change> Find()
     {
+        if (OfMachines() is { } ofMachines)
+        {
+            yield return ofMachines;
+        }
+
         var ofSites = OfTooFewSites();
         if (ofSites is not null)
         {
@@ -81,6 +88,23 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
         var table = new LossTable(layout, acks);
         var sites = Loss.Domains(layout).SelectMany(alike => alike.Members);
         return [.. sites.Select(site => table.Row(LossKind.Single, Unit.Domain, site.Name, site.Nodes, 1))];
+    }
+
+    /// <summary>The smallest spread with which the loss of a machine does the least harm; null if none helps.</summary>
+    private Change? OfMachines()
+    {
+        var best = MachineSpread.Ways(topology).MinBy(spread => HarmOfMachines(spread.Apply(topology)));
+        return best is not null && HarmOfMachines(best.Apply(topology)) < HarmOfMachines(topology)
+            ? best with { Why = "Nodes on one machine fail together." }
+            : null;
+    }
+
+    // A node without a named machine has its own. All layouts share one table, so that their columns compare.
+    private int HarmOfMachines(Topology layout)
+    {
+        var rows = Loss.Machines(layout).Concat(Loss.Nodes(layout))
+            .Select(alike => Table.Row(LossKind.Single, alike.Unit, "", alike.Members[0].Nodes, 1));
+        return rows.Max(row => row.Badness.Sum());
     }
 
     private Change? OfTooFewSites()

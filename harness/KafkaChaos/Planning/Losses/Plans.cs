@@ -20,6 +20,8 @@ public static class Plans
     /// <param name="looked">Told of each of these losses: how many were looked at, and how many there are.</param>
     internal static Plan Of(string name, Topology topology, TopicAcks acks, PlanScope scope, Action<long, long>? looked = null)
     {
+        // Spare nodes don't run until a step adds them, so they have no vote and no replica.
+        topology = topology.AtLaunch;
         var table = new LossTable(topology, acks);
         var units = Loss.All(topology);
         var single = SingleLosses(topology, table);

@@ -21,19 +21,25 @@ internal static class FaultBands
         var place = PlaceOf(topology, request.Nodes);
         var isPlural = place is null && request.Nodes.Count > 1;
         var (label, kind) = (place ?? FindingText.List(request.Nodes), FaultKind.Of(request.Fault));
-
-        // What these steps lead to is not true yet at their request.
-        var takesTime = kind is { Undo: null, IsUndo: false } or { Undoes: NodeState.Damaged };
-        return takesTime ? ($"{label}:", $"the {kind.Noun} is under way") : (label, Deed(topology, kind, request, isPlural));
+        return TakesTime(kind)
+            ? ($"{label}:", $"the {kind.Noun} is under way")
+            : (label, Deed(topology, kind, request, isPlural));
     }
+
+    /// <summary>Whether what a step leads to is not true yet at its request.</summary>
+    public static bool TakesTime(FaultKind kind) =>
+        kind is { Undo: null, IsUndo: false } or { Undoes: NodeState.Damaged };
 
     private static FaultBand Of(Topology topology, History history, FaultAction step, TimeSpan end)
     {
-        var (label, deed) = Describe(topology, step.Request);
-        var ends = step.Entries.ConvertAll(fault => EndOf(history, fault));
+        // A step that breaks off never gets to its other nodes.
+        var touched = history.Faults.EffectsOf(step.Step).Select(effect => effect.Node).ToList();
+        var nodes = step.Nodes.Intersect(touched).ToList();
+        var (label, deed) = Describe(topology, step.Request with { Nodes = nodes });
+        var ends = nodes.ConvertAll(node => EndOf(history, step.On(node)!));
         var isOver = !ends.Contains(null);
-        var to = isOver ? ends.Max()!.Value : end;
-        return new FaultBand(step.Kind.Key, label, deed, step.Nodes, Milliseconds(step.Requested), Milliseconds(to))
+        var to = isOver ? ends.Max() ?? end : end;
+        return new FaultBand(step.Kind.Key, label, deed, nodes, Milliseconds(step.Requested), Milliseconds(to))
         {
             InEffect = Milliseconds(step.Fault.Returns() ? step.Requested : step.Effects.Max(applied => applied.Effect)),
             IsOver = isOver,

@@ -12,6 +12,8 @@ internal static class StoryLines
     // The end of a step without an undo is only told if the step took longer.
     private const long LongStep = 2000;
 
+    private static readonly Focus NoFocus = new(default, new([], []), null);
+
     public static IReadOnlyList<(long At, string Text)> Of(PageData data, Trial trial)
     {
         var steps = Steps(data, trial).Select(line => (line.At, line.Text, IsStep: true));
@@ -51,8 +53,11 @@ internal static class StoryLines
         var history = trial.History;
         foreach (var fault in data.Faults)
         {
-            yield return (fault.From, $"{fault.Label} {fault.Deed}");
             var kind = FaultKind.Of(fault.Fault);
+            var step = trial.Faults.Steps.FirstOrDefault(action =>
+                action.Kind == kind && FaultBands.Milliseconds(action.Requested) == fault.From);
+            var done = step is null || FaultBands.TakesTime(kind) ? null : FaultOutcome.Of(history, step);
+            yield return (done is null ? fault.From : FaultBands.Milliseconds(done.At), $"{fault.Label} {fault.Deed}");
             if (kind.Undo is null && fault.IsOver && fault.To - fault.From > LongStep)
             {
                 yield return (fault.To, $"{fault.Label} the {kind.Noun} is done");
@@ -62,10 +67,17 @@ internal static class StoryLines
         // The starts within a rolling restart or a change of members are not steps of their own.
         var undos = trial.Faults.Actions.Where(action => action is not { Fault: Fault.Start, Parent: not null })
             .Where(action => (action.OfStep.IsUndo || action.Step < 0) && action.Effects.Count > 0);
-        foreach (var undo in undos.Select(action => action.Request))
+        foreach (var undo in undos)
         {
-            var (label, deed) = FaultBands.Describe(trial.Scenario.Topology, undo);
-            yield return (FaultBands.Milliseconds(undo.At), $"{label} {deed}");
+            var done = FaultBands.TakesTime(undo.Kind) ? null : FaultOutcome.Of(history, undo);
+            var told = undo.Request with { Nodes = done?.Nodes ?? undo.Nodes };
+            var (label, deed) = FaultBands.Describe(trial.Scenario.Topology, told);
+            yield return (FaultBands.Milliseconds(done?.At ?? undo.Requested), $"{label} {deed}");
+        }
+
+        foreach (var effect in new StepHappenings(trial, NoFocus).SideEffects())
+        {
+            yield return (FaultBands.Milliseconds(effect.At), Planning.Names.Sentence(effect.Text).TrimEnd('.'));
         }
 
         foreach (var undo in history.Of<ServiceFault>().Where(fault => fault.Fault.IsUndo()))
@@ -108,7 +120,7 @@ internal static class StoryLines
             yield return (change.At, $"{change.Node} is the controller");
         }
 
-        foreach (var exit in new NodeHappenings(trial, new(default, new([], []), null)).Exits())
+        foreach (var exit in new NodeHappenings(trial, NoFocus).Exits())
         {
             yield return (FaultBands.Milliseconds(exit.At), exit.Text);
         }

@@ -41,6 +41,6 @@ internal static class HoldupLimits
 
         // Nobody can take over from a lone voter.
         return request.Nodes.Where(node => isHoldup && Planning.Quorum.Survives(topology, [node]))
-            .Select(node => outage with { Nodes = [node] });
+            .Select(node => outage with { Nodes = [node], StandsForHeldDisk = true });
     }
 }

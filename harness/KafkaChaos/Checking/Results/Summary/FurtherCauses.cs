@@ -1,3 +1,4 @@
+using KafkaChaos.Model;
 using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
@@ -22,8 +23,23 @@ internal sealed class FurtherCauses(Trial trial)
         };
     }
 
+    /// <summary>What a why adds if it has room, the most useful first.</summary>
+    public IEnumerable<string?> Of(Focus focus) => [.. Machines(focus), .. ForcedKills(focus), OtherNodes(focus)];
+
+    private IEnumerable<string> Machines(Focus focus) =>
+        from step in trial.Faults.Steps.IntersectBy(focus.Trail.Steps, step => step.Step)
+        let machines = trial.Scenario.MachinesHit(step.Step, step.Nodes)
+        where machines.Count > 0
+        select $"Step {step.Step + 1} hit the {Plurals.Noun(machines.Count, "machine")} {Names.Some(machines)}.";
+
+    private IEnumerable<string> ForcedKills(Focus focus) =>
+        from stop in ForcedStops.All(trial)
+        where focus.Stall?.Span.Contains(stop.Effect) == true && !focus.Trail.Nodes.Contains(stop.Node)
+        group stop.Node by stop.Step into killed
+        select $"Step {killed.Key + 1} had to kill {NodeNames.Of(trial.Scenario.Topology, killed)}.";
+
     /// <summary>Names the other nodes that held up partitions at the same time; null if none did.</summary>
-    public string? OtherNodes(Focus focus)
+    private string? OtherNodes(Focus focus)
     {
         if (focus is not { Stall: { } told, Trail: { Partition: not null, LostAt: null } })
         {

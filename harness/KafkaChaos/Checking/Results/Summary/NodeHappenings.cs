@@ -6,8 +6,7 @@ namespace KafkaChaos.Checking;
 /// <summary>Lets the nodes speak in a timeline: their exits, and the errors that they kept logging.</summary>
 internal sealed class NodeHappenings(Trial trial, Focus focus)
 {
-    private const int QuoteWords = 9;
-    private const int QuoteLength = 60;
+    private const int MaxWordsWithoutName = 9;
     private const int MaxQuotes = 2;
 
     // Any failover logs an error a few times.
@@ -36,13 +35,6 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
         NodeFaults.Of(trial).Ever(exit.Node).LastOrDefault(fault => fault.Kind.MayExit && fault.Request.At <= exit.At)?.Step;
 
     private string? ErrorName(NodeProcess exit) => ExitErrors.RootCauseOf(trial, exit) is { } error ? ExitError.NameOf(error) : null;
-
-    private static string Quote(string error)
-    {
-        // A long path or id at the end of a quote would only take a line.
-        var fitting = error.Split(' ').Select((_, count) => Brevity.Cut(error, count + 1)).Take(QuoteWords);
-        return $"\"{fitting.Where((quote, index) => index == 0 || quote.Length <= QuoteLength).Last()}\"";
-    }
 
     private static string Times(int count) => count == 1 ? "" : $" {Plurals.Count(count, "time")}";
 
@@ -87,7 +79,7 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
         return CommonError(exits) switch
         {
             _ when exits.TrueForAll(exit => ExitErrors.MetOldSession(trial, exit)) => $" because {oldSession}",
-            { } error => $": {Quote(error)}",
+            { } error => $": {ErrorQuote.Of(error)}",
 
             // The logs are read only at the end of a run, so the live page has to go by the registrations.
             _ when exits.TrueForAll(StartedInOldSession) => $", probably because {oldSession}",
@@ -130,8 +122,8 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
             where error.At <= focus.Span.To && error.Until >= focus.Span.From && !exited.Contains(error.Node)
             where focus.Trail.Nodes.Contains(error.Node) || (error.Node == leader && error.Name is not null)
 
-            // A message that names no error says nothing if it has to be cut off.
-            where error.Name is not null || Brevity.WordsIn(error.Text) <= QuoteWords
+            // A long message that names no error is not worth its room.
+            where error.Name is not null || Brevity.WordsIn(error.Text) <= MaxWordsWithoutName
             group error by error.Name ?? error.Text into alike
             orderby alike.First().Name is not null descending, alike.Sum(error => error.Count) descending
             select alike.ToList();
@@ -146,7 +138,7 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
 
         // The count is that of the error's name, which may stand in several messages.
         var isAmidText = loudest.Name is { } name && !loudest.Text.StartsWith(name, StringComparison.Ordinal);
-        var quote = Quote(isAmidText ? loudest.Name! : loudest.Text);
+        var quote = ErrorQuote.Of(isAmidText ? loudest.Name! : loudest.Text);
         var (first, last) = (errors.Min(error => error.At), errors.Max(error => error.Until));
         return new(first, $"{nodes} logged {quote}{Times(errors.Sum(error => error.Count))}{By(first, last)}", relevance);
     }
@@ -155,7 +147,7 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
         from exit in trial.History.Of<ServiceProcess>()
         where trial.Scenario.Service is { } service && ServiceExit.IsUnplanned(exit, service)
         group exit by exit.Instance into exits
-        let why = exits.First().LastLine is { } line ? $": {Quote(line)}" : $" with code {exits.First().ExitCode}"
+        let why = exits.First().LastLine is { } line ? $": {ErrorQuote.Of(line)}" : $" with code {exits.First().ExitCode}"
         let relevance = exits.Last().At < _timeline.Began ? Relevance.Detail : Relevance.Cause
         let until = By(exits.First().At, exits.Last().At)
         select new Happening(exits.First().At, $"{exits.Key} exited{Times(exits.Count())}{until}{why}", relevance);

@@ -46,7 +46,7 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
 }
 
 /// <summary>One event of the history, in a few words.</summary>
-/// <param name="At">Since the run began. A fault has the time of its request.</param>
+/// <param name="At">Since the run began. A fault has the time of its effect.</param>
 /// <param name="Text">Without a full stop.</param>
 /// <param name="Rank">A report with little room leaves out the highest first.</param>
 internal sealed record TimelineEntry(TimeSpan At, string Text, int Rank)

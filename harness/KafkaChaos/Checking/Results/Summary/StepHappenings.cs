@@ -17,73 +17,90 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
 
     private Topology Topology => trial.Scenario.Topology;
 
-    private IEnumerable<FaultRequested> Requests =>
-        trial.Faults.Actions.Where(action => action.Nodes.Count > 0).Select(action => action.Request);
+    private IEnumerable<FaultAction> Actions => trial.Faults.Actions.Where(action => action.Nodes.Count > 0);
 
     /// <summary>Only the steps, which can be told before a run is over.</summary>
-    public IEnumerable<Happening> Requested() =>
-        Requests.Where(request => request.Step >= 0).GroupBy(request => request.Step).SelectMany(OfStep);
+    public IEnumerable<Happening> Steps() =>
+        Actions.Where(action => action.Step >= 0).GroupBy(action => action.Step).SelectMany(step => OfStep([.. step]));
 
-    public IEnumerable<Happening> All(RunImpact impact)
-    {
-        var finalUndos = Requests.Where(request => request.Step < 0 && !trial.IsChangedByOthers);
-        return
-        [
-            .. Requested(),
-            .. finalUndos.Select(OfFinalUndo),
-            .. ForcedStops.All(trial).GroupBy(stop => trial.Faults.EntryOf(stop).Action).Select(OfForcedStop),
-            .. trial.History.Of<VoterErased>().Select(OfErasure),
-            .. trial.History.Of<RateChanged>().Select(OfRate),
-            .. trial.History.Of<ServiceFault>().Select(OfService).DistinctBy(told => (told.Text, (long)told.At.TotalSeconds)),
-            .. impact.Interventions.Select(OfIntervention).OfType<Happening>(),
-        ];
-    }
+    /// <summary>The kills and erasures that steps needed, but that their names don't tell.</summary>
+    public IEnumerable<Happening> SideEffects() =>
+    [
+        .. ForcedStops.All(trial).GroupBy(stop => trial.Faults.EntryOf(stop).Action).Select(OfForcedStop),
+        .. trial.History.Of<VoterErased>().GroupBy(erased => erased.Step).Select(OfErasures),
+    ];
+
+    public IEnumerable<Happening> All(RunImpact impact) =>
+    [
+        .. Steps(),
+        .. SideEffects(),
+        .. Actions.Where(action => action.Step < 0 && !trial.IsChangedByOthers).SelectMany(Done).Select(OfFinalUndo),
+        .. trial.History.Of<RateChanged>().Select(OfRate),
+        .. trial.History.Of<ServiceFault>().Select(OfService).DistinctBy(told => (told.Text, (long)told.At.TotalSeconds)),
+        .. impact.Interventions.Select(OfIntervention).OfType<Happening>(),
+    ];
+
+    private IEnumerable<FaultRequested> Done(FaultAction action) => FaultOutcome.Of(trial.History, action) is { } done
+        ? [action.Request with { Nodes = done.Nodes, At = done.At }]
+        : [];
 
     private Happening OfFinalUndo(FaultRequested undo) => new(
         undo.At,
         $"KafkaChaos {Deed(undo)}, because no step did",
         undo.At <= focus.Span.To ? Relevance.Effect : Relevance.Detail);
 
-    private Happening OfForcedStop(IGrouping<FaultAction, FaultApplied> stops) => new(
-        stops.Max(stop => stop.Effect),
-        $"after the grace period, step {stops.Key.Step + 1} killed "
-            + NodeNames.Of(Topology, [.. stops.Select(stop => stop.Node)]),
-        focus.Trail.Steps.Contains(stops.Key.Step) ? Relevance.Cause : Relevance.Context);
-
-    private static Happening OfErasure(VoterErased erased) =>
-        new(erased.At, $"KafkaChaos erased the old metadata of {erased.Node}", Relevance.Detail);
-
-    private IEnumerable<Happening> OfStep(IEnumerable<FaultRequested> requests)
+    private Happening OfForcedStop(IGrouping<FaultAction, FaultApplied> stops)
     {
-        // Of a rolling step, the turns of the nodes that were in the way are told, too.
-        var whole = requests.First();
+        var nodes = NodeNames.Of(Topology, stops.Select(stop => stop.Node));
+        var relevance = focus.Trail.Steps.Contains(stops.Key.Step) ? Relevance.Cause : Relevance.Context;
+        return new(
+            stops.Max(stop => stop.Effect),
+            $"after the grace period, step {stops.Key.Step + 1} killed {nodes}",
+            stops.Key.Parent?.Fault == Fault.RebuildQuorum ? Relevance.Rebuild : relevance);
+    }
+
+    private Happening OfErasures(IEnumerable<VoterErased> erasures) => new(
+        erasures.Max(erased => erased.At),
+        $"KafkaChaos erased the old metadata of {NodeNames.Of(Topology, erasures.Select(erased => erased.Node))}",
+        Relevance.Rebuild);
+
+    // Of a rolling step, the turns of the nodes that were in the way are told, too.
+    private IEnumerable<Happening> OfStep(List<FaultAction> actions)
+    {
+        var (whole, first) = (actions[0], actions is [{ Kind.IsRolling: true }, var turn, ..] ? turn : actions[0]);
         var turns =
-            from part in requests.Skip(1)
+            from part in actions.Except([whole, first]).SelectMany(Done)
             where part.Fault.TakesDown() && part.Nodes.Count < whole.Nodes.Count && part.Nodes.Any(focus.Trail.Nodes.Contains)
             where part.At <= focus.Span.To && focus.Trail.Steps.Contains(part.Step)
             select new Happening(part.At, $"step {part.Step + 1} {Deed(part)}", Relevance.Context);
-        return turns.Prepend(new(whole.At, Describe(whole), RelevanceOf(whole)));
+        return BeginningAndEffect(whole, NodesOf(first.Request)).Concat(turns);
     }
 
-    private string Describe(FaultRequested request)
+    private List<Happening> BeginningAndEffect(FaultAction action, string firstNodes)
     {
-        var step = $"step {request.Step + 1}";
-        var began = $"{step} ({FaultKind.Of(request.Fault).Key}) began on {NodesOf(request)}";
-
-        // In a rehearsal, a node that refuses to start ends the step before it reaches the others.
-        if (Topology.Rehearsal is not null && trial.History.Of<StartRefused>().Any(refused => refused.Step == request.Step))
+        var (step, relevance) = ($"step {action.Step + 1}", RelevanceOf(action.Request));
+        var began = new Happening(action.Requested, $"{step} ({action.Kind.Key}) began on {firstNodes}", relevance);
+        if (Done(action).FirstOrDefault() is not { } done)
         {
-            return began;
+            // In a history that is still growing, the step may just not be done yet.
+            var isOver = trial.History.Of<RunEnded>().Any() || action.Entries.Exists(node => node.Failure is not null);
+            var end = trial.Faults.EffectsOf(action.Step).Any() ? "but did not finish" : "with no effect seen";
+            return [isOver ? began with { Text = $"{began.Text}, {end}" } : began];
         }
 
-        if (trial.Faults.EffectsOf(request.Step).Any())
-        {
-            return $"{step} {FaultKind.Of(request.Fault).Did} {SitesOf(request) ?? NodesOf(request)}{Details(request)}";
-        }
+        var sites = done.Nodes.Count == action.Nodes.Count ? SitesOf(done) : null;
+        var text = $"{step} {action.Kind.Did} {sites ?? NodesOf(done)}{Details(done)}";
+        var effect = began with { At = done.At, Text = text };
 
-        // In a history that is still growing, the step may just not be done yet.
-        var isOver = trial.History.Of<RunEnded>().Any() || trial.History.Of<FaultFailed>().Any(failed => failed.Step == request.Step);
-        return isOver ? $"{began}, with no effect seen" : began;
+        // Damage may set in while a step is still under way, and must not come before its cause.
+        var isFeltEarly = action.Kind is { HasParts: true } or { ShutsDown: true }
+            && done.At > Span.Later(began.At, focus.Span.From);
+        return action switch
+        {
+            { Fault: Fault.RebuildQuorum } => [effect with { Relevance = Relevance.Rebuild }],
+            _ when !isFeltEarly => [effect],
+            _ => action.Kind.TakesData ? [effect, began] : [began, effect],
+        };
     }
 
     /// <returns>Null unless the step names whole sites.</returns>
@@ -98,7 +115,7 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
     };
 
     private FaultRequested? RequestOf(string step) =>
-        Requests.FirstOrDefault(request => trial.Scenario.Steps.ElementAtOrDefault(request.Step)?.Name == step);
+        Actions.FirstOrDefault(action => trial.Scenario.Steps.ElementAtOrDefault(action.Step)?.Name == step)?.Request;
 
     private string Deed(FaultRequested request) => $"{FaultKind.Of(request.Fault).Did} {NodesOf(request)}";
 
@@ -113,20 +130,9 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
         ({ From: [Peers.Clients] }, _) => " from clients",
         ({ From: [Peers.Nodes] }, _) => " from its peers",
         ({ From: [Peers.ZooKeeper] }, _) => " from the quorum",
-        (_, FaultOptions.Slowness slowness) => Details(slowness) + Toward(request),
+        (_, FaultOptions.Slowness slowness) => slowness.Describe() + Toward(request),
         _ => "",
     };
-
-    private static string Details(FaultOptions.Slowness slowness)
-    {
-        string?[] ways =
-        [
-            slowness.BytesPerSecond is { } rate ? $"to {LinkRates.Of(rate)}" : null,
-            slowness.Delay is { } delay ? $"by {Durations.Seconds(delay)}" : null,
-            slowness.Loss is { } loss ? FormattableString.Invariant($"with {100 * loss:0.#}% packet loss") : null,
-        ];
-        return string.Concat(ways.OfType<string>().Select(way => $" {way}"));
-    }
 
     private string Toward(FaultRequested request) =>
         NodeFaults.Of(trial).Ever(request.Nodes[0]).FirstOrDefault(fault => fault.Step == request.Step) is { Toward: { } others } slow

@@ -151,7 +151,7 @@ internal sealed class SummaryWriter(Judgement judgement)
         var why = reason is null ? null : Brevity.Cut(reason.Gist ?? reason.Cause, Brevity.WhyWords);
         if (why is not null && focus is not null && reason?.Trail is not null)
         {
-            why = Brevity.Fit(Brevity.WhyWords, why, new FurtherCauses(_trial!).OtherNodes(focus));
+            why = Brevity.Fit(Brevity.WhyWords, [why, .. new FurtherCauses(_trial!).Of(focus)]);
         }
 
         return new(Brevity.Cut(sentence, SentenceWords), why, Brevity.Cut(remedy, Brevity.RemedyWords))

@@ -153,7 +153,19 @@ function foldedRows() {
   decidingRows();
 }
 
-/** What was done stands right of its beginning, or left where it has no room there, in the first line that is free. */
+/** Breaks a drawn text into lines that fit a width. */
+function wrap(text, width) {
+  const words = text.textContent.split(' '), rest = [];
+  while (words.length > 1 && text.getComputedTextLength() > width) {
+    rest.unshift(words.pop());
+    text.textContent = words.join(' ');
+  }
+  if (!rest.length) return [text];
+  text.after(Object.assign(text.cloneNode(), { textContent: rest.join(' ') }));
+  return [text, ...wrap(text.nextSibling, width)];
+}
+
+/** What was done stands right of its beginning, or else left of it, or else across it, in the first line that is free. */
 function faults(picture, track) {
   const ends = [], wide = track.clientWidth;
   for (const fault of data.faults.filter(fault => fault.to > from && fault.from < to)) {
@@ -161,9 +173,15 @@ function faults(picture, track) {
     const end = fault.isOver ? lasting(fault) : 'until the end';
     const label = draw('text', { class: 'fault' }, `${fault.label} ${fault.deed}${fault.to - fault.from > 100 ? ` (${end})` : ''}`);
     picture.append(label);
-    const length = label.getComputedTextLength() + 12, late = x + length > wide && x > wide / 2, begin = late ? Math.max(0, x - length) : x, lane = [...ends, -Infinity].findIndex(end => end <= begin);
-    ends[lane] = begin + length;
-    for (const [name, value] of Object.entries({ x: place(start), y: 9 + 16 * lane, dx: late ? -6 : 6, 'text-anchor': late ? 'end' : 'start' })) label.setAttribute(name, value);
+    const lines = wrap(label, wide - 12);
+    const length = Math.max(...lines.map(line => line.getComputedTextLength())) + 12, room = Math.max(0, wide - length);
+    const begin = x > room && x >= length ? x - length : Math.min(x, room);
+    const lane = lines.length > 1 ? ends.length : [...ends, -Infinity].findIndex(end => end <= begin);
+    lines.forEach((line, i) => {
+      ends[lane + i] = begin + length;
+      line.setAttribute('x', `${100 * (begin + 6) / (wide || 1)}%`);
+      line.setAttribute('y', 9 + 16 * (lane + i));
+    });
   }
   picture.style.height = `${2 + 16 * Math.max(1, ends.length)}px`;
 }
@@ -173,14 +191,15 @@ function build() {
   if (data.service) serviceRows(data.service);
   const { series } = data, per = n => count(Math.round(n * 1000 / series.width));
   const rateAt = i => series.acked[i] == null ? '' : per(series.acked[i]) + (series.lost[i] ? `, ${series.lost[i] === series.acked[i] ? 'all' : per(series.lost[i])} lost later` : '');
-  // A service has a chart of its own, and needs no other load.
-  const loadRow = data.service && !series.acked.some(Boolean) ? () => {} : row;
+  // ZooKeeper alone has no records, and a service has a chart of its own.
+  const loadRow = series.acked.some(Boolean) || (data.silent.length && !data.service) ? row : () => {};
   if (data.service && loadRow === row) heading('Other producers');
   loadRow('Records per second', acknowledged, t => [rateAt(bucket(t))], 'chart');
   loadRow('Writing', track => {
     for (const partition of data.partitions) for (const one of partition.stalled) bar(track, one.from, one.to, 'some', '', partition.name);
     for (const one of data.silent) bar(track, one.from, one.to, 'gone', one.label, 'no writing');
   }, t => {
+    if (!within([data.load], t)) return [''];
     const some = data.partitions.filter(partition => within(partition.stalled, t)).length;
     return within(data.silent, t) ? ['stopped', true] : [some ? `${some} of ${data.partitionCount} partitions stall` : 'goes on'];
   });

@@ -1,0 +1,39 @@
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Planning;
+
+/// <summary>Advice for a client, by the names that its library gives the settings.</summary>
+internal static class ClientChanges
+{
+    private static readonly string[] RetrySettings = ["retries", "retry.retries", "message.send.max.retries"];
+
+    /// <summary>Against the wait for a broker that doesn't answer.</summary>
+    /// <param name="timeout">The setting that ends the wait.</param>
+    /// <param name="producer">Null for a consumer.</param>
+    public static Change? GiveUpSooner(ClientTimeout timeout, ProducerLoad? producer)
+    {
+        // Without retries, a shorter timeout only makes the sends fail sooner.
+        var (lower, retries) = (Remedies.LowerClientTimeout(timeout.Name), Retries(producer));
+        return retries is null ? Change.InWords(lower) : retries with { Remedy = $"{lower} {retries.Remedy}" };
+    }
+
+    /// <returns>Null unless the producer sends no record again.</returns>
+    private static Change? Retries(ProducerLoad? producer)
+    {
+        if (producer is null || DisabledRetries(producer) is not { } setting)
+        {
+            return null;
+        }
+
+        return Change.InWords(Remedies.AllowRetries(setting))! with
+        {
+            Trade = "records can come twice without idempotence",
+        };
+    }
+
+    // Only kafka-python has no retries by default.
+    private static string? DisabledRetries(ProducerLoad producer) =>
+        producer.Program?.Behavior == ClientLibrary.KafkaPython && !producer.Settings.ContainsKey("retries")
+            ? "retries"
+            : Array.Find(RetrySettings, name => producer.Settings.GetValueOrDefault(name) == "0");
+}
