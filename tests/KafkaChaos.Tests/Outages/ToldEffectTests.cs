@@ -13,6 +13,7 @@ internal sealed class ToldEffectTests
     {
         var judgement = await StoredOutages.JudgeAsync("others/two-of-three-are-wiped");
 
+        Assert.That(TimeOf(judgement, "step 1 (wipe) began").TotalSeconds, Is.EqualTo(31.2).Within(0.1));
         Assert.That(TimeOf(judgement, "step 1 wiped").TotalSeconds, Is.InRange(45.7, 46.1));
         Assert.That(judgement.Impact!.LossCause, Does.Contain("lost all data at 46 s"));
     }

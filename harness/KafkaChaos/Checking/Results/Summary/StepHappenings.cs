@@ -93,8 +93,9 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
         var effect = began with { At = done.At, Text = text };
 
         // Damage may set in while a step is still under way, and must not come before its cause.
+        var isLongCause = relevance == Relevance.Cause && done.At - began.At > 3 * LongWaits.Notable;
         var isFeltEarly = action.Kind is { HasParts: true } or { ShutsDown: true }
-            && done.At > Span.Later(began.At, focus.Span.From);
+            && (isLongCause || done.At > Span.Later(began.At, focus.Span.From));
         return action switch
         {
             { Fault: Fault.RebuildQuorum } => [effect with { Relevance = Relevance.Rebuild }],
