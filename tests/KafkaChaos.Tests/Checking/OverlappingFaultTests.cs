@@ -34,7 +34,7 @@ internal sealed class OverlappingFaultTests
     }
 
     [TestCase(Fault.Kill, 22, Verdict.Passed, Description = "a majority without processes is lost at once")]
-    [TestCase(Fault.Pause, 22, Verdict.Inconclusive, Description = "it may not even have noticed")]
+    [TestCase(Fault.Pause, 22, Verdict.Passed, Description = "so is a frozen one")]
     [TestCase(Fault.Pause, 44, Verdict.Passed, Description = "something else kept it away")]
     public void Quorum_MajorityIsBackAfterASecond_WasTestedIfItWasLost(Fault fault, double writesAgain, Verdict verdict)
     {

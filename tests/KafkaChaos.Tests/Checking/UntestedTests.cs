@@ -107,7 +107,7 @@ internal sealed class UntestedTests
     public void RecoversByItself_FaultEndsBeforeTheNextWrite_IsNotTested()
     {
         var story = Calm().Do(20.1, Fault.Pause, FaultStory.A).Do(20.4, Fault.Resume, FaultStory.A);
-        Assert.That(Missed(story, Stated["recovers-by-itself"]), Has.One.StartsWith("Every fault was undone before"));
+        Assert.That(Missed(story, Stated["recovers-by-itself"]), Has.One.StartsWith("A fault was undone before"));
     }
 
     [Test]

@@ -3,16 +3,18 @@ namespace KafkaChaos.Checking;
 /// <summary>The stalls that are damage: those longer than an ordinary failover, and those that needed an undo.</summary>
 internal sealed class DamagingStalls
 {
-    private readonly Trial _trial;
-    private readonly ILookup<(string, PartitionName?), Span> _untilUndo;
+    private readonly ILookup<(string, PartitionName?), Standstill> _outages;
 
     private DamagingStalls(Trial trial)
     {
-        _trial = trial;
-        var standstills = Standstills.Of(trial);
-        _untilUndo = standstills.Producers.Concat(standstills.Consumers)
-            .ToLookup(stopped => (stopped.Client, (PartitionName?)stopped.Partition), stopped => stopped.Pause);
-        All = [.. StallExplainer.Of(trial).All.Where(IsDamage)];
+        var explainer = StallExplainer.Of(trial);
+        var outages = Standstills.Of(trial).All.Where(wait => wait.IsOutage).ToList();
+        _outages = outages.ToLookup(stopped => (stopped.Client, stopped.Stall.Partition));
+
+        // An outage counts even if it is too short to be a notable stall.
+        var notable = explainer.All.Select(explained => KeyOf(explained.Stall));
+        var brief = outages.Select(stopped => stopped.Stall).ExceptBy(notable, KeyOf).Select(explainer.Explain);
+        All = [.. explainer.All.Where(IsDamage).Concat(brief).OrderByDescending(explained => explained.Length)];
     }
 
     /// <summary>The longest first.</summary>
@@ -20,9 +22,11 @@ internal sealed class DamagingStalls
 
     public static DamagingStalls Of(Trial trial) => RunAnalysis.PartOf(trial, run => new DamagingStalls(run));
 
-    public bool IsDamage(ExplainedStall explained) => explained.IsLong || NeededUndo(explained.Stall);
+    public bool IsDamage(ExplainedStall explained) => explained.IsLong || UndoOf(explained.Stall) is not null;
 
-    public bool NeededUndo(Stall stall) => stall.Kind == StallKind.Quorum
-        ? Standstills.Of(_trial).QuorumLosses.Any(loss => stall.Span.Contains(loss.QuorumLost() + Timeline.ClockTolerance))
-        : _untilUndo[(stall.Client, stall.Partition)].Any(pause => pause.Overlap(stall.Span) > stall.Span.Length / 2);
+    /// <returns>The undo that a stall needed; null if it needed none.</returns>
+    public Undoing? UndoOf(Stall stall) => _outages[(stall.Client, stall.Partition)]
+        .FirstOrDefault(stopped => stopped.Pause.Overlap(stall.Span) > stall.Span.Length / 2)?.Undo;
+
+    private static (string, PartitionName?, Span) KeyOf(Stall stall) => (stall.Client, stall.Partition, stall.Span);
 }

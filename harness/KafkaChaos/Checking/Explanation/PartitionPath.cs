@@ -44,6 +44,18 @@ internal sealed class PartitionPath
     public Blocker? OfRequest(Acks acks, string? clientZone = null) =>
         Blocker.First(Links(acks, clientZone)) is { } blocker ? _advice.For(blocker with { Partition = _partition }) : null;
 
+    /// <summary>Whether only clients can't reach its leader, so that the cluster has no reason to replace that one.</summary>
+    public bool HasUnreachableLeader => _timeline.IsUp(_state.Leader, _at)
+        && NodeFaults.Of(_trial).On(_leader, _at).Any(fault => fault.Request.From is [Peers.Clients]);
+
+    /// <summary>Whether the plan rules out that requests succeed again without the nodes that are down.</summary>
+    public bool LacksNodes(Acks acks)
+    {
+        var awaited = acks == Acks.All ? _state.InSync.Append(_state.Leader) : [_state.Leader];
+        var needsChange = !awaited.All(id => _timeline.IsUp(id, _at));
+        return TooFewAlive(acks) is not null || (needsChange && _quorum.MajorityDown() is not null);
+    }
+
     /// <summary>What kept records from getting to a follower, and from there to a consumer.</summary>
     public Blocker? OfFetchFrom(int follower, bool isObserved, string? clientZone)
     {

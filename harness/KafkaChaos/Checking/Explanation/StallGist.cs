@@ -97,6 +97,13 @@ internal sealed class StallGist
             return Longest(BlockerKind.Unexplained);
         }
 
+        // However soon the nodes that were needed are started again, their loss is the cause, and not their start.
+        var (broken, failover) = (Longest(BlockerKind.Broken), Longest(BlockerKind.Failover));
+        if (broken is not null && failover?.Blocker.Troubles.All(trouble => IsReturnFrom(broken.Blocker, trouble)) == true)
+        {
+            return broken;
+        }
+
         var ofCluster = _stall.TimeOf(BlockerKind.Broken) + _stall.TimeOf(BlockerKind.Failover);
         if (ShareOf(ofCluster) < ShareOfCause && Longest(BlockerKind.Client) is { } client && client.Length > ofCluster)
         {
@@ -104,9 +111,11 @@ internal sealed class StallGist
         }
 
         // What broke comes before the failover that follows it, unless that took much longer.
-        var (broken, failover) = (Longest(BlockerKind.Broken), Longest(BlockerKind.Failover));
         return failover is null || 2 * broken?.Length >= failover.Length ? broken : failover;
     }
+
+    private static bool IsReturnFrom(Blocker loss, Trouble trouble) =>
+        trouble is { Kind: TroubleKind.Passing, Origin: null, Remedy: null } && trouble.Faults.Intersect(loss.Faults).Any();
 
     private Cause? Longest(BlockerKind kind) => _causes.Where(cause => cause.Blocker.Kind == kind).MaxBy(cause => cause.Length);
 

@@ -1,78 +1,79 @@
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
 using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>A time in which a client got nothing from a partition, and which lasted at least until an undo.</summary>
+/// <summary>A time in which a client got nothing, and which lasted at least until an undo.</summary>
 /// <param name="Stall">Who waited where.</param>
 /// <param name="Undo">The undo within that time.</param>
 /// <param name="IsLasting">Whether the history shows that more time would not have helped.</param>
 internal sealed record Standstill(Stall Stall, Undoing Undo, bool IsLasting)
 {
+    /// <summary>False if the undo only came before a failover or the client's own timeout had to end it.</summary>
+    public bool IsOutage { get; init; } = true;
+
     public string Client => Stall.Client;
 
     public PartitionName Partition => Stall.Partition!;
 
     public Span Pause => Stall.Span;
+
+    public bool IsOf(PartitionWriter writer) => Client == writer.Load.Name && Partition == writer.Partition;
 }
 
 /// <summary>Measures what the cluster did not get over by itself, whether that was expected or not.</summary>
-internal sealed class Standstills
+internal sealed class Standstills(Trial trial)
 {
     /// <summary>A client that had waited less when the undo came may just have been between two records.</summary>
     public static readonly TimeSpan MinWait = TimeSpan.FromSeconds(2);
 
-    private readonly Trial _trial;
-    private readonly Timeline _timeline;
-    private readonly List<Undoing> _undos;
+    private readonly Timeline _timeline = Timeline.Of(trial);
+    private readonly IReadOnlyList<Undoing> _undos = trial.IsChangedByOthers ? [] : Undoing.All(trial);
 
-    private Standstills(Trial trial)
-    {
-        (_trial, _timeline) = (trial, Timeline.Of(trial));
+    public IReadOnlyList<NodeLoss> QuorumLosses => field ??= [.. _timeline.Strikes.Where(LostQuorum)];
 
-        // The start within a restart is no undo that anybody had to ask for.
-        var undos = trial.IsChangedByOthers ? [] : Undoing.All(trial);
-        _undos = [.. undos.Where(undo => trial.Scenario.Steps.ElementAtOrDefault(undo.Request!.Step)?.Fault.IsUndo() ?? true)];
-        QuorumLosses = [.. _timeline.Strikes.Where(LostQuorum)];
-        if (_undos.Count > 0 && trial.Scenario.Load is { } load && _timeline.Began is not null)
-        {
-            Producers = [.. OfProducers(load)];
-            Consumers = [.. OfConsumers()];
-        }
-    }
+    /// <summary>Of all clients and the quorum, with those that are no outage.</summary>
+    public IReadOnlyList<Standstill> All => field ??=
+    [
+        .. Writers.SelectMany(OfWriter)
+            .Concat(Stalls(StallKind.Read).Select(OfReader))
+            .Concat(QuorumLosses.Select(OfLostQuorum))
+            .Concat(Stalls(StallKind.Quorum).Select(OfHinderedQuorum))
+            .OfType<Standstill>()
+            .DistinctBy(standstill => standstill.Stall),
+    ];
 
-    public IReadOnlyList<NodeLoss> QuorumLosses { get; }
+    public IReadOnlyList<Standstill> Producers => field ??= Outages(StallKind.Write);
 
-    public IReadOnlyList<Standstill> Producers { get; } = [];
+    public IReadOnlyList<Standstill> Consumers => field ??= Outages(StallKind.Read);
 
-    public IReadOnlyList<Standstill> Consumers { get; } = [];
+    /// <summary>The partitions that the plan says would have stopped, had the undo not come before any stall.</summary>
+    public IReadOnlyList<PartitionName> Spared => field ??=
+    [
+        .. from pauses in Writers
+           where !Producers.Any(stopped => stopped.IsOf(pauses.Writer))
+           where _undos.Any(undo => new Continuity(trial, undo.JustBefore).Of(pauses) == WriteFate.Stopping)
+           select pauses.Writer.Partition,
+    ];
+
+    private IReadOnlyList<ProducerPauses> Writers => _undos.Count > 0 ? ProducerPauses.Of(trial, out _) : [];
 
     public static Standstills Of(Trial trial) => RunAnalysis.PartOf(trial, key => new Standstills(key));
 
+    public List<Standstill> Outages(StallKind kind) => [.. All.Where(wait => wait.IsOutage && wait.Stall.Kind == kind)];
+
     /// <summary>Whether a wait began well before an undo, and ended only when that undo could have helped.</summary>
-    public bool NeededUndo(TimeSpan from, TimeSpan to) => UndosWithin(new Span(from, to), MinWait).Any();
+    public bool NeededUndo(TimeSpan from, TimeSpan to) =>
+        UndosIn(new(from, to)).Any(undo => undo.Requested - from >= MinWait);
 
     /// <summary>Whether a producer's pause lasted until an undo could have helped, and then ended.</summary>
-    public bool Includes(PartitionWriter writer, ProducerPause pause) => !pause.IsOpen && Producers.Any(standstill =>
-        standstill.Client == writer.Load.Name && standstill.Partition == writer.Partition
-            && standstill.Pause.From == pause.From);
+    public bool Includes(PartitionWriter writer, ProducerPause pause) =>
+        !pause.IsOpen && All.Any(standstill => standstill.IsOf(writer) && standstill.Pause.From == pause.From);
 
-    private IEnumerable<Undoing> UndosWithin(Span pause, TimeSpan minWait) =>
-        _undos.Where(undo => undo.Requested - pause.From >= minWait && pause.To > undo.Requested && pause.To > undo.Helps);
+    private IEnumerable<Stall> Stalls(StallKind kind) => ClientImpact.Of(trial).Stalls.Where(stall => stall.Kind == kind);
 
-    private Undoing? UndoOf(Stall stall, TimeSpan minWait) =>
-        UndosWithin(stall.Span, minWait).FirstOrDefault(undo => !IsUnrelated(undo, stall));
-
-    // The undo of another fault leaves the same thing in the way, and the stall later ends for another reason.
-    private bool IsUnrelated(Undoing undo, Stall stall)
-    {
-        var (path, later) = (new RequestPath(_trial, stall), undo.Done + _trial.Settings.Session);
-        return !stall.IsOpen
-            && later < stall.Span.To
-            && path.At(JustBefore(undo)) is { Kind: not BlockerKind.Unexplained } before
-            && before.IsSameAs(path.At(later));
-    }
+    private IEnumerable<Undoing> UndosIn(Span pause) =>
+        _undos.Where(undo => pause.From < undo.Done && pause.To > undo.Requested && pause.To > undo.Helps);
 
     private bool LostQuorum(NodeLoss loss)
     {
@@ -82,46 +83,96 @@ internal sealed class Standstills
         }
 
         var (lost, undone) = (loss.QuorumLost(), loss.QuorumUndone ?? _timeline.Ended);
-        return !_trial.History.Of<QuorumWrite>()
+        return !trial.History.Of<QuorumWrite>()
             .Any(write => write.Outcome == Outcome.Ok && write.Invoked >= lost && write.At < undone);
     }
 
-    private IEnumerable<Standstill> OfProducers(Load load)
+    private IEnumerable<Standstill?> OfWriter(ProducerPauses pauses)
     {
-        foreach (var pauses in ProducerPauses.Of(_trial, out _).Where(pauses => pauses.Longest.Length > MinWait))
-        {
-            // A slow load, or one with long transactions, pauses without any fault.
-            var sinceFirst = pauses.All.Skip(1);
-            var usual = sinceFirst.TakeWhile(pause => pause.To < _timeline.FirstFault).Select(pause => pause.Length)
-                .DefaultIfEmpty(load.IntervalOn(_trial.Scenario.Topology))
-                .Max();
-            var minWait = MinWait + usual;
-            foreach (var stall in sinceFirst.Where(pause => pause.Length > minWait)
-                .Select(pause => Stall.Of(_trial, pauses.Writer, pause)))
-            {
-                if (UndoOf(stall, minWait) is { } undo)
-                {
-                    yield return StandstillOf(stall, undo);
-                }
-            }
-        }
+        // A slow load, or one with long transactions, pauses without any fault.
+        var interval = ClientTimeouts.Of(pauses.Writer.Load, trial.Scenario.Topology).Interval;
+        var sinceFirst = pauses.All.Skip(1);
+        var healthy = sinceFirst.TakeWhile(pause => pause.To < _timeline.FirstFault);
+        var usual = healthy.Select(pause => pause.Length).DefaultIfEmpty(interval).Max();
+        return sinceFirst.Where(pause => pause.Length > interval + Timeline.ClockTolerance)
+            .Select(pause => Find(Stall.Of(trial, pauses.Writer, pause), MinWait + usual, then => then.Of(pauses)))
+            .GroupBy(found => found?.Undo, (_, alike) => alike.MaxBy(found => (found?.IsOutage, found?.Pause.Length)));
     }
 
     // A group may still be rebalancing when an early undo comes. So it counts only with a cause, or after a long wait.
-    private IEnumerable<Standstill> OfConsumers() =>
-        from stall in ClientImpact.Of(_trial).Stalls
-        where stall.Kind == StallKind.Read
-        let undo = UndoOf(stall, MinWait)
-        where undo is not null
-        let standstill = StandstillOf(stall, undo)
-        where standstill.IsLasting || undo.Requested - stall.Span.From > 2 * FailoverTime
-        select standstill;
+    private Standstill? OfReader(Stall stall)
+    {
+        var found = Find(stall, MinWait, _ => WriteFate.FailingOver);
+        var rebalance = 2 * Bounds.Expiry(trial.Scenario.Topology, trial.Settings, elected: true);
+        return found is { IsLasting: true } || found?.Undo.Requested - stall.Span.From > rebalance ? found : null;
+    }
 
-    private Standstill StandstillOf(Stall stall, Undoing undo) =>
-        new(stall, undo, new RequestPath(_trial, stall).At(JustBefore(undo))?.IsLasting == true);
+    private Standstill? OfLostQuorum(NodeLoss loss)
+    {
+        var (lost, undo) = (loss.QuorumLost(), _undos.FirstOrDefault(undo => undo.Requested >= loss.QuorumUndone));
+        var stall = Stalls(StallKind.Quorum).FirstOrDefault(stall => stall.Span.Contains(lost + Timeline.ClockTolerance));
+        return undo is null ? null : new(stall ?? Stall.OfQuorum(new(lost, undo.Done)), undo, IsLasting: true);
+    }
 
-    private TimeSpan FailoverTime =>
-        Bounds.Expiry(_trial.Scenario.Topology, _trial.Settings, elected: true);
+    // The probe's own way to the voters says nothing against the quorum.
+    private Standstill? OfHinderedQuorum(Stall stall)
+    {
+        var election = IMetadataTimes.Of(_timeline.Modes.TopologyAt(stall.Span.From), trial.Settings).Election(silent: true);
+        var found = Find(stall, election.Total, then => then.OfQuorum());
+        var blocker = found is null ? null : new QuorumPath(trial, found.Undo.JustBefore).OfWrite();
+        return blocker is { IsLasting: true } ? found : null;
+    }
 
-    private static TimeSpan JustBefore(Undoing undo) => undo.Requested - Timeline.ClockTolerance;
+    private Standstill? Find(Stall stall, TimeSpan minWait, Func<Continuity, WriteFate> fateOf) => UndosIn(stall.Span)
+        .Select(undo => Decide(stall, undo, minWait, fateOf(new(trial, undo.JustBefore))))
+        .OfType<Standstill>()
+        .MaxBy(found => (found.IsOutage, found.IsLasting));
+
+    private Standstill? Decide(Stall stall, Undoing undo, TimeSpan minWait, WriteFate fate)
+    {
+        if (fate == WriteFate.CarriedOn || IsUnrelated(undo, stall))
+        {
+            return null;
+        }
+
+        var pieces = StallExplainer.Of(trial).Explain(stall).Pieces.Where(piece => piece.Span.To > undo.JustBefore).ToList();
+        var hadBegun = fate == WriteFate.Stopping && stall.Span.From < undo.Requested;
+        if (hadBegun || pieces.Exists(piece => LacksNodeOf(undo, piece.Blocker)))
+        {
+            return new(stall, undo, IsLasting: true);
+        }
+
+        if (undo.Requested - stall.Span.From < minWait && fate != WriteFate.Stopped)
+        {
+            return null;
+        }
+
+        var blocker = new RequestPath(trial, stall).At(undo.JustBefore);
+        var timeouts = Bounds.Failover(_timeline.Modes.TopologyAt(undo.Requested), trial.Settings);
+        var isInTime = undo.Requested - stall.Span.From <= timeouts;
+
+        // The plan covers lost nodes. Of other faults, only a cause shows that the stall would have ended.
+        var wouldEnd = blocker is { Kind: not BlockerKind.Unexplained } or { IsLasting: true }
+            ? isInTime && !blocker.IsLasting
+            : pieces is [{ IsExplained: true }, ..] || (isInTime && undo.Request!.Nodes.Any(WasLost));
+        var isOutage = !wouldEnd || stall.IsOpen || fate == WriteFate.Stopped;
+        return new(stall, undo, blocker?.IsLasting == true) { IsOutage = isOutage };
+
+        bool WasLost(string node) => !_timeline.IsUp(node, undo.JustBefore);
+    }
+
+    // Sessions can end, and the ISR can fall below its minimum, while the nodes are already on their way back.
+    private static bool LacksNodeOf(Undoing undo, Blocker blocker) => blocker.IsLasting
+        && blocker.Troubles.All(trouble => trouble.Kind is TroubleKind.Down or TroubleKind.Passing)
+        && blocker.Troubles.Any(trouble => undo.Request!.Nodes.Contains(trouble.Node));
+
+    // The undo of another fault leaves the same thing in the way, and the stall later ends for another reason.
+    private bool IsUnrelated(Undoing undo, Stall stall)
+    {
+        var (path, later) = (new RequestPath(trial, stall), undo.Done + trial.Settings.Session);
+        return !stall.IsOpen
+            && later < stall.Span.To
+            && path.At(undo.JustBefore) is { Kind: not BlockerKind.Unexplained } before
+            && before.IsSameAs(path.At(later));
+    }
 }

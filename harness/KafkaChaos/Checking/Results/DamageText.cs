@@ -55,7 +55,8 @@ internal sealed class DamageText(Trial trial)
                 + prefilled.Where(partition => partition.Log is null).Sum(partition => partition.Fill.Records);
 
             // However many there are, the longest of each kind is among those that are kept.
-            var kept = stalls.DistinctBy(explained => explained.Stall.Kind).Union(stalls).Take(RunImpact.MostStalls);
+            var told = stalls.Union(_damage.All).ToList();
+            var kept = told.DistinctBy(explained => explained.Stall.Kind).Union(told).Take(RunImpact.MostStalls);
             var reason = losses.Reason ?? OutageReason;
             var change = new AdviceChooser(trial).Choose(reason?.Trail, reason?.Change);
             return new RunImpact
@@ -86,8 +87,9 @@ internal sealed class DamageText(Trial trial)
         }
     }
 
-    public TimeSpan? QuorumLostAt =>
-        Standstills.Of(trial).QuorumLosses is [var first, ..] ? first.QuorumLost() : HeldQuorum.Of(trial).LostAt;
+    public TimeSpan? QuorumLostAt => Standstills.Of(trial).QuorumLosses is [var first, ..]
+        ? first.QuorumLost()
+        : HeldQuorum.Of(trial).LostAt ?? Standstills.Of(trial).Outages(StallKind.Quorum).FirstOrDefault()?.Pause.From;
 
     private PartitionGap? LongestPartitionGap()
     {
@@ -129,7 +131,7 @@ internal sealed class DamageText(Trial trial)
     private string? OfLong(StallKind kind)
     {
         var all = _damage.All
-            .Where(explained => explained.Stall.Kind == kind && !_damage.NeededUndo(explained.Stall))
+            .Where(explained => explained.Stall.Kind == kind && _damage.UndoOf(explained.Stall) is null)
             .ToList();
         if (all is not [var longest, ..])
         {

@@ -14,6 +14,14 @@ internal sealed record Undoing(TimeSpan Requested, TimeSpan Helps, TimeSpan Done
 
     public FaultRequested? Request { get; private init; }
 
+    /// <summary>The last moment at which all that it ends was certainly in effect.</summary>
+    public TimeSpan JustBefore { get; private init; }
+
+    /// <summary>The fault of the step that it is a part of, such as a restart; null if it is a step of its own.</summary>
+    public FaultKind? Within { get; private init; }
+
+    public string Noun => Within?.Fault.ChangesMembers() == true ? Within.Noun : "undo";
+
     public static IReadOnlyList<Undoing> All(Trial trial) =>
         [.. Disruptions.Undos(trial).Select(undo => Of(trial.History, trial.Scenario.Topology, undo))];
 
@@ -23,8 +31,11 @@ internal sealed record Undoing(TimeSpan Requested, TimeSpan Helps, TimeSpan Done
         var helps = nodes.Select(node => Booted(history, undo, node) ?? undo.Requested).DefaultIfEmpty(undo.Requested).Min();
         var done = nodes.Select(node => undo.On(node.Name)!.Applied?.Seen ?? helps).Append(helps).Max();
         var waits = nodes.Where(node => node.IsBroker).Select(broker => OldSessionWait(history, undo, broker));
+        var lastEffect = undo.Entries.SelectMany(entry => entry.Ended).Max(fault => fault.TookEffect);
         return new(undo.Requested, helps, done)
         {
+            JustBefore = Span.Later(undo.Requested - Timeline.ClockTolerance, lastEffect ?? TimeSpan.Zero),
+            Within = undo.Parent?.Kind,
             Request = undo.Request,
             AwaitedOldSession = waits.FirstOrDefault(wait => wait is not null),
         };

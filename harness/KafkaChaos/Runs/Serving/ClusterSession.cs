@@ -37,7 +37,7 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
         _topics = new(stage.Observers, stage.Nemesis.States);
         _leaders = new(scenario.Topology, SnapshotAsync, Bounds.Failover(scenario.Topology, ClusterSettings.Of(scenario.Topology)));
         _recovery = new(scenario, stage.Observers);
-        _failover = new(scenario, stage.Observers, log);
+        _failover = new(scenario, stage.Observers);
         _excerpts = new(scenario);
         _twinless = scenario.Load is { } load ? new(load, stage, _topics) : null;
     }

@@ -8,65 +8,102 @@ namespace KafkaChaos.Runs;
 /// <summary>Lets faults last until they can be judged. One that is undone during its failover proves nothing.</summary>
 internal sealed class FailoverWait
 {
+    // Each poll analyzes the whole history, which must not slow the failover down.
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+
+    private readonly Scenario _scenario;
     private readonly RunObservers _observers;
-    private readonly StepLog _log;
     private readonly WriteWatch _writes;
     private readonly TimeSpan _limit;
 
-    public FailoverWait(Scenario scenario, RunObservers observers, StepLog log)
+    public FailoverWait(Scenario scenario, RunObservers observers)
     {
         var topology = scenario.Topology;
-        (_observers, _log, _writes) = (observers, log, new(scenario.Load, topology));
+        (_scenario, _observers, _writes) = (scenario, observers, new(scenario.Load, topology));
         observers.Recorder.Recorded += _writes.Add;
         observers.Recorder.Acknowledged += _writes.Add;
         var settings = ClusterSettings.Of(topology);
-        var ofCluster = topology.Brokers.Any()
-            ? Bounds.Failover(topology, settings)
-            : Bounds.Election(topology, settings, silent: true);
-        var ofClients = (scenario.Load?.Producers ?? []).Select(producer => ClientTimeouts.Of(producer, topology).OwnWait);
-        _limit = ofCluster + ofClients.DefaultIfEmpty().Max() + Standstills.MinWait;
+        var ofQuorum = Bounds.Election(topology, settings, silent: true);
+        var ofClients = (scenario.Load?.Producers ?? [])
+            .Select(producer => Bounds.Failover(topology, settings) + ClientTimeouts.Of(producer, topology).OwnWait);
+        _limit = ofClients.Append(ofQuorum).Max() + Standstills.MinWait;
     }
 
     /// <summary>Whether the quorum and all partitions, with the twins, took a write since the last fault or undo.</summary>
     public Look LookAtWrites() => _writes.Look();
 
-    /// <summary>Returns when the cluster has got over its open faults, or an ordinary failover would have ended.</summary>
+    /// <summary>Returns when all writing has carried on or stopped, and every leader that can be replaced is.</summary>
     public async Task WaitAsync(CancellationToken token)
     {
         var recorder = _observers.Recorder;
-        var latest = recorder.Snapshot().Faults.Open.Max(fault => fault.Settled);
-        if (latest + _limit - recorder.Now is not { Ticks: > 0 } left)
+        var electionsEnd = recorder.Snapshot().Faults.Open.Max(fault => fault.Settled) + _limit;
+
+        // A stall may begin only when a session ends, and then gets the time of a failover, too.
+        if (electionsEnd + _limit - recorder.Now is not { Ticks: > 0 } left)
         {
             return;
         }
 
+        using var polls = new PeriodicTimer(PollInterval);
         try
         {
-            await Wait.UntilAsync("the failover, or for its time to end", left, _ => Task.FromResult(Poll()), token);
+            await Wait.UntilAsync("the failover, or for its time to end", left, PollAsync, token);
         }
         catch (WaitException)
         {
             // That the cluster doesn't get over them is a result, too.
         }
+
+        async Task<Look> PollAsync(CancellationToken timeout)
+        {
+            await polls.WaitForNextTickAsync(timeout);
+            var soFar = new Trial(_scenario, recorder.Snapshot(), _scenario.Expect);
+            var undecided = Undecided(soFar, awaitsElections: recorder.Now < electionsEnd).FirstOrDefault();
+            return new(undecided is null, undecided ?? "");
+        }
+    }
+
+    /// <summary>What a history that is still being recorded doesn't show yet, in a few words each.</summary>
+    internal static IEnumerable<string> Undecided(Trial soFar, bool awaitsElections)
+    {
+        var now = new Continuity(soFar, soFar.History.Latest);
+        var writes = ProducerPauses.Of(soFar, out _)
+            .Select(pauses => (pauses.Writer.Name, Fate: now.Of(pauses)))
+            .Prepend((Name: "the quorum", Fate: now.OfQuorum()))
+            .Where(subject => subject.Fate is WriteFate.FailingOver or WriteFate.Stopping)
+            .Select(subject => $"{subject.Name} has neither carried on nor stopped");
+        return awaitsElections && now.HasMajority ? writes.Concat(DueElections(soFar, now)) : writes;
     }
 
     // The checks know only what the pollers have recorded, and those may be later than the clients.
-    private Look Poll()
+    private static IEnumerable<string> DueElections(Trial soFar, Continuity now)
     {
-        var (topology, state, open) = (_observers.Topology, _observers.State, _log.Open);
-        var snapshot = ClusterSnapshot.Of(topology, state, open, []);
-        var unnoticed = open.Where(step => step.Fault.TakesDown())
-            .SelectMany(step => step.Nodes)
-            .FirstOrDefault(node => state.IsUp(topology.NodeNamed(node)));
-        var leaderless = snapshot.Partitions.FirstOrDefault(partition => !snapshot.IsUp(partition.Leader));
-        Look[] conditions =
-        [
-            LookAtWrites(),
-            new(unnoticed is null, $"{unnoticed} still counts as up"),
-            new(snapshot.QuorumLeader is not null, "the quorum has no leader"),
-            new(snapshot.Controller is not null || !topology.Brokers.Any(), "there is no controller"),
-            new(leaderless is null, $"{leaderless?.Topic}/{leaderless?.Partition} has no leader"),
-        ];
-        return conditions.FirstOrDefault(condition => !condition.Holds, conditions[0]);
+        var (timeline, at) = (Timeline.Of(soFar), soFar.History.Latest);
+        if (timeline.LeaderAt(at) is not { } leader || !timeline.IsUp(leader.Node, at))
+        {
+            yield return "the quorum has no leader";
+        }
+
+        if (now.CanElectController && !IsUp(timeline.ControllerAt(at)?.Broker))
+        {
+            yield return "there is no controller";
+        }
+
+        var leaderless = timeline.AllPartitions.Where(partition => !IsUp(timeline.StateAt(partition, at)?.Leader));
+        foreach (var partition in leaderless.Where(now.CanLead))
+        {
+            yield return $"{partition} has no leader";
+        }
+
+        // A broker may have replicas only of the test's own topics, which no poller follows.
+        var brokers = soFar.Scenario.Topology.Brokers.ToLookup(broker => IsUp(broker.Id));
+        var unnoticed = brokers[false]
+            .FirstOrDefault(broker => timeline.RegistrationAt(broker.Id, at) is { Registered: true });
+        if (unnoticed is not null && brokers[true].Any())
+        {
+            yield return $"{unnoticed.Name} is still registered";
+        }
+
+        bool IsUp(int? id) => id is { } known && timeline.IsUp(known, at);
     }
 }

@@ -14,9 +14,8 @@ internal sealed record PredictionsFact(NodeLoss Loss, Span Window, IReadOnlyList
     public required IReadOnlyList<SurvivalCell> Refuted { get; init; }
 }
 
-/// <summary>Producers or consumers waited for an undo, although no prediction covers that.</summary>
-/// <param name="AreProducers">Whether it is about producers, and not consumers.</param>
-internal sealed record UndoNeededFact(bool AreProducers) : Fact(Survival.Property, Verdict.Inconclusive);
+/// <summary>Producers, consumers or the quorum waited for an undo, although no prediction covers that.</summary>
+internal sealed record UndoNeededFact() : Fact(Survival.Property, Verdict.Inconclusive);
 
 /// <summary>In a running cluster, no client waited for an undo.</summary>
 internal sealed record NoUndoNeededFact() : Fact(Survival.Property, Verdict.Passed);
@@ -39,12 +38,12 @@ internal static class Survival
 
         List<Fact> facts = [.. timeline.Strikes.Select(loss => Measure(trial, loss)).OfType<PredictionsFact>()];
 
-        // Predictions cover neither consumers, nor faults that leave every node in the cluster.
+        // Predictions cover neither consumers, nor restarts, nor faults that leave every node in the cluster.
         if (mustRecover && !facts.Exists(fact => fact.Objections.Any(IsInexcusable)))
         {
-            var standstills = Standstills.Of(trial);
-            facts.AddRange(OfStandstills(standstills.Producers, areProducers: true));
-            facts.AddRange(OfStandstills(standstills.Consumers, areProducers: false));
+            // A failover that an undo has cut short is no outage, but a longer wait would test it. A restart has no wait.
+            var waits = Standstills.Of(trial).All.Where(wait => wait.IsOutage || wait.Undo.Within is null);
+            facts.AddRange(waits.GroupBy(wait => wait.Stall.Kind).Select(OfStandstills));
         }
 
         var isUntroubled = timeline.IsWatched && facts.Count == 0 && timeline.Strikes.Count > 0;
@@ -92,14 +91,14 @@ internal static class Survival
     private static bool IsInexcusable(Objection objection) =>
         objection is { Verdict: Verdict.Failed, Harm: HarmKind.Violation };
 
-    private static IEnumerable<UndoNeededFact> OfStandstills(IReadOnlyList<Standstill> stopped, bool areProducers)
+    private static UndoNeededFact OfStandstills(IEnumerable<Standstill> stopped)
     {
         var waits = stopped.Select(standstill => new Objection(HarmKind.Outage, standstill.Pause)
         {
             Verdict = standstill.IsLasting ? Verdict.Failed : Verdict.Inconclusive,
             Subject = standstill,
         });
-        var fact = new UndoNeededFact(areProducers) { Objections = [.. waits], IsLimitStated = true };
-        return stopped.Count == 0 ? [] : [fact with { NotTested = fact.Verdict != Verdict.Failed }];
+        var fact = new UndoNeededFact { Objections = [.. waits], IsLimitStated = true };
+        return fact with { NotTested = fact.Verdict != Verdict.Failed };
     }
 }

@@ -157,10 +157,7 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
     // Acknowledgements right after the fault show nothing if writing then stops until the undo.
     private bool? KeptWriting(PartitionWriter writer, List<TimeSpan> acknowledged, TimeSpan inFlight)
     {
-        var stoppedUntilUndo = Standstills.Of(trial).Producers.Any(standstill =>
-            standstill.Client == writer.Load.Name
-            && standstill.Partition == writer.Partition
-            && standstill.Undo.Requested == _to);
+        var stoppedUntilUndo = Standstills.Of(trial).All.Any(wait => wait.IsOf(writer) && wait.Undo.Requested == _to);
         if (acknowledged.Count > 0 && !stoppedUntilUndo)
         {
             return true;

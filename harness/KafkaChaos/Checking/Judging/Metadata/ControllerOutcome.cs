@@ -24,12 +24,13 @@ internal sealed class ControllerOutcome
             return;
         }
 
+        NeededUndo = !Continuity.During(trial, loss).CanElectController;
         Stayed = StayedThrough(new Sessions(trial, _timeline), before);
         After = Stayed ? before : FindSuccessor(new Aftermath(trial, loss), before);
         if (!Stayed && After is { } successor)
         {
             Took = Bracket.From(Effect, successor.Since, successor.At);
-            NeededUndo = Standstills.Of(trial).NeededUndo(Effect, successor.At);
+            NeededUndo |= Standstills.Of(trial).NeededUndo(Effect, successor.At);
         }
     }
 
@@ -64,7 +65,7 @@ internal sealed class ControllerOutcome
     /// <summary>From the fault to the successor; null if none took over.</summary>
     public Bracket? Took { get; }
 
-    /// <summary>Whether the successor took over only after an undo.</summary>
+    /// <summary>Whether nobody could take over without an undo, or the successor did so only after one.</summary>
     public bool NeededUndo { get; }
 
     /// <summary>One for each loss of nodes; none if the topology has no brokers.</summary>

@@ -52,6 +52,8 @@ internal sealed class LeaderElections
         var sessions = new Sessions(trial, _timeline);
         var hit = Before.Where(seen => lost.Contains(seen.State.Leader)).ToList();
         var orphans = hit.Where(seen => !LedThroughFault(sessions, seen.Partition, seen.State)).ToList();
+        var during = Continuity.During(trial, loss);
+        Stranded = [.. hit.Select(seen => seen.Partition).Where(partition => !during.CanLead(partition))];
         Failovers = [.. orphans.Select(seen => Follow(seen.Partition, seen.State, lost))];
         LedThrough = hit.Count - orphans.Count;
         InternalFailovers =
@@ -76,6 +78,9 @@ internal sealed class LeaderElections
 
     /// <summary>The same for Kafka's internal topics, whose leaders coordinate groups and transactions.</summary>
     public IReadOnlyList<PartitionFailover> InternalFailovers { get; }
+
+    /// <summary>The partitions whose leader nobody could replace without an undo, however soon that came.</summary>
+    public IReadOnlyList<PartitionName> Stranded { get; }
 
     /// <summary>How many leaders were hit, but were back before their sessions ended.</summary>
     public int LedThrough { get; }
@@ -124,7 +129,7 @@ internal sealed class LeaderElections
             WasPreempted = after is not null && IsReturn(after),
             Took = Bracket.From(failover.Effect, since, at),
             SeenAt = at,
-            NeededUndo = Standstills.Of(_trial).NeededUndo(failover.Effect, at),
+            NeededUndo = Stranded.Contains(partition) || Standstills.Of(_trial).NeededUndo(failover.Effect, at),
         };
     }
 }

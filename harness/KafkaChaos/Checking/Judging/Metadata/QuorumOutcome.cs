@@ -103,11 +103,7 @@ internal sealed class QuorumOutcome
         .LastOrDefault(other => !other.FoundNoQuorum) ?? Loss;
 
     /// <summary>Whether the quorum was really lost, however soon the undo came.</summary>
-    /// <remarks>A majority that was frozen or cut off for less than an election takes may not even have noticed it.</remarks>
-    public bool WasLost => !LeftMajority
-        && Loss.Applied.Count > 0
-        && !Writes.AcceptedBeforeUndo
-        && (Loss.Requested.Fault.EndsProcessesAtOnce() || (Writes.Took ?? Writes.Watched) > ElectionTime);
+    public bool WasLost => !LeftMajority && Standstills.Of(_trial).QuorumLosses.Contains(Decisive);
 
     /// <summary>Whether the step starts its nodes again by itself, as a restart does.</summary>
     public bool IsRestart => ReturnsByItself(Loss);
@@ -148,7 +144,8 @@ internal sealed class QuorumOutcome
 
     /// <summary>Whether a write was accepted that owes nothing to an undo that somebody had to ask for.</summary>
     public bool AcceptedUnaided(ProbeWrites writes) =>
-        writes.AcceptedBeforeUndo || (writes.FirstAccepted is not null && (ReturnsByItself(Decisive) || !HitsVoter(Decisive)));
+        writes.AcceptedBeforeUndo
+        || (writes.FirstAccepted is not null && !WasLost && (ReturnsByItself(Decisive) || !HitsVoter(Decisive)));
 
     /// <summary>Whether the next fault came too soon to tell, but the quorum then survived both together.</summary>
     /// <param name="all">The outcomes of the run's losses.</param>

@@ -55,7 +55,8 @@ internal sealed record PassNeed(NeedKind Kind, Func<Trial, bool> IsMet, string? 
     /// <summary>A fault that lasted long enough to show whether writing goes on.</summary>
     public static PassNeed LastingFault { get; } = new(
         NeedKind.LastingFault,
-        trial => Exposure.Of(trial).Faults.Any(fault => ShowsRecovery(trial, fault)) || trial.IsChangedByOthers);
+        trial => Standstills.Of(trial).Spared.Count == 0
+            && (Exposure.Of(trial).Faults.Any(fault => ShowsRecovery(trial, fault)) || trial.IsChangedByOthers));
 
     public static PassNeed VoterFault { get; } = new(NeedKind.VoterFault, trial => Exposure.Of(trial).VoterFaults.Any());
 
@@ -121,7 +122,7 @@ internal sealed record PassNeed(NeedKind Kind, Func<Trial, bool> IsMet, string? 
     public static PassNeed DeliveriesTo(ConsumerLoad consumer) =>
         new(NeedKind.Deliveries, trial => Exposure.Of(trial).Met(consumer), consumer.Name);
 
-    // A shorter wait for the undo is not reported as one, so a short fault counts only if every partition took a write.
+    // A short fault counts only if every partition took a write.
     private static bool ShowsRecovery(Trial trial, Exposure.AppliedFault fault) =>
         fault.Kind.Undo is null
         || fault.Span.Length >= Standstills.MinWait

@@ -130,10 +130,10 @@ internal sealed class SummaryWriter(Judgement judgement)
 
         string?[] sentences = _trial is null ? [Workaround()] : [Workaround(), .. SurvivalText.Of(_trial, judgement)];
         var sentence = Brevity.Fit(SentenceWords, sentences) is { Length: > 0 } told ? told : $"{AllPassed(judgement)}.";
-        if (_trial is not null && Rewinds.ReasonOf(_trial) is { } rewind)
+        if (_trial is not null && (SurvivalText.SlowClient(_trial)?.Reason ?? Rewinds.ReasonOf(_trial)) is { } reason)
         {
             var focus = Focus.OfPass(_trial);
-            return Tell(sentence, rewind, null, focus with { Trail = rewind.Trail ?? focus.Trail });
+            return Tell(sentence, reason, null, focus with { Trail = reason.Trail ?? focus.Trail });
         }
 
         return new(sentence, null, null)

@@ -72,11 +72,11 @@ internal sealed record WorstDamage(string Sentence, Reason? Reason, ExplainedSta
             _ when new DamageText(trial).QuorumLostAt is not null => "The quorum was lost for",
             _ => "The quorum accepted no write for",
         };
-        var end = (stall.IsOpen, DamagingStalls.Of(trial).NeededUndo(stall)) switch
+        var end = (stall.IsOpen, DamagingStalls.Of(trial).UndoOf(stall)) switch
         {
             (true, _) => ", and was not back when the run ended.",
-            (_, true) when stall.Kind == StallKind.Quorum => ".",
-            (_, true) => ", and came back only after the undo.",
+            (_, not null) when stall.Kind == StallKind.Quorum => ".",
+            (_, { } undo) => $", and came back only after the {undo.Noun}.",
             _ => $". An ordinary failover takes up to {Seconds(worst.Ordinary)}.",
         };
         return $"{what} {length}{end}";

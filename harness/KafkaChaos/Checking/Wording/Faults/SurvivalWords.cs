@@ -70,14 +70,15 @@ internal static class SurvivalWords
     private static Finding OfStandstill(UndoNeededFact fact, Trial trial)
     {
         var worst = fact.Deciding<Standstill>().First();
-        var statement = fact.AreProducers ? StandstillText.OfProducers(trial) : StandstillText.OfConsumers(trial);
+        var statement = StandstillText.Of(trial, [.. fact.Deciding<Standstill>()]);
         var cause = worst.IsLasting ? StallExplainer.Of(trial).Explain(worst.Stall).Reason : null;
         var reason = cause ?? new(
             "The undo came first, so this run doesn't show whether the cluster recovers by itself.",
             "Wait longer before the undo.");
 
         var undo = worst.Undo.Request!;
-        var waited = $"{worst.Client} had waited for {worst.Partition} since {Seconds(worst.Pause.From)}";
+        var awaited = worst.Stall.Partition?.ToString() ?? "a write";
+        var waited = $"{worst.Client} had waited for {awaited} since {Seconds(worst.Pause.From)}";
         return fact.Say(statement!, evidence: [new(undo.At, "nemesis", waited) { On = [undo] }]).For(reason) with
         {
             Brief = StandstillText.Brief(trial, worst),

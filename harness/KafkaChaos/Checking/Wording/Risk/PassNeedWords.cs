@@ -11,7 +11,7 @@ internal static class PassNeedWords
         NeedKind.ClusterFault =>
             new("No fault hit a voter, the controller, or a broker with a replica.", "Aim a fault at such a node."),
         NeedKind.LastingFault =>
-            new("Every fault was undone before it could show whether writing goes on.", "Wait longer before the undo."),
+            new("A fault was undone before it could show whether writing goes on.", "Wait longer before the undo."),
         NeedKind.VoterFault => new("No fault hit a voter.", "Aim a fault at a voter."),
         NeedKind.WriteBeforeVoterFault => new("No fault hit a voter after a write was acknowledged.", "Aim a fault at a voter."),
         NeedKind.QuorumElection =>

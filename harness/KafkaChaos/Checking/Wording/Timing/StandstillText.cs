@@ -7,36 +7,42 @@ namespace KafkaChaos.Checking;
 /// <summary>The sentences about <see cref="Standstills"/>.</summary>
 internal static class StandstillText
 {
-    public static string? OfProducers(Trial trial)
-    {
-        // Of several outages, the one that stopped the most is told. Overlapping faults make one outage.
-        var all = Standstills.Of(trial).Producers;
-        var worst = all.Select(standstill => standstill.Undo).Distinct()
-            .Select(undo => all.Where(standstill => standstill.Pause.Contains(undo.Requested)).ToList())
-            .MaxBy(stopped => stopped.Count);
-        var told = all.Where(standstill => standstill.Stall.IsOpen).Union(worst ?? []);
-        return Describe(told, stopped => Writing(trial, stopped));
-    }
+    public static string? OfProducers(Trial trial) => Of(trial, Standstills.Of(trial).Producers);
 
-    public static string? OfConsumers(Trial trial) => Describe(Standstills.Of(trial).Consumers, Reading);
+    public static string? OfConsumers(Trial trial) => Of(trial, Standstills.Of(trial).Consumers);
+
+    /// <summary>Tells what never came back, and then the outage that stopped the most. All must be of one kind.</summary>
+    public static string? Of(Trial trial, IReadOnlyList<Standstill> all)
+    {
+        var worst = all.DistinctBy(stopped => stopped.Undo).Select(stopped => Beside(stopped, all))
+            .MaxBy(alike => alike.Count);
+        var sentences =
+            from stopped in all.Where(standstill => standstill.Stall.IsOpen).Union(worst ?? [])
+            group stopped by stopped.Stall.IsOpen into alike
+            orderby alike.Key descending
+            let longest = Durations.Longest([.. alike.Select(standstill => standstill.Pause.Length)])
+            select alike.Key
+                ? $"{Subject(trial, [.. alike])} stopped, and was not back when the run ended ({longest} later)."
+                : $"{Subject(trial, [.. alike])} stopped until the {alike.First().Undo.Noun} ({longest}).";
+        return string.Join(' ', sentences) is { Length: > 0 } text ? text : null;
+    }
 
     /// <summary>Tells one outage, and how much of it came after the last undo within it.</summary>
     public static string Brief(Trial trial, Standstill worst)
     {
-        var (all, isRead) = (Standstills.Of(trial), worst.Stall.Kind == StallKind.Read);
-        var together = (isRead ? all.Consumers : all.Producers).Where(other => other.Pause.Contains(worst.Undo.Requested)).ToList();
-        var subject = isRead ? Reading(Who(together)) : Writing(trial, Who(together));
-        var longest = together.Append(worst).MaxBy(other => (other.Stall.IsOpen, other.Pause.Length))!;
+        var together = Beside(worst, Standstills.Of(trial).All);
+        var longest = together.MaxBy(other => (other.Stall.IsOpen, other.Pause.Length))!;
         var undo = LastUndoIn(longest);
-        var step = undo.Step < 0 ? "the undo" : $"step {undo.Step + 1}";
+        var step = undo.Step < 0 ? "the undo" : $"{(undo.Parent is null ? "" : "the start in ")}step {undo.Step + 1}";
         var end = longest.Stall.IsOpen
             ? "was not back when the run ended"
             : $"came back only {Durations.Seconds(longest.Pause.To - undo.Requested)} after {step}";
-        var length = Durations.Longest([.. together.Append(worst).Select(other => other.Pause.Length)]);
+        var length = Durations.Longest([.. together.Select(other => other.Pause.Length)]);
         var some = together.TrueForAll(other => LastUndoIn(other) == undo) ? "" : "some of it ";
-        return $"{subject} stopped for {length}, and {some}{end}.";
+        return $"{Subject(trial, together)} stopped for {length}, and {some}{end}.";
 
-        FaultAction LastUndoIn(Standstill stopped) => Disruptions.Undos(trial).Last(action => action.Requested <= stopped.Pause.To);
+        FaultAction LastUndoIn(Standstill stopped) =>
+            Disruptions.Undos(trial).Last(action => action.Requested <= Span.Later(stopped.Pause.To, stopped.Undo.Requested));
     }
 
     /// <summary>Such as <c>All writing</c> or <c>Writing to orders/0</c>.</summary>
@@ -50,22 +56,24 @@ internal static class StandstillText
 
     public static string Reading(List<(string Client, PartitionName Partition)> stopped) => $"Reading by {Clients(stopped)}";
 
-    private static List<(string, PartitionName)> Who(IEnumerable<Standstill> stopped) =>
-        [.. stopped.Select(standstill => (standstill.Client, standstill.Partition))];
+    // Overlapping faults make one outage.
+    private static List<Standstill> Beside(Standstill stopped, IEnumerable<Standstill> all) =>
+    [
+        .. all.Where(other => (other.Stall.Kind, other.IsOutage) == (stopped.Stall.Kind, stopped.IsOutage))
+            .Where(other => other.Undo == stopped.Undo || other.Pause.Contains(stopped.Undo.Requested)),
+    ];
+
+    private static string Subject(Trial trial, List<Standstill> stopped)
+    {
+        var who = stopped.Select(standstill => (standstill.Client, standstill.Partition)).Distinct().ToList();
+        return stopped[0].Stall.Kind switch
+        {
+            StallKind.Write => Writing(trial, who),
+            StallKind.Read => Reading(who),
+            _ => "The quorum",
+        };
+    }
 
     private static string Clients(List<(string Client, PartitionName Partition)> stopped) =>
         Names.Some([.. stopped.Select(waiting => waiting.Client).Distinct()]);
-
-    // What never came back is told first.
-    private static string? Describe(IEnumerable<Standstill> all, Func<List<(string, PartitionName)>, string> subject)
-    {
-        var sentences =
-            from stopped in all.GroupBy(standstill => standstill.Stall.IsOpen)
-            orderby stopped.Key descending
-            let longest = Durations.Longest([.. stopped.Select(standstill => standstill.Pause.Length)])
-            select stopped.Key
-                ? $"{subject(Who(stopped))} stopped, and was not back when the run ended ({longest} later)."
-                : $"{subject(Who(stopped))} stopped until the undo ({longest}).";
-        return string.Join(' ', sentences) is { Length: > 0 } text ? text : null;
-    }
 }

@@ -1,0 +1,80 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Runs;
+using KafkaChaos.Tests.Outages;
+using NUnit.Framework;
+using static KafkaChaos.Tests.Checking.FaultStory;
+using static KafkaChaos.Tests.Checking.Moment;
+
+namespace KafkaChaos.Tests.Checking;
+
+/// <summary>In these stories, writes pause from 19.5 s to 27.1 s. Whether that is an outage follows from the faults.</summary>
+internal sealed class ContinuityTests
+{
+    [TestCase(Fault.Kill, Fault.Start), TestCase(Fault.Pause, Fault.Resume), TestCase(Fault.Stop, Fault.Start)]
+    public void Stall_TooFewReplicasForAMoment_IsAnOutage(Fault fault, Fault undo)
+    {
+        var story = Quiet().Do(19.6, fault, A, B).Do(19.7, undo, A, B);
+
+        Assert.That(StoppedPartitions(story), Is.EqualTo(3));
+    }
+
+    [TestCase(20), TestCase(24)]
+    public void Stall_OneOfThreeIsBackBeforeItsTimeout_IsNoOutage(double resumed)
+    {
+        var story = Quiet().Do(19.6, Fault.Pause, A).Do(resumed, Fault.Resume, A);
+
+        Assert.That(StoppedPartitions(story), Is.Zero);
+    }
+
+    [Test]
+    public void Stall_OneOfThreeIsNotReplacedWithinTheTimeouts_IsAnOutage()
+    {
+        var story = Quiet().Do(19.6, Fault.Pause, A).Do(42, Fault.Resume, A);
+        story.Remove<SendOperation>(send => send.At > S(20) && send.At < S(43));
+
+        Assert.That(StoppedPartitions(story), Is.EqualTo(3));
+    }
+
+    [TestCase(true), TestCase(false)]
+    public void Writes_BeforeTheBrokersAreDropped_ShowRecoveryOnlyIfEnoughAreLeft(bool areEnoughLeft)
+    {
+        string[] lost = areEnoughLeft ? [A] : [A, B];
+        var story = Quiet().Isolate(30, Peers.ZooKeeper, lost).Do(34, Fault.Heal, lost);
+
+        Assert.That(StoppedPartitions(story), Is.Zero);
+        Assert.That(PassNeed.LastingFault.IsMet(story.Trial), Is.EqualTo(areEnoughLeft));
+    }
+
+    // Two of three brokers have lost ZooKeeper at 17 s, and their sessions end at 23.1 s.
+    [TestCase("undone-before-the-damage", 22, false), TestCase("undone-before-the-damage", 23.3, false)]
+    // All voters were killed at 8.1 s, and all brokers lost power at 25 s.
+    [TestCase("killed-voters-pass", 9, false), TestCase("killed-voters-pass", 12, true)]
+    [TestCase("all-brokers-lose-power", 26, false), TestCase("all-brokers-lose-power", 28, true)]
+    // The leaders had moved by 19.6 s, and the last producer wrote again at 24 s.
+    [TestCase("coordinator-loses-power", 22, false), TestCase("coordinator-loses-power", 27, true)]
+    // The leader was cut off from its clients at 20.5 s, which no failover ends.
+    [TestCase("cut-clients-off-from-a-leader", 21.5, false), TestCase("cut-clients-off-from-a-leader", 24, true)]
+    public async Task WaitBeforeAnUndo_AtAMomentOfAStoredRun_EndsOnceAllIsDecided(string name, double now, bool ends)
+    {
+        var run = await StoredOutages.ReadAsync(name);
+        var soFar = new History(run.History.Events.Where(recorded => recorded.At <= S(now)));
+
+        var undecided = FailoverWait.Undecided(new(run.Scenario, soFar, run.Scenario.Expect), awaitsElections: true);
+
+        Assert.That(undecided, ends ? Is.Empty : Is.Not.Empty);
+    }
+
+    [Test]
+    public async Task Summary_SlowClientAfterAQuickFailover_NamesTheClient()
+    {
+        var run = await StoredOutages.JudgeAsync("failover-called-until-undo");
+
+        Assert.That(run.Outage, Is.Null);
+        Assert.That(run.Summary!.Sentence, Does.Match(@"failed over in 6\.\d s, but the client app waited another [67]"));
+        Assert.That(run.Summary.Why, Does.Contain("request.timeout.ms"));
+    }
+
+    private static int StoppedPartitions(Story story) => Standstills.Of(story.Trial).Producers.Count;
+}
