@@ -3,6 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using NUnit.Framework;
+using NUnit.Framework.Interfaces;
 
 namespace KafkaChaos;
 
@@ -19,6 +20,7 @@ public abstract class ClusterFixture(TestLayout layout)
     private readonly ConcurrentQueue<Judgement> _results = [];
     private TestCluster? _cluster;
     private bool _isUsed;
+    private bool _areAllGreen = true;
 
     /// <summary>The cluster. It is healthy when a test begins, and may be another one than in the test before.</summary>
     protected TestCluster Cluster =>
@@ -96,12 +98,13 @@ public abstract class ClusterFixture(TestLayout layout)
 
         var run = await EndClusterAsync();
         TestReports.Attach(run);
+        var result = TestReports.Describe(run, _areAllGreen);
         if (run.Verdict == Verdict.Failed)
         {
-            Assert.Fail($"The cluster failed its final verdict, on all tests so far.\n\n{TestReports.Describe(run)}");
+            Assert.Fail($"The cluster failed its final verdict, on all tests so far.\n\n{result}");
         }
 
-        Options.Progress?.WriteLine(TestReports.Describe(run));
+        Options.Progress?.WriteLine(result);
     }
 
     /// <returns>Why the cluster didn't recover; null if it did.</returns>
@@ -136,18 +139,21 @@ public abstract class ClusterFixture(TestLayout layout)
         }
 
         var worst = _results.MaxBy(run => (run.Verdict, run.ExpectedDamage is not null));
-        if (!ExpectsDamage && (failure is not null || worst?.Verdict == Verdict.Failed))
+        var hasClusterFailed = !ExpectsDamage && (failure is not null || worst?.Verdict == Verdict.Failed);
+        var isGreen = !hasClusterFailed && TestContext.CurrentContext.Result.Outcome.Status == TestStatus.Passed;
+        _areAllGreen &= isGreen;
+        if (hasClusterFailed)
         {
             var what = failure ?? "The cluster failed its verdict. If this test means to cause that, mark it [ExpectsDamage].";
 
             // In a teardown, Assert.Fail would print the message twice.
-            throw new AssertionException($"{what}\n\n{TestReports.Describe(worst!)}");
+            throw new AssertionException($"{what}\n\n{TestReports.Describe(worst!, isGreen)}");
         }
 
         // A constraint that failed has the result in its message already.
         if (worst is not null && TestContext.CurrentContext.Result.Message?.Contains(worst.Report!) != true)
         {
-            TestContext.Out.WriteLine(TestReports.Describe(worst));
+            TestContext.Out.WriteLine(TestReports.Describe(worst, isGreen));
         }
     }
 

@@ -17,8 +17,12 @@ internal sealed record Proof(bool Holds, string Seen)
 
         // A write while the old leader is down proves a new one, even if it came only after the next fault.
         var losses = all.Where(loss => loss.HitLeader && !loss.SurvivedWithLaterLoss(all)).ToList();
-        Require(losses.TrueForAll(loss => loss.Survived is not null), "A fault ended before its election had to.");
-        return new(losses.TrueForAll(loss => loss is { Survived: true, Successor: not null }), $"{quorum}");
+        var wasLost = losses.Exists(loss => loss.WasLost);
+        Require(wasLost || losses.TrueForAll(loss => loss.Survived is not null), "A fault ended before its election had to.");
+        return Conclusive(run, new(!wasLost && losses.TrueForAll(WasReplaced), $"{quorum}"));
+
+        static bool WasReplaced(QuorumOutcome loss) =>
+            loss is { Survived: true, Successor: { } successor } && !loss.Loss.Hit(successor.Node);
     }
 
     public static Proof OfController(Judgement run)
@@ -26,13 +30,20 @@ internal sealed record Proof(bool Holds, string Seen)
         var controller = run.Controller;
         var losses = ControllerOutcome.All(run.Trial!).Where(loss => loss.WasHit).ToList();
         Require(losses.Count > 0, "No fault hit the controller.");
-        return new(losses.TrueForAll(loss => loss is { Stayed: false, After: not null, NeededUndo: false }), $"{controller}");
+        return new(losses.TrueForAll(WasReplaced), $"{controller}");
+
+        static bool WasReplaced(ControllerOutcome loss) =>
+            loss is { NeededUndo: false, NodeAfter: { } successor } && successor != loss.NodeBefore;
     }
 
     public static Proof OfPartitionLeaders(Judgement run)
     {
         var partitions = run.Partitions;
-        return Tested(run, Leaders.Property, new(partitions.LeftWithoutLeader.Count == 0, $"{partitions}"));
+        var unreplaced = LeaderElections.All(run.Trial!).SelectMany(elections => elections.Failovers)
+            .FirstOrDefault(failover => failover.NewLeader == failover.OldLeader);
+        var again = unreplaced is null ? "" : $"; {unreplaced.OldLeader} led {unreplaced.Partition} again";
+        var holds = partitions.LeftWithoutLeader.Count == 0 && unreplaced is null;
+        return Tested(run, Leaders.Property, new(holds, $"{partitions}{again}"));
     }
 
     public static Proof OfProducers(Judgement run, TimeSpan? limit)
@@ -44,16 +55,45 @@ internal sealed record Proof(bool Holds, string Seen)
         var isInTime = limit is null ? stalls.Count == 0 : producer.LongestPause <= limit;
         var holds = isInTime && !producer.StoppedUntilUndo && !stalls.Exists(stall => stall.IsOpen);
         Require(!holds || PassNeed.LastingFault.IsMet(run.Trial!), "No fault lasted long enough to show it.");
-        return Tested(run, Availability.Property, new(holds, $"{producer}"));
+
+        // A longer fault would have made such a pause longer, and perhaps too long.
+        var wasCutShort = Standstills.Of(run.Trial!).All
+            .Any(wait => wait is { Stall.Kind: StallKind.Write, Undo.Within: null });
+        Require(!holds || limit is null || !wasCutShort, "The undo came while a producer still waited.");
+        var proof = Conclusive(run, new(holds, $"{producer}"), Producer.Property);
+        return Tested(run, Availability.Property, proof);
     }
 
     public static Proof OfRecords(Judgement run) =>
         Tested(run, Lost.Property, new(run.Records.Lost == 0, $"{run.Records}"));
 
-    public static Proof OfNoDamage(Judgement run) => OfAllTopics(
-        run, new(run is { Verdict: Verdict.Passed, ExpectedDamage: null }, run.ExpectedDamage ?? $"{run.Verdict}"));
+    public static Proof OfNoDamage(Judgement run)
+    {
+        var loss = run.Impact is { LostRecords: > 0 } impact ? $"{impact}" : null;
+        var failure = run.Verdict == Verdict.Failed ? $"{run.Verdict}" : null;
+        if ((run.ExpectedDamage ?? loss ?? run.Outage ?? failure) is { } damage)
+        {
+            return new(false, damage);
+        }
+
+        Require(run.Verdict == Verdict.Passed, "The run is inconclusive.");
+        var wasSpared = run.Trial is { } trial && Standstills.Of(trial).Spared.Count > 0;
+        Require(!wasSpared, "The undo came before the predicted outage.");
+        return OfAllTopics(run, new(true, "no damage"));
+    }
 
     public Proof Negate() => this with { Holds = !Holds };
+
+    // An outage makes values readable that a run leaves in doubt. Good news still needs all of its evidence.
+    private static Proof Conclusive(Judgement run, Proof proof, params string[] checks)
+    {
+        if (proof.Holds)
+        {
+            new ResultScope(run.Trial!, run).RequirePassed("this claim", checks);
+        }
+
+        return proof;
+    }
 
     // Good news counts only if something was at risk.
     private static Proof Tested(Judgement run, string check, Proof proof)

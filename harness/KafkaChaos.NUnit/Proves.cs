@@ -18,22 +18,22 @@ public sealed class Proves : Constraint
     private Proves(string description, Func<Judgement, Proof> prove, bool mayBeInconclusive = false) =>
         (Description, _prove, _mayBeInconclusive) = (description, prove, mayBeInconclusive);
 
-    /// <summary>The quorum accepted writes after every loss of nodes, before that was undone.</summary>
+    /// <summary>The quorum went on accepting writes during every fault, without an undo or an outage.</summary>
     public static Proves QuorumSurvived => new("the quorum survived", Proof.OfQuorum);
 
-    /// <summary>After some loss of nodes, the quorum accepted no write until the undo.</summary>
+    /// <summary>The quorum accepted no write until an undo, or for longer than an election takes.</summary>
     public static Proves QuorumLost => new("the quorum was lost", run => Proof.OfQuorum(run).Negate());
 
-    /// <summary>Whenever a fault hit the quorum's leader, a new one was elected without an undo.</summary>
+    /// <summary>Whenever a fault hit the quorum's leader, another voter was elected without an undo.</summary>
     public static Proves QuorumLeaderElected => new("a new quorum leader was elected", Proof.OfQuorumLeader);
 
     /// <summary>Whenever a fault hit Kafka's controller, another one took over without an undo.</summary>
     public static Proves ControllerElected => new("a new controller was elected", Proof.OfController);
 
-    /// <summary>Every partition that lost its leader got a new one without an undo.</summary>
+    /// <summary>Every partition that lost its leader got another broker as its leader, without an undo.</summary>
     public static Proves PartitionLeadersElected => new("all partitions got new leaders", Proof.OfPartitionLeaders);
 
-    /// <summary>No producer of the load waited for an undo, or for longer than an ordinary failover takes.</summary>
+    /// <summary>No producer of the load needed an undo, or waited for longer than an ordinary failover takes.</summary>
     public static Proves ProducersContinued => new("producers went on", run => Proof.OfProducers(run, limit: null));
 
     /// <summary>Every acknowledged record of the load was read back.</summary>
@@ -46,7 +46,7 @@ public sealed class Proves : Constraint
     public override string Description { get; }
 
     /// <summary>The same, but a run that proves it neither way makes the test Inconclusive.</summary>
-    /// <remarks><c>dotnet test</c> then still ends with 0.</remarks>
+    /// <remarks><c>dotnet test</c> then still ends with 0. A failed run stays red, and so does measured damage.</remarks>
     public Proves OrInconclusive => new(Description, _prove, mayBeInconclusive: true);
 
     /// <summary>No producer of the load waited for an undo, or for longer than a limit of your own.</summary>
@@ -61,21 +61,27 @@ public sealed class Proves : Constraint
         TestReports.Attach(run);
         try
         {
-            return run.Verdict == Verdict.Inconclusive
-                ? throw new InvalidOperationException("The run is inconclusive.")
-                : new ProofResult(this, run, _prove(run));
+            var proof = _prove(run);
+            return new ProofResult(this, new(run, proof), proof.Holds);
         }
         catch (InvalidOperationException unproved)
         {
-            var message = $"Not proved: {Description}. {unproved.Message}\n\n{TestReports.Describe(run)}\n";
-            throw _mayBeInconclusive ? new InconclusiveException(message) : new InconclusiveRunException(message);
+            var reason = run.Verdict == Verdict.Inconclusive ? "The run is inconclusive." : unproved.Message;
+            var message = $"Not proved: {Description}. {reason}\n\n{TestReports.Describe(run, isGreen: false)}\n";
+            var isSoftened = _mayBeInconclusive && run.Verdict != Verdict.Failed;
+            throw isSoftened ? new InconclusiveException(message) : new InconclusiveRunException(message);
         }
     }
 
-    private sealed class ProofResult(Proves constraint, Judgement run, Proof proof)
-        : ConstraintResult(constraint, run, proof.Holds)
+    // A negated constraint prints only the actual value, so that carries the whole result.
+    private sealed class Measured(Judgement run, Proof proof)
     {
-        public override void WriteActualValueTo(MessageWriter writer) =>
-            writer.Write($"{proof.Seen}\n\n{TestReports.Describe(run)}");
+        public override string ToString() => $"{proof.Seen}\n\n{TestReports.Describe(run, isGreen: false)}\n";
+    }
+
+    private sealed class ProofResult(Proves constraint, Measured measured, bool holds)
+        : ConstraintResult(constraint, measured, holds)
+    {
+        public override void WriteActualValueTo(MessageWriter writer) => writer.Write($"{ActualValue}".TrimEnd());
     }
 }

@@ -33,6 +33,12 @@ internal static class TestReports
     }
 
     /// <summary>The result as the terminal shows it.</summary>
-    public static string Describe(Judgement run) =>
-        string.Join('\n', new ResultLayout(run, run.Report ?? "none").Lines(Width).Select(line => line.Label + line.Text));
+    /// <param name="run">Its verdict is the heading.</param>
+    /// <param name="isGreen">Whether the test has passed. Below any other, a heading of PASSED would mislead.</param>
+    public static string Describe(Judgement run, bool isGreen)
+    {
+        var lines = new ResultLayout(run, run.Report ?? "none").Lines(Width).Select(line => line.Label + line.Text);
+        var hasHeading = isGreen || run.Verdict != Verdict.Passed;
+        return string.Join('\n', hasHeading ? lines : lines.Skip(1));
+    }
 }

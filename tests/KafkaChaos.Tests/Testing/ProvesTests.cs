@@ -10,7 +10,7 @@ namespace KafkaChaos.Tests.Testing;
 internal sealed class ProvesTests
 {
     private const string WithoutMajority = "five-voters-listed-three-run";
-    private const string Inconclusive = "format-8/host-returns-under-another-id";
+    private const string Inconclusive = "others/late-retransmission";
 
     [TestCase(nameof(Proves.QuorumSurvived), "offsets-with-one-replica", true)]
     [TestCase(nameof(Proves.QuorumSurvived), WithoutMajority, false)]

@@ -3,29 +3,35 @@ namespace KafkaChaos.Checking;
 /// <summary>How long a producer or a consumer group had to wait.</summary>
 public sealed class ClientResult
 {
-    private ClientResult(TimeSpan longestPause, bool stoppedUntilUndo) =>
-        (LongestPause, StoppedUntilUndo) = (longestPause, stoppedUntilUndo);
+    private readonly TimeSpan _longestPause;
+    private readonly bool _stoppedUntilUndo;
+
+    // It throws if the run leaves the values in doubt. A client that had an outage has none.
+    private readonly Action? _requireProof;
+
+    private ClientResult(TimeSpan longestPause, bool stoppedUntilUndo, Action? requireProof) =>
+        (_longestPause, _stoppedUntilUndo, _requireProof) = (longestPause, stoppedUntilUndo, requireProof);
 
     /// <summary>
     /// For a producer, the longest time without an acknowledgement from one of its partitions. A pause that never ended
     /// counts until the end of the load. For a group, the longest time from a record's acknowledgement to its arrival.
     /// </summary>
-    public TimeSpan LongestPause { get; }
+    public TimeSpan LongestPause => Proved(_longestPause);
 
-    /// <summary>Whether a pause lasted until an undo. A longer fault could then have made it longer.</summary>
-    public bool StoppedUntilUndo { get; }
+    /// <summary>Whether a pause needed an undo, or the start within a restart, because no failover ended it.</summary>
+    public bool StoppedUntilUndo => Proved(_stoppedUntilUndo);
 
     /// <summary>
     /// The part of a producer's longest pause in which the partition could not be written. Null for a group, and if
     /// nothing explains that pause.
     /// </summary>
-    public TimeSpan? ClusterFailover => Shares?.Failover;
+    public TimeSpan? ClusterFailover => Proved(Shares)?.Failover;
 
     /// <summary>The rest of that pause, which the client added; null as above.</summary>
-    public TimeSpan? ExtraWait => Shares?.ExtraWait;
+    public TimeSpan? ExtraWait => Proved(Shares)?.ExtraWait;
 
     /// <summary>The client's setting behind the extra wait, such as <c>request.timeout.ms=30000</c>; null if none is known.</summary>
-    public string? Setting => Shares?.Setting;
+    public string? Setting => Proved(Shares)?.Setting;
 
     private PauseShares? Shares { get; init; }
 
@@ -36,17 +42,18 @@ public sealed class ClientResult
 
     internal static ClientResult WorstOf(IReadOnlyList<ClientResult> clients)
     {
-        var worst = clients.MaxBy(client => client.LongestPause)!;
-        return new(worst.LongestPause, clients.Any(client => client.StoppedUntilUndo)) { Shares = worst.Shares };
+        var worst = clients.MaxBy(client => client._longestPause)!;
+        var hasStopped = clients.Any(client => client._stoppedUntilUndo);
+        return new(worst._longestPause, hasStopped, requireProof: null) { Shares = worst.Shares };
     }
 
     internal static Dictionary<string, ClientResult> OfProducers(ResultScope scope)
     {
         const string Subject = "the producers";
-        scope.RequireConclusive(Subject, Availability.Property);
 
         // A producer that gave up sends nothing more, so its pauses would look short.
-        scope.RequirePassed(Subject, Producer.Property);
+        var damage = scope.Damage(StallKind.Write, StallKind.SlowWrite);
+        var proofOf = Proofs(scope, damage, Subject, Availability.Property, Producer.Property);
         var writers = ProducerPauses.Of(scope.Trial, out var whyNone);
         if (whyNone is not null)
         {
@@ -59,7 +66,7 @@ public sealed class ClientResult
             var (writer, pause, length) = producer
                 .SelectMany(pauses => pauses.All, (pauses, pause) => (pauses.Writer, Pause: pause, Length: scope.LengthOf(new(pause.From, pause.To))))
                 .MaxBy(measured => measured.Length);
-            return new ClientResult(length, HasStopped(scope, standstills, producer.Key))
+            return new ClientResult(length, HasStopped(scope, standstills, producer.Key), proofOf(producer.Key))
             {
                 Shares = length == pause.Length ? PauseShares.Of(scope.Trial, writer, pause) : null,
             };
@@ -69,10 +76,10 @@ public sealed class ClientResult
     internal static Dictionary<string, ClientResult> OfGroups(ResultScope scope)
     {
         const string Subject = "the consumer groups";
-        scope.RequireConclusive(Subject, ConsumerDelay.Property);
 
         // A record that never arrived has no delay, so the others would understate the wait.
-        scope.RequirePassed(Subject, ConsumerActivity.Property, Undelivered.Property);
+        var damage = scope.Damage(StallKind.Read);
+        var proofOf = Proofs(scope, damage, Subject, ConsumerDelay.Property, ConsumerActivity.Property, Undelivered.Property);
         var groups = Consumption.Of(scope.Trial).Delays.GroupBy(delays => delays.Reader.Name).ToList();
         if (groups.Count == 0)
         {
@@ -85,8 +92,33 @@ public sealed class ClientResult
             var longest = scope.Step is null
                 ? group.Max(delays => delays.Longest)
                 : scope.Longest(group.SelectMany(delays => delays.LongestBetweenSteps.Concat(delays.Waits.All)));
-            return new ClientResult(longest, HasStopped(scope, standstills, group.Key));
+            return new ClientResult(longest, HasStopped(scope, standstills, group.Key), proofOf(group.Key));
         });
+    }
+
+    /// <summary>The proof that each unharmed client needs. If none was harmed, it is required at once.</summary>
+    private static Func<string, Action?> Proofs(
+        ResultScope scope, IEnumerable<ExplainedStall> damage, string subject, string conclusive, params string[] passed)
+    {
+        var harmed = damage.Select(explained => explained.Stall.Client).ToHashSet();
+        if (harmed.Count == 0)
+        {
+            Require();
+        }
+
+        return client => harmed.Contains(client) ? null : Require;
+
+        void Require()
+        {
+            scope.RequireConclusive(subject, conclusive);
+            scope.RequirePassed(subject, passed);
+        }
+    }
+
+    private T Proved<T>(T value)
+    {
+        _requireProof?.Invoke();
+        return value;
     }
 
     private static bool HasStopped(ResultScope scope, IEnumerable<Standstill> standstills, string client) =>

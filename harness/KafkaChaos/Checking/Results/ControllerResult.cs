@@ -11,8 +11,12 @@ public sealed class ControllerResult
     internal ControllerResult(ResultScope scope)
     {
         _scope = scope;
-        scope.RequireConclusive(Subject, Controller.Property);
         _outcomes = [.. ControllerOutcome.All(scope.Trial).Where(outcome => scope.Includes(outcome.Loss))];
+        if (!_outcomes.Exists(outcome => outcome.NeededUndo))
+        {
+            scope.RequireConclusive(Subject, Controller.Property);
+        }
+
         if (_outcomes.Count == 0)
         {
             var hasBrokers = scope.Trial.Scenario.Topology.Brokers.Any();

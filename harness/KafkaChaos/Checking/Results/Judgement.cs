@@ -61,7 +61,7 @@ public sealed record Judgement(
 
     /// <inheritdoc cref="Measurements.Quorum"/>
     /// <exception cref="InvalidOperationException">
-    /// The run is inconclusive, or this wasn't measured. The same holds for all of the following results.
+    /// This wasn't measured, or the run is inconclusive and shows no harm here. The same holds for all following results.
     /// </exception>
     [JsonIgnore]
     public QuorumResult Quorum => Measured.Quorum;
@@ -100,7 +100,11 @@ public sealed record Judgement(
     {
         get
         {
-            Scope.RequireConclusive("the service", ServiceWork.Property, ServiceLoss.Property, ServiceProgress.Property);
+            if (Trial is null || Impact?.Service is not { Lost: > 0 } || Verdict != Verdict.Failed)
+            {
+                Scope.RequireConclusive("the service", ServiceWork.Property, ServiceLoss.Property, ServiceProgress.Property);
+            }
+
             return Impact?.Service ?? throw Scope.NotMeasured("the service", "The scenario has none.");
         }
     }

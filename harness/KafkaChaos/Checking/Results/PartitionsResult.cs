@@ -10,7 +10,11 @@ public sealed class PartitionsResult
     internal PartitionsResult(ResultScope scope)
     {
         _scope = scope;
-        scope.RequireConclusive(Subject, Leaders.Property, LeadersAtEnd.Property);
+        if (Elections.All(elections => elections.Stranded.Count == 0))
+        {
+            scope.RequireConclusive(Subject, Leaders.Property, LeadersAtEnd.Property);
+        }
+
         if (scope.Timeline.Partitions.Count == 0)
         {
             throw scope.NotMeasured(Subject, "The topology has no topics.");
@@ -36,11 +40,10 @@ public sealed class PartitionsResult
                 throw _scope.NotMeasured(Subject, "From outside, a stop is seen only after the leaders have moved.");
             }
 
-            var stranded = LeaderElections.All(_scope.Trial)
-                .Where(elections => _scope.Includes(elections.Loss))
-                .SelectMany(elections => elections.Failovers)
+            var stranded = Elections.SelectMany(elections => elections.Failovers)
                 .Where(failover => failover.NewLeader is null || failover.NeededUndo)
-                .Select(failover => failover.Partition);
+                .Select(failover => failover.Partition)
+                .Concat(Elections.SelectMany(elections => elections.Stranded));
             var end = _scope.Window.To;
             var offline = timeline.Partitions
                 .Where(partition => !timeline.IsUp(timeline.StateAt(partition, end)!.Leader, end));
@@ -56,6 +59,9 @@ public sealed class PartitionsResult
     public override string ToString() => ResultScope.Print(
         (nameof(LeftWithoutLeader), () => LeftWithoutLeader),
         (nameof(LeaderChanges), () => LeaderChanges.Count));
+
+    private IEnumerable<LeaderElections> Elections =>
+        LeaderElections.All(_scope.Trial).Where(elections => _scope.Includes(elections.Loss));
 
     private IEnumerable<LeadershipChange> ChangesOf(PartitionName partition)
     {

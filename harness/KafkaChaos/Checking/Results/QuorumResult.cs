@@ -1,8 +1,9 @@
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>What the quorum did while nodes were down.</summary>
+/// <summary>What the quorum did during the faults.</summary>
 public sealed class QuorumResult
 {
     private const string Subject = "the quorum";
@@ -10,23 +11,39 @@ public sealed class QuorumResult
     private readonly ResultScope _scope;
     private readonly List<QuorumOutcome> _outcomes;
 
+    // If no node was lost, the writes during each other fault on a voter.
+    private readonly List<ProbeWrites> _hindered;
+
     internal QuorumResult(ResultScope scope)
     {
         _scope = scope;
         _outcomes = [.. QuorumOutcome.All(scope.Trial).Where(outcome => scope.Includes(outcome.Loss))];
-        if (_outcomes.Count == 0)
+        _hindered =
+        [
+            .. from fault in _outcomes.Count == 0 ? Exposure.Of(scope.Trial).VoterFaults : []
+               where scope.Step is null || scope.Step == fault.Request.Step
+               let undone = scope.Trial.Faults.Step(fault.Request.Step)!.Undone
+               select new ProbeWrites(scope.Trial.History, fault.Span.From, undone, fault.Span.To),
+        ];
+        if (HasStopped)
+        {
+            return;
+        }
+
+        scope.RequireConclusive(Subject);
+        if (_outcomes.Count + _hindered.Count == 0)
         {
             var hasVoters = scope.Trial.Scenario.Topology.Members.Any();
             throw scope.NotMeasured(Subject, hasVoters ? "No fault took a node away." : "The voters are not known.");
         }
     }
 
-    /// <summary>Whether it accepted writes after every loss of nodes, before that was undone.</summary>
+    /// <summary>Whether it went on accepting writes during every fault, without an undo or an outage.</summary>
     public bool Survived
     {
         get
         {
-            if (_outcomes.Exists(outcome => outcome.Survived == false))
+            if (HasStopped || _outcomes.Exists(outcome => outcome.Survived == false))
             {
                 return false;
             }
@@ -36,6 +53,11 @@ public sealed class QuorumResult
                 throw _scope.NotMeasured(Subject, QuorumReasons.WhyUnknown(unknown));
             }
 
+            if (!_hindered.TrueForAll(writes => writes.AcceptedBeforeUndo))
+            {
+                throw _scope.NotMeasured(Subject, "A fault on a voter was undone before the next write succeeded.");
+            }
+
             // A quorum can also stop after its first write.
             _scope.RequirePassed(Subject, QuorumWindows.Property);
             return true;
@@ -43,17 +65,16 @@ public sealed class QuorumResult
     }
 
     /// <summary>How many of KafkaChaos's test writes it accepted between the faults and their undos.</summary>
-    public int WritesDuringFault => _outcomes.Sum(outcome => outcome.Writes.Tried.Count > 0
-        ? outcome.Writes.CountAcceptedBeforeUndo()
-        : throw _scope.NotMeasured(Subject, QuorumReasons.WhyUnknown(outcome)));
+    public int WritesDuringFault => _outcomes.Select(outcome => outcome.Writes).Concat(_hindered).Sum(writes =>
+        writes.Tried.Count > 0 ? writes.CountAcceptedBeforeUndo() : throw _scope.NotMeasured(Subject, "No write was tried."));
 
     /// <summary>The node that led before the first fault.</summary>
-    public string LeaderBefore => _outcomes[0].LeaderBefore?.Node
-        ?? throw _scope.NotMeasured("the quorum's leader", $"No poll saw one before the {_outcomes[0].Loss.Name}.");
+    public string LeaderBefore => (_outcomes is [var first, ..] ? first.LeaderBefore?.Node : LeaderAt(_scope.Window.From))
+        ?? throw _scope.NotMeasured("the quorum's leader", "No poll saw one before the first fault.");
 
     /// <summary>The node that led after the last fault. If the quorum was lost, that was after the undo.</summary>
-    public string LeaderAfter => _outcomes[^1].LeaderAfter?.Node
-        ?? throw _scope.NotMeasured("the quorum's leader", $"No poll saw one after the {_outcomes[^1].Loss.Name}.");
+    public string LeaderAfter => (_outcomes is [.., var last] ? last.LeaderAfter?.Node : LeaderAt(_scope.Window.To))
+        ?? throw _scope.NotMeasured("the quorum's leader", "No poll saw one after the last fault.");
 
     /// <summary>Every election that a poll saw, in order.</summary>
     public IReadOnlyList<LeadershipChange> Elections
@@ -71,6 +92,16 @@ public sealed class QuorumResult
         (nameof(LeaderBefore), () => LeaderBefore),
         (nameof(LeaderAfter), () => LeaderAfter),
         (nameof(Elections), () => Elections.Count));
+
+    private bool HasStopped => _outcomes.Exists(outcome => outcome.WasLost)
+        || (_scope.Step is null && new DamageText(_scope.Trial).QuorumLostAt is not null)
+        || _scope.Damage(StallKind.Quorum).Any(stall => IsHeldAgainst(stall.Faults.MaxBy(fault => fault.Step)));
+
+    // Of overlapping faults, the last one has stopped the quorum. One that cuts only the probe off has not.
+    private bool IsHeldAgainst(NodeFault? last) =>
+        last?.Request.From is not [Peers.Clients] && (_scope.Step is null || last?.Step == _scope.Step);
+
+    private string? LeaderAt(TimeSpan at) => _scope.Timeline.LeaderAt(at)?.Node;
 
     private static IEnumerable<LeadershipChange> AllElections(Timeline timeline)
     {

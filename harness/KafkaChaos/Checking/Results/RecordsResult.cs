@@ -12,10 +12,12 @@ public sealed class RecordsResult
     {
         _scope = scope;
         _ = scope.Trial.Scenario.Load ?? throw scope.NotMeasured(Subject, "The scenario has no load.");
-        scope.RequireConclusive(
-            Subject, Checking.Lost.Property, Unseen.Property, LostOnDisk.Property, AnomalyIds.Duplicated, PrefillCheck.Property);
-        scope.RequireAllRead(Subject);
         _ledger = Ledger.Of(scope.Trial.History);
+        var losses = LossReasons.OfAll(scope.Trial);
+        if ((scope.Step is { } step ? losses.TakenBy(step) : losses.Records) == 0)
+        {
+            RequireWholeRead();
+        }
     }
 
     /// <summary>How many Kafka acknowledged.</summary>
@@ -50,11 +52,23 @@ public sealed class RecordsResult
 
     private IEnumerable<ProducerSession> Sessions => _ledger.Logs.SelectMany(log => log.Sessions);
 
-    private long CountDuplicates() => (
-        from log in _ledger.Logs
-        from session in log.Sessions
-        from record in session.Odd
-        where record.Copies > 1 && (_scope.Step is null || _scope.Includes(record.At))
-        where !ResentBatches.Of(_scope.Trial).IsOwn(log, session, record)
-        select record).LongCount();
+    private void RequireWholeRead()
+    {
+        _scope.RequireConclusive(
+            Subject, Checking.Lost.Property, Unseen.Property, LostOnDisk.Property, AnomalyIds.Duplicated, PrefillCheck.Property);
+        _scope.RequireAllRead(Subject);
+    }
+
+    private long CountDuplicates()
+    {
+        RequireWholeRead();
+        var duplicates =
+            from log in _ledger.Logs
+            from session in log.Sessions
+            from record in session.Odd
+            where record.Copies > 1 && (_scope.Step is null || _scope.Includes(record.At))
+            where !ResentBatches.Of(_scope.Trial).IsOwn(log, session, record)
+            select record;
+        return duplicates.LongCount();
+    }
 }

@@ -3,6 +3,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Checking;
 
 /// <summary>The part of a run that results are about: all of it, or one fault. It refuses what is in doubt.</summary>
+/// <remarks>Only good news needs a conclusive run. An outage or a loss that was measured is a value in any.</remarks>
 internal sealed class ResultScope
 {
     private readonly Judgement _judgement;
@@ -11,12 +12,6 @@ internal sealed class ResultScope
     {
         (Trial, Timeline, _judgement) = (trial, Timeline.Of(trial), judgement);
         Window = new Span(Timeline.Began ?? TimeSpan.Zero, Timeline.End);
-        if (judgement.Verdict == Verdict.Inconclusive)
-        {
-            throw new InvalidOperationException($"The run is inconclusive, so it has no results.\n{judgement}");
-        }
-
-        RequireConclusive("the run", [.. Property.With(CheckTraits.Foundation).Select(check => check.Name)]);
     }
 
     private ResultScope(ResultScope run, int step, Span window) =>
@@ -71,9 +66,13 @@ internal sealed class ResultScope
     /// <summary>How much of a pause counts here; zero if it doesn't reach into the window.</summary>
     public TimeSpan LengthOf(Span pause) => pause.To > Window.From && pause.From < Window.To ? OwnLengthOf(pause) : TimeSpan.Zero;
 
+    /// <summary>The stalls that are damage, and that reach into the window.</summary>
+    public IEnumerable<ExplainedStall> Damage(params StallKind[] kinds) => DamagingStalls.Of(Trial).All
+        .Where(explained => kinds.Contains(explained.Stall.Kind) && LengthOf(explained.Stall.Span) == explained.Length);
+
     public bool WasChecked(string check) => _judgement.Findings.Any(finding => finding.Property == check);
 
-    /// <summary>Throws if one of these checks is inconclusive.</summary>
+    /// <summary>Throws if the run or one of these checks is inconclusive.</summary>
     public void RequireConclusive(string subject, params string[] checks) =>
         Refuse(subject, checks, verdict => verdict == Verdict.Inconclusive);
 
@@ -116,8 +115,15 @@ internal sealed class ResultScope
 
     private void Refuse(string subject, string[] checks, Func<Verdict, bool> isObstacle)
     {
-        var obstacles = _judgement.Findings
-            .Where(finding => checks.Contains(finding.Property) && isObstacle(finding.Verdict));
+        if (_judgement.Verdict == Verdict.Inconclusive)
+        {
+            throw new InvalidOperationException($"The run is inconclusive, so it has no result for {subject}.\n{_judgement}");
+        }
+
+        var foundation = Property.With(CheckTraits.Foundation).Select(check => check.Name).ToList();
+        var obstacles = _judgement.Findings.Where(finding => foundation.Contains(finding.Property)
+            ? finding.Verdict == Verdict.Inconclusive
+            : checks.Contains(finding.Property) && isObstacle(finding.Verdict));
         if (obstacles.FirstOrDefault() is { } obstacle)
         {
             throw NotMeasured(subject, obstacle.Statement);
