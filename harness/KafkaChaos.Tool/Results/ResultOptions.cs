@@ -8,7 +8,8 @@ namespace KafkaChaos.Tool;
 internal sealed class ResultOptions(params string[] ownFormats)
 {
     private readonly Option<bool> _verbose = new("--verbose", "-v") { Description = "Show every check with its evidence." };
-    private readonly Option<bool> _quiet = new("--quiet", "-q") { Description = "Show only the verdict." };
+    private readonly Option<bool> _quiet =
+        new("--quiet", "-q") { Description = "Show only the verdict, and the damage of a pass." };
 
     // Scripts use this older spelling of --format json.
     private readonly Option<bool> _json = new("--json") { Hidden = true };
@@ -46,6 +47,7 @@ internal sealed class ResultOptions(params string[] ownFormats)
         else if (parsed.GetValue(_quiet))
         {
             Console.Out.WriteLine(judgement.Verdict.ToString().ToUpperInvariant());
+            WarnOfDamage([judgement]);
         }
         else if (parsed.GetValue(_verbose))
         {
@@ -78,6 +80,7 @@ internal sealed class ResultOptions(params string[] ownFormats)
         else if (parsed.GetValue(_quiet))
         {
             Console.Out.WriteLine(batch.Headline);
+            WarnOfDamage(judgements);
         }
         else
         {
@@ -106,6 +109,16 @@ internal sealed class ResultOptions(params string[] ownFormats)
         else
         {
             SpreadConsole.Write(StandardOutput.Console(), columns, page, throughput);
+        }
+    }
+
+    // Scripts read the verdict from standard output, so the damage goes to standard error.
+    private static void WarnOfDamage(IEnumerable<Judgement> judgements)
+    {
+        foreach (var judgement in judgements.Where(judgement => judgement.ExpectedDamage is not null))
+        {
+            var warning = $"{judgement.Scenario} passed{VerdictWords.WithDamage}: {judgement.ExpectedDamage}";
+            Console.Error.WriteLine(Printable.Line(string.Join(' ', Remarks.HowToFail(judgement).Prepend(warning))));
         }
     }
 

@@ -15,6 +15,9 @@ public sealed record Scenario(
     IReadOnlyList<Step> Steps,
     Expectations Expect)
 {
+    /// <summary>The question of a test that has no scenario file of its own.</summary>
+    internal const string QuestionOfTest = "Does the cluster bear what this test does to it?";
+
     /// <summary>All that it runs: what its nodes are launched with, what steps put in its place, and clients of Kafka's own.</summary>
     public IEnumerable<Release> Releases =>
         NodeReleases

@@ -9,7 +9,12 @@ internal static class Remarks
     private const int MaxTitles = 3;
 
     /// <summary>The notes, a sentence each.</summary>
-    public static IEnumerable<string> Notes(Judgement judgement) => VerdictWords.Notes(judgement).Select(note => $"{note}.");
+    public static IEnumerable<string> Notes(Judgement judgement) =>
+        [.. HowToFail(judgement), .. VerdictWords.Notes(judgement).Select(note => $"{note}.")];
+
+    /// <summary>The note of a run that passed with an outage which nobody asked for; empty for any other run.</summary>
+    public static IEnumerable<string> HowToFail(Judgement judgement) =>
+        StricterExpectation.Of(judgement) is { } line ? [$"To fail on this, add `{line}`."] : [];
 
     /// <summary>What a single result adds if it has room: the answers that its scenario asks for, and its own limits.</summary>
     public static IEnumerable<string> OfResult(Judgement judgement, IReadOnlyList<TimelineEntry> timeline)

@@ -65,6 +65,11 @@ public static class VerdictConsole
             console.WriteLine();
         }
 
+        foreach (var note in Remarks.HowToFail(judgement))
+        {
+            console.Write(new Text($"{Printable.Line(note)}\n\n"));
+        }
+
         StandardOutput.Line(console, $"Run folder: {Printable.Line(runFolder)}");
         console.WriteLine();
         var bad = judgement.Findings.Where(finding => finding.Verdict != Verdict.Passed).OrderByDescending(finding => finding.Verdict).ToList();

@@ -76,7 +76,7 @@ internal sealed class ResultScope
     public void RequireConclusive(string subject, params string[] checks) =>
         Refuse(subject, checks, verdict => verdict == Verdict.Inconclusive);
 
-    /// <summary>Throws if records were not read back. For a twin, no check may object to that.</summary>
+    /// <summary>Throws if records were not read back.</summary>
     public void RequireAllRead(string subject)
     {
         if (_judgement.Impact is { LostRecords: null, UnreadRecords: var unread })

@@ -9,8 +9,6 @@ internal sealed class ScenarioDraft
     /// <summary>In place of a file, in the problems of a step.</summary>
     public const string Test = "InjectAsync";
 
-    private const string Question = "Does the cluster bear what this test does to it?";
-
     private readonly string _file;
     private readonly IReadOnlyList<YamlEntry> _head;
 
@@ -72,7 +70,8 @@ internal sealed class ScenarioDraft
     {
         if (TopologyReader.IsTopology(root))
         {
-            return [Entry("question", YamlText.Word(Question)), new(new YamlScalar(root.At, "topology", Plain: true), root)];
+            var question = Entry("question", YamlText.Word(Scenario.QuestionOfTest));
+            return [question, new(new YamlScalar(root.At, "topology", Plain: true), root)];
         }
 
         var head = root.Entries.Where(entry => entry.Key.Value is not ("load" or "service" or "steps" or "deadline")).ToList();
