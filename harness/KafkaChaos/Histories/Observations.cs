@@ -116,6 +116,12 @@ public enum LogSign
 
     /// <summary>Either: the error with which it exited. The text is only that error, and the time is the exit's.</summary>
     ExitError,
+
+    /// <summary>ZooKeeper: its tree doesn't have the digest that came with a transaction or a snapshot.</summary>
+    DigestMismatch,
+
+    /// <summary>ZooKeeper: it was told to commit another transaction than its next one, and halts.</summary>
+    UnmatchedCommit,
 }
 
 /// <summary>A line of a node's log that shows an event. <see cref="HistoryEvent.At"/> is when the engine read it.</summary>

@@ -23,6 +23,12 @@ public sealed record QuorumRead(long? Sequence, int? Version) : HistoryEvent
 
     /// <summary>Whose znode, as in <see cref="QuorumWrite.Session"/>.</summary>
     public string? Session { get; init; }
+
+    /// <summary>The acknowledged sequences that KRaft's committed log lacks; null if it was not searched.</summary>
+    public IReadOnlyList<long>? Missing { get; init; }
+
+    /// <summary>True if a snapshot stood for the first writes, so that only later ones were searched for.</summary>
+    public bool? FromSnapshot { get; init; }
 }
 
 /// <summary>One read of the quorum probe while the load ran: of its znode, through the session that writes it, and without a sync.</summary>

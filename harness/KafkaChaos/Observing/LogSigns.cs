@@ -20,6 +20,8 @@ internal static class LogSigns
         NodeKind.ZooKeeper when LeaderServes.IsMatch(line) => LogSign.LeaderServes,
         NodeKind.ZooKeeper when SessionExpired.IsMatch(line) => LogSign.SessionExpired,
         NodeKind.ZooKeeper when RefusedWithoutData.IsMatch(line) => LogSign.RefusedWithoutData,
+        NodeKind.ZooKeeper when DigestMismatch.IsMatch(line) => LogSign.DigestMismatch,
+        NodeKind.ZooKeeper when UnmatchedCommit.IsMatch(line) => LogSign.UnmatchedCommit,
         NodeKind.Kafka when VoteWon.IsMatch(line) => LogSign.ElectionWon,
         NodeKind.Kafka when ControllerElected.IsMatch(line) => LogSign.ControllerElected,
         NodeKind.Kafka when PartitionLed.IsMatch(line) => LogSign.PartitionLed,
@@ -43,6 +45,10 @@ internal static class LogSigns
 
     // The leader of an empty ensemble has the first zxid of epoch 1. A server that only lags has a higher one.
     private static Regex RefusedWithoutData => field ??= new(@"Refusing session.* our last zxid is 0x(0|100000000) ");
+
+    private static Regex DigestMismatch => field ??= new("Digests are not matching");
+
+    private static Regex UnmatchedCommit => field ??= new("Committing zxid 0x[0-9a-f]+ but next pending txn");
 
     private static Regex VoteWon => field ??= new(@"\[RaftManager (id|nodeId)=\d+\] Completed transition to Leader\(");
 

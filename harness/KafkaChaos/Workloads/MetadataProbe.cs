@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using Confluent.Kafka.Admin;
 using KafkaChaos.Clusters;
@@ -24,12 +25,16 @@ public sealed class MetadataProbe(ICluster cluster, KRaftMetadata metadata, Time
     private readonly MetadataWriter _writer =
         new([.. cluster.AllControllers.Select(node => node.ControllerEndpoint)], KRaftMetadata.Patience(cluster));
 
+    private readonly ConcurrentQueue<long> _acknowledged = new();
+
     public Task PrepareAsync(CancellationToken token) => new TopicSetup(cluster).CreateAsync(
         [new TopicSpecification { Name = Topic, NumPartitions = 1, ReplicationFactor = (short)Math.Min(3, cluster.Brokers.Count()) }]);
 
     /// <summary>Writes until <paramref name="stop"/>, each as soon as it is due and the one before has its outcome.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
+        // A second migration begins with an empty log, and counts anew.
+        _acknowledged.Clear();
         using var timer = new PeriodicTimer(interval);
         try
         {
@@ -40,6 +45,10 @@ public sealed class MetadataProbe(ICluster cluster, KRaftMetadata metadata, Time
                 // One that is stopped in the middle has an outcome, too.
                 var refusal = await _writer.AlterAsync(Topic, Setting, (Base + sequence).ToString(CultureInfo.InvariantCulture), CancellationToken.None);
                 recorder.Record(new QuorumWrite(sequence, invoked, refusal is null ? Outcome.Ok : Outcome.Unknown, null, refusal) { At = recorder.Now });
+                if (refusal is null)
+                {
+                    _acknowledged.Enqueue(sequence);
+                }
             }
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -55,8 +64,18 @@ public sealed class MetadataProbe(ICluster cluster, KRaftMetadata metadata, Time
             await Wait.UntilAsync("a controller that leads to tell what is committed", patience, async cancelled =>
             {
                 var invoked = recorder.Now;
-                var value = await metadata.SettingAsync(Topic, Setting, cancelled);
-                recorder.Record(new QuorumRead(value is null ? null : long.Parse(value, CultureInfo.InvariantCulture) - Base, null) { At = recorder.Now, Invoked = invoked });
+                var acknowledged = _acknowledged.ToHashSet();
+                var image = await metadata.ImageAsync(cancelled);
+                var value = image.Settings.GetValueOrDefault((Topic, Setting));
+                var logged = (image.Values.GetValueOrDefault((Topic, Setting)) ?? []).Select(SequenceOf).ToList();
+                var isFromSnapshot = image.FromSnapshot.Contains((Topic, Setting));
+                recorder.Record(new QuorumRead(value is null ? null : SequenceOf(value), null)
+                {
+                    At = recorder.Now,
+                    Invoked = invoked,
+                    Missing = FindMissing(acknowledged, logged, isFromSnapshot),
+                    FromSnapshot = isFromSnapshot ? true : null,
+                });
                 return new Look(true, value ?? "no value");
             }, token);
         }
@@ -71,4 +90,18 @@ public sealed class MetadataProbe(ICluster cluster, KRaftMetadata metadata, Time
         _writer.Dispose();
         return ValueTask.CompletedTask;
     }
+
+    /// <summary>The acknowledged sequences that have to be among those of the log, and are not.</summary>
+    internal static List<long> FindMissing(HashSet<long> acknowledged, List<long> logged, bool isFromSnapshot)
+    {
+        // A held-up request may be done late, so one value doesn't tell where a snapshot ends. Two in a row do.
+        var inOrder =
+            from pair in logged.Zip(logged.Skip(1))
+            where pair.Second == pair.First + 1 && acknowledged.IsSupersetOf([pair.First, pair.Second])
+            select pair.First;
+        var first = isFromSnapshot ? inOrder.FirstOrDefault(long.MaxValue) : 0;
+        return [.. acknowledged.Where(sequence => sequence >= first).Except(logged).Order()];
+    }
+
+    private static long SequenceOf(string value) => long.Parse(value, CultureInfo.InvariantCulture) - Base;
 }

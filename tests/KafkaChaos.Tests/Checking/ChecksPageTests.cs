@@ -13,7 +13,10 @@ public sealed partial class ChecksPageTests
 {
     // Real runs, for the checks that no history builder reaches.
     private static readonly string[] StoredRuns =
-        ["Services/correct", "Services/blocks", "Outages/load-outgrows-the-heap", "Rehearsals/removed-topic-setting"];
+    [
+        "Services/correct", "Services/blocks", "Outages/load-outgrows-the-heap", "Rehearsals/removed-topic-setting",
+        "Defects/skipped-transaction",
+    ];
 
     private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "check-rules.md"));
 

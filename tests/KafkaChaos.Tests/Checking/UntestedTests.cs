@@ -146,12 +146,21 @@ internal sealed class UntestedTests
         story.ProbeThrough(Follower);
         Assert.That(
             story.Judge().Findings.Where(finding => finding.IsSkipped).Select(finding => finding.Property),
-            Is.EqualTo((string[])["unexpected-exits", "quorum-leadership", "znode-loss", "session-reads", "controller", "leaders"]));
+            Is.EqualTo((string[])
+            [
+                "unexpected-exits", "quorum-leadership", "znode-loss", "session-reads", "controller", "leaders",
+                "aborted-read",
+            ]));
     }
 
     [Test]
-    public void Checks_ZoneOfAllLeadersIsLost_AreAllTested() =>
-        Assert.That(new Story().Transact().Consume().CompeteForLocks().InCurrentFormat().Judge().NotTested, Is.Empty);
+    public void Checks_ZoneOfAllLeadersIsLost_AreAllTestedButThoseOfFailedSends()
+    {
+        var judgement = new Story().Transact().Consume().CompeteForLocks().InCurrentFormat().Judge();
+        Assert.That(
+            judgement.NotTested.Select(finding => finding.Property),
+            Is.EqualTo((string[])["aborted-read", "consumed-aborted"]));
+    }
 
     [TestCase(1, true)]
     [TestCase(5, false)]

@@ -4,6 +4,7 @@ using KafkaChaos.Model;
 using KafkaChaos.Probing;
 using KafkaChaos.Tests.Clusters;
 using KafkaChaos.Tests.Nemeses;
+using KafkaChaos.Workloads;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Probing;
@@ -20,6 +21,7 @@ public sealed class KRaftMetadataTests : IAsyncDisposable
     private readonly PaperController _controller;
     private readonly Recorder _recorder;
     private readonly Changes _changes;
+    private readonly Cluster _cluster;
     private readonly KRaftMetadata _metadata;
 
     public KRaftMetadataTests()
@@ -29,10 +31,11 @@ public sealed class KRaftMetadataTests : IAsyncDisposable
         var topology = KRaftConfigurationTests.KRaft(KRaftConfigurationTests.Node("combined-a-1", 1, NodeRole.Combined)) with { Topics = [new TopicLayout("orders", 1, 1, 1)] };
         var address = PaperMember.NextAddress();
         _controller = new(1, _log, address) { Leader = 1 };
-        _metadata = new(new Cluster(
+        _cluster = new Cluster(
             new RunIdentity("0badcafe", "owner"), DateTimeOffset.UtcNow, topology,
             [new ClusterNode(_engine.Engine, topology.Nodes[0], address, "c", NodeImage.Built(NodeKind.Kafka, "3.9.2"), (_, _, _) => throw new NotSupportedException(), "/zone", "/sandbox")],
-            "127.0.0.1"));
+            "127.0.0.1");
+        _metadata = new(_cluster);
     }
 
     public async ValueTask DisposeAsync()
@@ -122,6 +125,33 @@ public sealed class KRaftMetadataTests : IAsyncDisposable
         Task<string?> Setting() => _metadata.SettingAsync("orders", "retention.ms", CancellationToken.None);
     }
 
+    [TestCase(false, new long[] { 0 })]
+    [TestCase(true, new long[0])]
+    public async Task Probe_LogDivergesFromItsWrite_MissesItUnlessASnapshotHidesIt(bool hasSnapshot, long[] missing)
+    {
+        var timeout = TimeSpan.FromSeconds(30);
+        await using var probe = new MetadataProbe(_cluster, _metadata, timeout, timeout, _recorder);
+        _controller.Other = new KafkaWriter().Int32(0).Count(1).Int16(0).Unsigned(0)
+            .Int8(2).Text(MetadataProbe.Topic).Untagged().Untagged().Written.ToArray();
+
+        // A probe that is already stopped makes exactly one write.
+        await probe.RunAsync(new CancellationToken(canceled: true));
+        _log.Add(1, Set("1000000000000", MetadataProbe.Topic));
+        await probe.ReadAsync(CancellationToken.None);
+
+        var later = Set("1000000000001", MetadataProbe.Topic);
+        _controller.Log = new PaperLog().AddLeader(1, 1).Add(1, later);
+        _controller.Diverges = true;
+        _controller.Snapshot = hasSnapshot ? _controller.Log.End : null;
+        _controller.SnapshotContent = PaperLog.Batch(0, 1, later);
+        await probe.ReadAsync(CancellationToken.None);
+
+        var reads = _recorder.Snapshot().Of<QuorumRead>().ToList();
+        Assert.That(reads[0].Missing, Is.Empty);
+        Assert.That(reads[1].Missing, Is.EqualTo(missing));
+        Assert.That(reads[1].FromSnapshot == true, Is.EqualTo(hasSnapshot));
+    }
+
     [Test]
     public async Task WithoutALeaderNothingIsSaid()
     {
@@ -138,9 +168,9 @@ public sealed class KRaftMetadataTests : IAsyncDisposable
     private static byte[] Registered(long epoch, bool fenced) => PaperLog.Record(0, 1, to =>
         to.Int32(1).Uuid(Guid.NewGuid()).Int64(epoch).Count(0).Count(0).Unsigned(0).Int8((sbyte)(fenced ? 1 : 0)).Untagged());
 
-    private static byte[] Set(string? value) => PaperLog.Record(4, 0, to =>
+    private static byte[] Set(string? value, string topic = "orders") => PaperLog.Record(4, 0, to =>
     {
-        var setting = to.Int8(2).Text("orders").Text("retention.ms");
+        var setting = to.Int8(2).Text(topic).Text("retention.ms");
         return (value is null ? setting.Unsigned(0) : setting.Text(value)).Untagged();
     });
 }

@@ -126,7 +126,7 @@ internal sealed class PaperController : IDisposable
         var error = (short)(epoch < Epoch ? 74 : epoch > Epoch ? 76 : Leader != Id || Resigned ? 6 : 0);
         var answer = error != 0 || Snapshot > offset
             ? PaperLog.Answer(error, Leader, Epoch, -1, [], error == 0 ? Snapshot : null)
-            : Diverges && offset > 0 ? PaperLog.Diverging(Leader, Epoch, Log.HighWatermark)
+            : Diverges && offset > (Snapshot ?? 0) ? PaperLog.Diverging(Leader, Epoch, Log.HighWatermark)
             : PaperLog.Answer(0, Leader, Epoch, KnowsCommitted ? Log.HighWatermark : -1, Log.From(offset, Most));
         return answer.Written.ToArray();
     }

@@ -12,8 +12,7 @@ internal static class MemberLosses
     {
         var (topology, timeline) = (trial.Scenario.Topology, Timeline.Of(trial));
         var voters = QuorumRules.VotersOf(topology).Select(voter => voter.Name).ToHashSet();
-        var skipsSync = trial.Settings.ZooKeeper.GetValueOrDefault("forceSync") == "no";
-        var losses = trial.Faults.EffectsOf(kind => kind.DamagesData && (skipsSync || kind.Harm != DataHarm.Unsynced))
+        var losses = trial.Faults.EffectsOf(kind => TakesCommits(trial, kind))
             .Where(fault => voters.Contains(fault.Node))
             .ToList();
         var fatal = losses.Select(loss => losses.FindAll(other => IsWithoutData(timeline, other, loss.Sent)))
@@ -50,6 +49,10 @@ internal static class MemberLosses
             Change = new ForceSync(),
         };
     }
+
+    /// <summary>Whether a fault can take from a voter what it has acknowledged.</summary>
+    public static bool TakesCommits(Trial trial, FaultKind kind) => kind.DamagesData
+        && (kind.Harm != DataHarm.Unsynced || trial.Settings.ZooKeeper.GetValueOrDefault(ForceSync.Setting) == "no");
 
     // Empty voters vote for anybody, so a minority of them is enough if the others in the election are behind.
     private static Reason? OfStaleLeader(Trial trial, HashSet<string> voters, List<FaultApplied> wipes)

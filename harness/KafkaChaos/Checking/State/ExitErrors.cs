@@ -43,6 +43,10 @@ internal static class ExitErrors
     public static bool MetOldSession(Trial trial, NodeProcess exit) =>
         LinesBefore(trial, exit).Exists(line => line.Sign == LogSign.NodeExists);
 
+    /// <summary>Whether a KRaft node exited rather than drop what it knew to be committed.</summary>
+    public static bool RefusesTruncation(LogLine line) => line.Sign == LogSign.ExitError
+        && line.Text.Contains("which is below the current high watermark", StringComparison.Ordinal);
+
     private static List<LogLine> LinesBefore(Trial trial, NodeProcess exit)
     {
         var since = trial.History.Of<NodeProcess>()

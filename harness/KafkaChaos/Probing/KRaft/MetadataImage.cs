@@ -26,6 +26,12 @@ internal sealed record MetadataImage(
     /// <summary>The forms of records that were skipped although they may have changed something.</summary>
     public ImmutableHashSet<UnknownRecord> Unknown { get; init; } = [];
 
+    /// <summary>Every value that each of the settings has had, in the order of the log.</summary>
+    public ImmutableDictionary<(string Topic, string Name), ImmutableList<string>> Values { get; init; } = [];
+
+    /// <summary>The settings whose first value is from a snapshot, which keeps no earlier ones.</summary>
+    public ImmutableHashSet<(string Topic, string Name)> FromSnapshot { get; init; } = [];
+
     public MigrationProgress Migration { get; init; }
 
     /// <summary>The leader epoch in which that was written.</summary>

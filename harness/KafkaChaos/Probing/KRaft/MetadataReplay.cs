@@ -34,6 +34,7 @@ internal sealed class MetadataReplay
         }
 
         replay.Image = replay.Image with { Offset = snapshot.EndOffset, Epoch = snapshot.Epoch, Leader = leader };
+        replay.Image = replay.Image with { FromSnapshot = [.. replay.Image.Settings.Keys] };
         return replay;
     }
 
@@ -139,11 +140,16 @@ internal sealed class MetadataReplay
                     Eligible = change.Eligible ?? old.Eligible,
                 });
                 break;
-            case SettingChanged { Topic: { } name } setting:
+            case SettingChanged { Topic: { } name, Value: { } value } setting:
+                var key = (name, setting.Name);
                 Image = Image with
                 {
-                    Settings = setting.Value is { } set ? Image.Settings.SetItem((name, setting.Name), set) : Image.Settings.Remove((name, setting.Name)),
+                    Settings = Image.Settings.SetItem(key, value),
+                    Values = Image.Values.SetItem(key, (Image.Values.GetValueOrDefault(key) ?? []).Add(value)),
                 };
+                break;
+            case SettingChanged { Topic: { } name } setting:
+                Image = Image with { Settings = Image.Settings.Remove((name, setting.Name)) };
                 break;
             case FeatureRaised { Name: "metadata.version" } feature:
                 Image = Image with { Level = feature.Level };

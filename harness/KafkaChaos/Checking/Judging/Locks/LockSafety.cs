@@ -83,6 +83,7 @@ internal static class LockSafety
 
         bool Survived(LockOperation register, TimeSpan election) =>
             election > register.At
+            && locks.AliveAfter(register.Session, election) is not null
             && locks.ChecksOf(register.Session).Any(check => check.Found == true && check.Invoked > election);
     }
 }

@@ -72,8 +72,9 @@ internal sealed class LockViolations(Trial trial, LockHistory locks)
         from expiry in locks.Done(LockAction.Expire)
         let timeout = locks.TimeoutOf(expiry.Session)
         where timeout is not null
-        let silence = LockHistory.LongestSilence(
-            locks.AnsweredWritesOf(expiry.Session), new(expiry.At - (2 * timeout.Value), expiry.At))
+        let began = trial.History.Of<LockOperation>().First(operation => operation.Session == expiry.Session).Invoked
+        let window = new Span(Span.Later(began, expiry.At - (2 * timeout.Value)), expiry.At)
+        let silence = LockHistory.LongestSilence(locks.AnsweredWritesOf(expiry.Session), window)
         where silence < timeout / 2
         select new LockViolation(LockViolationKind.EarlyExpiry, expiry) { Took = silence, Limit = timeout.Value };
 

@@ -30,6 +30,16 @@ internal static class MetadataLoss
         var shown = term.Writes.FirstOrDefault(write => write.Sequence == read.Sequence);
         var missing = fact.Acknowledged.Where(write => !MayFollow(shown, write)).ToList();
         fact = fact with { Read = read, Shown = shown };
+
+        // What a rebuild took back is for `rebuild` to count.
+        var unlogged = fact.Acknowledged.IntersectBy(read.Missing ?? [], write => write.Sequence)
+            .Where(write => !timeline.Rebuilds.Separate(write.At, read.At))
+            .ToList();
+        if (unlogged.Count > 0)
+        {
+            return fact.Lacking(unlogged, read);
+        }
+
         if (missing.Count == 0)
         {
             return fact.Complete(timeline, read);

@@ -24,6 +24,8 @@ internal enum NeedKind
     Sends,
     Deliveries,
     OpenTransaction,
+    FailedSend,
+    FailedDelivery,
 
     /// <summary>A view from inside, which nobody has of a running cluster.</summary>
     InsideView,
@@ -116,11 +118,20 @@ internal sealed record PassNeed(NeedKind Kind, Func<Trial, bool> IsMet, string? 
     public static PassNeed OpenTransaction { get; } = new(
         NeedKind.OpenTransaction, trial => trial.Scenario.Load?.Producers.Any(Exposure.Of(trial).MetInTransaction) == true);
 
+    public static PassNeed FailedSend { get; } = new(NeedKind.FailedSend, trial => Refused(trial).Any());
+
+    /// <summary>A failed send to a topic that a consumer reads.</summary>
+    public static PassNeed FailedDelivery { get; } = new(NeedKind.FailedDelivery, trial =>
+        Refused(trial).Any(sent => trial.Scenario.Load!.Consumers.Any(consumer => consumer.Reads(sent.Log.Topic))));
+
     public static PassNeed SendsOf(ProducerLoad producer) =>
         new(NeedKind.Sends, trial => Exposure.Of(trial).Met(producer), producer.Name);
 
     public static PassNeed DeliveriesTo(ConsumerLoad consumer) =>
         new(NeedKind.Deliveries, trial => Exposure.Of(trial).Met(consumer), consumer.Name);
+
+    private static IEnumerable<SentAnomaly> Refused(Trial trial) =>
+        LogAnomalies.Sent(trial, record => record is { Outcome: Outcome.Failed, InTransaction: false });
 
     // A short fault counts only if every partition took a write.
     private static bool ShowsRecovery(Trial trial, Exposure.AppliedFault fault) =>

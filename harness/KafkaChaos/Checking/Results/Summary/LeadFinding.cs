@@ -1,12 +1,15 @@
 namespace KafkaChaos.Checking;
 
 /// <summary>The place of a failed check among others. The lowest number comes first.</summary>
-internal sealed record CheckRank(int? AmongLosses, int? AmongOutages)
+internal sealed record CheckRank(int? AmongLosses, int? AmongOutages, int? AmongCorruptions = null)
 {
     public static CheckRank Unranked { get; } = new(null, null);
 
     /// <summary>What cannot be brought back comes before everything else.</summary>
     public static CheckRank Loss(int place) => new(place, null);
+
+    /// <summary>Damaged data comes next, because it stays when an outage is over.</summary>
+    public static CheckRank Corruption(int place) => new(null, null, place);
 
     /// <summary>A cause comes before its effects, and what clients feel before what only the cluster does.</summary>
     public static CheckRank Outage(int place) => new(null, place);
@@ -32,6 +35,7 @@ internal static class LeadFinding
             // The checks are in an order in which the first doubt explains the later ones.
             Verdict.Inconclusive => worst.FirstOrDefault(),
             _ => worst.OrderBy(finding => RankOf(finding).AmongLosses ?? int.MaxValue)
+                .ThenBy(finding => RankOf(finding).AmongCorruptions ?? int.MaxValue)
                 .ThenByDescending(finding => finding.Fact is RebuildFact or RecoveryFact { Case: RecoveryCase.NotReady })
                 .ThenByDescending(finding => finding.Fact?.IsLimitStated == true)
                 .ThenBy(finding => RankOf(finding).AmongOutages ?? int.MaxValue)
@@ -40,13 +44,20 @@ internal static class LeadFinding
     }
 
     /// <summary>A loss comes first, but must not hide an outage that broke a limit of the scenario.</summary>
-    /// <returns>Null if the lead is no loss, or no such limit was broken.</returns>
+    /// <returns>Null if the lead is neither lost nor damaged data, or no such limit was broken.</returns>
     public static Finding? LimitBeside(Finding lead, Judgement judgement)
     {
         var broken = judgement.Findings.Where(finding =>
             finding is { Verdict: Verdict.Failed, Fact.IsLimitStated: true } && RankOf(finding).AmongOutages is not null);
-        return RankOf(lead).AmongLosses is null ? null : broken.MinBy(finding => RankOf(finding).AmongOutages);
+        var isOfData = RankOf(lead) is not { AmongLosses: null, AmongCorruptions: null };
+        return isOfData ? broken.MinBy(finding => RankOf(finding).AmongOutages) : null;
     }
+
+    /// <returns>The next kind of damaged data, if the lead is one; otherwise null.</returns>
+    public static Finding? CorruptionBeside(Finding lead, Judgement judgement) => judgement.Findings
+        .Where(other => other.Verdict == Verdict.Failed)
+        .Where(other => RankOf(other).AmongCorruptions > RankOf(lead).AmongCorruptions)
+        .MinBy(other => RankOf(other).AmongCorruptions);
 
     private static CheckRank RankOf(Finding finding) => Property.Named(finding.Property)?.Rank ?? CheckRank.Unranked;
 }

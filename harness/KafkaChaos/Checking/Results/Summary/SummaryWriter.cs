@@ -73,6 +73,8 @@ internal sealed class SummaryWriter(Judgement judgement)
         var completed = judgement.Findings.FirstOrDefault(finding => finding.Property == Completed.Property);
         var hasEndedEarly = completed is { Verdict: not Verdict.Passed } && completed != lead && lead != judgement.NodeDown;
         var endedEarly = hasEndedEarly ? "The run ended early." : null;
+        var limit = LeadFinding.LimitBeside(lead, judgement)?.Brief;
+        var corruption = LeadFinding.CorruptionBeside(lead, judgement)?.Brief;
         var opening = FactText.Sentences(NothingLost, brief, RebuildWords.Cost(judgement.Findings));
         return (lead.Verdict, damage) switch
         {
@@ -81,8 +83,8 @@ internal sealed class SummaryWriter(Judgement judgement)
 
             // Only the checks of clients say by themselves that those never came back.
             (_, { IsOpen: true }) when Property.Named(lead.Property)?.Stall is null or StallKind.Quorum =>
-                [opening, damage.Sentence, endedEarly],
-            _ => [opening, LeadFinding.LimitBeside(lead, judgement)?.Brief ?? OutageBeside(damage), endedEarly],
+                [opening, corruption, damage.Sentence, endedEarly],
+            _ => [opening, corruption, limit ?? OutageBeside(damage), endedEarly],
         };
     }
 

@@ -110,7 +110,7 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
         }
 
         // The check looks only at a part of the pause. The evidence has all of it, as the rest of the result does.
-        var judged = new Span(cell.Since, window.To);
+        var judged = cell.Since < window.To ? new Span(cell.Since, window.To) : window;
         var pause = ProducerPauses.Of(trial, out _)
             .Where(pauses => pauses.Writer.Name == writer.Name)
             .SelectMany(pauses => pauses.All, (_, found) => new Span(found.From, found.To))

@@ -24,6 +24,9 @@ internal static class MetadataLossWords
             ProbeLossCase.Lost => Lost(fact, trial),
             ProbeLossCase.ReadBeganEarly => ReadBeganEarly(fact),
             ProbeLossCase.ReadBeforeLastFault => ProbeText.ReadBeforeLastFault(fact, trial, Figures(fact)),
+            _ when fact.Read is { Missing: null } or { FromSnapshot: true } => fact.Say(
+                $"The last of {Writes(fact.Acknowledged.Count)} was kept. It may hide the loss of an earlier one.",
+                Figures(fact), [ShowRead(fact)]),
             _ => fact.Say($"None of {Writes(fact.Acknowledged.Count)} was lost.", Figures(fact), [ShowRead(fact)]),
         };
         return finding.InBrief(fact.Verdict == Verdict.Failed
@@ -33,9 +36,12 @@ internal static class MetadataLossWords
 
     private static Finding Lost(ProbeLossFact fact, Trial trial)
     {
+        var proof = fact.Read!.Sequence >= HighestSequence(fact)
+            ? $"the committed log lacks sequence {fact.Missing[0].Sequence}, but has later ones."
+            : $"the last read shows {Value(fact)} instead of {HighestSequence(fact)}.";
         var statement = $"{Writes(fact.Missing.Count)} of the {Source} {Agree(fact.Missing.Count, "was", "were")} lost: "
-            + $"the last read shows {Value(fact)} instead of {HighestSequence(fact)}.";
-        var read = new Flaw(fact.Read!.At, ShowRead(fact).Text, EventSubject.QuorumRead(null));
+            + proof;
+        var read = new Flaw(fact.Read.At, ShowRead(fact).Text, EventSubject.QuorumRead(null));
         var writes = fact.Missing.TakeLast(Finding.MostEvidence - 1).Select(write =>
             new Flaw(write.At, $"write {write.Sequence} was acknowledged", EventSubject.QuorumWrite(null, write.Sequence)));
         return fact.Say(statement, Figures(fact), Examples.Of(trial.History, Source, [read, .. writes])).For(MemberLosses.Of(trial));

@@ -31,6 +31,8 @@ internal static class PassNeedWords
         NeedKind.ChanceOfFalseHealth => new(
             "No client stalled, and no fault held up a running node for longer than the limit.",
             "Aim a fault at a leader, or let it last longer."),
+        NeedKind.FailedSend => new("No send outside a transaction failed for certain."),
+        NeedKind.FailedDelivery => new("No send for a consumer failed for certain, outside a transaction."),
         NeedKind.InsideView => new("KafkaChaos can't see this in a running cluster.", "Run the scenario on containers."),
         NeedKind.Occasion => new("Nothing happened that this check judges.", "Add a step or a client that it applies to."),
         _ => OfClients(need),
