@@ -12,7 +12,8 @@ public sealed class NotTestedReportTests
 {
     private const string Note = "31 inputs were waiting when it was killed";
 
-    private static readonly Finding Noted = FindingText.Passed("lost", "None was lost.") with { Note = Note };
+    private static readonly Finding Noted =
+        FindingText.Found(Verdict.Passed, "lost", "None was lost.") with { Note = Note };
     private static readonly Finding Optional = FindingText.NotTested("controller", "No fault hit the controller.", false);
     private static readonly Finding Required = FindingText.NotTested("leaders", "No fault hit a leader.", true);
 
@@ -31,7 +32,7 @@ public sealed class NotTestedReportTests
 
     [Test]
     public void Result_RequiredTestMissedBesideAFailure_IsCounted() => Assert.That(
-        Result(Judgement(FindingText.Failed("lost", "One was lost."), Required)),
+        Result(Judgement(FindingText.Found(Verdict.Failed, "lost", "One was lost."), Required)),
         Does.Contain(", 1 not tested."));
 
     [Test]

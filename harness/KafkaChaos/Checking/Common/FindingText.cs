@@ -6,14 +6,11 @@ namespace KafkaChaos.Checking;
 /// <summary>Findings and their numbers in words, the same in every culture.</summary>
 internal static class FindingText
 {
-    public static Finding Passed(string property, string statement, IEnumerable<Figure>? figures = null, IEnumerable<Evidence>? evidence = null) =>
-        Found(Checking.Verdict.Passed, property, statement, figures, evidence);
+    /// <summary>How many of its subjects a statement names.</summary>
+    public const int MostListed = 4;
 
     public static Finding Inconclusive(string property, string statement, IEnumerable<Figure>? figures = null, IEnumerable<Evidence>? evidence = null) =>
         Found(Checking.Verdict.Inconclusive, property, statement, figures, evidence);
-
-    public static Finding Failed(string property, string statement, IEnumerable<Figure>? figures = null, IEnumerable<Evidence>? evidence = null) =>
-        Found(Checking.Verdict.Failed, property, statement, figures, evidence);
 
     public static Finding Found(Checking.Verdict verdict, string property, string statement, IEnumerable<Figure>? figures = null, IEnumerable<Evidence>? evidence = null) =>
         new(property, verdict, statement, [.. figures ?? []], [.. (evidence ?? []).Take(Finding.MostEvidence)]);
@@ -24,7 +21,7 @@ internal static class FindingText
     /// <param name="isRequired">Whether a step, a stated expectation or a service's failure asked for the test.</param>
     public static Finding NotTested(string property, string statement, bool isRequired)
     {
-        var finding = isRequired ? Inconclusive(property, statement) : Passed(property, statement);
+        var finding = Found(isRequired ? Verdict.Inconclusive : Verdict.Passed, property, statement);
         return finding with { NotTested = true };
     }
 
@@ -65,6 +62,9 @@ internal static class FindingText
     }
 
     public static string List(IEnumerable<string> names) => string.Join(", ", names);
+
+    public static string ListFew(IReadOnlyCollection<string> names, int most = 3) =>
+        List(names.Take(most)) + (names.Count > most ? $" and {names.Count - most} more" : "");
 
     /// <summary>What <see cref="Expectations"/> allows: <see cref="long.MaxValue"/> is counted only.</summary>
     public static string Allowed(Limit<long> limit) => limit switch

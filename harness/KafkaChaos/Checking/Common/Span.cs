@@ -15,6 +15,13 @@ internal readonly record struct Span(TimeSpan From, TimeSpan To)
 
     public bool Contains(TimeSpan moment) => From <= moment && moment < To;
 
+    /// <summary>Its parts between those of these moments that are inside it, in order.</summary>
+    public IEnumerable<Span> CutAt(IEnumerable<TimeSpan> moments)
+    {
+        var cuts = moments.Where(Contains).Except([From]).Order().ToList();
+        return cuts.Prepend(From).Zip(cuts.Append(To), (from, to) => new Span(from, to));
+    }
+
     /// <summary>The time that belongs to both.</summary>
     public TimeSpan Overlap(Span other) => Later(Earlier(To, other.To) - Later(From, other.From), TimeSpan.Zero);
 }

@@ -82,8 +82,7 @@ internal sealed record EmptyEnsemble(IReadOnlyList<FaultApplied> Wipes, IReadOnl
         }
 
         // A broker that starts anew has seen no zxid, so it may have registered without the poller seeing it.
-        var anyStarted = trial.History.Of<NodeProcess>()
-            .Any(process => process.Change == ProcessChange.Started && process.At > since && brokers.Contains(process.Node));
+        var anyStarted = brokers.SelectMany(trial.History.StartsOf).Any(start => start.At > since);
         return refuses && !anyStarted
             ? "Kafka's metadata is gone, and no broker is registered"
             : "Kafka's metadata is gone, and no broker was seen to register again";

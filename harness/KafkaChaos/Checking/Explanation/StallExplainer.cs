@@ -102,14 +102,10 @@ internal sealed class StallExplainer
     private List<StallPiece> Cut(RequestPath path, Span span)
     {
         var ofPartitions = path.Partitions.SelectMany(partition => _timeline.StatesAfter(partition, span.From));
-        var cuts = _changes.Between(span.From, span.To)
-            .Concat(ofPartitions.Select(state => state.At).Where(span.Contains))
-            .Union([span.From, span.To])
-            .Order()
-            .ToList();
+        var cuts = _changes.Between(span.From, span.To).Concat(ofPartitions.Select(state => state.At));
 
         var pieces = new List<StallPiece>();
-        foreach (var part in cuts.Zip(cuts.Skip(1), (from, to) => new Span(from, to)))
+        foreach (var part in span.CutAt(cuts).Where(part => part.Length > TimeSpan.Zero))
         {
             var piece = new StallPiece(part, BlockerAt(path, part.Middle));
             if (pieces is [.., { IsExplained: false } last] && !piece.IsExplained)

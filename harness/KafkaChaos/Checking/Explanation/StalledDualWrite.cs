@@ -22,7 +22,7 @@ internal static class StalledDualWrite
 
         var name = elected.Node;
         var refused = lines.FirstOrDefault(line => line.Sign == LogSign.DualWriteRefused && line.Node == name && line.At > elected.At);
-        if (refused is null || history.Of<NodeProcess>().Any(process => !(process.At > at) && IsRestart(process, refused)))
+        if (refused is null || history.StartsOf(name).Any(start => start.At > refused.At && !(start.At > at)))
         {
             return null;
         }
@@ -32,7 +32,4 @@ internal static class StalledDualWrite
             + "Kafka can hang like this during a migration, if the controller loses its connection to ZooKeeper.";
         return new(cause, Remedies.RestartBroker(name), ReasonCodes.KnownDefect);
     }
-
-    private static bool IsRestart(NodeProcess process, LogLine since) =>
-        process.Node == since.Node && process.Change == ProcessChange.Started && process.At > since.At;
 }

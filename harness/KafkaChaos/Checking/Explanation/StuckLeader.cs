@@ -102,8 +102,7 @@ internal sealed record StuckLeader(int Id, IReadOnlyList<PartitionName> Lacking,
         }
 
         var name = timeline.NameOf(Id);
-        var isSameProcess = !history.Of<NodeProcess>()
-            .Any(process => process.Node == name && process.Change == ProcessChange.Started && process.At > takeover);
+        var isSameProcess = !history.StartsOf(name).Any(start => start.At > takeover);
         var hasLackedSince = Lacking.Any(partition =>
             StatesOf(partition).TrueForAll(state => state.Leader == Id && !timeline.IsWhole(partition, state)));
         return isSameProcess && hasLackedSince && !timeline.Partitions.Any(partition => HasExpanded(StatesOf(partition)));

@@ -35,13 +35,6 @@ internal sealed class InFlight
         Sends(sessions);
         Clients(trial.History, sessions.ToDictionary(one => one.Key, one => one.Min(session => session.FirstInvoked)));
         Ends(trial.History);
-        foreach (var spans in new[] { _shared, _queued })
-        {
-            foreach (var name in spans.Keys.ToList())
-            {
-                spans[name] = Merged(spans[name]);
-            }
-        }
     }
 
     public static Dictionary<Silence, Tried> Of(Trial trial, IReadOnlyCollection<Silence> silences)
@@ -66,7 +59,8 @@ internal sealed class InFlight
         var interval = 2 * silence.Writer.Load.IntervalOn(_topology);
         var allowed = interval > SendTimes.Patience ? interval : SendTimes.Patience;
         var (began, edge) = (silence.From, silence.From);
-        foreach (var span in Merged(spans).Where(span => span.To > silence.From && span.From < silence.To).Append(new Span(silence.To, silence.To)))
+        var during = spans.Where(span => span.To > silence.From && span.From < silence.To).OrderBy(span => span.From);
+        foreach (var span in during.Append(new Span(silence.To, silence.To)))
         {
             if (span.From - edge > allowed)
             {
@@ -74,7 +68,7 @@ internal sealed class InFlight
                 began = span.From;
             }
 
-            edge = span.To < silence.To ? span.To : silence.To;
+            edge = Span.Earlier(Span.Later(edge, span.To), silence.To);
         }
 
         yield return new Span(began, edge);
@@ -137,23 +131,5 @@ internal sealed class InFlight
         }
 
         spans.Add(new Span(from, to));
-    }
-
-    private static List<Span> Merged(IEnumerable<Span> spans)
-    {
-        var merged = new List<Span>();
-        foreach (var span in spans.OrderBy(span => span.From))
-        {
-            if (merged.Count > 0 && span.From <= merged[^1].To)
-            {
-                merged[^1] = merged[^1] with { To = span.To > merged[^1].To ? span.To : merged[^1].To };
-            }
-            else
-            {
-                merged.Add(span);
-            }
-        }
-
-        return merged;
     }
 }

@@ -88,7 +88,7 @@ internal sealed class Interventions(Trial trial)
     private bool IsWorkaround(UnaskedRestart restart)
     {
         var last = restart.Exits[^1];
-        var nextStart = UnplannedExits.Starts(trial, restart.Node).FirstOrDefault(start => start.At > last.At)?.At;
+        var nextStart = trial.History.StartsOf(restart.Node).FirstOrDefault(start => start.At > last.At)?.At;
         var hasRefused = trial.History.Of<StartRefused>()
             .Any(refused => refused.Node == restart.Node && refused.At > restart.At && !(refused.At > nextStart));
         return last.At >= Timeline.Of(trial).Warming && !hasRefused;

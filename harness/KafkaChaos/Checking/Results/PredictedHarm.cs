@@ -64,10 +64,9 @@ internal sealed class PredictedHarm(Trial trial)
     /// <summary>Whether the topic could not be written in a pause, apart from the time of one failover.</summary>
     private bool PredictsOutage(string topic, Span pause)
     {
-        var changes = Downtimes.SelectMany(down => new[] { down.Span.From, down.Span.To })
-            .Where(pause.Contains).Order();
+        var changes = Downtimes.SelectMany(down => new[] { down.Span.From, down.Span.To });
         var predicted = Span.Total(
-            from part in changes.Prepend(pause.From).Zip(changes.Append(pause.To), (start, end) => new Span(start, end))
+            from part in pause.CutAt(changes)
             where CellsAt(part.From, topic, Acks.All) is { Writable.Answer: not Answer.Yes }
             select part.Length);
         var failover = Bounds.Expiry(trial.Scenario.Topology, trial.Settings, elected: true);

@@ -53,9 +53,8 @@ internal sealed class Casualties
         return (registered?.At + trial.Settings.Session) ?? started;
     }
 
-    private static TimeSpan NextStart(Trial trial, string node, TimeSpan after) => trial.History.Of<NodeProcess>()
-        .Where(process => process.Node == node && process.Change == ProcessChange.Started && process.At > after)
-        .Min(process => (TimeSpan?)process.At) ?? TimeSpan.MaxValue;
+    private static TimeSpan NextStart(Trial trial, string node, TimeSpan after) =>
+        trial.History.StartsOf(node).Select(start => start.At).Where(at => at > after).Append(TimeSpan.MaxValue).Min();
 
     private static bool IsCausedByHost(Downtime downtime) => downtime.Cause is not (ExitCause.OwnError or ExitCause.Fault);
 

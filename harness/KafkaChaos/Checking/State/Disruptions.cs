@@ -20,7 +20,7 @@ internal static class Disruptions
 
     private static bool StartedNothing(FaultAction action, Trial trial) =>
         trial.Scenario.IsUnsupervised && action is { Fault: Fault.Start, IsProved: true }
-        && !action.Entries.Exists(start => UnplannedExits.Starts(trial, start.Node).Any(process =>
+        && !action.Entries.Exists(start => trial.History.StartsOf(start.Node).Any(process =>
             process.At >= start.Requested - Timeline.ClockTolerance && process.At <= start.Settled + Timeline.ClockTolerance));
 
     public static bool IsTiny(FaultAction action, Scenario scenario)

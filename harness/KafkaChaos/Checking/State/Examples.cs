@@ -75,20 +75,17 @@ internal static class Examples
             switch (one)
             {
                 case SendOperation send:
-                    Value(send.Topic, send.Partition, send.Producer, send.Sequence, place);
-                    Offset(send.Topic, send.Partition, send.Offset, place);
-                    Moment(EventSubject.Acknowledgement(send.Topic, send.Partition, send.Producer, send.At), place);
+                    Record(send.Topic, send.Partition, send.Producer, send.Sequence, send.Offset, place);
+                    Note(EventSubject.Acknowledgement(send.Topic, send.Partition, send.Producer, send.At), place);
                     break;
                 case TransactionEnded { End: TransactionEnd.Commit } end:
-                    Moment(EventSubject.Commit(end.Producer, end.At), place);
+                    Note(EventSubject.Commit(end.Producer, end.At), place);
                     break;
                 case ReadRecord read:
-                    Value(read.Topic, read.Partition, read.Producer, read.Sequence, place);
-                    Offset(read.Topic, read.Partition, read.Offset, place);
+                    Record(read.Topic, read.Partition, read.Producer, read.Sequence, read.Offset, place);
                     break;
                 case ConsumedRecord handed:
-                    Value(handed.Topic, handed.Partition, handed.Producer, handed.Sequence, place);
-                    Offset(handed.Topic, handed.Partition, handed.Offset, place);
+                    Record(handed.Topic, handed.Partition, handed.Producer, handed.Sequence, handed.Offset, place);
                     break;
                 case ReadEnded end:
                     Note(EventSubject.ReadEnd(end.Topic, end.Partition), place);
@@ -111,33 +108,23 @@ internal static class Examples
             }
         }
 
-        void Value(string topic, int partition, string? producer, long? sequence, int place)
+        void Record(string topic, int partition, string? producer, long? sequence, long? offset, int place)
         {
-            if (producer is not null && sequence is { } number && numbers.Contains(number))
+            if (producer is not null && sequence is { } number)
             {
                 Note(EventSubject.Value(topic, partition, producer, number), place);
             }
-        }
 
-        void Offset(string topic, int partition, long? offset, int place)
-        {
-            if (offset is { } number && numbers.Contains(number))
+            if (offset is { } known)
             {
-                Note(EventSubject.Offset(topic, partition, number), place);
-            }
-        }
-
-        void Moment(EventSubject mark, int place)
-        {
-            if (numbers.Contains(mark.Number))
-            {
-                Note(mark, place);
+                Note(EventSubject.Offset(topic, partition, known), place);
             }
         }
 
         void Note(EventSubject mark, int place)
         {
-            if (lines.TryGetValue(mark, out var found) && found.Count < Evidence.MostLines)
+            if (numbers.Contains(mark.Number) && lines.TryGetValue(mark, out var found)
+                && found.Count < Evidence.MostLines)
             {
                 found.Add(place + 1L);
             }

@@ -32,8 +32,7 @@ internal static class ExitCauses
     // A process may give up at its start if any name doesn't resolve, its own or another's.
     private static bool StartedWithoutNames(History history, NodeProcess exit)
     {
-        var start = history.Of<NodeProcess>()
-            .LastOrDefault(process => process.Node == exit.Node && process.Change == ProcessChange.Started && process.At < exit.At);
+        var start = history.StartsOf(exit.Node).LastOrDefault(process => process.At < exit.At);
         return start is not null
             && WasAnyHidden(start.At)
             && (WasAnyHidden(exit.At - ExitClassifier.LogWindow) || WasAnyHidden(exit.At));

@@ -14,9 +14,6 @@ internal sealed record Holdup(FaultApplied Applied, TimeSpan Until)
 
     public FaultKind Kind => FaultKind.Of(Applied.Fault);
 
-    /// <summary>Such as <c>disk stall at 5 s</c>.</summary>
-    public string Since => $"{Kind.Noun} at {Durations.Seconds(From)}";
-
     /// <summary>In the order of their steps.</summary>
     public static List<Holdup> All(History history) =>
     [

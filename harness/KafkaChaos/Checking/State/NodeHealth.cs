@@ -22,7 +22,6 @@ internal sealed class NodeHealth
     private readonly StartTroubles _startTroubles;
     private readonly List<DamagedNode> _damaged;
     private readonly IReadOnlyList<NodeProcess> _ownExits;
-    private readonly ILookup<string, TimeSpan> _starts;
     private readonly ILookup<string, LogLine> _errors;
 
     private NodeHealth(Trial trial)
@@ -32,9 +31,6 @@ internal sealed class NodeHealth
         _damaged = DamagedNode.All(trial.History);
         _ownExits = UnplannedExits.All(trial, _timeline);
         _errors = trial.History.Of<LogLine>().Where(line => line.Sign == LogSign.NodeError).ToLookup(line => line.Node);
-        _starts = trial.History.Of<NodeProcess>()
-            .Where(process => process.Change == ProcessChange.Started)
-            .ToLookup(process => process.Node, process => process.At);
     }
 
     /// <summary>The moments at which a logged error, a limit or a log recovery begins or ceases to count.</summary>
@@ -52,7 +48,8 @@ internal sealed class NodeHealth
     public static NodeHealth Of(Trial trial) => RunAnalysis.PartOf(trial, run => new NodeHealth(run));
 
     /// <summary>When the node's process had last started; null if that was not recorded.</summary>
-    public TimeSpan? StartOf(string node, TimeSpan at) => _starts[node].Where(start => start <= at).Cast<TimeSpan?>().Max();
+    public TimeSpan? StartOf(string node, TimeSpan at) =>
+        _trial.History.StartsOf(node).Where(start => start.At <= at).Max(start => (TimeSpan?)start.At);
 
     public List<string> Down(TimeSpan at) =>
         [.. _timeline.Modes.TopologyAt(at).Nodes.Select(node => node.Name).Where(node => !_timeline.IsUp(node, at))];

@@ -202,8 +202,7 @@ internal sealed class Timeline
     // A new process is itself fenced until it has caught up, so only what was seen before its start counts.
     private bool StartedBeforeFencing(int broker, TimeSpan fault)
     {
-        var start = _trial.History.Of<NodeProcess>().FirstOrDefault(process =>
-            process.Change == ProcessChange.Started && process.Node == NameOf(broker) && process.At > fault);
+        var start = _trial.History.StartsOf(NameOf(broker)).FirstOrDefault(process => process.At > fault);
         return start is not null && RegistrationAt(broker, start.At) is { Registered: true };
     }
 

@@ -28,7 +28,7 @@ internal sealed record UnaskedRestart(IReadOnlyList<NodeProcess> Exits, TimeSpan
     /// <returns>The next start after an exit; null if there was none, or a step asked for it.</returns>
     public static TimeSpan? RestartAfter(Trial trial, NodeProcess exit)
     {
-        var started = UnplannedExits.Starts(trial, exit.Node).FirstOrDefault(start => start.At > exit.At)?.At;
+        var started = trial.History.StartsOf(exit.Node).FirstOrDefault(start => start.At > exit.At)?.At;
         var wasAsked = AskedStarts(trial, exit.Node)
             .Any(start => start.Requested > exit.At && start.Requested <= started + Timeline.ClockTolerance);
         return wasAsked ? null : started;

@@ -14,7 +14,7 @@ internal sealed record UnattendedExit(NodeProcess Exit, TimeSpan? Restarted, boo
         return
             from exit in trial.Scenario.IsUnsupervised ? timeline.Exits : []
             where exit.At >= timeline.Warming && !UnplannedExits.WasEndedByStep(trial, timeline, exit)
-            let restarted = UnplannedExits.Starts(trial, exit.Node).FirstOrDefault(start => start.At > exit.At)?.At
+            let restarted = trial.History.StartsOf(exit.Node).FirstOrDefault(start => start.At > exit.At)?.At
             where !IsAttended(trial, exit, restarted)
             let isOwn = ExitCauses.Of(trial.History, exit) is ExitCause.OwnError or ExitCause.Fault
             select new UnattendedExit(exit, restarted, isOwn || NodeLimits.Of(trial).Behind(exit) is not null);

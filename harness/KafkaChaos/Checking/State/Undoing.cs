@@ -64,9 +64,7 @@ internal sealed record Undoing(TimeSpan Requested, TimeSpan Helps, TimeSpan Done
     /// <summary>The last look that still missed a node whose process the undo started; null where it started none, or the node's return was not seen.</summary>
     private static TimeSpan? Booted(History history, FaultAction undo, Node node)
     {
-        var starts = history.Of<NodeProcess>()
-            .Where(process => process.Node == node.Name && process.Change == ProcessChange.Started)
-            .Select(start => start.At);
+        var starts = history.StartsOf(node.Name).Select(start => start.At);
         if (undo.On(node.Name)!.Applied is not { } done || !starts.Any(start => start >= undo.Requested && start <= done.Seen))
         {
             return null;

@@ -21,8 +21,8 @@ internal static class UnplannedExits
     public static bool WasEndedByStep(Trial trial, Timeline timeline, NodeProcess exit) => trial.Faults.On(exit.Node)
         .Any(fault => fault.Fault.EndsProcessesAtOnce() && ExitAfter(trial, timeline, fault) == exit && !HasMissed(fault, exit));
 
-    public static IEnumerable<NodeProcess> Starts(Trial trial, string node) =>
-        trial.History.Of<NodeProcess>().Where(process => process.Node == node && process.Change == ProcessChange.Started);
+    public static IEnumerable<NodeProcess> StartsOf(this History history, string node) =>
+        history.Of<NodeProcess>().Where(process => process.Node == node && process.Change == ProcessChange.Started);
 
     /// <summary>Whether the node's last fault may end a process later, as a full disk does. After another, the log decides.</summary>
     private static bool GaveUpByFault(Trial trial, Timeline timeline, NodeProcess exit) =>
@@ -34,7 +34,7 @@ internal static class UnplannedExits
     private static NodeProcess? ExitAfter(Trial trial, Timeline timeline, FaultEntry fault)
     {
         var (request, node) = (fault.Action.Request, fault.Node);
-        var starts = Starts(trial, node).Select(start => start.At).ToList();
+        var starts = trial.History.StartsOf(node).Select(start => start.At).ToList();
         var since = starts.Where(start => start <= request.At).Append(request.At - Timeline.ClockTolerance).Max();
         var exit = timeline.Exits.FirstOrDefault(exit => exit.Node == node && exit.At >= since);
         return starts.Exists(start => start > request.At + Timeline.ClockTolerance && start < exit?.At) ? null : exit;

@@ -40,13 +40,7 @@ internal sealed class SendTimes
             (from, to) = (from < spans[first].From ? from : spans[first].From, to > spans[first].To ? to : spans[first].To);
         }
 
-        if (first == place)
-        {
-            spans.Insert(place, new Span(from, to));
-            return;
-        }
-
-        spans[first] = new Span(from, to);
-        spans.RemoveRange(first + 1, place - first - 1);
+        spans.RemoveRange(first, place - first);
+        spans.Insert(first, new Span(from, to));
     }
 }

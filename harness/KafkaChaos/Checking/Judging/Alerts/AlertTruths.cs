@@ -115,16 +115,9 @@ internal static class AlertTruths
         return times.DefaultIfEmpty().Max();
     }
 
-    private static TimeSpan OfQuorum(Trial trial, Span window)
-    {
-        // A write through any session proves a quorum. A session that loses its connection alone shows no outage.
-        var writes = trial.History.Of<QuorumWrite>()
-            .Where(write => write.Outcome == Outcome.Ok && write.At >= window.From && write.At <= window.To)
-            .Select(write => write.At)
-            .Order()
-            .ToList();
-        return writes.Prepend(window.From).Zip(writes.Append(window.To), (earlier, later) => later - earlier).Max();
-    }
+    // A write through any session proves a quorum. A session that loses its connection alone shows no outage.
+    private static TimeSpan OfQuorum(Trial trial, Span window) =>
+        WriteWindows.Between(trial.History.Of<QuorumWrite>(), window).Max(between => between.Length);
 
     /// <summary>The longest time at a stretch in which something held, by its changes in their order.</summary>
     private static TimeSpan Longest(IEnumerable<(TimeSpan At, bool Holds)> changes, Span window)

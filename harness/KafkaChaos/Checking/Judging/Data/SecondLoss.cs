@@ -20,10 +20,9 @@ internal sealed class SecondLoss(Trial trial)
         var history = trial.History;
         var changes = history.Of<PartitionState>().Concat<HistoryEvent>(history.Of<NodeProcess>()).Select(change => change.At)
             .Concat(trial.Faults.Effects.Select(fault => fault.Effect));
-        var cuts = changes.Where(load.Contains).Union([load.From, load.To]).Order().ToList();
         var hadSpareVoter = HasSpareVoter(load.From);
         return Span.Total(
-            from piece in cuts.Zip(cuts.Skip(1), (start, end) => new Span(start, end))
+            from piece in load.CutAt(changes)
             where (hadSpareVoter && !HasSpareVoter(piece.Middle))
                 || partitions.Exists(partition => !HasSpareReplica(partition, piece.Middle))
             select piece.Length);

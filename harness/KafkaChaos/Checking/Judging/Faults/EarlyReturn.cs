@@ -25,9 +25,7 @@ internal static class EarlyReturn
         var undone = new[] { trial.Faults.EntryOf(applied).Undone, vainStart?.Requested }.Min() ?? timeline.Ended;
         var (from, to) = (applied.Seen + Timeline.ClockTolerance, undone - Timeline.ClockTolerance);
 
-        var starts = trial.History.Of<NodeProcess>()
-            .Where(process => process.Node == applied.Node && process.Change == ProcessChange.Started)
-            .Select(process => process.At);
+        var starts = trial.History.StartsOf(applied.Node).Select(start => start.At);
 
         // An answer from before the fault may be recorded late, so only those after a silence count.
         var answers = timeline.Roles

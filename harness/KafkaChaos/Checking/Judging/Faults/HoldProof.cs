@@ -98,9 +98,8 @@ internal sealed class HoldProof
     }
 
     // A supervisor also starts processes, within a step or after it.
-    private HoldGap.UncheckedAfterStart? UncheckedStart() => _history.Of<NodeProcess>()
-        .Where(process => Kind.IsReapplied && process.Node == _applied.Node && process.Change == ProcessChange.Started)
-        .Where(start => start.At > _applied.At && start.At < Until)
+    private HoldGap.UncheckedAfterStart? UncheckedStart() => _history.StartsOf(_applied.Node)
+        .Where(start => Kind.IsReapplied && start.At > _applied.At && start.At < Until)
         .Where(start => !HeldBetween(start.At - Timeline.ClockTolerance, start.At + ReappliedWithin))
         .Select(start => new HoldGap.UncheckedAfterStart(_applied, start.At))
         .FirstOrDefault();

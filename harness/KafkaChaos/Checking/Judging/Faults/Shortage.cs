@@ -40,8 +40,7 @@ internal sealed record Shortage(PartitionName Partition, Span Pause, IReadOnlyLi
         var names = trial.Scenario.Topology.Brokers.ToDictionary(broker => broker.Id, broker => broker.Name);
         var changes = timeline.StatesAfter(partition, pause.From).Select(state => state.At)
             .Concat(absences.SelectMany(absence => new[] { absence.From, absence.Until ?? timeline.Ended }));
-        var cuts = changes.Where(at => at > pause.From && at < pause.To).Order().ToList();
-        foreach (var (start, end) in cuts.Prepend(pause.From).Zip(cuts.Append(pause.To)))
+        foreach (var (start, end) in pause.CutAt(changes))
         {
             var replicas = timeline.ReplicasAt(partition, start)!;
             var inSync = timeline.StateAt(partition, start)?.InSync ?? replicas;

@@ -126,16 +126,9 @@ internal static class Distances
     }
 
     /// <summary>The longest part of a span in which no fault was in effect.</summary>
-    private static TimeSpan TimeWithoutFault(Span span, IReadOnlyList<FaultSpan> faults)
-    {
-        var marks = faults.SelectMany(fault => new[] { fault.From, fault.Until ?? span.To })
-            .Where(at => at > span.From && at < span.To)
-            .Order()
-            .ToList();
-        return marks.Prepend(span.From)
-            .Zip(marks.Append(span.To), (from, to) => faults.Any(fault => IsInEffect(fault, from)) ? TimeSpan.Zero : to - from)
-            .Max();
-    }
+    private static TimeSpan TimeWithoutFault(Span span, IReadOnlyList<FaultSpan> faults) =>
+        span.CutAt(faults.SelectMany(fault => new[] { fault.From, fault.Until ?? span.To }))
+            .Max(part => faults.Any(fault => IsInEffect(fault, part.From)) ? TimeSpan.Zero : part.Length);
 
     private static bool IsInEffect(FaultSpan fault, TimeSpan at) => fault.From <= at && !(fault.Until <= at);
 }

@@ -44,9 +44,6 @@ internal sealed class LockHistory
             .FirstOrDefault(operation => operation.Session == session)?.Timeout;
 
     /// <summary>The longest part of a window in which none of these writes was answered.</summary>
-    public static TimeSpan LongestSilence(IEnumerable<LockOperation> writes, Span window)
-    {
-        var answers = writes.Select(write => write.At).Where(at => at > window.From && at < window.To).ToList();
-        return answers.Prepend(window.From).Zip(answers.Append(window.To), (from, to) => to - from).Max();
-    }
+    public static TimeSpan LongestSilence(IEnumerable<LockOperation> writes, Span window) =>
+        window.CutAt(writes.Select(write => write.At)).Max(silence => silence.Length);
 }

@@ -54,6 +54,8 @@ internal sealed record ProbeLossFact(string Property, string? Session, IReadOnly
 
     public TimeSpan LastAcknowledgement => Acknowledged.Max(write => write.At);
 
+    public long HighestSequence => Acknowledged.Max(write => write.Sequence);
+
     public ProbeLossFact As(ProbeLossCase found, IReadOnlyList<QuorumWrite>? missing = null) => this with
     {
         Case = found,

@@ -21,21 +21,19 @@ internal static class Starts
         var readyBrokers = history.Of<BrokerRegistration>()
             .Where(registration => registration.Registered)
             .ToLookup(registration => registration.Broker, registration => registration.At);
-        var starts = history.Of<NodeProcess>()
-            .Where(process => process.Change == ProcessChange.Started)
-            .ToLookup(process => process.Node, process => process.At);
-        var ofVoters = topology.Members.SelectMany(node => StartTimes(starts[node.Name], readyVoters[node.Name]));
-        var ofBrokers = topology.Brokers.SelectMany(node => StartTimes(starts[node.Name], readyBrokers[node.Id]));
+        var ofVoters = topology.Members.SelectMany(node => StartTimes(history, node, readyVoters[node.Name]));
+        var ofBrokers = topology.Brokers.SelectMany(node => StartTimes(history, node, readyBrokers[node.Id]));
         return settings with
         {
             MemberStart = Allowed(settings.MemberStart, ofVoters),
             BrokerStart = Allowed(settings.BrokerStart, ofBrokers),
-            StartFactor = starts.Count > 0 ? Factor : null,
+            StartFactor = topology.Nodes.Any(node => history.StartsOf(node.Name).Any()) ? Factor : null,
         };
     }
 
-    private static IEnumerable<TimeSpan> StartTimes(IEnumerable<TimeSpan> starts, IEnumerable<TimeSpan> ready) =>
-        starts.SelectMany(start => ready.Where(at => at > start).Take(1), (start, at) => at - start);
+    private static IEnumerable<TimeSpan> StartTimes(History history, Node node, IEnumerable<TimeSpan> ready) =>
+        history.StartsOf(node.Name)
+            .SelectMany(start => ready.Where(at => at > start.At).Take(1), (start, at) => at - start.At);
 
     private static TimeSpan Allowed(TimeSpan most, IEnumerable<TimeSpan> startTimes) =>
         startTimes.Select(time => Span.Later(Factor * time, Least)).Append(most).Min();

@@ -92,13 +92,13 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
         && _timeline.Modes.At(exit.At) == MetadataMode.ZooKeeper
         && _timeline.LeaderAt(exit.At) is not null
         && trial.Scenario.Topology.Brokers.FirstOrDefault(known => known.Name == exit.Node) is { } broker
-        && UnplannedExits.Starts(trial, exit.Node).LastOrDefault(process => process.At < exit.At) is { } start
+        && trial.History.StartsOf(exit.Node).LastOrDefault(process => process.At < exit.At) is { } start
         && _timeline.RegistrationAt(broker.Id, start.At) is { Registered: true }
         && !_timeline.RegistrationsAfter(broker.Id, start.At).Any(seen => seen.Registered && seen.At <= exit.At);
 
     private bool HasRefused(NodeProcess exit)
     {
-        var nextStart = UnplannedExits.Starts(trial, exit.Node).FirstOrDefault(start => start.At > exit.At)?.At;
+        var nextStart = trial.History.StartsOf(exit.Node).FirstOrDefault(start => start.At > exit.At)?.At;
         return trial.History.Of<StartRefused>()
             .Any(refused => refused.Node == exit.Node && refused.At >= exit.At && !(refused.At > nextStart));
     }

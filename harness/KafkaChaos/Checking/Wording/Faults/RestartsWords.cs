@@ -8,7 +8,6 @@ namespace KafkaChaos.Checking;
 /// <summary>The words of <see cref="Restarts"/>.</summary>
 internal static class RestartsWords
 {
-    private const int MostNamed = 4;
     private const string NoneRestarted = "No broker was restarted.";
 
     public static Finding Describe(Fact fact, Trial trial) => fact switch
@@ -93,11 +92,8 @@ internal static class RestartsWords
         changes.StillCopying > 0 ? $"Still being copied at the end: {Count(changes.StillCopying)} of KafkaChaos's own." : null,
         changes.Retired.Count > 0 ? $"Left for good, without a replica: {List(changes.Retired)}." : null);
 
-    private static string Listed(IReadOnlyList<Absence> absences)
-    {
-        var more = absences.Count > MostNamed ? $" and {absences.Count - MostNamed} more" : "";
-        return $"{Count(absences.Count, "restart")}: {List(absences.Take(MostNamed).Select(NameOf))}{more}.";
-    }
+    private static string Listed(IReadOnlyList<Absence> absences) =>
+        $"{Count(absences.Count, "restart")}: {ListFew([.. absences.Select(NameOf)], MostListed)}.";
 
     private static string NameOf(Absence absence) => absence.Until is { } back
         ? $"{absence.Node} (away for {Seconds(back - absence.From)} from {Seconds(absence.From)})"

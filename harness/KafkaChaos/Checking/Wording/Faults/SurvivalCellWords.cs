@@ -9,8 +9,6 @@ namespace KafkaChaos.Checking;
 /// <summary>The words of the <see cref="SurvivalCell"/>s of one fault.</summary>
 internal sealed class SurvivalCellWords(Trial trial, Span window)
 {
-    private const int MostNamed = 3;
-
     private readonly Timeline _timeline = Timeline.Of(trial);
 
     /// <summary>Such as <c>the quorum; the leader of orders/0, orders/1 (2 of 3 replicas alive)</c>.</summary>
@@ -18,7 +16,7 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
         "; ",
         from parts in cells.Select(PartsOf)
         group parts.Subject by (parts.What, parts.Basis) into alike
-        select FactText.Sentences(alike.Key.What, Few([.. alike]), alike.Key.Basis));
+        select FactText.Sentences(alike.Key.What, ListFew([.. alike]), alike.Key.Basis));
 
     /// <summary>Names only what matters most: the quorum, else writing, else leaders.</summary>
     /// <param name="cells">At least one.</param>
@@ -54,9 +52,6 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
     private static string BasisOf(WriterCell cell) =>
         $"acks={cell.Writer.Load.Acks.ToString().ToLowerInvariant()} "
         + $"needs {Count(cell.NeededReplicas, "replica")}, {cell.LiveReplicas} alive";
-
-    private static string Few(List<string> subjects) =>
-        List(subjects.Take(MostNamed)) + (subjects.Count > MostNamed ? $" and {subjects.Count - MostNamed} more" : "");
 
     private Reason? Why(SurvivalCell cell) => cell switch
     {

@@ -6,7 +6,6 @@ namespace KafkaChaos.Checking;
 /// <summary>The words of <see cref="Harness"/>.</summary>
 internal static class HarnessWords
 {
-    private const int MostNamed = 4;
     private const string Unmeasured = "KafkaChaos did not measure its own delays";
 
     private static readonly Reason MayBeMisdated = new(
@@ -44,7 +43,7 @@ internal static class HarnessWords
     private static Finding OfPollGaps(HarnessFact fact)
     {
         const string Unwatched = "KafkaChaos did not watch the whole cluster all the time.";
-        var missed = List(fact.PollGaps.Take(MostNamed).Select(gap => gap.ToString()));
+        var missed = List(fact.PollGaps.Take(MostListed).Select(gap => gap.ToString()));
         return Say(fact, $"{Unwatched} It missed {missed}.") with { Brief = Unwatched };
     }
 

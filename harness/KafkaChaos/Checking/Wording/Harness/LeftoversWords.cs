@@ -7,7 +7,6 @@ namespace KafkaChaos.Checking;
 /// <summary>The words of <see cref="Leftovers"/>.</summary>
 internal static class LeftoversWords
 {
-    private const int MostNamed = 4;
     private const string Clean = "Run ./kafkachaos clean.";
 
     public static Finding Describe(LeftoversFact fact, Trial trial)
@@ -77,7 +76,7 @@ internal static class LeftoversWords
         }
 
         var left = $"The run left {items} on the machine";
-        return fact.Say($"{left}: {List(audit.Items.Take(MostNamed))}.").For(new("They may disturb later runs.", Clean)) with
+        return fact.Say($"{left}: {List(audit.Items.Take(MostListed))}.").For(new("They may disturb later runs.", Clean)) with
         {
             Brief = $"{left}.",
         };

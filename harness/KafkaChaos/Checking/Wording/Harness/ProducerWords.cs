@@ -62,16 +62,8 @@ internal static class ProducerWords
     }
 
     // Brokers also refuse a sequence number after a client's timeout, so the error alone shows no loss.
-    private static bool HadLostRecords(Trial trial, ProducerFailed failure)
-    {
-        var ownLosses =
-            from log in Ledger.Of(trial.History).Logs
-            from missing in LostRecords.Missing(log)
-            where missing.Session.Producer == failure.Producer && missing.Record.At < failure.At
-            where FinalReads.Of(trial).Proves(log, missing.Record.Acknowledged, missing.Record.At)
-            select missing;
-        return ownLosses.Any();
-    }
+    private static bool HadLostRecords(Trial trial, ProducerFailed failure) =>
+        LostRecords.Proven(trial).Any(lost => lost.Session.Producer == failure.Producer && lost.Record.At < failure.At);
 
     private static Finding OfFailure(ProducerFact fact, ProducerFailed failure, History history)
     {

@@ -7,8 +7,6 @@ namespace KafkaChaos.Checking;
 /// <summary>The words of <see cref="Recording"/>.</summary>
 internal static class RecordingWords
 {
-    private const int MostNamed = 4;
-
     public static Finding Describe(RecordingFact fact, Trial trial)
     {
         var history = trial.History;
@@ -21,8 +19,8 @@ internal static class RecordingWords
         var gaps = fact.Declared.Count > 0
             ? [.. fact.Declared.Select(gap => DeclaredGapWords.Describe(gap, history))]
             : Examples.Of(history, "history", [.. Flaws(fact).Take(Finding.MostEvidence)]);
-        var more = fact.GapCount > MostNamed ? $"; and {fact.GapCount - MostNamed} more" : "";
-        var named = string.Join("; ", gaps.Take(MostNamed).Select(gap => gap.Text));
+        var more = fact.GapCount > FindingText.MostListed ? $"; and {fact.GapCount - FindingText.MostListed} more" : "";
+        var named = string.Join("; ", gaps.Take(FindingText.MostListed).Select(gap => gap.Text));
         var subjects = fact.Declared.Count > 0 ? DeclaredGapWords.Subjects(history) : [];
         var reason = new Reason(
             "What is missing may be what the cluster did wrong.",

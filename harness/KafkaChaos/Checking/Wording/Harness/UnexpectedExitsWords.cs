@@ -8,8 +8,6 @@ namespace KafkaChaos.Checking;
 /// <summary>The words of <see cref="UnexpectedExits"/>.</summary>
 internal static class UnexpectedExitsWords
 {
-    private const int MostNamed = 4;
-
     private static readonly Reason Incomplete = new("Docker's events are incomplete.", Reason.Again);
 
     public static Finding Describe(ExitsFact fact, Trial trial)
@@ -29,7 +27,7 @@ internal static class UnexpectedExitsWords
     {
         var exits = fact.Unexpected;
         var nodes = exits.Select(exit => exit.Node).Distinct().ToList();
-        var named = exits.Take(MostNamed).Select(exit => $"{exit.Node} at {Seconds(exit.At)} ({ExitErrors.Describe(trial, exit)})");
+        var named = exits.Take(MostListed).Select(exit => $"{exit.Node} at {Seconds(exit.At)} ({ExitErrors.Describe(trial, exit)})");
         var evidence = exits.Select(exit =>
             new Evidence(exit.At, "engine", $"process of {exit.Node} exited: {exit.Detail}") { On = [exit] });
         var reason = Casualties.Of(trial).Of(TimeSpan.Zero, TimeSpan.MaxValue) ?? new(
@@ -47,7 +45,7 @@ internal static class UnexpectedExitsWords
     private static Finding Unreported(ExitsFact fact, Trial trial)
     {
         var faults = fact.Unreported;
-        var named = faults.Take(MostNamed).Select(fault => $"{fault.Node} ({Fault(fault.Fault)} at {Seconds(RequestTime(fault))})");
+        var named = faults.Take(MostListed).Select(fault => $"{fault.Node} ({Fault(fault.Fault)} at {Seconds(RequestTime(fault))})");
         var evidence = faults.Select(fault =>
             new Evidence(fault.Effect, "engine", $"no exit of {fault.Node} after its {Fault(fault.Fault)}") { On = [fault] });
         return fact.Say(NoExitOf(List(named)), evidence: evidence).For(Incomplete) with

@@ -36,9 +36,9 @@ internal static class MetadataLossWords
 
     private static Finding Lost(ProbeLossFact fact, Trial trial)
     {
-        var proof = fact.Read!.Sequence >= HighestSequence(fact)
+        var proof = fact.Read!.Sequence >= fact.HighestSequence
             ? $"the committed log lacks sequence {fact.Missing[0].Sequence}, but has later ones."
-            : $"the last read shows {Value(fact)} instead of {HighestSequence(fact)}.";
+            : $"the last read shows {Value(fact)} instead of {fact.HighestSequence}.";
         var statement = $"{Writes(fact.Missing.Count)} of the {Source} {Agree(fact.Missing.Count, "was", "were")} lost: "
             + proof;
         var read = new Flaw(fact.Read.At, ShowRead(fact).Text, EventSubject.QuorumRead(null));
@@ -49,7 +49,7 @@ internal static class MetadataLossWords
 
     private static Finding PerhapsOverwritten(ProbeLossFact fact)
     {
-        var statement = $"The last read shows {Value(fact)} instead of {HighestSequence(fact)}. "
+        var statement = $"The last read shows {Value(fact)} instead of {fact.HighestSequence}. "
             + "Either that write, whose outcome is unknown, was done late, "
             + $"or {Count(fact.Missing.Count, "acknowledged write")} after it {Agree(fact.Missing.Count, "was", "were")} lost.";
         return fact.Say(statement, Figures(fact), [ShowRead(fact) with { On = [fact.Read!, fact.Shown!] }])
@@ -58,19 +58,17 @@ internal static class MetadataLossWords
 
     private static Finding ReadBeganEarly(ProbeLossFact fact)
     {
-        var statement = $"The last read shows {Value(fact)} instead of sequence {HighestSequence(fact)}, "
+        var statement = $"The last read shows {Value(fact)} instead of sequence {fact.HighestSequence}, "
             + $"but {ProbeText.WhenReadBegan(fact)}.";
         return fact.Say(statement, Figures(fact), [ShowRead(fact)]).For(ProbeText.ReadTooEarly);
     }
 
     private static string Writes(int count) => Count(count, "acknowledged metadata write");
 
-    private static long HighestSequence(ProbeLossFact fact) => fact.Acknowledged.Max(write => write.Sequence);
-
     private static string Value(ProbeLossFact fact) => fact.Read!.Sequence is { } sequence ? $"sequence {sequence}" : "no value";
 
     private static Evidence ShowRead(ProbeLossFact fact) => new(fact.Read!.At, Source, $"read: {Value(fact)}") { On = [fact.Read] };
 
     private static Figure[] Figures(ProbeLossFact fact) =>
-        [new("acknowledged", fact.Acknowledged.Count, "writes"), new("highest sequence", HighestSequence(fact), "sequence")];
+        [new("acknowledged", fact.Acknowledged.Count, "writes"), new("highest sequence", fact.HighestSequence, "sequence")];
 }

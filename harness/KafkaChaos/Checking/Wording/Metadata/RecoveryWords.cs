@@ -11,7 +11,6 @@ namespace KafkaChaos.Checking;
 /// <summary>The words of <see cref="Recovery"/>.</summary>
 internal sealed class RecoveryWords(RecoveryFact fact, Trial trial)
 {
-    private const int MaxNamed = 4;
     private const string NoRecovery = "The cluster did not recover";
 
     private readonly Timeline _timeline = Timeline.Of(trial);
@@ -77,7 +76,7 @@ internal sealed class RecoveryWords(RecoveryFact fact, Trial trial)
     {
         var starts = fact.CrashLoops;
         var nodes = starts.Select(start => start.Node).Distinct().ToList();
-        var exits = starts.Take(MaxNamed).Select(start => $"{start.Node} exited with code {start.ExitCode} each time it started");
+        var exits = starts.Take(MostListed).Select(start => $"{start.Node} exited with code {start.ExitCode} each time it started");
         var quoted = trial.History.Of<StartGivenUp>().FirstOrDefault(start => start is { ExitCode: not null, Error: not null });
         var reason = quoted is not null ? FailedStartWords.Quote(trial, quoted) : new Reason(
             $"{nodes[0]} ended by itself: no step stopped it, and the machine did not.", $"Read the end of logs/{nodes[0]}.log.");
@@ -106,7 +105,7 @@ internal sealed class RecoveryWords(RecoveryFact fact, Trial trial)
 
     private Finding NotRecovered()
     {
-        var named = List(State.Unrecovered.Take(MaxNamed).Select(Shown.Clause));
+        var named = List(State.Unrecovered.Take(MostListed).Select(Shown.Clause));
         var after = $"{Seconds(Observed)} after the last undo";
         var details = $"{after} (limit {Seconds(Limit)}): {named}.";
         return fact.Case switch
@@ -142,7 +141,7 @@ internal sealed class RecoveryWords(RecoveryFact fact, Trial trial)
     private Finding NotObserved()
     {
         const string NotSeen = "KafkaChaos did not see whether everything recovered";
-        var statement = $"{NotSeen}: {List(RecoveryEvidence.ClausesOfUnknown(State).Take(MaxNamed))}.";
+        var statement = $"{NotSeen}: {List(RecoveryEvidence.ClausesOfUnknown(State).Take(MostListed))}.";
         return fact.Say(statement, [new("not known", State.Unknown.Count, "things")], Shown.OfUnknown(State))
             .For(AbortedOr(trial, "The observers did not record it."))
             .InBrief($"{NotSeen}.");

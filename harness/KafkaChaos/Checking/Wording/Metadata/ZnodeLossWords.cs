@@ -80,9 +80,7 @@ internal static class ZnodeLossWords
         fact.Read!.Sequence is { } sequence ? $"sequence {sequence}, version {fact.Read.Version}" : "the znode is gone";
 
     private static string ShowsTooLittle(ProbeLossFact fact) =>
-        $"shows {Value(fact)} instead of at least sequence {HighestSequence(fact)}, version {HighestVersion(fact)}";
-
-    private static long HighestSequence(ProbeLossFact fact) => fact.Acknowledged.Max(write => write.Sequence);
+        $"shows {Value(fact)} instead of at least sequence {fact.HighestSequence}, version {HighestVersion(fact)}";
 
     private static int HighestVersion(ProbeLossFact fact) => fact.Acknowledged.Max(write => write.Version ?? 0);
 
@@ -101,7 +99,7 @@ internal static class ZnodeLossWords
     private static Figure[] Figures(ProbeLossFact fact) =>
     [
         new("acknowledged", fact.Acknowledged.Count, "writes"),
-        new("highest sequence", HighestSequence(fact), "sequence"),
+        new("highest sequence", fact.HighestSequence, "sequence"),
         new("highest version", HighestVersion(fact), "version"),
     ];
 }

@@ -8,7 +8,6 @@ namespace KafkaChaos.Checking;
 internal static class LostOnDiskWords
 {
     private const string Source = "log segments";
-    private const int MostNamed = 4;
 
     public static Finding Describe(LostOnDiskFact fact, Trial trial)
     {
@@ -55,7 +54,7 @@ internal static class LostOnDiskWords
     private static Finding Incomplete(LostOnDiskFact fact, DiskTally tally)
     {
         var claim = $"{Count(tally.Unknown, "acknowledged record")} could not be looked for, because some disks were not read";
-        var disks = List(tally.Incomplete.Take(MostNamed).Select(partition => $"{partition.Log.Name} on {UnreadOf(partition)}"));
+        var disks = List(tally.Incomplete.Take(MostListed).Select(partition => $"{partition.Log.Name} on {UnreadOf(partition)}"));
         var cause = fact.Failure?.Reason is { } failure ? $"{failure.TrimEnd('.')}." : "The history has no reading of these disks.";
         return fact.Say(FactText.Sentences($"{claim}: {disks}.", Whereabouts(tally))).For(new(cause, Reason.Again)) with
         {

@@ -6,8 +6,6 @@ namespace KafkaChaos.Checking;
 /// <summary>The words of an <see cref="Availability"/> that did not pass. The worst objection speaks for all.</summary>
 internal static class PauseObjectionWords
 {
-    private const int MostNamed = 3;
-
     private static readonly Reason NotWrittenBefore = new(
         "Nothing shows that it could be written before, so nothing shows what the fault changed.",
         "Wait longer before the first step.");
@@ -20,8 +18,7 @@ internal static class PauseObjectionWords
     {
         var worst = fact.Problems[0];
         var others = fact.Problems.Select(Subject).Distinct().Skip(1).ToList();
-        var more = others.Count > MostNamed ? $" and {others.Count - MostNamed} more" : "";
-        var also = others.Count > 0 ? $" Also {FindingText.List(others.Take(MostNamed))}{more}." : "";
+        var also = others.Count > 0 ? $" Also {FindingText.ListFew(others)}." : "";
         return $"{Subject(worst)} {Predicate(worst, trial)}.{also}";
     }
 

@@ -7,8 +7,6 @@ namespace KafkaChaos.Checking;
 /// <summary>The words of <see cref="UpgradeComparison"/>.</summary>
 internal static class UpgradeComparisonWords
 {
-    private const int MaxNamed = 4;
-
     public static Finding Describe(UpgradeFact fact, Trial trial)
     {
         var finding = fact switch
@@ -85,10 +83,10 @@ internal static class UpgradeComparisonWords
     {
         var losses = Alike(fact.Losses);
         var sentences =
-            from alike in losses.Take(MaxNamed)
+            from alike in losses.Take(FindingText.MostListed)
             group Told(alike) by alike[0].Survey.Step!.Value into ofStep
             select $"After {StepOf(ofStep.Key, trial)}, {string.Join("; ", ofStep)}.";
-        var rest = losses.Count > MaxNamed ? $"The run's report has {losses.Count - MaxNamed} more." : null;
+        var rest = losses.Count > FindingText.MostListed ? $"The run's report has {losses.Count - FindingText.MostListed} more." : null;
         return FactText.Sentences([.. sentences, rest]);
     }
 
