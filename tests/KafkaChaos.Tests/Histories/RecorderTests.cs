@@ -81,7 +81,8 @@ public sealed class RecorderTests
         recorder.Record(send with { Sequence = 3, Outcome = Outcome.Unknown, Offset = null, Error = "timed out" });
         recorder.Record(send with { Sequence = 4, Outcome = Outcome.Failed, Offset = null, Error = "timed out" });
         Assert.That(events, Is.Empty);
-        Assert.That(told, Is.EqualTo((Acknowledgement[])[new("p", "t", 1, 7, TimeSpan.FromTicks(6))]));
+        var expected = new Acknowledgement("p", "t", 1, 7, TimeSpan.FromTicks(6)) { Latency = TimeSpan.FromTicks(2) };
+        Assert.That(told, Is.EqualTo([expected]));
         Assert.That(recorder.Snapshot().Events, Has.Count.EqualTo(3));
     }
 

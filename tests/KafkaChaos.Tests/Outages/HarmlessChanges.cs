@@ -91,7 +91,7 @@ internal static class HarmlessChanges
         {
             foreach (var file in Directory.GetFiles(Path.GetDirectoryName(history)!, "*.yaml"))
             {
-                await CopyAsync(file, Path.GetFileName(file), $@"(?<![\w.-])({nodes}|{zones})(?![\w.-])");
+                await CopyAsync(file, Path.GetFileName(file), $@"(?<![\w./-])({nodes}|{zones})(?![\w.-])");
             }
 
             await CopyAsync(history, "history.jsonl", $@"(?<![\w-])({nodes})(?![\w-])|(?<="")({zones})(?=""[^:])");

@@ -10,7 +10,7 @@ internal sealed class UnobservedCauseTests
     [TestCase("pods-replaced-without-waiting", "0 of 693", "32 s", "enricher got nothing for 31.7 s")]
     [TestCase("host-returns-under-another-id", "unknown. 4,742 of 4,742 were not read back", "6.7 s", "reading at least 144.7 s")]
     [TestCase("shared-storage-stalls", "unknown. 189 of 189 were not read back", "at least 150.4 s", "stage got nothing for 161.8 s")]
-    [TestCase("brokers-destroyed-in-three-zones", "65 of 504", "10.2 s", "reading 0.1 s")]
+    [TestCase("brokers-destroyed-in-three-zones", "65 of 504", "10.2 s", "store got nothing for 8.2 s")]
     [TestCase("metadata-log-is-damaged", "0 of 912", "0.4 s", "reading not measured")]
     public async Task ThreeNumbers_OfAnOlderRun_AreRight(string name, string lost, string writing, string reading) =>
         Assert.That(

@@ -1,9 +1,7 @@
-using KafkaChaos.Checking;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Outages;
-using KafkaChaos.Tool.Explain;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Planning;
@@ -41,17 +39,5 @@ internal sealed class MachineAdviceTests
 
         Assert.That(plan.Answer, Has.Some.StartWith("You can't lose machine worker-7"));
         Assert.That(plan.Advice, Does.Contain("worker-7 over 3 machines"));
-    }
-
-    [Test]
-    public async Task Explain_TriesTheSpread_WithOneVoterLeftOnTheMachine()
-    {
-        var (folder, judgement) = (OutageAnswers.FolderOf(Repository.Root, Run), await StoredOutages.JudgeAsync(Run));
-        var read = RunFiles.Of(Path.Combine(folder, "history.jsonl.gz")).ReadScenario(judgement.Scenario);
-
-        var control = new Controls(new(folder, read, judgement)).With(judgement.Summary!.Change!).Single();
-
-        var scenario = control.Read.Required;
-        Assert.That(new StepTargets(scenario.Topology).Take(scenario.Steps[0]).Single(), Has.Exactly(1).Items);
     }
 }

@@ -15,7 +15,7 @@ internal sealed class MeasurementsTests
     private static readonly Func<Judgement, object>[] AllResults =
     [
         run => run.Quorum, run => run.Controller, run => run.Partitions, run => run.Producer, run => run.Producers,
-        run => run.Groups, run => run.Records, run => run.Health,
+        run => run.Groups, run => run.Records, run => run.Health.FalseHealth,
         run => run.Step(1).Quorum, run => run.Step("outage").Records,
     ];
 

@@ -133,24 +133,6 @@ internal sealed class DamageText(Trial trial)
         var all = _damage.All
             .Where(explained => explained.Stall.Kind == kind && _damage.UndoOf(explained.Stall) is null)
             .ToList();
-        if (all is not [var longest, ..])
-        {
-            return null;
-        }
-
-        var together = all
-            .Select(explained => explained.Stall)
-            .Where(stall => stall.Span.Contains(longest.Stall.Span.Middle));
-        var stalled = together.Select(stall => (stall.Client, stall.Partition!)).ToList();
-        var what = kind switch
-        {
-            StallKind.Write => $"{StandstillText.Writing(trial, stalled)} stopped for",
-            StallKind.Read => $"{StandstillText.Reading(stalled)} stopped for",
-            StallKind.SlowWrite => $"{StandstillText.Writing(trial, stalled)} was late by up to",
-            StallKind.Service => $"Inputs of {longest.Stall.Client} waited for",
-            _ => "The quorum accepted no write for",
-        };
-        var end = longest.Stall.IsOpen ? ", up to the end of the run" : "";
-        return $"{what} {Seconds(longest.Length)}{end} (an ordinary failover takes up to {Seconds(longest.Ordinary)}).";
+        return all is [var longest, ..] ? WorstDamage.Describe(trial, longest, all) : null;
     }
 }

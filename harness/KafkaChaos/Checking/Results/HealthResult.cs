@@ -5,13 +5,9 @@ public sealed class HealthResult
 {
     private readonly ResultScope _scope;
 
-    internal HealthResult(ResultScope scope)
-    {
-        scope.RequireConclusive("the nodes' health");
-        _scope = scope.Timeline.IsWatched
-            ? throw scope.NotMeasured("the nodes' health", "The cluster was only seen from outside.")
-            : scope;
-    }
+    internal HealthResult(ResultScope scope) => _scope = scope.Timeline.IsWatched
+        ? throw scope.NotMeasured("the nodes' health", "The cluster was only seen from outside.")
+        : scope;
 
     /// <summary>The longest time in which nodes looked healthy while clients got nothing; zero if none was over 1 s.</summary>
     public TimeSpan FalseHealth

@@ -128,7 +128,8 @@ internal sealed class ExpectedAlert(Trial trial, AlertsEvaluated evaluated, stri
         return reactions.Count > 0 ? Reacted(fired, reactions.MinBy(reaction => reaction.Took), limit) : DidNotFire(firstFault, limit);
     }
 
-    private ExpectedAlertFact Reacted(List<AlertRaised> fired, (FaultSpan Fault, TimeSpan Took) reaction, TimeSpan limit)
+    private static ExpectedAlertFact Reacted(
+        List<AlertRaised> fired, (FaultSpan Fault, TimeSpan Took) reaction, TimeSpan limit)
     {
         var fact = new ExpectedAlertFact(Verdict.Passed, AlertConduct.FiredAfterFault, fired) { Reaction = reaction };
         var wait = new Span(reaction.Fault.From, reaction.Fault.From + reaction.Took);

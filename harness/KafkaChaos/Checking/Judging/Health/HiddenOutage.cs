@@ -21,23 +21,12 @@ internal sealed record HiddenOutage(Span Span, IReadOnlyList<string> Nodes, Hist
         var shortest = Expectations.ShortestFalseHealth
             + (trial.Scenario.Load?.ProbeRate is { } rate ? TimeSpan.FromSeconds(1 / rate) : TimeSpan.Zero);
         return
-            from probe in ProbeTerm.All(trial.History, timeline.Modes)
-            from gap in GapsOf(probe.Writes.Where(write => write.At >= timeline.Began).ToList())
-            where gap.Length > shortest
+            from gap in ClientImpact.Of(trial).QuorumStalls.Select(stall => stall.Span)
             from term in terms
             where timeline.Modes.SinceWhen(term.At) == timeline.Modes.SinceWhen(gap.From)
             let span = new Span(Span.Later(term.At, gap.From), Span.Earlier(term.Until, gap.To))
             where span.Length > shortest
             select new HiddenOutage(span, [term.Node], term.Began, null);
-    }
-
-    // A write through any session proves that the quorum works.
-    private static IEnumerable<Span> GapsOf(List<QuorumWrite> writes)
-    {
-        var moments = writes.Where((write, index) => write.Outcome == Outcome.Ok || index == 0 || index == writes.Count - 1)
-            .Select(write => write.At)
-            .ToList();
-        return moments.Zip(moments.Skip(1), (from, to) => new Span(from, to));
     }
 
     private static IEnumerable<HiddenOutage> OfPartitions(Trial trial)

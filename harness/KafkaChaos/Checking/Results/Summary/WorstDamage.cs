@@ -57,7 +57,7 @@ internal sealed record WorstDamage(string Sentence, Reason? Reason, ExplainedSta
         _ => 5,
     };
 
-    private static string Describe(Trial trial, ExplainedStall worst, IReadOnlyList<ExplainedStall> all)
+    public static string Describe(Trial trial, ExplainedStall worst, IReadOnlyList<ExplainedStall> all)
     {
         var stall = worst.Stall;
         var meanwhile = all.Where(other => other.Stall.Kind == stall.Kind && other.Stall.Span.Contains(stall.Span.Middle)).ToList();

@@ -46,15 +46,13 @@ internal static class StandstillText
     }
 
     /// <summary>Such as <c>All writing</c> or <c>Writing to orders/0</c>.</summary>
-    public static string Writing(Trial trial, List<(string Client, PartitionName Partition)> stopped)
+    private static string Writing(Trial trial, List<(string Client, PartitionName Partition)> stopped)
     {
         var partitions =
             Names.Some([.. stopped.Select(writer => writer.Partition.ToString()).Distinct().Order(StringComparer.Ordinal)]);
         var by = trial.Scenario.Load!.Producers.Count > 1 ? $" by {Clients(stopped)}" : "";
         return stopped.Count == ProducerPauses.Of(trial, out _).Count ? "All writing" : $"Writing to {partitions}{by}";
     }
-
-    public static string Reading(List<(string Client, PartitionName Partition)> stopped) => $"Reading by {Clients(stopped)}";
 
     // Overlapping faults make one outage.
     private static List<Standstill> Beside(Standstill stopped, IEnumerable<Standstill> all) =>
@@ -69,7 +67,7 @@ internal static class StandstillText
         return stopped[0].Stall.Kind switch
         {
             StallKind.Write => Writing(trial, who),
-            StallKind.Read => Reading(who),
+            StallKind.Read => $"Reading by {Clients(who)}",
             _ => "The quorum",
         };
     }
