@@ -83,6 +83,9 @@ internal static class DraftLoad
     {
         var writer = Put(Map(null), Name(topic.Name), "topic");
         writer = Put(writer, YamlScalar.Of($"{RateOnAPartition * topic.Partitions}/s"), "rate");
+
+        // A broker that starts alone briefly denies its topics. By default, librdkafka then ignores their return for 30 s.
+        writer = Put(writer, YamlScalar.Of("1000"), "settings", "topic.metadata.propagation.max.ms");
         var withTopic = Put(scenario, Write(topic), "topology", "topics", topic.Name);
         return Put(withTopic, writer, "load", "producers", producer);
     }
