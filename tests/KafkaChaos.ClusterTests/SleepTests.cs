@@ -24,7 +24,7 @@ internal sealed class SleepTests : ClusterTest
     [TestCase(1, 1, new[] { Fault.Isolate })]
     [TestCase(1, 3, new[] { Fault.Isolate, Fault.Kill, Fault.Pause, Fault.Restart, Fault.PowerOff })]
     [TestCase(2, 3, new[] { Fault.Restart })]
-    [OnlyWithAll]
+    [OnlyWithAll, NonParallelizable]
     public async Task Answers_WithAndWithoutALongSleep_AreTheSame(int hit, int brokers, Fault[] harmless)
     {
         var options = new TestClusterOptions { Runs = Runs, Faults = [Fault.StallDisk] };
@@ -62,7 +62,7 @@ internal sealed class SleepTests : ClusterTest
         var reset = Stopwatch.StartNew();
         var run = await cluster.ResetAsync();
 
-        var answers = Claims.Select(claim => ProofAnswers.Of(claim, run)).ToList();
+        var answers = Claims.Select(claim => ProofAnswers.Of(claim, run)).Append($"{run.Verdict}").ToList();
         var experiment = $"{fault} of {hit} of {brokers.Count()}, sleep {sleep}, reset {reset.Elapsed}";
         await TestContext.Progress.WriteLineAsync($"{experiment}: {string.Join(' ', answers)}\n{run}");
         return answers;
