@@ -16,7 +16,9 @@ internal sealed record Find(string Kind, string Told)
     {
         run = WithExpectedHoldups(run);
         var findings = run.Judge().Findings.Where(finding => finding.Verdict == Verdict.Failed).ToList();
-        var surprising = findings.Count == 0 || run.Scenario.Expect.RecoversByItself ? findings : PredictedHarm.Unpredicted(run.Judge().Trial!, findings);
+        var surprising = findings.Count == 0 || run.Scenario.Expect.RecoversByItself
+            ? findings
+            : PredictedHarm.Unpredicted(run.Judge().Trial!, findings);
         // Whoever lost records wants to know that first.
         return surprising.OrderByDescending(finding => finding.Property == Lost.Property).FirstOrDefault() is { } first ? WithCause(first)
             : GaveUp(run.History) ? WithCause(FindingOf(run, Completed.Property))

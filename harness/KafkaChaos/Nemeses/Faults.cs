@@ -182,7 +182,9 @@ public sealed partial class Faults
     {
         foreach (var node in nodes)
         {
-            _states.TakeWithoutParts(fault, node.Name, options is FaultOptions.Isolation isolation && FaultOptions.Isolation.Loses(node.Node.Kind, isolation.Each, _cluster.Metadata == MetadataMode.KRaft));
+            var isCutOff = options is FaultOptions.Isolation isolation
+                && FaultOptions.Isolation.Loses(node.Node.Kind, isolation.Each, _cluster.Metadata == MetadataMode.KRaft);
+            _states.TakeWithoutParts(fault, node.Name, isCutOff);
         }
     }
 }

@@ -20,6 +20,17 @@ internal sealed class ContinuityTests
         Assert.That(StoppedPartitions(story), Is.EqualTo(3));
     }
 
+    [Test]
+    public void Outage_AShortOneBeforeALongOne_NamesTheLongOne()
+    {
+        var story = Quiet().Do(12.1, Fault.Pause, A, B).Do(13.8, Fault.Resume, A, B)
+            .Do(19.6, Fault.Pause, A, B).Do(26, Fault.Resume, A, B);
+        story.Remove<SendOperation>(send => send.At > S(12.1) && send.At < S(14));
+
+        Assert.That(StoppedPartitions(story), Is.EqualTo(6));
+        Assert.That(new DamageText(story.Trial).Outage, Does.Contain("(7.5 s)"));
+    }
+
     [TestCase(20), TestCase(24)]
     public void Stall_OneOfThreeIsBackBeforeItsTimeout_IsNoOutage(double resumed)
     {

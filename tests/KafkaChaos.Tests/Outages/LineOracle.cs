@@ -194,7 +194,7 @@ internal sealed class LineOracle(RawRun run, TimeSpan at, string text, TimeSpan 
                 .SelectMany(start => start.Nodes, (start, node) => (node, start.At)),
             Fault.RebuildQuorum => run.All<QuorumRebuilt>()
                 .SelectMany(_ => request.Nodes, (done, node) => (node, done.At)),
-            Fault.Start or Fault.PowerOn => run.All<NodeProcess>()
+            Fault.Start or Fault.PowerOn or Fault.HardRestart => run.All<NodeProcess>()
                 .Where(process => process.Change == ProcessChange.Started && process.At >= request.At)
                 .Select(process => (process.Node, process.At))
                 .Concat(proofs),

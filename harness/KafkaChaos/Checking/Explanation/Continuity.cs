@@ -30,7 +30,8 @@ internal sealed class Continuity(Trial trial, TimeSpan at)
 
     public bool HasMajority { get; } = new QuorumPath(trial, at).MajorityDown() is null;
 
-    public bool CanElectController => HasMajority && (Topology.IsKRaft || Topology.Brokers.Any(IsUp));
+    public bool CanElectController =>
+        HasMajority && (Topology.IsKRaft || Topology.Brokers.Any(broker => _timeline.IsUp(broker.Name, at)));
 
     private Topology Topology => field ??= _timeline.Modes.TopologyAt(at);
 
@@ -99,6 +100,4 @@ internal sealed class Continuity(Trial trial, TimeSpan at)
         var isInSync = state.InSync.Any(id => _timeline.NameOf(id) == fault.Node);
         return isInSync ? TimeSpan.MaxValue : Span.Later(state.At, fault.Span.From);
     }
-
-    private bool IsUp(Node node) => _timeline.IsUp(node.Name, at);
 }

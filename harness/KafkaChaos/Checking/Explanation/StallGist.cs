@@ -114,8 +114,8 @@ internal sealed class StallGist
         return failover is null || 2 * broken?.Length >= failover.Length ? broken : failover;
     }
 
-    private static bool IsReturnFrom(Blocker loss, Trouble trouble) =>
-        trouble is { Kind: TroubleKind.Passing, Origin: null, Remedy: null } && trouble.Faults.Intersect(loss.Faults).Any();
+    private bool IsReturnFrom(Blocker loss, Trouble trouble) => trouble.Faults.Intersect(loss.Faults).Any()
+        && (trouble is { Kind: TroubleKind.Passing, Origin: null, Remedy: null } || _stall.Stall.Kind == StallKind.Quorum);
 
     private Cause? Longest(BlockerKind kind) => _causes.Where(cause => cause.Blocker.Kind == kind).MaxBy(cause => cause.Length);
 

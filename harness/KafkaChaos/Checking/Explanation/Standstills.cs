@@ -66,6 +66,12 @@ internal sealed class Standstills(Trial trial)
     public bool NeededUndo(TimeSpan from, TimeSpan to) =>
         UndosIn(new(from, to)).Any(undo => undo.Requested - from >= MinWait);
 
+    /// <summary>The same for an election. A node that was never lost, and wins in time, needed only the quorum.</summary>
+    public bool NeededUndo(NodeLoss loss, Span vacancy, string successor) => NeededUndo(vacancy.From, vacancy.To)
+        && (loss.Down.Contains(successor)
+            || vacancy.Length > Bounds.Failover(loss.Topology, trial.Settings)
+            || Outages(StallKind.Quorum).Exists(outage => outage.Pause.Overlap(vacancy) > TimeSpan.Zero));
+
     /// <summary>Whether a producer's pause lasted until an undo could have helped, and then ended.</summary>
     public bool Includes(PartitionWriter writer, ProducerPause pause) =>
         !pause.IsOpen && All.Any(standstill => standstill.IsOf(writer) && standstill.Pause.From == pause.From);

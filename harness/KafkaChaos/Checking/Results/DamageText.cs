@@ -130,9 +130,7 @@ internal sealed class DamageText(Trial trial)
     // What needed an undo has a sentence of its own.
     private string? OfLong(StallKind kind)
     {
-        var all = _damage.All
-            .Where(explained => explained.Stall.Kind == kind && _damage.UndoOf(explained.Stall) is null)
-            .ToList();
+        var all = _damage.All.Where(wait => wait.Stall.Kind == kind && _damage.UndoOf(wait.Stall) is null).ToList();
         return all is [var longest, ..] ? WorstDamage.Describe(trial, longest, all) : null;
     }
 }

@@ -34,6 +34,7 @@ internal sealed record FaultOutcome(IReadOnlyList<string> Nodes, TimeSpan At)
         var beforeProof = entry.Fault switch
         {
             Fault.Wipe => StartWithin(history, entry)?.Requested,
+            Fault.HardRestart when StartWithin(history, entry) is { } start => FirstProcess(history, start)?.At,
             Fault.RebuildQuorum => history.Of<QuorumRebuilt>().FirstOrDefault(done => done.Step == entry.Step)?.At,
             Fault.Start or Fault.PowerOn => FirstProcess(history, entry)?.At,
             _ => null,
@@ -42,8 +43,8 @@ internal sealed record FaultOutcome(IReadOnlyList<string> Nodes, TimeSpan At)
     }
 
     // A wipe starts a node as soon as its disk is new.
-    private static FaultEntry? StartWithin(History history, FaultEntry wipe) =>
-        history.Faults.On(wipe.Node).FirstOrDefault(part => part.Step == wipe.Step && part.Fault.StartsProcesses());
+    private static FaultEntry? StartWithin(History history, FaultEntry whole) =>
+        history.Faults.On(whole.Node).FirstOrDefault(part => part.Step == whole.Step && part.Fault.StartsProcesses());
 
     private static NodeProcess? FirstProcess(History history, FaultEntry start) => history.Of<NodeProcess>()
         .Where(process => process.Node == start.Node && process.Change == ProcessChange.Started)

@@ -20,7 +20,8 @@ internal sealed class LossNames(IReadOnlyList<PlanRow> all, IReadOnlyList<PlanCo
         var (roles, others) = Whole(rest, row => row.Role ?? "");
         List<string> names =
         [
-            .. others.Where(row => !IsImplied(row, others)).GroupBy(row => row.Unit).SelectMany(unit => Names.Few([.. unit.Select(NameOf)])),
+            .. others.Where(row => !IsImplied(row, others)).GroupBy(row => row.Unit)
+                .SelectMany(unit => Names.Few([.. unit.Select(NameOf)])),
             .. some.Where(row => row.Kind != LossKind.Single).GroupBy(row => (row.Kind, row.Unit)).Select(alike => Several([.. alike])),
             .. more,
         ];

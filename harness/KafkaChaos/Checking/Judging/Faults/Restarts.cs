@@ -1,5 +1,4 @@
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
@@ -47,7 +46,7 @@ internal static class Restarts
 
     public static IEnumerable<Fact> Check(Trial trial)
     {
-        if (trial.Scenario.Load is not { } load || !(trial.IsChangedByOthers || trial.Scenario.Expect.RestartsAreHarmless))
+        if (trial.Scenario.Load is null || !(trial.IsChangedByOthers || trial.Scenario.Expect.RestartsAreHarmless))
         {
             return [];
         }
@@ -60,7 +59,7 @@ internal static class Restarts
         {
             ([], null) => new NoRestartFact(Verdict.Inconclusive, null) { NotTested = true },
             ([], _) => new NoRestartFact(Verdict.Passed, changes),
-            _ => Decide(Measure(trial, load, absences, steps, changes)),
+            _ => Decide(Measure(trial, absences, steps, changes)),
         };
         return [fact with { IsLimitStated = trial.Scenario.Expect.RestartsAreHarmless }];
     }
@@ -68,22 +67,31 @@ internal static class Restarts
     private static HashSet<int> RollingSteps(History history) =>
         [.. history.Faults.Steps.Where(action => action.Kind.IsRolling).Select(action => action.Step)];
 
-    private static RestartsFact Measure(Trial trial, Load load, List<Absence> absences, HashSet<int>? steps, WatchedChanges? changes)
+    private static RestartsFact Measure(Trial trial, List<Absence> absences, HashSet<int>? steps, WatchedChanges? changes)
     {
-        var (timeline, ledger) = (Timeline.Of(trial), Ledger.Of(trial.History));
-        var writers = timeline.Partitions.SelectMany(partition => PartitionWriter.Of(partition, load, ledger)).ToList();
-        var waits = writers.SelectMany(writer => Shortage.Of(trial, absences, writer))
+        var (timeline, measured) = (Timeline.Of(trial), ProducerPauses.Of(trial, out _));
+        var writers = measured.Select(pauses => pauses.Writer).ToList();
+        var shortages = writers.SelectMany(writer => Shortage.Of(trial, absences, writer))
+            .Select(wait => (wait.Pause, Subject: (object)wait));
+
+        // A producer also needs the coordinator of its transactions, and a quorum to elect its leader.
+        var outages = Standstills.Of(trial).Producers
+            .Where(stopped => stopped is { IsLasting: true, Undo.Within.IsRolling: true })
+            .Select(stopped => (stopped.Pause, Subject: (object)stopped));
+        var waits = shortages.Concat(outages.Where(outage => outage.Pause.Length >= Shortage.Shortest))
             .Where(wait => !(wait.Pause.Length <= trial.Scenario.Expect.UnavailableAtMost))
             .Where(wait => steps is null || IsDueToRestart(timeline, wait.Pause, absences, steps))
             .OrderByDescending(wait => wait.Pause.Length);
         var restarted = absences.FindAll(absence => absence.Until is not null || !timeline.IsRetired(absence.Node, timeline.End));
-        var longest = LongestPause(timeline, writers);
+        var longest = measured.Select(pauses => pauses.Acknowledgements)
+            .SelectMany(times => times.Zip(times.Skip(1), (from, to) => (Span?)new Span(from, to)))
+            .MaxBy(pause => pause!.Value.Length);
         var (lastPoll, lastReturn) = (timeline.ObserverGaps.StaleMetadata, absences.Max(absence => absence.Until ?? timeline.Ended));
         return new(Verdict.Inconclusive)
         {
             Absences = absences,
             Restarted = restarted,
-            Objections = [.. waits.Select(wait => new Objection(HarmKind.Outage, wait.Pause) { Subject = wait })],
+            Objections = [.. waits.Select(wait => new Objection(HarmKind.Outage, wait.Pause) { Subject = wait.Subject })],
             LongestPause = longest,
             AtLongestPause = longest is { } pause ? Nearest(restarted, pause) : null,
             Unassigned = writers.Find(writer => writer.Partition.Replicas is null)?.Partition,
@@ -108,9 +116,4 @@ internal static class Restarts
 
     private static Absence? Nearest(List<Absence> absences, Span pause) =>
         absences.Where(absence => absence.DistanceTo(pause) <= Around).MinBy(absence => absence.DistanceTo(pause));
-
-    private static Span? LongestPause(Timeline timeline, List<PartitionWriter> writers) => writers
-        .Select(writer => writer.Acknowledged(timeline.Began ?? TimeSpan.Zero, timeline.Ended))
-        .SelectMany(times => times.Zip(times.Skip(1), (from, to) => (Span?)new Span(from, to)))
-        .MaxBy(pause => pause!.Value.Length);
 }

@@ -10,7 +10,7 @@ namespace KafkaChaos.Checking;
 internal sealed record Shortage(PartitionName Partition, Span Pause, IReadOnlyList<int> Lacking, int Needed)
 {
     // What is shorter may only have been seen late.
-    private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan Shortest = TimeSpan.FromSeconds(1);
 
     /// <summary>Those of one producer in one partition.</summary>
     public static IEnumerable<Shortage> Of(Trial trial, IReadOnlyList<Absence> absences, PartitionWriter writer)

@@ -72,7 +72,8 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
         var lastBeforeRelapse = predicted ? new Aftermath(trial, loss).LastBeforeRelapse(tried, election) : null;
         var accepted = lastBeforeRelapse is null ? tried.Find(write => write.Outcome == Outcome.Ok) : null;
         var firstFailed = tried.Find(write => !(write.Invoked <= lastBeforeRelapse?.At));
-        return new(predicted, Survived(worked: accepted is not null, hadItsChance: firstFailed is not null && Lasted > election))
+        var hadItsChance = (firstFailed is not null && Lasted > election) || Standstills.Of(trial).QuorumLosses.Contains(loss);
+        return new(predicted, Survived(worked: accepted is not null, hadItsChance))
         {
             Accepted = accepted,
             FailingSince = lastBeforeRelapse?.At ?? _from,

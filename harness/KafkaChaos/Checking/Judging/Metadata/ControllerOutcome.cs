@@ -30,7 +30,7 @@ internal sealed class ControllerOutcome
         if (!Stayed && After is { } successor)
         {
             Took = Bracket.From(Effect, successor.Since, successor.At);
-            NeededUndo |= Standstills.Of(trial).NeededUndo(Effect, successor.At);
+            NeededUndo |= Standstills.Of(trial).NeededUndo(loss, new(Effect, successor.At), NodeAfter!);
         }
     }
 

@@ -122,14 +122,15 @@ internal sealed class LeaderElections
             return failover;
         }
 
+        var (leader, vacancy) = (after is null ? oldLeader : _timeline.NameOf(after.Leader), new Span(failover.Effect, at));
         return failover with
         {
-            NewLeader = after is null ? oldLeader : _timeline.NameOf(after.Leader),
+            NewLeader = leader,
             After = after,
             WasPreempted = after is not null && IsReturn(after),
             Took = Bracket.From(failover.Effect, since, at),
             SeenAt = at,
-            NeededUndo = Stranded.Contains(partition) || Standstills.Of(_trial).NeededUndo(failover.Effect, at),
+            NeededUndo = Stranded.Contains(partition) || Standstills.Of(_trial).NeededUndo(Loss, vacancy, leader),
         };
     }
 }

@@ -246,9 +246,10 @@ internal sealed class QuorumOutcome
         return new(seen, term.Max(role => role.Epoch));
     }
 
-    private bool ReturnsByItself(NodeLoss loss) =>
-        _trial.Scenario.Steps.ElementAtOrDefault(loss.Requested.Step)?.Fault is { } fault
-        && (fault.Returns() || fault.ChangesMembers());
+    // The start within a wipe also brings back a node that an earlier step took down.
+    private bool ReturnsByItself(NodeLoss loss) => loss.Action.Entries
+        .Select(fault => _trial.Scenario.Steps.ElementAtOrDefault(fault.Undo?.Step ?? fault.Step))
+        .All(step => step is not null && FaultKind.Of(step.Fault).HasParts);
 
     private static bool HitsVoter(NodeLoss loss) => loss.Topology.Members.Any(member => loss.Hit(member.Name));
 }

@@ -13,8 +13,10 @@ internal static class RestartsWords
     public static Finding Describe(Fact fact, Trial trial) => fact switch
     {
         NoRestartFact { Changes: { } changes } => fact.Say(FactText.Sentences(NoneRestarted, OtherChanges(changes))),
-        NoRestartFact => fact.Say("No broker left the cluster, so this run says nothing about restarts.").For(WhyNone(trial)),
+        NoRestartFact => fact.Say("No broker was restarted, so this run says nothing about restarts.").For(WhyNone(trial)),
         RestartsFact { Waits.Count: > 0 } restarts => Waited(restarts, Timeline.Of(trial)),
+        RestartsFact { Objections: [{ Subject: Standstill stopped }, ..] } restarts =>
+            Say(restarts, StandstillText.Brief(trial, stopped)).For(StallExplainer.Of(trial).Explain(stopped.Stall).Reason),
         RestartsFact { Verdict: Verdict.Inconclusive } restarts => Unproven(restarts, trial),
         RestartsFact restarts => Say(restarts, Harmless(restarts, trial)),
         _ => throw new ArgumentOutOfRangeException(nameof(fact), fact, null),

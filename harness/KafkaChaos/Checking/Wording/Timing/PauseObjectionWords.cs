@@ -1,4 +1,3 @@
-using KafkaChaos.Planning;
 using static KafkaChaos.Model.Durations;
 
 namespace KafkaChaos.Checking;

@@ -11,11 +11,11 @@ internal static class StandstillText
 
     public static string? OfConsumers(Trial trial) => Of(trial, Standstills.Of(trial).Consumers);
 
-    /// <summary>Tells what never came back, and then the outage that stopped the most. All must be of one kind.</summary>
+    /// <summary>Tells what never came back, and then the outage that cost the most time. All must be of one kind.</summary>
     public static string? Of(Trial trial, IReadOnlyList<Standstill> all)
     {
         var worst = all.DistinctBy(stopped => stopped.Undo).Select(stopped => Beside(stopped, all))
-            .MaxBy(alike => alike.Count);
+            .MaxBy(alike => Span.Total(alike.Select(stopped => stopped.Pause.Length)));
         var sentences =
             from stopped in all.Where(standstill => standstill.Stall.IsOpen).Union(worst ?? [])
             group stopped by stopped.Stall.IsOpen into alike
@@ -34,24 +34,15 @@ internal static class StandstillText
         var longest = together.MaxBy(other => (other.Stall.IsOpen, other.Pause.Length))!;
         var undo = LastUndoIn(longest);
         var step = undo.Step < 0 ? "the undo" : $"{(undo.Parent is null ? "" : "the start in ")}step {undo.Step + 1}";
-        var end = longest.Stall.IsOpen
-            ? "was not back when the run ended"
-            : $"came back only {Durations.Seconds(longest.Pause.To - undo.Requested)} after {step}";
+        var sinceUndo = longest.Pause.To - undo.Requested;
+        var delay = sinceUndo < longest.Pause.Length ? $"{Durations.Seconds(sinceUndo)} " : "";
+        var end = longest.Stall.IsOpen ? "was not back when the run ended" : $"came back only {delay}after {step}";
         var length = Durations.Longest([.. together.Select(other => other.Pause.Length)]);
         var some = together.TrueForAll(other => LastUndoIn(other) == undo) ? "" : "some of it ";
         return $"{Subject(trial, together)} stopped for {length}, and {some}{end}.";
 
         FaultAction LastUndoIn(Standstill stopped) =>
             Disruptions.Undos(trial).Last(action => action.Requested <= Span.Later(stopped.Pause.To, stopped.Undo.Requested));
-    }
-
-    /// <summary>Such as <c>All writing</c> or <c>Writing to orders/0</c>.</summary>
-    private static string Writing(Trial trial, List<(string Client, PartitionName Partition)> stopped)
-    {
-        var partitions =
-            Names.Some([.. stopped.Select(writer => writer.Partition.ToString()).Distinct().Order(StringComparer.Ordinal)]);
-        var by = trial.Scenario.Load!.Producers.Count > 1 ? $" by {Clients(stopped)}" : "";
-        return stopped.Count == ProducerPauses.Of(trial, out _).Count ? "All writing" : $"Writing to {partitions}{by}";
     }
 
     // Overlapping faults make one outage.
@@ -63,15 +54,16 @@ internal static class StandstillText
 
     private static string Subject(Trial trial, List<Standstill> stopped)
     {
-        var who = stopped.Select(standstill => (standstill.Client, standstill.Partition)).Distinct().ToList();
+        var clients = Names.Some([.. stopped.Select(wait => wait.Client).Distinct()]);
+        var partitions = Names.Some([.. stopped.Select(wait => $"{wait.Partition}").Distinct().Order(StringComparer.Ordinal)]);
+        var writers = stopped.DistinctBy(wait => (wait.Client, wait.Partition)).Count();
         return stopped[0].Stall.Kind switch
         {
-            StallKind.Write => Writing(trial, who),
-            StallKind.Read => $"Reading by {Clients(who)}",
-            _ => "The quorum",
+            StallKind.Quorum => "The quorum",
+            StallKind.Read => $"Reading by {clients}",
+            _ when writers == ProducerPauses.Of(trial, out _).Count => "All writing",
+            _ when trial.Scenario.Load!.Producers.Count > 1 => $"Writing to {partitions} by {clients}",
+            _ => $"Writing to {partitions}",
         };
     }
-
-    private static string Clients(List<(string Client, PartitionName Partition)> stopped) =>
-        Names.Some([.. stopped.Select(waiting => waiting.Client).Distinct()]);
 }
