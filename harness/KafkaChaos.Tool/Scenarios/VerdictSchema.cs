@@ -99,7 +99,7 @@ internal static class VerdictSchema
         ["RunSummary.check"] = "The check that the sentence is about. Null if all passed.",
         ["RunSummary.steps"] = "The steps whose faults the why rests on, from 1.",
         ["RunSummary.timeline"] = "Up to 8 events that matter most, in order.",
-        ["TimelineEntry.at"] = "Nanoseconds since the run began. A fault has the time of its request.",
+        ["TimelineEntry.at"] = "Nanoseconds since the run began. A fault has the time of its effect, to within a second.",
         ["TimelineEntry.text"] = "What happened.",
         ["TimelineEntry.rank"] = "From 0. A report with little room leaves out the highest first.",
         ["Finding.reasonCode"] =

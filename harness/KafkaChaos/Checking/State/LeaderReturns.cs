@@ -9,7 +9,7 @@ namespace KafkaChaos.Checking;
 /// <param name="Noun">Such as <c>automatic preferred election</c>.</param>
 internal sealed record LeaderReturn(PartitionState State, LeadersElected? Election, string Noun)
 {
-    /// <summary>Every report gives a step the time of its request.</summary>
+    /// <summary>A step is named by the time of its request.</summary>
     public TimeSpan Began => Election?.Sent ?? State.At;
 
     /// <summary>As the cause of a loss.</summary>
