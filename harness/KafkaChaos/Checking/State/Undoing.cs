@@ -20,7 +20,7 @@ internal sealed record Undoing(TimeSpan Requested, TimeSpan Helps, TimeSpan Done
     /// <summary>The fault of the step that it is a part of, such as a restart; null if it is a step of its own.</summary>
     public FaultKind? Within { get; private init; }
 
-    public string Noun => Within?.Fault == Fault.RebuildQuorum ? "rebuild" : "undo";
+    public string Name => Within?.Fault == Fault.RebuildQuorum ? "the rebuild" : "the undo";
 
     public static IReadOnlyList<Undoing> All(Trial trial) =>
         [.. Disruptions.Undos(trial).Select(undo => Of(trial.History, trial.Scenario.Topology, undo))];

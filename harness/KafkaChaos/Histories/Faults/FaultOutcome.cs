@@ -34,9 +34,10 @@ internal sealed record FaultOutcome(IReadOnlyList<string> Nodes, TimeSpan At)
         var beforeProof = entry.Fault switch
         {
             Fault.Wipe => StartWithin(history, entry)?.Requested,
-            Fault.HardRestart when StartWithin(history, entry) is { } start => FirstProcess(history, start)?.At,
             Fault.RebuildQuorum => history.Of<QuorumRebuilt>().FirstOrDefault(done => done.Step == entry.Step)?.At,
             Fault.Start or Fault.PowerOn => FirstProcess(history, entry)?.At,
+            _ when entry.Kind.BeginsWith == Fault.Kill && StartWithin(history, entry) is { } start =>
+                FirstProcess(history, start)?.At,
             _ => null,
         };
         return beforeProof ?? entry.TookEffect;

@@ -76,7 +76,7 @@ internal sealed record WorstDamage(string Sentence, Reason? Reason, ExplainedSta
         {
             (true, _) => ", and was not back when the run ended.",
             (_, not null) when stall.Kind == StallKind.Quorum => ".",
-            (_, { } undo) => $", and came back only after the {undo.Noun}.",
+            (_, { } undo) => $", and came back only after {undo.Name}.",
             _ => $". An ordinary failover takes up to {Seconds(worst.Ordinary)}.",
         };
         return $"{what} {length}{end}";

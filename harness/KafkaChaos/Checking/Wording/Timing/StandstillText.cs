@@ -23,7 +23,7 @@ internal static class StandstillText
             let longest = Durations.Longest([.. alike.Select(standstill => standstill.Pause.Length)])
             select alike.Key
                 ? $"{Subject(trial, [.. alike])} stopped, and was not back when the run ended ({longest} later)."
-                : $"{Subject(trial, [.. alike])} stopped until the {alike.First().Undo.Noun} ({longest}).";
+                : $"{Subject(trial, [.. alike])} stopped until {alike.First().Undo.Name} ({longest}).";
         return string.Join(' ', sentences) is { Length: > 0 } text ? text : null;
     }
 
