@@ -57,6 +57,16 @@ up.SetAction((parsed, token) => parsed.GetValue(minutes) > 0
 var verdicts = Counts.Option("--rounds", "How many times.", 3);
 var service = new Command("service", "The time to the first verdict of run service.") { verdicts };
 service.SetAction((parsed, token) => ServiceBenchmark.RunAsync(parsed.GetValue(verdicts), token));
+var names = new Argument<string[]>("defect") { Description = "Which ones. Default: all.", Arity = ArgumentArity.ZeroOrMore }
+    .AcceptOnlyFromAmong([.. Defect.All.Select(defect => defect.Name)]);
+var defectRuns = Home.RunsOption();
+var defects = new Command("defects", "How many planted bugs the release scenarios catch.") { names, defectRuns };
+defects.SetAction((parsed, token) =>
+{
+    var asked = parsed.GetValue(names) ?? [];
+    var chosen = Defect.All.Where(defect => asked.Length == 0 || asked.Contains(defect.Name));
+    return DefectsBenchmark.RunAsync([.. chosen], parsed.GetValue(defectRuns)!, token);
+});
 if (args is [ServiceBenchmark.RelayCommand, var bootstrap])
 {
     ServiceBenchmark.Relay(bootstrap);
@@ -64,6 +74,6 @@ if (args is [ServiceBenchmark.RelayCommand, var bootstrap])
 
 var all = new RootCommand("Measure KafkaChaos side by side with what it is compared to.")
 {
-    start, up, service, plan, folder, advise, faults, latency, power, load, check, signals, partitions,
+    start, up, service, plan, folder, advise, faults, latency, power, load, check, signals, partitions, defects,
 };
 return await Guarded.InvokeAsync(all, args);

@@ -128,6 +128,16 @@ install_docker() {
 
 has_compose() { docker compose version >/dev/null 2>&1 || [[ $(docker-compose version --short 2>/dev/null) == [2-9]* ]]; }
 
+# For bench defects. Where this can't be done, the benchmark says what is missing.
+install_patcher() {
+  local packages=()
+  command -v javac >/dev/null || packages+=(default-jdk-headless)
+  [ -e "${JAVASSIST:-/usr/share/java/javassist.jar}" ] || packages+=(libjavassist-java)
+  if [ ${#packages[@]} != 0 ] && [ "$(id -u)" = 0 ] && is_debian; then
+    step "installing ${packages[*]}" "$state/log/patcher-install.log" apt_install "${packages[@]}" || true
+  fi
+}
+
 # For the container of a CI job. Only a service's Compose file needs it, so the suite goes on without it.
 install_compose() {
   local log=$state/log/compose-install.log package=docker-compose

@@ -109,7 +109,8 @@ public sealed class ReleaseTests : ClusterTest
             """);
         var newest = SupportedReleases.KafkaOnKRaft.Tested[^1];
 
-        using var tool = ToolProcess.Start("run", "upgrade", "--topology", layout, "--from", "2.8.2", "--to", newest, "--runs", Runs);
+        using var tool = ToolProcess.Start(
+            "run", "upgrade", "--topology", layout, "--from", "2.8.2", "--to", newest, "--skip", "release", "--runs", Runs);
 
         Assert.That(await tool.ExitAsync(), Is.Zero, tool.Output);
     }

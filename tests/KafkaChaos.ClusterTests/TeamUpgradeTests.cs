@@ -135,7 +135,7 @@ public sealed class TeamUpgradeTests : ClusterTest
     {
         using var tool = ToolProcess.Start(
             "run", "upgrade", "--topology", Scenario(
-                cluster.Imported()), "--from", "3.9.2", "--to", "4.3.1", "--runs", Runs);
+                cluster.Imported()), "--from", "3.9.2", "--to", "4.3.1", "--skip", "release", "--runs", Runs);
         var code = await tool.ExitAsync();
         await TestContext.Out.WriteLineAsync(tool.Output);
         return (code, string.Join(' ', tool.Output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)));

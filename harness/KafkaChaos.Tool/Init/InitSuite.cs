@@ -52,12 +52,15 @@ internal static class InitSuite
         Forewarn(draft, topology, unit);
 
         string[] names =
-            ["lose-the-controller", $"lose-power-of-each-{place}-in-turn", "isolate-the-controllers-zone", "restart-one-node-at-a-time"];
+        [
+            "lose-the-controller", $"lose-power-of-each-{place}-in-turn", "isolate-the-controllers-zone",
+            "restart-one-node-at-a-time", .. ReleaseVariant.Names,
+        ];
         var items = BatchVariants.On(BatchInput.Read([.. names.Select(name => BuiltIns.Named(name)!)]).Items, [layout]);
         var fitting = names.Zip(items, EntryOf).OfType<SuiteEntry>().ToList();
-        return fitting.Count > 0
+        return fitting.ExceptBy(ReleaseVariant.Names, entry => entry.Name).Any()
             ? fitting
-            : throw Refusal.Of(layout.Name, $"no scenario can run on this cluster. {items[^1].Skipped}");
+            : throw Refusal.Of(layout.Name, $"no scenario can run on this cluster. {items[^(ReleaseVariant.Names.Count + 1)].Skipped}");
     }
 
     private static SuiteEntry? EntryOf(string name, BatchItem item) => item.Skipped is null

@@ -11,6 +11,7 @@ internal static class ScenarioGroups
         ("Does the cluster get over network and disk faults?", ["network", "disk"]),
         ("Do clients get what they were promised?", ["clients"]),
         ("Is a rolling restart or an upgrade safe?", ["restart", "upgrade"]),
+        ("Does a release keep its guarantees?", [ReleaseVariant.Tag]),
         ("Is the migration to KRaft safe?", ["migration"]),
         ("Can voters and replicas move while the cluster runs?", ["members"]),
         ("Does the cluster cope with its load and its data?", ["load", "data"]),

@@ -69,6 +69,7 @@ internal static class VerdictSchema
         ["StallResult.causes"] = "Every cause. With unexplained, they add up to the length.",
         ["StallCause.length"] = "How much of the stall it explains.",
         ["StallCause.text"] = "The node or link that was in the way, and the faults that were on it.",
+        ["RunImpact.areStallsIntended"] = "True if the scenario tests a release, so that its stalls are no damage.",
         ["RunImpact.isQuorumOnly"] = "True if the cluster has no brokers, and so no records.",
         ["RunImpact.service"] = "What the scenario's service did with its inputs.",
         ["ServiceResult.name"] = "As its scenario calls it.",
@@ -103,7 +104,8 @@ internal static class VerdictSchema
         ["TimelineEntry.text"] = "What happened.",
         ["TimelineEntry.rank"] = "From 0. A report with little room leaves out the highest first.",
         ["Finding.reasonCode"] =
-            "checker-error, host-overloaded, known-defect, lucky-kill, node-down or start-refused. Absent for any other cause.",
+            "checker-error, guarantee-broken, host-overloaded, known-defect, lucky-kill, node-down or start-refused. "
+            + "Absent for any other cause.",
         ["Finding.property"] = "The check, as docs/checks.md names it.",
         ["Finding.verdict"] = "Its result.",
         ["Finding.statement"] = "What it saw, in full, as --verbose and the page show it.",

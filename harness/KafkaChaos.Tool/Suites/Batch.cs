@@ -75,6 +75,12 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
                 return false;
             }
 
+            if (ended.Outcome == BatchOutcome.Failed && item.BeforeUpgrade is { } before)
+            {
+                var old = await TryAsync(item with { Read = before }, round, number, token);
+                ended = KnownFailures.BesideOldRelease(ended, old, before.Required);
+            }
+
             lock (_shared)
             {
                 _done.Add((item.Name, ended));

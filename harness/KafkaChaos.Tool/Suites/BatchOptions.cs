@@ -190,7 +190,8 @@ internal sealed class BatchOptions
         var laidOut = listed.Concat(rotating).Select(PauseLimits.Apply).ToList();
 
         // A rehearsal finds its runs by their names, and was planned for these releases already.
-        var isPlanned = isLaidOut && items.All(item => item.Read.Scenario?.Topology.Deployment.IsRehearsed == true);
+        var isPlanned = isLaidOut && items.All(item =>
+            item.Read.Scenario is { TestsRelease: true } or { Topology.Deployment.IsRehearsed: true });
         return (isPlanned ? laidOut : BatchVariants.WithVersions(laidOut, versions), layouts.Count > 0);
 
         static string NameOf(BatchItem item) => item.Name;

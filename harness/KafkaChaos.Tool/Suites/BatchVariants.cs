@@ -30,7 +30,9 @@ internal static class BatchVariants
     /// <summary>Scenarios on layouts, with enough partitions for every broker to lead one of their load.</summary>
     public static IReadOnlyList<BatchItem> WithLeadingBrokers(IReadOnlyList<BatchItem> items) =>
     [
-        .. items.Select(item => item is { Skipped: null, Obstacle: null } ? Fit(item, LeadingBrokers.In(item.Read)) : item),
+        .. items.Select(item => item is { Skipped: null, Obstacle: null, Read.Required.TestsRelease: false }
+            ? Fit(item, LeadingBrokers.In(item.Read))
+            : item),
     ];
 
     private static BatchItem With(BatchItem scenario, Release release)

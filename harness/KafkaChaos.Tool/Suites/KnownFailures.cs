@@ -40,6 +40,36 @@ internal static class KnownFailures
         return (BatchOutcome.Known, RunSummary.Of(judgement) with { Why = $"Known until {Day(allowed.Until)}: {allowed.Reason}", Remedy = null });
     }
 
+    /// <summary>A failure of a new release is no reason against the upgrade if the old one fails the same checks.</summary>
+    /// <param name="failed">The run of the new release.</param>
+    /// <param name="old">That of the old one; null if the user ended it.</param>
+    /// <param name="before">The scenario of the latter.</param>
+    public static BatchRun BesideOldRelease(BatchRun failed, BatchRun? old, Scenario before)
+    {
+        if (old is null)
+        {
+            return failed;
+        }
+
+        var isShared = !FailedChecks(failed).Except(FailedChecks(old)).Any();
+        var outcome = isShared ? "fails the same checks, so the upgrade doesn't bring this"
+            : old.Outcome == BatchOutcome.Failed ? "fails, too, but not all of these checks"
+            : BatchOutcomes.Told(old.Outcome, 1);
+        var folder = old.Judgement?.Folder is { } path ? $" ({Path.GetFileName(path)})" : "";
+        var why = FactText.Sentences(failed.Summary.Why, $"The run on {before.TestedRelease}{folder} {outcome}.");
+        return failed with
+        {
+            Outcome = isShared ? BatchOutcome.Known : failed.Outcome,
+            Summary = failed.Summary with { Why = why },
+            Took = failed.Took + old.Took,
+        };
+    }
+
+    private static IEnumerable<string> FailedChecks(BatchRun run) =>
+        from finding in run.Judgement?.Findings ?? []
+        where finding.Verdict == Verdict.Failed
+        select finding.Property;
+
     private static (BatchOutcome Outcome, RunSummary Summary) Held(Judgement judgement, IReadOnlyList<KnownFailure> known)
     {
         var summary = RunSummary.Of(judgement);

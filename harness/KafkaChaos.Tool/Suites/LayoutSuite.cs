@@ -47,6 +47,11 @@ internal sealed class LayoutSuite(Layout layout, Func<BatchItem, bool> isLeftOut
         }
 
         var (own, fit) = (item.Read.Required, BuiltInFit.Of(item.Read));
+        if (own.TestsRelease)
+        {
+            return WithSoftwareOfLayout(item);
+        }
+
         if (Objection(own, fit) is { } objection)
         {
             return item with { Skipped = objection };
@@ -69,6 +74,17 @@ internal sealed class LayoutSuite(Layout layout, Func<BatchItem, bool> isLeftOut
             Limit = waits.Limit,
         };
         return BatchVariants.Fit(item, variant.Of(item.Read));
+    }
+
+    private BatchItem WithSoftwareOfLayout(BatchItem item)
+    {
+        if (ReleaseVariant.Objection(item.Read.Required.Topology, _topology) is { } objection)
+        {
+            return item with { Skipped = objection };
+        }
+
+        var read = ReleaseVariant.With(item.Read, layout.Topology, $"with the software of {layout.Name}");
+        return BatchVariants.Fit(item with { KeepsLayout = true }, read);
     }
 
     private string? Objection(Scenario own, BuiltInFit fit)
@@ -101,8 +117,9 @@ internal sealed class LayoutSuite(Layout layout, Func<BatchItem, bool> isLeftOut
             return adapted;
         }
 
+        var mode = _topology.IsKRaft ? MetadataMode.KRaft : MetadataMode.ZooKeeper;
         var substitute = BuiltInFit.Of(scenario.Read).Otherwise
-            .Select(name => scenario with { Name = name, Read = BuiltInInModeOfLayout(name) })
+            .Select(name => scenario with { Name = name, Read = BuiltInScenarios.InMode(name, mode) })
             .Where(item => !isLeftOut(item))
             .Select(Adapt)
             .FirstOrDefault(item => item.Skipped is null);
@@ -110,10 +127,6 @@ internal sealed class LayoutSuite(Layout layout, Func<BatchItem, bool> isLeftOut
             : names.Add(substitute.Name) ? substitute
             : adapted with { Skipped = $"{adapted.Skipped} On this layout, {substitute.Name} asks its question." };
     }
-
-    private ReadResult BuiltInInModeOfLayout(string name) =>
-        (_topology.IsKRaft ? BuiltInScenarios.Read($"{name}-{ModeFiles.Word(MetadataMode.KRaft)}") : null)
-        ?? BuiltInScenarios.Read(name)!;
 
     // Of scenarios that do the same here, the one runs whose question says most about the layout.
     private static BatchItem[] WithoutRepeats(List<BatchItem> fitted, List<BatchItem> scenarios)

@@ -21,6 +21,12 @@ internal sealed class OutageForesight(Scenario scenario, IReadOnlyList<IReadOnly
     /// <returns>Null where the outage is long enough, or where nobody can know how long it is.</returns>
     public string? Of(int index, IReadOnlyList<Node> nodes, IReadOnlyList<string> down)
     {
+        // A test of a release asks what is left of the data, and not how soon the cluster copes.
+        if (scenario.TestsRelease)
+        {
+            return null;
+        }
+
         var kind = FaultKind.Of(scenario.Steps[index].Fault);
         var outages = nodes.Where(_ => (kind.Enters & Lost) != 0)
             .Select(node => OutageOf(index, node))

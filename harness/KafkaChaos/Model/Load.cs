@@ -47,6 +47,9 @@ public sealed record ProducerLoad(double Rate, Acks Acks, bool Idempotence, int 
     /// <summary>Records in each transaction; 0 where it writes none.</summary>
     public int TransactionRecords { get; init; }
 
+    /// <summary>One in this many transactions is aborted on purpose; null if none is.</summary>
+    internal int? AbortsEvery { get; init; }
+
     /// <summary>Settings of the client over the harness's own, by librdkafka's names.</summary>
     public IReadOnlyDictionary<string, string> Settings { get; init; } = ImmutableDictionary<string, string>.Empty;
 
@@ -58,6 +61,9 @@ public sealed record ProducerLoad(double Rate, Acks Acks, bool Idempotence, int 
 
     /// <summary>Limits must allow for the pauses between its records at this rate.</summary>
     internal double LowestRate => Math.Min(Rate, LowestStepRate ?? Rate);
+
+    /// <summary>The most records from one commit to the next, with an aborted transaction between them.</summary>
+    internal int RecordsBetweenCommits => AbortsEvery is null ? TransactionRecords : 2 * TransactionRecords;
 
     /// <summary>Whether it writes to that topic.</summary>
     public bool Writes(string topic) => Topics.Count == 0 || Topics.Contains(topic);
@@ -160,7 +166,7 @@ public sealed record Load(IReadOnlyList<ProducerLoad> Producers, IReadOnlyList<C
     /// <summary>The longest time between two acknowledgements that are due to one producer on one partition, of a transaction's records at its commit; zero where none is.</summary>
     public TimeSpan IntervalOn(Topology topology) => Producers
         .Where(producer => producer.Acks != Acks.None)
-        .Select(producer => producer.IntervalOn(topology) + TimeSpan.FromSeconds(producer.TransactionRecords / producer.LowestRate))
+        .Select(producer => producer.IntervalOn(topology) + TimeSpan.FromSeconds(producer.RecordsBetweenCommits / producer.LowestRate))
         .DefaultIfEmpty()
         .Max();
 }

@@ -46,6 +46,18 @@ public sealed record Scenario(
     /// <summary>Whether a node that exits stays down until a step starts it.</summary>
     internal bool IsUnsupervised { get; init; }
 
+    /// <summary>Whether it tests the software, and not its layout. Its outages are then no damage.</summary>
+    internal bool TestsRelease { get; init; }
+
+    /// <summary>Kafka's release at the launch, or without brokers, ZooKeeper's.</summary>
+    internal Release TestedRelease => Topology.Releases.OrderBy(release => release.Kind != NodeKind.Kafka).First();
+
+    /// <summary>Whether its load also has watches and ACLs in ZooKeeper.</summary>
+    internal bool TestsEnsemble => TestsRelease && Topology.Ensemble.Count() > 1;
+
+    /// <summary>Whether its load also has the offsets of idle consumer groups.</summary>
+    internal bool TestsCoordinators => TestsRelease && Load is not null && Topology.Brokers.Count() > 1;
+
     /// <summary>The ZooKeeper sessions that compete for a lock; null if there are none.</summary>
     internal LockLoad? Locks { get; init; }
 

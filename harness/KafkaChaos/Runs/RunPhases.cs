@@ -54,7 +54,7 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
 
             // 4. and 7. The load surrounds the steps and the recovery.
             using var clients = new ClientLoad(_scenario, cluster, observers.State, recorder, folder.Logs);
-            var further = Extensions.SelectMany(extension => extension.Workloads);
+            var further = Extensions.SelectMany(extension => extension.Workloads).Concat(CreateIdleOffsets());
             IWorkload[] workloads = [new QuorumLoad(probe, ensemble), clients, .. further, new DiskUse(new(cluster, recorder))];
             var load = new WorkloadSet(workloads, recorder);
             var nemeses = new NemesisFactory(_scenario, observers, faults, probe, clients);
@@ -155,8 +155,12 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
 
     // A team's own ensemble is not ours to fill or to read.
     private EnsembleLoad? CreateEnsembleLoad() => cluster.Ensemble.Any() && cluster.HasProbe && !plan.IsWatched
-        ? new EnsembleLoad(cluster, _scenario.Locks, Deadlines.Ensemble(cluster), recorder)
+        ? new EnsembleLoad(cluster, _scenario, Deadlines.Ensemble(cluster), recorder)
         : null;
+
+    private IEnumerable<IWorkload> CreateIdleOffsets() => _scenario.TestsCoordinators
+        ? [new IdleOffsets(cluster.Access, _scenario.Topology.Topics[0].Name, Deadlines.Topics(cluster), recorder)]
+        : [];
 
     private IQuorumProbe CreateQuorumProbe(IMetadata metadata)
     {
@@ -169,7 +173,8 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
             _ => OfZooKeeper(),
         };
 
-        MetadataProbe OfControllers(KRaftMetadata kraft) => new(cluster, kraft, Deadlines.Ensemble(cluster), interval, recorder);
+        MetadataProbe OfControllers(KRaftMetadata kraft) =>
+            new(cluster, kraft, Deadlines.Ensemble(cluster), interval, recorder) { KeepsList = _scenario.TestsRelease };
 
         QuorumProbes OfZooKeeper() =>
             new(cluster, ClusterMetadata.SessionOf(cluster), Deadlines.Ensemble(cluster), interval, recorder);

@@ -1,3 +1,5 @@
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Scenarios;
 
 /// <summary>The scenarios that are embedded in the library, so that a test needs no checkout.</summary>
@@ -17,6 +19,10 @@ internal static class BuiltInScenarios
         .Where(file => name.StartsWith(file, StringComparison.Ordinal))
         .SelectMany(file => ScenarioReader.ReadModes(TextOf(Prefix + file), $"{file}.yaml", isBuiltIn: true))
         .FirstOrDefault(read => read.Required.Name == name);
+
+    /// <summary>A scenario in a metadata mode, or in its only one.</summary>
+    public static ReadResult InMode(string name, MetadataMode mode) =>
+        (mode == MetadataMode.KRaft ? Read($"{name}-{ModeFiles.Word(mode)}") : null) ?? Read(name)!;
 
     public static SourceFile OpenTopology(string path) =>
         new(path, TextOf(TopologyPrefix + Path.GetFileNameWithoutExtension(path)));

@@ -37,13 +37,18 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
         Words.Choice(("upgrade", true)),
         "Gives the nodes all imported settings that a container can have, and compares the cluster after each stage.");
 
+    private static readonly Field<bool> TestsRelease = new(
+        "tests",
+        Words.Choice(("release", true)),
+        "Tests the software, and not a layout: the scenario keeps its own, has more load, and its outages are no damage.");
+
     private static readonly Field<bool> NoSupervisor = new(
         "supervisor", Words.Choice(("none", true)), "With none, a node that exits stays down until a step starts it.");
 
     internal override IReadOnlyList<Field> Fields { get; } =
     [
         Question, Tags, Seed, Deadline, TopologyField, RunningCluster, WatchFileReader.Topic, LoadField,
-        Service, Locks, Steps, Expect, NotChecked, Rehearses, NoSupervisor,
+        Service, Locks, Steps, Expect, NotChecked, Rehearses, TestsRelease, NoSupervisor,
     ];
 
     internal override IReadOnlyList<Field> ExactlyOneOf { get; } = [TopologyField, RunningCluster];
@@ -105,12 +110,19 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
         }
 
         topology = topology is null ? null : RehearsedEnsemble.WithGaps(topology, steps ?? []);
+        topology = topology is null ? null : RehearsalSetup.WithOldReleases(topology, steps ?? []);
         load = load is null ? null : SetRateReader.WithRatesOf(steps ?? [], load);
         var locks = section.Get(Locks);
         var expect = section.Get(Expect);
         var notChecked = section.Get(NotChecked);
         CheckLoad(section, load);
         CheckSupervisor(section, steps ?? []);
+        var testsRelease = section.Get(TestsRelease) is not null;
+        if (testsRelease && (section.Has(RunningCluster) || section.Has(Service) || section.Reading.Migrates))
+        {
+            section.Error(TestsRelease, "not with a running cluster, a service or a migration; leave it out");
+        }
+
         if (deadline is not null && steps is not null)
         {
             CheckDeadline(section, deadline.Value, steps);
@@ -124,6 +136,7 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
                 Seed = seed?.Value ?? UsualSeed,
                 Deadline = deadline?.Value,
                 IsUnsupervised = isUnsupervised,
+                TestsRelease = testsRelease,
                 Locks = locks?.Value,
                 Service = service is null ? null : service with { Steps = section.Reading.Steps.OfService },
                 NotChecked = [.. (notChecked?.Value ?? []).Select(sentence => sentence.Value)],

@@ -19,6 +19,13 @@ public sealed class MetadataProbe(ICluster cluster, KRaftMetadata metadata, Time
     internal const string Topic = "kafkachaos-probe";
     private const string Setting = "retention.ms";
 
+    // Without a rate, this list throttles nothing. Its items are a partition and a broker, which need not exist.
+    private const string ListSetting = "follower.replication.throttled.replicas";
+    private const string ItemPrefix = "0:";
+
+    // Kafka refuses a value of over 32,767 characters.
+    private const long MaxListed = 4000;
+
     // Thirty years in milliseconds: nothing would be deleted by it.
     private const long Base = 1_000_000_000_000;
 
@@ -26,6 +33,9 @@ public sealed class MetadataProbe(ICluster cluster, KRaftMetadata metadata, Time
         new([.. cluster.AllControllers.Select(node => node.ControllerEndpoint)], KRaftMetadata.Patience(cluster));
 
     private readonly ConcurrentQueue<long> _acknowledged = new();
+
+    /// <summary>Whether each write also adds its number to a list, which a snapshot keeps whole.</summary>
+    internal bool KeepsList { get; init; }
 
     public Task PrepareAsync(CancellationToken token) => new TopicSetup(cluster).CreateAsync(
         [new TopicSpecification { Name = Topic, NumPartitions = 1, ReplicationFactor = (short)Math.Min(3, cluster.Brokers.Count()) }]);
@@ -43,7 +53,7 @@ public sealed class MetadataProbe(ICluster cluster, KRaftMetadata metadata, Time
             {
                 var invoked = recorder.Now;
                 // One that is stopped in the middle has an outcome, too.
-                var refusal = await _writer.AlterAsync(Topic, Setting, (Base + sequence).ToString(CultureInfo.InvariantCulture), CancellationToken.None);
+                var refusal = await WriteAsync(sequence);
                 recorder.Record(new QuorumWrite(sequence, invoked, refusal is null ? Outcome.Ok : Outcome.Unknown, null, refusal) { At = recorder.Now });
                 if (refusal is null)
                 {
@@ -69,6 +79,11 @@ public sealed class MetadataProbe(ICluster cluster, KRaftMetadata metadata, Time
                 var value = image.Settings.GetValueOrDefault((Topic, Setting));
                 var logged = (image.Values.GetValueOrDefault((Topic, Setting)) ?? []).Select(SequenceOf).ToList();
                 var isFromSnapshot = image.FromSnapshot.Contains((Topic, Setting));
+                if (KeepsList && acknowledged.All(sequence => sequence < MaxListed))
+                {
+                    (logged, isFromSnapshot) = (Listed(image), false);
+                }
+
                 recorder.Record(new QuorumRead(value is null ? null : SequenceOf(value), null)
                 {
                     At = recorder.Now,
@@ -101,6 +116,20 @@ public sealed class MetadataProbe(ICluster cluster, KRaftMetadata metadata, Time
             select pair.First;
         var first = isFromSnapshot ? inOrder.FirstOrDefault(long.MaxValue) : 0;
         return [.. acknowledged.Where(sequence => sequence >= first).Except(logged).Order()];
+    }
+
+    private static List<long> Listed(MetadataImage image)
+    {
+        var items = image.Settings.GetValueOrDefault((Topic, ListSetting))?.Split(',') ?? [];
+        return [.. items.Select(item => long.Parse(item[ItemPrefix.Length..], CultureInfo.InvariantCulture))];
+    }
+
+    private Task<string?> WriteAsync(long sequence)
+    {
+        var value = (Base + sequence).ToString(CultureInfo.InvariantCulture);
+        var item = string.Create(CultureInfo.InvariantCulture, $"{ItemPrefix}{sequence}");
+        var isListed = KeepsList && sequence < MaxListed;
+        return _writer.AlterAsync(Topic, Setting, value, isListed ? (ListSetting, item) : null, CancellationToken.None);
     }
 
     private static long SequenceOf(string value) => long.Parse(value, CultureInfo.InvariantCulture) - Base;

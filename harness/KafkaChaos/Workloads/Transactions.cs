@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Workloads;
 
-/// <summary>The transactions of one client, one after the other: each is opened for its first record and committed after its last.</summary>
+/// <summary>The transactions of one client, one after the other: each is opened for its first record and ended after its last.</summary>
 /// <param name="producer">Theirs.</param>
 /// <param name="load">How many records each has.</param>
 /// <param name="name">The producer session's.</param>
@@ -70,7 +70,7 @@ internal sealed class Transactions(IProducer<byte[]?, byte[]> producer, Producer
         }
     }
 
-    /// <summary>A record of it was sent; after its last one it is committed.</summary>
+    /// <summary>A record of it was sent; after its last one it is ended.</summary>
     /// <param name="stop">Ends the wait for an answer. <see cref="End"/> waits on.</param>
     public void Sent(CancellationToken stop)
     {
@@ -80,7 +80,7 @@ internal sealed class Transactions(IProducer<byte[]?, byte[]> producer, Producer
         }
     }
 
-    /// <summary>Commits the open transaction, if there is one, and aborts it where that cannot be.</summary>
+    /// <summary>Ends the open transaction, if there is one. One that cannot be committed is aborted.</summary>
     /// <param name="token">Ends the wait for an answer; what became of it is then unknown.</param>
     public void End(CancellationToken token)
     {
@@ -94,7 +94,7 @@ internal sealed class Transactions(IProducer<byte[]?, byte[]> producer, Producer
     /// <returns>False where <paramref name="token"/> was cancelled before there was an answer: it can be asked again.</returns>
     private bool TryEnd(CancellationToken token)
     {
-        _asked ??= (TransactionEnd.Commit, recorder.Now);
+        _asked ??= (ChooseEnd(token), recorder.Now);
         var answer = Ask(token);
         if (answer == Answer.MustAbort)
         {
@@ -115,6 +115,22 @@ internal sealed class Transactions(IProducer<byte[]?, byte[]> producer, Producer
 
         (_open, _asked) = (false, null);
         return true;
+    }
+
+    private TransactionEnd ChooseEnd(CancellationToken token)
+    {
+        if (load.AbortsEvery is not { } every || (_number + 1) % every != 0)
+        {
+            return TransactionEnd.Commit;
+        }
+
+        // An abort discards what the client has not sent yet, and then no broker would have anything to hide.
+        var began = recorder.Now;
+        while (producer.Flush(Pause) > 0 && !token.IsCancellationRequested && recorder.Now - began < _patience)
+        {
+        }
+
+        return TransactionEnd.Abort;
     }
 
     private Answer Ask(CancellationToken token)

@@ -64,9 +64,16 @@ public sealed class CauseTests
     }
 
     [Test]
+    public void Loss_WithAcksAllAndEveryDiskKept_IsABrokenGuarantee() =>
+        Assert.That(Losing(new Story()).Find("lost").ReasonCode, Is.EqualTo("guarantee-broken"));
+
+    [Test]
     public void ALossThatNothingExplainsHasNoCauseAndNoAdvice()
     {
-        var lost = Losing(new Story()).Find("lost");
+        // Without a view of the quorum, nothing proves that the metadata was safe.
+        var story = Losing(new Story());
+        story.Remove<MemberRole>();
+        var lost = story.Find("lost");
         Assert.That((lost.Verdict, lost.Remedy), Is.EqualTo((Verdict.Failed, (string?)null)));
         Assert.That(lost.Cause, Is.EqualTo("Unexplained: 1 of 1 record. No fault was seen to take every copy."));
     }

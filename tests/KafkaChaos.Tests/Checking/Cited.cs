@@ -51,9 +51,9 @@ internal static class Cited
         return judgement;
     }
 
-    // Whoever is only told to read a log changes nothing that a test could try.
+    // Whoever is only told to read a log, or that no setting is at fault, changes nothing that a test could try.
     private static bool IsTested(string? remedy) =>
-        remedy is null || remedy == LimitCauses.KeepLimit.Remedy
+        remedy is null or Guarantee.Remedy || remedy == LimitCauses.KeepLimit.Remedy
         || remedy.StartsWith("Read ", StringComparison.Ordinal)
         || Planning.AdviceFollower.Unknown(remedy).Length == 0;
 

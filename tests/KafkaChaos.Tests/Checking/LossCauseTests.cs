@@ -22,6 +22,21 @@ public sealed class LossCauseTests
     }
 
     [Test]
+    public void Cause_IsrChangeStillNamesTheLeaderWithoutPower_IsNoElection()
+    {
+        var story = PowerAfterAKill();
+        story.Remove<FaultRequested>(request => request.Step == 0);
+        story.Remove<FaultApplied>(applied => applied.Step == 0);
+        story.Remove<PartitionState>(state => state.At > S(20));
+        story.Add(new PartitionState(Story.Topic, 1, S(20.9), 3, 1, [1, 2, 3], 2) { At = S(21) });
+        story.Add(new PartitionState(Story.Topic, 1, S(30.9), 3, 2, [2, 3], 2) { At = S(31) });
+        story.Add(new PartitionState(Story.Topic, 1, S(31.9), 2, 3, [2], 2) { At = S(32) });
+        var log = Ledger.Of(story.History).Log(Story.Topic, 1)!;
+
+        Assert.That(new LossCauses(story.Trial, Timeline.Of(story.Trial)).Of(log, S(25), byAll: true), Is.Null);
+    }
+
+    [Test]
     public void AnExampleSaysWhichFaultCausedTheLoss()
     {
         var story = PowerAfterAKill();

@@ -134,7 +134,7 @@ internal sealed class StallTests
 
         var pause = new RehearsedRuns(new Dictionary<string, RecordedRun> { ["stage"] = run }).TimesOf("stage", 0, 1)!.Pause;
 
-        Assert.That(pause.TotalSeconds, Is.EqualTo(8).Within(0.01));
+        Assert.That(pause!.Value.TotalSeconds, Is.EqualTo(8).Within(0.01));
         Assert.That(SpreadRun.Of(run)!.Pause, Is.EqualTo(pause));
     }
 

@@ -64,7 +64,7 @@ internal sealed class PlantedDefectTests
     [TestCase("Members/site-back-safely-kraft", 5, Verdict.Passed, Description = "A rebuild followed.")]
     public async Task MetadataLoss_LogLacksAnEarlierWrite_FailsIfItWasOwed(string name, long sequence, Verdict verdict)
     {
-        var run = Edit<QuorumRead>(await ReadAsync(name), read => read with { Missing = [sequence] });
+        var run = (await ReadAsync(name)).With<QuorumRead>(read => read with { Missing = [sequence] });
 
         Assert.That(Find(run, "metadata-loss")!.Verdict, Is.EqualTo(verdict));
     }
@@ -117,9 +117,6 @@ internal sealed class PlantedDefectTests
 
     private static Finding? Find(RecordedRun run, string check) =>
         run.Judge().Findings.SingleOrDefault(finding => finding.Property == check);
-
-    private static RecordedRun Edit<T>(RecordedRun run, Func<T, HistoryEvent> edit) =>
-        PlantedHarm.WithEvents(run, run.History.Events.Select(recorded => recorded is T own ? edit(own) : recorded));
 
     private static Task<RecordedRun> ReadAsync(string name) => StoredOutages.ReadFileAsync(
         Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", name, "history.jsonl.gz"));

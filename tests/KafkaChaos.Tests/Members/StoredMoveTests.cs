@@ -143,7 +143,7 @@ internal sealed class StoredMoveTests
     {
         var runs = new RehearsedRuns(new Dictionary<string, RecordedRun> { [WholeWay] = await ReadAsync(WholeWay) });
 
-        Assert.That(runs.TimesOf(WholeWay, first, last)!.Pause.TotalSeconds, Is.EqualTo(seconds).Within(0.1));
+        Assert.That(runs.TimesOf(WholeWay, first, last)!.Pause!.Value.TotalSeconds, Is.EqualTo(seconds).Within(0.1));
     }
 
     [TestCase(false, Verdict.Passed)]

@@ -36,6 +36,7 @@ public sealed class FormatTests
     [TestCase("format-15")]
     [TestCase("format-16")]
     [TestCase("format-17")]
+    [TestCase("format-18")]
     public async Task Run_OfAnEarlierFormat_KeepsTheVerdictOfEveryFinding(string name)
     {
         var folder = Path.Combine(FirstVersion.Folder, "..", name);

@@ -49,7 +49,10 @@ internal sealed class RehearsedEnsembleTests
                 var ours = NodeConfiguration.Of(server, topology, NodeImage.Built(NodeKind.ZooKeeper, "3.8.6"), "");
                 var flags = ours.Command.Where(flag => Regex.IsMatch(flag, "^-D(zookeeper|jute)"));
                 var lines = Compared(ours.Files[NodeConfiguration.ZooKeeperFile], flags);
-                Assert.That(lines, Is.EquivalentTo(theirs), $"seed {seed}");
+                var withSnapshots = theirs.Where(line => !line.StartsWith("snapCount=", StringComparison.Ordinal))
+                    .Append("snapCount=40");
+                var isLast = server == topology.Ensemble.Last();
+                Assert.That(lines, Is.EquivalentTo(isLast ? theirs : withSnapshots), $"seed {seed}");
                 Assert.That(string.Concat(ours.Entrypoint), Does.Not.Contain(TeamEnsemble.Password));
             }
         }

@@ -9,7 +9,7 @@ public sealed class ProblemTests
     public void AProblemIsOneLineWithPlaceKeyGivenAndAllowed()
     {
         var problem = Sample.HasOneProblem(Sample.With("rate: 200/s", "§rat: 200/s, rate: 200/s"), "load.rat");
-        Assert.That(problem.ToString(), Is.EqualTo("sample.yaml:12:9: load.rat: unknown key; given rat; did you mean rate?; allowed: rate, acks, idempotence, record, keys, transactions, settings, java, client, version, image, command, env, zone, starts-during, config, consumers, quorum-probe"));
+        Assert.That(problem.ToString(), Is.EqualTo("sample.yaml:12:9: load.rat: unknown key; given rat; did you mean rate?; allowed: rate, acks, idempotence, record, keys, transactions, abort-every, settings, java, client, version, image, command, env, zone, starts-during, config, consumers, quorum-probe"));
     }
 
     [Test]

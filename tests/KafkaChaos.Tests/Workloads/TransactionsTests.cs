@@ -33,6 +33,20 @@ public sealed class TransactionsTests
     }
 
     [Test]
+    public void Transactions_WithAbortEvery_AreAbortedAfterTheirRecordsWereSent()
+    {
+        var (transactions, client) = On(Load with { AbortsEvery = 2 });
+        for (var record = 0; record < 8; record++)
+        {
+            transactions.Open();
+            transactions.Sent(CancellationToken.None);
+        }
+
+        Assert.That(Ends, Is.EqualTo((string[])["0 Commit Ok", "1 Abort Ok", "2 Commit Ok", "3 Abort Ok"]));
+        Assert.That(client.Calls[client.Calls.IndexOf("AbortTransaction") - 1], Is.EqualTo("Flush"));
+    }
+
+    [Test]
     public void EachIsCommittedAfterItsLastRecordAndTheNextHasTheNextNumber()
     {
         var (transactions, client) = On();
@@ -169,10 +183,10 @@ public sealed class TransactionsTests
         }
     }
 
-    private (Transactions Transactions, Client Client) On()
+    private (Transactions Transactions, Client Client) On(ProducerLoad? load = null)
     {
         var producer = DispatchProxy.Create<IProducer<byte[]?, byte[]>, Client>();
-        return (new Transactions(producer, Load, "bank", _recorder, (failure, reason) => _gaveUp.Add($"{failure} {reason}")), (Client)(object)producer);
+        return (new Transactions(producer, load ?? Load, "bank", _recorder, (failure, reason) => _gaveUp.Add($"{failure} {reason}")), (Client)(object)producer);
     }
 
     /// <summary>A client that throws what it was told to, once each, and else does nothing.</summary>
@@ -185,7 +199,8 @@ public sealed class TransactionsTests
         protected override object? Invoke(MethodInfo? targetMethod, object?[]? args)
         {
             Calls.Add(targetMethod!.Name);
-            return Answers.TryGetValue(targetMethod.Name, out var answers) && answers.TryDequeue(out var problem) ? throw problem : null;
+            object? done = targetMethod.Name == "Flush" ? 0 : null;
+            return Answers.TryGetValue(targetMethod.Name, out var answers) && answers.TryDequeue(out var problem) ? throw problem : done;
         }
     }
 }

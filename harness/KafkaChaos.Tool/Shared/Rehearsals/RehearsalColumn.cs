@@ -7,10 +7,10 @@ internal sealed record RehearsalColumn(string Title, Func<UpgradeRow, string> Ce
 {
     public static RehearsalColumn LostZone { get; } = new("Zone", row => row.LostZone ?? "-") { PageTitle = "lost zone" };
 
-    public static RehearsalColumn Rollback { get; } = new("Rollback", row => row.BackVerdict)
+    public static RehearsalColumn Rollback { get; } = new("Rollback", row => row.IsStage ? row.BackVerdict : "-")
     {
         PageTitle = "Rollback once it is done",
-        PageCell = row => row.Back is null ? "None." : $"{row.Back} Worked here: {row.BackVerdict}.",
+        PageCell = row => !row.IsStage ? "-" : row.Back is null ? "None." : $"{row.Back} Worked here: {row.BackVerdict}.",
     };
 
     public string PageTitle { get; private init; } = Title;

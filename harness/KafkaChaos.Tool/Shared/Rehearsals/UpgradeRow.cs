@@ -12,6 +12,9 @@ internal sealed record UpgradeRow(string Stage, string? Back, StageTimes? Alone,
     /// <summary>Of a move: the zone that was lost in the stage; null if none could be.</summary>
     public string? LostZone { get; init; }
 
+    /// <summary>Whether it changes the cluster, so that it could have a rollback.</summary>
+    public bool IsStage { get; init; } = true;
+
     /// <summary>Of the run that tried the rollback; null if none did.</summary>
     public BatchOutcome? BackOutcome { get; init; }
 
@@ -26,8 +29,8 @@ internal sealed record UpgradeRow(string Stage, string? Back, StageTimes? Alone,
 
 /// <summary>What a stage took.</summary>
 /// <param name="Took">From its first step until its last took effect.</param>
-/// <param name="Pause">The longest time for which a partition took no record.</param>
-internal sealed record StageTimes(TimeSpan Took, TimeSpan Pause);
+/// <param name="Pause">The longest time for which a partition took no record; null if that says nothing.</param>
+internal sealed record StageTimes(TimeSpan Took, TimeSpan? Pause);
 
 /// <summary>A run of a rehearsal in one line.</summary>
 /// <param name="Name">Of the run.</param>

@@ -1,6 +1,6 @@
 namespace KafkaChaos.Tool;
 
-/// <summary>Rehearses an upgrade's runbook: the whole way, the same with lost zones, and each rollback.</summary>
+/// <summary>Rehearses an upgrade's runbook: the whole way, the same with lost zones, each rollback, and the release.</summary>
 internal sealed class UpgradeBatch
 {
     public const string Name = "upgrade";
@@ -74,6 +74,7 @@ internal sealed class UpgradeBatch
             Item("with-a-zone-lost-in-each-stage", $"Does the way {way} survive the loss of a zone in each stage?", lossy),
             .. rollbacks.Select(undone =>
                 Item(NameOfRollback(undone.Key), $"Can the cluster roll back from {undone.Key}?", RollBack([.. undone]))),
+            .. ReleaseRow.ItemsOf(_layout, _stages),
         ];
         var conflicts = _target.Kind == NodeKind.Kafka
             ? UpgradeChecks.ControllerMinimum(_facts.Today, _target.QualifiedVersion)

@@ -11,13 +11,17 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
         .. rehearsal.Vendor is { } vendor ? [$"{vendor} itself"] : Array.Empty<string>(),
         .. rehearsal.Items[0].Read.Required.Topology.Rehearsal!.Missing,
     ];
+    private readonly List<BatchEntry> _ofRelease = [.. result.Entries.Where(rehearsal.TestsRelease)];
 
-    public string Write() => string.Join(' ', [Answer(), .. Obstacles(), .. Notes(), .. rehearsal.Warnings, .. Workarounds()]);
+    private IEnumerable<BatchEntry> OfStages => result.Entries.Except(_ofRelease);
+
+    public string Write() => FactText.Sentences(
+        [Answer(), .. Obstacles(), .. _ofRelease.Select(ReleaseRow.Remark), .. Notes(), .. rehearsal.Warnings, .. Workarounds()]);
 
     private string Answer()
     {
         var forward = rehearsal.Items.Take(2).Select(item => item.Name).ToList();
-        var tried = result.Entries.Where(entry => entry.Outcome != BatchOutcome.Skipped).ToList();
+        var tried = OfStages.Where(entry => entry.Outcome != BatchOutcome.Skipped).ToList();
         var untried = forward.Except(tried.Select(entry => entry.Name)).Select(name => new BatchEntry(name, []));
         var unpassed = tried.Where(entry => entry.Outcome != BatchOutcome.Passed).Concat(untried).ToList();
         var limit = _missing.Count == 0 ? "" : $" (rehearsed without {Names.And(_missing)})";
@@ -27,6 +31,11 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
         {
             var ran = unpassed.Where(entry => entry.Outcome != BatchOutcome.NotRun);
             return $"Not every way {_way} is safe{limit}: {OutcomesOf(ran)}.";
+        }
+
+        if (_ofRelease.Exists(entry => entry.Outcome == BatchOutcome.Failed))
+        {
+            return $"Don't go {_way} yet{limit}: the new release failed its scenarios.";
         }
 
         if (unpassed.Exists(entry => forward.Contains(entry.Name)))
@@ -61,7 +70,7 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
             .DistinctBy(finding => finding.ReasonCode)
             .Select(finding => finding.Statement);
         var unstarted =
-            from entry in result.Entries
+            from entry in OfStages
             where entry.Outcome == BatchOutcome.NotStarted
             let summary = entry.Decisive!.Summary
             let seen = summary.Why is { } why ? $"{why.Split('\n')[0].TrimEnd('.')}." : null

@@ -7,7 +7,7 @@ internal sealed record StageSteps(UpgradeStage Stage, int First, int Last);
 
 /// <summary>What a rehearsal runs, and what its runs showed.</summary>
 /// <param name="Way">Such as <c>from Kafka 3.6.0 to 3.9.2</c>.</param>
-/// <param name="Items">The whole way, the same with losses, and perhaps the way back.</param>
+/// <param name="Items">The whole way, the same with losses, perhaps the way back, and the release's scenarios.</param>
 /// <param name="Alone">The stages of the first.</param>
 /// <param name="WithLoss">Those of the second.</param>
 internal sealed record UpgradeRehearsal(
@@ -38,12 +38,15 @@ internal sealed record UpgradeRehearsal(
         {
             BackOutcome = runs.Told.Find(run => run.Name == Rollbacks.GetValueOrDefault(steps.Stage))?.Outcome,
         });
-        return new UpgradeTable(new UpgradeHeadline(this, result).Write(), [.. rows], runs.Told)
+        var ofRelease = ReleaseRow.RowOf([.. result.Entries.Where(TestsRelease)]);
+        return new UpgradeTable(new UpgradeHeadline(this, result).Write(), [.. rows.Append(ofRelease).OfType<UpgradeRow>()], runs.Told)
         {
             Writes = Items[0].Read.Required.Load is null ? null : runs.WritesOf(Items[0].Name),
             NotChecked = Items[0].Read.Required.NotChecked,
         };
     }
+
+    public bool TestsRelease(BatchEntry entry) => Items.Any(item => item.Name == entry.Name && item.Read.Required.TestsRelease);
 
     /// <summary>The other runs have the same nodes and settings, so they would only meet the same refusal.</summary>
     public bool EndsAfter(BatchRun run) => run.Outcome == BatchOutcome.NotStarted

@@ -88,8 +88,8 @@ public sealed record Finding(
     public string? Cause { get; init; }
 
     /// <summary>
-    /// For programs: <c>checker-error</c>, <c>host-overloaded</c>, <c>known-defect</c>, <c>node-down</c> or
-    /// <c>start-refused</c>; null for any other cause.
+    /// For programs: <c>checker-error</c>, <c>guarantee-broken</c>, <c>host-overloaded</c>, <c>known-defect</c>,
+    /// <c>node-down</c> or <c>start-refused</c>; null for any other cause.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ReasonCode { get; init; }
@@ -126,6 +126,9 @@ public sealed record Finding(
 
     /// <summary>Whether it was not tested, and nobody asked for the test.</summary>
     internal bool IsSkipped => NotTested && Verdict == Verdict.Passed;
+
+    /// <summary>Whether the software is to blame, and no setting or step.</summary>
+    internal bool BreaksGuarantee => ReasonCode == ReasonCodes.GuaranteeBroken;
 
     /// <summary>Whether it was tested, and passed.</summary>
     internal bool HasPassed => !NotTested && Verdict == Verdict.Passed;

@@ -6,6 +6,9 @@ internal static class ReasonCodes
     /// <summary>The check crashed.</summary>
     public const string CheckerError = "checker-error";
 
+    /// <summary>Kafka or ZooKeeper broke a guarantee whose conditions the history proves.</summary>
+    public const string GuaranteeBroken = "guarantee-broken";
+
     /// <summary>The machine was too busy for the times to mean anything.</summary>
     public const string HostOverloaded = "host-overloaded";
 

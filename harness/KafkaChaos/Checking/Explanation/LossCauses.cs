@@ -206,9 +206,9 @@ internal sealed class LossCauses
             step is { } index && _spans.TryGetValue(index, out var fault) ? Cause(fault, at, successor) : null;
     }
 
-    // A rebuilt quorum first shows the leaders that it knew last, which may be down.
-    private bool IsOutdated(PartitionState state) =>
-        _timeline.Rebuilds.Separate(TimeSpan.Zero, state.At) && !_timeline.IsUp(state.Leader, state.At);
+    // A change of the ISR may still name a leader that is down, and so may a rebuilt quorum. Neither is an election.
+    private bool IsOutdated(PartitionState state) => !_timeline.IsUp(state.Leader, state.At)
+        && (_timeline.Rebuilds.Separate(TimeSpan.Zero, state.At) || !_timeline.IsUp(state.Leader, state.Since));
 
     /// <summary>The last step that hit the leader. Failing that, the only fault so far.</summary>
     private int? StepThatDeposed(int leader, TimeSpan at)

@@ -12,11 +12,16 @@ internal sealed class DamageText(Trial trial)
     /// <summary>Damage that is worse than any stall; null if there was none.</summary>
     public string? Headline => SplitBrainWords.Headline(trial) ?? CapacityWords.Headline(trial) ?? PrefillWords.Headline(trial);
 
-    /// <summary>A sentence for each kind of outage; null if there was none.</summary>
+    /// <summary>A sentence for each kind of outage; null if there was none, or if it was made to test a release.</summary>
     public string? Outage
     {
         get
         {
+            if (trial.Scenario.TestsRelease)
+            {
+                return null;
+            }
+
             var twins = new TwinText(trial);
             string?[] sentences =
             [
@@ -57,7 +62,7 @@ internal sealed class DamageText(Trial trial)
             // However many there are, the longest of each kind is among those that are kept.
             var told = stalls.Union(_damage.All).ToList();
             var kept = told.DistinctBy(explained => explained.Stall.Kind).Union(told).Take(RunImpact.MostStalls);
-            var reason = losses.Reason ?? OutageReason;
+            var reason = losses.Reason ?? (trial.Scenario.TestsRelease ? null : OutageReason);
             var change = new AdviceChooser(trial).Choose(reason?.Trail, reason?.Change);
             return new RunImpact
             {
@@ -82,6 +87,7 @@ internal sealed class DamageText(Trial trial)
                 Faults = new FaultText(trial).All(),
                 Interventions = new Interventions(trial).All,
                 Service = ServiceResult.Of(trial),
+                AreStallsIntended = trial.Scenario.TestsRelease,
                 IsQuorumOnly = !trial.Scenario.Topology.Brokers.Any(),
             };
         }
@@ -121,7 +127,7 @@ internal sealed class DamageText(Trial trial)
         {
             IsOpen = stall.IsOpen,
             OrdinaryFailover = explained.Ordinary,
-            IsDamage = _damage.IsDamage(explained),
+            IsDamage = !trial.Scenario.TestsRelease && _damage.IsDamage(explained),
             Unexplained = explained.Unexplained,
             Causes = [.. causes.Select(part => new StallCause(part.Length, part.Blocker.Text))],
         };

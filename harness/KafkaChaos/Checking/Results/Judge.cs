@@ -27,7 +27,11 @@ public static class Judge
         findings = HistoryDoubts.WithdrawFailures(trial.History, findings);
         findings = HistoryDoubts.Explain(trial.History, findings);
 
-        // 5. Take the most severe verdict, and add what the clients suffered.
+        // 5. Name the guarantees that the software broke.
+        findings = [.. findings.SelectMany(finding =>
+            CheckRunner.Guard(finding.Property, () => [Guarantee.Attribute(trial, finding)]))];
+
+        // 6. Take the most severe verdict, and add what the clients suffered.
         return WithDamage(trial, Conclude(trial, findings));
     }
 
@@ -38,6 +42,16 @@ public static class Judge
         return new(verdict, run, trial.Scenario.Name, trial.Scenario.Question, findings) { Trial = trial };
     }
 
+    // No change of a setting would have helped, whatever the faults suggest.
+    private static RunImpact WithBrokenGuarantee(RunImpact impact, Judgement judgement) =>
+        LeadFinding.Of(judgement) switch
+        {
+            { BreaksGuarantee: true, Property: Lost.Property } lost =>
+                impact with { LossCause = lost.Cause, UnexplainedRecords = 0, Remedy = lost.Remedy, Change = lost.Change },
+            { BreaksGuarantee: true } other => impact with { Remedy = other.Remedy, Change = other.Change },
+            _ => impact,
+        };
+
     private static Judgement WithDamage(Trial trial, Judgement judgement)
     {
         try
@@ -46,8 +60,8 @@ public static class Judge
             return judgement with
             {
                 Outage = damage.Outage,
-                OutageCause = damage.OutageReason?.Cause,
-                Impact = damage.Impact,
+                OutageCause = trial.Scenario.TestsRelease ? null : damage.OutageReason?.Cause,
+                Impact = WithBrokenGuarantee(damage.Impact, judgement),
                 Workaround = new Interventions(trial).Workaround,
             };
         }

@@ -77,12 +77,22 @@ public sealed record RunImpact
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool IsQuorumOnly { get; init; }
 
+    /// <summary>Whether the scenario tests a release, so that its stalls say nothing about a layout.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool AreStallsIntended { get; init; }
+
     /// <summary>The three numbers and whatever else clients suffered, after the numbers of a service.</summary>
     public override string ToString()
     {
         if (Service is not null)
         {
             return AcknowledgedRecords == 0 ? $"{Service}" : $"{Service} {DescribeLoad()}";
+        }
+
+        if (AreStallsIntended)
+        {
+            var loss = IsQuorumOnly ? null : $"Records lost: {DescribeLoss()}.";
+            return FactText.Sentences(loss, "The scenario stops clients on purpose, so their stalls are no damage.");
         }
 
         var hasLoad = AcknowledgedRecords > 0 || LongestWriteStall is not null || LongestReadStall is not null;

@@ -10,9 +10,14 @@ internal static class Tuning
     private static readonly string[] KafkaTimeouts =
         ["zookeeper.session.timeout.ms", "broker.session.timeout.ms", "controller.quorum.fetch.timeout.ms"];
 
-    /// <returns>One sentence; null if the run has neither a tuned client nor a shortened timeout.</returns>
+    /// <returns>One sentence; null if the run has neither a tuned client nor a shortened timeout that matters.</returns>
     public static string? Of(Scenario scenario)
     {
+        if (scenario.TestsRelease)
+        {
+            return null;
+        }
+
         var timeouts = Shortened(scenario.Topology).ToList();
         var hasTunedClient = scenario.Load is { } load
             && (load.Producers.Any(producer => producer.Program is null or { IsTuned: true })

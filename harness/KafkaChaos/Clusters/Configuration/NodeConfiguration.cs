@@ -129,9 +129,18 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
     private static NodeConfiguration OfZooKeeper(Node node, Topology topology, NodeImage image)
     {
         const string Identity = $"{Data}/myid";
+        var lines = (node.Installation?.Settings ?? ZooKeeperLines(node, topology)).ToDictionary();
+
+        // The last of several servers keeps its setting, because a new release must also start without a snapshot.
+        var isSpared = topology.Ensemble.Skip(1).LastOrDefault()?.Name == node.Name;
+        if (topology.Rehearsal?.IsOld(NodeKind.ZooKeeper, image.Version) == true && !isSpared)
+        {
+            lines[ReplacedSettings.ZooKeeperSnapshots] = "40";
+        }
+
         var files = new Dictionary<string, string>
         {
-            [ZooKeeperFile] = Properties(node.Installation?.Settings ?? ZooKeeperLines(node, topology)),
+            [ZooKeeperFile] = Properties(lines),
             [Identity] = Text(node.Id) + "\n",
             [$"{Folder}/logback.xml"] = LogConfiguration.Logback,
             [$"{Folder}/log4j.properties"] = LogConfiguration.Log4J,

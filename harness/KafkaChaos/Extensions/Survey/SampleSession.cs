@@ -27,7 +27,7 @@ internal sealed class SampleSession(ICluster cluster) : IAsyncDisposable
         const string Condition = "ZooKeeper to create an ephemeral znode";
         await Wait.UntilAsync(Condition, timeout, cancelled => _session.AskAsync(async connection =>
         {
-            await connection.CreateAsync(Ephemeral, "", [SampleZnodes.Open], isEphemeral: true, cancelled);
+            await connection.CreateAsync(Ephemeral, "", [ZnodeAcl.Open], isEphemeral: true, cancelled);
             return new Look(true, "");
         }), cancellationToken);
         _id = _session.Granted.Id;

@@ -15,14 +15,12 @@ internal sealed class SampleZnodes(ICluster cluster, EnsembleSetup ensemble)
 
     private static readonly ZnodeAcl Owner = new("digest", "sample:bm9ib2R5IGNhbiBsb2cgaW4gc28=", ZnodeAcl.AllRights);
 
-    public static ZnodeAcl Open { get; } = new("world", "anyone", ZnodeAcl.AllRights);
-
     private IEnumerable<(string Path, ZnodeAcl[] Acl)> Samples
     {
         get
         {
-            yield return (Root, [Open]);
-            yield return ($"{Root}/readable", [Open with { Rights = "r" }, Owner]);
+            yield return (Root, [ZnodeAcl.Open]);
+            yield return ($"{Root}/readable", [ZnodeAcl.Open with { Rights = "r" }, Owner]);
             yield return ($"{Root}/private", [Owner]);
             yield return ($"{Root}/private/network", [new("ip", "192.0.2.1", "rw"), Owner]);
             if (ensemble.Settings.Values.All(settings => settings.ContainsValue(ZooKeeperKeys.SaslProvider)))

@@ -8,6 +8,12 @@ internal static class ReplacedSettings
     /// <summary>A broker fills that buffer at its start, and Kafka's default would take half of a run's heap.</summary>
     public const string Memory = "log.cleaner.dedupe.buffer.size";
 
+    /// <summary>With these, an old release writes snapshots for the new one to read. A real cluster has long had some.</summary>
+    public const string KRaftSnapshots = "metadata.log.max.record.bytes.between.snapshots";
+
+    /// <inheritdoc cref="KRaftSnapshots"/>
+    public const string ZooKeeperSnapshots = "snapCount";
+
     /// <summary>The authorizer of a file whose plug-in can't run. Kafka's own takes its place.</summary>
     public const string StandInAuthorizer = "stand-in";
 

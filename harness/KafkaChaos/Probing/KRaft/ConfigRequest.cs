@@ -9,14 +9,25 @@ internal static class ConfigRequest
     public const short Version = 1;
 
     private const sbyte Set = 0;
+    private const sbyte Append = 2;
 
     /// <summary>Of one resource, to be done and not only validated.</summary>
     /// <param name="kind">Kafka's number of it.</param>
     /// <param name="resource">Its name.</param>
     /// <param name="settings">With their values.</param>
-    public static KafkaWriter Of(sbyte kind, string resource, IReadOnlyCollection<KeyValuePair<string, string>> settings)
+    /// <param name="appended">A setting that is a list, and what is added to it; null for none.</param>
+    public static KafkaWriter Of(
+        sbyte kind,
+        string resource,
+        IReadOnlyCollection<KeyValuePair<string, string>> settings,
+        (string Setting, string Item)? appended = null)
     {
-        var request = new KafkaWriter().Count(1).Int8(kind).Text(resource).Count(settings.Count);
+        var request = new KafkaWriter().Count(1).Int8(kind).Text(resource).Count(settings.Count + (appended is null ? 0 : 1));
+        if (appended is var (list, item))
+        {
+            request.Text(list).Int8(Append).Text(item).Untagged();
+        }
+
         foreach (var (setting, value) in settings)
         {
             request.Text(setting).Int8(Set).Text(value).Untagged();

@@ -18,9 +18,14 @@ internal sealed class MetadataWriter(IReadOnlyList<string> controllers, TimeSpan
     /// <remarks>If they were asked in turn, the wait for each unresponsive one would count as the quorum's stall.</remarks>
     /// <returns>Null if it is committed, or else an error. It may be done all the same: a deposed leader doesn't know.</returns>
     /// <exception cref="InvalidDataException">What answers does not speak Kafka's protocol.</exception>
-    public async Task<string?> AlterAsync(string topic, string setting, string value, CancellationToken token)
+    public Task<string?> AlterAsync(string topic, string setting, string value, CancellationToken token) =>
+        AlterAsync(topic, setting, value, appended: null, token);
+
+    /// <summary>The same, and in the same commit adds an item to a setting that is a list.</summary>
+    public async Task<string?> AlterAsync(
+        string topic, string setting, string value, (string Setting, string Item)? appended, CancellationToken token)
     {
-        var request = ConfigRequest.Of(Topic, topic, [new(setting, value)]);
+        var request = ConfigRequest.Of(Topic, topic, [new(setting, value)], appended);
         var errors = new string?[controllers.Count];
         var lastLeader = _leader;
         _leader = null;

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using KafkaChaos.Histories;
 
 namespace KafkaChaos.Probing;
 
@@ -17,10 +18,14 @@ internal sealed class WatchConnection(NetworkStream stream, TimeSpan answerTimeo
 
     // Null stands for a znode whose creation is watched.
     private readonly Dictionary<string, Znode?> _watched = [];
+    private readonly HashSet<WatchKind> _fired = [];
     private int _sent;
     private int _answered;
 
     public long LastZxid { get; private set; }
+
+    /// <summary>The kinds of notification that have come so far.</summary>
+    public IReadOnlySet<WatchKind> Fired => _fired;
 
     /// <summary>Asks for all of them at once. The server reads them in this order.</summary>
     public async Task<Znode?[]> ReadAsync(IReadOnlyList<string> paths, CancellationToken token)
@@ -78,6 +83,30 @@ internal sealed class WatchConnection(NetworkStream stream, TimeSpan answerTimeo
         _ = await ReceiveAsync(path, token) ?? throw new IOException($"it lacks the parent of {path}");
     }
 
+    public async Task WriteAsync(string path, string data, CancellationToken token)
+    {
+        const int AnyVersion = -1;
+        var request = new KafkaWriter().Bytes(ZooKeeperWire.Text(path)).Bytes(ZooKeeperWire.Text(data)).Int32(AnyVersion);
+        await SendAsync(ZooKeeperWire.SetData, [[.. request.Written]], token);
+        _ = await ReceiveAsync(path, token) ?? throw new IOException($"it lacks {path}");
+    }
+
+    /// <summary>Sets the watches of an earlier connection again, as ZooKeeper's own clients do.</summary>
+    /// <param name="seenZxid">The last transaction that the earlier connection saw.</param>
+    /// <param name="existing">A znode whose data and children are watched.</param>
+    /// <param name="absent">One whose creation is watched.</param>
+    /// <param name="token">Ends the wait.</param>
+    public async Task RestoreWatchesAsync(long seenZxid, string existing, string absent, CancellationToken token)
+    {
+        // The request has three lists of paths: for data, for creation, and for children.
+        var request = new KafkaWriter().Int64(seenZxid)
+            .Int32(1).Bytes(ZooKeeperWire.Text(existing))
+            .Int32(1).Bytes(ZooKeeperWire.Text(absent))
+            .Int32(1).Bytes(ZooKeeperWire.Text(existing));
+        await SendAsync(ZooKeeperWire.SetWatches, [[.. request.Written]], token);
+        await ReceiveAsync("the watches", token);
+    }
+
     /// <returns>Null if there is no such znode.</returns>
     public async Task<List<ZnodeAcl>?> ReadAclAsync(string path, CancellationToken token)
     {
@@ -128,7 +157,9 @@ internal sealed class WatchConnection(NetworkStream stream, TimeSpan answerTimeo
             var (number, zxid, error, content) = await ZooKeeperWire.ReceiveAsync(_input, token).WaitAsync(answerTimeout, token);
             if (number == ZooKeeperWire.Notification)
             {
-                _watched.Remove(ZooKeeperWire.ReadNotifiedPath(content));
+                var (kind, path) = ZooKeeperWire.ReadNotification(content);
+                _watched.Remove(path);
+                _fired.Add(kind);
                 continue;
             }
 

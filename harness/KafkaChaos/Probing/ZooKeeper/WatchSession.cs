@@ -138,7 +138,8 @@ internal sealed class WatchSession(EnsembleAddress ensemble, TimeSpan timeout) :
         return isNew ? throw new IOException("it granted no session") : await ConnectAsync(server);
     }
 
-    private void Disconnect()
+    /// <summary>Drops the connection, and keeps the session. No request may be under way.</summary>
+    public void Disconnect()
     {
         _lastZxid = Math.Max(_lastZxid, _connection?.LastZxid ?? 0);
         _connection?.Dispose();

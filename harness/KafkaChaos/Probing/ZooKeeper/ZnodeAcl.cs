@@ -11,6 +11,8 @@ internal sealed record ZnodeAcl(string Scheme, string Id, string Rights)
     /// <summary>In the order of their bits.</summary>
     public const string AllRights = "rwcda";
 
+    public static ZnodeAcl Open { get; } = new("world", "anyone", AllRights);
+
     public static ZnodeAcl Read(KafkaReader reader)
     {
         var bits = reader.Int32();

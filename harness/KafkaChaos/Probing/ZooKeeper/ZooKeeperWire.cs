@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
+using KafkaChaos.Histories;
 
 namespace KafkaChaos.Probing;
 
@@ -18,9 +19,11 @@ internal static class ZooKeeperWire
     public const int Create = 1;
     public const int Exists = 3;
     public const int GetData = 4;
+    public const int SetData = 5;
     public const int GetAcl = 6;
     public const int Sync = 9;
     public const int Auth = 100;
+    public const int SetWatches = 101;
     public const int CloseSession = -11;
 
     /// <summary>What a notification has in place of a request's number.</summary>
@@ -65,11 +68,10 @@ internal static class ZooKeeperWire
         return new(data, createdBy, DateTimeOffset.FromUnixTimeMilliseconds(created));
     }
 
-    public static string ReadNotifiedPath(KafkaReader notification)
+    public static (WatchKind Kind, string Path) ReadNotification(KafkaReader notification)
     {
-        // The kind of change and the session's state come first.
-        notification.Skip(2 * sizeof(int));
-        return Encoding.UTF8.GetString(ReadSized(notification));
+        var (kind, _) = (notification.Int32(), notification.Int32());
+        return ((WatchKind)kind, Encoding.UTF8.GetString(ReadSized(notification)));
     }
 
     public static byte[] Text(string text) => Sized(Encoding.UTF8.GetBytes(text));

@@ -16,10 +16,10 @@ internal sealed record RunMetrics(
     IReadOnlyDictionary<string, string> Facts,
     IReadOnlyDictionary<string, string> Places)
 {
-    /// <returns>Null if the run is inconclusive, because its times may be the machine's.</returns>
+    /// <returns>Null if the run is inconclusive, because its times may be the machine's, or if it tests a release.</returns>
     public static RunMetrics? Of(Judgement judgement, IReadOnlyDictionary<string, string> environment)
     {
-        if (judgement is not { Verdict: not Verdict.Inconclusive, Trial: { } trial })
+        if (judgement is not { Verdict: not Verdict.Inconclusive, Trial: { Scenario.TestsRelease: false } trial })
         {
             return null;
         }

@@ -36,6 +36,9 @@ internal sealed record BatchItem(string Name, ReadResult Read)
     /// <summary>Whether its steps were made for exactly its topology, so that no smaller copy can take its place.</summary>
     public bool KeepsLayout { get; init; }
 
+    /// <summary>The same test of the old release, which runs if this one fails; null if there is none.</summary>
+    public ReadResult? BeforeUpgrade { get; init; }
+
     /// <summary>What may fail for a while.</summary>
     public IReadOnlyList<KnownFailure> Known { get; init; } = [];
 }

@@ -12,8 +12,8 @@ internal static class PauseLimits
     // A restart usually pauses writing for a second, but it can meet an election.
     private const int FewestSeconds = 10;
 
-    /// <summary>Twice the usual pause, in whole seconds; null if no producer waits for acknowledgements.</summary>
-    public static int? Suggest(Scenario scenario) => ProducersOf(scenario).Count == 0
+    /// <summary>Twice the usual pause, in whole seconds; null if no producer waits, or if they stop on purpose.</summary>
+    public static int? Suggest(Scenario scenario) => scenario.TestsRelease || ProducersOf(scenario).Count == 0
         ? null
         : Math.Max(FewestSeconds, (int)Math.Ceiling(2 * UsualPause.Of(scenario).TotalSeconds));
 

@@ -34,6 +34,9 @@ internal static class ProducerFields
 
     private static readonly Field<int> Transactions = new("transactions", Units.Count(1, MostInTransaction), "Records in each transaction; no transactions where left out.");
 
+    private static readonly Field<int> AbortEvery = new(
+        "abort-every", Units.Count(2, 1000), "Aborts one in this many transactions, after its records were written.");
+
     private static readonly Field<IReadOnlyDictionary<string, string>> Settings = new(
         "settings",
         new SettingsReader("a producer", OwnedClientSettings.Producer, ["delivery.timeout.ms", "message.timeout.ms", "request.timeout.ms", "socket.timeout.ms", TransactionTimeout], []),
@@ -41,7 +44,8 @@ internal static class ProducerFields
 
     private static readonly Field<string> Java = new("java", Words.Version, "A release of Kafka whose Java client writes to one topic, with the harness's short timeouts.");
 
-    internal static IReadOnlyList<Field> Fields { get; } = [Rate, AcksField, Idempotence, Record, KeysField, Transactions, Settings, Java, .. ClientProgramFields.Fields];
+    internal static IReadOnlyList<Field> Fields { get; } =
+        [Rate, AcksField, Idempotence, Record, KeysField, Transactions, AbortEvery, Settings, Java, .. ClientProgramFields.Fields];
 
     /// <summary>A producer without name or topics; null where its rate is missing or wrong.</summary>
     internal static ProducerLoad? Read(Section section)
@@ -68,6 +72,12 @@ internal static class ProducerFields
             section.Error(Transactions, "transactions need acks: all and idempotence: true");
         }
 
+        var abortEvery = section.Get(AbortEvery);
+        if (abortEvery is not null && !section.Has(Transactions))
+        {
+            section.Error(AbortEvery, $"there is no transaction to abort; add {Transactions.Name}, or leave it out");
+        }
+
         if (rate is null)
         {
             return null;
@@ -84,7 +94,13 @@ internal static class ProducerFields
             CheckProgram(section, program, rate.Value, idempotence);
         }
 
-        var producer = new ProducerLoad(rate.Value, acks, idempotence, record) { Keys = keys, TransactionRecords = transactions?.Value ?? 0, Program = program };
+        var producer = new ProducerLoad(rate.Value, acks, idempotence, record)
+        {
+            Keys = keys,
+            TransactionRecords = transactions?.Value ?? 0,
+            AbortsEvery = abortEvery?.Value,
+            Program = program,
+        };
         return own is null ? producer : producer with { Settings = own };
     }
 

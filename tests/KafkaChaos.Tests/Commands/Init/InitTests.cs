@@ -38,7 +38,7 @@ public sealed class InitTests
         var output = await TypeAsync($"cp -r \"$samples/{sample}\" deploy; kafkachaos init");
 
         Assert.That(output, Does.EndWith("\n  kafkachaos run resilience/nightly.yaml"));
-        Assert.That(await TypeAsync("kafkachaos validate resilience"), Does.Contain("6 of 6 scenarios will run"));
+        Assert.That(await TypeAsync("kafkachaos validate resilience"), Does.Contain("8 of 8 scenarios will run"));
         Assert.That(TextOf(".github/workflows/kafkachaos.yml"), Does.Contain("resilience/nightly.yaml"));
     }
 

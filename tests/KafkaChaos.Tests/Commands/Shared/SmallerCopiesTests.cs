@@ -101,7 +101,7 @@ public sealed class SmallerCopiesTests
     [Test]
     public void EveryShippedScenarioThatFitsALargeLayoutFitsItsCopy()
     {
-        var whole = OnLayout("").Where(item => item.Skipped is null).ToList();
+        var whole = OnLayout("").Where(item => item is { Skipped: null, KeepsLayout: false }).ToList();
         var copies = SmallerCopies.Of(whole, _ => false);
         Assert.That(whole, Has.Count.GreaterThan(8));
         Assert.That(copies.Where(item => item.Obstacle is not null).Select(item => item.Obstacle!.Message), Is.Empty);

@@ -57,7 +57,7 @@ public sealed class LayoutSuiteTests
     };
 
     private static readonly IReadOnlyList<BatchItem> BuiltIn =
-        BatchInput.Choose(BatchInput.Read([Path.Combine(Repository.Root, "scenarios")]).Items, [], []);
+        BatchInput.Choose(BatchInput.Read([Path.Combine(Repository.Root, "scenarios")]).Items, [], skip: ["release"]);
 
     private static readonly ConcurrentDictionary<string, IReadOnlyList<BatchItem>> Suites = new();
 

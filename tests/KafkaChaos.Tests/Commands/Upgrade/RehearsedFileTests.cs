@@ -25,7 +25,7 @@ internal sealed partial class RehearsedFileTests
     {
         var cluster = Draw(new Random(seed));
         var plan = cluster.Plan();
-        foreach (var scenario in cluster.Rehearsal().Items.Select(item => item.Read.Required))
+        foreach (var scenario in cluster.Rehearsal().Items.Select(item => item.Read.Required).Where(run => !run.TestsRelease))
         {
             var titles = scenario.Steps.Select(step => step.Runbook?.Title).OfType<string>().ToList();
             var parts = titles.Where((title, index) => index == 0 || titles[index - 1] != title)
@@ -181,8 +181,9 @@ internal sealed partial class RehearsedFileTests
         static string[] If(bool condition, params string[] lines) => condition ? lines : [];
     }
 
-    // These are the short list: the form of our keys, our own listener, and the one buffer that would fill a heap.
-    [GeneratedRegex(@"store\.(type|password)$|^listener\.name\.kafkachaos\.|^log\.cleaner\.dedupe\.buffer\.size$")]
+    // These are the short list: the form of our keys, our own listener, a buffer that would fill a heap, and snapshots.
+    [GeneratedRegex(@"store\.(type|password)$|^listener\.name\.kafkachaos\.|^log\.cleaner\.dedupe\.buffer\.size$"
+        + @"|^metadata\.log\.max\.record\.bytes\.between\.snapshots$")]
     private static partial Regex Uncompared();
 
     [GeneratedRegex(@"store\.location$|^((broker|node)\.id|log\.dirs|controller\.quorum\.voters)$")]

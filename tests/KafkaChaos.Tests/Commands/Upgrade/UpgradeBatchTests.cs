@@ -28,7 +28,7 @@ internal sealed class UpgradeBatchTests
         string[] names =
         [
             "whole-way", "with-a-zone-lost-in-each-stage", "way-back-from-zookeeper-3.9.4", "way-back-from-kafka-3.9.2",
-            "way-back-from-kraft", "way-back-from-kafka-4.3.1",
+            "way-back-from-kraft", "way-back-from-kafka-4.3.1", "break-unequal-replicas", "break-unequal-voters-kraft",
         ];
         Assert.That(rehearsal.Items.Select(item => item.Name), Is.EqualTo(names));
         Fault[] faults =
@@ -125,7 +125,7 @@ internal sealed class UpgradeBatchTests
 
     [Test]
     public void NoRequestOfItsProducerCanOvertakeAnother() =>
-        Assert.That(Of(ZooKeeper, "3.6.0", "4.3.1").Items.Select(item => item.Read.Required.Load!.Producers.Single().Settings.GetValueOrDefault("max.in.flight")), Is.Not.Empty.And.All.EqualTo("1"));
+        Assert.That(StagesOf(Of(ZooKeeper, "3.6.0", "4.3.1")).Select(item => item.Read.Required.Load!.Producers.Single().Settings.GetValueOrDefault("max.in.flight")), Is.Not.Empty.And.All.EqualTo("1"));
 
     [Test]
     public void EveryStageLosesAnotherZone()
@@ -164,7 +164,7 @@ internal sealed class UpgradeBatchTests
     [Test]
     public void Rehearsal_FromZooKeeper34_TrustsAnEmptySnapshotOnlyForTheUpgrade()
     {
-        var items = Of(ZooKeeper.Replace("3.8.6", "3.4.14", StringComparison.Ordinal), "2.8.2", "4.4.0").Items;
+        var items = StagesOf(Of(ZooKeeper.Replace("3.8.6", "3.4.14", StringComparison.Ordinal), "2.8.2", "4.4.0"));
 
         var edits = items[0].Read.Required.Steps.Take(2).Select(step => step.Runbook!.Actions.OfType<Instruction.Edit>()).ToList();
 
@@ -192,7 +192,7 @@ internal sealed class UpgradeBatchTests
     {
         const string Old = "metadata: zookeeper, settings: { inter.broker.protocol.version: \"2.8\" }";
 
-        var items = Of(ZooKeeper.Replace("metadata: zookeeper", Old, StringComparison.Ordinal), "2.8.2", "4.4.0").Items;
+        var items = StagesOf(Of(ZooKeeper.Replace("metadata: zookeeper", Old, StringComparison.Ordinal), "2.8.2", "4.4.0"));
 
         var protocols = items.Select(item => item.Read.Required.Topology.Kafka!.Settings["inter.broker.protocol.version"]);
         Assert.That(protocols, Is.EqualTo((string[])["2.8", "2.8", "2.8", "2.8", "3.9", "3.9"]));
@@ -307,6 +307,9 @@ internal sealed class UpgradeBatchTests
     }
 
     private static IEnumerable<Fault> FaultsOf(BatchItem item) => item.Read.Required.Steps.Select(step => step.Fault);
+
+    private static IReadOnlyList<BatchItem> StagesOf(UpgradeRehearsal rehearsal) =>
+        BatchInput.Choose(rehearsal.Items, only: [], skip: ["release"]);
 
     private static UpgradeRehearsal Of(string topology, string from, string to, UpgradePlatform? platform = null) =>
         UpgradeBatch.Of(

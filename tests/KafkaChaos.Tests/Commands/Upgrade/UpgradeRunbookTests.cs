@@ -139,7 +139,8 @@ internal sealed class UpgradeRunbookTests
         var layout = Layout.Read(new SourceFile("zoo.yaml", Ensemble), out _)!;
 
         var plan = UpgradePlan.Of("zoo", layout.Read(), "zookeeper:3.9.4", UpgradePlatform.Kafka);
-        var runs = UpgradeBatch.Of(layout, "zookeeper:3.9.4", UpgradePlatform.Kafka).Items;
+        var runs = UpgradeBatch.Of(layout, "zookeeper:3.9.4", UpgradePlatform.Kafka).Items
+            .Where(run => !run.Read.Required.TestsRelease);
 
         Assert.That(plan.Answer[0], Does.Contain("ZooKeeper 3.8.6").And.Contain("3.9.4").And.Contain("1 stage"));
         Assert.That(

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../../../scenarios/schema/scenario.schema.json
 question: Are followers, a shrunk ISR and a missing supervisor read?
 supervisor: none
+tests: release
 topology:
   zones: { a: { controllers: 1, kafka: 1 }, b: { kafka: 1 }, c: { kafka: 1 } }
   kafka: { version: 3.9.2, metadata: kraft }

@@ -7,7 +7,7 @@ topology:
     orders: { partitions: 3, replication: 3, min.insync.replicas: 2, prefill: 2GiB }
 load:
   producers:
-    payments: { topic: orders, rate: 30/s, acks: all, transactions: 5 }
+    payments: { topic: orders, rate: 30/s, acks: all, transactions: 5, abort-every: 4 }
   consumers:
     readers: { topic: orders, group: billing }
 steps:

@@ -44,7 +44,9 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
     /// <returns>Null unless the verdict is the same whatever was expected of the election.</returns>
     private QuorumFact? DecideWithoutElection()
     {
-        if (outcome.LeaderBefore is null)
+        // A leader whose disk is stalled may answer no poll. Who it was doesn't matter if the quorum must be lost.
+        var ledEarlier = _timeline.Roles.Any(role => role.Mode == MemberMode.Leader && role.At < _loss.First);
+        if (outcome.LeaderBefore is null && !(mustSurvive == false && ledEarlier))
         {
             return InDoubt(QuorumCase.LeaderNotSeen);
         }

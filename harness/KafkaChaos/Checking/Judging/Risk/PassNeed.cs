@@ -26,6 +26,9 @@ internal enum NeedKind
     OpenTransaction,
     FailedSend,
     FailedDelivery,
+    AbortedRecord,
+    CoordinatorFailover,
+    VoterRestart,
 
     /// <summary>A view from inside, which nobody has of a running cluster.</summary>
     InsideView,
@@ -123,6 +126,17 @@ internal sealed record PassNeed(NeedKind Kind, Func<Trial, bool> IsMet, string? 
     /// <summary>A failed send to a topic that a consumer reads.</summary>
     public static PassNeed FailedDelivery { get; } = new(NeedKind.FailedDelivery, trial =>
         Refused(trial).Any(sent => trial.Scenario.Load!.Consumers.Any(consumer => consumer.Reads(sent.Log.Topic))));
+
+    /// <summary>A record that a broker took, and whose transaction was then aborted.</summary>
+    public static PassNeed AbortedRecord { get; } = new(NeedKind.AbortedRecord, trial =>
+        Ledger.Of(trial.History).Transactions.All.Any(transaction =>
+            transaction.Fate == TransactionFate.Aborted && transaction.Sent.Any(sent => sent.Record.Reported)));
+
+    public static PassNeed CoordinatorFailover { get; } = new(NeedKind.CoordinatorFailover, CommittedOffsets.WereLoaded);
+
+    /// <summary>A voter that had to read its data from its disk again.</summary>
+    public static PassNeed VoterRestart { get; } = new(NeedKind.VoterRestart, trial =>
+        Timeline.Of(trial).Exits.Any(exit => trial.Scenario.Topology.Members.Any(voter => voter.Name == exit.Node)));
 
     public static PassNeed SendsOf(ProducerLoad producer) =>
         new(NeedKind.Sends, trial => Exposure.Of(trial).Met(producer), producer.Name);

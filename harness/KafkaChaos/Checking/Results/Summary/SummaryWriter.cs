@@ -38,11 +38,12 @@ internal sealed class SummaryWriter(Judgement judgement)
 
         // Running it again would not help against what the clients suffered before the run broke off.
         var earlier = lead is { Property: Completed.Property, ReasonCode: null } ? damage?.Reason : null;
-        var reason = earlier ?? OfLossAndMore(lead, damage) ?? own;
+        var reason = lead.BreaksGuarantee ? own : earlier ?? OfLossAndMore(lead, damage) ?? own;
         var sentence = Brevity.Fit(SentenceWords, SentencesOf(lead, damage, earlier is null ? null : own));
         var focus = _trial is null ? null : Focus.Of(_trial, lead, reason?.Trail);
         var summary = Tell(sentence, reason, change, focus) with { Check = lead.Property };
-        return reason is null && lead.Verdict == Verdict.Failed ? WithExample(summary, lead) : summary;
+        var needsExample = lead.BreaksGuarantee || (reason is null && lead.Verdict == Verdict.Failed);
+        return needsExample ? WithExample(summary, lead) : summary;
     }
 
     private static Reason? ReasonOf(Finding? finding) => finding?.Cause is null ? null : new(finding.Cause)
@@ -90,7 +91,7 @@ internal sealed class SummaryWriter(Judgement judgement)
 
     private string? OutageBeside(WorstDamage? damage) => damage is { IsLoss: true } ? WorstDamage.OfStalls(_trial!)?.Sentence : null;
 
-    // Without a cause, what was seen first is the best lead.
+    // Without a cause among the steps, what was seen first is the best lead.
     private static RunSummary WithExample(RunSummary summary, Finding lead)
     {
         if (lead.Evidence.FirstOrDefault(evidence => evidence.At is not null) is not { } first)

@@ -7,14 +7,16 @@ namespace KafkaChaos.Checking;
 internal static class SurvivalText
 {
     /// <returns>A sentence each, or null for what the run didn't see.</returns>
-    public static string?[] Of(Trial trial, Judgement judgement) =>
-        [OfSpared(trial), OfQuorum(trial), OfProducers(trial, judgement.Impact!)];
+    public static string?[] Of(Trial trial, Judgement judgement) => trial.Scenario.TestsRelease
+        ? [$"{trial.Scenario.TestedRelease} kept every guarantee that was tested."]
+        : [OfSpared(trial), OfQuorum(trial), OfProducers(trial, judgement.Impact!)];
 
     /// <summary>The longest stall of a producer, if its own timeout outlasted the failover or the fault.</summary>
     public static (ExplainedStall Stall, Reason Reason)? SlowClient(Trial trial)
     {
         var longest = StallExplainer.Of(trial).All.FirstOrDefault(explained => explained.Stall.Kind == StallKind.Write);
-        if (longest?.Pieces is not [_, .., { Blocker: { Kind: BlockerKind.Client, Setting: not null } client } own])
+        if (trial.Scenario.TestsRelease
+            || longest?.Pieces is not [_, .., { Blocker: { Kind: BlockerKind.Client, Setting: not null } client } own])
         {
             return null;
         }

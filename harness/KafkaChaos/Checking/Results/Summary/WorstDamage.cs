@@ -38,7 +38,7 @@ internal sealed record WorstDamage(string Sentence, Reason? Reason, ExplainedSta
     /// <returns>Null if no stall was damage.</returns>
     public static WorstDamage? OfStalls(Trial trial)
     {
-        var stalls = DamagingStalls.Of(trial).All;
+        var stalls = trial.Scenario.TestsRelease ? [] : DamagingStalls.Of(trial).All;
         if (stalls.MinBy(explained => Urgency(explained.Stall)) is { } worst)
         {
             var lostQuorum = worst.Stall.Kind != StallKind.Quorum && new DamageText(trial).QuorumLostAt is not null;

@@ -11,6 +11,7 @@ internal static class AtomicityWords
         var statement = FactText.Sentences(
             $"{Torn(fact)} ({Allowed(Atomicity.Allowed)}).{Beside(fact.TornByAllowedLoss)}",
             LeakCount(fact) > 0 ? $"{Leaks(fact)} (limit 0)." : null,
+            IsPassWithoutAbort(fact) ? "None was aborted, so the run doesn't show whether those stay hidden." : null,
             fact.UnprovenPartitions > 0 ? $"The final read of {Count(fact.UnprovenPartitions, "partition")} was incomplete." : null,
             fact.IdleProducers.Count > 0 ? $"{List(fact.IdleProducers)} committed nothing." : null);
         var evidence = Examples.Of(trial.History, "final read", [.. Flaws(fact).Take(Finding.MostEvidence)]);
@@ -18,6 +19,9 @@ internal static class AtomicityWords
         return finding.Against(fact.Torn.Count - fact.TornByAllowedLoss, Atomicity.Allowed)
             .WhereInDoubt(RunCauses.OfFinalRead(trial) ?? NothingCommitted(fact));
     }
+
+    private static bool IsPassWithoutAbort(AtomicityFact fact) =>
+        fact.Verdict == Verdict.Passed && fact.Transactions.All(transaction => transaction.Fate != TransactionFate.Aborted);
 
     private static string Brief(AtomicityFact fact) => fact.Verdict switch
     {

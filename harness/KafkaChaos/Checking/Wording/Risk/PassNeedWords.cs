@@ -33,6 +33,11 @@ internal static class PassNeedWords
             "Aim a fault at a leader, or let it last longer."),
         NeedKind.FailedSend => new("No send outside a transaction failed for certain."),
         NeedKind.FailedDelivery => new("No send for a consumer failed for certain, outside a transaction."),
+        NeedKind.AbortedRecord =>
+            new("No transaction was aborted after a broker had taken its records.", "Let the load run longer."),
+        NeedKind.CoordinatorFailover => new(
+            "No coordinator failed after it had taken an offset.", "Take each broker down for longer than its session."),
+        NeedKind.VoterRestart => new("No voter had to read its data from disk again.", "Kill a voter, and start it."),
         NeedKind.InsideView => new("KafkaChaos can't see this in a running cluster.", "Run the scenario on containers."),
         NeedKind.Occasion => new("Nothing happened that this check judges.", "Add a step or a client that it applies to."),
         _ => OfClients(need),

@@ -37,6 +37,11 @@ internal sealed class RehearsedKafka
         var access = new RehearsedAccess(_node, _topology, logins, version);
         AddPlaces(lines);
         AddListeners(lines, address);
+        if (lines.ContainsKey("process.roles") && _topology.Rehearsal?.IsOld(NodeKind.Kafka, version) == true)
+        {
+            lines.TryAdd(ReplacedSettings.KRaftSnapshots, "4096");
+        }
+
         access.Add(lines, _installed.Settings);
 
         var heap = NodeConfiguration.Heap(_node, _topology);

@@ -1,0 +1,44 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Whether a history proves that the protocols always had the data which they need to keep their guarantees.</summary>
+internal static class KeptData
+{
+    /// <summary>No voter could forget a commit, and the quorum stayed the same.</summary>
+    public static bool ByVoters(Trial trial)
+    {
+        var voters = QuorumRules.VotersOf(trial.Scenario.Topology).Select(voter => voter.Name).ToHashSet();
+        var isObserved = !trial.History.IsWatched && trial.History.Lacks is null && Timeline.Of(trial).Roles.Count > 0;
+        return isObserved && !trial.Faults.Steps.Any(step =>
+            step.Fault.ChangesMembers()
+            || step.Fault == Fault.Migrate
+            || (MemberLosses.TakesCommits(trial, step.Kind) && step.Nodes.Any(voters.Contains)));
+    }
+
+    /// <summary>The metadata was safe, and only a replica with all committed records could be elected.</summary>
+    public static bool ByReplicas(Trial trial)
+    {
+        var (topology, timeline) = (trial.Scenario.Topology, Timeline.Of(trial));
+        var allowsUnclean = topology.Topics.Select(topic => topic.UncleanElections).Append(null)
+            .Any(trial.Settings.HasUncleanElectionsWith);
+        var dataLosses =
+            from loss in trial.Faults.EffectsOf(kind => kind.DamagesData)
+            join broker in topology.Brokers on loss.Node equals broker.Name
+            select (Broker: broker.Id, Back: ReturnAfter(trial, loss));
+        return ByVoters(trial)
+            && !allowsUnclean
+            && timeline.Partitions.All(partition => timeline.StateAt(partition, timeline.End) is not null)
+            && dataLosses.All(loss => timeline.AllPartitions.All(partition => HadToCatchUp(partition, loss.Broker, loss.Back)));
+
+        // Kafka trusts a replica that is back before it has left the ISR, or that was the last one in it.
+        bool HadToCatchUp(PartitionName partition, int broker, TimeSpan back) =>
+            timeline.ReplicasAt(partition, back)?.Contains(broker) == false
+            || (timeline.StateAt(partition, back) is { Leader: >= 0 } state && !state.InSync.Contains(broker));
+    }
+
+    private static TimeSpan ReturnAfter(Trial trial, FaultApplied loss) =>
+        trial.History.StartsOf(loss.Node).FirstOrDefault(start => start.At > loss.Sent)?.At ?? Timeline.Of(trial).End;
+}

@@ -1,0 +1,50 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>The last acknowledged commit of an idle group, and what its coordinator told at the end.</summary>
+/// <param name="Commit">The group's last one.</param>
+/// <param name="Read">Null if the coordinator did not answer.</param>
+internal sealed record IdleGroup(IdleOffsetCommitted Commit, IdleOffsetRead? Read)
+{
+    // A higher offset is from a commit whose answer was lost.
+    public bool IsLost => Read is not null && !(Read.Offset >= Commit.Offset);
+}
+
+/// <summary>What became of the offsets of idle groups.</summary>
+internal sealed record CommittedOffsetsFact(Verdict Verdict, IReadOnlyList<IdleGroup> Groups)
+    : Fact(CommittedOffsets.Property, Verdict);
+
+/// <summary>Every acknowledged offset of a consumer group is still there at the end.</summary>
+internal static class CommittedOffsets
+{
+    public const string Property = "committed-offsets";
+
+    public static IEnumerable<CommittedOffsetsFact> Check(Trial trial)
+    {
+        var reads = trial.History.Of<IdleOffsetRead>().ToLookup(read => read.Group);
+        var groups = trial.History.Of<IdleOffsetCommitted>()
+            .GroupBy(commit => commit.Group, (group, commits) => new IdleGroup(commits.Last(), reads[group].LastOrDefault()))
+            .ToList();
+        var verdict = groups.Exists(group => group.IsLost) ? Verdict.Failed
+            : groups.Exists(group => group.Read is null) ? Verdict.Inconclusive
+            : Verdict.Passed;
+        return groups.Count == 0 ? [] : [new(verdict, groups)];
+    }
+
+    /// <summary>Whether a broker had to load a group's offset from the log, because its coordinator had changed.</summary>
+    public static bool WereLoaded(Trial trial)
+    {
+        var timeline = Timeline.Of(trial);
+        var partitions = timeline.InternalPartitions.Where(partition => partition.Topic == InternalTopics.Offsets)
+            .OrderBy(partition => partition.Partition)
+            .ToList();
+        return partitions.Count > 0 && trial.History.Of<IdleOffsetCommitted>().Any(commit =>
+        {
+            var partition = partitions[InternalTopics.PartitionOf(commit.Group, partitions.Count)];
+            return timeline.StateAt(partition, commit.At) is { } before
+                && timeline.StatesAfter(partition, commit.At).Any(later => later.Leader != before.Leader);
+        });
+    }
+}

@@ -1,0 +1,90 @@
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>Something that Kafka or ZooKeeper promises on conditions that a history can prove.</summary>
+/// <param name="Promise">Completes "It broke its guarantee that ...".</param>
+/// <param name="IsOfQuorum">Whether the voters give it, and not the brokers.</param>
+/// <param name="Covers">Whether the clients asked for it, given what a check has found.</param>
+internal sealed record Guarantee(string Promise, bool IsOfQuorum, Func<Trial, Fact?, bool> Covers)
+{
+    public const string Remedy = "No setting is at fault. Try another release, and report this with the run folder.";
+
+    // Each check's failure breaks the first of its guarantees that covers it.
+    private static readonly ILookup<string, Guarantee> ByCheck = new (string[] Checks, Guarantee Guarantee)[]
+    {
+        ([Lost.Property], OfBrokers("a record acknowledged with acks=all stays", (trial, _) => LostOnlyWithAcksAll(trial))),
+        ([AnomalyIds.Moved, AnomalyIds.InconsistentOffsets],
+            OfBrokers("a record acknowledged with acks=all keeps its offset", (trial, _) => UsesAcksAll(trial))),
+        ([ReplicaAgreement.Property], OfBrokers("in-sync replicas have the same records")),
+        ([AnomalyIds.Duplicated, AnomalyIds.Reordered],
+            OfBrokers("idempotent writes happen once, and in order", (trial, _) => RetriesSafely(trial))),
+        ([AnomalyIds.ConsumedLost, AnomalyIds.ConsumedMoved], OfBrokers("consumers get only committed records")),
+        ([Atomicity.Property], OfBrokers("consumers see a transaction whole, and only if it committed")),
+        ([CommittedOffsets.Property], OfBrokers("a committed offset stays")),
+        ([Survival.Property], OfBrokers("acks=all needs min.insync.replicas", (_, fact) => WroteWithTooFew(fact))),
+        ([Survival.Property], OfQuorum("a commit needs a majority") with { Covers = (_, fact) => CommittedWithTooFew(fact) }),
+        ([ZnodeLoss.Property, MetadataLoss.Property], OfQuorum("an acknowledged write stays")),
+        ([ZnodeAgreement.Property, Invariants.Property], OfQuorum("all voters commit the same writes")),
+        ([StaleLeader.Property], OfQuorum("a leader without a majority steps down") with { Covers = OutlastedSyncLimit }),
+        ([QuorumLeadership.Property], OfQuorum("an epoch has one leader")),
+        ([LockSafety.Property], OfQuorum("sessions and conditional writes keep a lock safe")),
+        ([SessionReads.Property], OfQuorum("a session never sees an older state")),
+        ([Watches.Property], OfQuorum("a watch outlasts a reconnect")),
+        ([ZnodeAcls.Property], OfQuorum("a znode keeps its ACL")),
+    }.SelectMany(row => row.Checks, (row, check) => (Check: check, row.Guarantee))
+        .ToLookup(row => row.Check, row => row.Guarantee);
+
+    /// <summary>Gives a failed finding the broken guarantee as its cause, if the history proves its conditions.</summary>
+    public static Finding Attribute(Trial trial, Finding finding)
+    {
+        var isOpen = finding is { Verdict: Verdict.Failed, ReasonCode: null };
+        var broken = isOpen ? ByCheck[finding.Property].FirstOrDefault(known => known.Applies(trial, finding)) : null;
+        return finding.For(broken?.ReasonIn(trial));
+    }
+
+    private static Guarantee OfBrokers(string promise, Func<Trial, Fact?, bool>? covers = null) =>
+        new(promise, IsOfQuorum: false, covers ?? ((_, _) => true));
+
+    private static Guarantee OfQuorum(string promise) => new(promise, IsOfQuorum: true, (_, _) => true);
+
+    private static bool UsesAcksAll(Trial trial) => trial.Scenario.Load?.Acks == Acks.All;
+
+    // The check also fails if a scenario asks for a loss, and there is none.
+    private static bool LostOnlyWithAcksAll(Trial trial) =>
+        LostRecords.Proven(trial).Select(lost => trial.Scenario.Load!.AcksOf(lost.Session.Producer)).Distinct().ToList()
+            is [Acks.All]
+        && trial.Expect.Lost is not { Comparison: not Comparison.AtMost };
+
+    // With several requests in flight, librdkafka itself can write a record twice.
+    private static bool RetriesSafely(Trial trial) =>
+        trial.Scenario.Expect is { Duplicated: null, Reordered: null }
+        && trial.Scenario.Load!.Producers.All(producer =>
+            producer is { Idempotence: true, Program: null } && producer.Settings.GetValueOrDefault("max.in.flight") == "1");
+
+    // The limit that failed is the scenario's, and may be shorter than what ZooKeeper promises.
+    private static bool OutlastedSyncLimit(Trial trial, Fact? fact) =>
+        !trial.Scenario.Topology.IsKRaft
+        && fact is StaleLeaderFact { Longest: { } claim }
+        && claim.Span.Length > 2 * trial.Settings.SyncLimit;
+
+    private static bool WroteWithTooFew(Fact? fact) => Impossible(fact).OfType<WriterCell>().Any(cell => cell.LiveReplicas > 0);
+
+    private static bool CommittedWithTooFew(Fact? fact) => Impossible(fact).OfType<QuorumCell>().Any();
+
+    private static IEnumerable<SurvivalCell> Impossible(Fact? fact) =>
+        fact?.Deciding<SurvivalCell>().Where(cell => cell is { Predicted: false, Survived: true }) ?? [];
+
+    private bool Applies(Trial trial, Finding finding) =>
+        (IsOfQuorum ? KeptData.ByVoters(trial) : KeptData.ByReplicas(trial)) && Covers(trial, finding.Fact);
+
+    private Reason ReasonIn(Trial trial)
+    {
+        var kind = IsOfQuorum && !trial.Scenario.Topology.IsKRaft ? NodeKind.ZooKeeper : NodeKind.Kafka;
+        var releases = string.Join(" or ", trial.Scenario.NodeReleases.Where(release => release.Kind == kind));
+        var proof = IsOfQuorum
+            ? "No step or setting let a voter lose committed data."
+            : "An in-sync replica always kept its disk, and unclean elections were off.";
+        return new($"{releases} broke its guarantee that {Promise}. {proof}", Remedy, ReasonCodes.GuaranteeBroken);
+    }
+}

@@ -1,0 +1,137 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Clusters;
+using KafkaChaos.Model;
+using KafkaChaos.Reports;
+using KafkaChaos.Runs;
+using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Commands;
+
+/// <summary>The scenarios with the tag <c>release</c>, in a team's suite and in the rehearsal of its upgrade.</summary>
+internal sealed class ReleaseRowTests
+{
+    private const string Ensemble = """
+        zones: { east: { zookeeper: 2 }, west: { zookeeper: 3 } }
+        zookeeper: { version: 3.8.6, image: "team/zookeeper:{version}", settings: { tickTime: 3000 } }
+        """;
+
+    private const string OnZooKeeper = """
+        zones: { east: &both { zookeeper: 1, kafka: 2 }, west: *both, north: *both }
+        zookeeper: { version: 3.9.4 }
+        kafka: { version: 3.6.0, metadata: zookeeper, image: "team/kafka:7", settings: { num.io.threads: 3 } }
+        topics: { trades: { partitions: 6, replication: 3, min.insync.replicas: 2 } }
+        """;
+
+    private const string OnKRaft = """
+        zones: { east: &node { combined: 1 }, west: *node, north: *node }
+        kafka: { version: 4.3.1, metadata: kraft }
+        topics: { trades: { partitions: 6, replication: 3, min.insync.replicas: 2 } }
+        """;
+
+    [TestCase(Ensemble, "voters-zookeeper-only: ZooKeeper 3.8.6 team/zookeeper:{version}")]
+    [TestCase(OnZooKeeper, "replicas: Kafka 3.6.0 team/kafka:7", "voters-zookeeper-only: ZooKeeper 3.9.4")]
+    [TestCase(OnKRaft, "replicas: Kafka 4.3.1 KRaft", "voters-kraft: Kafka 4.3.1 KRaft")]
+    public void Suite_OnATeamsLayout_TakesOnlyItsSoftware(string topology, params string[] expected)
+    {
+        var input = BatchInput.Read([.. ReleaseVariant.Names.Select(name => Path.Combine(Repository.Root, "scenarios", $"{name}.yaml"))]);
+
+        var items = BatchVariants.WithLeadingBrokers(BatchVariants.On(input.Items, [LayoutOf(topology)]));
+
+        var run = items.Where(item => item.Skipped is null).Select(item => item.Read.Required).ToList();
+        Assert.That(run.Select(Describe), Is.EqualTo(expected));
+        foreach (var scenario in run)
+        {
+            var mode = scenario.Topology.IsKRaft ? MetadataMode.KRaft : MetadataMode.ZooKeeper;
+            var own = BuiltInScenarios.InMode(scenario.Name, mode).Required;
+            Assert.That(ShapeOf(scenario), Is.EqualTo(ShapeOf(own)));
+        }
+    }
+
+    [TestCase(Ensemble, "zookeeper:3.9.4",
+        "voters-zookeeper-only: ZooKeeper 3.9.4 team/zookeeper:{version}, before ZooKeeper 3.8.6")]
+    [TestCase(OnZooKeeper, "3.9.2", "replicas: Kafka 3.9.2, before Kafka 3.6.0")]
+    [TestCase(OnZooKeeper, "4.3.1", "replicas: Kafka 4.3.1 KRaft, before Kafka 3.6.0", "voters-kraft: Kafka 4.3.1 KRaft, before ")]
+    [TestCase(OnKRaft, "4.4.0",
+        "replicas: Kafka 4.4.0 KRaft, before Kafka 4.3.1", "voters-kraft: Kafka 4.4.0 KRaft, before Kafka 4.3.1")]
+    public void Rehearsal_OfAnUpgrade_TestsTheNewReleaseInTheFinalMode(string topology, string to, params string[] expected)
+    {
+        var items = BatchInput.Choose(RehearsalOf(topology, to).Items, only: ["release"], skip: []);
+
+        var described = items.Select(item => $"{Describe(item.Read.Required)}, before {item.BeforeUpgrade?.Required.TestedRelease}");
+        Assert.That(described, Is.EqualTo(expected));
+    }
+
+    [TestCase("", "", 0, 1, "The cluster can go")]
+    [TestCase("lost", "", 1, 2, "Don't go")]
+    [TestCase("lost", "lost", 0, 2, "The cluster can go")]
+    [TestCase("lost", "lost moved", 0, 2, "The cluster can go")]
+    [TestCase("lost replicas-agree", "lost", 1, 2, "Don't go")]
+    public async Task Rehearsal_ReleaseFails_CountsOnlyWhatTheOldOneDoesNot(string now, string before, int code, int runs, string start)
+    {
+        var rehearsal = RehearsalOf(OnZooKeeper, "3.9.2");
+        var fakes = new FakeRuns()
+            .With(ReleaseVariant.OfReplicas, () => Failing(now))
+            .With(ReleaseVariant.OfReplicas, () => Failing(before));
+
+        var result = await fakes.RunAsync(new("upgrade", rehearsal.Items));
+        var table = await rehearsal.ReadAsync(result, CancellationToken.None);
+
+        Assert.That(ExitCode.Of(result), Is.EqualTo(code));
+        Assert.That(fakes.Ran.Count(name => name == ReleaseVariant.OfReplicas), Is.EqualTo(runs));
+        Assert.That(table.Headline, Does.Contain(start).IgnoreCase);
+        Assert.That(table.Headline.Contains(ReleaseVariant.OfReplicas, StringComparison.Ordinal), Is.EqualTo(runs == 2));
+        Assert.That(table.Rows[^1].Stage, Does.StartWith("release").And.EndWith(BatchOutcomes.Word(result.Entries[^1].Outcome)));
+    }
+
+    [TestCase(Ensemble, "zookeeper:3.9.4", "ZooKeeper 3.8.6")]
+    [TestCase(OnZooKeeper, "4.3.1", "Kafka 3.6.0", "Kafka 3.9.2")]
+    public void Rehearsal_ReleasesThatAStageReplaces_WriteSnapshots(string topology, string to, params string[] old)
+    {
+        var setup = RehearsalOf(topology, to).Items[0].Read.Required.Topology.Rehearsal!;
+
+        Assert.That(setup.OldReleases.Select(release => $"{release}"), Is.EqualTo(old));
+    }
+
+    [TestCase("4.3.1", true)]
+    [TestCase("4.4.0", false)]
+    public void KRaftNode_InARehearsal_WritesSnapshotsOnlyOnTheOldRelease(string version, bool often)
+    {
+        var topology = RehearsalOf(OnKRaft, "4.4.0").Items[0].Read.Required.Topology;
+
+        var node = NodeConfiguration.Of(topology.Nodes[0], topology, NodeImage.Built(NodeKind.Kafka, version), "192.0.2.1");
+
+        var file = node.Files[KafkaConfiguration.File];
+        Assert.That(file.Contains("between.snapshots=4096", StringComparison.Ordinal), Is.EqualTo(often));
+    }
+
+    private static RunResult Failing(string checks)
+    {
+        var failed = checks.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(check => FakeRuns.Finding(check, Verdict.Failed));
+        return FakeRuns.Result(FakeRuns.Judgement("release", [FakeRuns.Finding("completed", Verdict.Passed), .. failed]));
+    }
+
+    private static string Describe(Scenario scenario)
+    {
+        var topology = scenario.Topology;
+        var image = topology.Kafka is { } kafka ? kafka.TeamImage : topology.ZooKeeper!.TeamImage;
+        var mode = topology.IsKRaft ? " KRaft" : "";
+        return $"{scenario.Name["break-unequal-".Length..]}: {scenario.TestedRelease}{mode} {image?.Name}".TrimEnd();
+    }
+
+    private static string[] ShapeOf(Scenario scenario) =>
+    [
+        .. scenario.Topology.Nodes.Select(node => node.Name),
+        .. scenario.Topology.Topics.Select(topic => $"{topic.Name} {topic.Partitions}"),
+        .. (scenario.Topology.Kafka?.Settings ?? scenario.Topology.ZooKeeper!.Settings).Select(setting => $"{setting}").Order(),
+        .. scenario.Steps.Select(step => $"{step.After} {step.Fault}"),
+        $"{scenario.Expect.RecoversByItself}",
+    ];
+
+    private static Layout LayoutOf(string topology) =>
+        new("mine", null, (YamlMap)YamlDocument.Parse(topology, "mine.yaml", new Problems())!);
+
+    private static UpgradeRehearsal RehearsalOf(string topology, string to) =>
+        UpgradeBatch.Of(LayoutOf(topology), to, UpgradePlatform.Kafka);
+}
