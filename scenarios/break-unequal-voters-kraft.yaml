@@ -15,7 +15,7 @@ topology:
       # Controllers write snapshots all the time, and delete their older logs once a minute.
       metadata.log.max.record.bytes.between.snapshots: 20000
       metadata.log.segment.ms: 3000
-      metadata.max.retention.ms: 1000
+      metadata.max.retention.ms: 15000
       offsets.topic.num.partitions: 1
   topics: { orders: { partitions: 1, replication: 1, min.insync.replicas: 1 } }
 load: { rate: 10/s }

@@ -52,7 +52,7 @@ public sealed class CauseTests
     }
 
     [TestCase(true, "Set unclean.leader.election.enable to false. Then a partition stays offline until an in-sync replica is back.")]
-    [TestCase(false, null)]
+    [TestCase(false, Guarantee.Remedy)]
     public void AReplicaThatWasOutOfSync(bool allowed, string? remedy)
     {
         var story = new Story();

@@ -33,7 +33,9 @@ public sealed class ResentBatchTests
     [TestCase("max.in.flight")]
     [TestCase("max.in.flight.requests.per.connection")]
     public void OneRequestInFlightRulesItOut(string setting) =>
-        Assert.That(CauseWith(producer => producer with { Settings = new Dictionary<string, string> { [setting] = "1" } }), Is.Null);
+        Assert.That(
+            CauseWith(producer => producer with { Settings = new Dictionary<string, string> { [setting] = "1" } }),
+            Does.StartWith("Kafka 3.9.2 broke its guarantee"));
 
     [Test]
     public void KafkasOwnClientIsNotBlamed() => Assert.That(CauseWith(producer => producer with { Program = new(ClientLibrary.Java) { JavaRelease = "3.9.2", IsTuned = true } }), Is.Null);

@@ -23,6 +23,18 @@ internal sealed class ReleaseLoadTests
         Assert.That(BatchOutcomes.Of(ofLayout.Judge()), Is.EqualTo(BatchOutcome.Damaged));
     }
 
+    [Test]
+    public async Task Failure_OfATimeLimit_AdvisesNoOtherLayout()
+    {
+        var run = (await ReadAsync("offsets-lost")).With<IdleOffsetRead>(read => read with { Offset = 4 });
+        var strict = run.Scenario.Expect with { UnavailableAtMost = TimeSpan.FromSeconds(10) };
+
+        var judgement = (run with { Scenario = run.Scenario with { Expect = strict } }).Judge();
+
+        Assert.That(judgement.Verdict, Is.EqualTo(Verdict.Failed));
+        Assert.That(RunSummary.Of(judgement).Remedy, Is.EqualTo(AdviceChooser.ReadLogs));
+    }
+
     [TestCase(-1, Verdict.Failed)]
     [TestCase(0, Verdict.Passed)]
     [TestCase(1, Verdict.Passed, Description = "The answer to a later commit was lost.")]

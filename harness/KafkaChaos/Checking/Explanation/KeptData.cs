@@ -30,8 +30,12 @@ internal static class KeptData
             select (Broker: broker.Id, Back: ReturnAfter(trial, loss));
         return ByVoters(trial)
             && !allowsUnclean
-            && timeline.Partitions.All(partition => timeline.StateAt(partition, timeline.End) is not null)
+            && timeline.Partitions.All(StillExists)
             && dataLosses.All(loss => timeline.AllPartitions.All(partition => HadToCatchUp(partition, loss.Broker, loss.Back)));
+
+        bool StillExists(PartitionName partition) =>
+            timeline.StateAt(partition, timeline.End) is not null
+            && RemovedPartitions.Of(trial.History).Removed(partition.Topic, partition.Partition) is null;
 
         // Kafka trusts a replica that is back before it has left the ISR, or that was the last one in it.
         bool HadToCatchUp(PartitionName partition, int broker, TimeSpan back) =>

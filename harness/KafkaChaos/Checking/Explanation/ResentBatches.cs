@@ -106,7 +106,11 @@ internal sealed class ResentBatches
     private bool CanResend(string? session) => _trial.Scenario.Load!.Producers.Any(producer =>
         _trial.Scenario.Load.IsOf(producer, session!)
         && producer is { Program: null or { Library.Name: "librdkafka" }, TransactionRecords: 0 }
-        && !InFlight.Any(name => producer.Settings.GetValueOrDefault(name) == "1"));
+        && !HasOneInFlight(producer));
+
+    /// <summary>Whether a producer's settings rule the defect out.</summary>
+    public static bool HasOneInFlight(ProducerLoad producer) =>
+        InFlight.Any(name => producer.Settings.GetValueOrDefault(name) == "1");
 
     private static HashSet<RecordId> Duplicates(History history, Func<string, bool> isOfSession) =>
     [

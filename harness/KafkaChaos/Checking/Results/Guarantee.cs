@@ -40,7 +40,15 @@ internal sealed record Guarantee(string Promise, bool IsOfQuorum, Func<Trial, Fa
     {
         var isOpen = finding is { Verdict: Verdict.Failed, ReasonCode: null };
         var broken = isOpen ? ByCheck[finding.Property].FirstOrDefault(known => known.Applies(trial, finding)) : null;
-        return finding.For(broken?.ReasonIn(trial));
+        if (broken?.ReasonIn(trial) is not { } reason)
+        {
+            return finding;
+        }
+
+        // How a record went, such as by the election of a replica that was out of sync, belongs into a bug report.
+        var isTraced = finding.Property == Lost.Property && LossReasons.OfLost(trial).AreAllByFaults;
+        var cause = FactText.Sentences(isTraced ? finding.Cause : null, reason.Cause);
+        return finding.For(reason with { Cause = cause, Gist = reason.Cause });
     }
 
     private static Guarantee OfBrokers(string promise, Func<Trial, Fact?, bool>? covers = null) =>
@@ -60,7 +68,7 @@ internal sealed record Guarantee(string Promise, bool IsOfQuorum, Func<Trial, Fa
     private static bool RetriesSafely(Trial trial) =>
         trial.Scenario.Expect is { Duplicated: null, Reordered: null }
         && trial.Scenario.Load!.Producers.All(producer =>
-            producer is { Idempotence: true, Program: null } && producer.Settings.GetValueOrDefault("max.in.flight") == "1");
+            producer is { Idempotence: true, Program: null } && ResentBatches.HasOneInFlight(producer));
 
     // The limit that failed is the scenario's, and may be shorter than what ZooKeeper promises.
     private static bool OutlastedSyncLimit(Trial trial, Fact? fact) =>

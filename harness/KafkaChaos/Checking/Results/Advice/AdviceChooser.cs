@@ -15,6 +15,12 @@ internal sealed class AdviceChooser(Trial trial)
     /// <summary>Weighs what a cause suggests against a change of the steps that it rests on.</summary>
     public Change? Choose(CauseTrail? trail, Change? suggested)
     {
+        // The layout and the steps of a release's test are sound, and are not the team's to change.
+        if (trial.Scenario.TestsRelease)
+        {
+            return suggested is { Parts.Count: > 0 } ? Change.InWords(ReadLogs) : suggested;
+        }
+
         if (trail is null || trial.Scenario.Steps.Count == 0)
         {
             return suggested;
@@ -47,7 +53,7 @@ internal sealed class AdviceChooser(Trial trial)
     /// <summary>What to do next if no change is known to help.</summary>
     public string NextStep(Judgement judgement, CauseTrail? trail)
     {
-        if (judgement.Verdict == Verdict.Inconclusive || judgement.Impact!.Faults.Count == 0)
+        if (judgement.Verdict == Verdict.Inconclusive || trial.Scenario.TestsRelease || judgement.Impact!.Faults.Count == 0)
         {
             return ReadLogs;
         }
