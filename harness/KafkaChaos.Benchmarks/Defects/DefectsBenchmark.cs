@@ -48,8 +48,11 @@ internal static class DefectsBenchmark
     {
         var source = new ImageSource(engine, Home.Files, Console.Error.WriteLine);
         var sound = await source.GetAsync(release.Kind, release.Version, ImageFlavour.Any, token);
-        var (software, isKafka) = (SoftwareOf(release), release.Kind == NodeKind.Kafka);
-        var folder = sound.Archive is null ? sound.ClassPath[^1][..^"/*".Length] : $"/opt/{software}/{(isKafka ? "libs" : "lib")}";
+        var software = SoftwareOf(release);
+
+        // An image that was built here has its class path in a file.
+        var ofBuilt = release.Kind == NodeKind.Kafka ? "/opt/kafka/libs" : "/opt/zookeeper/lib";
+        var folder = sound.Archive is null ? sound.ClassPath[^1][..^"/*".Length] : ofBuilt;
         var name = $"kafkachaos-defective/{software}:{release.Version}";
         var script = Path.Combine(Home.Files, "harness/KafkaChaos.Benchmarks/Defects/build");
         var built = await Cli.Wrap("bash").WithArguments([script, software, sound.Reference, folder, name])

@@ -52,15 +52,16 @@ internal static class InitSuite
         Forewarn(draft, topology, unit);
 
         string[] names =
-        [
-            "lose-the-controller", $"lose-power-of-each-{place}-in-turn", "isolate-the-controllers-zone",
-            "restart-one-node-at-a-time", .. ReleaseVariant.Names,
-        ];
-        var items = BatchVariants.On(BatchInput.Read([.. names.Select(name => BuiltIns.Named(name)!)]).Items, [layout]);
+            ["lose-the-controller", $"lose-power-of-each-{place}-in-turn", "isolate-the-controllers-zone", "restart-one-node-at-a-time"];
+        var items = OnLayout(names);
         var fitting = names.Zip(items, EntryOf).OfType<SuiteEntry>().ToList();
-        return fitting.ExceptBy(ReleaseVariant.Names, entry => entry.Name).Any()
-            ? fitting
-            : throw Refusal.Of(layout.Name, $"no scenario can run on this cluster. {items[^(ReleaseVariant.Names.Count + 1)].Skipped}");
+        var ofRelease = ReleaseVariant.Names.Zip(OnLayout(ReleaseVariant.Names), EntryOf).OfType<SuiteEntry>();
+        return fitting.Count > 0
+            ? [.. fitting, .. ofRelease]
+            : throw Refusal.Of(layout.Name, $"no scenario can run on this cluster. {items[^1].Skipped}");
+
+        IReadOnlyList<BatchItem> OnLayout(IEnumerable<string> builtIn) =>
+            BatchVariants.On(BatchInput.Read([.. builtIn.Select(name => BuiltIns.Named(name)!)]).Items, [layout]);
     }
 
     private static SuiteEntry? EntryOf(string name, BatchItem item) => item.Skipped is null

@@ -7,9 +7,7 @@ internal static class BatchVariants
     /// <param name="items">They stay as they are if there is no version.</param>
     /// <param name="versions">Each is a <see cref="VersionWord"/>.</param>
     public static IReadOnlyList<BatchItem> WithVersions(IReadOnlyList<BatchItem> items, IReadOnlyList<string> versions) =>
-        versions.Select(VersionWord.Read).Distinct().GroupBy(release => release.Kind).Aggregate(
-            items,
-            (before, releases) => [.. before.SelectMany(item => releases.Select(release => With(item, release)))]);
+        versions.Select(VersionWord.Read).Distinct().GroupBy(release => release.Kind).Aggregate(items, With);
 
     /// <summary>Every scenario on every layout; as they are where there is none.</summary>
     /// <param name="items">On their own topologies.</param>
@@ -34,6 +32,19 @@ internal static class BatchVariants
             ? Fit(item, LeadingBrokers.In(item.Read))
             : item),
     ];
+
+    // A team that tries other releases of Kafka still has its ZooKeeper, whose test has no Kafka.
+    private static IReadOnlyList<BatchItem> With(IReadOnlyList<BatchItem> items, IGrouping<NodeKind, Release> releases)
+    {
+        var isInSuite = items.Any(item => item.Skipped is null && HasSoftware(item));
+        return [.. items.SelectMany(item => isInSuite && IsUnaffected(item) ? [item] : VariantsOf(item))];
+
+        IEnumerable<BatchItem> VariantsOf(BatchItem item) => releases.Select(release => With(item, release));
+
+        bool HasSoftware(BatchItem item) => item.Read.Required.Topology.Releases.Any(own => own.Kind == releases.Key);
+
+        bool IsUnaffected(BatchItem item) => item is { KeepsLayout: true, Read.Required.TestsRelease: true } && !HasSoftware(item);
+    }
 
     private static BatchItem With(BatchItem scenario, Release release)
     {

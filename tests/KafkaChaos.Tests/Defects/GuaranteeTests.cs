@@ -24,7 +24,7 @@ internal sealed class GuaranteeTests
         var summary = RunSummary.Of(judgement);
 
         Assert.That((summary.Check, LeadFinding.Of(judgement)!.ReasonCode), Is.EqualTo((check, "guarantee-broken")));
-        Assert.That(summary.Why, Does.StartWith(release));
+        Assert.That(summary.Why, Does.StartWith($"{release} (kafkachaos-defective/"));
         Assert.That(summary.Change!.Parts, Is.Empty);
         Assert.That(judgement.Impact!.Remedy, Is.EqualTo(summary.Remedy));
     }
@@ -48,6 +48,19 @@ internal sealed class GuaranteeTests
         });
 
         AssertUnproven(run, "lost");
+    }
+
+    [TestCase("early-isr", "unclean.leader.election.enable", "true", "lost")]
+    [TestCase("acls-lost", "forceSync", "no", "znode-acls")]
+    public async Task Failure_OneNodeHasAnUnsafeSetting_BlamesNoRelease(string defect, string key, string value, string check)
+    {
+        var run = await ReadAsync(defect);
+        var topology = run.Scenario.Topology;
+        var unsafeNode = topology.Nodes[0] with { Settings = new Dictionary<string, string> { [key] = value } };
+
+        topology = topology with { Nodes = [unsafeNode, .. topology.Nodes.Skip(1)] };
+
+        AssertUnproven(run with { Scenario = run.Scenario with { Topology = topology } }, check);
     }
 
     [Test]

@@ -54,7 +54,9 @@ internal sealed class ReleaseLoadTests
         var run = (await ReadAsync("aborted-visible"))
             .With<PartitionState>(state => state.Topic == "__consumer_offsets" ? state with { Leader = 1 } : state);
 
-        Assert.That(run.Find("committed-offsets"), Has.Property("NotTested").True.And.Property("Verdict").EqualTo(Verdict.Inconclusive));
+        var finding = run.Find("committed-offsets");
+
+        Assert.That((finding.NotTested, finding.Verdict), Is.EqualTo((true, Verdict.Inconclusive)));
     }
 
     [TestCase("aborted-visible", typeof(IdleOffsetRead), "committed-offsets")]

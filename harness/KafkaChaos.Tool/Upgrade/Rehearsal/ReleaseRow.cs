@@ -36,17 +36,11 @@ internal static class ReleaseRow
         }
     }
 
-    /// <returns>Null if none of its runs was asked for.</returns>
-    public static UpgradeRow? RowOf(IReadOnlyList<BatchEntry> entries)
+    public static UpgradeRow RowOf(IReadOnlyList<BatchEntry> entries)
     {
-        if (entries.Count == 0)
-        {
-            return null;
-        }
-
-        var outcome = entries.Any(entry => entry.Outcome == BatchOutcome.NotRun) && entries.All(IsHarmless)
-            ? BatchOutcome.NotRun
-            : entries.Max(entry => entry.Outcome);
+        // The row has passed only if all of its scenarios ran.
+        var worst = entries.Max(entry => entry.Outcome);
+        var outcome = worst == BatchOutcome.Passed ? entries.Min(entry => entry.Outcome) : worst;
         var took = TimeSpan.FromTicks(entries.SelectMany(entry => entry.Runs).Sum(run => run.Took.Ticks));
         var times = outcome == BatchOutcome.NotRun ? null : new StageTimes(took, Pause: null);
         return new($"{ReleaseVariant.Tag} scenarios: {BatchOutcomes.Word(outcome)}", null, times, null) { IsStage = false };
@@ -62,8 +56,6 @@ internal static class ReleaseRow
         (BatchOutcome.Inconclusive, _) => $"{entry.Name} is inconclusive, so the new release's guarantees are not proven.",
         _ => null,
     };
-
-    private static bool IsHarmless(BatchEntry entry) => entry.Outcome <= BatchOutcome.Passed;
 
     private static ReadResult InMode(string name, bool isKRaft) =>
         BuiltInScenarios.InMode(name, isKRaft ? MetadataMode.KRaft : MetadataMode.ZooKeeper);

@@ -38,15 +38,20 @@ internal sealed record UpgradeRehearsal(
         {
             BackOutcome = runs.Told.Find(run => run.Name == Rollbacks.GetValueOrDefault(steps.Stage))?.Outcome,
         });
-        var ofRelease = ReleaseRow.RowOf([.. result.Entries.Where(TestsRelease)]);
-        return new UpgradeTable(new UpgradeHeadline(this, result).Write(), [.. rows.Append(ofRelease).OfType<UpgradeRow>()], runs.Told)
+        if (result.Entries.Where(TestsRelease).ToList() is [_, ..] ofRelease)
+        {
+            rows = rows.Append(ReleaseRow.RowOf(ofRelease));
+        }
+
+        return new UpgradeTable(new UpgradeHeadline(this, result).Write(), [.. rows], runs.Told)
         {
             Writes = Items[0].Read.Required.Load is null ? null : runs.WritesOf(Items[0].Name),
             NotChecked = Items[0].Read.Required.NotChecked,
         };
     }
 
-    public bool TestsRelease(BatchEntry entry) => Items.Any(item => item.Name == entry.Name && item.Read.Required.TestsRelease);
+    public bool TestsRelease(BatchEntry entry) =>
+        Items.Any(item => item.Name == entry.Name && item.Read.Required.TestsRelease);
 
     /// <summary>The other runs have the same nodes and settings, so they would only meet the same refusal.</summary>
     public bool EndsAfter(BatchRun run) => run.Outcome == BatchOutcome.NotStarted

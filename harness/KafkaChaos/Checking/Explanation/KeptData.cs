@@ -10,9 +10,9 @@ internal static class KeptData
     /// <summary>No voter could forget a commit, and the quorum stayed the same.</summary>
     public static bool ByVoters(Trial trial)
     {
-        var voters = QuorumRules.VotersOf(trial.Scenario.Topology).Select(voter => voter.Name).ToHashSet();
+        var voters = trial.Scenario.Topology.Members.Select(voter => voter.Name).ToHashSet();
         var isObserved = !trial.History.IsWatched && trial.History.Lacks is null && Timeline.Of(trial).Roles.Count > 0;
-        return isObserved && !trial.Faults.Steps.Any(step =>
+        return isObserved && !IsSetApart(trial.Scenario, ForceSync.Setting) && !trial.Faults.Steps.Any(step =>
             step.Fault.ChangesMembers()
             || step.Fault == Fault.Migrate
             || (MemberLosses.TakesCommits(trial, step.Kind) && step.Nodes.Any(voters.Contains)));
@@ -30,8 +30,10 @@ internal static class KeptData
             select (Broker: broker.Id, Back: ReturnAfter(trial, loss));
         return ByVoters(trial)
             && !allowsUnclean
+            && !IsSetApart(trial.Scenario, CleanElections.Setting)
             && timeline.Partitions.All(StillExists)
-            && dataLosses.All(loss => timeline.AllPartitions.All(partition => HadToCatchUp(partition, loss.Broker, loss.Back)));
+            && dataLosses.All(loss =>
+                timeline.AllPartitions.All(partition => HadToCatchUp(partition, loss.Broker, loss.Back)));
 
         bool StillExists(PartitionName partition) =>
             timeline.StateAt(partition, timeline.End) is not null
@@ -42,6 +44,11 @@ internal static class KeptData
             timeline.ReplicasAt(partition, back)?.Contains(broker) == false
             || (timeline.StateAt(partition, back) is { Leader: >= 0 } state && !state.InSync.Contains(broker));
     }
+
+    // The history has only the settings that all nodes share at their launch.
+    private static bool IsSetApart(Scenario scenario, string setting) =>
+        scenario.Topology.Nodes.Any(node => node.Settings.ContainsKey(setting))
+        || scenario.Steps.Any(step => (step.Options as FaultOptions.Replacement)?.Settings?.ContainsKey(setting) == true);
 
     private static TimeSpan ReturnAfter(Trial trial, FaultApplied loss) =>
         trial.History.StartsOf(loss.Node).FirstOrDefault(start => start.At > loss.Sent)?.At ?? Timeline.Of(trial).End;

@@ -89,10 +89,16 @@ internal sealed record Guarantee(string Promise, bool IsOfQuorum, Func<Trial, Fa
     private Reason ReasonIn(Trial trial)
     {
         var kind = IsOfQuorum && !trial.Scenario.Topology.IsKRaft ? NodeKind.ZooKeeper : NodeKind.Kafka;
-        var releases = string.Join(" or ", trial.Scenario.NodeReleases.Where(release => release.Kind == kind));
+
+        // The bug may be in a team's own build, and not in Apache's.
+        var builds =
+            from release in trial.Scenario.NodeReleases
+            where release.Kind == kind
+            select TeamImage.Of(trial.Scenario.Topology, release) is { } image ? $"{release} ({image.Name})" : $"{release}";
         var proof = IsOfQuorum
             ? "No step or setting let a voter lose committed data."
             : "An in-sync replica always kept its disk, and unclean elections were off.";
-        return new($"{releases} broke its guarantee that {Promise}. {proof}", Remedy, ReasonCodes.GuaranteeBroken);
+        var cause = $"{string.Join(" or ", builds)} broke its guarantee that {Promise}. {proof}";
+        return new(cause, Remedy, ReasonCodes.GuaranteeBroken);
     }
 }

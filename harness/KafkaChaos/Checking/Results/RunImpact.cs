@@ -92,7 +92,7 @@ public sealed record RunImpact
         if (AreStallsIntended)
         {
             var loss = IsQuorumOnly ? null : $"Records lost: {DescribeLoss()}.";
-            return FactText.Sentences(loss, "The scenario stops clients on purpose, so their stalls are no damage.");
+            return FactText.Sentences(loss, "The scenario causes outages on purpose.");
         }
 
         var hasLoad = AcknowledgedRecords > 0 || LongestWriteStall is not null || LongestReadStall is not null;

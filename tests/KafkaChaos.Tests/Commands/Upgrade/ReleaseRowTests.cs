@@ -35,9 +35,7 @@ internal sealed class ReleaseRowTests
     [TestCase(OnKRaft, "replicas: Kafka 4.3.1 KRaft", "voters-kraft: Kafka 4.3.1 KRaft")]
     public void Suite_OnATeamsLayout_TakesOnlyItsSoftware(string topology, params string[] expected)
     {
-        var input = BatchInput.Read([.. ReleaseVariant.Names.Select(name => Path.Combine(Repository.Root, "scenarios", $"{name}.yaml"))]);
-
-        var items = BatchVariants.WithLeadingBrokers(BatchVariants.On(input.Items, [LayoutOf(topology)]));
+        var items = BatchVariants.WithLeadingBrokers(SuiteOn(topology));
 
         var run = items.Where(item => item.Skipped is null).Select(item => item.Read.Required).ToList();
         Assert.That(run.Select(Describe), Is.EqualTo(expected));
@@ -47,6 +45,15 @@ internal sealed class ReleaseRowTests
             var own = BuiltInScenarios.InMode(scenario.Name, mode).Required;
             Assert.That(ShapeOf(scenario), Is.EqualTo(ShapeOf(own)));
         }
+    }
+
+    [TestCase(OnZooKeeper, "Kafka 3.7.0", "Kafka 3.9.2", "ZooKeeper 3.9.4")]
+    [TestCase(Ensemble)]
+    public void Suite_WithOtherReleasesOfKafka_TestsTheirZooKeeperOnce(string topology, params string[] expected)
+    {
+        var items = BatchVariants.WithVersions(SuiteOn(topology), ["3.7.0", "3.9.2"]).Where(item => item.Skipped is null);
+
+        Assert.That(items.Select(item => $"{item.Read.Required.TestedRelease}"), Is.EqualTo(expected));
     }
 
     [TestCase(Ensemble, "zookeeper:3.9.4",
@@ -128,6 +135,12 @@ internal sealed class ReleaseRowTests
         .. scenario.Steps.Select(step => $"{step.After} {step.Fault}"),
         $"{scenario.Expect.RecoversByItself}",
     ];
+
+    private static IReadOnlyList<BatchItem> SuiteOn(string topology)
+    {
+        var files = ReleaseVariant.Names.Select(name => Path.Combine(Repository.Root, "scenarios", $"{name}.yaml"));
+        return BatchVariants.On(BatchInput.Read([.. files]).Items, [LayoutOf(topology)]);
+    }
 
     private static Layout LayoutOf(string topology) =>
         new("mine", null, (YamlMap)YamlDocument.Parse(topology, "mine.yaml", new Problems())!);
