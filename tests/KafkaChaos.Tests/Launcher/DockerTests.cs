@@ -218,6 +218,18 @@ internal sealed class DockerTests
     }
 
     [Test]
+    public async Task Bench_WithoutAName_StartsTheProgramThatListsThem()
+    {
+        _machine.HasDocker("no engine");
+        await File.WriteAllTextAsync(_machine.At("engine"), "");
+        _machine.IsTool("echo benchmarks");
+
+        var ended = await _machine.RunAsync("bench");
+
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "benchmarks\n")), ended.Errors);
+    }
+
+    [Test]
     public async Task An_unknown_verb_is_refused_without_Docker()
     {
         _machine.HasTheTool();
