@@ -148,7 +148,7 @@ public sealed class InitTests
         Assert.That(Path.Combine(_folder, "resilience"), Does.Not.Exist);
     }
 
-    [TestCase("cp -r \"$samples/strimzi-kraft-rack\" deploy", "11 of 11")]
+    [TestCase("cp -r \"$samples/strimzi-kraft-rack\" deploy", "13 of 13")]
     [TestCase("true", "5 of 5")]
     public async Task Init_WithAService_PutsItsScenariosIntoTheSuite(string setup, string count)
     {
