@@ -15,7 +15,12 @@ internal sealed class PackedProject(string folder)
     public static IEnumerable<string> SamplesOf(string page) => File.ReadAllText(Path.Combine(ToolProcess.Home, page))
         .Split("```csharp").Skip(1).Select(rest => rest.Split("```")[0]);
 
-    public static async Task<PackedProject> CreateAsync(string folder)
+    /// <param name="folder">A new one.</param>
+    /// <param name="isNewest">
+    /// Whether it has the newest of every package, and Microsoft.Testing.Platform. Otherwise it has VSTest, the oldest
+    /// NUnit, and what our packages bring.
+    /// </param>
+    public static async Task<PackedProject> CreateAsync(string folder, bool isNewest = false)
     {
         // A registry would have these. The project itself knows no checkout that could make them.
         var images = new ImageSource(Shared.Engine, ToolProcess.Home, TestContext.Out.WriteLine);
@@ -31,7 +36,21 @@ internal sealed class PackedProject(string folder)
                 $"dotnet pack '{ToolProcess.Home}/harness/{package}' --no-build -c Release -o packages -p:PackageVersion={version}");
         }
 
-        project.Copy("Directory.Packages.props");
+        var versions = await File.ReadAllTextAsync(Path.Combine(ToolProcess.Home, "Directory.Packages.props"));
+        project.Write(
+            "Directory.Packages.props",
+            versions.Replace("PinningEnabled>true", $"PinningEnabled>{isNewest}", StringComparison.Ordinal));
+        if (isNewest)
+        {
+            project.Write("global.json", """{ "test": { "runner": "Microsoft.Testing.Platform" } }""");
+        }
+
+        var runner = isNewest
+            ? """
+                <PackageReference Include="NUnit" />
+                <PackageReference Include="Microsoft.Testing.Extensions.TrxReport" VersionOverride="2.3.3" />
+                """
+            : """<PackageReference Include="NUnit" VersionOverride="4.3.2" />""";
         project.Write("Shop.csproj", $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
@@ -42,6 +61,8 @@ internal sealed class PackedProject(string folder)
                 <InvariantGlobalization>true</InvariantGlobalization>
                 <UseSharedCompilation>false</UseSharedCompilation>
                 <NuGetAudit>false</NuGetAudit>
+                <EnableNUnitRunner>{isNewest}</EnableNUnitRunner>
+                <OutputType>Exe</OutputType>
                 <RestoreAdditionalProjectSources>{folder}/packages</RestoreAdditionalProjectSources>
                 <RestorePackagesPath>{folder}/obj/restored</RestorePackagesPath>
                 <RestoreFallbackFolders>{InstalledTool.PackagesOfThisUser}</RestoreFallbackFolders>
@@ -49,7 +70,7 @@ internal sealed class PackedProject(string folder)
               <ItemGroup>
                 <PackageReference Include="KafkaChaos.NUnit" VersionOverride="{version}" />
                 <PackageReference Include="Microsoft.NET.Test.Sdk" />
-                <PackageReference Include="NUnit" />
+                {runner}
                 <PackageReference Include="NUnit3TestAdapter" />
                 <None Update="**/*.yaml" CopyToOutputDirectory="PreserveNewest" />
               </ItemGroup>

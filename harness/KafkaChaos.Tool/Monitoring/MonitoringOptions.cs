@@ -48,6 +48,7 @@ internal sealed class MonitoringOptions
         return alerts is null && rules is null && labels.Length == 0 && !parsed.GetValue(_observe) ? null : new(alerts is null ? AlertRules.Own : AlertRules.Read(alerts), exporter)
         {
             Push = PushTargets.Of(Environment.GetEnvironmentVariable),
+            StartOtlp = (run, read) => new OtlpPush(run, read),
             JmxRules = rules is null ? null : ExporterRules.Read(rules),
             Labels = labels.Select(label => label.Split('=', 2)).GroupBy(label => label[0]).ToDictionary(label => label.Key, label => label.Last()[1]),
         };

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text;
 using KafkaChaos.Clusters;
 using KafkaChaos.Extensions.Monitoring;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Monitoring;

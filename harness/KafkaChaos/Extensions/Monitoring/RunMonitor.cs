@@ -14,6 +14,9 @@ internal sealed record MonitorOptions(AlertRules Rules, IReadOnlyList<string>? E
 {
     public PushTargets Push { get; init; } = PushTargets.None;
 
+    /// <summary>Begins to send a run's metrics by OTLP. The tool has it, so that tests need no OpenTelemetry.</summary>
+    public Func<string, Func<IReadOnlyList<MetricFamily>>, IDisposable>? StartOtlp { get; init; }
+
     /// <summary>Those that the team's own Prometheus gives to its Kafka, such as <c>job</c>.</summary>
     public IReadOnlyDictionary<string, string> Labels { get; init; } = ImmutableDictionary<string, string>.Empty;
 
@@ -35,7 +38,7 @@ internal sealed class RunMonitor(
     private readonly AlertRules _rules = options.Rules;
     private readonly Action<string> _say = say;
     private MetricsServer? _server;
-    private OtlpPush? _otlp;
+    private IDisposable? _otlp;
     private PushgatewayPush? _pushgateway;
     private Process? _exporter;
     private PrometheusContainer? _prometheus;
@@ -99,7 +102,7 @@ internal sealed class RunMonitor(
         var jobs = new Dictionary<string, int>();
         var read = Reader();
         _server = MetricsServer.Start(read);
-        _otlp = options.Push.IsOtlp ? new(run, read) : null;
+        _otlp = options.Push.IsOtlp ? options.StartOtlp!(run, read) : null;
         _pushgateway = options.Push.Pushgateway is { } gateway ? new(gateway, run, read, _say) : null;
         jobs["kafkachaos"] = _server.Port;
         if (options.Exporter is { } command && cluster.Brokers.Any())

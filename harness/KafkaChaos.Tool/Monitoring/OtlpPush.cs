@@ -1,10 +1,11 @@
 using System.Diagnostics.Metrics;
+using KafkaChaos.Extensions.Monitoring;
 using OpenTelemetry;
 using OpenTelemetry.Exporter;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 
-namespace KafkaChaos.Extensions.Monitoring;
+namespace KafkaChaos.Tool;
 
 /// <summary>Sends a run's metrics by OTLP, as the standard variables of OpenTelemetry say.</summary>
 internal sealed class OtlpPush : IDisposable
