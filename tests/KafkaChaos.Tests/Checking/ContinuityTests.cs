@@ -67,6 +67,8 @@ internal sealed class ContinuityTests
     [TestCase("coordinator-loses-power", 22, false), TestCase("coordinator-loses-power", 27, true)]
     // The leader was cut off from its clients at 20.5 s, which no failover ends.
     [TestCase("cut-clients-off-from-a-leader", 21.5, false), TestCase("cut-clients-off-from-a-leader", 24, true)]
+    // All voters were cut off from clients at 7.8 s, and so from the probe.
+    [TestCase("voters-cut-off-from-clients", 8.5, true)]
     public async Task WaitBeforeAnUndo_AtAMomentOfAStoredRun_EndsOnceAllIsDecided(string name, double now, bool ends)
     {
         var run = await StoredOutages.ReadAsync(name);

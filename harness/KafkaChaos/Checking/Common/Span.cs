@@ -24,4 +24,14 @@ internal readonly record struct Span(TimeSpan From, TimeSpan To)
 
     /// <summary>The time that belongs to both.</summary>
     public TimeSpan Overlap(Span other) => Later(Earlier(To, other.To) - Later(From, other.From), TimeSpan.Zero);
+
+    /// <summary>Whether it overlaps these times, and the parts before and after them keep to the limit.</summary>
+    public bool IsExplainedBy(List<Span> hindrances, TimeSpan limit)
+    {
+        var (from, to) = (From, To);
+        var overlapping = hindrances.FindAll(hindrance => hindrance.From < to && hindrance.To > from);
+        return overlapping.Count > 0
+            && overlapping.Min(hindrance => hindrance.From) - from <= limit
+            && to - overlapping.Max(hindrance => hindrance.To) <= limit;
+    }
 }

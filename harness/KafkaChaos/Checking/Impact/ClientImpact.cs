@@ -116,9 +116,11 @@ internal sealed class ClientImpact
 
         var usual = TimeSpan.FromSeconds(1 / _trial.Scenario.Load?.ProbeRate ?? 0);
         var accepted = writes.Where(write => write.Outcome == Outcome.Ok).Select(write => write.At).ToList();
+        var cuts = ProbeCuts.Of(_trial);
         return
             from gap in accepted.Prepend(began!.Value).Zip(accepted.Append(last.At), (start, end) => new Span(start, end))
             where gap.Length > usual + LongWaits.Notable
+            where !gap.IsExplainedBy(cuts, _trial.Expect.QuorumElectedWithin ?? default)
             select Stall.OfQuorum(gap) with { IsOpen = gap.To == last.At && last.Outcome != Outcome.Ok };
     }
 }

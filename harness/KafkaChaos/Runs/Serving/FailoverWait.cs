@@ -67,12 +67,15 @@ internal sealed class FailoverWait
     internal static IEnumerable<string> Undecided(Trial soFar, bool awaitsElections)
     {
         var now = new Continuity(soFar, soFar.History.Latest);
+
+        // While the probe is cut off, no time would show what the quorum does.
+        var seesQuorum = !ProbeCuts.HoldAt(soFar, soFar.History.Latest);
         var writes = ProducerPauses.Of(soFar, out _)
             .Select(pauses => (pauses.Writer.Name, Fate: now.Of(pauses)))
-            .Prepend((Name: "the quorum", Fate: now.OfQuorum()))
+            .Concat(seesQuorum ? [(Name: "the quorum", Fate: now.OfQuorum())] : [])
             .Where(subject => subject.Fate is WriteFate.FailingOver or WriteFate.Stopping)
             .Select(subject => $"{subject.Name} has neither carried on nor stopped");
-        return awaitsElections && now.HasMajority ? writes.Concat(DueElections(soFar, now)) : writes;
+        return awaitsElections && seesQuorum && now.HasMajority ? writes.Concat(DueElections(soFar, now)) : writes;
     }
 
     // The checks know only what the pollers have recorded, and those may be later than the clients.

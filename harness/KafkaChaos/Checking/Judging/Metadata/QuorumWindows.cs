@@ -56,11 +56,11 @@ internal static class QuorumWindows
 
     private static QuorumWindowsFact Decide(Trial trial, WriteWindows all, WriteWindows roaming)
     {
-        var onKRaft = Hindrances(trial, MetadataMode.KRaft);
+        List<Span> ofAllSessions = [.. ProbeCuts.Of(trial), .. Hindrances(trial, MetadataMode.KRaft)];
         var outages =
             from window in all.TooLong.OrderByDescending(window => window.Length)
             let outage = new Objection(HarmKind.Outage, new(window.From, window.To), all.Limit)
-            select window.IsExplainedBy(onKRaft, all.Limit)
+            select window.IsExplainedBy(ofAllSessions, all.Limit)
                 ? outage with { Verdict = Verdict.Inconclusive }
                 : outage with { Harm = window.Next is null ? HarmKind.Outage : HarmKind.Delay, Subject = window };
         var stall = all.TooLong.Count == 0 ? LongestStall(trial, roaming) : null;

@@ -11,14 +11,8 @@ internal sealed record WriteWindow(TimeSpan From, TimeSpan To, QuorumWrite? Last
 {
     public TimeSpan Length => To - From;
 
-    /// <summary>Whether it overlaps these times, and the parts before and after them keep to the limit.</summary>
-    public bool IsExplainedBy(List<Span> hindrances, TimeSpan limit)
-    {
-        var overlapping = hindrances.FindAll(hindrance => hindrance.From < To && hindrance.To > From);
-        return overlapping.Count > 0
-            && overlapping.Min(hindrance => hindrance.From) - From <= limit
-            && To - overlapping.Max(hindrance => hindrance.To) <= limit;
-    }
+    /// <inheritdoc cref="Span.IsExplainedBy"/>
+    public bool IsExplainedBy(List<Span> hindrances, TimeSpan limit) => new Span(From, To).IsExplainedBy(hindrances, limit);
 }
 
 /// <summary>Measures the windows between the quorum writes that succeeded.</summary>

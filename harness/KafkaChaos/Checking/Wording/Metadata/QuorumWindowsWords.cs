@@ -10,6 +10,12 @@ internal static class QuorumWindowsWords
 {
     private const string NotTheQuorum = "so this may not be the quorum's fault.";
 
+    private static readonly Reason SlowProbe = new("The probe's own connection may have been the slow part.", Reason.Again);
+
+    private static readonly Reason CutOff = new(
+        "A step cut the voters off from clients, and KafkaChaos's probe is one of those.",
+        "Let clients reach a voter that can serve them. A test in C# can cut off only its own, with ConnectAsync.");
+
     public static Finding Describe(Fact fact, Trial trial) => fact switch
     {
         QuorumWindowsFact windows => Measured(windows, trial),
@@ -40,9 +46,13 @@ internal static class QuorumWindowsWords
         return fact.Say(FactText.Sentences(Longest(trial, all), Doubt(fact)), Figures(fact, trial), Show(fact, trial))
             .Against(all.Longest.Length, all.Limit)
             .WhereFailed(() => WhyFailed(trial, fact.Outage!))
-            .WhereInDoubt(new("The probe's own connection may have been the slow part.", Reason.Again))
+            .WhereInDoubt(WasCutOff(fact, trial) ? CutOff : SlowProbe)
             .InBrief(Brief(fact, trial));
     }
+
+    private static bool WasCutOff(QuorumWindowsFact fact, Trial trial) =>
+        fact is { Outage: null, OfAllSessions: { TooLong.Count: > 0 } all }
+        && all.Longest.IsExplainedBy(ProbeCuts.Of(trial), all.Limit);
 
     private static string Longest(Trial trial, WriteWindows windows)
     {
@@ -65,7 +75,7 @@ internal static class QuorumWindowsWords
         { Verdict: Verdict.Passed } or { Outage: not null } => null,
         { SessionStall: { } stall } =>
             $"One client wrote nothing for {Seconds(stall.Length)} from {Seconds(stall.From)} while others did, {NotTheQuorum}",
-        _ => $"But a controller was cut off from clients then, or slow, {NotTheQuorum}",
+        _ => $"But a step kept the probe from the voters then, or slowed it, {NotTheQuorum}",
     };
 
     // The brief names the limit as the scenario states it, without the margin for the probe's pace.
@@ -74,6 +84,11 @@ internal static class QuorumWindowsWords
         if (fact.SessionStall is { } stall)
         {
             return $"One client could not write to the quorum for {Seconds(stall.Length)}, while others could.";
+        }
+
+        if (WasCutOff(fact, trial))
+        {
+            return $"Nothing shows what the quorum did for {Seconds(fact.OfAllSessions.Longest.Length)}.";
         }
 
         var (window, limit) = (fact.Outage ?? fact.OfAllSessions.Longest, trial.Expect.QuorumElectedWithin!.Value);
