@@ -13,14 +13,19 @@ internal static class TwinTopics
     private static readonly string[] CopiedSettings = ["unclean.leader.election.enable", "flush.messages", "flush.ms"];
 
     /// <summary>If there are too many kinds, those that survive least get the twins.</summary>
-    public static List<TopicLayout> Of(IEnumerable<TopicLayout> topics, int brokers) =>
-    [
-        .. topics.GroupBy(KindOf)
-            .Select((alike, index) => TwinOf([.. alike], index, brokers))
-            .OrderBy(twin => Math.Min(twin.Replication - twin.MinInsyncReplicas, twin.MinInsyncReplicas - 1))
-            .ThenBy(twin => twin.Replication)
-            .Take(MaxTwins),
-    ];
+    public static List<TopicLayout> Of(IEnumerable<TopicLayout> topics, int brokers)
+    {
+        var taken = new HashSet<string>();
+        return
+        [
+            .. topics.GroupBy(KindOf)
+                .Select(alike => TwinOf([.. alike], brokers))
+                .OrderBy(twin => Math.Min(twin.Replication - twin.MinInsyncReplicas, twin.MinInsyncReplicas - 1))
+                .ThenBy(twin => twin.Replication)
+                .Take(MaxTwins)
+                .Select(twin => twin with { Name = Claim(twin.Name, taken) }),
+        ];
+    }
 
     /// <summary>Chooses a twin's partitions from those of its originals: each set of brokers, then each leader.</summary>
     public static List<IReadOnlyList<T>> ChooseReplicas<T>(IEnumerable<IReadOnlyList<T>> originals, int partitions)
@@ -41,14 +46,19 @@ internal static class TwinTopics
     private static Dictionary<string, string> SettingsOf(TopicLayout topic) =>
         CopiedSettings.Where(topic.Settings.ContainsKey).ToDictionary(name => name, name => topic.Settings[name]);
 
-    private static TopicLayout TwinOf(List<TopicLayout> alike, int index, int brokers)
+    // Kafka refuses a name that differs from another only by periods and underscores.
+    private static string Claim(string wanted, HashSet<string> taken) => Enumerable.Range(1, MaxTwins)
+        .Select(number => number == 1 ? wanted : $"{wanted}-{number}")
+        .First(name => taken.Add(name.Replace('.', '_')));
+
+    private static TopicLayout TwinOf(List<TopicLayout> alike, int brokers)
     {
         var first = alike[0];
         var placed = alike.SelectMany(topic => topic.Placement ?? []).ToList();
         var sets = placed.Count > 0 ? placed.DistinctBy(BrokerSet).Count() : CountSets(brokers, first.Replication);
         var wanted = (int)Math.Min(Math.Max(sets, brokers), MaxPartitions);
         var partitions = Math.Min(wanted, alike.Sum(topic => topic.Partitions));
-        var original = first.Name.Length > MaxOriginalLength ? $"{first.Name[..MaxOriginalLength]}-{index}" : first.Name;
+        var original = first.Name[..Math.Min(first.Name.Length, MaxOriginalLength)];
         var name = alike.Count > 1 ? $"{Prefix}{original}-etc" : Prefix + original;
         return new(name, partitions, first.Replication, first.MinimumThatCounts)
         {

@@ -12,6 +12,7 @@ public sealed class TestLayoutBuilder
 {
     private const string DefaultKafka = "3.9.2";
     private const string DefaultZooKeeper = "3.9.4";
+    private const string KRaftSession = "broker.session.timeout.ms";
 
     private readonly Parts _parts;
 
@@ -66,7 +67,8 @@ public sealed class TestLayoutBuilder
     /// <summary>Chooses ZooKeeper's version, such as <c>3.8.6</c>.</summary>
     public TestLayoutBuilder WithZooKeeper(string version) => With(Name(version), "zookeeper", "version");
 
-    /// <summary>Makes the voters of <see cref="WithZone"/> KRaft controllers.</summary>
+    /// <summary>Makes the voters KRaft controllers, also those of the layout that this one began with.</summary>
+    /// <remarks>Settings for ZooKeeper are left out, but brokers keep the length of their sessions.</remarks>
     public TestLayoutBuilder WithKRaft() => With(Name("kraft"), "kafka", "metadata");
 
     /// <summary>Adds a line to <c>server.properties</c>, such as <c>zookeeper.session.timeout.ms</c>.</summary>
@@ -122,6 +124,27 @@ public sealed class TestLayoutBuilder
     private static YamlMap WithDefault(YamlMap topology, string software, string key, string value) =>
         Put(topology, ValueOf(ValueOf(topology, software), key) ?? Name(value), software, key);
 
+    private static YamlMap MoveToKRaft(YamlMap topology)
+    {
+        foreach (var (name, zone) in Map(ValueOf(topology, "zones")).Entries.Select(entry => (entry.Key.Value, entry.Value)))
+        {
+            if (ValueOf(zone, "zookeeper") is { } voters)
+            {
+                topology = Put(topology, Put(Without(Map(zone), "zookeeper"), voters, "controllers"), "zones", name);
+            }
+        }
+
+        var kafka = Put(Map(ValueOf(topology, "kafka")), Name("kraft"), "metadata");
+        var settings = ValueOf(kafka, "settings");
+        if ((ValueOf(settings, KRaftSession) ?? ValueOf(settings, "zookeeper.session.timeout.ms")) is { } session)
+        {
+            kafka = Put(kafka, session, "settings", KRaftSession);
+        }
+
+        kafka = Keep(kafka, "settings", name => !name.StartsWith("zookeeper.", StringComparison.Ordinal));
+        return Put(Without(topology, "zookeeper"), kafka, "kafka");
+    }
+
     private TestLayoutBuilder With(YamlNode value, params string[] path) =>
         new(_parts with { Topology = Put(_parts.Topology, value, path) });
 
@@ -129,6 +152,7 @@ public sealed class TestLayoutBuilder
     {
         var isKRaft = IsKRaft();
         var topology = Set(Without(_parts.Topology, "sites", "domains"), "zones", Map);
+        topology = isKRaft ? MoveToKRaft(topology) : topology;
         foreach (var zone in _parts.Zones)
         {
             topology = Put(topology, zone.Write(isKRaft), "zones", zone.Name);
@@ -143,7 +167,7 @@ public sealed class TestLayoutBuilder
         if (isKRaft || _parts.Zones.Exists(zone => zone.Brokers > 0))
         {
             topology = WithDefault(topology, "kafka", "version", DefaultKafka);
-            topology = WithDefault(topology, "kafka", "metadata", isKRaft ? "kraft" : "zookeeper");
+            topology = WithDefault(topology, "kafka", "metadata", "zookeeper");
         }
 
         var hasZooKeeper = !isKRaft && _parts.Zones.Exists(zone => zone.Voters + zone.Observers > 0);
@@ -156,9 +180,9 @@ public sealed class TestLayoutBuilder
         var lacksZooKeeper = ValueOf(kafka, "version") is YamlScalar { Value: var version }
             && Words.IsVersion(version)
             && VersionRule.NoZooKeeper.Holds(version);
-        return ValueOf(kafka, "metadata") is YamlScalar stated
-            ? stated.Value == "kraft"
-            : lacksZooKeeper || _parts.Zones.Exists(zone => zone.Combined > 0);
+        return ValueOf(kafka, "metadata") is YamlScalar { Value: "kraft" }
+            || lacksZooKeeper
+            || _parts.Zones.Exists(zone => zone.Combined > 0);
     }
 
     private sealed record Parts(string Name, YamlMap Topology)

@@ -21,6 +21,9 @@ public static class The
     /// <summary>The broker that coordinates a consumer group.</summary>
     public static Target CoordinatorOf(string groupId) => Target.GroupCoordinator(groupId);
 
+    /// <summary>The broker that coordinates the transactions of a producer's <c>transactional.id</c>.</summary>
+    public static Target TransactionCoordinatorOf(string transactionalId) => Target.TransactionCoordinator(transactionalId);
+
     /// <summary>Nodes by name, such as <c>kafka-a-1</c> or <c>zookeeper-c-2</c>.</summary>
     public static Target Node(params IEnumerable<string> names) => Target.Node([.. names]);
 

@@ -36,6 +36,31 @@ internal sealed class TestLayoutTests
     }
 
     [Test]
+    public void Build_EveryBuiltInLayoutOnKRaft_HasControllersInPlaceOfItsVoters()
+    {
+        foreach (var layout in BuiltInScenarios.TopologyNames.Select(TestLayout.Named))
+        {
+            TestLayoutBuilder[] ways = [new TestLayoutBuilder(layout).WithKRaft(), new TestLayoutBuilder(layout).WithKafka("4.3.1")];
+            foreach (var onKRaft in ways.Select(way => way.Build().Topology))
+            {
+                Assert.That(onKRaft.IsKRaft, $"{layout}");
+                Assert.That(ZonesOf(onKRaft.Controllers), Is.EqualTo(ZonesOf(layout.Topology.Members)), $"{layout}");
+                Assert.That(ZonesOf(onKRaft.Brokers), Is.EqualTo(ZonesOf(layout.Topology.Brokers)), $"{layout}");
+            }
+        }
+
+        static IEnumerable<string> ZonesOf(IEnumerable<KafkaChaos.Model.Node> nodes) => nodes.Select(node => node.Zone);
+    }
+
+    [Test]
+    public void Build_BuiltInLayoutOnKRaft_KeepsItsShortSessions()
+    {
+        var settings = new TestLayoutBuilder(TestLayout.Named("three-zones")).WithKRaft().Build().Topology.Kafka!.Settings;
+
+        Assert.That(settings["broker.session.timeout.ms"], Is.EqualTo("6000"));
+    }
+
+    [Test]
     public void Build_WithErrors_ListsThemAsForAFile()
     {
         var wrong = TwoSites.WithName("shop").WithTopic("orders", 1, replicas: 3, 2).WithKafka("3.9");

@@ -26,6 +26,19 @@ internal sealed class TwinTests
         Assert.That(twins[0].Settings.Keys, Is.EqualTo(["flush.messages"]));
     }
 
+    // Kafka takes a period and an underscore for the same letter.
+    [TestCase("a.b", "a_b", 1)]
+    [TestCase("a.b", "a_b-etc", 2)]
+    [TestCase("a", "a-etc", 2)]
+    public void Of_NamesThatKafkaTakesForTheSame_GetTwinsThatDiffer(string first, string second, int ofFirstKind)
+    {
+        TopicLayout[] firstKind = [new(first, 1, 3, 2), new("other", 1, 3, 2)];
+
+        var twins = TwinTopics.Of([.. firstKind.Take(ofFirstKind), new(second, 1, 2, 1)], brokers: 3);
+
+        Assert.That(twins.ConvertAll(twin => twin.Name.Replace('.', '_')), Has.Count.EqualTo(2).And.Unique);
+    }
+
     [Test]
     public void Of_TooManyKinds_KeepsTheWeakest()
     {
