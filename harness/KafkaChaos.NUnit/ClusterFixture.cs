@@ -4,13 +4,15 @@ using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using NUnit.Framework;
 using NUnit.Framework.Interfaces;
+using NUnit.Framework.Internal;
 
 namespace KafkaChaos;
 
 /// <summary>A base class for tests that share one cluster. It resets and judges the cluster after each of them.</summary>
 /// <remarks>
 /// A test fails if the cluster's verdict does, unless it has the <see cref="ExpectsDamageAttribute"/>. After that, lost
-/// records or an upgrade, the next test gets a new cluster. Fixtures can run in parallel, but the tests of one take turns.
+/// records or an upgrade, the next test gets a new cluster. A cluster's final verdict belongs to its last test.
+/// Fixtures can run in parallel, but the tests of one take turns.
 /// </remarks>
 /// <param name="layout">Such as <c>TestLayout.Named("three-zones")</c>.</param>
 [SuppressMessage("Design", "CA1001", Justification = "The semaphore holds only memory, and the teardown ends the cluster.")]
@@ -18,6 +20,8 @@ public abstract class ClusterFixture(TestLayout layout)
 {
     private readonly SemaphoreSlim _turn = new(1);
     private readonly ConcurrentQueue<Judgement> _results = [];
+    private readonly List<string> _tests = [];
+    private HeldResults? _heldResults;
     private TestCluster? _cluster;
     private bool _isUsed;
     private bool _areAllGreen = true;
@@ -43,19 +47,10 @@ public abstract class ClusterFixture(TestLayout layout)
 
     /// <summary>NUnit calls this before your own one-time setup.</summary>
     [OneTimeSetUp]
-    protected async Task StartClusterAsync()
+    protected Task StartClusterAsync()
     {
-        try
-        {
-            _cluster ??= await TestCluster.StartAsync(layout, Options);
-        }
-        catch (EnvironmentException missing) when (MaySkip && missing.Unavailable is { } unavailable)
-        {
-            Options.Progress?.WriteLine(missing.Message);
-            throw new IgnoreException($"{missing.What} To get one, {unavailable.HowToGet}.");
-        }
-
-        _cluster.OnReset = _results.Enqueue;
+        _heldResults ??= HeldResults.Install();
+        return RequireClusterAsync();
     }
 
     /// <summary>NUnit calls this before your own setup.</summary>
@@ -65,10 +60,12 @@ public abstract class ClusterFixture(TestLayout layout)
         await _turn.WaitAsync();
         if (ExpectsDamage && _isUsed)
         {
-            await RemoveClusterAsync();
+            await JudgeEarlierTestsAsync();
         }
 
-        await StartClusterAsync();
+        _heldResults?.Hold(TestExecutionContext.CurrentContext.CurrentTest);
+        await RequireClusterAsync();
+        _tests.Add(TestContext.CurrentContext.Test.Name);
         _isUsed = true;
     }
 
@@ -91,20 +88,8 @@ public abstract class ClusterFixture(TestLayout layout)
     [OneTimeTearDown]
     protected async Task RemoveClusterAsync()
     {
-        if (_cluster is null)
-        {
-            return;
-        }
-
-        var run = await EndClusterAsync();
-        TestReports.Attach(run);
-        var result = TestReports.Describe(run, _areAllGreen);
-        if (run.Verdict == Verdict.Failed)
-        {
-            Assert.Fail($"The cluster failed its final verdict, on all tests so far.\n\n{result}");
-        }
-
-        Options.Progress?.WriteLine(result);
+        await JudgeEarlierTestsAsync();
+        _heldResults?.Hold(null);
     }
 
     /// <returns>Why the cluster didn't recover; null if it did.</returns>
@@ -121,16 +106,42 @@ public abstract class ClusterFixture(TestLayout layout)
         }
     }
 
+    // In a teardown, Assert.Fail would print the message twice.
+    private static AssertionException Failure(string what, Judgement run) =>
+        new($"{what}\n\n{TestReports.Describe(run, isGreen: false)}");
+
+    private async Task RequireClusterAsync()
+    {
+        try
+        {
+            _cluster ??= await TestCluster.StartAsync(layout, Options);
+        }
+        catch (EnvironmentException missing) when (MaySkip && missing.Unavailable is { } unavailable)
+        {
+            Options.Progress?.WriteLine(missing.Message);
+            throw new IgnoreException($"{missing.What} To get one, {unavailable.HowToGet}.");
+        }
+
+        _cluster.OnReset = _results.Enqueue;
+    }
+
     private async Task JudgeTestAsync(TestCluster cluster)
     {
         TestContext.Out.WriteLine($"Run folder: {cluster.Folder}");
-        var failure = cluster.IsChangedForGood ? null : await TryResetAsync(cluster);
-
-        // No later test could trust such a cluster, so it gets its final verdict now.
-        var isDamaged = failure is not null || _results.Any(run => run is { Verdict: Verdict.Failed } or { Impact.LostRecords: > 0 });
-        if (isDamaged || ExpectsDamage || cluster.IsChangedForGood || cluster.HasEnded)
+        await cluster.LastReset.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var objection = cluster.IsChangedForGood ? null : await TryResetAsync(cluster);
+        if (_results.Any(run => run.Verdict == Verdict.Failed))
         {
-            _results.Enqueue(await EndClusterAsync());
+            objection ??= "The cluster failed its verdict. If this test means to cause that, mark it [ExpectsDamage].";
+        }
+
+        // No later test could trust such a cluster, or no later verdict could fail this one.
+        var isDamaged = objection is not null || _results.Any(run => run.Impact?.LostRecords > 0);
+        if (isDamaged || ExpectsDamage || cluster.IsChangedForGood || cluster.HasEnded || _heldResults is null)
+        {
+            var (final, ofFinal) = await EndClusterAsync();
+            _results.Enqueue(final);
+            objection ??= ofFinal;
         }
 
         foreach (var run in _results)
@@ -139,15 +150,12 @@ public abstract class ClusterFixture(TestLayout layout)
         }
 
         var worst = _results.MaxBy(run => (run.Verdict, run.ExpectedDamage is not null));
-        var hasClusterFailed = !ExpectsDamage && (failure is not null || worst?.Verdict == Verdict.Failed);
+        var hasClusterFailed = !ExpectsDamage && objection is not null;
         var isGreen = !hasClusterFailed && TestContext.CurrentContext.Result.Outcome.Status == TestStatus.Passed;
         _areAllGreen &= isGreen;
         if (hasClusterFailed)
         {
-            var what = failure ?? "The cluster failed its verdict. If this test means to cause that, mark it [ExpectsDamage].";
-
-            // In a teardown, Assert.Fail would print the message twice.
-            throw new AssertionException($"{what}\n\n{TestReports.Describe(worst!, isGreen)}");
+            throw Failure(objection!, worst!);
         }
 
         // A constraint that failed has the result in its message already.
@@ -157,10 +165,43 @@ public abstract class ClusterFixture(TestLayout layout)
         }
     }
 
-    private async Task<Judgement> EndClusterAsync()
+    /// <summary>Ends the cluster after its last test has, and gives that test the final verdict.</summary>
+    private async Task JudgeEarlierTestsAsync()
+    {
+        if (_cluster is null)
+        {
+            return;
+        }
+
+        var ending = EndClusterAsync();
+        await ((Task)ending).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (_heldResults?.TryAmend(Conclude) != true)
+        {
+            Conclude();
+        }
+
+        // If the run ended without a verdict, this throws the reason.
+        void Conclude()
+        {
+            var (run, objection) = ending.GetAwaiter().GetResult();
+            TestReports.Attach(run);
+            if (objection is not null)
+            {
+                throw Failure(objection, run);
+            }
+
+            Options.Progress?.WriteLine(TestReports.Describe(run, _areAllGreen));
+        }
+    }
+
+    /// <returns>The final verdict, and why it fails a test.</returns>
+    private async Task<(Judgement Run, string? Objection)> EndClusterAsync()
     {
         await using var cluster = Cluster;
+        string[] tests = [.. _tests.Distinct()];
+        _tests.Clear();
         _cluster = null;
-        return await cluster.JudgeAsync();
+        var run = await cluster.JudgeAsync();
+        return (run, FinalVerdict.Objection(run, tests));
     }
 }

@@ -56,6 +56,8 @@ public sealed class TestClusterTests : ClusterTest
         await leader.UndoAsync();
         var first = await cluster.ResetAsync();
         await cluster.KillAsync(The.Node(leader.Nodes));
+        Assert.That(() => cluster.WaitForNewLeaderAsync(The.QuorumLeader, leader.Nodes[0]), Throws.ArgumentException);
+        var open = (await cluster.GetStateAsync()).Faults.Single();
         var second = await cluster.ResetAsync();
         var idle = await cluster.ResetAsync();
 
@@ -63,8 +65,12 @@ public sealed class TestClusterTests : ClusterTest
         Assert.That(QuorumOutcome.All(first.Trial!).Single().Successor?.Node, Is.EqualTo(successor));
         Assert.That(QuorumOutcome.All(second.Trial!).Single() is { HitLeader: false, Survived: true }, $"{second}");
         Assert.That(second.Trial!.Faults.Steps.Select(action => action.Step), Is.EqualTo([0, 1]));
+        Assert.That(open.Step, Is.EqualTo(1));
         Assert.That(StaleClaim.All(idle.Trial!), Is.Empty);
         Assert.That(() => idle.Quorum, Throws.InvalidOperationException);
+
+        var (_, again) = await ToolProcess.RunAsync("check", Path.Combine(cluster.Folder, "reset-2"), "--format", "json");
+        Assert.That(again.Trim(), Is.EqualTo(Reports.VerdictFile.Of([second]).Trim()));
     }
 
     [Test]

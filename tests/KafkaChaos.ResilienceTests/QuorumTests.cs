@@ -73,4 +73,21 @@ internal sealed class QuorumTests() : ClusterFixture(new TestLayoutBuilder()
         Assert.That(znode?.getEphemeralOwner(), Is.EqualTo(client.SessionId));
         Assert.That(await Cluster.ResetAsync(), Proves.QuorumLeaderElected);
     }
+
+    [Test, Category(Tier.Quick), CancelAfter(120_000)]
+    public async Task LockHolder_IsCutOff_LosesItsSessionAndAnotherTakesTheLock(CancellationToken token)
+    {
+        var (first, second) = (await Cluster.ConnectAsync(token), await Cluster.ConnectAsync(token));
+        await using var holder = new ZooKeeperClient(first.ZooKeeper);
+        await using var rival = new ZooKeeperClient(second.ZooKeeper);
+        await holder.LockAsync("/scheduler", token);
+
+        var cut = await first.IsolateAsync(token);
+        await rival.LockAsync("/scheduler", token);
+        Assert.That(rival.Expired.IsCompleted, Is.False);
+        await cut.UndoAsync(token);
+
+        await holder.Expired.WaitAsync(token);
+        Assert.That((await Cluster.ResetAsync(token)).Outage, Is.Null);
+    }
 }

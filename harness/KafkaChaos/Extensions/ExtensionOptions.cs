@@ -20,6 +20,9 @@ internal sealed record ExtensionOptions
     /// <summary>Null unless the cluster is to answer on the user's <c>localhost</c>.</summary>
     public LocalhostCluster? Localhost { get; init; }
 
+    /// <summary>Null unless a test may ask for them.</summary>
+    public SeparateConnections? Connections { get; init; }
+
     /// <summary>Null unless all runs are of one service on one layout.</summary>
     public SharedWarmUp? WarmUp { get; init; }
 
@@ -34,6 +37,11 @@ internal sealed record ExtensionOptions
         if (Localhost is not null)
         {
             yield return new LocalhostExtension(Localhost);
+        }
+
+        if (Connections is not null)
+        {
+            yield return Connections;
         }
 
         if (scenario.Topology is { Rehearsal: { } rehearsal } and ({ Kafka: null } or { Topics.Count: > 0 }))

@@ -13,6 +13,10 @@ public sealed record RunStarted(string Run, string Scenario, DateTimeOffset Utc,
 
     /// <summary>Whether the cluster was somebody else's: what was seen of it was seen from outside. Else null.</summary>
     public bool? Watched { get; init; }
+
+    /// <summary>In an excerpt of a test's cluster, how many of the scenario's steps came before it. Else null.</summary>
+    [System.Text.Json.Serialization.JsonInclude]
+    internal int? EarlierSteps { get; init; }
 }
 
 /// <summary>How a run came to its end.</summary>

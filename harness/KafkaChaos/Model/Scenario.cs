@@ -69,4 +69,7 @@ public sealed record Scenario(
 
     /// <summary>What a run of it can't show, a sentence each; empty where nothing is said.</summary>
     internal IReadOnlyList<string> NotChecked { get; init; } = [];
+
+    /// <summary>Null unless it is of an excerpt of a test's cluster. Then these steps came before its own.</summary>
+    internal IReadOnlyList<Step>? EarlierSteps { get; init; }
 }

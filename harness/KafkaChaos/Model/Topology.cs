@@ -72,6 +72,9 @@ public sealed record Topology(
     /// <summary>By broker, a port of <c>localhost</c> that it advertises to clients who can't reach its own address.</summary>
     internal IReadOnlyDictionary<string, int>? LocalhostPorts { get; init; }
 
+    /// <summary>The same for a test's separate connections, which have a listener of their own.</summary>
+    internal IReadOnlyDictionary<string, int>? SeparatePorts { get; init; }
+
     /// <summary>What its brokers offer a team's own clients beside plaintext; null if nothing.</summary>
     internal ClientLogins? ClientLogins { get; init; }
 

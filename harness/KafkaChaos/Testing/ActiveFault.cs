@@ -1,5 +1,4 @@
 using KafkaChaos.Clusters;
-using KafkaChaos.Model;
 using KafkaChaos.Runs;
 
 namespace KafkaChaos;
@@ -8,11 +7,15 @@ namespace KafkaChaos;
 public sealed class ActiveFault : IAsyncDisposable
 {
     private readonly TestCluster _cluster;
-    private readonly Fault _fault;
-    private readonly int _step;
+    private readonly string _description;
+    private readonly Func<bool, WorkerOrder> _undo;
 
-    internal ActiveFault(TestCluster cluster, Fault fault, int step, IReadOnlyList<string> nodes) =>
-        (_cluster, _fault, _step, Nodes) = (cluster, fault, step, nodes);
+    /// <param name="cluster">Has the fault.</param>
+    /// <param name="description">For people.</param>
+    /// <param name="nodes">Those that it hit.</param>
+    /// <param name="undo">Makes the order that ends it. It is told whether that must be at once.</param>
+    internal ActiveFault(TestCluster cluster, string description, IReadOnlyList<string> nodes, Func<bool, WorkerOrder> undo) =>
+        (_cluster, _description, Nodes, _undo) = (cluster, description, nodes, undo);
 
     /// <summary>The names of the nodes that it hit.</summary>
     public IReadOnlyList<string> Nodes { get; }
@@ -25,12 +28,12 @@ public sealed class ActiveFault : IAsyncDisposable
     /// <param name="token">Ends the wait.</param>
     /// <exception cref="ScenarioException">Another fault must be undone first. Nothing was done.</exception>
     /// <exception cref="EnvironmentException">A node didn't get ready, so the run can't pass.</exception>
-    public Task UndoAsync(CancellationToken token = default) => _cluster.UndoAsync(_step, isAtOnce: false, token);
+    public Task UndoAsync(CancellationToken token = default) => _cluster.UndoAsync(_undo(false), token);
 
     /// <summary>Undoes the fault at once, for an outage that must be shorter than a timeout.</summary>
     /// <remarks>If that cuts the failover short, the results are inconclusive.</remarks>
     /// <inheritdoc cref="UndoAsync"/>
-    public Task UndoNowAsync(CancellationToken token = default) => _cluster.UndoAsync(_step, isAtOnce: true, token);
+    public Task UndoNowAsync(CancellationToken token = default) => _cluster.UndoAsync(_undo(true), token);
 
     /// <summary>Calls <see cref="UndoAsync"/>, unless the cluster is gone.</summary>
     public async ValueTask DisposeAsync()
@@ -46,5 +49,5 @@ public sealed class ActiveFault : IAsyncDisposable
     }
 
     /// <summary>Such as <c>kill of zookeeper-a-1</c>.</summary>
-    public override string ToString() => $"{FaultKind.Of(_fault).Noun} of {string.Join(", ", Nodes)}";
+    public override string ToString() => _description;
 }

@@ -65,7 +65,13 @@ public sealed partial class TestCluster
             || options is FaultOptions.Replacement { Settings: not null };
         var answer = await ChangeAsync(order, $"The fault {FaultKind.Of(fault).Key} didn't take effect.", token);
         _addresses = await _worker.AskAsync<SessionAddresses>(new WorkerOrder.Locate(), token);
-        return new(this, fault, answer.Step, answer.Nodes);
+        foreach (var node in answer.Nodes.Where(_ => !fault.IsUndo()))
+        {
+            _beforeLastFault[node] = answer.Before!;
+        }
+
+        var description = $"{FaultKind.Of(fault).Noun} of {string.Join(", ", answer.Nodes)}";
+        return new(this, description, answer.Nodes, isAtOnce => new WorkerOrder.Undo(answer.Step, isAtOnce));
     }
 
     /// <summary>Restarts nodes one at a time, each once the cluster is healthy again.</summary>
@@ -114,18 +120,13 @@ public sealed partial class TestCluster
         }
     }
 
-    /// <param name="step">From 0.</param>
-    /// <param name="isAtOnce">Whether the fault needn't last until it can be judged.</param>
-    /// <param name="token">Ends the wait.</param>
-    internal async Task UndoAsync(int step, bool isAtOnce, CancellationToken token)
-    {
-        const string Failure = "A fault couldn't be undone.";
-        if (!isAtOnce && (await GetStateAsync(token)).Faults.Any(open => open.Step == step + 1))
-        {
-            await ChangeAsync(new WorkerOrder.AwaitFailover(), Failure, token);
-        }
+    internal Task UndoAsync(WorkerOrder undo, CancellationToken token) => ChangeAsync(undo, "A fault couldn't be undone.", token);
 
-        await ChangeAsync(new WorkerOrder.Undo(step), Failure, token);
+    internal async Task<ActiveFault> CutAsync(int connection, CancellationToken token)
+    {
+        HasStepsSinceReset = true;
+        var answer = await ChangeAsync(new WorkerOrder.Cut(connection), "A connection couldn't be cut.", token);
+        return new(this, $"isolation of connection {connection}", [], _ => new WorkerOrder.Heal(answer.Step));
     }
 
     private Task<ActiveFault> RollAsync(Fault fault, Target? target, Release? release, CancellationToken token)

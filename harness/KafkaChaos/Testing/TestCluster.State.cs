@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using KafkaChaos.Model;
@@ -12,6 +13,9 @@ public sealed partial class TestCluster
     // A failover with Kafka's stock timeouts fits into this.
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+
+    private readonly ConcurrentDictionary<string, ClusterSnapshot> _beforeLastFault = [];
+    private ClusterSnapshot? _atReset;
 
     /// <summary>Tells who leads, which nodes are up, and the replicas of all partitions, also of your own topics.</summary>
     /// <param name="token">Ends the wait.</param>
@@ -78,18 +82,23 @@ public sealed partial class TestCluster
     /// <param name="within">How long it may take; null for 90 seconds.</param>
     /// <param name="token">Ends the wait.</param>
     /// <returns>The new leader's name.</returns>
-    /// <exception cref="ArgumentException">That is no role, or no node of the layout.</exception>
+    /// <exception cref="ArgumentException">That is no role, or the node didn't have it.</exception>
     /// <exception cref="TimeoutException">Nobody took over in time.</exception>
     public async Task<string> WaitForNewLeaderAsync(
         Target role, string? formerLeader, TimeSpan? within = null, CancellationToken token = default)
     {
-        // With a wrong name, the old leader would pass for a new one.
         if (!_layout.Topology.Nodes.Any(node => node.Name == formerLeader))
         {
             throw new ArgumentException($"The layout has no node \"{formerLeader}\".", nameof(formerLeader));
         }
 
-        return LeaderIn(await WaitAsync(HasNewLeader, within, $"another leader than {formerLeader}", token))!;
+        var leader = LeaderIn(await WaitAsync(HasNewLeader, within, $"another leader than {formerLeader}", token))!;
+
+        // If the named node didn't lead, the old leader would pass for a new one.
+        var before = _beforeLastFault.GetValueOrDefault(formerLeader!, _atReset!);
+        return Mismatch(before, state => LeaderIn(state) == leader) is null
+            ? throw new ArgumentException($"{formerLeader} didn't have that role. {leader} had it, and still does.", nameof(formerLeader))
+            : leader;
 
         bool HasNewLeader(ClusterSnapshot state) => LeaderIn(state) != formerLeader && state.IsUp(LeaderIn(state));
 
@@ -100,6 +109,12 @@ public sealed partial class TestCluster
             Target.LeaderOf partition => state.Partition(partition.Topic, partition.Partition).Leader,
             _ => throw new ArgumentException("Give The.QuorumLeader, The.Controller or The.LeaderOf.", nameof(role)),
         };
+    }
+
+    private async Task NoteLeadersAsync(CancellationToken token)
+    {
+        _beforeLastFault.Clear();
+        _atReset = await GetStateAsync(token);
     }
 
     /// <returns>What was seen; null if the state fits.</returns>

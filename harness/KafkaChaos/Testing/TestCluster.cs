@@ -52,6 +52,9 @@ public sealed partial class TestCluster : IAsyncDisposable
 
     internal bool HasStepsSinceReset { get; private set; }
 
+    /// <summary>It goes on even if nobody awaits it, and would then undo the faults of whoever comes next.</summary>
+    internal Task LastReset { get; private set; } = Task.CompletedTask;
+
     /// <summary>Whether no reset can make it what it was at its start.</summary>
     internal bool IsChangedForGood { get; private set; }
 
@@ -106,22 +109,24 @@ public sealed partial class TestCluster : IAsyncDisposable
     /// <param name="token">Ends the wait, but not the reset.</param>
     /// <returns>The verdict, the quorum, the elections, the producer's longest pause and the lost records.</returns>
     /// <exception cref="EnvironmentException">The cluster didn't recover. <see cref="JudgeAsync"/> says why.</exception>
-    public async Task<Judgement> ResetAsync(CancellationToken token = default)
+    public Task<Judgement> ResetAsync(CancellationToken token = default)
     {
-        const string Failure = "The cluster didn't recover.";
-        await ChangeAsync(new WorkerOrder.AwaitFailover(), Failure, token);
-        var answer = await ChangeAsync(new WorkerOrder.Reset(), Failure, token);
-        HasStepsSinceReset = false;
+        if (token.IsCancellationRequested)
+        {
+            return Task.FromCanceled<Judgement>(token);
+        }
 
-        var (run, judgement) = answer.Excerpt!.Judge();
-        var report = Path.Combine(Folder, $"report-{Interlocked.Increment(ref _resets)}.html");
-        judgement = judgement with { Folder = Folder, Report = report };
+        var reset = ResetAfterAsync(LastReset);
+        LastReset = reset;
+        return reset.WaitAsync(token);
+    }
 
-        // From Docker's machine, the folder comes only at the end.
-        Directory.CreateDirectory(Folder);
-        await File.WriteAllTextAsync(report, RunPage.Of(run, judgement), CancellationToken.None);
-        OnReset?.Invoke(judgement);
-        return judgement;
+    /// <summary>Opens a separate connection, so that the test can cut its own clients off.</summary>
+    /// <param name="token">Ends the wait.</param>
+    public async Task<TestConnection> ConnectAsync(CancellationToken token = default)
+    {
+        RequireRunning();
+        return new(this, await _worker.AskAsync<ConnectionAddresses>(new WorkerOrder.Connect(), token));
     }
 
     /// <summary>Ends the run, removes the cluster, and judges all that happened since its start.</summary>
@@ -170,7 +175,10 @@ public sealed partial class TestCluster : IAsyncDisposable
         var worker = new WorkerClient(job, options.Progress);
         try
         {
-            return new(layout, faults, worker, await worker.AskAsync<SessionAddresses>(new WorkerOrder.Locate(), token));
+            var addresses = await worker.AskAsync<SessionAddresses>(new WorkerOrder.Locate(), token);
+            var cluster = new TestCluster(layout, faults, worker, addresses);
+            await cluster.NoteLeadersAsync(token);
+            return cluster;
         }
         catch
         {
@@ -178,6 +186,29 @@ public sealed partial class TestCluster : IAsyncDisposable
             await worker.Ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             throw;
         }
+    }
+
+    private async Task<Judgement> ResetAfterAsync(Task earlier)
+    {
+        await earlier.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        HasStepsSinceReset = false;
+        var answer = await ChangeAsync(new WorkerOrder.Reset(), "The cluster didn't recover.", CancellationToken.None);
+        var judgement = await JudgeExcerptAsync(answer.Excerpt!, ++_resets);
+        OnReset?.Invoke(judgement);
+        await NoteLeadersAsync(CancellationToken.None);
+        return judgement;
+    }
+
+    // It is read back from its files, so that `check` has the very same evidence.
+    private async Task<Judgement> JudgeExcerptAsync(RunExcerpt excerpt, int number)
+    {
+        var (stored, report) = (Path.Combine(Folder, $"reset-{number}"), Path.Combine(Folder, $"report-{number}.html"));
+        await excerpt.StoreAsync(stored);
+        var run = await RecordedRun.ReadAsync(stored, CancellationToken.None);
+        var judgement = run.Judge() with { Folder = Folder, Excerpt = stored, Report = report };
+        await VerdictFile.WriteAsync(RunFiles.In(stored).Verdict, judgement, CancellationToken.None);
+        await File.WriteAllTextAsync(report, RunPage.Of(run, judgement));
+        return judgement;
     }
 
     private void RequireRunning()

@@ -72,7 +72,7 @@ public sealed partial class RoomTests
         Assert.That(misnamed, Is.Empty);
 
         // A test's worker starts runs as a command does, and the public report on a machine has a line for Prometheus.
-        Assert.That(users, Is.EquivalentTo((string[])["Worker", "WorkerProgram", "MachineReport"]));
+        Assert.That(users, Is.EquivalentTo((string[])["Worker", "WorkerProgram", "SessionOrders", "MachineReport"]));
     }
 
     [TestCase("Run")]

@@ -135,6 +135,32 @@ internal sealed class UserPortTests(bool isLinked)
         await AssertEchoesAsync(next, 1, cancellationToken);
     }
 
+    [Test]
+    public async Task Cut_HoldsAnOpenConnectionUntilTheHeal_AndNeverPassesANewOneOn(CancellationToken cancellationToken)
+    {
+        using var server = new EchoServer();
+        using var port = await TakeAsync(0, server.Address);
+        using var otherPort = await TakeAsync(0, server.Address);
+        using var open = await ConnectAsync(port, cancellationToken);
+        await open.Client.SendAsync(new byte[1], cancellationToken);
+        await open.Client.ReceiveAsync(new byte[1], cancellationToken);
+
+        port.Cut.IsOn = true;
+        var held = AssertEchoesAsync(open, 1, cancellationToken);
+        using var late = await ConnectAsync(port, cancellationToken);
+        await late.Client.SendAsync(new byte[1], cancellationToken);
+        var answer = late.Client.ReceiveAsync(new byte[1], cancellationToken).AsTask();
+        using var other = await ConnectAsync(otherPort, cancellationToken);
+        await AssertEchoesAsync(other, ManyBytes, cancellationToken);
+        Assert.That(new[] { held, answer }, Has.None.Matches<Task>(task => task!.IsCompleted));
+
+        port.Cut.IsOn = false;
+        await held;
+        await Assert.ThrowsAsync<SocketException>(() => answer);
+        using var next = await ConnectAsync(port, cancellationToken);
+        await AssertEchoesAsync(next, 1, cancellationToken);
+    }
+
     private static Socket Refusing()
     {
         var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);

@@ -37,6 +37,7 @@ public sealed class FormatTests
     [TestCase("format-16")]
     [TestCase("format-17")]
     [TestCase("format-18")]
+    [TestCase("format-19")]
     public async Task Run_OfAnEarlierFormat_KeepsTheVerdictOfEveryFinding(string name)
     {
         var folder = Path.Combine(FirstVersion.Folder, "..", name);

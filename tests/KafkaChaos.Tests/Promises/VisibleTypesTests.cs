@@ -10,7 +10,7 @@ public sealed class VisibleTypesTests
     private static readonly string[] Visible =
     [
         "TestCluster", "TestClusterOptions", "TestScenario", "TestLayout", "TestLayoutBuilder", "LossForecast", "The", "Until",
-        "ActiveFault", "ClusterSnapshot", "NodeSnapshot", "PartitionSnapshot", "FaultSnapshot",
+        "ActiveFault", "TestConnection", "ClusterSnapshot", "NodeSnapshot", "PartitionSnapshot", "FaultSnapshot",
         "Topology", "Zone", "Node", "NodeKind", "NodeRole", "ZooKeeperSoftware", "KafkaSoftware", "MetadataMode", "TopicLayout", "Load", "ProducerLoad", "ConsumerLoad", "Acks", "Keys",
         "Fault", "FaultOptions", "Peers", "Direction", "Rolling", "DataFile", "FileChoice", "DamageKind", "StartOutcome", "Release", "Target", "Role", "Unit", "Condition", "Await", "Step", "Scenario", "Expectations", "Limit", "Limit`1", "Comparison",
         "Judgement", "Verdict", "Finding", "Evidence", "Figure", "Measure", "RecordedRun",
@@ -41,7 +41,8 @@ public sealed class VisibleTypesTests
     [Test]
     public void OnlyTheseAreOffered()
     {
-        var offered = typeof(TestCluster).Assembly.GetExportedTypes()
+        var offered = new[] { typeof(TestCluster), typeof(KafkaChaos.Agents.AgentRequest) }
+            .SelectMany(type => type.Assembly.GetExportedTypes())
             .Where(type => !type.IsNested && type.GetCustomAttribute<EditorBrowsableAttribute>()?.State != EditorBrowsableState.Never)
             .Select(type => type.Name);
         Assert.That(offered, Is.EquivalentTo(Visible), "of any other type: [EditorBrowsable(EditorBrowsableState.Never)]");

@@ -141,6 +141,9 @@ public sealed record Judgement(
     [JsonIgnore]
     public string? Folder { get; init; }
 
+    /// <summary>The folder of the excerpt that it is about; null if it is about a whole run.</summary>
+    internal string? Excerpt { get; init; }
+
     /// <summary>The page that shows it; null if there is no folder.</summary>
     internal string? Report { get => field ?? (Folder is null ? null : RunFiles.In(Folder).Report); init; }
 

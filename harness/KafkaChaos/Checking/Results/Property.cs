@@ -1,4 +1,5 @@
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
@@ -52,6 +53,13 @@ internal sealed record Property(
         if (trial.History.IsWatched)
         {
             return With(CheckTraits.OfRecords | CheckTraits.SeenFromOutside);
+        }
+
+        if (trial.Scenario.EarlierSteps is { } earlier)
+        {
+            // After an upgrade, nodes no longer run the topology's release. That step has proved which one they run.
+            var wasUpgraded = earlier.Any(step => step.Fault.Replaces());
+            return All.Except(With(CheckTraits.OnlyAtEnd)).Where(check => !wasUpgraded || check.Name != Software.Property);
         }
 
         var isUnobserved = trial.History.Of<Contents>().LastOrDefault() is { Observers.Count: 0 };

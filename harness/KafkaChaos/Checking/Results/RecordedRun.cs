@@ -16,6 +16,7 @@ public sealed record RecordedRun(Scenario Scenario, History History, IReadOnlyDi
     public const int Format = HistoryFormat.Version;
 
     private const int FirstFormatWithDynamicQuorums = 16;
+    private const string OnlyAtTheEnd = "Duplicates, lost metadata and the replicas' disks. The final verdict covers them.";
 
     /// <summary>Reads a run folder, or a history with its <c>scenario.yaml</c> beside it.</summary>
     /// <exception cref="HistoryFormatException">The history cannot be trusted.</exception>
@@ -47,18 +48,28 @@ public sealed record RecordedRun(Scenario Scenario, History History, IReadOnlyDi
         var history = VerifiableOutput.Is(files.History) ? await VerifiableOutput.ReadAsync([files.History, .. paths.Skip(1)], token) : await HistoryReader.ReadAsync(files.History, token);
         var read = scenario is null ? files.ReadScenario(history.Of<RunStarted>().First().Scenario, history.IsWatched) : ScenarioReader.Read(scenario);
         RefuseStrangers(files.History, history, read.Required);
-        return new RecordedRun(read.Required, history, await EnvironmentAsync(files.Environment, token));
+        return new RecordedRun(PartOf(read.Required, history), history, await EnvironmentAsync(files.Environment, token));
     }
 
     /// <summary>What it comes to. The same run always gets the same answer, of which <c>verdict.json</c> is a printed copy.</summary>
-    public Judgement Judge() => RunAnalysis.PartOf(this, run => run.JudgeBy(Checking.Judge.Of));
+    public Judgement Judge() => RunAnalysis.PartOf(this, run => run.JudgeAnew());
 
-    /// <param name="judge">Chooses the checks, and runs them.</param>
-    internal Judgement JudgeBy(Func<Trial, Judgement> judge)
+    // An excerpt's file has the earlier steps, too, because its own may be valid only after them.
+    private static Scenario PartOf(Scenario whole, History history) =>
+        history.Of<RunStarted>().First().EarlierSteps is { } earlier
+            ? whole with
+            {
+                EarlierSteps = [.. whole.Steps.Take(earlier)],
+                Steps = [.. whole.Steps.Skip(earlier)],
+                NotChecked = [.. whole.NotChecked, OnlyAtTheEnd],
+            }
+            : whole;
+
+    private Judgement JudgeAnew()
     {
         var (trial, derivations) = Trials.Prepare(Scenario, History);
         var topology = Scenario.Topology;
-        var judgement = judge(trial);
+        var judgement = Checking.Judge.Of(trial);
         return judgement with
         {
             RestsOn = History.Lacks is null ? Tuning.Of(Scenario) : null,

@@ -33,6 +33,9 @@ internal sealed record RunFiles(string Folder, string History)
         return new(folder, !File.Exists(plain) && File.Exists(compressed) ? compressed : plain);
     }
 
+    /// <param name="folder">One that is to get a compressed history.</param>
+    public static RunFiles CompressedIn(string folder) => new(folder, Path.Combine(folder, CompressedHistoryFile));
+
     /// <summary>What is not there and what to give; null where all is.</summary>
     /// <param name="scenario">The scenario to judge by; null for the one in the folder.</param>
     public string? Missing(string? scenario) =>

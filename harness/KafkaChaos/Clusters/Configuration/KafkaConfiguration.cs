@@ -14,6 +14,9 @@ internal static class KafkaConfiguration
     /// <summary>Of the listener that advertises <see cref="Topology.LocalhostPorts"/>.</summary>
     public const int LocalhostPort = 9095;
 
+    /// <summary>Of the listener that advertises <see cref="Topology.SeparatePorts"/>.</summary>
+    public const int SeparatePort = 9096;
+
     /// <inheritdoc cref="NodeConfiguration.Of"/>
     public static NodeConfiguration Of(Node node, Topology topology, NodeImage image, string address, ClusterLogins? logins)
     {
@@ -60,10 +63,14 @@ internal static class KafkaConfiguration
 
         MigrationConfiguration.Add(lines, node, topology);
         security?.Add(lines, node, topology);
-        int? localhostPort = topology.LocalhostPorts?.TryGetValue(node.Name, out var port) == true ? port : null;
-        if (localhostPort is not null)
+        if (topology.LocalhostPorts?.TryGetValue(node.Name, out var localhostPort) == true)
         {
             AddListener(lines, "LOCALHOST", listener, LocalhostPort, $"localhost:{localhostPort}");
+        }
+
+        if (node.IsBroker && topology.SeparatePorts?.TryGetValue(node.Name, out var separatePort) == true)
+        {
+            AddListener(lines, "SEPARATE", listener, SeparatePort, $"localhost:{separatePort}");
         }
 
         var sasl = node.IsBroker && topology.ClientLogins is { } ofTeam ? new SaslListeners(ofTeam) : null;

@@ -29,6 +29,9 @@ internal sealed class UserPort : IDisposable
     /// <summary>Null unless its servers are brokers behind a <see cref="SaslSwitch"/>.</summary>
     public int? SaslOffset { get; set; }
 
+    /// <summary>Silences its connections while it is on. Ports may share one.</summary>
+    public RelayCut Cut { get; set; } = new();
+
     /// <param name="number">0 for any that is free.</param>
     /// <param name="purpose">What it is for, such as <c>Kafka</c>.</param>
     /// <param name="user">The user's machine; null if it is this one.</param>
@@ -85,19 +88,22 @@ internal sealed class UserPort : IDisposable
         _serversByClient[client] = null;
         try
         {
-            using var first = await ServerChoice.ConnectAsync(await _servers.Task, turn, skipsFrozen: true, ConnectTimeout);
+            // Behind a real cut, the client could not have connected. So what it sends must never arrive.
+            var servers = Cut.IsOn ? [] : await _servers.Task;
+            using var first = await ServerChoice.ConnectAsync(servers, turn, skipsFrozen: true, ConnectTimeout);
             using var server = SaslOffset is { } offset && first is not null
                 ? await new SaslSwitch(client.ReadAsync, client.WriteAsync).ChooseAsync(first, offset)
                 : first;
             if (server is null)
             {
+                await Cut.Healed;
                 client.Reset();
                 return;
             }
 
             var serverEnd = new SocketEnd(server.Client);
             _serversByClient[client] = serverEnd;
-            await Relay.JoinAsync(client, serverEnd);
+            await Relay.JoinAsync(Cut.Apply(client), Cut.Apply(serverEnd));
         }
         finally
         {

@@ -96,29 +96,40 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
     public async Task<ClusterSnapshot> SnapshotAsync()
     {
         var told = await _topics.ReadAsync(CancellationToken.None);
-        return ClusterSnapshot.Of(_stage.Observers.Topology, _stage.Observers.State, _log.Open, told);
+
+        // The result of a reset counts its steps from the reset before, so the open faults do the same.
+        var open = _log.Open.Select(step => step with { Index = step.Index - _excerpts.EarlierSteps });
+        return ClusterSnapshot.Of(_stage.Observers.Topology, _stage.Observers.State, [.. open], told);
     }
 
-    public Task<StepAnswer> TakeAsync(YamlMap request) => TakeAsync(request, surveysTopics: false);
+    public Task<StepAnswer> TakeAsync(YamlMap request) => TakeAsync(request, isOfTest: false);
 
     /// <param name="request">Has one step.</param>
-    /// <param name="surveysTopics">Whether to record the <see cref="TwinlessTopics"/>, which delays the step a little.</param>
-    public Task<StepAnswer> TakeAsync(YamlMap request, bool surveysTopics) => OrderAsync(async token =>
+    /// <param name="isOfTest">Whether to note the leaders and the <see cref="TwinlessTopics"/>, which delays it a little.</param>
+    public Task<StepAnswer> TakeAsync(YamlMap request, bool isOfTest) => OrderAsync(async token =>
     {
-        var (step, twinless) = (await _leaders.NameAsync(request, token), surveysTopics ? _twinless : null);
+        var (step, twinless) = (await _leaders.NameAsync(request, token), isOfTest ? _twinless : null);
         await (twinless?.SurveyAsync(isHealthy: _log.Open.Count == 0, token) ?? Task.CompletedTask);
+        var before = isOfTest ? await SnapshotAsync() : null;
         var answer = await _requests.TakeAsync(step, token);
         if (answer.Outcome == StepOutcome.Done)
         {
             twinless?.Record(answer.Step);
         }
 
-        return answer;
+        return answer with { Before = before };
     });
 
     /// <summary>Undoes what is left of one step's fault.</summary>
     /// <param name="step">From 0.</param>
-    public Task<StepAnswer> UndoAsync(int step) => OrderAsync(token => _requests.UndoAsync(step, token));
+    /// <param name="isAtOnce">Whether the fault needn't last until it can be judged.</param>
+    public async Task<StepAnswer> UndoAsync(int step, bool isAtOnce)
+    {
+        var mustWait = !isAtOnce && _log.Open.Any(open => open.Index == step);
+        return mustWait && await AwaitFailoverAsync() is { Outcome: not StepOutcome.Done } failure
+            ? failure
+            : await OrderAsync(token => _requests.UndoAsync(step, token));
+    }
 
     /// <inheritdoc cref="FailoverWait.WaitAsync"/>
     public Task<StepAnswer> AwaitFailoverAsync() => OrderAsync(async token =>

@@ -152,7 +152,7 @@ public sealed record PartitionSnapshot(
 }
 
 /// <summary>A fault that is not undone.</summary>
-/// <param name="Step">The number of its step, from 1 since the cluster started.</param>
+/// <param name="Step">The number of its step, from 1 since the start or the last <see cref="TestCluster.ResetAsync"/>.</param>
 /// <param name="Fault">Its key in a scenario, such as <c>power-off</c>.</param>
 /// <param name="As">The name that its request gave it; null if none.</param>
 /// <param name="Nodes">Those that still have it.</param>

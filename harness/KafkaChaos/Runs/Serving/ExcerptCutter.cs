@@ -16,7 +16,9 @@ internal sealed class ExcerptCutter(Scenario scenario)
 
     private readonly HashSet<(string Producer, string Topic, int Partition, long Sequence)> _lostEarlier = [];
     private TimeSpan? _lastCut;
-    private int _earlierSteps;
+
+    /// <summary>How many steps came before the last cut.</summary>
+    public int EarlierSteps { get; private set; }
 
     /// <param name="read">Was taken after a recovery.</param>
     /// <param name="signs">What the nodes' logs show so far.</param>
@@ -31,6 +33,7 @@ internal sealed class ExcerptCutter(Scenario scenario)
         var isLaunchOutdated = all.Exists(recorded => recorded is MetadataMoved or MembersChanged && IsEarlier(recorded));
         var lastStates = all.Where(recorded => recorded.At <= began && !IsKept(recorded) && SubjectOf(recorded) is not null)
             .GroupBy(SubjectOf, (_, states) => states.Last());
+        var ended = all.Max(recorded => recorded.At);
         List<HistoryEvent> events =
         [
             .. all.Where(recorded => recorded.At <= began && IsKept(recorded)).Concat(lastStates).OrderBy(kept => kept.At),
@@ -40,12 +43,12 @@ internal sealed class ExcerptCutter(Scenario scenario)
             .. all.Where(recorded => recorded.At > stepsEnded).Select(Renumber),
 
             // A run ends at once if Docker's events do, so they are complete up to here.
-            new ObserverEnded(Observers.Engine, read.History.Latest, "the excerpt ended") { At = all[^1].At },
-            new RunEnded(RunEnd.Completed, isLaunchOutdated ? ChangedForGood : reservation) { At = all[^1].At },
+            new ObserverEnded(Observers.Engine, read.History.Latest, "the excerpt ended") { At = ended },
+            new RunEnded(RunEnd.Completed, isLaunchOutdated ? ChangedForGood : reservation) { At = ended },
         ];
-        var excerpt = RunExcerpt.Of(scenarioText, _earlierSteps, events.ConvertAll(WithoutEarlierLoss));
+        var excerpt = RunExcerpt.Of(scenarioText, events.Select(WithoutEarlierLoss).Select(Mark));
         NoteLosses(all);
-        (_lastCut, _earlierSteps) = (read.Cut, scenario.Steps.Count);
+        (_lastCut, EarlierSteps) = (read.Cut, scenario.Steps.Count);
         return excerpt;
 
         bool IsEarlier(HistoryEvent recorded) => recorded.At > launched && recorded.At <= began;
@@ -76,9 +79,12 @@ internal sealed class ExcerptCutter(Scenario scenario)
         }
 
         var copy = recorded with { };
-        step.SetValue(copy, index - _earlierSteps);
+        step.SetValue(copy, index - EarlierSteps);
         return copy;
     }
+
+    private HistoryEvent Mark(HistoryEvent recorded) =>
+        recorded is RunStarted start ? start with { EarlierSteps = EarlierSteps } : recorded;
 
     private HistoryEvent WithoutEarlierLoss(HistoryEvent recorded) =>
         recorded is SendOperation send && _lostEarlier.Contains((send.Producer, send.Topic, send.Partition, send.Sequence))

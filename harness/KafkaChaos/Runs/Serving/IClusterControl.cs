@@ -51,6 +51,9 @@ internal sealed record StepAnswer(StepOutcome Outcome, string? Error = null)
     /// <summary>Null unless it was asked for.</summary>
     public RunExcerpt? Excerpt { get; init; }
 
+    /// <summary>The cluster just before a test's step; null for anything else.</summary>
+    public ClusterSnapshot? Before { get; init; }
+
     /// <summary>What a count found; null for anything else.</summary>
     public RecordCount? Records { get; init; }
 

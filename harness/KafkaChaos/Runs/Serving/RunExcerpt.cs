@@ -1,39 +1,31 @@
+using System.IO.Compression;
 using System.Text.Json;
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
-using KafkaChaos.Model;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
 
-/// <summary>The part of a session between two resets, as a run of its own. It is never stored.</summary>
-/// <param name="ScenarioText">Has the earlier steps, too, because later ones may be valid only after them.</param>
-/// <param name="EarlierSteps">How many those are.</param>
+/// <summary>The part of a session between two resets, as a run of its own.</summary>
+/// <param name="ScenarioText">With all steps of the session so far.</param>
 /// <param name="Events">From <see cref="ExcerptCutter"/>, in the history's own JSON.</param>
-internal sealed record RunExcerpt(string ScenarioText, int EarlierSteps, JsonElement Events)
+internal sealed record RunExcerpt(string ScenarioText, JsonElement Events)
 {
-    private const string OnlyAtTheEnd = "Duplicates, lost metadata and the replicas' disks. The final verdict covers them.";
-
-    public static RunExcerpt Of(string scenarioText, int earlierSteps, List<HistoryEvent> events) =>
-        new(scenarioText, earlierSteps, JsonSerializer.SerializeToElement(events, HistoryFormat.Options));
-
-    public (RecordedRun Run, Judgement Judgement) Judge()
+    public static RunExcerpt Of(string scenarioText, IEnumerable<HistoryEvent> events)
     {
-        var history = new History([]).EndedBy(Events.Deserialize<List<HistoryEvent>>(HistoryFormat.Options)!);
-        var name = history.Of<RunStarted>().First().Scenario;
-        var whole = ScenarioReader.ReadKept(ScenarioText, $"{name}.yaml", topology: null).Required;
-        var scenario = whole with
-        {
-            Steps = [.. whole.Steps.Skip(EarlierSteps)],
-            NotChecked = [.. whole.NotChecked, OnlyAtTheEnd],
-        };
+        var inOrder = events.OrderBy(recorded => recorded is not RunStarted).ThenBy(recorded => recorded.At);
+        var history = new History([]).EndedBy(inOrder);
+        return new(scenarioText, JsonSerializer.SerializeToElement(history.Events, HistoryFormat.Options));
+    }
 
-        // After an upgrade, nodes no longer run the topology's release. That step has proved which one they run.
-        var wasUpgraded = whole.Steps.Take(EarlierSteps).Any(step => step.Fault.Replaces());
-        var checkers = Property.All.Except(Property.With(CheckTraits.OnlyAtEnd))
-            .Where(check => !wasUpgraded || check.Name != Software.Property)
-            .Select(check => check.Checker);
-        var run = new RecordedRun(scenario, history, new Dictionary<string, string>());
-        return (run, run.JudgeBy(trial => Checking.Judge.Of(trial, checkers)));
+    /// <summary>Makes it a run folder. The history is compressed, because each excerpt has all earlier records.</summary>
+    public async Task StoreAsync(string folder)
+    {
+        var files = RunFiles.CompressedIn(Directory.CreateDirectory(folder).FullName);
+        await File.WriteAllTextAsync(files.Scenario, ScenarioText);
+        await using var lines = new StreamWriter(new GZipStream(File.Create(files.History), CompressionLevel.Optimal));
+        foreach (var recorded in Events.EnumerateArray())
+        {
+            await lines.WriteAsync($"{recorded.GetRawText()}\n");
+        }
     }
 }

@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Threading.Channels;
 using KafkaChaos.Clusters;
 using KafkaChaos.Extensions.Localhost;
-using KafkaChaos.Histories;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
@@ -31,50 +30,6 @@ internal sealed class Worker(WorkerOrder.Job job, ChannelReader<string> orders, 
         return result.Folder.Path;
     });
 
-    private static YamlMap Parse(string yaml) => (YamlMap)YamlDocument.Parse(yaml, ScenarioDraft.Test, new Problems())!;
-
-    private static SessionAddresses Locate(ClusterSession session, LocalhostCluster? relay)
-    {
-        var cluster = session.Stage.Observers.Cluster;
-        return new(
-            session.Stage.Folder.Path,
-            relay?.Bootstrap ?? cluster.Bootstrap,
-            relay?.ZooKeeperConnect ?? cluster.ZooKeeperConnect,
-            Platforms.NetworkOf(session.Recorder.Snapshot().Of<RunStarted>().First().Run),
-            cluster.Bootstrap,
-            cluster.ZooKeeperConnect,
-            cluster.Access.Security);
-    }
-
-    private static async Task<object> AnswerAsync(WorkerOrder order, ClusterSession session, LocalhostCluster? relay) =>
-        order switch
-        {
-            WorkerOrder.Locate => Locate(session, relay),
-            WorkerOrder.Snapshot => await session.SnapshotAsync(),
-            WorkerOrder.Take step => await session.TakeAsync(Parse(step.Yaml), surveysTopics: true),
-            WorkerOrder.Undo undo => await session.UndoAsync(undo.Step),
-            WorkerOrder.WaitFor wait => await session.WaitAsync(Parse(wait.Yaml), awaitsTwins: true),
-            WorkerOrder.AwaitFailover => await session.AwaitFailoverAsync(),
-            WorkerOrder.Reset => await session.CutExcerptAsync(),
-            WorkerOrder.End end => await EndAsync(session, end.WantsVerdict),
-            _ => throw new NotSupportedException($"A session has no answer to {order.GetType().Name}."),
-        };
-
-    private static async Task<StepAnswer> EndAsync(ClusterSession session, bool wantsVerdict)
-    {
-        if (wantsVerdict)
-        {
-            await session.AwaitFailoverAsync();
-            session.End();
-        }
-        else
-        {
-            await session.DisposeAsync();
-        }
-
-        return new(StepOutcome.Done);
-    }
-
     private async Task<RunResult> HoldSessionAsync(SessionFaults faults, IProgressView view)
     {
         var draft = ScenarioDraft.Read(job.Scenario, job.Load);
@@ -83,20 +38,21 @@ internal sealed class Worker(WorkerOrder.Job job, ChannelReader<string> orders, 
             ? await LocalhostCluster.TakeAsync(scenario.Topology, stack: null, port: 0, user, abort)
             : null;
         relay?.CreatesTopics = false;
-        var options = job.Options with { Extensions = new() { Localhost = relay } };
+        var connections = new SeparateConnections(scenario.Topology, LinkedMachine.Current, view.Say);
+        var options = job.Options with { Extensions = new() { Localhost = relay, Connections = connections } };
         await using var session = await ClusterSession.StartAsync(draft, faults, scenario.Name, options, view, abort);
         await (relay?.OpenAsync(session.Stage.Folder.Logs, abort) ?? Task.CompletedTask);
-        _ = ServeAsync(session, relay);
+        _ = ServeAsync(new SessionOrders(session, relay, connections));
         return await session.Completion;
     }
 
-    private async Task ServeAsync(ClusterSession session, LocalhostCluster? relay)
+    private async Task ServeAsync(SessionOrders session)
     {
         await foreach (var line in orders.ReadAllAsync(abort))
         {
             // A step may take minutes, in which other orders are answered.
             var order = JsonSerializer.Deserialize<WorkerOrder>(line)!;
-            _ = ReplyAsync(order, () => AnswerAsync(order, session, relay));
+            _ = ReplyAsync(order, () => session.AnswerAsync(order));
         }
     }
 

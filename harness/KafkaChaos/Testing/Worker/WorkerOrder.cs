@@ -11,7 +11,9 @@ namespace KafkaChaos;
 [JsonDerivedType(typeof(Take), "take")]
 [JsonDerivedType(typeof(Undo), "undo")]
 [JsonDerivedType(typeof(WaitFor), "wait")]
-[JsonDerivedType(typeof(AwaitFailover), "failover")]
+[JsonDerivedType(typeof(Connect), "connect")]
+[JsonDerivedType(typeof(Cut), "cut")]
+[JsonDerivedType(typeof(Heal), "heal")]
 [JsonDerivedType(typeof(Reset), "reset")]
 [JsonDerivedType(typeof(End), "end")]
 internal abstract record WorkerOrder
@@ -37,16 +39,22 @@ internal abstract record WorkerOrder
     /// <summary>Is answered with <see cref="SessionAddresses"/>, once the cluster is ready.</summary>
     public sealed record Locate : WorkerOrder;
 
+    /// <summary>Is answered with <see cref="ConnectionAddresses"/>.</summary>
+    public sealed record Connect : WorkerOrder;
+
     /// <summary>Is answered with a <see cref="ClusterSnapshot"/>. The rest get a <see cref="StepAnswer"/>.</summary>
     public sealed record Snapshot : WorkerOrder;
 
     public sealed record Take(string Yaml) : WorkerOrder;
 
-    public sealed record Undo(int Step) : WorkerOrder;
+    public sealed record Undo(int Step, bool IsAtOnce) : WorkerOrder;
 
     public sealed record WaitFor(string Yaml) : WorkerOrder;
 
-    public sealed record AwaitFailover : WorkerOrder;
+    /// <summary>The step of its answer is the number of the cut.</summary>
+    public sealed record Cut(int Connection) : WorkerOrder;
+
+    public sealed record Heal(int Number) : WorkerOrder;
 
     public sealed record Reset : WorkerOrder;
 
