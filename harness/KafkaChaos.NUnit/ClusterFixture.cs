@@ -201,7 +201,14 @@ public abstract class ClusterFixture(TestLayout layout)
         string[] tests = [.. _tests.Distinct()];
         _tests.Clear();
         _cluster = null;
-        var run = await cluster.JudgeAsync();
-        return (run, FinalVerdict.Objection(run, tests));
+        try
+        {
+            var run = await cluster.JudgeAsync();
+            return (run, FinalVerdict.Objection(run, tests));
+        }
+        catch (ObjectDisposedException)
+        {
+            throw new AssertionException("The cluster was disposed, so it has no final verdict. Leave that to the fixture.");
+        }
     }
 }

@@ -30,9 +30,16 @@ internal static class Runnable
             throw new ScenarioException([ProblemOf(scenario, RootReader.ClusterKey, BatchInput.OnlyAlone)]);
         }
 
-        List<Problem> problems = [.. findUnsupported(scenario), .. RefusedSettings(scenario)];
+        List<Problem> problems = [.. findUnsupported(scenario), .. RefusedSettings(scenario), .. CollidingTopics(scenario)];
         return problems.Count > 0 ? throw new ScenarioException(problems) : scenario;
     }
+
+    // KRaft lets such topics pass if they are created together, as those of a run are.
+    private static IEnumerable<Problem> CollidingTopics(Scenario scenario) =>
+        from topic in scenario.Topology.IsKRaft ? [] : scenario.Topology.Topics
+        group topic.Name by topic.Name.Replace('.', '_') into alike
+        where alike.Count() > 1
+        select ProblemOf(scenario, "topology.topics", $"Kafka takes {Planning.Names.And(alike)} for one name; rename one");
 
     private static Problem ProblemOf(Scenario scenario, string key, string message) =>
         new(scenario.Name, 0, 0, key, message, null, []);

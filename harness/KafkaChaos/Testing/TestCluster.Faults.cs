@@ -65,11 +65,7 @@ public sealed partial class TestCluster
             || options is FaultOptions.Replacement { Settings: not null };
         var answer = await ChangeAsync(order, $"The fault {FaultKind.Of(fault).Key} didn't take effect.", token);
         _addresses = await _worker.AskAsync<SessionAddresses>(new WorkerOrder.Locate(), token);
-        foreach (var node in answer.Nodes.Where(_ => !fault.IsUndo()))
-        {
-            _beforeLastFault[node] = answer.Before!;
-        }
-
+        _leaders.Note(answer.Before!, fault.IsUndo() ? [] : answer.Nodes);
         var description = $"{FaultKind.Of(fault).Noun} of {string.Join(", ", answer.Nodes)}";
         return new(this, description, answer.Nodes, isAtOnce => new WorkerOrder.Undo(answer.Step, isAtOnce));
     }

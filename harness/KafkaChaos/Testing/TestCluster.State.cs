@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using KafkaChaos.Model;
@@ -14,15 +13,16 @@ public sealed partial class TestCluster
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
-    private readonly ConcurrentDictionary<string, ClusterSnapshot> _beforeLastFault = [];
-    private ClusterSnapshot? _atReset;
+    private SeenLeaders _leaders = new();
 
     /// <summary>Tells who leads, which nodes are up, and the replicas of all partitions, also of your own topics.</summary>
     /// <param name="token">Ends the wait.</param>
     public async Task<ClusterSnapshot> GetStateAsync(CancellationToken token = default)
     {
         RequireRunning();
-        return await _worker.AskAsync<ClusterSnapshot>(new WorkerOrder.Snapshot(), token);
+        var state = await _worker.AskAsync<ClusterSnapshot>(new WorkerOrder.Snapshot(), token);
+        _leaders.Note(state);
+        return state;
     }
 
     /// <summary>Waits for a condition.</summary>
@@ -92,29 +92,26 @@ public sealed partial class TestCluster
             throw new ArgumentException($"The layout has no node \"{formerLeader}\".", nameof(formerLeader));
         }
 
-        var leader = LeaderIn(await WaitAsync(HasNewLeader, within, $"another leader than {formerLeader}", token))!;
+        var led = SeenLeaders.RoleOf(role);
+        var isKnown = _leaders.Of(led).Count > 0;
+        await GetStateAsync(token);
+        if (isKnown && _leaders.Of(led) is var holders && !holders.Contains(formerLeader!))
+        {
+            var message = $"{formerLeader} didn't have that role. It was seen with {Planning.Names.And(holders)}.";
+            throw new ArgumentException(message, nameof(formerLeader));
+        }
 
-        // If the named node didn't lead, the old leader would pass for a new one.
-        var before = _beforeLastFault.GetValueOrDefault(formerLeader!, _atReset!);
-        return Mismatch(before, state => LeaderIn(state) == leader) is null
-            ? throw new ArgumentException($"{formerLeader} didn't have that role. {leader} had it, and still does.", nameof(formerLeader))
-            : leader;
+        return LeaderIn(await WaitAsync(HasNewLeader, within, $"another leader than {formerLeader}", token))!;
 
         bool HasNewLeader(ClusterSnapshot state) => LeaderIn(state) != formerLeader && state.IsUp(LeaderIn(state));
 
-        string? LeaderIn(ClusterSnapshot state) => role switch
-        {
-            Target.QuorumLeader or Target.HolderOf { Role: Role.ZooKeeperLeader } => state.QuorumLeader,
-            Target.HolderOf => state.Controller,
-            Target.LeaderOf partition => state.Partition(partition.Topic, partition.Partition).Leader,
-            _ => throw new ArgumentException("Give The.QuorumLeader, The.Controller or The.LeaderOf.", nameof(role)),
-        };
+        string? LeaderIn(ClusterSnapshot state) => SeenLeaders.LeaderIn(state, led);
     }
 
-    private async Task NoteLeadersAsync(CancellationToken token)
+    private Task<ClusterSnapshot> NoteLeadersAnewAsync(CancellationToken token)
     {
-        _beforeLastFault.Clear();
-        _atReset = await GetStateAsync(token);
+        _leaders = new();
+        return GetStateAsync(token);
     }
 
     /// <returns>What was seen; null if the state fits.</returns>

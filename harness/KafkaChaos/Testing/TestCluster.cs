@@ -177,7 +177,7 @@ public sealed partial class TestCluster : IAsyncDisposable
         {
             var addresses = await worker.AskAsync<SessionAddresses>(new WorkerOrder.Locate(), token);
             var cluster = new TestCluster(layout, faults, worker, addresses);
-            await cluster.NoteLeadersAsync(token);
+            await cluster.NoteLeadersAnewAsync(token);
             return cluster;
         }
         catch
@@ -195,7 +195,7 @@ public sealed partial class TestCluster : IAsyncDisposable
         var answer = await ChangeAsync(new WorkerOrder.Reset(), "The cluster didn't recover.", CancellationToken.None);
         var judgement = await JudgeExcerptAsync(answer.Excerpt!, ++_resets);
         OnReset?.Invoke(judgement);
-        await NoteLeadersAsync(CancellationToken.None);
+        await NoteLeadersAnewAsync(CancellationToken.None);
         return judgement;
     }
 

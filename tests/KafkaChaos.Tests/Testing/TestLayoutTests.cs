@@ -61,6 +61,17 @@ internal sealed class TestLayoutTests
     }
 
     [Test]
+    public void Start_OnZooKeeperWithTopicsThatKafkaTakesForOne_IsRefusedAtOnce()
+    {
+        var layout = TwoSites.WithTopic("a.b", 1, 2, 1).WithTopic("a_b", 1, 2, 2).Build();
+        var read = ScenarioDraft.Read(layout.File, LoadTopic.ThreeReplicas).With([]);
+
+        Assert.That(
+            () => Runnable.Require(RunPlan.Of(read, read.Required)),
+            Throws.TypeOf<ScenarioException>().With.Message.Contains("a.b and a_b"));
+    }
+
+    [Test]
     public void Build_WithErrors_ListsThemAsForAFile()
     {
         var wrong = TwoSites.WithName("shop").WithTopic("orders", 1, replicas: 3, 2).WithKafka("3.9");
