@@ -135,6 +135,17 @@ public sealed class PlainLinesTests
             Is.EqualTo("    +1.000 s  kill of kafka-a-1 FAILED: no\uFFFD[2J such [red]thing[/]"));
     }
 
+    [Test]
+    public void Failure_OfAStepOnSeveralNodes_HasItsStackTraceOnceAndShort()
+    {
+        var lines = new PlainLines(Scenario());
+        var trace = string.Concat(Enumerable.Repeat("\n  at kafka.Kafka.main(Kafka.scala)", 50));
+        var failure = new FaultFailed(0, Fault.Upgrade, "kafka-a-1", $"kafka-a-1 does not serve.{trace}") { At = At(1) };
+
+        Assert.That(lines.Add(failure).Single(), Does.Contain("does not serve").And.Length.LessThan(500));
+        Assert.That(lines.Add(failure with { Node = "kafka-b-1" }).Single(), Does.EndWith("FAILED for the same reason"));
+    }
+
     private static List<string> Told()
     {
         var lines = new PlainLines(Scenario());

@@ -15,6 +15,7 @@ internal sealed class Sentences(NotableChange story)
     private int? _lastController;
     private readonly HashSet<string> _controllers = [.. story.Scenario.Topology.Controllers.Select(node => node.Name)];
     private bool _whole;
+    private string? _lastFailure;
 
     /// <summary>What is told of an event only where the boards do not show it yet.</summary>
     public IEnumerable<Told> Before(HistoryEvent one)
@@ -48,7 +49,7 @@ internal sealed class Sentences(NotableChange story)
         StartRefused refused => [new(one.At, $"{refused.Node} refuses to start ({Printable.Line(refused.Error ?? $"exit code {refused.ExitCode}")})")],
         FaultApplied applied when applied.Fault.StartsProcesses() && story.Nodes.HasRefused(applied.Node) => [],
         FaultApplied applied => [OfEffect(applied)],
-        FaultFailed failed => [new(one.At, $"{FaultKind.Of(failed.Fault).Noun} of {failed.Node} FAILED: {Printable.Line(failed.Reason)}")],
+        FaultFailed failed => [OfFailure(failed)],
         MemberRole role => OfRole(role),
         BrokerRegistration registration => OfRegistration(registration),
         ControllerSeen controller => OfController(controller),
@@ -203,4 +204,14 @@ internal sealed class Sentences(NotableChange story)
     };
 
     private static bool Serves(MemberMode mode) => mode is not (MemberMode.NotServing or MemberMode.Silent);
+
+    // One node's refusal fails the step on all of its nodes. The result has the whole reason.
+    private Told OfFailure(FaultFailed failed)
+    {
+        const int MaxLength = 400;
+        var shortened = failed.Reason.Length > MaxLength ? $"{failed.Reason[..MaxLength]}..." : failed.Reason;
+        var reason = failed.Reason == _lastFailure ? " for the same reason" : $": {Printable.Line(shortened)}";
+        _lastFailure = failed.Reason;
+        return new(failed.At, $"{FaultKind.Of(failed.Fault).Noun} of {failed.Node} FAILED{reason}");
+    }
 }
