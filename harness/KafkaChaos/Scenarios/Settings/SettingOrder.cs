@@ -1,75 +1,92 @@
 using System.Globalization;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Scenarios;
 
-/// <summary>Two settings of Kafka of which one must not exceed the other, or else no broker starts.</summary>
-/// <remarks>The rules are those of Kafka's <c>KafkaConfig</c> and <c>GroupCoordinatorConfig</c>.</remarks>
-internal sealed record SettingOrder(SettingOrder.Side Lower, SettingOrder.Side Upper, bool MayBeEqual = true)
+/// <summary>Settings that Kafka takes one by one, but not together.</summary>
+/// <param name="Why">A clause that can follow "because".</param>
+/// <param name="Advice">A clause in the imperative.</param>
+/// <param name="Names">Of the settings.</param>
+internal sealed record SettingConflict(string Why, string Advice, params IReadOnlyList<string> Names);
+
+/// <summary>Two settings of Kafka of which one must not exceed the other, or else no node starts.</summary>
+/// <remarks>The rules are those of <c>KafkaConfig</c>, <c>GroupCoordinatorConfig</c> and <c>ShareGroupConfig</c>.</remarks>
+internal sealed record SettingOrder(string Lower, string Upper, bool MayBeEqual = true)
 {
-    private static readonly Side FetchWait = new("replica.fetch.wait.max.ms", 500);
+    private const string FetchWait = "replica.fetch.wait.max.ms";
 
     private static readonly SettingOrder[] All =
     [
-        new(FetchWait, new("replica.lag.time.max.ms", 30_000)),
-        new(FetchWait, new("replica.socket.timeout.ms", 30_000)),
+        new(FetchWait, "replica.lag.time.max.ms"),
+        new(FetchWait, "replica.socket.timeout.ms"),
+        new("socket.request.max.bytes", "queued.max.request.bytes"),
+        new("connection.failed.authentication.delay.ms", "connections.max.idle.ms", MayBeEqual: false),
         .. OfGroups("consumer"),
         .. OfGroups("share"),
         .. OfGroups("streams"),
+        .. WithinLimits("share", "delivery.count.limit"),
+        .. WithinLimits("share", "partition.max.record.locks"),
+        .. WithinLimits("share", "record.lock.duration.ms"),
+        new("group.share.max.size", "group.share.max.share.sessions"),
+        new("group.streams.num.standby.replicas", "group.streams.max.standby.replicas"),
+        new("group.streams.num.warmup.replicas", "group.streams.max.warmup.replicas"),
+        new("group.streams.min.task.offset.interval.ms", "group.streams.task.offset.interval.ms"),
     ];
+
+    /// <summary>The first release that has the rule, if earlier ones have both settings without it.</summary>
+    private Version Since { get; init; } = new();
 
     /// <summary>Why brokers would not start with these settings.</summary>
     /// <param name="settings">Those that a topology states.</param>
     /// <param name="version">As the topology calls it.</param>
-    public static IEnumerable<string> Objections(IReadOnlyDictionary<string, string> settings, string version) => All
-        .Where(order => KnownSettings.Kafka.IsIn(order.Lower.Name, version))
-        .Select(order => order.Objection(settings))
-        .OfType<string>();
+    public static IEnumerable<string> Objections(IReadOnlyDictionary<string, string> settings, string version) =>
+        from conflict in ConflictsIn(settings, version)
+        select $"Kafka would not start, because {conflict.Why}; {conflict.Advice}";
 
-    private static SettingOrder[] OfGroups(string kind)
+    public static IEnumerable<SettingConflict> ConflictsIn(IReadOnlyDictionary<string, string> settings, string version) =>
+        All.Where(order => ProjectVersion.Of(NodeKind.Kafka, version) >= order.Since)
+            .Select(order => order.ConflictIn(settings, version))
+            .OfType<SettingConflict>();
+
+    private static IEnumerable<SettingOrder> OfGroups(string kind)
     {
-        var session = new Side($"group.{kind}.session.timeout.ms", 45_000);
-        var heartbeat = new Side($"group.{kind}.heartbeat.interval.ms", 5_000);
-        return
-        [
-            new(new($"group.{kind}.min.session.timeout.ms", 45_000), session),
-            new(session, new($"group.{kind}.max.session.timeout.ms", 60_000)),
-            new(new($"group.{kind}.min.heartbeat.interval.ms", 5_000), heartbeat),
-            new(heartbeat, new($"group.{kind}.max.heartbeat.interval.ms", 15_000)),
-            new(heartbeat, session, MayBeEqual: false),
-        ];
+        string[] limited = ["session.timeout.ms", "heartbeat.interval.ms", "assignment.interval.ms"];
+        var beats = new SettingOrder($"group.{kind}.heartbeat.interval.ms", $"group.{kind}.session.timeout.ms", false);
+        return limited.SelectMany(name => WithinLimits(kind, name)).Append(beats with { Since = new(4, 0) });
+    }
+
+    private static SettingOrder[] WithinLimits(string kind, string name) =>
+    [
+        new($"group.{kind}.min.{name}", $"group.{kind}.{name}"),
+        new($"group.{kind}.{name}", $"group.{kind}.max.{name}"),
+    ];
+
+    /// <returns>Null if the release lacks the setting, or if it is no number, which is an error of its own.</returns>
+    private static long? ValueOf(string name, IReadOnlyDictionary<string, string> settings, string version)
+    {
+        var text = SettingTable.Brokers.Find(name, version) is { } known ? settings.GetValueOrDefault(name, known.Default) : null;
+        return long.TryParse(text, CultureInfo.InvariantCulture, out var value) ? value : null;
     }
 
     // The advice changes the setting that is left out, because the other one is what its author wants.
-    private string? Objection(IReadOnlyDictionary<string, string> settings)
+    private SettingConflict? ConflictIn(IReadOnlyDictionary<string, string> settings, string version)
     {
-        if (Lower.In(settings) is not { } lower || Upper.In(settings) is not { } upper
-            || lower < upper || (MayBeEqual && lower == upper))
+        if (ValueOf(Lower, settings, version) is not { } lower || ValueOf(Upper, settings, version) is not { } upper)
+        {
+            return null;
+        }
+
+        var isUnlimited = (Upper, upper) is ("queued.max.request.bytes", <= 0) or ("connections.max.idle.ms", < 0);
+        if (isUnlimited || lower < upper || (MayBeEqual && lower == upper))
         {
             return null;
         }
 
         var gap = MayBeEqual ? 0 : 1;
-        var advice = settings.ContainsKey(Upper.Name)
-            ? FormattableString.Invariant($"set {Lower.Name} to {upper - gap} or less")
-            : FormattableString.Invariant($"set {Upper.Name} to {lower + gap} or more");
+        var advice = settings.ContainsKey(Upper)
+            ? FormattableString.Invariant($"set {Lower} to {upper - gap} or less")
+            : FormattableString.Invariant($"set {Upper} to {lower + gap} or more");
         var relation = MayBeEqual ? "is above" : "is not below";
-        return FormattableString.Invariant(
-            $"Kafka would not start, because {Lower.Name} ({lower}) {relation} {Upper.Name} ({upper}); {advice}");
-    }
-
-    /// <param name="Name">Of the setting.</param>
-    /// <param name="Stock">Kafka's default.</param>
-    internal sealed record Side(string Name, long Stock)
-    {
-        /// <returns>Null if it is no number, which is an error of its own.</returns>
-        public long? In(IReadOnlyDictionary<string, string> settings)
-        {
-            if (!settings.TryGetValue(Name, out var text))
-            {
-                return Stock;
-            }
-
-            return long.TryParse(text, CultureInfo.InvariantCulture, out var value) ? value : null;
-        }
+        return new(FormattableString.Invariant($"{Lower} ({lower}) {relation} {Upper} ({upper})"), advice, Lower, Upper);
     }
 }
