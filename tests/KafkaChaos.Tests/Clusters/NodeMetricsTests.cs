@@ -64,4 +64,32 @@ public sealed class NodeMetricsTests
             Directory.Delete(folder, recursive: true);
         }
     }
+
+    [TestCase("3.6.4", "zookeeper-prometheus-metrics-3.6.4.jar", true)]
+    [TestCase("3.6.4", "zookeeper-3.6.4.jar", false)]
+    [TestCase("3.5.10", "zookeeper-3.5.10.jar", true)]
+    [Platform(Exclude = "Win")]
+    public async Task TeamsProvider_InARehearsal_IsLeftOutOnlyIfTheReleaseWouldMissItsJar(string version, string jar, bool isKept)
+    {
+        const string Line = "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
+        var topology = new Commands.TeamEnsemble(Line) { Version = version }.Rehearsal().Required.Topology;
+        var folder = Directory.CreateTempSubdirectory("kafkachaos-provider-").FullName;
+        try
+        {
+            var image = NodeImage.Built(NodeKind.ZooKeeper, version) with { ClassPath = ["@classpath.args"] };
+            var node = NodeConfiguration.Of(topology.Nodes[0], topology, image, "10.1.2.3");
+            await File.WriteAllTextAsync(Path.Combine(folder, "classpath.args"), jar);
+            await File.WriteAllTextAsync(Path.Combine(folder, "zoo.cfg"), node.Files[NodeConfiguration.ZooKeeperFile]);
+
+            var start = node.Then.Replace(NodeConfiguration.ZooKeeperFile, "zoo.cfg", StringComparison.Ordinal);
+            var output = await Bash.RunAsync(folder, $"{start}cat zoo.cfg");
+
+            Assert.That(output, isKept ? Does.Contain(Line) : Does.Not.Contain(Line).And.Contain(NodeMetrics.NoProviderLine));
+            Assert.That(topology.Rehearsal!.Missing, Is.Empty);
+        }
+        finally
+        {
+            Directory.Delete(folder, recursive: true);
+        }
+    }
 }

@@ -150,7 +150,10 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
         string[] command = [.. java, .. ZooKeeperOptions(node, topology), Main, ZooKeeperFile];
         var secrets = topology.Rehearsal?.Ensemble is { } ensemble ? EnsembleSecurity.SecretsOf(node, ensemble) : [];
         var erasure = node.Quorum is { ErasesMetadata: true } ? EraseOnce($"{Data}/version-2") : "";
-        return new NodeConfiguration(files, command) { Secrets = secrets, Then = erasure }
+        var provider = topology.Rehearsal is not null && lines.ContainsKey(NodeMetrics.ProviderKey)
+            ? NodeMetrics.WithoutMissingProvider(ZooKeeperFile, image)
+            : "";
+        return new NodeConfiguration(files, command) { Secrets = secrets, Then = erasure + provider }
             .WithIdentityBy(node.Installation, Identity);
     }
 

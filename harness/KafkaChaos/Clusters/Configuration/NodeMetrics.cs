@@ -21,6 +21,11 @@ internal static class NodeMetrics
 
     public const string AgentName = "jmx-exporter.jar";
 
+    public const string ProviderKey = "metricsProvider.className";
+
+    /// <summary>What a member logs before its process starts, if it can't have the provider that its file names.</summary>
+    public const string NoProviderLine = $"KafkaChaos has left out {ProviderKey}, because this image lacks {ProviderJar}";
+
     private const string Rules = $"{NodeConfiguration.Folder}/jmx-exporter.yaml";
 
     // A member that can't load its provider does not start, and not every image has it.
@@ -50,6 +55,20 @@ internal static class NodeMetrics
         {
             return false;
         }
+    }
+
+    /// <summary>Lines of a shell that take the provider out of a member's file if its image lacks the jar.</summary>
+    /// <remarks>
+    /// Apache's archives have it from 3.6 on, and earlier releases ignore the line. So only an image that was built from
+    /// a folder of jars can lack it through no fault of the team's.
+    /// </remarks>
+    public static string WithoutMissingProvider(string file, NodeImage image)
+    {
+        const string Line = $"'^{ProviderKey}=.*PrometheusMetricsProvider'";
+        var loadsProviders = ProjectVersion.Of(NodeKind.ZooKeeper, image.Version ?? "") >= new Version(3, 6);
+        return loadsProviders && image.ClassPath is [['@', ..]]
+            ? $"if grep -q {Line} {file} && ! {HasProvider(image.ClassPath)}; then sed -i /{Line}/d {file}; echo '{NoProviderLine}'; fi; "
+            : "";
     }
 
     private static string AddProvider(string file, IReadOnlyList<string> classPath) =>

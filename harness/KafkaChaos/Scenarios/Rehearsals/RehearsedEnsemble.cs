@@ -144,14 +144,8 @@ internal sealed class RehearsedEnsemble
             return "the login by Kerberos between ZooKeeper's servers";
         }
 
-        // Our own images of older releases lack the jars of the provider for Prometheus.
         var key = ZooKeeperKeys.Bare(setting.Name);
-        var lacksCode = key switch
-        {
-            "metricsProvider.className" => ProjectVersion.Of(NodeKind.ZooKeeper, _software.Version) < new Version(3, 9),
-            "ssl.authProvider" => setting.Value != "x509",
-            _ => false,
-        };
+        var lacksCode = key == "ssl.authProvider" && setting.Value != "x509";
         return setting.Value is null || Unusable.IsMatch($"{key}={setting.Value}")
             || (lacksCode && _software.TeamImage is not { HasEveryRelease: true })
             ? $"ZooKeeper's {setting.Name}"
