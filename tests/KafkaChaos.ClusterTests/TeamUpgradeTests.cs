@@ -95,10 +95,63 @@ public sealed class TeamUpgradeTests : ClusterTest
         }
     }
 
-    private static ReadResult Changed(ReadResult read, Func<Instruction, Instruction> change)
+    // As when a configuration tool reverts an edit, or somebody forgets a host.
+    [TestCase("3.6.0", false, "3.9.2", "kafka-3", 1, @"failed on kafka-3: it printed \[3.6.0\]")]
+    [TestCase("3.9.2", false, "kraft", "kafka-3", 2, "3 is kafka-3.*broker 3 ZooKeeper")]
+    [TestCase("3.9.2", true, "4.3.1", "combined-3", 1, @"failed on combined-3: it printed \[3.9.2\]")]
+    public async Task Node_LeftBehindInAStage_StopsTheRunBeforeTheFinalStep(
+        string from, bool isKRaft, string to, string node, int stage, string printed)
+    {
+        var read = new TeamCluster { Version = from, IsKRaft = isKRaft }.Rehearsal(to).Items[0].Read;
+
+        var (code, output) = await RunHereAsync(WithoutOwnCheck(Changed(read, LeaveBehind, $"stage {stage}")));
+
+        var text = string.Join(' ', output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
+        Assert.That(code, Is.Not.Zero, output);
+        Assert.That(text, Does.Contain($"of stage {stage + 1} failed").And.Match(printed), output);
+
+        Instruction LeaveBehind(Instruction action) => action is Instruction.Edit or Instruction.Restart { Release: not null }
+            ? action with { Nodes = [.. action.Nodes.Where(name => name != node)] }
+            : action;
+    }
+
+    [Test]
+    public async Task MigrationAlone_OnZooKeeper34_PassesWithoutAStageForZooKeeper()
+    {
+        var (code, output) = await RunHereAsync(new TeamCluster { ZooKeeperVersion = "3.4.14" }.Rehearsal("kraft").Items[0].Read);
+
+        Assert.That(code, Is.Zero, output);
+    }
+
+    [Test]
+    public async Task Controller_ThatKeepsZooKeeper_StopsTheRunBeforeZooKeeperIsSwitchedOff()
+    {
+        var read = new TeamCluster().Rehearsal("kraft").Items[0].Read;
+
+        var (code, output) = await RunHereAsync(Changed(
+            read, action => action is Instruction.Edit ? action with { Nodes = [.. action.Nodes.SkipLast(1)] } : action, "stage 3"));
+
+        Assert.That(code, Is.Not.Zero, output);
+        Assert.That(output, Does.Match(@"failed\s+on\s+controller-3"));
+    }
+
+    // A rehearsal reads the metadata log after each stage of a migration. A team has only the printed checks.
+    private static ReadResult WithoutOwnCheck(ReadResult read)
+    {
+        var steps = read.Required.Steps.ToList();
+        if (steps.FindIndex(step => step.Options is FaultOptions.Migration { To: MigrationStage.KRaft }) is >= 0 and var index)
+        {
+            var (own, next) = (steps[index].Runbook!, steps[index + 1].Runbook!);
+            steps[index] = steps[index] with { Runbook = next with { Actions = [.. own.Actions, .. next.Actions] } };
+        }
+
+        return read with { Scenario = read.Required with { Steps = steps } };
+    }
+
+    private static ReadResult Changed(ReadResult read, Func<Instruction, Instruction> change, string? title = null)
     {
         var steps = read.Required.Steps.Select(step =>
-            step.Runbook is { } part
+            step.Runbook is { } part && (title ?? part.Title) == part.Title
                 ? step with { Runbook = part with { Actions = [.. part.Actions.Select(change)] } }
                 : step);
         return read with { Scenario = read.Required with { Steps = [.. steps] } };

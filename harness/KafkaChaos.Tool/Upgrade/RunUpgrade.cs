@@ -5,10 +5,17 @@ namespace KafkaChaos.Tool;
 /// <summary><c>run upgrade</c>: every stage of an upgrade in containers.</summary>
 internal sealed class RunUpgrade : RunSubcommand
 {
-    private readonly Option<string?> _from = Version("--from", "The release that you have. Without it, the topology tells.");
+    private readonly Option<string?> _from = Version(
+        "--from",
+        "The release that you have. Without it, the topology tells.",
+        text => Words.IsVersion(VersionWord.Read(text).QualifiedVersion),
+        "3.9.2 or zookeeper:3.9.4");
 
-    private readonly Option<string?> _to =
-        Version("--to", "The release that you want, such as zookeeper:3.9.4. For Kafka 4, a cluster migrates to KRaft first.");
+    private readonly Option<string?> _to = Version(
+        "--to",
+        "A Kafka release, kraft, zookeeper:3.9.4, or several with commas. For Kafka 4, a cluster migrates to KRaft first.",
+        UpgradeGoal.IsWellFormed,
+        UpgradeGoal.Examples);
 
     private readonly Option<string?> _platform = new("--platform")
     {
@@ -31,7 +38,7 @@ internal sealed class RunUpgrade : RunSubcommand
     protected override Task<int> RunAsync(RunInvocation run, CancellationToken token)
     {
         var to = run.Parsed.GetValue(_to) ?? throw Refusal("needs --to, such as --from 3.6.0 --to 3.9.2");
-        var from = StatedRelease(run.Parsed, VersionWord.Read(to).Kind);
+        var from = StatedRelease(run.Parsed, UpgradeGoal.SoftwareOf(to));
         var versions = Shared.Batch.Releases(run.Parsed).Distinct().ToList();
 
         // As in any batch, --version takes the place of the cluster's own release.
@@ -66,14 +73,14 @@ internal sealed class RunUpgrade : RunSubcommand
         return [given.Kind == NodeKind.Kafka ? given with { Kind = upgraded } : given];
     }
 
-    private static Option<string?> Version(string name, string description)
+    private static Option<string?> Version(string name, string description, Func<string, bool> isValid, string examples)
     {
         var option = new Option<string?>(name) { Description = description, HelpName = "version" };
         option.Validators.Add(given =>
         {
-            if (given.GetValueOrDefault<string?>() is { } text && !Words.IsVersion(VersionWord.Read(text).QualifiedVersion))
+            if (given.GetValueOrDefault<string?>() is { } text && !isValid(text))
             {
-                given.AddError($"{name}: {text} is no version; give one such as 3.9.2 or zookeeper:3.9.4");
+                given.AddError($"{name}: {text} is no version; give one such as {examples}");
             }
         });
         return option;

@@ -6,9 +6,6 @@ internal static class StrimziReleases
     /// <summary>The last operator that can run ZooKeeper, and move a cluster to KRaft.</summary>
     public const string LastWithZooKeeper = "0.45.2";
 
-    /// <summary>The first operator that knows only resources of API version v1.</summary>
-    public const string FirstOfV1 = "1.0.1";
-
     // The last operator of each set. Neighbors share a release of Kafka, so that an upgraded operator knows the cluster that it finds.
     private static readonly (string Operator, string[] Kafka)[] All =
     [
@@ -17,7 +14,7 @@ internal static class StrimziReleases
         (LastWithZooKeeper, ["3.8.0", "3.8.1", "3.9.0", "3.9.1", "3.9.2"]),
         ("0.47.0", ["3.9.0", "3.9.1", "4.0.0"]),
         ("0.50.1", ["4.0.0", "4.0.1", "4.1.0", "4.1.1"]),
-        (FirstOfV1, ["4.1.0", "4.1.1", "4.1.2", "4.2.0"]),
+        ("1.0.1", ["4.1.0", "4.1.1", "4.1.2", "4.2.0"]),
         ("1.1.0", ["4.2.0", "4.2.1", "4.3.0"]),
         ("1.2.0", ["4.2.0", "4.2.1", "4.3.0", "4.3.1"]),
     ];

@@ -9,7 +9,7 @@ internal sealed class UpgradeOptions
 {
     private readonly Option<string?> _to = new("--to")
     {
-        Description = "Plan an upgrade to this Kafka release, to a line such as 3.9, or to zookeeper:3.9.4.",
+        Description = "Plan an upgrade to a Kafka release or a line such as 3.9, to kraft, to zookeeper:3.9.4, or to several.",
         HelpName = "version",
     };
 
@@ -38,9 +38,9 @@ internal sealed class UpgradeOptions
             {
                 given.AddError($"plan: {dependent.Name} needs --to and a version, such as --to 4.3.1");
             }
-            else if (to is not null && ReleaseOf(to, UpgradePlatform.Kafka) is null)
+            else if (to is not null && !UpgradeGoal.IsWellFormed(WithReleases(to, UpgradePlatform.Kafka)))
             {
-                given.AddError($"plan: --to {SafeText.Line(to)} is no version; give one such as 4.3.1 or zookeeper:3.9.4");
+                given.AddError($"plan: --to {SafeText.Line(to)} is no version; give one such as {UpgradeGoal.Examples}");
             }
             else if (to is not null && FirstGiven(given, others) is { } other)
             {
@@ -56,8 +56,8 @@ internal sealed class UpgradeOptions
     {
         var platform = UpgradePlatform.Named(parsed.GetValue(_platform) ?? UpgradePlatform.Of(topology).Key);
         var asked = parsed.GetValue(_to)!;
-        var written = ReleaseOf(asked, platform)!;
-        if (written != asked)
+        var written = WithReleases(asked, platform);
+        if (!UpgradeGoal.WordsOf(written).SequenceEqual(UpgradeGoal.WordsOf(asked)))
         {
             Console.Error.WriteLine($"--to {asked} is taken for {written}, the newest release of that line known here.");
         }
@@ -81,12 +81,15 @@ internal sealed class UpgradeOptions
     private static Option? FirstGiven(CommandResult given, params Option[] options) =>
         Array.Find(options, option => given.GetResult(option) is { Implicit: false });
 
-    /// <returns>Null if the text is neither a version nor a release line.</returns>
+    private static string WithReleases(string text, UpgradePlatform platform) =>
+        string.Join(',', UpgradeGoal.WordsOf(text).Select(word => ReleaseOf(word, platform) ?? word));
+
+    /// <returns>Null if the text is no release line that is known here.</returns>
     private static string? ReleaseOf(string text, UpgradePlatform platform)
     {
         if (!Words.IsVersion($"{text}.0"))
         {
-            return Words.IsVersion(VersionWord.Read(text).QualifiedVersion) ? text : null;
+            return null;
         }
 
         // Of Confluent's lines, only the first release is known.

@@ -37,110 +37,105 @@ internal sealed record UpgradePlan(
     /// <summary>What the placeholders in the stages' actions stand for.</summary>
     public IReadOnlyList<RunbookVariables> Variables { get; init; } = [];
 
+    /// <summary>The operator or the images that stand between the files and Apache's jars.</summary>
+    public IReadOnlyList<string> NotJudged { get; init; } = [];
+
+    /// <summary>Such as <c>from Kafka 3.6.0 to 3.9.2</c>.</summary>
+    internal string Way { get; private init; } = "";
+
     internal bool HasRunbook => Stages.Any(stage => stage.Actions.Count > 0);
 
-    /// <summary>Why there is nothing to plan; null where there is.</summary>
-    public static string? Objection(Topology topology, string to, UpgradePlatform? platform = null)
-    {
-        var target = UpgradeRoute.TargetOf(topology, to);
-        var kind = target.Kind;
-        if (topology.Releases.FirstOrDefault(release => release.Kind == kind) is not { QualifiedVersion: var today })
-        {
-            var hint = kind == NodeKind.Kafka ? $"; for ZooKeeper, write --to zookeeper:{to}" : "";
-            return $"it has no {kind} to upgrade{hint}";
-        }
-
-        if (kind == NodeKind.ZooKeeper && platform is { IsByHand: false })
-        {
-            return $"{platform.Name} chooses ZooKeeper's release itself; give --to a release of Kafka";
-        }
-
-        if (kind == NodeKind.ZooKeeper && topology.HasUnknownVoters)
-        {
-            return "its ensemble is unknown; import zoo.cfg, too";
-        }
-
-        return ProjectVersion.Of(kind, target.QualifiedVersion) <= ProjectVersion.Of(kind, today)
-            ? $"it has {ProjectVersion.Name(kind, today)}; give --to a later release"
-            : null;
-    }
+    /// <inheritdoc cref="UpgradeGoal.Objection"/>
+    public static string? Objection(Topology topology, string to, UpgradePlatform? platform = null) =>
+        UpgradeGoal.Objection(topology, to, platform ?? UpgradePlatform.Kafka);
 
     /// <param name="name">As above.</param>
     /// <param name="topology">To which there is no <see cref="Objection"/>.</param>
-    /// <param name="to">A <see cref="VersionWord"/>.</param>
+    /// <param name="to">The words of an <see cref="UpgradeGoal"/>.</param>
     /// <param name="platform">As above.</param>
     public static UpgradePlan Of(string name, Topology topology, string to, UpgradePlatform platform)
     {
-        var target = UpgradeRoute.TargetOf(topology, to);
+        var goal = UpgradeGoal.Of(topology, to, platform);
+        var target = goal.Target;
         var today = topology.Releases.First(release => release.Kind == target.Kind);
         var facts = new UpgradeFacts(topology, platform);
-        var stages = platform.IsByHand
-            ? UpgradeRunbook.StagesOf(facts, target)
-            : UpgradeRoute.OfVendor(topology.Kafka!, target.QualifiedVersion, platform);
-        var obstacles = ObstaclesOf(topology, stages, platform).Concat(RestartChecks.Of(topology, stages))
+        var stages = platform.IsByHand ? UpgradeRunbook.StagesOf(facts, goal) : UpgradeRoute.OfVendor(topology, goal, platform);
+        var obstacles = ObstaclesOf(topology, goal, stages, platform)
+            .Concat(RestartChecks.Of(topology, stages))
+            .Concat(UnfinishedMigration.Doubts(topology))
             .Distinct().OrderBy(obstacle => obstacle.Urgency);
         var plan = new UpgradePlan(name, today.Version, target.QualifiedVersion, platform.Name, [], stages, [.. obstacles])
         {
             Files = platform.IsByHand ? [.. StageFile.Of(facts, stages)] : [],
             FixedBugs = [.. FixedBug.Along(topology, stages)],
             Variables = UpgradeRunbook.VariablesOf(facts, stages),
+            NotJudged = UnjudgedLayers.Of(topology, platform, stages),
+            Way = $"from {ProjectVersion.Name(today.Kind, today.QualifiedVersion)} to {goal.NameOfEnd(topology)}",
         };
         string[] answer = today.Kind == NodeKind.Kafka
             ? [.. plan.Inferred(), .. RollbacksOf(stages), .. WaysOf(topology.Kafka!, plan.To, platform)]
             : [.. RollbacksOf(stages), "Restart one server at a time, and wait until it has caught up with the leader."];
-        string[] doubt = KnownReleases.MayNotExist(target.Kind, plan.To)
-            ? [$"{target.Kind} {plan.To} is not known to exist. Check its number, and read its release notes."]
-            : [];
-        return plan with { Answer = [plan.Headline(topology, today), .. doubt, .. answer] };
+        var doubts = goal.Releases.Where(release => KnownReleases.MayNotExist(release.Kind, release.QualifiedVersion))
+            .Select(release => $"{release.Kind} {release.QualifiedVersion} is not known to exist. "
+                + "Check its number, and read its release notes.");
+        return plan with { Answer = [plan.Headline(topology, today, goal), .. plan.Limits(), .. doubts, .. answer] };
     }
 
-    private static List<UpgradeObstacle> ObstaclesOf(Topology topology, List<UpgradeStage> stages, UpgradePlatform platform)
+    private static List<UpgradeObstacle> ObstaclesOf(
+        Topology topology, UpgradeGoal goal, List<UpgradeStage> stages, UpgradePlatform platform)
     {
-        var ofZooKeeper = stages.Where(stage => stage.Software == NodeKind.ZooKeeper)
-            .SelectMany(stage => ZooKeeperUpgradeChecks.Of(topology, stage.To));
-        if (stages.FindAll(stage => stage.Software == NodeKind.Kafka) is not [.., { To: var to }] ofKafka)
+        var ofZooKeeper = goal.ZooKeeper is { } release ? ZooKeeperUpgradeChecks.Of(BeforeZooKeeper(topology, stages), release) : [];
+        if (goal.Kafka is not { } to)
         {
             return [.. ofZooKeeper, .. UpgradeDoubts.Unread(topology)];
         }
 
-        var (kafka, stated) = (topology.Kafka!, OriginalSettings.Of(topology));
+        var (ofKafka, stated) = (stages.FindAll(stage => stage.Software == NodeKind.Kafka), OriginalSettings.Of(topology));
         return
         [
             .. ofZooKeeper,
-            .. new UpgradeSettings(stated, kafka.QualifiedVersion, ofKafka).Obstacles(),
+            .. new UpgradeSettings(stated, topology.Kafka!.QualifiedVersion, ofKafka).Obstacles(),
+            .. SettingConflicts.Of(topology, ofKafka),
             .. UpgradeDoubts.Of(topology, stated, to),
-            .. UpgradeRoute.LeavesZooKeeper(kafka, to) ? MigrationChecks.Of(topology, stated, platform) : [],
+            .. goal.EndsOnKRaft && !topology.IsKRaft ? MigrationChecks.Of(topology, stated, platform) : [],
             .. UpgradeChecks.Of(topology, stages, platform),
             .. platform.IsByHand ? DynamicQuorumChecks.Of(topology, ofKafka) : [],
         ];
     }
 
-    private string Headline(Topology topology, Release release)
+    // Old brokers are upgraded before the ensemble, so it meets their new release.
+    private static Topology BeforeZooKeeper(Topology topology, List<UpgradeStage> stages) =>
+        stages.TakeWhile(stage => stage.Software == NodeKind.Kafka).LastOrDefault() is { } earlier
+            ? topology with { Kafka = topology.Kafka! with { Version = earlier.To } }
+            : topology;
+
+    private string Headline(Topology topology, Release release, UpgradeGoal goal)
     {
         var (kind, from) = (release.Kind, release.QualifiedVersion);
-        var today = ProjectVersion.Name(kind, from);
-        var target = ProjectVersion.IsConfluent(kind, To) ? ProjectVersion.Name(kind, To) : To;
         var through = Stages.FirstOrDefault(stage => stage.Work == UpgradeWork.End)?.To switch
         {
-            null => "",
+            var migrated when migrated is null || migrated == To => "",
             var migrated when migrated == from => ", through KRaft",
             var migrated => $", through {ProjectVersion.Name(NodeKind.Kafka, migrated)} and KRaft",
         };
         var route = Plurals.Count(Stages.Count, "stage") + through;
         var count = Obstacles.Count(obstacle => obstacle.Urgency == Obstacles[0].Urgency);
         var things = count == 1 ? "1 thing is" : $"{count} things are";
+        var ready = NotJudged.Count == 0 ? "Ready" : $"Ready, as far as Apache's {kind} goes";
+        var canGo = $"{ProjectVersion.Name(kind, from)} can go to {goal.NameOfEnd(topology)} in {route}.";
         return Readiness switch
         {
-            UpgradeReadiness.NotReady =>
-                $"Not ready: {things} in the way from {today} to {target}. The upgrade has {route}.",
-            UpgradeReadiness.Unknown =>
-                $"Can't tell: {things} unknown on the way from {today} to {target}. The upgrade has {route}.",
+            UpgradeReadiness.NotReady => $"Not ready: {things} in the way {Way}. The upgrade has {route}.",
+            UpgradeReadiness.Unknown => $"Can't tell: {things} unknown on the way {Way}. The upgrade has {route}.",
             _ when kind == NodeKind.Kafka && topology.Original is { LacksTopicSettings: true } =>
-                $"Ready, if your topics have no settings of their own: {today} can go to {target} in {route}. "
-                + UpgradeDoubts.DescribeTopics,
-            _ => $"Ready: {today} can go to {target} in {route}.",
+                $"{ready}, if your topics have no settings of their own: {canGo} {UpgradeDoubts.DescribeTopics}",
+            _ => $"{ready}: {canGo}",
         };
     }
+
+    private IEnumerable<string> Limits() => NotJudged.Count == 0
+        ? []
+        : [$"Not judged: {Names.And(NotJudged)}. Read the vendor's upgrade notes, and try the upgrade on a copy of your own."];
 
     private IEnumerable<string> Inferred()
     {
@@ -156,14 +151,20 @@ internal sealed record UpgradePlan(
         {
             yield return final.Count == stages.Count
                 ? $"There is no rollback{(stages.Count == 1 ? "" : " from any of them")}."
-                : $"There is no rollback from {Numbered(final)}.";
+                : $"There is no rollback from {Numbered(final)}, so let production run for a while before {(final.Count == 1 ? "it" : "each")}.";
         }
 
         if (unproven.Count > 0)
         {
             yield return $"A rollback from {Numbered(unproven)} is not known to work.";
         }
-        else if (final.Count == 0)
+
+        if (stages.FindIndex(stage => stage.BackCondition is not null) is >= 0 and var limited)
+        {
+            var which = stages.Count == 1 ? "" : $" from stage {limited + 1}";
+            yield return $"You can go back{which} only {stages[limited].BackCondition}.";
+        }
+        else if (final.Count + unproven.Count == 0)
         {
             yield return $"You can go back{(stages.Count == 1 ? "" : " from every stage")}.";
         }

@@ -31,6 +31,9 @@ internal enum UpgradeWork
     /// <summary>A later release on every server of the ensemble.</summary>
     [JsonStringEnumMemberName("zookeeper")]
     ZooKeeper,
+
+    /// <summary>Strimzi's resources in the form that the next operator reads.</summary>
+    Resources,
 }
 
 /// <summary>What must be true before the next node restarts.</summary>

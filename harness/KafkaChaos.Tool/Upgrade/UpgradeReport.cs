@@ -56,7 +56,7 @@ internal static class UpgradeReport
         if (plan.HasRunbook)
         {
             console.Write(new Text("Runbook\n", new Style(decoration: Decoration.Bold)));
-            foreach (var line in RunbookText.Plain(ChaptersOf(plan)).TrimEnd('\n').Split('\n'))
+            foreach (var line in RunbookText.Plain(UpgradeRunbook.ChaptersOf(plan.Stages, plan.Variables)).TrimEnd('\n').Split('\n'))
             {
                 StandardOutput.Line(console, line);
             }
@@ -70,21 +70,6 @@ internal static class UpgradeReport
         if (isVerbose)
         {
             yield return ("", $"Rollback: {stage.Back ?? None}");
-        }
-    }
-
-    private static IEnumerable<RunbookChapter> ChaptersOf(UpgradePlan plan)
-    {
-        var notes = UpgradeRunbook.Notes.Select(note => new Instruction.Note(note));
-        yield return new("Prepare.", [new("Read", notes), .. RunbookText.SectionsOf(plan.Variables)]);
-        foreach (var stage in plan.Stages)
-        {
-            yield return stage.Back is null
-                ? new(stage.Do, [new("Do. There is no rollback from this stage", stage.Actions)])
-                : new(
-                    stage.Do,
-                    new("Do", stage.Actions),
-                    new(stage.IsBackUnproven ? "Rollback, which is not known to work" : "Rollback", stage.Rollback));
         }
     }
 
@@ -134,7 +119,8 @@ internal static class UpgradeReport
 
     private static string MarkdownOf(UpgradePlan plan)
     {
-        var text = new StringBuilder().Append(CultureInfo.InvariantCulture, $"# {Markdown.Text($"Upgrade of {plan.Name} from {plan.From} to {plan.To} on {plan.Platform}")}\n\n");
+        var vendor = plan.Platform == UpgradePlatform.Kafka.Name ? "" : $" on {plan.Platform}";
+        var text = new StringBuilder($"# {Markdown.Text($"Upgrade of {plan.Name} {plan.Way}{vendor}")}\n\n");
         Items(plan.Answer);
         text.Append("\n| | Stage | Rollback |\n|---|---|---|\n");
         foreach (var (index, stage) in plan.Stages.Index())
@@ -148,7 +134,7 @@ internal static class UpgradeReport
             Items(obstacles.Select(one => SentencesOf(one, reasons: true)));
         }
 
-        text.Append(plan.HasRunbook ? RunbookText.InMarkdown(ChaptersOf(plan)) : "");
+        text.Append(plan.HasRunbook ? RunbookText.InMarkdown(UpgradeRunbook.ChaptersOf(plan.Stages, plan.Variables)) : "");
         if (plan.FixedBugs.Count > 0)
         {
             text.Append(CultureInfo.InvariantCulture, $"\n## {BugsTitle}\n\n");

@@ -4,50 +4,32 @@ namespace KafkaChaos.Tool;
 internal static class UpgradeRoute
 {
     private const string LastOfConfluent = "7.9.0";
-    private const string LastZooKeeper = "3.9.4";
 
     // Kafka's manual asks for its fixes of the migration.
     private static readonly Version FirstToMigrate = new(3, 9, 1);
 
     // Older brokers can't use ZooKeeper 3.8 (KIP-902).
-    private static readonly Version FirstForLastZooKeeper = new(2, 4);
-
-    /// <summary>Whether the cluster has to leave ZooKeeper on the way.</summary>
-    public static bool LeavesZooKeeper(KafkaSoftware kafka, string to) =>
-        kafka.Metadata == MetadataMode.ZooKeeper && VersionRule.NoZooKeeper.Holds(to);
-
-    /// <summary>The release that a <see cref="VersionWord"/> means for a cluster.</summary>
-    public static Release TargetOf(Topology topology, string word) => (VersionWord.Read(word), topology.Kafka) switch
-    {
-        ({ Kind: NodeKind.Kafka }, { } kafka) => new(NodeKind.Kafka, ProjectVersion.AsTarget(word, kafka)),
-        var (release, _) => release,
-    };
+    private static readonly Version FirstForNewZooKeeper = new(2, 4);
 
     /// <summary>Every stage that somebody takes who restarts the nodes, still without instructions.</summary>
-    public static List<UpgradeStage> ByHand(Topology topology, Release target, UpgradePlatform platform)
+    public static List<UpgradeStage> ByHand(Topology topology, UpgradeGoal goal, UpgradePlatform platform)
     {
-        if (target.Kind == NodeKind.ZooKeeper)
+        var stages = goal.Kafka is null ? [] : OfKafka(topology, goal, platform, withOperators: false);
+        if (goal.ZooKeeper is { } release)
         {
-            return [Bare(UpgradeWork.ZooKeeper, topology.ZooKeeper!.Version, target.Version)];
-        }
-
-        var stages = OfKafka(topology.Kafka!, target.QualifiedVersion, platform, withOperators: false);
-        var place = stages.FindIndex(stage => LineOf(stage.From) >= FirstForLastZooKeeper);
-        if (platform.IsByHand && place >= 0 && topology is { ZooKeeper.Version: var today, HasUnknownVoters: false }
-            && ProjectVersion.Of(NodeKind.ZooKeeper, today) < Version.Parse(LastZooKeeper))
-        {
-            stages.Insert(place, Bare(UpgradeWork.ZooKeeper, today, LastZooKeeper));
+            var place = stages.TakeWhile(stage => LineOf(stage.From) < FirstForNewZooKeeper).Count();
+            stages.Insert(place, Bare(UpgradeWork.ZooKeeper, topology.ZooKeeper!.Version, release));
         }
 
         return stages;
     }
 
     /// <summary>The stages in a vendor's manual.</summary>
-    public static List<UpgradeStage> OfVendor(KafkaSoftware kafka, string to, UpgradePlatform platform)
+    public static List<UpgradeStage> OfVendor(Topology topology, UpgradeGoal goal, UpgradePlatform platform)
     {
-        var isKRaft = kafka.Metadata == MetadataMode.KRaft;
+        var (isKRaft, isStrimzi) = (topology.IsKRaft, platform == UpgradePlatform.Strimzi);
         List<UpgradeStage> stages = [];
-        foreach (var stage in OfKafka(kafka, to, platform, withOperators: platform == UpgradePlatform.Strimzi))
+        foreach (var stage in OfKafka(topology, goal, platform, withOperators: isStrimzi))
         {
             isKRaft |= stage.Work == UpgradeWork.End;
             if (stage.Work == UpgradeWork.Operator)
@@ -60,7 +42,20 @@ internal static class UpgradeRoute
             }
         }
 
-        return stages;
+        return isStrimzi ? StrimziResources.WithTheirStages(stages, topology) : stages;
+    }
+
+    /// <summary>The release on which a cluster migrates that has this one.</summary>
+    public static string ReleaseOfMigration(string release, UpgradePlatform platform)
+    {
+        var isOfLastLine = LineOf(release) == LineOf(platform.LastWithZooKeeper);
+        if (ProjectVersion.IsConfluent(NodeKind.Kafka, release))
+        {
+            return isOfLastLine ? release : LastOfConfluent;
+        }
+
+        var lacksFixes = platform.IsByHand && ProjectVersion.Of(NodeKind.Kafka, release) < FirstToMigrate;
+        return isOfLastLine && !lacksFixes ? release : platform.LastWithZooKeeper;
     }
 
     /// <summary>Major and minor, as Apache counts them.</summary>
@@ -79,41 +74,37 @@ internal static class UpgradeRoute
             .Replace("{version}", stage.To, StringComparison.Ordinal)
             .Replace("{line}", $"{LineOf(stage.To)}", StringComparison.Ordinal)
             .Replace("{pin}", StrimziReleases.Pin(isKRaft, LineOf(stage.From)), StringComparison.Ordinal);
-        var worded = stage with { Do = text, Back = way.Back };
+        var goesDown = ProjectVersion.Of(NodeKind.Kafka, stage.To) < ProjectVersion.Of(NodeKind.Kafka, stage.From);
+        var why = goesDown ? $" That is an older patch, because the next operator doesn't know {stage.From}." : "";
+        var worded = stage with { Do = text + why, Back = way.Back };
         return stage.Work != UpgradeWork.Software || IsRollbackKnown(stage.From, stage.To)
             ? worded
             : worded.WithUnprovenRollback();
     }
 
-    private static string ReleaseOfMigration(string today, UpgradePlatform platform)
-    {
-        var isOfLastLine = LineOf(today) == LineOf(platform.LastWithZooKeeper);
-        if (ProjectVersion.IsConfluent(NodeKind.Kafka, today))
-        {
-            return isOfLastLine ? today : LastOfConfluent;
-        }
-
-        var lacksFixes = platform.IsByHand && ProjectVersion.Of(NodeKind.Kafka, today) < FirstToMigrate;
-        return isOfLastLine && !lacksFixes ? today : platform.LastWithZooKeeper;
-    }
-
     // With operators, it has Strimzi's own upgrades, and the releases that lead from one to the next.
-    private static List<UpgradeStage> OfKafka(KafkaSoftware kafka, string to, UpgradePlatform platform, bool withOperators)
+    private static List<UpgradeStage> OfKafka(Topology topology, UpgradeGoal goal, UpgradePlatform platform, bool withOperators)
     {
-        var from = kafka.QualifiedVersion;
-        var isKRaft = kafka.Metadata == MetadataMode.KRaft;
-        var protocol = kafka.Settings.GetValueOrDefault(MigrationSettings.ProtocolVersion);
+        var (from, to, isKRaft) = (topology.Kafka!.QualifiedVersion, goal.Kafka!, topology.IsKRaft);
+        var protocol = topology.Kafka.Settings.GetValueOrDefault(MigrationSettings.ProtocolVersion);
         string? installed = null;
         List<UpgradeStage> stages = [];
-        if (LeavesZooKeeper(kafka, to))
+        if (goal.Migrates(topology))
         {
-            Upgrade(ReleaseOfMigration(from, platform));
-            UpgradeWork[] migration = [UpgradeWork.Bridge, UpgradeWork.KRaft, UpgradeWork.End];
-            stages.AddRange(migration.Select(work => Bare(work, from, from)));
+            if (!UnfinishedMigration.HasBegun(topology))
+            {
+                Upgrade(VersionRule.NoZooKeeper.Holds(to) ? ReleaseOfMigration(from, platform) : to);
+            }
+
+            stages.AddRange(UnfinishedMigration.Remaining(topology).Select(work => Bare(work, from, from)));
             isKRaft = true;
         }
 
-        Upgrade(to);
+        if (from != to)
+        {
+            Upgrade(to);
+        }
+
         return stages;
 
         void Upgrade(string target)
@@ -129,7 +120,7 @@ internal static class UpgradeRoute
                 var text = $"Upgrade the operator to Strimzi {release}{(installed is null ? ", unless you have it" : "")}. "
                     + $"Keep spec.kafka.version at {from}.";
                 var stage = new UpgradeStage(UpgradeWork.Operator, from, from, text, "Install the old operator again.");
-                stages.AddRange(release == installed ? [] : [stage with { IsBackUnproven = true }]);
+                stages.AddRange(release == installed ? [] : [stage with { IsBackUnproven = true, Operator = new(release) }]);
                 installed = release;
                 Replace(next);
             }

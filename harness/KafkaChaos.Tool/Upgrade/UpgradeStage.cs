@@ -11,10 +11,16 @@ internal sealed record UpgradeStage(UpgradeWork Work, string From, string To, st
     /// <summary>Whether nobody has seen that rollback work with these releases.</summary>
     public bool IsBackUnproven { get; init; }
 
+    /// <summary>How long the rollback works, in a clause that begins with "until"; null if only a later stage ends it.</summary>
+    public string? BackCondition { get; init; }
+
     /// <summary>The plan prints these, and the rehearsal carries them out. A vendor's plan has none.</summary>
     public IReadOnlyList<Instruction> Actions { get; init; } = [];
 
     public IReadOnlyList<Instruction> Rollback { get; init; } = [];
+
+    /// <summary>The release of Strimzi that it installs; null if it installs none.</summary>
+    internal Version? Operator { get; init; }
 
     internal NodeKind Software => Work == UpgradeWork.ZooKeeper ? NodeKind.ZooKeeper : NodeKind.Kafka;
 

@@ -98,9 +98,14 @@ internal sealed class FoundSettings
             .. MixedReleases(NodeKind.Kafka, _cluster.Kafkas),
             .. MixedReleases(NodeKind.ZooKeeper, _cluster.ZooKeepers),
             .. _cluster.Kafkas.Concat(_cluster.ZooKeepers).Select(node => node.StorageRisk).OfType<StatedSetting>(),
+            .. ImagesOf(NodeKind.Kafka, _cluster.Kafkas),
+            .. ImagesOf(NodeKind.ZooKeeper, _cluster.ZooKeepers),
             .. onlyOnSome,
         ];
     }
+
+    private static IEnumerable<StatedSetting> ImagesOf(NodeKind kind, List<Server> nodes) =>
+        nodes.SelectMany(node => node.Image?.FactsOf(kind) ?? []).Distinct();
 
     // A node's own file never names a release, but a tag such as latest may hide another one.
     private static List<StatedSetting> MixedReleases(NodeKind kind, List<Server> nodes)
@@ -124,6 +129,14 @@ internal sealed class FoundSettings
         if (brokers.Contains(StatedSetting.AllBrokers) && brokers.Count > draft.Cluster.Brokers.Count())
         {
             facts.Add(seen);
+        }
+
+        // While the brokers are on ZooKeeper, the controllers of a migration are no nodes of the topology.
+        var flags = _audit.OwnAssignments.Where(line =>
+            (SettingNames.Of(line.Name) ?? line.Name) == MigrationSettings.Flag && EnsembleSettings.IsTrue(line.Value));
+        if (!OfNodes.Any(line => line.Name == MigrationSettings.Flag) && Assignment.Places(flags.Select(line => line.Place)) is { } flagged)
+        {
+            facts.Add(new(FactNames.Migrating, null, flagged));
         }
 
         if (Assignment.Places(context.NotUnderstood) is { } places)

@@ -25,7 +25,9 @@ public sealed record RunFolder(string Path)
     public string Environment => Files.Environment;
 
     /// <summary>One file for each node.</summary>
-    public string Logs => System.IO.Path.Combine(Path, "logs");
+    public string Logs => System.IO.Path.Combine(Path, LogsName);
+
+    internal const string LogsName = "logs";
 
     /// <summary>What was written into each node before it started.</summary>
     public string Configuration => System.IO.Path.Combine(Path, "configuration");

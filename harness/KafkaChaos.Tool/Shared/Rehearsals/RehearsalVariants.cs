@@ -73,6 +73,7 @@ internal sealed class RehearsalVariants : IRehearsal
                 Headline = $"With {label}: {table.Headline} {table.WritesTold}".TrimEnd(),
                 Rows = [.. table.Rows.Select(row => row with { Stage = $"{row.Stage} (from {label})" })],
                 Runs = [.. table.Runs.Select(run => run with { Name = Labeled(run.Name, label) })],
+                Runbooks = [.. table.Runbooks.Select(runbook => runbook with { Title = $"{runbook.Title} from {label}" })],
             });
         }
 
@@ -82,6 +83,8 @@ internal sealed class RehearsalVariants : IRehearsal
             Headline = string.Join(' ', refusals.Concat(tables.Select(table => table.Headline))),
             Rows = [.. tables.SelectMany(table => table.Rows)],
             Runs = [.. tables.SelectMany(table => table.Runs)],
+            Facts = [.. tables.SelectMany(table => table.Facts).Distinct().GroupBy(fact => fact.Label).SelectMany(alike => alike)],
+            Runbooks = [.. tables.SelectMany(table => table.Runbooks)],
             NotChecked = [.. tables.SelectMany(table => table.NotChecked).Distinct()],
             Writes = null,
         };

@@ -8,17 +8,27 @@ internal static class UpgradePage
 {
     /// <param name="table">What is shown.</param>
     /// <param name="folder">Where the page will be, for the links to its runs.</param>
-    public static string Of(UpgradeTable table, string folder) =>
-        PageTemplate.Fill(typeof(UpgradePage), "upgrade", new Dictionary<string, string>
+    public static string Of(UpgradeTable table, string folder)
+    {
+        var sentences = table.Headline.Split(". ", 2);
+        var answer = Html.Text(sentences.Length > 1 ? $"{sentences[0]}." : sentences[0]);
+        return PageTemplate.Fill(typeof(UpgradePage), "upgrade", new Dictionary<string, string>
         {
-            ["title"] = Html.Text(table.Headline),
-            ["headline"] = Html.Text(table.Headline),
+            ["title"] = answer,
+            ["answer"] = answer,
+            ["more"] = Html.Text(sentences.ElementAtOrDefault(1) ?? ""),
+            ["facts"] = string.Concat(table.Facts.Select(fact => $"<dt>{Html.Text(fact.Label)}</dt><dd>{Html.Text(fact.Text)}</dd>\n")),
+            ["runbooks"] = string.Concat(table.Runbooks.Select(Runbook)),
             ["runs"] = string.Concat(table.Runs.Select(run => Run(run, folder))),
             ["subject"] = Html.Text(table.Subject),
             ["columns"] = string.Concat(table.Columns.Select(column => $"<th class=\"back\">{Html.Text(column.PageTitle)}</th>")),
             ["rows"] = string.Concat(table.Rows.Select(row => Row(row, table.Columns))),
-            ["footer"] = Html.Text(string.Join(' ', [.. table.NotChecked, table.WritesTold, "Times are this machine's own."])),
+            ["notes"] = Html.Text(string.Join(' ', [.. table.NotChecked, table.WritesTold, "Times are this machine's own."])),
         });
+    }
+
+    private static string Runbook(RehearsedRunbook runbook) =>
+        $"<section class=\"runbook\"><h2>{Html.Text(runbook.Title)}</h2>\n{RunbookText.InHtml(runbook.Chapters)}</section>\n";
 
     private static string Run(UpgradeRun run, string folder)
     {

@@ -39,6 +39,12 @@ internal sealed record StageTimes(TimeSpan Took, TimeSpan? Pause);
 /// <param name="Report">Its page; null where there is none.</param>
 internal sealed record UpgradeRun(string Name, BatchOutcome Outcome, long? Lost, string? Report);
 
+/// <summary>A line at the top of a rehearsal's page, such as its date.</summary>
+internal sealed record RehearsalFact(string Label, string Text);
+
+/// <summary>The instructions that a rehearsal's runs were given.</summary>
+internal sealed record RehearsedRunbook(string Title, IReadOnlyList<RunbookChapter> Chapters);
+
 /// <summary>All that a rehearsal of an upgrade showed.</summary>
 /// <param name="Headline">The answer in a sentence, and what else a reader must know first.</param>
 /// <param name="Rows">In the order of the stages.</param>
@@ -49,6 +55,11 @@ internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> R
     public string Subject { get; init; } = "an upgrade";
 
     public IReadOnlyList<RehearsalColumn> Columns { get; init; } = [RehearsalColumn.Rollback];
+
+    public IReadOnlyList<RehearsalFact> Facts { get; init; } = [];
+
+    /// <summary>One for each release from which it began.</summary>
+    public IReadOnlyList<RehearsedRunbook> Runbooks { get; init; } = [];
 
     /// <summary>What the runs say nothing of, such as the parts of the layout that a smaller copy left out.</summary>
     public IReadOnlyList<string> NotChecked { get; init; } = [];

@@ -17,7 +17,7 @@ internal sealed class KRaftChecks(MoveFacts facts)
               + "the move. Correct advertised.listeners of the controllers, restart them one at a time, and import again"
             : null;
 
-    // An idle leader writes two records a second, so a node that is down has a higher lag before the tool has started.
+    // An idle leader writes two records a second, so after the pause, a node that is down has a higher lag.
     public Instruction.Shell CaughtUp(IReadOnlyList<Node> voters, Node? newcomer = null)
     {
         var rows = Placeholder.Quoted(newcomer is null ? "Leader|Follower" : $"Leader|Follower|^{IdOf(newcomer)} ");
@@ -25,7 +25,7 @@ internal sealed class KRaftChecks(MoveFacts facts)
         var also = newcomer is null ? "" : $" So has {Labels(newcomer)}, which has no vote yet.";
         return Ask(
             $"Exactly these controllers vote, and each has a lag of at most 1.{also}",
-            $"{Replication} | grep -E {rows} | {Shortened}")
+            $"sleep 2; {Replication} | grep -E {rows} | {Shortened}")
             .Until([.. voters.Select(voter => $"{IdOf(voter)} Voter"), .. newcomer is null ? [] : new[] { $"{IdOf(newcomer)} Observer" }]);
     }
 

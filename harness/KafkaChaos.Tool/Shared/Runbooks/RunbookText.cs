@@ -61,6 +61,29 @@ internal static class RunbookText
         return text.ToString();
     }
 
+    public static string InHtml(IEnumerable<RunbookChapter> chapters)
+    {
+        var text = new StringBuilder();
+        foreach (var (number, (title, sections)) in chapters.Index())
+        {
+            text.Append("<h3>").Append(Html.Text($"Stage {number}: {title}")).Append("</h3>\n");
+            foreach (var (heading, instructions) in sections)
+            {
+                text.Append("<h4>").Append(Html.Text(heading)).Append("</h4>\n<ul>");
+                foreach (var item in ItemsOf(instructions))
+                {
+                    var code = item.Code.Count == 0 ? "" : $"<pre>{string.Join('\n', item.Code.Select(Html.Text))}</pre>";
+                    text.Append(item.Indent == "" ? "<li>" : "<li class=\"part\">");
+                    text.Append(Html.Text(item.Text)).Append(code).Append("</li>\n");
+                }
+
+                text.Append("</ul>\n");
+            }
+        }
+
+        return text.ToString();
+    }
+
     public static string Lines(string indent, params IEnumerable<string> lines) =>
         string.Concat(lines.Select(line => $"{indent}{Printable.Line(line)}\n"));
 

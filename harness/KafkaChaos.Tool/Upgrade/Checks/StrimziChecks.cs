@@ -6,9 +6,20 @@ internal static class StrimziChecks
     private const string Manual = "Strimzi's manual";
     private const string Notes = "Strimzi's release notes";
 
-    public static IEnumerable<UpgradeObstacle> OfUpgrade(KafkaSoftware kafka, OriginalSettings stated, string to)
+    private static readonly UpgradeObstacle UnknownOperators = new(
+        UpgradeUrgency.Unknown,
+        "Each release of Strimzi knows few releases of Kafka, and no operators are known for this way.",
+        "Look at strimzi.io/downloads for those that know yours. From 1.0 on, they read only resources of API version v1.",
+        "strimzi.io/downloads");
+
+    // The first operator that needs each release of Kubernetes.
+    private static readonly (Version Operator, string Kubernetes)[] Minimums = [(new(0, 48), "1.27"), (new(0, 51), "1.30")];
+
+    public static IEnumerable<UpgradeObstacle> OfUpgrade(
+        KafkaSoftware kafka, OriginalSettings stated, IReadOnlyList<UpgradeStage> stages)
     {
-        var operators = StrimziReleases.Between(kafka.QualifiedVersion, to)?.Select(leg => leg.Operator).ToList();
+        var to = stages[^1].To;
+        var isKnown = StrimziReleases.Between(kafka.QualifiedVersion, to) is not null;
         var image = new UpgradeObstacle(
             UpgradeUrgency.Changes,
             "spec.kafka.image doesn't follow the operator or spec.kafka.version.",
@@ -23,8 +34,7 @@ internal static class StrimziChecks
         [
             .. image.IfAny(stated.FactsOf(FactNames.Image)),
             .. VersionRule.NoZooKeeper.Holds(to) ? overrides.IfAny(stated.FactsOf(FactNames.StorageOverrides)) : [],
-            .. Conversion(stated.FactsOf(FactNames.ApiVersion), operators, to),
-            .. Operators(operators),
+            .. isKnown ? Operators([.. stages.Select(stage => stage.Operator).OfType<Version>()]) : [UnknownOperators],
         ];
     }
 
@@ -70,40 +80,15 @@ internal static class StrimziChecks
             MigrationChecks.Seen);
     }
 
-    // No operator before 0.49 can convert them, so old resources are not in the way of the first stage.
-    private static IEnumerable<UpgradeObstacle> Conversion(
-        List<StatedSetting> versions, List<string>? operators, string to)
+    private static IEnumerable<UpgradeObstacle> Operators(List<Version> operators)
     {
-        var conversion = new UpgradeObstacle(
-            versions.Count > 0 ? UpgradeUrgency.Changes : UpgradeUrgency.Check,
-            "Strimzi 1.0 and later read only resources of API version v1.",
-            "Convert yours and the CRDs with Strimzi's tool while you have Strimzi 0.49, 0.50 or 0.51.",
-            Notes);
-        if (versions.Count == 0)
+        var demands =
+            from release in operators
+            group release by Minimums.LastOrDefault(minimum => release >= minimum.Operator).Kubernetes into alike
+            where alike.Key is not null
+            select $"Strimzi {alike.First()} needs Kubernetes {alike.Key} or later.";
+        if (string.Join(' ', demands) is { Length: > 0 } what)
         {
-            return operators?.Contains(StrimziReleases.FirstOfV1) == true ? [conversion] : [];
-        }
-
-        var reachesV1 = operators is null ? VersionRule.NoZooKeeper.Holds(to) : Version.Parse(operators[^1]).Major > 0;
-        return conversion.IfAny(versions.Where(version => reachesV1 && version.Value != "v1"));
-    }
-
-    private static IEnumerable<UpgradeObstacle> Operators(List<string>? operators)
-    {
-        if (operators is null)
-        {
-            yield return new(
-                UpgradeUrgency.Unknown,
-                "Each release of Strimzi knows few releases of Kafka, and no operators are known for this way.",
-                "Look at strimzi.io/downloads for those that know yours.",
-                "strimzi.io/downloads");
-            yield break;
-        }
-
-        var last = Version.Parse(operators[^1]);
-        if (last >= new Version(0, 48))
-        {
-            var what = $"Strimzi {last} needs Kubernetes {(last >= new Version(0, 51) ? "1.30" : "1.27")} or later.";
             yield return new(UpgradeUrgency.Check, what, "Run kubectl version.", Notes);
         }
 

@@ -6,7 +6,8 @@ internal static class UpgradeChecks
     public static IEnumerable<UpgradeObstacle> Of(
         Topology topology, IReadOnlyList<UpgradeStage> stages, UpgradePlatform platform)
     {
-        var (kafka, to, stated) = (topology.Kafka!, stages[^1].To, OriginalSettings.Of(topology));
+        var to = stages.Last(stage => stage.Software == NodeKind.Kafka).To;
+        var (kafka, stated) = (topology.Kafka!, OriginalSettings.Of(topology));
         var (from, until) = (ProjectVersion.Of(NodeKind.Kafka, kafka.QualifiedVersion), ProjectVersion.Of(NodeKind.Kafka, to));
         var isManaged = platform == UpgradePlatform.Msk;
         return
@@ -16,10 +17,11 @@ internal static class UpgradeChecks
             .. topology.IsKRaft ? [] : UnevenProtocol(kafka, stated),
             .. Transactions(topology, stated),
             .. JavaChecks.OfKafka(topology, to),
-            .. Defects(topology, stages, platform),
+            .. Defects(topology, stages, to),
+            .. OfEnsemble(topology, stages, platform),
             .. Comes(new(4, 0, 0)) ? Four(isManaged, kafka).Concat(BitnamiChart(stated)) : [],
             .. Comes(new(3, 8, 0)) && platform == UpgradePlatform.Kafka ? NativeLibraries() : [],
-            .. platform == UpgradePlatform.Strimzi ? StrimziChecks.OfUpgrade(kafka, stated, to) : [],
+            .. platform == UpgradePlatform.Strimzi ? StrimziChecks.OfUpgrade(kafka, stated, stages) : [],
             .. isManaged ? OfferedReleases() : [],
         ];
 
@@ -102,10 +104,8 @@ internal static class UpgradeChecks
             stated.OfBrokers.Where(setting => setting.Name is Minimum or "transaction.state.log.replication.factor"));
     }
 
-    private static IEnumerable<UpgradeObstacle> Defects(
-        Topology topology, IReadOnlyList<UpgradeStage> stages, UpgradePlatform platform)
+    private static IEnumerable<UpgradeObstacle> Defects(Topology topology, IReadOnlyList<UpgradeStage> stages, string to)
     {
-        var to = stages[^1].To;
         var ofKafka = stages.Where(stage => stage.Software == NodeKind.Kafka);
         foreach (var version in ofKafka.Select(stage => stage.To).Prepend(topology.Kafka!.QualifiedVersion).Distinct())
         {
@@ -118,20 +118,34 @@ internal static class UpgradeChecks
                 yield return new(UpgradeUrgency.Changes, what, remedy, bug.Id);
             }
         }
+    }
 
-        if (topology is { ZooKeeper.Version: var zookeeper, HidesVoters: false }
-            && KnownBug.Of(BugHarm.LostZnodes, zookeeper) is [_, ..] losses)
+    // Kafka 3.9.2 and its migration work even with ZooKeeper 3.4.14, so an old ensemble is a warning, and no stage.
+    private static IEnumerable<UpgradeObstacle> OfEnsemble(
+        Topology topology, IReadOnlyList<UpgradeStage> stages, UpgradePlatform platform)
+    {
+        if (topology is not { ZooKeeper.Version: var today, HidesVoters: false })
         {
-            var what = $"{ProjectVersion.Name(NodeKind.ZooKeeper, zookeeper)} can lose acknowledged znodes.";
-            var fix = KnownBug.FixOf(losses);
-            var index = stages.ToList().FindIndex(stage => stage.Software == NodeKind.ZooKeeper);
-            var byHand = index >= 0
-                ? $"Stage {index + 1} ends that, with {fix} or later."
-                : $"No stage ends that. Go to {fix} or later, once the brokers have at least Kafka 2.4.";
-            var remedy = platform == UpgradePlatform.Kafka
-                ? byHand
-                : $"{platform.Name} chooses ZooKeeper's release itself. A move to KRaft ends that risk.";
-            yield return new(UpgradeUrgency.Changes, what, remedy, Names.And(losses.Select(bug => bug.Id)));
+            yield break;
+        }
+
+        var stage = stages.Index().FirstOrDefault(one => one.Item.Software == NodeKind.ZooKeeper);
+        var release = stage.Item?.To ?? today;
+        if (KnownBug.Of(BugHarm.LostZnodes, today) is [_, ..] losses)
+        {
+            var (left, name) = (KnownBug.Of(BugHarm.LostZnodes, release), ProjectVersion.Name(NodeKind.ZooKeeper, today));
+            var remedy = !platform.IsByHand ? $"{platform.Name} chooses ZooKeeper's release itself. A move to KRaft ends that risk."
+                : left.Count == 0 ? $"Stage {stage.Index + 1} ends that."
+                : $"To end that, add {VersionWord.Of(KnownBug.FixOf(left))} to --to, behind a comma.";
+            var ids = Names.And(losses.Select(bug => bug.Id));
+            yield return new(UpgradeUrgency.Changes, $"{name} can lose acknowledged znodes.", remedy, ids);
+        }
+
+        var hasNewClient = stages.Any(one => one.Software == NodeKind.Kafka && UpgradeRoute.LineOf(one.To) >= new Version(3, 6));
+        if (hasNewClient && ProjectVersion.Of(NodeKind.ZooKeeper, release) < new Version(3, 5))
+        {
+            const string What = "From Kafka 3.6 on, Apache tests the brokers' client only with ZooKeeper 3.5 and later.";
+            yield return new(UpgradeUrgency.Check, What, "Try yours with run upgrade, or upgrade ZooKeeper first.", "KIP-902");
         }
     }
 

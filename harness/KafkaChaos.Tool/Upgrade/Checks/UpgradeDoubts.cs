@@ -55,12 +55,6 @@ internal static class UpgradeDoubts
                 "Import what kafka-configs --describe --all --entity-type brokers prints, too.",
                 Import);
         }
-
-        if (topology.Deployment.Operator is { } name && UpgradePlatform.Of(topology) == UpgradePlatform.Kafka)
-        {
-            var what = $"The {name} operator has steps and demands of its own, which were not judged.";
-            yield return new(UpgradeUrgency.Check, what, "Carry out the stages as its manual says.", Import);
-        }
     }
 
     /// <summary>What the import lacked or didn't understand. It may matter for Kafka and for ZooKeeper.</summary>

@@ -6,16 +6,16 @@ internal sealed class UpgradeBatch
     public const string Name = "upgrade";
 
     private readonly Layout _layout;
-    private readonly Release _target;
+    private readonly UpgradeGoal _goal;
     private readonly UpgradeFacts _facts;
     private readonly List<UpgradeStage> _stages;
     private readonly List<string> _notChecked = [];
 
-    private UpgradeBatch(Layout layout, Release target, UpgradePlatform platform, IReadOnlyList<string> leftOut)
+    private UpgradeBatch(Layout layout, UpgradeGoal goal, UpgradePlatform platform, IReadOnlyList<string> leftOut)
     {
-        (_layout, _target) = (layout with { Topology = UpgradeLayout.WithoutAddresses(layout.Topology) }, target);
+        (_layout, _goal) = (layout with { Topology = UpgradeLayout.WithoutAddresses(layout.Topology) }, goal);
         _facts = new(TopologyOf(_layout), platform, hidesAddresses: true);
-        _stages = UpgradeRunbook.StagesOf(_facts, target);
+        _stages = UpgradeRunbook.StagesOf(_facts, goal);
         if (leftOut.Count > 0)
         {
             _notChecked.Add($"This rehearsal used a smaller copy of the layout. It left out {Names.And(leftOut)}.");
@@ -30,28 +30,30 @@ internal sealed class UpgradeBatch
     }
 
     /// <param name="layout">The cluster.</param>
-    /// <param name="to">The release after the upgrade, as a <see cref="VersionWord"/>.</param>
+    /// <param name="to">The words of an <see cref="UpgradeGoal"/>.</param>
     /// <param name="platform">Who is to carry it out.</param>
     /// <param name="hasRoom">Whether the machine can run a topology; null to keep all nodes.</param>
     /// <exception cref="ScenarioException">The layout cannot run one of them.</exception>
     public static UpgradeRehearsal Of(Layout layout, string to, UpgradePlatform platform, Func<Topology, bool>? hasRoom = null)
     {
         var topology = TopologyOf(layout);
-        if (UpgradePlan.Objection(topology, to, platform) is { } objection)
+        var objection = UnfinishedMigration.HasBegun(topology)
+            ? "its files are from the middle of a migration, where no rehearsal can begin; give those from before it"
+            : UpgradeGoal.Objection(topology, to, platform);
+        if (objection is not null)
         {
             throw new ScenarioException([Problem.Of(layout.Name, objection)]);
         }
 
         // The runbook names the nodes, so it is written for those of the copy.
         layout = layout with { Topology = UpgradeLayout.WithAllTopicSettings(layout.Topology, topology) };
-        var target = UpgradeRoute.TargetOf(topology, to);
+        var goal = UpgradeGoal.Of(topology, to, platform);
         var (copy, leftOut) = hasRoom is null ? (layout, []) : SmallerCopies.Of(layout, RehearsalScenario.Rate, Fits);
-        return new UpgradeBatch(copy, target, platform, leftOut).Rehearsal();
+        return new UpgradeBatch(copy, goal, platform, leftOut).Rehearsal(layout);
 
         bool Fits(Topology nodes)
         {
-            var migrates = UpgradeRoute.ByHand(nodes, target, platform).Exists(stage => stage.Migration is not null);
-            var controllers = migrates ? new UpgradeFacts(nodes, platform).Controllers : [];
+            var controllers = goal.Migrates(nodes) ? new UpgradeFacts(nodes, platform).Controllers : [];
             return hasRoom(nodes with { Nodes = [.. nodes.Nodes, .. controllers] });
         }
     }
@@ -62,10 +64,10 @@ internal sealed class UpgradeBatch
         return read.Topology ?? throw new ScenarioException(read.Problems);
     }
 
-    private UpgradeRehearsal Rehearsal()
+    private UpgradeRehearsal Rehearsal(Layout whole)
     {
-        var from = _facts.Today.Releases.First(release => release.Kind == _target.Kind).Version;
-        var way = $"from {_target.Kind} {from} to {_target.QualifiedVersion}";
+        var from = _facts.Today.Releases.First(release => release.Kind == _goal.Target.Kind);
+        var way = $"from {from.Kind} {from.Version} to {_goal.NameOfEnd(_facts.Today)}";
         var (alone, lossy) = (Steps().Take(_stages), Steps().Take(_stages, withLoss: true));
         var rollbacks = _stages.Where(stage => stage.Back is not null).GroupBy(ReachedBy).ToList();
         BatchItem[] items =
@@ -76,14 +78,14 @@ internal sealed class UpgradeBatch
                 Item(NameOfRollback(undone.Key), $"Can the cluster roll back from {undone.Key}?", RollBack([.. undone]))),
             .. ReleaseRow.ItemsOf(_layout, _stages),
         ];
-        var conflicts = _target.Kind == NodeKind.Kafka
-            ? UpgradeChecks.ControllerMinimum(_facts.Today, _target.QualifiedVersion)
-            : [];
+        var conflicts = _goal.Kafka is { } release ? UpgradeChecks.ControllerMinimum(_facts.Today, release) : [];
         return new(way, items, alone.Stages, lossy.Stages)
         {
             Rollbacks = rollbacks.SelectMany(undone => undone)
                 .ToDictionary(stage => stage, stage => NameOfRollback(ReachedBy(stage))),
             Warnings = [.. conflicts.Select(obstacle => $"{obstacle.What} {obstacle.Do}")],
+            Ticket = new(whole, _stages),
+            Runbook = [.. UpgradeRunbook.ChaptersOf(_stages, UpgradeRunbook.VariablesOf(_facts, _stages))],
             Vendor = _facts.Platform.IsByHand ? null : _facts.Platform.Name,
         };
 

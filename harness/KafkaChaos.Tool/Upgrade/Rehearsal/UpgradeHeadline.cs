@@ -6,17 +6,18 @@ namespace KafkaChaos.Tool;
 internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult result)
 {
     private readonly string _way = rehearsal.Way;
-    private readonly IReadOnlyList<string> _missing =
-    [
-        .. rehearsal.Vendor is { } vendor ? [$"{vendor} itself"] : Array.Empty<string>(),
-        .. rehearsal.Items[0].Read.Required.Topology.Rehearsal!.Missing,
-    ];
     private readonly List<BatchEntry> _ofRelease = [.. result.Entries.Where(rehearsal.TestsRelease)];
+
+    /// <summary>What the runs lacked of the cluster.</summary>
+    public IReadOnlyList<string> Missing { get; init; } = rehearsal.Missing;
 
     private IEnumerable<BatchEntry> OfStages => result.Entries.Except(_ofRelease);
 
     public string Write() => FactText.Sentences(
-        [Answer(), .. Obstacles(), .. _ofRelease.Select(ReleaseRow.Remark), .. Notes(), .. rehearsal.Warnings, .. Workarounds()]);
+    [
+        Answer(), .. Obstacles(), .. Conditions(), .. _ofRelease.Select(ReleaseRow.Remark), .. Notes(),
+        .. rehearsal.Warnings, .. Workarounds(),
+    ]);
 
     private string Answer()
     {
@@ -24,7 +25,7 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
         var tried = OfStages.Where(entry => entry.Outcome != BatchOutcome.Skipped).ToList();
         var untried = forward.Except(tried.Select(entry => entry.Name)).Select(name => new BatchEntry(name, []));
         var unpassed = tried.Where(entry => entry.Outcome != BatchOutcome.Passed).Concat(untried).ToList();
-        var limit = _missing.Count == 0 ? "" : $" (rehearsed without {Names.And(_missing)})";
+        var limit = Missing.Count == 0 ? "" : $" (rehearsed without {Names.And(Missing)})";
 
         // An outage is no safe way, even if the planner expected it.
         if (unpassed.Exists(entry => entry.Outcome is BatchOutcome.Failed or BatchOutcome.Known or BatchOutcome.Damaged))
@@ -43,9 +44,9 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
             return $"This doesn't tell whether the cluster can go {_way}{limit}: {OutcomesOf(unpassed)}.";
         }
 
-        var subject = _missing.Count == 0
+        var subject = Missing.Count == 0
             ? "The cluster"
-            : $"The rehearsal lacked {Names.And(_missing)}; apart from that, the cluster";
+            : $"The rehearsal lacked {Names.And(Missing)}; apart from that, the cluster";
         var answer = $"{subject} can go {_way} while it is written, also if a zone fails on the way.";
         return unpassed.Count == 0 ? answer : $"{answer} Not every rollback is proven: {OutcomesOf(unpassed)}.";
     }
@@ -60,6 +61,19 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
         }
 
         return Names.And(outcomes);
+    }
+
+    private IEnumerable<string> Conditions()
+    {
+        if (rehearsal.Ticket.HasGuessedZones)
+        {
+            yield return "The zones of the nodes are a guess, so what it says of a lost zone holds only if they are right.";
+        }
+
+        foreach (var stage in rehearsal.Rollbacks.Keys.Where(stage => stage.BackCondition is not null))
+        {
+            yield return $"You can go back to {stage.Software} {stage.From} only {stage.BackCondition}.";
+        }
     }
 
     // Later runs take the same stages, so each kind of obstacle is told once.

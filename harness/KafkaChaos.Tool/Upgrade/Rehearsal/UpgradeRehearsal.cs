@@ -1,4 +1,5 @@
 using KafkaChaos.Checking;
+using KafkaChaos.Clusters;
 
 namespace KafkaChaos.Tool;
 
@@ -25,6 +26,15 @@ internal sealed record UpgradeRehearsal(
     /// <summary>Who restarts the team's real nodes, and has no part in the rehearsal; null if the team does.</summary>
     public string? Vendor { get; init; }
 
+    public required UpgradeTicket Ticket { get; init; }
+
+    /// <summary>With placeholders for the addresses and ids, which each run has filled in with its own.</summary>
+    public required IReadOnlyList<RunbookChapter> Runbook { get; init; }
+
+    /// <summary>What the runs lack of the cluster, as far as that is known before they begin.</summary>
+    public IReadOnlyList<string> Missing =>
+        [.. Vendor is null ? [] : new[] { $"{Vendor} itself" }, .. Items[0].Read.Required.Topology.Rehearsal!.Missing];
+
     /// <param name="result">Of the batch.</param>
     /// <param name="token">Ends the reading of histories.</param>
     public async Task<UpgradeTable> ReadAsync(BatchResult result, CancellationToken token)
@@ -43,8 +53,11 @@ internal sealed record UpgradeRehearsal(
             rows = rows.Append(ReleaseRow.RowOf(ofRelease));
         }
 
-        return new UpgradeTable(new UpgradeHeadline(this, result).Write(), [.. rows], runs.Told)
+        IReadOnlyList<string> missing = LackedProvider(result) ? [.. Missing, $"ZooKeeper's {NodeMetrics.ProviderKey}"] : Missing;
+        return new UpgradeTable(new UpgradeHeadline(this, result) { Missing = missing }.Write(), [.. rows], runs.Told)
         {
+            Facts = Ticket.FactsOf(result, missing),
+            Runbooks = [new("The runbook that was rehearsed", Runbook)],
             Writes = Items[0].Read.Required.Load is null ? null : runs.WritesOf(Items[0].Name),
             NotChecked = Items[0].Read.Required.NotChecked,
         };
@@ -56,6 +69,19 @@ internal sealed record UpgradeRehearsal(
     /// <summary>The other runs have the same nodes and settings, so they would only meet the same refusal.</summary>
     public bool EndsAfter(BatchRun run) => run.Outcome == BatchOutcome.NotStarted
         || run.Judgement?.Findings.Any(finding => finding.ReasonCode == ReasonCodes.StartRefused) == true;
+
+    // Only a started container tells whether its image has the jar.
+    private bool LackedProvider(BatchResult result)
+    {
+        var logs =
+            from entry in result.Entries
+            let folder = entry.Decisive?.Judgement?.Folder
+            where folder is not null
+            from server in Items[0].Read.Required.Topology.Ensemble
+            select Path.Combine(folder, RunFolder.LogsName, $"{server.Name}.log");
+        return logs.Where(File.Exists).SelectMany(File.ReadLines)
+            .Any(line => line.EndsWith(NodeMetrics.NoProviderLine, StringComparison.Ordinal));
+    }
 
     private static string Titled(UpgradeStage stage) => stage.Work switch
     {

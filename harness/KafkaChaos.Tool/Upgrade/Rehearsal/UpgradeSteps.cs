@@ -75,7 +75,9 @@ internal sealed class UpgradeSteps(Topology topology, List<UpgradeStage> all)
         if (stage.Work == UpgradeWork.Finalize)
         {
             var line = new FaultOptions.Finalization($"{UpgradeRoute.LineOf(stage.To)}");
-            Follow(Fault.Finalize, [], line, title, stage.Actions);
+            var raise = stage.Actions.TakeWhile(action => action is not Instruction.Edit).ToList();
+            Follow(Fault.Finalize, [], line, title, raise);
+            Rounds(stage.Actions.Skip(raise.Count)).ForEach(round => Roll(Fault.Upgrade, stage, title, round));
         }
         else if (stage.Migration is { } next)
         {
@@ -107,12 +109,13 @@ internal sealed class UpgradeSteps(Topology topology, List<UpgradeStage> all)
         }
     }
 
-    // The options only tell the checks what the instructions change.
+    // The options only tell the checks what the instructions change. No check needs the addresses.
     private void Roll(Fault change, UpgradeStage stage, string title, List<Instruction> round)
     {
         var restart = (Instruction.Restart)round[^1];
         var release = restart.Release is { } version ? new Release(stage.Software, version) : null;
-        var lines = round.OfType<Instruction.Edit>().SelectMany(edit => edit.Lines);
+        var lines = round.OfType<Instruction.Edit>().SelectMany(edit => edit.Lines)
+            .Where(line => !line.StartsWith(MigrationSettings.BootstrapServers, StringComparison.Ordinal));
         var options = new FaultOptions.Replacement(Rolling.NodeByNode, WaitForInSync: true, release)
         {
             Settings = JavaProperties.Parse(string.Join('\n', lines)) is { Count: > 0 } settings ? settings : null,

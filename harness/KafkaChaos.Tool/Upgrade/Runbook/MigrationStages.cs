@@ -13,6 +13,7 @@ internal sealed class MigrationStages(UpgradeFacts facts, PlannedFile brokers)
 
     private readonly ControllerListener _listener = new(facts);
     private readonly MigrationCommands _commands = new(facts);
+    private readonly RunningNodeChecks _running = new(facts);
 
     public UpgradeStage Bridge(UpgradeStage stage)
     {
@@ -27,6 +28,7 @@ internal sealed class MigrationStages(UpgradeFacts facts, PlannedFile brokers)
                 .. facts.Healthy,
                 _commands.IsOurs,
                 _commands.NoEarlierCopy,
+                .. facts.BackUpZooKeeper(),
                 .. _listener.Notes(),
                 .. InstallControllers(stage.To),
                 Start(facts.Controllers, _commands.KnowsLeader),
@@ -86,12 +88,17 @@ internal sealed class MigrationStages(UpgradeFacts facts, PlannedFile brokers)
         Do = "Restart every controller without ZooKeeper. Then switch ZooKeeper off.",
         Actions =
         [
-            .. facts.Healthy,
+            .. _running.BeforeFinalStep(facts.KafkaNodes, stage.To),
+            _running.BrokersAreOnKRaft(),
+            new KRaftChecks(facts.Commands).CaughtUp(facts.Controllers),
             Edit(facts.Controllers, [Flag, OfZooKeeper]),
             facts.Roll(facts.Controllers),
             _commands.HasLeftZooKeeper,
+            _running.ControllersHaveLeftZooKeeper(),
             new Instruction.Note("If anything else uses this ensemble, leave it running."),
-            Stop([.. facts.Today.Ensemble]),
+            facts.Today.Ensemble.Any()
+                ? Stop([.. facts.Today.Ensemble])
+                : new Instruction.Note("Only then stop ZooKeeper's servers. Keep the data until you are sure."),
         ],
     };
 
@@ -105,7 +112,8 @@ internal sealed class MigrationStages(UpgradeFacts facts, PlannedFile brokers)
         var places = Names.And(nodes.Select(node => $"{Labels(node)} in zone {node.Zone}"));
         var keys = facts.Listeners.Encrypts ? " A keystore must have a certificate for the controller's own host." : "";
         var text = $"Install {ProjectVersion.Name(NodeKind.Kafka, release)} for {places}. Give each a new copy of the "
-            + $"properties file of {Labels(model)}, of the files that it names, and of its JAAS file if it has one.{keys}";
+            + $"properties file of {Labels(model)}, of the files that it names, and of its JAAS file if it has one. "
+            + $"Java reads that one only with -Djava.security.auth.login.config=FILE in KAFKA_OPTS.{keys}";
         string[] identity = ["broker.id", "listeners", "advertised.listeners", "log.dirs", ProtocolVersion];
         var removed = identity.Union(file.Lines.Where(IsOnlyForBrokers).Select(line => line.Name));
         (string, string)[] role = [("process.roles", "controller"), ("log.dirs", Placeholder.For(Placeholder.MetadataDir))];

@@ -9,6 +9,12 @@ internal sealed class ReleaseStages(UpgradeFacts facts, PlannedFile brokers)
 {
     private const string Protocol = MigrationSettings.ProtocolVersion;
 
+    // ZooKeeper 3.4 exits on a transaction of a type that it doesn't know.
+    private const string UntilNewerCreate = "until a client has used a create that ZooKeeper 3.4 lacks: one that returns "
+        + "the znode's Stat, a container, or a znode with a TTL";
+
+    private readonly RunningNodeChecks _running = new(facts);
+
     public UpgradeStage ZooKeeper(UpgradeStage stage)
     {
         var members = facts.Today.Ensemble.ToList();
@@ -23,11 +29,14 @@ internal sealed class ReleaseStages(UpgradeFacts facts, PlannedFile brokers)
             Roll(null),
         ];
         var caution = mayLackSnapshot ? $" They need {VersionRule.TrustEmptySnapshot}=true for that start only." : "";
+        var condition = ProjectVersion.Of(NodeKind.ZooKeeper, stage.From) < new Version(3, 5)
+            && ProjectVersion.Of(NodeKind.ZooKeeper, stage.To) >= new Version(3, 5) ? UntilNewerCreate : null;
         return stage with
         {
             Do = $"Restart the servers with {ProjectVersion.Name(NodeKind.ZooKeeper, stage.To)}, the leader last.{caution}",
-            Back = "Restart every server with the old release.",
-            Actions = [.. NoPlainPort(members), ZooKeeperChecks.Serving(members), .. restarts],
+            Back = $"Restart every server with the old release.{(condition is null ? "" : $" That works only {condition}.")}",
+            BackCondition = condition,
+            Actions = [.. NoPlainPort(members), ZooKeeperChecks.Serving(members), .. facts.BackUpZooKeeper(), .. restarts],
             Rollback = [Roll(stage.From)],
         };
 
@@ -52,15 +61,13 @@ internal sealed class ReleaseStages(UpgradeFacts facts, PlannedFile brokers)
             pin = [why, .. brokers.Set(facts.Brokers, (Protocol, $"{before}"))];
         }
 
-        var controllers = facts.Controllers.Where(node => isOnKRaft && !node.IsBroker).ToList();
-        IReadOnlyList<Node>[] roles = [controllers, facts.Brokers];
-        var rounds = roles.Where(nodes => nodes.Count > 0);
+        var rounds = RoundsOf(isOnKRaft);
         var planned = stage with
         {
             Do = title,
             Back = "Restart every node with the old version.",
             Actions = [.. facts.Healthy, .. pin, .. rounds.Select(nodes => facts.Roll(nodes, stage.To))],
-            Rollback = [.. rounds.Reverse().Select(nodes => facts.Roll(nodes, stage.From))],
+            Rollback = [.. Enumerable.Reverse(rounds).Select(nodes => facts.Roll(nodes, stage.From))],
         };
         return UpgradeRoute.IsRollbackKnown(stage.From, stage.To) ? planned : planned.WithUnprovenRollback();
     }
@@ -71,7 +78,12 @@ internal sealed class ReleaseStages(UpgradeFacts facts, PlannedFile brokers)
         return stage with
         {
             Do = $"Restart every broker with {Protocol}={line}.",
-            Actions = [.. facts.Healthy, .. brokers.Set(facts.Brokers, (Protocol, line)), facts.Roll(facts.Brokers)],
+            Actions =
+            [
+                .. _running.BeforeFinalStep(facts.Brokers, stage.To),
+                .. brokers.Set(facts.Brokers, (Protocol, line)),
+                facts.Roll(facts.Brokers),
+            ],
         };
     }
 
@@ -84,18 +96,41 @@ internal sealed class ReleaseStages(UpgradeFacts facts, PlannedFile brokers)
         // The tool of 3.x has no --release-version.
         string[] arguments = ["upgrade", line.Major < 4 ? "--metadata" : "--release-version", $"{line}"];
         var describe = facts.Commands.Ask(KafkaTool.Features, "describe");
-        var text = "Use the new release's tool." + (DynamicQuorumChecks.IsMadeDynamic(facts.Today, stage)
+        var isMadeDynamic = DynamicQuorumChecks.IsMadeDynamic(facts.Today, stage);
+        var text = "Use the new release's tool." + (isMadeDynamic
             ? $" It also {DynamicQuorumChecks.Effect}. First make sure that they can: with localhost, none leads again."
             : "");
         return stage with
         {
-            Do = $"Run {new ToolCall(KafkaTool.Features, arguments)}.",
+            Do = $"Run {new ToolCall(KafkaTool.Features, arguments)}."
+                + (isMadeDynamic ? $" Then restart every node with {MigrationSettings.BootstrapServers}." : ""),
             Actions =
             [
+                .. _running.BeforeFinalStep(facts.KafkaNodes, stage.To),
                 Run(NodeKind.Kafka, text, facts.Commands.Ask(KafkaTool.Features, arguments)),
                 Run(NodeKind.Kafka, "The metadata has the new version.", $"{describe} | {Level}").Until($"{line}"),
+                .. isMadeDynamic ? ReplaceVoters() : [],
             ],
         };
+    }
+
+    // As Kafka's manual asks. The list would be wrong after the first change of the quorum.
+    private List<Instruction> ReplaceVoters()
+    {
+        var servers = string.Join(',', facts.Controllers.Select(MoveFacts.QuorumEndpoint));
+        return
+        [
+            new KRaftChecks(facts.Commands).Level(isDynamic: true) with { Repeats = true },
+            Edit(facts.KafkaNodes, [MigrationSettings.Voters], $"{MigrationSettings.BootstrapServers}={servers}"),
+            .. RoundsOf(isOnKRaft: true).Select(nodes => facts.Roll(nodes)),
+        ];
+    }
+
+    // Controllers come first.
+    private List<IReadOnlyList<Node>> RoundsOf(bool isOnKRaft)
+    {
+        IReadOnlyList<Node>[] roles = [[.. facts.Controllers.Where(node => isOnKRaft && !node.IsBroker)], facts.Brokers];
+        return [.. roles.Where(nodes => nodes.Count > 0)];
     }
 
     // A rehearsal's servers always have a plain port, for our own clients.

@@ -28,7 +28,7 @@ internal sealed class UpgradeFacts
         Controllers = Today.Controllers.Any() ? [.. Today.Controllers] : [.. NewControllers(today).Select(Shown)];
 
         var chroot = Commands.Chroot == Deployment.NoChroot ? "" : Commands.Chroot;
-        var stated = hidesAddresses ? null : Files.Shared.Find(MigrationSettings.Connect)?.Value;
+        var stated = hidesAddresses ? null : Files.Shared.All.FirstOrDefault(line => line.Name == MigrationSettings.Connect)?.Value;
         ZooKeeperConnect = stated ?? (Placeholder.For(Placeholder.ZooKeeperServers) + chroot);
 
         Node Shown(Node node) => hidesAddresses ? node with { Address = new(), ExistingId = null } : node;
@@ -50,11 +50,32 @@ internal sealed class UpgradeFacts
     /// <summary>KRaft's voters: today's, or those that a migration installs.</summary>
     public IReadOnlyList<Node> Controllers { get; }
 
+    /// <summary>The controllers and the brokers of the cluster on KRaft.</summary>
+    public IReadOnlyList<Node> KafkaNodes => [.. Controllers.UnionBy(Brokers, node => node.Name)];
+
     /// <summary>With the chroot.</summary>
     public string ZooKeeperConnect { get; }
 
     /// <summary>No stage begins before these hold.</summary>
     public IEnumerable<Instruction> Healthy => Brokers.Count > 0 ? [new BrokerChecks(Commands).InSync] : [];
+
+    /// <summary>Copies the data of each of ZooKeeper's servers while it runs.</summary>
+    /// <remarks>The logs are copied last, so that they have every change that a snapshot has.</remarks>
+    public IEnumerable<Instruction> BackUpZooKeeper()
+    {
+        const string Text = "Keep a copy of its snapshots and transaction logs. It has no change that comes later, "
+            + "so it is only for an ensemble that doesn't start again.";
+        string[] lines =
+        [
+            $"copy=$(mktemp -d {Placeholder.Quoted($"{Placeholder.For(Placeholder.BackupDir)}/zookeeper.XXXXXX")})",
+            "for key in dataDir dataLogDir; do",
+            $"  folder=$(sed -n \"s/^ *$key *= *//p\" {MoveFacts.Config} | tail -1 | tr -d '\\r')",
+            "  [ -z \"$folder\" ] || cp -a \"$folder/version-2\" \"${copy:?}/$key\"",
+            "done",
+            "ls \"$copy\"/dataDir",
+        ];
+        return Today.Ensemble.ToList() is [_, ..] members ? [RunOn(members, Text, lines)] : [];
+    }
 
     /// <summary>A rolling restart of Kafka's nodes, with the waits that their roles need.</summary>
     /// <param name="nodes">In their order.</param>
@@ -71,21 +92,28 @@ internal sealed class UpgradeFacts
         return RestartWith(release, nodes, [.. waits.OfType<Instruction.Shell>()]);
     }
 
-    // One stands where each of ZooKeeper's voters is.
+    // One stands where each of ZooKeeper's voters is, unless a migration has installed them already.
     private static IEnumerable<Node> NewControllers(Topology today)
     {
         var names = Enumerable.Range(1, int.MaxValue).Select(number => $"controller-{number}")
             .Except(today.Nodes.Select(node => node.Name));
         var ids = Enumerable.Range(FirstControllerId, int.MaxValue - FirstControllerId)
             .Except(today.Brokers.Select(broker => broker.ExistingId ?? 0));
-        var knowsIds = today.Brokers.All(broker => broker.ExistingId is not null);
-        foreach (var (voter, name, id) in today.AtLaunch.Voters.Zip(names, ids))
+        if (UnfinishedMigration.ListedVoters(today) is [_, ..] listed)
         {
-            yield return new(name, NodeKind.Kafka, id, voter.Zone)
+            return listed.Zip(names, (voter, name) => Controller(name, voter.Id, today.Nodes[0].Zone) with
             {
-                Role = NodeRole.Controller,
-                ExistingId = knowsIds ? id : null,
-            };
+                ExistingId = voter.Id,
+                Address = voter.Address,
+            });
         }
+
+        var knowsIds = today.Brokers.All(broker => broker.ExistingId is not null);
+        var isOurChoice = knowsIds && !UnfinishedMigration.HasBegun(today);
+        return today.AtLaunch.Voters.Zip(names, ids).Select(one =>
+            Controller(one.Second, one.Third, one.First.Zone) with { ExistingId = isOurChoice ? one.Third : null });
     }
+
+    private static Node Controller(string name, int id, string zone) =>
+        new(name, NodeKind.Kafka, id, zone) { Role = NodeRole.Controller };
 }

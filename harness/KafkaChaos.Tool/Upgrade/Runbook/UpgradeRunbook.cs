@@ -3,7 +3,7 @@ namespace KafkaChaos.Tool;
 /// <summary>Gives each stage of an upgrade its instructions. The plan prints them, and a rehearsal follows them.</summary>
 internal static class UpgradeRunbook
 {
-    public static IReadOnlyList<string> Notes { get; } =
+    private static readonly string[] Notes =
     [
         "Commands are for bash, with the scripts of Kafka's and ZooKeeper's folders bin in the PATH.",
         "A check may print errors while a node starts. If it makes no progress, read that node's log, and don't go on.",
@@ -12,14 +12,17 @@ internal static class UpgradeRunbook
         "To roll back a stage that is half done, leave out what wasn't reached, and begin with a node that is down.",
     ];
 
-    public static List<UpgradeStage> StagesOf(UpgradeFacts facts, Release target)
+    private static readonly RunbookVariables Backups =
+        new([Placeholder.BackupDir], "On each ZooKeeper, a folder with room for a copy of its data, best on another disk.");
+
+    public static List<UpgradeStage> StagesOf(UpgradeFacts facts, UpgradeGoal goal)
     {
         // Every broker has an id, also if no file was seen.
         var stated = facts.Files.Shared.OfBrokers.Where(line => line.Name != "broker.id").Append(new("broker.id", null));
         var file = new PlannedFile(stated);
         var (releases, migration) = (new ReleaseStages(facts, file), new MigrationStages(facts, file));
         List<UpgradeStage> stages = [];
-        foreach (var stage in UpgradeRoute.ByHand(facts.Today, target, facts.Platform))
+        foreach (var stage in UpgradeRoute.ByHand(facts.Today, goal, facts.Platform))
         {
             var isOnKRaft = facts.Today.IsKRaft || stages.Exists(earlier => earlier.Work == UpgradeWork.End);
             stages.Add(stage.Work switch
@@ -41,7 +44,22 @@ internal static class UpgradeRunbook
         UnknownFacts.In(
             stages.SelectMany(stage => stage.Actions.Concat(stage.Rollback)),
             facts.Commands,
-            facts.Today.IsKRaft ? [] : OfMigration(facts));
+            [Backups, .. UnfinishedMigration.Remaining(facts.Today).Length == 0 ? [] : OfMigration(facts)]);
+
+    public static IEnumerable<RunbookChapter> ChaptersOf(IEnumerable<UpgradeStage> stages, IReadOnlyList<RunbookVariables> variables)
+    {
+        var notes = Notes.Select(note => new Instruction.Note(note));
+        yield return new("Prepare.", [new("Read", notes), .. RunbookText.SectionsOf(variables)]);
+        foreach (var stage in stages)
+        {
+            var limit = stage.IsBackUnproven ? ", which is not known to work"
+                : stage.BackCondition is { } condition ? $", which works only {condition}"
+                : "";
+            yield return stage.Back is null
+                ? new(stage.Do, [new("Do. There is no rollback from this stage", stage.Actions)])
+                : new(stage.Do, new("Do", stage.Actions), new($"Rollback{limit}", stage.Rollback));
+        }
+    }
 
     private static RunbookVariables[] OfMigration(UpgradeFacts facts) =>
     [

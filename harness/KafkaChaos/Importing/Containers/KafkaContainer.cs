@@ -71,6 +71,7 @@ internal sealed class KafkaContainer
             HasInitialControllers = _container.Environment.SelectMany(variable => new[] { variable.Key, variable.Value })
                 .Append(_container.AllScripts).Any(InitialControllers.IsMatch),
             Topics = [.. TopicCommands.Listed(_container.Environment)],
+            Image = image,
             Remarks = remarks,
         };
     }

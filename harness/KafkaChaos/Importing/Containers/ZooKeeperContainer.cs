@@ -49,6 +49,7 @@ internal static class ZooKeeperContainer
         {
             Id = IdVariables.Select(variables.GetValueOrDefault).FirstOrDefault(id => Numbers.Count(id) is not null),
             Release = ContainerReleases.ZooKeeper(container),
+            Image = container.Image,
             Settings = settings,
             Resources = ZooKeeperResources.OfContainer(container, variables),
             Start = StartOf(container, variables, mounted) with { Facts = facts },

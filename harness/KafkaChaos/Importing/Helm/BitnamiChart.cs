@@ -187,6 +187,7 @@ internal sealed class BitnamiChart
             _cluster.Doubt(Part.Whole, $"The values don't say whether Kafka uses ZooKeeper or KRaft, and that depends on the chart's version. ZooKeeper is assumed. {Render}");
         }
 
+        _cluster.Facts.AddRange(new ImageName(repository).FactsOf(NodeKind.Kafka));
         if (_values.TextAt("image", "tag") is { Length: > 0 } tag)
         {
             var registry = _values.TextAt("image", "registry") is { Length: > 0 } host ? $"{host}/" : "";

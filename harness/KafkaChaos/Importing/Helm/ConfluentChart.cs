@@ -30,6 +30,7 @@ internal static class ConfluentChart
         {
             Add(cluster, "cp-kafka", NodeRole.Broker, kafka, "brokers");
             cluster.Add([.. Vendor.ConfluentChart.Fill(cluster.KafkaSettings), .. image.Offer(Part.Kafka)]);
+            cluster.Facts.AddRange(image.FactsOf(NodeKind.Kafka));
         }
 
         if (cluster.KafkaSettings.ContainsKey("broker.rack"))

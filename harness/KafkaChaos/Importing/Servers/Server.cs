@@ -55,6 +55,9 @@ internal sealed record Server(string Name, NodeRole Role)
     /// <summary>The fact that a new container may lack its data; null if nothing suggests that.</summary>
     public StatedSetting? StorageRisk { get; init; }
 
+    /// <summary>Null if it is no container.</summary>
+    public ImageName? Image { get; init; }
+
     public PlaceLimits Limits { get; init; } = PlaceLimits.None;
 
     /// <summary>Under the names of <c>server.properties</c> or <c>zoo.cfg</c>.</summary>

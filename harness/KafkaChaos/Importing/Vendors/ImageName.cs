@@ -1,3 +1,6 @@
+using KafkaChaos.Model;
+using KafkaChaos.Scenarios;
+
 namespace KafkaChaos.Importing;
 
 /// <summary>The name of an image, and who made it.</summary>
@@ -27,6 +30,15 @@ internal sealed record ImageName(string Written)
     private string WithoutDigest => Written.Split('@')[0];
 
     private int Colon => WithoutDigest.IndexOf(':', WithoutDigest.LastIndexOf('/') + 1);
+
+    /// <summary>Tells an upgrade that a vendor's scripts start the software.</summary>
+    public IEnumerable<StatedSetting> FactsOf(NodeKind kind)
+    {
+        var name = Expressions.Is(Written) ? Repository : Written;
+        var isOfVendor = name != "" && !IsApacheKafka && !IsOfficialZooKeeper && !Expressions.Is(name);
+        var fact = kind == NodeKind.Kafka ? FactNames.VendorImage : FactNames.ZooKeeperVendorImage;
+        return isOfVendor && StatedSettingReader.IsValue(name) ? [new(fact, name)] : [];
+    }
 
     /// <summary>Tells how to run this image. It is not the default, because a run must start where it can't be pulled.</summary>
     public IEnumerable<Remark> Offer(Part part) => Tag is null || IsApacheKafka || IsOfficialZooKeeper || Expressions.Is(Written)

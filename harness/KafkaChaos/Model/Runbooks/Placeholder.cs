@@ -19,6 +19,7 @@ internal static class Placeholder
     public const string QuorumPort = "QUORUM_PORT";
     public const string ElectionPort = "ELECTION_PORT";
     public const string MetadataDir = "METADATA_DIR";
+    public const string BackupDir = "BACKUP_DIR";
     public const string ControllerPassword = "CONTROLLER_PASSWORD";
     public const string NodeUsers = "NODE_USERS";
     public const string ZooKeeperServers = "ZOOKEEPER_SERVERS";

@@ -24,6 +24,13 @@ internal static class FactNames
     /// <summary>The values are for Bitnami's chart, and don't ask it to keep a static quorum.</summary>
     public const string ChartWithoutStaticQuorum = "chart-without-static-quorum";
 
+    /// <summary>A node or a resource that takes part in a migration to KRaft.</summary>
+    public const string Migrating = "migrating";
+
+    // The value is an image that is not Apache's own, nor the official one of ZooKeeper.
+    public const string VendorImage = "vendor-image";
+    public const string ZooKeeperVendorImage = "zookeeper-vendor-image";
+
     // These are of Compose's services. The value is Kafka or ZooKeeper.
     public const string NoVolume = "data-on-no-volume";
     public const string NoDisk = "data-on-tmpfs";

@@ -29,11 +29,6 @@ internal sealed record SettingBug(VersionRule Rule, string Remedy, Func<StatedSe
             (setting, _) => setting.Name == "controller.quorum.voters"
                 && setting.Items.Any(voter => voter.Contains("@0.0.0.0:", StringComparison.Ordinal)))
         { IsCertain = true },
-        new(
-            FromFour("KIP-866", "a migration from ZooKeeper can't go on"),
-            "Finish it first: when all brokers run on KRaft, restart the controllers without that setting.",
-            (setting, _) => setting.Name == MigrationSettings.Flag && EnsembleSettings.IsTrue(setting.Value))
-        { IsCertain = true },
 
         // An old inter.broker.protocol.version keeps the old format up to Kafka 3.9.
         OldFormat(new(3, 0, 0)),

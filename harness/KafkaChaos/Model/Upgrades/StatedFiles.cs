@@ -16,7 +16,7 @@ internal sealed class StatedFiles
         var replaced = implied.ConvertAll(line => line.Name);
         replaced.AddRange(replaced.Contains(BrokerListeners.InterBrokerName) ? [BrokerListeners.InterBrokerProtocol] : []);
         lines.RemoveAll(line => line.IsOfBrokers && replaced.Contains(line.Name));
-        (_topology, Shared) = (topology, new([.. lines, .. implied]));
+        (_topology, Shared) = (topology, new([.. lines, .. implied]) { Facts = stated.Facts });
     }
 
     /// <summary>All lines but those that the topology gives to single nodes.</summary>

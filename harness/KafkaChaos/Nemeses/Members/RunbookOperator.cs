@@ -99,7 +99,9 @@ internal sealed class RunbookOperator(MemberWork work, MemberStep step, RunbookP
         }
         else if (await PollAsync(token) is { Holds: false } failed)
         {
-            throw new FaultException($"{subject} failed on {node.Name}: {failed.Seen}") { Remedy = check.Otherwise };
+            // The node that only lends its tools to a check is not to blame.
+            var where = check.Nodes.Count > 0 ? $" on {node.Name}" : "";
+            throw new FaultException($"{subject} failed{where}: {failed.Seen}") { Remedy = check.Otherwise };
         }
 
         async Task<Look> PollAsync(CancellationToken cancellationToken)

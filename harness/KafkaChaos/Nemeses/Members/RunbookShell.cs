@@ -130,6 +130,7 @@ internal sealed class RunbookShell(ICluster cluster, long throttle, string? clus
     {
         [Placeholder.ControllerPort] = $"{RehearsedKafka.QuorumPort}",
         [Placeholder.MetadataDir] = NodeConfiguration.Data,
+        [Placeholder.BackupDir] = "/tmp",
         [Placeholder.ControllerPassword] = NodeConfiguration.SuperPassword,
         [Placeholder.NodeUsers] =
             string.Join(';', NodeRights.Certified(topology, topology.Brokers.Union(topology.Controllers))),

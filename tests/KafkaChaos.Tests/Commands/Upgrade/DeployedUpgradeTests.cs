@@ -71,7 +71,7 @@ internal sealed class DeployedUpgradeTests
                 environment: { KAFKA_ZOOKEEPER_CONNECT: "zookeeper:2181", KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1 }
             """;
 
-        Assert.That(TextOf(PlanOf(Team(("compose.yaml", Services)))), Does.Contain(warning));
+        Assert.That(TextOf(PlanOf(Team(("compose.yaml", Services)), "4.3.1,zookeeper:3.9.4")), Does.Contain(warning));
     }
 
     [TestCase(2, "", "KRaft has no quorum", ExpectedResult = true)]

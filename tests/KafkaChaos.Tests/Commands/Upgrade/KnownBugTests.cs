@@ -59,7 +59,7 @@ internal sealed class KnownBugTests
     [TestCase("3.8.6", "3.9.2", "ZooKeeper 3.9.3 fixed it, so it stays unless you upgrade ZooKeeper, too.")]
     [TestCase("3.8.6", "4.3.1", "ZooKeeper 3.9.3 fixed it, and the move to KRaft ends it, too.")]
     [TestCase("3.9.3", "4.3.1", null)]
-    [TestCase("3.8.6", "3.9.2", "ZooKeeper 3.9.3 fixed it.", "kafka")]
+    [TestCase("3.8.6", "3.9.2,zookeeper:3.9.4", "ZooKeeper 3.9.3 fixed it.", "kafka")]
     public void Plan_OfAClusterOnZooKeeper_SaysWhatEndsItsBug(
         string zooKeeper, string to, string? fix, string platform = "strimzi")
     {

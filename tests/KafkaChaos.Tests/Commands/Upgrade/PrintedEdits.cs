@@ -61,10 +61,12 @@ internal sealed partial class PrintedEdits(UpgradePlan plan, Dictionary<string, 
         }
         else if (text.TrimEnd('.').Split("remove any ") is [_, var keys])
         {
-            var patterns = keys.Split([", ", " or "], StringSplitOptions.None);
+            var clauses = keys.Split(", and set");
+            var patterns = clauses[0].Split([", ", " or "], StringSplitOptions.None);
             files[node] = files[node]
                 .Where(line => !patterns.Any(key => FileSystemName.MatchesSimpleExpression(key, line.Key)))
                 .ToDictionary();
+            Set(files[node], clauses.Length > 1 ? Printed(code) : [], isNew: true);
         }
         else if (text.Contains("In the properties file", StringComparison.Ordinal))
         {

@@ -14,12 +14,18 @@ import org.apache.kafka.common.config.ConfigDef;
  * Asks the KafkaConfig and LogConfig on the class path. It shares no code with what writes the product's tables.
  * Each line of input is "broker" or "topic", a name and a value, with tabs between them. It is printed again behind
  * "accepted", "unknown" or "refused". Then come the values at this release's own bounds, each behind "bound".
+ * With the argument "files", each line of input is a whole file with tabs between its lines, and gets one answer.
  */
 public class SettingOracle {
     private static final String LOG_CONFIG = "org.apache.kafka.storage.internals.log.LogConfig";
     private static boolean isKRaft;
 
     public static void main(String[] arguments) throws Exception {
+        if (arguments[0].equals("files")) {
+            judgeFiles();
+            return;
+        }
+
         isKRaft = arguments[0].equals("kraft");
         var definitions = Map.of("broker", definitionOf("broker"), "topic", definitionOf("topic"));
         for (String line : new BufferedReader(new InputStreamReader(System.in)).lines().toList()) {
@@ -36,6 +42,19 @@ public class SettingOracle {
                         System.out.println(String.join("\t", "bound", owner, key.name, value));
                     }
                 }
+            }
+        }
+    }
+
+    private static void judgeFiles() throws Exception {
+        for (String line : new BufferedReader(new InputStreamReader(System.in)).lines().toList()) {
+            var file = new Properties();
+            file.load(new java.io.StringReader(line.replace('\t', '\n')));
+            try {
+                brokerConfigOf(file);
+                System.out.println("file\taccepted");
+            } catch (InvocationTargetException refused) {
+                System.out.println("file\t" + String.valueOf(refused.getCause()).replaceAll("\\s+", " "));
             }
         }
     }
@@ -93,6 +112,10 @@ public class SettingOracle {
                 "controller.quorum.voters", "9@localhost:9093")
             : Map.of("zookeeper.connect", "localhost:2181", "broker.id", "1"));
         file.putAll(settings);
+        return brokerConfigOf(file);
+    }
+
+    private static Object brokerConfigOf(Properties file) throws Exception {
         var type = Class.forName("kafka.server.KafkaConfig");
         var config = type.getMethod("fromProps", Properties.class, boolean.class).invoke(null, file, false);
 

@@ -12,7 +12,7 @@ namespace KafkaChaos.Tests.Commands;
 [SecondTier]
 internal sealed class SettingOracleTests
 {
-    // Kafka holds these against other settings: who a node is, how it is reached, and a share group's limits.
+    // Kafka holds these against other settings, so SettingRuleOracleTests has them.
     private static readonly string[] Combined =
     [
         "broker.id", "node.id", "process.roles", "zookeeper.connect", "controller.quorum.voters", "controller.listener.names",
@@ -62,20 +62,26 @@ internal sealed class SettingOracleTests
         return Regex.IsMatch(text, $@"(no longer acts on|ignores).* {Regex.Escape(asked.Name)}\b") ? "unknown" : "accepted";
     }
 
-    private static async Task<List<OracleAnswer>> AskAsync(string release, IEnumerable<OracleAnswer> bounds)
+    /// <summary>The lines that SettingOracle.java prints with a release's jars.</summary>
+    internal static async Task<string[]> RunOracleAsync(string release, string mode, string input)
     {
         var jars = Distributions.Of(Repository.Root).Find(NodeKind.Kafka, release);
         Assume.That(jars, Is.Not.Null, $"Set {Distributions.Variable} to a folder with kafka-{release}/libs.");
         var program =
             Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Commands", "Upgrade", "SettingOracle.java");
-        var mode = VersionRule.NoZooKeeper.Holds(release) ? "kraft" : "zookeeper";
-        var input = string.Concat(bounds.Select(bound => $"{bound.Owner}\t{bound.Name}\t{bound.Value}\n"));
         var ended = await Cli.Wrap("java").WithArguments(["-XX:TieredStopAtLevel=1", "-cp", $"{jars}/*", program, mode])
             .WithStandardInputPipe(PipeSource.FromString(input))
             .ExecuteBufferedAsync();
+        return ended.StandardOutput.Split('\n');
+    }
+
+    private static async Task<List<OracleAnswer>> AskAsync(string release, IEnumerable<OracleAnswer> bounds)
+    {
+        var mode = VersionRule.NoZooKeeper.Holds(release) ? "kraft" : "zookeeper";
+        var input = string.Concat(bounds.Select(bound => $"{bound.Owner}\t{bound.Name}\t{bound.Value}\n"));
         return
         [
-            .. from line in ended.StandardOutput.Split('\n')
+            .. from line in await RunOracleAsync(release, mode, input)
                let parts = line.Split('\t')
                where parts.Length >= 4
                select new OracleAnswer(parts[0], parts[1], parts[2], parts[3], parts.ElementAtOrDefault(4) ?? ""),

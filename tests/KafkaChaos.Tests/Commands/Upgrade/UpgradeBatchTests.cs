@@ -24,7 +24,7 @@ internal sealed class UpgradeBatchTests
     [Test]
     public void FromZooKeeperToKafka4ItGoesThroughKRaft()
     {
-        var rehearsal = Of(ZooKeeper, "3.6.0", "4.3.1");
+        var rehearsal = Of(ZooKeeper, "3.6.0", "4.3.1,zookeeper:3.9.4");
         string[] names =
         [
             "whole-way", "with-a-zone-lost-in-each-stage", "way-back-from-zookeeper-3.9.4", "way-back-from-kafka-3.9.2",
@@ -34,7 +34,7 @@ internal sealed class UpgradeBatchTests
         Fault[] faults =
         [
             Fault.Upgrade, Fault.Upgrade, Fault.Restart, Fault.Migrate, Fault.Migrate, Fault.Migrate, Fault.Stop,
-            Fault.Upgrade, Fault.Upgrade, Fault.Finalize,
+            Fault.Upgrade, Fault.Upgrade, Fault.Finalize, Fault.Restart, Fault.Restart,
         ];
         Assert.That(FaultsOf(rehearsal.Items[0]), Is.EqualTo(faults));
         var topology = rehearsal.Items[0].Read.Required.Topology;
@@ -86,7 +86,7 @@ internal sealed class UpgradeBatchTests
     [Test]
     public void NoClusterIsLaunchedBehindItsMigration()
     {
-        var items = Of(ZooKeeper, "3.6.0", "4.3.1").Items;
+        var items = Of(ZooKeeper, "3.6.0", "4.3.1,zookeeper:3.9.4").Items;
         Assert.That(
             string.Join(' ', FaultsOf(items[5])), Is.EqualTo("Migrate Migrate Migrate Stop Upgrade Upgrade Downgrade Downgrade"));
         Assert.That(items[5].Read.Required.Topology.Kafka!.Version, Is.EqualTo("3.9.2"));
@@ -95,7 +95,7 @@ internal sealed class UpgradeBatchTests
     [Test]
     public void Rollback_OfTheMigration_IsFollowedByAnotherTry()
     {
-        var steps = Of(ZooKeeper, "3.6.0", "4.3.1").Items[4].Read.Required.Steps;
+        var steps = Of(ZooKeeper, "3.6.0", "4.3.1,zookeeper:3.9.4").Items[4].Read.Required.Steps;
 
         var stages = steps.Select(step => ((FaultOptions.Migration)step.Options!).To);
         Assert.That(string.Join(' ', stages), Is.EqualTo("Bridge KRaft Bridge ZooKeeper Bridge KRaft"));
@@ -114,11 +114,11 @@ internal sealed class UpgradeBatchTests
     }
 
     [Test]
-    public async Task Table_OlderZooKeeper_HasARowForIt()
+    public async Task Table_WithAReleaseOfZooKeeper_HasARowForIt()
     {
         var result = new BatchResult("upgrade", DateTimeOffset.UnixEpoch, TimeSpan.Zero, [], false);
 
-        var table = await Of(ZooKeeper, "3.6.0", "3.9.2").ReadAsync(result, CancellationToken.None);
+        var table = await Of(ZooKeeper, "3.6.0", "3.9.2,zookeeper:3.9.4").ReadAsync(result, CancellationToken.None);
 
         Assert.That(table.Rows[0].Stage, Is.EqualTo("ZooKeeper 3.9.4 on every server"));
     }
@@ -130,7 +130,7 @@ internal sealed class UpgradeBatchTests
     [Test]
     public void EveryStageLosesAnotherZone()
     {
-        var lossy = Of(ZooKeeper, "3.6.0", "4.3.1").Items[1].Read.Required;
+        var lossy = Of(ZooKeeper, "3.6.0", "4.3.1,zookeeper:3.9.4").Items[1].Read.Required;
         var lost = lossy.Steps.Where(step => step.Fault == Fault.Kill).Select(step => ((Target.Zones)step.Target).Names.Single()).ToList();
         Assert.That(lost, Is.EqualTo((string[])["b", "c", "a", "b", "c", "a", "b"]));
         Assert.That(lossy.Steps.Where(step => step.Fault == Fault.Start).Select(step => step.When!.Condition), Is.All.TypeOf<Condition.WritesSucceed>(), "writes return without the zone");
@@ -149,8 +149,8 @@ internal sealed class UpgradeBatchTests
             topics: { orders: { partitions: 3, replication: 3, min.insync.replicas: 2 } }
             """;
         var rehearsal = Of(Layout, "3.9.2", "4.3.1");
-        Assert.That(FaultsOf(rehearsal.Items[0]), Is.EqualTo((Fault[])[Fault.Upgrade, Fault.Finalize]));
-        Assert.That(rehearsal.Alone.Select(stage => (stage.Stage.Work, stage.First, stage.Last)), Is.EqualTo(((UpgradeWork, int, int)[])[(UpgradeWork.Software, 0, 0), (UpgradeWork.Finalize, 1, 1)]));
+        Assert.That(FaultsOf(rehearsal.Items[0]), Is.EqualTo((Fault[])[Fault.Upgrade, Fault.Finalize, Fault.Restart]));
+        Assert.That(rehearsal.Alone.Select(stage => (stage.Stage.Work, stage.First, stage.Last)), Is.EqualTo(((UpgradeWork, int, int)[])[(UpgradeWork.Software, 0, 0), (UpgradeWork.Finalize, 1, 2)]));
     }
 
     [Test]
@@ -164,7 +164,7 @@ internal sealed class UpgradeBatchTests
     [Test]
     public void Rehearsal_FromZooKeeper34_TrustsAnEmptySnapshotOnlyForTheUpgrade()
     {
-        var items = StagesOf(Of(ZooKeeper.Replace("3.8.6", "3.4.14", StringComparison.Ordinal), "2.8.2", "4.4.0"));
+        var items = StagesOf(Of(ZooKeeper.Replace("3.8.6", "3.4.14", StringComparison.Ordinal), "2.8.2", "4.4.0,zookeeper:3.9.4"));
 
         var edits = items[0].Read.Required.Steps.Take(2).Select(step => step.Runbook!.Actions.OfType<Instruction.Edit>()).ToList();
 
@@ -192,7 +192,7 @@ internal sealed class UpgradeBatchTests
     {
         const string Old = "metadata: zookeeper, settings: { inter.broker.protocol.version: \"2.8\" }";
 
-        var items = StagesOf(Of(ZooKeeper.Replace("metadata: zookeeper", Old, StringComparison.Ordinal), "2.8.2", "4.4.0"));
+        var items = StagesOf(Of(ZooKeeper.Replace("metadata: zookeeper", Old, StringComparison.Ordinal), "2.8.2", "4.4.0,zookeeper:3.9.4"));
 
         var protocols = items.Select(item => item.Read.Required.Topology.Kafka!.Settings["inter.broker.protocol.version"]);
         Assert.That(protocols, Is.EqualTo((string[])["2.8", "2.8", "2.8", "2.8", "3.9", "3.9"]));
@@ -206,7 +206,7 @@ internal sealed class UpgradeBatchTests
         var run = new BatchRun(1, outcome, new RunSummary("Ended.", null, null), TimeSpan.Zero, null);
         var result = new BatchResult("upgrade", DateTimeOffset.UnixEpoch, TimeSpan.Zero, [new("way-back-from-kafka-3.9.2", [run])], false);
 
-        var table = await Of(ZooKeeper, "3.6.0", "3.9.2").ReadAsync(result, CancellationToken.None);
+        var table = await Of(ZooKeeper, "3.6.0", "3.9.2,zookeeper:3.9.4").ReadAsync(result, CancellationToken.None);
 
         Assert.That(table.Rows.Select(row => row.BackVerdict), Is.EqualTo((string[])["not tried", word, "none"]).IgnoreCase);
     }

@@ -93,7 +93,6 @@ internal sealed class UpgradeCaseTests
     public void PlugIn_IsSentToTheRehearsal_OnlyIfThatRunsIt(string line, string advice) =>
         Assert.That($"{new TeamCluster(line).Plan().Obstacles[0]}", Does.Contain(advice));
 
-    [TestCase("zookeeper.metadata.migration.enable=true", "migration")]
     [TestCase("controller.quorum.voters=1@0.0.0.0:9093,2@west:9093,3@north:9093", "voter at 0.0.0.0")]
     [TestCase("offsets.topic.replication.factor=1", "__consumer_offsets")]
     public void Cause_ThatNoJarDeclares_IsInTheWay(string line, string named) =>
@@ -215,7 +214,7 @@ internal sealed class UpgradeCaseTests
             "shop", Imported.Of(Imported.ThreeSites, (name, file)).Topology, "4.3.1", UpgradePlatform.Strimzi);
 
         Assert.That(
-            plan.Answer[0], Does.StartWith(place is null ? "Ready, if your topics have no settings" : "Not ready: 1 "));
+            plan.Answer[0], Does.Match(place is null ? "^Ready, .*if your topics have no settings" : "^Not ready: 1 "));
         Assert.That(plan.Obstacles[0].Place, Is.EqualTo(place));
     }
 

@@ -50,13 +50,13 @@ public sealed class UpgradePlanTests
     }
 
     [TestCase("3.9.2", "4.3.1", "no Kafka", "it has no Kafka to upgrade; for ZooKeeper, write --to zookeeper:4.3.1")]
-    [TestCase("3.9.2", "3.9.2", "", "it has Kafka 3.9.2; give --to a later release")]
+    [TestCase("3.9.2", "3.9.2", "", "it has Kafka 3.9.2; give --to a later release, or --to kraft for the migration alone")]
     [TestCase("7.9.0", "3.8.0", "", "it has Confluent Platform 7.9.0 (Apache Kafka 3.9.0); give --to a later release")]
     [TestCase("3.9.2", "4.3.1", "", null)]
     public void ThereMustBeSomewhereToGo(string from, string to, string lacks, string? objection)
     {
         var topology = Read("zookeeper", from, "");
-        Assert.That(UpgradePlan.Objection(lacks.Length == 0 ? topology : topology with { Kafka = null }, to), Is.EqualTo(objection));
+        Assert.That(UpgradePlan.Objection(lacks.Length == 0 ? topology : topology with { Kafka = null }, to), objection is null ? Is.Null : Does.StartWith(objection));
     }
 
     [Test]
@@ -123,11 +123,12 @@ public sealed class UpgradePlanTests
 
         var obstacles = UpgradePlan.Of("old", today, "3.9.2", UpgradePlatform.Named(platform)).Obstacles;
 
-        Assert.That(obstacles.Any(obstacle => obstacle.Do.StartsWith("Stage 1 ends", StringComparison.Ordinal)), Is.EqualTo(isAdvised));
+        Assert.That(obstacles.Any(obstacle => obstacle.Do.Contains("zookeeper:3.9", StringComparison.Ordinal)), Is.EqualTo(isAdvised));
     }
 
-    [TestCase("4.3.1", "Stage 3 ends that")]
-    [TestCase("3.9.2", "No stage ends that")]
+    [TestCase("4.3.1,zookeeper:3.9.4", "Stage 3 ends that")]
+    [TestCase("3.9.2,zookeeper:3.9.4", "Stage 3 ends that")]
+    [TestCase("3.9.2,zookeeper:3.8.6", "To end that, add zookeeper:3.9.4")]
     public void OldZooKeeper_WithBrokersBefore24_IsNotUpgradedInStage1(string to, string remedy)
     {
         var today = new TeamCluster { Version = "2.3.1" }.Topology();
@@ -141,9 +142,9 @@ public sealed class UpgradePlanTests
 
     [TestCase("3.9.1", "4.2.0", true)]
     [TestCase("3.9.1", "4.1.0", false)]
-    [TestCase("4.2.0", "4.3.0", false)]
+    [TestCase("4.2.1", "4.3.0", false)]
     public void ResourcesAreConvertedBeforeTheOperatorThatNeedsIt(string from, string to, bool isNeeded) =>
-        Assert.That(Of("kraft", from, "", to, "strimzi").Obstacles.Any(one => one.What.Contains("API version v1", StringComparison.Ordinal)), Is.EqualTo(isNeeded));
+        Assert.That(Of("kraft", from, "", to, "strimzi").Stages.Any(stage => stage.Do.Contains("API version v1", StringComparison.Ordinal)), Is.EqualTo(isNeeded));
 
     internal static UpgradePlan Of(string metadata, string from, string settings, string to, string platform = "kafka", string topics = Safe) =>
         UpgradePlan.Of("sample", Read(metadata, from, settings, topics), to, UpgradePlatform.Named(platform));

@@ -16,7 +16,7 @@ public sealed class UpgradeReportTests
         var lines = Shown(platform, ReportFormat.Table, reasons: false).Split('\n');
         Assert.That(lines[0], Does.StartWith("Not ready: 1 thing is in the way from Kafka 3.6.0 to 4.3.1."));
         Assert.That(string.Join(' ', lines.Take(2)), Does.Contain("KRaft"));
-        Assert.That(lines[2], Does.StartWith("There is no rollback from"));
+        Assert.That(lines[2..5], Has.One.StartsWith("There is no rollback from"));
         Assert.That(lines, Has.All.Length.LessThanOrEqualTo(100));
         Assert.That(lines, Has.None.Contains("KIP-896").And.Some.StartsWith("--verbose"));
     }
@@ -36,7 +36,7 @@ public sealed class UpgradeReportTests
     }
 
     [Test]
-    public void APageGetsATableOfStages() => Assert.That(Shown("kafka", ReportFormat.Markdown, reasons: false), Does.StartWith("# Upgrade of sample from 3.6.0 to 4.3.1 on Kafka\n").And.Contain("\n| 7 | Run kafka-features.sh upgrade").And.Contain("\n## In the way\n"));
+    public void APageGetsATableOfStages() => Assert.That(Shown("kafka", ReportFormat.Markdown, reasons: false), Does.StartWith("# Upgrade of sample from Kafka 3.6.0 to 4.3.1\n").And.Contain("\n| 7 | Run kafka-features.sh upgrade").And.Contain("\n## In the way\n"));
 
     [TestCase(ReportFormat.Table)]
     [TestCase(ReportFormat.Markdown)]

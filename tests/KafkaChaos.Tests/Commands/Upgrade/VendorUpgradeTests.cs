@@ -32,7 +32,8 @@ internal sealed class VendorUpgradeTests
         Assert.That(stages[UpgradeWork.Software].Last().Do,
             Does.StartWith("Set spec.kafka.metadataVersion to \"4.2\""));
         Assert.That(plan.Obstacles.Select(obstacle => obstacle.Source), Has.One.EqualTo("KAFKA-20322"));
-        Assert.That(TextOf(plan), Does.Contain("kafka.yaml:1 Strimzi 1.0").And.Contain("Kubernetes 1.30"));
+        Assert.That(TextOf(plan), Does.Contain("Kubernetes 1.30"));
+        Assert.That(stages[UpgradeWork.Resources], Has.Exactly(2).Items);
     }
 
     [Test]

@@ -1,0 +1,137 @@
+namespace KafkaChaos.Tool;
+
+/// <summary>What <c>--to</c> asks for: a release of Kafka, one of ZooKeeper, KRaft, or several of these with commas.</summary>
+/// <param name="Kafka">The release with which the brokers end; null if only ZooKeeper changes.</param>
+/// <param name="ZooKeeper">Null if it keeps its release.</param>
+/// <param name="EndsOnKRaft">Whether that was asked for, or the new Kafka has no other mode.</param>
+internal sealed record UpgradeGoal(string? Kafka, string? ZooKeeper, bool EndsOnKRaft)
+{
+    public const string KRaftWord = "kraft";
+    public const string Examples = "4.3.1, kraft, zookeeper:3.9.4 or 3.9.2,zookeeper:3.9.4";
+
+    /// <summary>The release by which a plan names its end.</summary>
+    public Release Target => Releases.First();
+
+    public IEnumerable<Release> Releases =>
+    [
+        .. Kafka is null ? [] : new[] { new Release(NodeKind.Kafka, Kafka) },
+        .. ZooKeeper is null ? [] : new[] { new Release(NodeKind.ZooKeeper, ZooKeeper) },
+    ];
+
+    public static string[] WordsOf(string text) => text.Split(',', StringSplitOptions.TrimEntries);
+
+    /// <summary>Whether each word is a version or <see cref="KRaftWord"/>, and no software has two.</summary>
+    public static bool IsWellFormed(string text)
+    {
+        var releases = ReleasesIn(text);
+        return releases.TrueForAll(release => Words.IsVersion(release.QualifiedVersion))
+            && releases.DistinctBy(release => release.Kind).Count() == releases.Count;
+    }
+
+    /// <summary>The software of which a release without a prefix is meant beside this text.</summary>
+    public static NodeKind SoftwareOf(string text) =>
+        AsksForKRaft(text) || Find(text, NodeKind.Kafka) is not null ? NodeKind.Kafka : NodeKind.ZooKeeper;
+
+    /// <summary>What a text means for a cluster to which there is no <see cref="Objection"/>.</summary>
+    public static UpgradeGoal Of(Topology topology, string text, UpgradePlatform platform)
+    {
+        var zooKeeper = Find(text, NodeKind.ZooKeeper);
+        if (SoftwareOf(text) == NodeKind.ZooKeeper)
+        {
+            return new(null, zooKeeper, EndsOnKRaft: false);
+        }
+
+        var today = topology.Kafka!;
+        var staysOnItsRelease = topology.IsKRaft || UnfinishedMigration.HasBegun(topology);
+        var release = Find(text, NodeKind.Kafka) is { } written ? ProjectVersion.AsTarget(written, today)
+            : staysOnItsRelease ? today.QualifiedVersion
+            : UpgradeRoute.ReleaseOfMigration(today.QualifiedVersion, platform);
+        return new(release, zooKeeper, AsksForKRaft(text) || VersionRule.NoZooKeeper.Holds(release));
+    }
+
+    /// <summary>Why there is nothing to plan; null where there is.</summary>
+    public static string? Objection(Topology topology, string text, UpgradePlatform platform)
+    {
+        if (SoftwareOf(text) == NodeKind.Kafka && !topology.Releases.Any(release => release.Kind == NodeKind.Kafka))
+        {
+            var hint = Find(text, NodeKind.Kafka) is { } version ? $"; for ZooKeeper, write --to zookeeper:{version}" : "";
+            return $"it has no Kafka to upgrade{hint}";
+        }
+
+        var goal = Of(topology, text, platform);
+        return goal.ObjectionOfZooKeeper(topology, platform) ?? goal.ObjectionOfKafka(topology, text, platform);
+    }
+
+    /// <summary>Whether the way has a migration, or the rest of one.</summary>
+    public bool Migrates(Topology topology) => EndsOnKRaft && (!topology.IsKRaft || UnfinishedMigration.HasBegun(topology));
+
+    /// <summary>What follows "to" in a headline, such as <c>4.3.1</c>, <c>KRaft</c> or <c>3.9.2 with ZooKeeper 3.9.4</c>.</summary>
+    public string NameOfEnd(Topology topology)
+    {
+        var (kind, version) = (Target.Kind, Target.QualifiedVersion);
+        var name = ProjectVersion.IsConfluent(kind, version) ? ProjectVersion.Name(kind, version) : version;
+        if (Migrates(topology) && !VersionRule.NoZooKeeper.Holds(version))
+        {
+            name = version == topology.Kafka!.QualifiedVersion ? "KRaft" : $"{name} on KRaft";
+        }
+
+        return Kafka is null || ZooKeeper is null ? name : $"{name} with {ProjectVersion.Name(NodeKind.ZooKeeper, ZooKeeper)}";
+    }
+
+    private static bool IsKRaftWord(string word) => word.Equals(KRaftWord, StringComparison.OrdinalIgnoreCase);
+
+    private static bool AsksForKRaft(string text) => WordsOf(text).Any(IsKRaftWord);
+
+    private static List<Release> ReleasesIn(string text) =>
+        [.. WordsOf(text).Where(word => !IsKRaftWord(word)).Select(VersionWord.Read)];
+
+    private static string? Find(string text, NodeKind kind) =>
+        ReleasesIn(text).Find(release => release.Kind == kind)?.QualifiedVersion;
+
+    private static string NotLater(NodeKind kind, string today) =>
+        $"it has {ProjectVersion.Name(kind, today)}; give --to a later release";
+
+    private string? ObjectionOfZooKeeper(Topology topology, UpgradePlatform platform)
+    {
+        const NodeKind Kind = NodeKind.ZooKeeper;
+        if (ZooKeeper is null)
+        {
+            return null;
+        }
+
+        if (topology.Releases.FirstOrDefault(release => release.Kind == Kind) is not { QualifiedVersion: var today })
+        {
+            return "it has no ZooKeeper to upgrade";
+        }
+
+        return !platform.IsByHand ? $"{platform.Name} chooses ZooKeeper's release itself; give --to a release of Kafka"
+            : topology.HasUnknownVoters ? "its ensemble is unknown; import zoo.cfg, too"
+            : ProjectVersion.Of(Kind, ZooKeeper) <= ProjectVersion.Of(Kind, today) ? NotLater(Kind, today)
+            : null;
+    }
+
+    private string? ObjectionOfKafka(Topology topology, string text, UpgradePlatform platform)
+    {
+        const NodeKind Kind = NodeKind.Kafka;
+        if (Kafka is null)
+        {
+            return null;
+        }
+
+        var today = topology.Kafka!.QualifiedVersion;
+        var order = ProjectVersion.Of(Kind, Kafka).CompareTo(ProjectVersion.Of(Kind, today));
+        if (order < 0 || (order == 0 && !Migrates(topology)))
+        {
+            var canMigrate = (this with { EndsOnKRaft = true }).Migrates(topology);
+            return AsksForKRaft(text) && !canMigrate
+                ? "it is on KRaft already; give --to a later release"
+                : NotLater(Kind, today) + (canMigrate ? $", or --to {KRaftWord} for the migration alone" : "");
+        }
+
+        var needed = UpgradeRoute.ReleaseOfMigration(Kafka, platform);
+        var begins = Migrates(topology) && !UnfinishedMigration.HasBegun(topology);
+        return begins && !VersionRule.NoZooKeeper.Holds(Kafka) && needed != Kafka
+            ? $"the migration needs {ProjectVersion.Name(Kind, needed)}; give --to {needed},{KRaftWord}"
+            : null;
+    }
+}
