@@ -34,11 +34,17 @@ runs:
         KAFKACHAOS_REF: ${{ github.action_ref }}
       run: |
         program=$(bash "$GITHUB_ACTION_PATH/.ci/get-release")
-        echo "program=$program" >>"$GITHUB_OUTPUT"
+        printf 'program=%s\nref=%s\n' "$program" "${KAFKACHAOS_REF:-}" >>"$GITHUB_OUTPUT"
     - if: steps.release.outputs.program == ''
       uses: actions/setup-dotnet@v5
       with:
         dotnet-version: 10.0.x
+    - id: tool
+      if: steps.release.outputs.program == ''
+      uses: actions/cache/restore@v5
+      with:
+        path: .kafkachaos-tool
+        key: kafkachaos-action-${{ steps.release.outputs.ref }}
     # Old releases of Kafka have no image, and Apache's server throttles those who download them every night.
     - id: downloads
       if: inputs.merge != 'true' && inputs.must-survive == ''
@@ -59,6 +65,11 @@ runs:
         KAFKACHAOS_OPTIONS: ${{ inputs.options }}
         KAFKACHAOS_RUNS: ${{ inputs.runs }}
       run: KAFKACHAOS_PIPELINE="$GITHUB_RUN_ID" exec bash "$GITHUB_ACTION_PATH/.ci/nightly"
+    - if: always() && steps.tool.outputs.cache-hit != 'true' && hashFiles('.kafkachaos-tool/*') != ''
+      uses: actions/cache/save@v5
+      with:
+        path: .kafkachaos-tool
+        key: kafkachaos-action-${{ steps.release.outputs.ref }}
     - if: >-
         always() && hashFiles('.kafkachaos-downloads/*.sha512') != '' &&
         !endsWith(steps.downloads.outputs.cache-matched-key, hashFiles('.kafkachaos-downloads/*.sha512'))

@@ -27,9 +27,8 @@ kafkachaos:
   variables:
     KAFKACHAOS_INSTALL_COMPOSE: "true"
   cache:
-    key: kafkachaos-downloads-$CI_NODE_INDEX
-    paths: [.kafkachaos-downloads]
-    when: always
+    - { key: kafkachaos-downloads-$CI_NODE_INDEX, paths: [.kafkachaos-downloads], when: always }
+    - { key: kafkachaos-tool, paths: [.kafkachaos-tool], when: always }
   script:
     # Docker's storage doesn't work on a container's own file system, and the folder of builds is a volume.
     - export KAFKACHAOS_DOCKER_DATA="$CI_BUILDS_DIR/kafkachaos-docker-$CI_PROJECT_ID-$CI_CONCURRENT_ID"
@@ -45,9 +44,8 @@ kafkachaos-report:
     - if: $CI_PIPELINE_SOURCE == "schedule"
       when: always
   cache:
-    key: kafkachaos-nights
-    paths: [runs/suite.json]
-    when: always
+    - { key: kafkachaos-nights, paths: [runs/suite.json], when: always }
+    - { key: kafkachaos-tool, paths: [.kafkachaos-tool], policy: pull }
   script:
     - KAFKACHAOS_MERGE=true bash "$tool/.ci/nightly"
   artifacts:

@@ -19,7 +19,7 @@ internal sealed class NightlyTemplateTests : ClusterTest
 
     private static YamlNode ReleaseStep => GitHubAction["runs"]["steps"][0];
 
-    private static YamlNode ActionStep => GitHubAction["runs"]["steps"][3];
+    private static YamlNode ActionStep => GitHubAction["runs"]["steps"][4];
 
     // Without a program the jobs build the tool three times. StrangerTests and ReleaseArchiveTests have such builds.
     private static string Program => OnlyWithAllAttribute.IsAll
@@ -79,7 +79,7 @@ internal sealed class NightlyTemplateTests : ClusterTest
         var night = NightFile.Read(Path.Combine(Team, "runs", "suite.json")).Nights.Single();
         Assert.That(night.Runs.Select(run => File.Exists(Path.Combine(Team, "runs", run.Report!))), Is.All.True);
         Assert.That(
-            Directory.GetFileSystemEntries(Team).Select(Path.GetFileName),
+            Directory.GetFileSystemEntries(Team).Select(Path.GetFileName).Except([".kafkachaos-tool"]),
             Is.EquivalentTo([".git", "first.yaml", "second.yaml", Batch, "runs"]));
     }
 

@@ -51,7 +51,9 @@ internal sealed class AnswerOptions
         Several("--exclude", "A file or folder to leave out of the search. Repeat it for each.", "path");
 
     private ImportAnswers _typed = new();
-    private ImportAnswers _ofSuite = new();
+
+    /// <summary>What the suite that was opened last imports; null if it was no such suite.</summary>
+    public OwnFiles? OfSuite { get; private set; }
 
     /// <summary>The command's own option for acks, if it has one.</summary>
     public Option? Acks { get; init; }
@@ -173,7 +175,7 @@ internal sealed class AnswerOptions
     /// <summary>The options and a suite's answers that hold for the rendered files, too, as a shell takes them.</summary>
     public string ForRendered(ParseResult parsed, params Option[] further)
     {
-        var answers = Of(parsed).Or(_ofSuite);
+        var answers = Of(parsed).Or(OfSuite?.Answers ?? new());
         (Option Option, object? Value)[] values =
         [
             .. answers.SameSite.Select(site => ((Option)_sameSite, (object?)site)),
@@ -200,8 +202,9 @@ internal sealed class AnswerOptions
             return (file, result);
         }
 
-        (var ofLayout, _ofSuite) = BatchFile.OnlyLayout(file, BuiltIns.Named);
-        var (opened, imported) = Import.OpenOrRead(ofLayout, answers.Or(_ofSuite), Environment.GetEnvironmentVariable);
+        (var ofLayout, OfSuite) = BatchFile.OnlyLayout(file, BuiltIns.Named);
+        var all = OfSuite is null ? answers : answers.Or(OfSuite.Answers.AsStored());
+        var (opened, imported) = Import.OpenOrRead(ofLayout, all, Environment.GetEnvironmentVariable);
         return (imported is null ? opened : opened with { Path = file.Path }, imported);
     }
 

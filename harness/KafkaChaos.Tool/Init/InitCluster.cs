@@ -33,55 +33,114 @@ internal sealed class InitCluster
     /// <returns>Null if the team has none.</returns>
     public Layout? Add(ParseResult parsed, RepositoryFiles repository, InitDraft draft, bool isOptional)
     {
+        var ofSuite = ImportOfSuite(parsed, draft);
         if (Path.Exists(draft.TopologyPath))
         {
-            var kept = RepositoryFiles.Open([draft.TopologyPath]) is [var only]
-                ? only
-                : throw Refusal.Of(draft.TopologyPath, "is a folder; give another --folder");
+            var kept = OpenSnapshot(draft);
             ImportSnapshot.Warn(kept);
-            draft.Source = ImportSnapshot.SourceOf(kept);
-            draft.Notes.Add($"{kept.Path} exists already, and stays as it is. To import again, delete it first.");
+            draft.Source = ImportSnapshot.Of(kept)?.Source;
+            draft.Notes.Add($"{kept.Path} exists already, and stays as it is. To import again, add {InitVerb.Accept}.");
             return Read(kept);
         }
 
+        // A snapshot that is written again has the answers that were given for the first one.
         var given = parsed.GetValue(_files)!.Select(path => path == "-" ? path : BuiltIns.FindTopology(path)).ToList();
-        var file = given.Count > 0
-            ? Open(parsed, given, draft)
-            : ImportAsSuiteDoes(parsed, draft) ?? Search(parsed, repository, draft, isOptional);
-        if (file is null)
+        var file = given.Count > 0 ? Open(parsed, given, draft)
+            : ofSuite is not null ? Snapshot(draft, ofSuite, Require(ofSuite, draft))
+            : Search(parsed, repository, draft, isOptional);
+        if (file is not null)
         {
-            return null;
+            draft.Add(draft.TopologyPath, file.Text);
         }
 
-        var (layout, place) = (Read(file), Path.GetRelativePath(draft.Root, draft.TopologyPath));
-        draft.Add(draft.TopologyPath, draft.Source is { } source ? ImportSnapshot.Write(file.Text, place, source) : file.Text);
-        return layout;
+        return file is null ? null : Read(file);
+    }
+
+    /// <summary>Writes the snapshot again from today's files.</summary>
+    /// <returns>What to tell the user.</returns>
+    public string Accept(ParseResult parsed, InitDraft draft)
+    {
+        var old = File.Exists(draft.TopologyPath) ? ImportSnapshot.Of(OpenSnapshot(draft)) : null;
+        var source = ImportOfSuite(parsed, draft) ?? old?.Source
+            ?? throw Refusal.Of(InitVerb.Accept, $"{draft.Folder} has no suite or snapshot that imports your files; run init first");
+        var imported = Require(source, draft);
+        var changes = old?.ChangesIn(imported.Topology) ?? [];
+        WholeFile.Write(draft.TopologyPath, Snapshot(draft, source, imported).Text);
+        return Checking.FactText.Sentences($"Wrote {draft.TopologyPath}.", LayoutFacts.Tell(changes), "Commit it with your change.");
     }
 
     private static Layout Read(SourceFile file) => Layout.Read(file, out var problems) ?? throw new ScenarioException(problems);
 
-    // A snapshot that is written again has the answers that were given for the first one.
-    private SourceFile? ImportAsSuiteDoes(ParseResult parsed, InitDraft draft)
+    private static SourceFile OpenSnapshot(InitDraft draft) => RepositoryFiles.Open([draft.TopologyPath]) is [var only]
+        ? only
+        : throw Refusal.Of(draft.TopologyPath, "is a folder; give another --folder");
+
+    private static ImportResult Require(OwnFiles source, InitDraft draft)
+    {
+        var problems = new Problems();
+        return source.Import(draft.Folder, problems) ?? throw new ScenarioException(problems.InOrder());
+    }
+
+    private static SourceFile Snapshot(InitDraft draft, OwnFiles source, ImportResult imported)
+    {
+        draft.Source = source;
+        return new(draft.TopologyPath, ImportSnapshot.Write(imported, draft.Root, draft.TopologyPath, source));
+    }
+
+    // CI reads only the suite, which stays as it is. So an option that it lacks would be lost in silence.
+    private OwnFiles? ImportOfSuite(ParseResult parsed, InitDraft draft)
     {
         if (!File.Exists(draft.SuitePath) || BatchFile.ImportOf(RepositoryFiles.Open([draft.SuitePath])[0]) is not { } own)
         {
             return null;
         }
 
-        var file = _answers.Open(parsed, [draft.SuitePath], _ => true).File;
-        draft.Source = own with { Answers = _answers.WithTyped(parsed).Or(own.Answers) };
-        return file;
+        var given = _answers.Of(parsed).Or(own.Answers);
+        if (OwnFilesReader.Differences(given, own.Answers) is [_, ..] keys && !HasSameEffect())
+        {
+            throw Refusal.Of(own.Place!, $"the suite exists already, and stays as it is. Write this into its line: {string.Join(", ", keys)}");
+        }
+
+        return own;
+
+        bool HasSameEffect()
+        {
+            var (stored, asked) = (Require(own, draft), (own with { Answers = given }).Import(draft.Folder, new()));
+            return asked is not null && asked.Files[0].FullPath == stored.Files[0].FullPath
+                && OpenAnswers.OutlineOf(asked, given) == OpenAnswers.OutlineOf(stored, own.Answers);
+        }
     }
 
     private SourceFile Open(ParseResult parsed, List<string> paths, InitDraft draft)
     {
         var (file, imported) = _answers.Open(parsed, paths, _ => true);
-        if (imported is not null)
+        return imported is null ? file : Follow(parsed, paths, imported, draft);
+    }
+
+    /// <summary>Lets the suite import these files each night, with the answers that they leave open.</summary>
+    private SourceFile Follow(ParseResult parsed, IReadOnlyList<string> paths, ImportResult imported, InitDraft draft)
+    {
+        if (!draft.CanFollow(paths))
         {
-            draft.Follow(paths, _answers.WithTyped(parsed));
+            return new(draft.TopologyPath, imported.Text);
         }
 
-        return file;
+        var (answers, settled) = OpenAnswers.Of(imported, _answers.WithTyped(parsed).Or(imported.Answers));
+        if (settled.Count > 0)
+        {
+            draft.Notes.Add($"The suite doesn't store {Names.And(settled)}. Your files settle that, and the gate follows them.");
+        }
+
+        var source = new OwnFiles(
+            [.. paths.Select(path => Path.GetRelativePath(draft.Folder, path))], Path.GetFileNameWithoutExtension(draft.TopologyPath), answers);
+        if (RenderedCopy.InputsOf(imported.Files, draft.Root) is [_, ..] inputs)
+        {
+            var names = Names.Some([.. inputs.Select(input => Path.GetRelativePath(".", input))]);
+            draft.Notes.Add($"The suite reads a rendered copy. After a change of {names}, the gate fails until you have "
+                + $"rendered it again, and run init {InitVerb.Accept}.");
+        }
+
+        return Snapshot(draft, source, imported.TryWith(answers.AsStored()) ?? imported);
     }
 
     // The search and the import are those of plan, so that both come to the same cluster.
@@ -107,19 +166,18 @@ internal sealed class InitCluster
                 + "To test only a service, give --service");
         }
 
-        answers = answers with { Cluster = answers.Cluster ?? Choose(choices) };
-        var chosen = answers.Cluster is null ? choices[0] : ClusterChoice.Of(choices, answers);
+        answers = answers with { Cluster = answers.Cluster ?? Choose(choices, parsed) };
+        var chosen = answers.Cluster is null ? choices[0] : ClusterChoice.Of(choices, answers, search);
         var files = chosen.Files.Set.Sources.Prepend(chosen.Files.Set.Main);
         var paths = Assignment.Places(files.Select(file => Path.GetRelativePath(".", file.Path)), mostNamed: 2);
         Prompt.Tell($"Using the cluster in {paths} ({Plurals.Count(chosen.Brokers, "broker")}).");
         var result = Import.Of(search, answers);
         AnswerOptions.Show(result, _ => true);
-        draft.Follow(repository.Paths, _answers.WithTyped(parsed).Or(answers));
-        return new SourceFile(chosen.Files.Path, result.Text);
+        return Follow(parsed, repository.Paths, result, draft);
     }
 
     // Returns null if only the first one comes into question. The import then notes the others.
-    private static string? Choose(List<ClusterChoice> choices)
+    private static string? Choose(List<ClusterChoice> choices, ParseResult parsed)
     {
         var rivals = choices.FindAll(choice => choice == choices[0] || choices[0].HasRival(choice));
         var replicated = rivals.FindAll(choice => choice.Brokers > 1);
@@ -139,7 +197,7 @@ internal sealed class InitCluster
             Problem.Of("init", $"found {rivals.Count} clusters; choose one{first}"),
             .. rivals.Take(MostListed).Select(choice => Problem.Of(
                 $"  {Plurals.Count(choice.Brokers, "broker")} in {choice.Files.Path}",
-                InitDraft.CommandLine("init", "--cluster", choice.Name))),
+                InitDraft.CommandLine([.. parsed.Tokens.Select(token => token.Value), "--cluster", choice.Name]))),
         ]);
     }
 }

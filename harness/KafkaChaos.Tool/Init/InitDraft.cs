@@ -1,5 +1,3 @@
-using KafkaChaos.Importing;
-
 namespace KafkaChaos.Tool;
 
 /// <summary>The files that <c>init</c> will write, and what it will tell about them.</summary>
@@ -37,13 +35,13 @@ internal sealed class InitDraft(string folder)
 
     public void Add(string path, string text) => _files.Add((Path.GetRelativePath(".", path), text));
 
-    /// <summary>Lets the suite import these files each night, if CI will have them.</summary>
-    public void Follow(IReadOnlyList<string> paths, ImportAnswers answers)
+    /// <summary>Whether CI will have these files, so that the suite can import them. It notes what that misses.</summary>
+    public bool CanFollow(IReadOnlyList<string> paths)
     {
         if (paths.FirstOrDefault(path => path == "-" || IsOutside(path)) is { } outside)
         {
             Notes.Add($"{outside} is not in this repository, so the suite tests a snapshot, and misses later changes.");
-            return;
+            return false;
         }
 
         if (paths.All(path => Path.GetRelativePath(Root, path) != "."))
@@ -53,8 +51,7 @@ internal sealed class InitDraft(string folder)
                 + $"To read the whole repository, set import to {Path.GetRelativePath(Folder, Root)} in {SuitePath}.");
         }
 
-        var name = Path.GetFileNameWithoutExtension(TopologyPath);
-        Source = new([.. paths.Select(path => Path.GetRelativePath(Folder, path))], name, answers);
+        return true;
     }
 
     public bool IsOutside(string path) => Path.GetRelativePath(Root, path).Split(Path.DirectorySeparatorChar)[0] == "..";

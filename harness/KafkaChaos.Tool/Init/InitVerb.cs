@@ -5,25 +5,38 @@ namespace KafkaChaos.Tool;
 /// <summary><c>init [FILES]</c>: writes a topology, a nightly suite and its workflow into a team's repository.</summary>
 internal static class InitVerb
 {
+    public const string UsualFolder = "resilience";
+    public const string Accept = "--accept";
+
     public static Command Create()
     {
         var folder = new Option<string>("--folder")
         {
             Description = "Where to write the topology and the suite.",
             HelpName = "folder",
-            DefaultValueFactory = _ => "resilience",
+            DefaultValueFactory = _ => UsualFolder,
+        };
+        var accept = new Option<bool>(Accept)
+        {
+            Description = "Only write the snapshot again, so that the gate takes today's files as they are.",
         };
         var verb = new Verb(
             "init",
-            "Set up a nightly test in your repository. Overwrites nothing.",
+            "Set up a nightly test in your repository. Overwrites nothing, except with --accept.",
             "init",
             "init deploy/kafka.yaml --zones a,b,c --same-site none --ci gitlab",
-            "init --service billing --input orders --output invoices") { folder };
+            "init --service billing --input orders --output invoices") { folder, accept };
         var (cluster, service, workflow) = (new InitCluster(verb), new InitService(verb), new InitWorkflow(verb));
         verb.SetAction(async (parsed, token) =>
         {
             // Nothing is written before the last answer is known to be right.
             var draft = new InitDraft(parsed.GetValue(folder)!);
+            if (parsed.GetValue(accept))
+            {
+                Say(cluster.Accept(parsed, draft));
+                return ExitCode.Passed;
+            }
+
             using (var heartbeat = new Heartbeat("searching the repository"))
             {
                 var repository = cluster.ReadRepository(parsed);

@@ -10,7 +10,7 @@ internal sealed class InitWorkflow
     private const string GitHub = "github";
     private const string GitLab = "gitlab";
     private const string None = "none";
-    private const string GitLabPipeline = ".gitlab-ci.yml";
+    private const string GitLabPipeline = GitLabProject.MainFile;
     private const string GitLabJobs = ".gitlab/kafkachaos.yml";
     private const string GitLabGate = ".gitlab/kafkachaos-gate.yml";
     private const string GitHubNightly = ".github/workflows/kafkachaos.yml";
@@ -70,14 +70,18 @@ internal sealed class InitWorkflow
         draft.Add(Path.Combine(root, nightly), system == GitHub ? workflow.ForGitHub() : workflow.ForGitLab());
         if (draft.MustSurvive is { } place)
         {
-            draft.Add(Path.Combine(root, gate), system == GitHub ? workflow.GateForGitHub(place) : workflow.GateForGitLab(place));
+            var text = system == GitHub
+                ? workflow.GateForGitHub(place)
+                : workflow.GateForGitLab(place, new GitLabProject(root).HasMergeRequestPipelines);
+            draft.Add(Path.Combine(root, gate), text);
         }
 
         if (workflow.MissingVariables.Any())
         {
             var names = string.Join(" and ", workflow.MissingVariables);
             draft.Notes.Add(
-                $"The workflow must know where to get KafkaChaos with git. Set {names} in your repository's CI variables.");
+                $"The workflow must know where to get KafkaChaos with git. Set {names} in your repository's CI variables."
+                + (system == GitHub ? " Pull requests from forks get none, so for them write the values into the gate." : ""));
         }
 
         if (system == GitLab)
@@ -138,5 +142,18 @@ internal sealed class InitWorkflow
 
         draft.Notes.Add(
             "In GitLab, add a schedule under Build, Pipeline schedules. The runner must allow privileged containers.");
+        var project = new GitLabProject(draft.Root);
+        if (project.ScheduledJobs is [_, ..] jobs)
+        {
+            draft.Notes.Add($"That schedule can also start your {Plurals.Noun(jobs.Count, "job")} {Names.And(jobs)}. To keep "
+                + "a job out, give it \"except: [schedules]\", or if it has rules, this as the first:\n"
+                + "  - { if: $CI_PIPELINE_SOURCE == \"schedule\", when: never }");
+        }
+
+        if (project.Unseen.Count > 0)
+        {
+            draft.Notes.Add($"The jobs of {Names.And(project.Unseen.Distinct())} were not read. See whether the schedule starts them, "
+                + $"and whether the rule in {GitLabGate} fits the pipelines that block your merge requests.");
+        }
     }
 }

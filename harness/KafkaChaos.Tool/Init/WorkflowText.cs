@@ -7,6 +7,7 @@ namespace KafkaChaos.Tool;
 internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revision)
 {
     private const string SuiteVariable = "KAFKACHAOS_SCENARIOS";
+    private const string ToolCache = ".kafkachaos-tool";
     private const string DownloadsHash = "hashFiles('.kafkachaos-downloads/*.sha512')";
 
     private const string SetupStep = """
@@ -80,15 +81,22 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
     }
 
     /// <summary>It has its own revision, because the nightly jobs may be from one that knows no gate.</summary>
-    public string GateForGitLab(string place) => $"""
+    /// <param name="place">What the cluster must be able to lose.</param>
+    /// <param name="inMergeRequests">Whether the team's own jobs run in the pipelines of merge requests, and not of branches.</param>
+    public string GateForGitLab(string place, bool inMergeRequests) => $"""
         # {DescribeGate(place)}
         kafkachaos-gate:
           extends: .kafkachaos
+          # It must run in the same kind of pipeline as your own tests, because only one pipeline blocks a merge.
           rules:
-            - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+            - if: $CI_PIPELINE_SOURCE == {(inMergeRequests ? "\"merge_request_event\"" : "\"push\" && $CI_COMMIT_BRANCH")}
           variables:
             {string.Join("\n    ", Variables.Where(variable => variable.Value is not null).Select(Assignment))}
             KAFKACHAOS_MUST_SURVIVE: {place}
+          cache:
+            key: kafkachaos-gate-tool
+            paths: [{ToolCache}]
+            when: always
           script:
             - bash "$tool/.ci/nightly"
 
@@ -127,7 +135,12 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
           with: { path: .kafkachaos-downloads, key: "kafkachaos-downloads-${{ {{{DownloadsHash}}} }}" }
         """;
 
+    private string ToolKey => YamlText.InQuotes($"kafkachaos-tool-{Revision ?? "${{ vars.KAFKACHAOS_REF }}"}");
+
     private string ScriptStep(string name, string variable) => $$$"""
+        - id: tool # Without a released archive, the tool is built once.
+          uses: actions/cache/restore@v5
+          with: { path: {{{ToolCache}}}, key: {{{ToolKey}}} }
         - name: {{{name}}}
           env:
             {{{string.Join("\n    ", Variables.Select(Assignment))}}}
@@ -138,5 +151,8 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
             git -C "$tool" fetch --quiet --depth 1 -- "${KAFKACHAOS_REPOSITORY:?}" "${KAFKACHAOS_REF:?}"
             git -C "$tool" checkout --quiet FETCH_HEAD
             exec bash "$tool/.ci/nightly"
+        - uses: actions/cache/save@v5
+          if: always() && steps.tool.outputs.cache-hit != 'true' && hashFiles('{{{ToolCache}}}/*') != ''
+          with: { path: {{{ToolCache}}}, key: {{{ToolKey}}} }
         """;
 }

@@ -21,21 +21,25 @@ internal sealed class ImportGate(Unit unit, TopicAcks acks)
             return SharedFailure(imported) ?? demand;
         }
 
-        if (demand.Answer == Answer.No || imported.AsInFiles is null)
+        if (demand.Answer == Answer.No || imported.Contradictions.Count == 0)
         {
             return demand;
         }
 
         var contradictions = imported.Contradictions.Select(contradiction => contradiction.Text);
-        if (TryImport(imported.AsInFiles) is not { } stated)
+        var withdrawn = imported.Contradictions.Aggregate(imported.Answers, (given, contradiction) => contradiction.Withdraw(given));
+        if (imported.TryWith(withdrawn) is not { } stated)
         {
             return new(Answer.Conditional, [.. contradictions, "The other options don't fit the values of the files."]);
         }
 
-        return DemandOf(stated) is { Answer: Answer.No } failure
+        return DemandOf(stated.Topology) is { Answer: Answer.No } failure
             ? new(Answer.No, [.. contradictions, .. failure.Reasons])
             : demand;
     }
+
+    public SurvivalDemand DemandOf(Topology topology) =>
+        SurvivalDemand.Of(topology, Plans.Of("imported", topology, acks, new PlanScope(Pairs: false, Transient: false)), unit);
 
     // Options that fit one reading of the files may be refused for another.
     private static ImportResult? TryImport(Func<ImportResult> import)
@@ -56,7 +60,7 @@ internal sealed class ImportGate(Unit unit, TopicAcks acks)
         foreach (var (name, import) in imported.Candidates)
         {
             if (TryImport(import) is not { } candidate
-                || Decide(DemandOf(candidate), candidate) is not { Answer: Answer.No } failure)
+                || Decide(DemandOf(candidate.Topology), candidate) is not { Answer: Answer.No } failure)
             {
                 return null;
             }
@@ -65,12 +69,5 @@ internal sealed class ImportGate(Unit unit, TopicAcks acks)
         }
 
         return new(Answer.No, [$"None of its {reasons.Count} clusters does.", .. reasons.Take(MostClustersNamed)]);
-    }
-
-    private SurvivalDemand DemandOf(ImportResult result)
-    {
-        var topology = ScenarioReader.ReadTopologyText(result.Text, "the imported topology").Topology!;
-        return SurvivalDemand.Of(
-            topology, Plans.Of("imported", topology, acks, new PlanScope(Pairs: false, Transient: false)), unit);
     }
 }

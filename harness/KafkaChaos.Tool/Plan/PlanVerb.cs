@@ -113,14 +113,15 @@ internal static class PlanVerb
                 return ExitCode.BadInput;
             }
 
-            var demand = place is null ? null : Demand(topology, plan, imported, place, parsed.GetValue(format));
+            var demand = place is null ? null : Demand(topology, plan, imported, SnapshotOf(new(path, text), answers), UnitOf(place));
             if (demand is not null)
             {
+                Tell(SafeText.Line(demand.Verdict(plan.Name, UnitOf(place!))), parsed.GetValue(format));
                 warnings.ForEach(Console.Error.WriteLine);
             }
 
             var wanted = demand?.Unknown ?? ~Deciding.None;
-            var next = imported?.Steps.For(wanted, answers.ForRendered(parsed, acks, survive));
+            var next = demand?.Next ?? imported?.Steps.For(wanted, answers.ForRendered(parsed, acks, survive), answers.OfSuite?.Place);
             Show(new(plan, topology, imported, demand?.Answer, next), parsed.GetValue(format), parsed.GetValue(reasons));
             return demand?.Answer switch
             {
@@ -205,21 +206,26 @@ internal static class PlanVerb
         return MovesFile.IsMended(after) ? ExitCode.Passed : ExitCode.Failed;
     }
 
-    // The verdict comes before all else. JSON is for a program, and Markdown for a file, so the log gets it, too.
-    private static SurvivalDemand Demand(
-        Topology topology, Plan plan, ImportResult? imported, string place, ReportFormat format)
+    private static Unit UnitOf(string place) => place switch { Site => Unit.Domain, "zone" => Unit.Zone, _ => Unit.Machine };
+
+    private static ImportSnapshot? SnapshotOf(SourceFile planned, AnswerOptions answers) =>
+        answers.OfSuite is { } files ? ImportSnapshot.Beside(planned.Path, files) : ImportSnapshot.Of(planned);
+
+    private static SurvivalDemand Demand(Topology topology, Plan plan, ImportResult? imported, ImportSnapshot? snapshot, Unit unit)
     {
-        var unit = place switch { Site => Unit.Domain, "zone" => Unit.Zone, _ => Unit.Machine };
         var demand = SurvivalDemand.Of(topology, plan, unit);
         demand = imported is null ? demand : new ImportGate(unit, plan.TopicAcks).Decide(demand, imported);
-        var verdict = SafeText.Line(demand.Verdict(plan.Name, unit));
+        return snapshot is null ? demand : new SnapshotGate(snapshot, unit, plan.TopicAcks).Decide(demand, imported);
+    }
+
+    // The verdict comes before all else. JSON is for a program, and Markdown for a file, so the log gets it, too.
+    private static void Tell(string verdict, ReportFormat format)
+    {
         (format == ReportFormat.Table ? Console.Out : Console.Error).WriteLine(verdict);
         if (format == ReportFormat.Markdown)
         {
             Console.Out.Write($"{Markdown.Text(verdict)}\n\n");
         }
-
-        return demand;
     }
 
     // A large cluster has a million pairs, and whoever waits for them should see that they are looked at.

@@ -13,6 +13,9 @@ internal sealed record SurvivalDemand(Answer Answer, IReadOnlyList<string> Reaso
     /// <summary>What a yes takes on trust, one sentence each.</summary>
     public IReadOnlyList<string> Caveats { get; init; } = [];
 
+    /// <summary>What to do about it; null if the import knows best.</summary>
+    public string? Next { get; init; }
+
     /// <param name="topology">What is planned.</param>
     /// <param name="plan">Its plan.</param>
     /// <param name="unit">What may be lost.</param>
@@ -60,7 +63,8 @@ internal sealed record SurvivalDemand(Answer Answer, IReadOnlyList<string> Reaso
             && (unit == Unit.Machine || places >= PlacesOfQuorum);
     }
 
-    private static Deciding UnknownFor(Topology topology, Unit unit)
+    /// <summary>The unknown values that could change the answer for a unit.</summary>
+    public static Deciding UnknownFor(Topology topology, Unit unit)
     {
         var otherPlaces = unit switch
         {

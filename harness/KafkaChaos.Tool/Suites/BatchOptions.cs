@@ -171,13 +171,14 @@ internal sealed class BatchOptions
     public (IReadOnlyList<BatchItem> Items, bool HasLayouts) Variants(
         ParseResult parsed, IReadOnlyList<BatchItem> items, BatchFile? file, bool isLaidOut = false)
     {
-        var (only, skip) = (Split(parsed.GetValue(_only)), Split(parsed.GetValue(_skip)));
-        var chosen = BatchInput.Choose(items, only, skip).ToLookup(item => item.IsRotating);
         var (given, own) = (isLaidOut ? [] : Layouts(parsed), file?.Layouts ?? []);
         var isSpread = file is { IsSpread: true };
 
         // A comparison keeps its layouts, and shows the user's own beside them.
         var layouts = isSpread ? [.. own, .. given] : given.Count > 0 ? given : own;
+        var only = BatchVariants.OwnNames(Split(parsed.GetValue(_only)), items, layouts);
+        var skip = BatchVariants.OwnNames(Split(parsed.GetValue(_skip)), items, layouts);
+        var chosen = BatchInput.Choose(items, only, skip).ToLookup(item => item.IsRotating);
         var versions = Split(parsed.GetValue(_versions)) is { Count: > 0 } asked ? asked : file?.Versions ?? [];
         var listed = isSpread ? Spread.On([.. chosen[false]], layouts) : BatchVariants.On([.. chosen[false]], layouts, skip);
         var rotating = BatchVariants.On([.. chosen[true]], layouts, skip).ExceptBy(listed.Select(NameOf), NameOf);

@@ -18,12 +18,8 @@ internal static class UnfinishedMigration
     public static IEnumerable<UpgradeObstacle> Doubts(Topology topology)
     {
         var step = topology.IsKRaft ? "every broker runs in KRaft mode" : "the controllers have copied the metadata";
-        var doubt = new UpgradeObstacle(
-            UpgradeUrgency.Unknown,
-            $"A migration to KRaft has begun, and no file can tell whether {step}.",
-            $"Finish that with the steps that began it, or roll it back with them. --to {UpgradeGoal.KRaftWord} has the rest.",
-            "the import");
-        return doubt.IfAny(SignsIn(topology));
+        var what = $"A migration to KRaft has begun, and no file can tell whether {step}.";
+        return new UpgradeObstacle(UpgradeUrgency.Unknown, what, RemedyFor(topology), "the import").IfAny(SignsIn(topology));
     }
 
     /// <summary>The voters that the files of brokers on ZooKeeper list, as pairs of an id and an address.</summary>
@@ -37,6 +33,25 @@ internal static class UnfinishedMigration
            select (id, new NodeAddress { Host = address.IdnHost, QuorumPort = address.Port }),
     ];
 
+    private static string RemedyFor(Topology topology)
+    {
+        var stated = OriginalSettings.Of(topology);
+        var flag = stated.Find(MigrationSettings.Flag);
+        if (stated.FactsOf(FactNames.Migrating).Exists(fact => fact.Value == "rollback"))
+        {
+            return "Your files ask for its rollback. Finish that, and plan again.";
+        }
+
+        if (topology.IsKRaft && topology.UnconfirmedValues.HasAny(Deciding.Cluster))
+        {
+            return "Brokers that are still on ZooKeeper count as another cluster. Plan for that one first, with --cluster.";
+        }
+
+        return !topology.IsKRaft && topology.Deployment.Operator is null && (flag is null || stated.IsOnlyOnSome(flag))
+            ? $"Not every broker has {MigrationSettings.Flag}=true. First finish that stage with the steps that began it."
+            : "The stages of a migration here begin after that. Keep the steps that began it, for a rollback.";
+    }
+
     // A flag that was left behind means nothing to Kafka 4, or once the controllers have lost theirs.
     private static List<StatedSetting> SignsIn(Topology topology)
     {
@@ -48,7 +63,7 @@ internal static class UnfinishedMigration
         var stated = OriginalSettings.Of(topology);
         var knowsControllers = topology.IsKRaft && stated.All.Any(line => line.IsOfControllers);
         var flags = stated.All.Where(line => line.IsOfControllers || !knowsControllers)
-            .Where(line => line.Name == MigrationSettings.Flag && EnsembleSettings.IsTrue(line.Value));
+            .Where(line => line.Name == MigrationSettings.Flag && (line.Value is null || EnsembleSettings.IsTrue(line.Value)));
         return [.. flags, .. stated.FactsOf(FactNames.Migrating)];
     }
 }

@@ -7,7 +7,7 @@ namespace KafkaChaos.Tool;
 internal sealed record UpgradeGoal(string? Kafka, string? ZooKeeper, bool EndsOnKRaft)
 {
     public const string KRaftWord = "kraft";
-    public const string Examples = "4.3.1, kraft, zookeeper:3.9.4 or 3.9.2,zookeeper:3.9.4";
+    public const string Examples = "4.3.1, kraft or zookeeper:3.9.4, or one of each, as in 3.9.2,zookeeper:3.9.4";
 
     /// <summary>The release by which a plan names its end.</summary>
     public Release Target => Releases.First();
@@ -41,6 +41,8 @@ internal sealed record UpgradeGoal(string? Kafka, string? ZooKeeper, bool EndsOn
             return new(null, zooKeeper, EndsOnKRaft: false);
         }
 
+        // The same words still serve when ZooKeeper's stage is done.
+        zooKeeper = zooKeeper == topology.ZooKeeper?.Version ? null : zooKeeper;
         var today = topology.Kafka!;
         var staysOnItsRelease = topology.IsKRaft || UnfinishedMigration.HasBegun(topology);
         var release = Find(text, NodeKind.Kafka) is { } written ? ProjectVersion.AsTarget(written, today)
@@ -124,7 +126,7 @@ internal sealed record UpgradeGoal(string? Kafka, string? ZooKeeper, bool EndsOn
         {
             var canMigrate = (this with { EndsOnKRaft = true }).Migrates(topology);
             return AsksForKRaft(text) && !canMigrate
-                ? "it is on KRaft already; give --to a later release"
+                ? "it is on KRaft already, unless controllers whose files are missing still use ZooKeeper; give --to a later release"
                 : NotLater(Kind, today) + (canMigrate ? $", or --to {KRaftWord} for the migration alone" : "");
         }
 

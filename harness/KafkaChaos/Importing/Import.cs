@@ -23,8 +23,21 @@ internal sealed record ImportResult(string Text, IReadOnlyList<Remark> Remarks, 
 
     public IReadOnlyList<Contradiction> Contradictions { get; init; } = [];
 
-    /// <summary>Imports the cluster with the values that options overrule; null if they overrule none.</summary>
-    public Func<ImportResult>? AsInFiles { get; init; }
+    public Topology Topology => field ??= ScenarioReader.ReadOwnTopology(Text, "the imported topology").Topology!;
+
+    public required ImportAnswers Answers { get; init; }
+
+    /// <summary>The topics that an answer or a saved description gives, and so don't follow the brokers' settings.</summary>
+    public IReadOnlySet<string> CopiedTopics { get; init; } = new HashSet<string>();
+
+    /// <summary>Those that describe the cluster.</summary>
+    public IReadOnlyList<Source> Files { get; init; } = [];
+
+    /// <summary>A name by which a suite finds the cluster among later ones; null if the choice is open or was confirmed.</summary>
+    public string? ClusterKey { get; init; }
+
+    /// <summary>Imports the same cluster with other answers; null for a running cluster.</summary>
+    public Func<ImportAnswers, ImportResult>? With { private get; init; }
 
     /// <summary>If nobody chose among several clusters and all can be read, imports each by its name.</summary>
     public IReadOnlyList<(string Name, Func<ImportResult> Import)> Candidates { get; init; } = [];
@@ -34,6 +47,19 @@ internal sealed record ImportResult(string Text, IReadOnlyList<Remark> Remarks, 
 
     /// <summary>The one line for all of these; null if there are none.</summary>
     public string? SkippedFiles => Skipped == 0 ? null : $"Skipped {Plurals.Count(Skipped, "unrelated file")}.";
+
+    /// <returns>Null if those answers don't fit the files.</returns>
+    public ImportResult? TryWith(ImportAnswers answers)
+    {
+        try
+        {
+            return With?.Invoke(answers);
+        }
+        catch (Runs.ScenarioException)
+        {
+            return null;
+        }
+    }
 }
 
 /// <summary>Makes a topology from the files that describe a cluster.</summary>
@@ -66,7 +92,7 @@ internal static class Import
     public static ImportResult Of(ClusterSearch search, ImportAnswers answers)
     {
         var choices = ClusterChoice.In(search);
-        var choice = choices.Count > 0 ? ClusterChoice.Of(choices, answers) : OfTopicsAlone(search, answers);
+        var choice = choices.Count > 0 ? ClusterChoice.Of(choices, answers, search) : OfTopicsAlone(search, answers);
         return Of(search, choice, choices, answers);
     }
 
@@ -82,11 +108,11 @@ internal static class Import
             : null;
         var isOpen = cluster.Remarks.Exists(remark => remark is { IsUnconfirmed: true, About: Deciding.Cluster });
         var unread = Assignment.Places(new SideFiles(search, choice.Files).Add().Select(file => context.NameOf(file.Path)));
-        if (unread is not null && answers.Cluster is null)
+        if (unread is not null && (answers.Cluster is null || choice.IsChosenByKey))
         {
             var text =
                 $"There is a cluster in {unread} that can't be read. This is {choice.Name}; confirm it with --cluster.";
-            cluster.Doubt(Part.Whole, text, Deciding.Cluster, $"--cluster {choice.Name}");
+            cluster.Doubt(Part.Whole, text, Deciding.Cluster, choice.AsOption);
         }
 
         cluster.Add(context.Remarks);
@@ -103,18 +129,19 @@ internal static class Import
         var origins = new Dictionary<Deciding, ValueOrigin>(result.Origins);
         if (choices.Count > 1)
         {
-            origins[Deciding.Cluster] = new(answers.Cluster is null ? choice.Files.Path : "--cluster") { Note = choice.Name };
+            origins[Deciding.Cluster] = new(answers.Cluster is null || choice.IsChosenByKey ? choice.Files.Path : "--cluster") { Note = choice.Name };
         }
 
         var read = context.Given.Concat(context.Layers.Select(layer => layer.File)).Select(file => file.Path);
         var skipped = search.Files.Others.Except(read).Count(path => !search.IsReadByCluster(path));
-        var stated = result.Contradictions.Aggregate(answers, (given, contradiction) => contradiction.Withdraw(given));
         var rivals = choices.Where(other => isOpen && unread is null && (other == choice || choice.HasRival(other)));
         return result with
         {
             Origins = origins,
             Skipped = skipped,
-            AsInFiles = result.Contradictions.Count > 0 ? Again(choice, stated) : null,
+            Files = choice.Files.Set.Sources,
+            ClusterKey = isOpen || unread is not null ? null : choice.KeyIn(search),
+            With = given => Again(choice, given)(),
             Candidates = [.. rivals.Select(other => (other.Name, Again(other, answers)))],
         };
 
@@ -229,6 +256,8 @@ internal static class Import
             Steps = new NextStep(draft, rules, render),
             LoosePods = rules.Caveat,
             Contradictions = draft.Contradictions,
+            Answers = answers,
+            CopiedTopics = TopicAnswers.Copied(cluster, answers),
         };
     }
 

@@ -57,9 +57,19 @@ internal sealed record ImportAnswers
     /// <summary>Is told of each typed answer that was right, so that the next import needn't ask.</summary>
     public Action<ImportAnswers>? OnTyped { get; init; }
 
+    /// <summary>Those of these answers that a suite has kept since an earlier day; null if there are none.</summary>
+    public ImportAnswers? Stored { get; init; }
+
+    /// <summary>The same as a suite has them. They then yield to what the files have come to say.</summary>
+    public ImportAnswers AsStored() => this with { Stored = this, Ask = null };
+
+    /// <summary>Only those that choose the files, so that an import shows what the files alone say.</summary>
+    public ImportAnswers OnlyChoice() => new() { Cluster = Cluster, Excluded = Excluded, IsOnlyForLosses = true };
+
     /// <summary>These answers, and the others for what these leave open.</summary>
     public ImportAnswers Or(ImportAnswers others) => this with
     {
+        Stored = Stored ?? others.Stored,
         Cluster = this.Cluster ?? others.Cluster,
         Excluded = [.. Excluded.Union(others.Excluded)],
         Brokers = Brokers ?? others.Brokers,

@@ -5,6 +5,11 @@ namespace KafkaChaos.Planning;
 /// <summary>The values that decide how a layout fails over, by name, so that two versions of it can be compared.</summary>
 internal static class LayoutFacts
 {
+    public const string Voters = "The voters";
+    public const string Brokers = "The brokers";
+
+    private const string Racks = "Rack awareness";
+    private const string Topic = "Topic ";
     private const int MostTold = 4;
 
     /// <summary>Its releases, nodes and settings. Topics are told by their kinds, because there may be thousands.</summary>
@@ -14,9 +19,9 @@ internal static class LayoutFacts
         [
             ("Kafka", topology.Kafka?.QualifiedVersion),
             ("ZooKeeper", topology.ZooKeeper?.Version),
-            ("The voters", CountByZone(topology, topology.Nodes.Where(node => node.CanVote))),
-            ("The brokers", CountByZone(topology, topology.Brokers)),
-            ("Rack awareness", topology.Kafka?.Racks switch { true => "on", false => "off", null => null }),
+            (Voters, CountByZone(topology, topology.Nodes.Where(node => node.CanVote))),
+            (Brokers, CountByZone(topology, topology.Brokers)),
+            (Racks, topology.Kafka?.Racks switch { true => "on", false => "off", null => null }),
             ("The topics", Join(topology.Topics.Select(KindOf).Distinct())),
             .. topology.Nodes.Select(node => node.Kind).Distinct().SelectMany(kind => SettingsOf(topology, kind)),
         ];
@@ -32,12 +37,15 @@ internal static class LayoutFacts
         foreach (var topic in topology.Topics)
         {
             var settings = topic.Settings.Select(setting => $" {setting.Key}={setting.Value}").Order(StringComparer.Ordinal);
-            facts[$"Topic {topic.Name}"] =
+            facts[Topic + topic.Name] =
                 $"{Plurals.Count(topic.Partitions, "partition")} with {KindOf(topic)}{string.Concat(settings)}";
         }
 
         return facts;
     }
+
+    /// <summary>Whether a value is about the nodes or the topics, and is no setting or release.</summary>
+    public static bool IsOfShape(string name) => name is Voters or Brokers or Racks || name.StartsWith(Topic, StringComparison.Ordinal);
 
     /// <summary>The file and line of those that an import has found.</summary>
     public static Dictionary<string, string> PlacesOf(Topology topology)

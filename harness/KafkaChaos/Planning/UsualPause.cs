@@ -22,7 +22,8 @@ internal sealed class UsualPause(Topology topology, ClusterSettings settings)
     public TimeSpan Of(FaultKind fault, IReadOnlyList<Node> nodes)
     {
         var losesNodes = fault.Fault == Fault.Isolate || FaultKind.Of(fault.BeginsWith ?? fault.Fault).LosesNodes;
-        if (!losesNodes || !nodes.Any(node => node.IsBroker))
+        var writers = nodes.Where(node => topology.Brokers.Any() ? node.IsBroker : node.CanVote);
+        if (!losesNodes || !writers.Any())
         {
             return TimeSpan.Zero;
         }
@@ -35,7 +36,7 @@ internal sealed class UsualPause(Topology topology, ClusterSettings settings)
         // A new leader of the quorum starts all sessions anew.
         var times = IMetadataTimes.Of(topology, settings);
         var election = nodes.Any(node => node.CanVote) ? times.UsualElection(fault.IsSilent) : TimeSpan.Zero;
-        return election + settings.Session;
+        return topology.Brokers.Any() ? election + settings.Session : election;
     }
 
     /// <summary>Says it of the losses after which writing goes on; null if there are none.</summary>

@@ -37,12 +37,14 @@ public sealed partial class SamplePropertyTests
         Assert.That(Decided.CountBy(sample => sample.Answer).Select(alike => alike.Value), Has.Exactly(2).GreaterThan(10));
 
     [Seeded(20261230)]
+    [BothTiers]
     public void MustSurvive_SplitIntoLayers_StaysOrDoesNotTell(int? given)
     {
         var seed = given ?? Environment.TickCount;
         var layers = new SampleLayers(new Random(seed));
         var (all, same) = (0, 0);
-        foreach (var sample in Enumerable.Repeat(Decided, RandomCases.AreAll ? 20 : 2).SelectMany(samples => samples))
+        var repeated = Enumerable.Repeat(Decided, RandomCases.AreAll ? 20 : 2).SelectMany(samples => samples);
+        foreach (var sample in RandomCases.From(repeated, seed))
         {
             if (layers.Split(sample.Files) is { } files)
             {

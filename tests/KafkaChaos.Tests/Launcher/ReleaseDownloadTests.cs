@@ -62,6 +62,32 @@ internal sealed class ReleaseDownloadTests
         Assert.That(output, Does.Contain(why).And.Not.Contain("released program").And.Not.Contain(NeedsSdk));
     }
 
+    [TestCase("true", 1)]
+    [TestCase("echo '// Another commit.' >second/harness/New.cs", 2)]
+    [TestCase("truncate --size 700 .kafkachaos-tool/*", 2)]
+    public async Task Nightly_InAFreshCheckout_BuildsOnlyWhatTheCacheLacks(string change, int builds)
+    {
+        const string Sdk = """
+            #!/bin/sh
+            case $1 in
+              build) echo >>"$BUILDS"; mkdir -p "$2/bin/Release/net10.0"; seq 999 >"$2/bin/Release/net10.0/KafkaChaos.Tool.dll" ;;
+              *) echo "ran $*" ;;
+            esac
+            """;
+
+        var (code, output) = await NightlyAsync($"""
+            printf %s '{Sdk}' >bin/dotnet
+            export KAFKACHAOS_REF=0123456789012345678901234567890123456789 BUILDS=$PWD/builds
+            mkdir -p checkout/offline/packages; cp -R checkout second
+            PATH=$PWD/bin:$PATH bash checkout/.ci/nightly
+            {change}
+            rm -r checkout; mv second checkout
+            """);
+
+        Assert.That(code, Is.Zero, output);
+        Assert.That(await File.ReadAllLinesAsync(Path.Combine(_folder, "builds")), Has.Length.EqualTo(builds), output);
+    }
+
     private Task<(int Code, string Output)> NightlyAsync(string change) => Bash.TryAsync(
         _folder,
         $"{MakeRelease}\n{change}\nPATH=$PWD/bin:$PATH bash checkout/.ci/nightly",

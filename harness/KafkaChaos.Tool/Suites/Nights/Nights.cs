@@ -17,7 +17,7 @@ internal sealed record NightRun(string Name, BatchOutcome Outcome, TimeSpan Took
     /// <summary>The notes of its checks, and what was not tested; null if there is neither, and in older files.</summary>
     public string? Remark { get; init; }
 
-    /// <summary>Of each of its conclusive runs; empty in older files.</summary>
+    /// <summary>Of each of its runs that has a verdict; empty in older files.</summary>
     public IReadOnlyList<RunMetrics> Metrics { get; init; } = [];
 
     /// <inheritdoc cref="BatchRun.IsRotating"/>

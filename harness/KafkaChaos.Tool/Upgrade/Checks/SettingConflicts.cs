@@ -8,6 +8,7 @@ internal static class SettingConflicts
 {
     private const string Protocols = "group.coordinator.rebalance.protocols";
     private const string AutoJoin = "controller.quorum.auto.join.enable";
+    private const string PerAddress = "max.connections.per.ip";
     private const string Early = "early.start.listeners";
     private const string ShareCodec = "share.coordinator.state.topic.compression.codec";
     private const string Cordoned = "cordoned.log.dirs";
@@ -26,6 +27,10 @@ internal static class SettingConflicts
             new(3, 0),
             file => file.Has("node.id") && file.Has("broker.id") && !file.Items("node.id").SequenceEqual(file.Items("broker.id")),
             new("node.id differs from broker.id", "remove the one that meta.properties doesn't have", "node.id", "broker.id")),
+        new(
+            new(),
+            file => file.Items(PerAddress) is ["0"] && !file.Has($"{PerAddress}.overrides"),
+            new($"{PerAddress} is 0 without any override", "raise it", PerAddress, $"{PerAddress}.overrides")),
         new(
             new(3, 2),
             file => file.Has("listeners") && file.Listeners(Early).Except(file.Listeners("listeners", ControllerNames)).Any(),

@@ -10,7 +10,7 @@ internal sealed class RunningNodeChecks(UpgradeFacts facts)
     private static readonly string ForItsProcess =
         $"for process in $(grep -lszxF -- {Config} /proc/[0-9]*/cmdline | cut -d/ -f1-3); do";
 
-    private const string WhoAsks = $"Run this as the node's user, with {Placeholder.Config} as its command line has it.";
+    private const string WhoAsks = $"Only the node's user sees its process, and {Placeholder.Config} must be as in its command line.";
 
     /// <summary>What comes before a step that has no rollback.</summary>
     /// <param name="nodes">All that the stages before have restarted.</param>
@@ -56,6 +56,6 @@ internal sealed class RunningNodeChecks(UpgradeFacts facts)
             "  ls -l $process/fd 2>/dev/null",
             $"done | grep -oE '{pattern}' | cut -d- -f2 | sort -u")
             .MustPrint(numbers)
-            .Else($"Stop here, and restart that node with this release. If it prints nothing: {WhoAsks}");
+            .Else($"Stop here, and restart that node with this release. {WhoAsks}");
     }
 }

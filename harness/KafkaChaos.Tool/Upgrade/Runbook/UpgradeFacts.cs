@@ -63,16 +63,16 @@ internal sealed class UpgradeFacts
     /// <remarks>The logs are copied last, so that they have every change that a snapshot has.</remarks>
     public IEnumerable<Instruction> BackUpZooKeeper()
     {
-        const string Text = "Keep a copy of its snapshots and transaction logs. It has no change that comes later, "
-            + "so it is only for an ensemble that doesn't start again.";
+        const string Text = "Keep a copy of its snapshots and transaction logs. This must list files named log, and no error. "
+            + "The copy lacks every later change, so put it back as version-2 only if the whole ensemble doesn't start again.";
         string[] lines =
         [
             $"copy=$(mktemp -d {Placeholder.Quoted($"{Placeholder.For(Placeholder.BackupDir)}/zookeeper.XXXXXX")})",
             "for key in dataDir dataLogDir; do",
-            $"  folder=$(sed -n \"s/^ *$key *= *//p\" {MoveFacts.Config} | tail -1 | tr -d '\\r')",
-            "  [ -z \"$folder\" ] || cp -a \"$folder/version-2\" \"${copy:?}/$key\"",
+            $$"""  folder=$(sed -nE "s/^\s*$key\s*[=: ]\s*(.*\S)\s*$/\1/p" {{MoveFacts.Config}} | tail -1)""",
+            """  [ -z "$folder" ] || cp -RLp "$folder/version-2" "${copy:?}/$key" """.TrimEnd(),
             "done",
-            "ls \"$copy\"/dataDir",
+            """ls "$copy"/*/log.*""",
         ];
         return Today.Ensemble.ToList() is [_, ..] members ? [RunOn(members, Text, lines)] : [];
     }

@@ -9,11 +9,18 @@ namespace KafkaChaos.Importing;
 internal sealed record ClusterChoice(string Name, FoundCluster Found, ClusterFiles Files)
 {
     private const string Option = "--cluster";
+    private const char KeySeparator = '#';
     private const int MostListed = 5;
 
     public int Brokers => Found.Brokers.Count();
 
     public string Description => $"{Name} ({Plurals.Count(Brokers, "broker")})";
+
+    /// <summary>As a shell takes it.</summary>
+    public string AsOption => $"{Option} {FilledCommand.Quoted(Name)}";
+
+    /// <summary>Whether <see cref="KeyIn"/> chose it. Unlike a name, that confirms nothing of the other files.</summary>
+    public bool IsChosenByKey { get; private init; }
 
     /// <summary>All that a user may mean, the most likely first. Bases of other choices come last.</summary>
     public static List<ClusterChoice> In(ClusterSearch search)
@@ -28,14 +35,17 @@ internal sealed record ClusterChoice(string Name, FoundCluster Found, ClusterFil
 
     /// <param name="choices">At least one.</param>
     /// <param name="answers">The user's.</param>
-    public static ClusterChoice Of(List<ClusterChoice> choices, ImportAnswers answers)
+    /// <param name="search">That found them.</param>
+    public static ClusterChoice Of(List<ClusterChoice> choices, ImportAnswers answers, ClusterSearch search)
     {
         if (answers.Cluster is { } asked)
         {
             var names = choices.ConvertAll(choice => choice.Name);
-            return Named(choices, asked) switch
+            var keyed = Keyed(choices, asked, search);
+            Refusal.ThrowIfAny(keyed is [] && asked.Contains(KeySeparator) ? search.Unreadable : []);
+            return (keyed.Count > 0 ? keyed : Named(choices, asked)) switch
             {
-                [var named] => named,
+                [var named] => named with { IsChosenByKey = keyed.Count > 0 },
                 [] => throw Refusal.Of(Option, "the files describe no such cluster", asked, names),
                 var several => throw Refusal.Of(
                     Option, "several clusters have this name", asked, [.. several.Select(choice => choice.Name)]),
@@ -68,7 +78,7 @@ internal sealed record ClusterChoice(string Name, FoundCluster Found, ClusterFil
         }
 
         var text = $"{all} This is {first.Name}; choose one with {Option}.";
-        first.Found.Doubt(Part.Whole, text, Deciding.Cluster, $"{Option} {first.Name}");
+        first.Found.Doubt(Part.Whole, text, Deciding.Cluster, first.AsOption);
         return first;
     }
 
@@ -77,10 +87,41 @@ internal sealed record ClusterChoice(string Name, FoundCluster Found, ClusterFil
         && !(Brokers > 1 && other is { Brokers: 1, Files.Format: Format.Compose } && other.Files != Files
             && !other.Files.Set.Main.IsNamed && !PathWords.IsProductionBeside(other.Files.Path, Files.Path));
 
+    /// <summary>Its file and its own name, which no cluster that is added later has, too.</summary>
+    /// <remarks>A base that somebody has chosen on purpose keeps its name, because a key leads on to the overlay.</remarks>
+    public string KeyIn(ClusterSearch search) =>
+        Files.Set.IsBase ? Name : $"{PathIn(search, Files.Set.Main)}{KeySeparator}{Found.Name}";
+
     public ClusterChoice ReadAgain(ClusterSearch search)
     {
         var files = search.Read(Files.Set);
-        return new(Name, files.Clusters[Files.Clusters.ToList().IndexOf(Found)], files);
+        return this with { Found = files.Clusters[Files.Clusters.ToList().IndexOf(Found)], Files = files };
+    }
+
+    // It must be the same from whichever folder a command is run.
+    private static string PathIn(ClusterSearch search, Source file) => search.Files.Paths.Where(Directory.Exists)
+        .Select(folder => Path.GetRelativePath(folder, file.FullPath).Replace('\\', '/'))
+        .FirstOrDefault(path => !path.StartsWith("../", StringComparison.Ordinal), Path.GetFileName(file.Path));
+
+    // A cluster whose file was moved is known by its name. One whose file is broken must not be taken for its namesake.
+    private static List<ClusterChoice> Keyed(List<ClusterChoice> choices, string key, ClusterSearch search)
+    {
+        if (key.LastIndexOf(KeySeparator) is not (> 0 and var end))
+        {
+            return [];
+        }
+
+        var (path, name) = (key[..end], key[(end + 1)..]);
+        var ensembles = search.Ensembles.SelectMany(files => files.Clusters.Select(found => new ClusterChoice(found.Name, found, files)));
+        var usable = choices.Concat(ensembles).Where(choice => !choice.Files.Set.IsBase).ToList();
+        var built = usable.FindAll(choice => choice.Files.Set.Sources.Any(file => PathIn(search, file) == path));
+
+        // Several brokers that have come to use an ensemble are the cluster from then on.
+        var best = built.GroupBy(choice => (choice.Brokers > 1, PathIn(search, choice.Files.Set.Main) == path, choice.Brokers == 0));
+        List<ClusterChoice> found = [.. best.MaxBy(alike => alike.Key)?.ToList() ?? []];
+        var isGone = !search.Files.Paths.Any(folder => Path.Exists(Path.Combine(folder, path)));
+        var namesakes = (found.Count == 0 && isGone ? usable : found).FindAll(choice => choice.Found.Name == name);
+        return namesakes.Count > 0 ? namesakes : found;
     }
 
     private static List<ClusterChoice> Named(List<ClusterChoice> choices, string name)

@@ -48,8 +48,9 @@ internal sealed class NextStep
 
     /// <param name="wanted">The values that matter.</param>
     /// <param name="options">Those that a command must repeat to ask the same question.</param>
+    /// <param name="suite">The file and line of a suite's answers, which CI reads in place of options; null for none.</param>
     /// <returns>Null if nothing is left that the user could settle.</returns>
-    public string? For(Deciding wanted, string options = "")
+    public string? For(Deciding wanted, string options = "", string? suite = null)
     {
         var best = _doubts.Where(doubt => doubt.Values.HasAny(wanted))
             .GroupBy(doubt => doubt.Step is ['-', ..] ? "-" : doubt.Step)
@@ -60,12 +61,19 @@ internal sealed class NextStep
             .ThenByDescending(way => way.Steps is [[not '-', ..]])
             .ThenByDescending(way => way.Values.Names().Count())
             .ThenBy(way => way.Steps.Count == 0)
-            .Select(way => Sentence(way.Steps, way.Values, options));
+            .Select(way => Sentence(way.Steps, way.Values, options, suite));
         var places = _places.Where(place => place.Values.HasAny(wanted));
-        return best.Concat(places.Select(place => Sentence([place.Step], place.Values, options))).FirstOrDefault();
+        return best.Concat(places.Select(place => Sentence([place.Step], place.Values, options, suite))).FirstOrDefault();
     }
 
-    private string Sentence(List<string> steps, Deciding values, string options)
+    // Such as "zones: [a,b,c]" for "--zones a,b,c".
+    private static string AsKeys(string step) => string.Join(" or ", step.Split(" or --").Select(way => way.TrimStart('-').Split(' ', 2) switch
+    {
+        [var key and ("zones" or "machines" or "same-site" or "topics"), var list] => $"{key}: [{list}]",
+        var words => string.Join(": ", words).Replace(@"'\''", "''", StringComparison.Ordinal),
+    }));
+
+    private string Sentence(List<string> steps, Deciding values, string options, string? suite)
     {
         if (steps.Count == 0)
         {
@@ -76,7 +84,12 @@ internal sealed class NextStep
         var what = names.Count > MostNamed ? "what is unconfirmed" : $"the {string.Join(" and ", names)}";
         var changes = steps.ConvertAll(_inFiles.GetValueOrDefault);
         var inFiles = changes.Contains(null) ? "" : $" by adding {string.Join(" and ", changes)} to the files, or else";
-        var readsInput = steps is [[.., ' ', '-']];
-        return $"Next, settle {what}{inFiles} with {string.Join(' ', steps)} {(readsInput ? options : "")}".TrimEnd();
+        var how = steps switch
+        {
+            [[.., ' ', '-'] command] => $"{command} {options}".TrimEnd(),
+            [['-', ..], ..] when suite is not null => $"{string.Join(", ", steps.Select(AsKeys))} in {suite}",
+            _ => string.Join(' ', steps),
+        };
+        return $"Next, settle {what}{inFiles} with {how}";
     }
 }

@@ -37,7 +37,8 @@ internal static class VersionAnswers
     {
         var cluster = draft.Cluster;
         var assumed = Usual.FirstOrDefault(version => cluster.KafkaSettings.Keys.All(name => KnownSettings.Kafka.IsIn(name, version))) ?? Usual[0];
-        var version = Given(draft, "--version", answers.Version, answers.Ask, cluster.Kafka?.In(cluster.IsKRaft), "Kafka", assumed, text => ReleaseNames.Kafka(text)?.In(cluster.IsKRaft), remark => cluster.Say(Part.Kafka, remark));
+        var given = UnlessOutdated(cluster, answers.Version, answers.Stored?.Version, cluster.Kafka?.In(cluster.IsKRaft), ReleaseNames.Kafka(answers.Version));
+        var version = Given(draft, "--version", given, answers.Ask, cluster.Kafka?.In(cluster.IsKRaft), "Kafka", assumed, text => ReleaseNames.Kafka(text)?.In(cluster.IsKRaft), remark => cluster.Say(Part.Kafka, remark));
         if (cluster.Kafka?.In(cluster.IsKRaft).Version is { } own && Line(own) != Line(version))
         {
             draft.Contradict("--version", $"Kafka {own}", stated => stated with { Version = null });
@@ -97,7 +98,22 @@ internal static class VersionAnswers
     {
         var cluster = draft.Cluster;
         var assumed = kafka is null ? "3.9.4" : ProjectVersion.ZooKeeperWith(kafka);
-        return Given(draft, "--zookeeper-version", answers.ZooKeeperVersion, answers.Ask, cluster.ZooKeeper, "ZooKeeper", assumed, text => ReleaseNames.ZooKeeper(text), remark => cluster.Say(Part.ZooKeeper, remark));
+        var typed = answers.ZooKeeperVersion;
+        var given = UnlessOutdated(cluster, typed, answers.Stored?.ZooKeeperVersion, cluster.ZooKeeper, ReleaseNames.ZooKeeper(typed));
+        return Given(draft, "--zookeeper-version", given, answers.Ask, cluster.ZooKeeper, "ZooKeeper", assumed, text => ReleaseNames.ZooKeeper(text), remark => cluster.Say(Part.ZooKeeper, remark));
+    }
+
+    // A suite's release holds while the files name none, or only its line.
+    private static string? UnlessOutdated(FoundCluster cluster, string? given, string? stored, FoundRelease? found, FoundRelease? read)
+    {
+        if (given is null || given != stored || found is null || read is null
+            || found.Version == read.Version || (found.Remark is not null && Line(found.Version) == Line(read.Version)))
+        {
+            return given;
+        }
+
+        cluster.Say(Part.Whole, $"The files name the release {found.Version}, so a suite doesn't use {given}.");
+        return null;
     }
 
     private static string Given(Draft draft, string option, string? given, Ask? ask, FoundRelease? found, string software, string assumed, Func<string, FoundRelease?> read, Action<string> say)

@@ -144,6 +144,14 @@ internal static class ComposeReader
 
     private static bool AreOnDifferentMachines(ComposeService first, ComposeService second)
     {
+        // The first change of a service is an overlay, whatever it does to the id. A second may be for another machine.
+        var isOverride = second.Layers[^1].Node.At.File.Contains(".override.", StringComparison.Ordinal);
+        var isChange = second.Image is null && second.At("build") is null && first.Layers.DistinctBy(layer => layer.Node.At.File).Count() == 1;
+        if (isOverride || (isChange && (first.Image is not null || first.At("build") is not null)))
+        {
+            return false;
+        }
+
         var areComplete = first.Image is not null && second.Image is not null;
         return Ids.Any(id => Differ(first.Environment.GetValueOrDefault(id), second.Environment.GetValueOrDefault(id)))
             || (areComplete && Differ(first.TextAt("hostname"), second.TextAt("hostname")))

@@ -6,7 +6,7 @@ namespace KafkaChaos.Importing;
 /// <summary>Ties the templates of a chart to what <c>helm template</c> prints.</summary>
 internal static class ChartTemplates
 {
-    private const string ChartFile = "Chart.yaml";
+    public const string ChartFile = "Chart.yaml";
 
     /// <summary>The templates from which a text was rendered, as Helm names them.</summary>
     public static IEnumerable<string> SourcesOf(Source rendered) =>
@@ -20,9 +20,11 @@ internal static class ChartTemplates
             return null;
         }
 
-        var name = ChartName.Match(ImportContext.TextOf(Path.Combine(chart, ChartFile)) ?? "").Groups["name"];
-        return $"{name}/{Path.GetRelativePath(chart, path).Replace('\\', '/')}";
+        return $"{NameOfChart(chart)}/{Path.GetRelativePath(chart, path).Replace('\\', '/')}";
     }
+
+    public static string NameOfChart(string folder) =>
+        ChartName.Match(ImportContext.TextOf(Path.Combine(folder, ChartFile)) ?? "").Groups["name"].Value;
 
     /// <summary>The command that renders a template for the environment of a cluster; null if the file is none.</summary>
     public static string? RenderCommand(string path, string cluster)

@@ -43,6 +43,9 @@ internal sealed class ClusterSearch
     /// <summary>The sets without a cluster, as they are alone.</summary>
     public IReadOnlyList<ClusterFiles> Rest { get; }
 
+    /// <summary>The ensembles that would be the clusters if no file had a broker.</summary>
+    public IReadOnlyList<ClusterFiles> Ensembles => field ??= WithoutBrokers([.. Rest]);
+
     /// <summary>The files that no cluster has as its own, and those that could not be read as a part of one.</summary>
     public IEnumerable<Source> Loose
     {

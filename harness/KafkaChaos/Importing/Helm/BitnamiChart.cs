@@ -187,6 +187,11 @@ internal sealed class BitnamiChart
             _cluster.Doubt(Part.Whole, $"The values don't say whether Kafka uses ZooKeeper or KRaft, and that depends on the chart's version. ZooKeeper is assumed. {Render}");
         }
 
+        if (((string[])["broker", "controller"]).Any(part => _values.FlagAt(part, "zookeeperMigrationMode") == true))
+        {
+            _cluster.Facts.Add(new(FactNames.Migrating, null));
+        }
+
         _cluster.Facts.AddRange(new ImageName(repository).FactsOf(NodeKind.Kafka));
         if (_values.TextAt("image", "tag") is { Length: > 0 } tag)
         {

@@ -99,10 +99,14 @@ internal static class StrimziReader
         var versions = pools.Concat(topics).Prepend(kafka).Select(resource => resource.Node.At("apiVersion"));
         var volumes = pools.Select(pool => pool.Spec).Append(spec)
             .SelectMany(owner => owner.At("storage", "volumes").Items().Append(owner.At("storage")));
-        var isMigrating = kafka.Annotation("strimzi.io/kraft") is "migration" or "rollback";
+
+        // The annotation says enabled as soon as somebody asks for the end of a migration, or by mistake.
+        var wish = kafka.Annotation("strimzi.io/kraft");
+        var isMigrating = wish is "migration" or "rollback"
+            || (wish == "enabled" && kafka.Spec.At("zookeeper") is not null && kafka.Node.TextAt("status", "kafkaMetadataState") != "KRaft");
         (string Name, string? Value, YamlNode? Node)[] facts =
         [
-            (FactNames.Migrating, null, isMigrating ? kafka.Node.At("metadata") : null),
+            (FactNames.Migrating, wish, isMigrating ? kafka.Node.At("metadata") : null),
             (FactNames.NodePools, hasPools ? "enabled" : "disabled", kafka.Node.At("metadata")),
             (FactNames.MetadataVersion, spec.TextAt("metadataVersion"), spec.At("metadataVersion")),
             (FactNames.Image, null, spec.At("image")),

@@ -124,7 +124,9 @@ internal static class ServerClusters
             var (verb, counts) = missing.Count == 1 ? ("is", "It counts") : ("are", "They count");
             var what = role == NodeRole.Combined ? "broker and controller, like the others" : "controllers without a broker";
             var text = $"{Plurals.Count(missing.Count, "voter")} of controller.quorum.voters {verb} in no file. {counts} as {what}.";
-            cluster.Add(new Remark(Part.Zones, text) { IsUnconfirmed = role == NodeRole.Combined || servers[0].IsPod });
+            var isDoubtful = role == NodeRole.Combined || servers[0].IsPod
+                || DescribeEachVoter(servers.FindAll(server => server.Role == NodeRole.Controller));
+            cluster.Add(new Remark(Part.Zones, text) { IsUnconfirmed = isDoubtful });
         }
 
         var listed = MemberLists.Voters(servers[0].Setting("controller.quorum.voters")).Count;
@@ -250,9 +252,20 @@ internal static class ServerClusters
             cluster.DoubtCount(NodeRole.Voter,
                 $"The ensemble has {nodes.Count} members, but the files describe {Plurals.Count(servers.Count, "pod")}.");
         }
+        else if (servers.Sum(server => server.Copies) < nodes.Count && DescribeEachVoter(servers))
+        {
+            var absent = nodes.Select(node => node.Name).Except(servers.Select(server => server.Name)).ToList();
+            var which = absent.Count == nodes.Count - servers.Count ? Remark.List(absent) : $"only {servers.Count} of them";
+            var nothing = absent.Count == nodes.Count - servers.Count ? "nothing in the files runs" : "the files describe";
+            cluster.DoubtCount(NodeRole.Voter, $"The ensemble lists {nodes.Count} members, but {nothing} {which}.");
+        }
 
         return cluster;
     }
+
+    // One file may be copied to every machine, unless it is a container's with an id of its own.
+    private static bool DescribeEachVoter(List<Server> voters) =>
+        voters.Count > 1 || voters is [{ Image: not null, Id: not null, IsTemplate: false }];
 
     private static FoundCluster Begin(Server first, List<Server> kafkas)
     {

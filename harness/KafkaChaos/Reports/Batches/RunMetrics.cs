@@ -16,10 +16,10 @@ internal sealed record RunMetrics(
     IReadOnlyDictionary<string, string> Facts,
     IReadOnlyDictionary<string, string> Places)
 {
-    /// <returns>Null if the run is inconclusive, because its times may be the machine's, or if it tests a release.</returns>
+    /// <returns>Null if it tests a release. An inconclusive run has only its facts, because its times may be the machine's.</returns>
     public static RunMetrics? Of(Judgement judgement, IReadOnlyDictionary<string, string> environment)
     {
-        if (judgement is not { Verdict: not Verdict.Inconclusive, Trial: { Scenario.TestsRelease: false } trial })
+        if (judgement.Trial is not { Scenario.TestsRelease: false } trial)
         {
             return null;
         }
@@ -27,12 +27,18 @@ internal sealed record RunMetrics(
         // Hosted runners get another kernel and Docker every few weeks, which makes no other kind of machine.
         var facts = LayoutFacts.Of(trial.Scenario.Topology);
         facts["The machine"] = RunPage.Machine(environment.Where(fact => fact.Key is "cores" or "memoryBytes").ToDictionary());
+        var places = LayoutFacts.PlacesOf(trial.Scenario.Topology);
+        if (judgement.Verdict == Verdict.Inconclusive)
+        {
+            return new(null, [], new Dictionary<string, double>(), facts, places);
+        }
+
         var figures = MeasuredFigure.Of(trial.History, judgement)
             .Where(figure => double.IsFinite(figure.Value))
             .DistinctBy(figure => figure.Name)
             .ToDictionary(figure => figure.Name, figure => Math.Round(figure.Value, 4));
         var stall = trial.Scenario.Topology.Brokers.Any() ? judgement.Impact?.LongestWriteStall : QuorumStall(figures);
-        return new(stall, RolesHit(trial), figures, facts, LayoutFacts.PlacesOf(trial.Scenario.Topology));
+        return new(stall, RolesHit(trial), figures, facts, places);
     }
 
     /// <summary>What is different since an earlier run, a sentence each.</summary>

@@ -1,4 +1,3 @@
-using KafkaChaos.Importing;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
@@ -54,9 +53,9 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
         return (new(items, [.. problems.InOrder(), .. input.Problems]), batch with { Layouts = layouts });
     }
 
-    /// <summary>The files and answers of its only layout, so that a plan is of the cluster that the suite tests.</summary>
+    /// <summary>The files of its only layout, and their answers if they are imported, so that a plan is of the cluster that the suite tests.</summary>
     /// <exception cref="ScenarioException">It is wrong, or hasn't exactly one layout.</exception>
-    public static (IReadOnlyList<string> Paths, ImportAnswers Answers) OnlyLayout(SourceFile file, Func<string, string?> builtIn)
+    public static (IReadOnlyList<string> Paths, OwnFiles? Files) OnlyLayout(SourceFile file, Func<string, string?> builtIn)
     {
         var (reading, folder) = (new Reading(file.Path), Path.GetDirectoryName(file.Path) ?? "");
         if (Parse(file, reading) is not { Topologies: [var only] } || reading.Problems.HasErrors)
@@ -67,16 +66,18 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
 
         if (only.Value.Files is { } own)
         {
-            return (own.PathsFrom(folder), own.Answers);
+            return (own.PathsFrom(folder), Placed(own, only.At));
         }
 
         var path = Find(only.Value.Topology!, only.At, BatchFileReader.TopologiesKey, folder, builtIn, reading.Problems);
-        return ([path ?? throw new ScenarioException(reading.Problems.InOrder())], new());
+        return ([path ?? throw new ScenarioException(reading.Problems.InOrder())], null);
     }
 
     /// <returns>Null unless its only layout is imported.</returns>
     public static OwnFiles? ImportOf(SourceFile file) =>
-        Parse(file, new Reading(file.Path)) is { Topologies: [var only] } ? only.Value.Files : null;
+        Parse(file, new Reading(file.Path)) is { Topologies: [{ Value.Files: { } own } only] } ? Placed(own, only.At) : null;
+
+    private static OwnFiles Placed(OwnFiles files, Position at) => files with { Place = $"{at.File}:{at.Line}" };
 
     private static BatchFile? Parse(SourceFile file, Reading reading) =>
         YamlDocument.Parse(file.Text, file.Path, reading.Problems) is { } root

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
+using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Scenarios;
@@ -9,59 +10,124 @@ namespace KafkaChaos.Runs;
 
 /// <summary>A topology that knows from which files it was imported, and so can tell when they say something else.</summary>
 /// <remarks>That is in a comment, so that no file which is derived from the topology inherits it.</remarks>
-internal static class ImportSnapshot
+internal sealed class ImportSnapshot
 {
     private const int ChecksumLength = 12;
+    private const string OpenKey = "open";
+    private const string PlacesKey = "settled-at";
+    private const string InputsKey = "rendered-from";
+    private const string ZonesFact = "The nodes' zones";
+    private const string UnconfirmedFact = "Unconfirmed values";
 
-    /// <param name="imported">The topology's text.</param>
-    /// <param name="path">Where it is saved, from the repository's root.</param>
+    private readonly YamlNode _origin;
+
+    private ImportSnapshot(SourceFile file, YamlNode origin, OwnFiles source) => (File, _origin, Source) = (file, origin, source);
+
+    public SourceFile File { get; }
+
+    /// <summary>Its paths are relative to the snapshot.</summary>
+    public OwnFiles Source { get; }
+
+    /// <summary>Null if somebody has broken the file.</summary>
+    public Topology? Saved => field ??= ScenarioReader.ReadOwnTopology(File.Text, File.Path).Topology;
+
+    /// <summary>What the files alone left unknown; null if the snapshot is too old to tell.</summary>
+    public Deciding? Open => _origin.At(OpenKey) is { } names ? names.Items().Select(name => ValueNamed(name.Text())).Union() : null;
+
+    /// <summary>Where the files settled the places and the numbers of the nodes.</summary>
+    public IEnumerable<KeyValuePair<Deciding, string>> Places =>
+        _origin.At(PlacesKey).Entries().Select(entry => KeyValuePair.Create(ValueNamed(entry.Key.Value), entry.Value.Text() ?? ""));
+
+    private string Folder => Path.GetDirectoryName(File.Path) ?? "";
+
+    /// <param name="imported">With the answers of the source.</param>
+    /// <param name="root">The repository's top folder.</param>
+    /// <param name="path">Where it is saved.</param>
     /// <param name="source">Its paths are relative to that file.</param>
-    public static string Write(string imported, string path, OwnFiles source)
+    public static string Write(ImportResult imported, string root, string path, OwnFiles source)
     {
-        var checksum = ChecksumOf(ScenarioReader.ReadOwnTopology(imported, path).Topology!);
-        var origin = YamlText.Map([("path", YamlText.Word(path)), ("checksum", checksum), ("of", OwnFilesReader.Write(source))]);
-        return $"{imported}\n# By the next line, commands warn when your files have changed.\n# snapshot: {origin}\n";
+        var bare = imported.TryWith(source.Answers.OnlyChoice());
+        var open = bare?.Topology.UnknownValues ?? ~Deciding.None;
+        var places = from origin in bare?.Origins.ToList() ?? []
+                     where (Deciding.Nodes | Deciding.Machines).HasAny(origin.Key) && !open.HasAny(origin.Key) && origin.Value.IsStated
+                     select (origin.Key.Name(), YamlText.Word(origin.Value.Source));
+        var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
+        var inputs = RenderedCopy.InputsOf(imported.Files, root).ConvertAll(input =>
+            (YamlText.Word(Path.GetRelativePath(folder, input)), YamlText.InQuotes(RenderedCopy.ChecksumOf(input))));
+        (string, string)[] entries =
+        [
+            ("path", YamlText.Word(Path.GetRelativePath(root, path))),
+            ("checksum", ChecksumOf(imported.Topology)),
+            ("of", OwnFilesReader.Write(source)),
+            (OpenKey, YamlText.List(open.Names())),
+            (PlacesKey, YamlText.Map(places)),
+            .. inputs.Count == 0 ? [] : new[] { (InputsKey, YamlText.Map(inputs)) },
+        ];
+        return $"{imported.Text}\n# By the next line, commands notice when your files have changed.\n# snapshot: {YamlText.Map(entries)}\n";
     }
 
     /// <returns>Null if it is no snapshot.</returns>
-    public static OwnFiles? SourceOf(SourceFile file) => YamlEdit.ValueOf(OriginOf(file), "of") is { } source
-        ? new OwnFilesReader().Read(source, "", new Reading(file.Path))?.Value
-        : null;
+    public static ImportSnapshot? Of(SourceFile? file) =>
+        file is not null && OriginOf(file) is { } origin && origin.At("of") is { } written
+        && new OwnFilesReader().Read(written, "", new Reading(file.Path))?.Value is { } source
+            ? new(file, origin, source)
+            : null;
+
+    /// <summary>That of a suite's files, which has their name; null if there is none.</summary>
+    public static ImportSnapshot? Beside(string suite, OwnFiles files)
+    {
+        var path = Path.Combine(Path.GetDirectoryName(suite) ?? "", $"{files.Name}.yaml");
+        return ImportContext.TextOf(path) is { } text ? Of(new(path, text)) : null;
+    }
 
     /// <returns>One if it is a snapshot whose files have changed, and otherwise none.</returns>
     public static IEnumerable<Problem> Warnings(SourceFile? file)
     {
-        if (file is null || SourceOf(file) is not { } source || DescribeChange(file, source) is not { } change)
+        if (Of(file)?.DescribeChange() is not { } change)
         {
             return [];
         }
 
-        var message = $"this snapshot is outdated. {change} Delete it, and run {ToolName.Here} init again";
-        return [Problem.Of(file.Path, message) with { Severity = Severity.Warning }];
+        var message = $"this snapshot is outdated. {change} To write it again, run {ToolName.Here} init --accept";
+        return [Problem.Of(file!.Path, message) with { Severity = Severity.Warning }];
     }
 
     /// <summary>Writes that warning to standard error.</summary>
     public static void Warn(SourceFile? file) => Warnings(file).ToList().ForEach(Console.Error.WriteLine);
 
-    private static string? DescribeChange(SourceFile file, OwnFiles source)
+    /// <summary>Imports its files as they are today; null if that fails.</summary>
+    public ImportResult? Import(Problems? problems = null) => Source.Import(Folder, problems ?? new());
+
+    /// <summary>A sentence for each value that differs in today's import.</summary>
+    /// <param name="today">Of its files.</param>
+    /// <param name="onlyDeciding">Whether to leave out what can't decide whether a loss is survived, such as a timeout.</param>
+    public List<string> ChangesIn(Topology today, bool onlyDeciding = false)
     {
-        var problems = new Problems();
-        if (source.Read(Position.Whole(file.Path), Path.GetDirectoryName(file.Path) ?? "", problems)?.Read() is not { } now)
-        {
-            var error = problems.InOrder().FirstOrDefault(problem => problem.Severity == Severity.Error);
-            return $"Its files can no longer be imported ({error}).";
-        }
-
         // People correct a snapshot's guesses by hand, and that is no change of their files.
-        if (YamlEdit.ValueOf(OriginOf(file), "checksum")?.Said == ChecksumOf(now)
-            || ScenarioReader.ReadOwnTopology(file.Text, file.Path).Topology is not { } saved)
+        if (_origin.At("checksum")?.Said == ChecksumOf(today) || Saved is null)
         {
-            return null;
+            return [];
         }
 
-        var changes = LayoutFacts.Changes(FactsOf(saved), FactsOf(now), LayoutFacts.PlacesOf(now));
-        return changes.Count > 0 ? LayoutFacts.Tell(changes) : null;
+        return LayoutFacts.Changes(Compared(Saved), Compared(today), LayoutFacts.PlacesOf(today));
+
+        Dictionary<string, string> Compared(Topology topology) =>
+            FactsOf(topology).Where(fact => !onlyDeciding || Decides(fact.Key)).ToDictionary();
     }
+
+    /// <summary>The values and templates that have changed since a chart was rendered for this snapshot.</summary>
+    public List<string> ChangedInputs() =>
+    [
+        .. from input in _origin.At(InputsKey).Entries()
+           let path = Path.GetRelativePath(".", Path.Combine(Folder, input.Key.Value))
+           where RenderedCopy.ChecksumOf(path) != input.Value.Text()
+           select path,
+    ];
+
+    private static Deciding ValueNamed(string? name) => DecidingNames.All.FirstOrDefault(named => named.Name == name).Value;
+
+    private static bool Decides(string fact) => ValueNamed(fact) != Deciding.None
+        || fact is ZonesFact or UnconfirmedFact || LayoutFacts.IsOfShape(fact);
 
     // From a copy in another place, the paths would lead to any folder at all.
     private static YamlNode? OriginOf(SourceFile file)
@@ -78,8 +144,8 @@ internal static class ImportSnapshot
     private static Dictionary<string, string> FactsOf(Topology topology)
     {
         var facts = LayoutFacts.WithTopics(topology);
-        facts["The nodes' zones"] = topology.Unknown.Contains(Unit.Zone) ? "a guess" : "known";
-        facts["Unconfirmed values"] = Plurals.Count(topology.Unconfirmed.Count);
+        facts[ZonesFact] = topology.Unknown.Contains(Unit.Zone) ? "a guess" : "known";
+        facts[UnconfirmedFact] = Plurals.Count(topology.Unconfirmed.Count);
         var stated = OriginalSettings.Of(topology);
         foreach (var setting in stated.All.Concat(stated.OfZooKeeper).Where(setting => setting.Topic is null))
         {
@@ -93,6 +159,18 @@ internal static class ImportSnapshot
     {
         var lines = FactsOf(topology).Select(fact => $"{fact.Key}={fact.Value}").Order(StringComparer.Ordinal);
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))))[..ChecksumLength];
+    }
+
+    private string? DescribeChange()
+    {
+        var problems = new Problems();
+        if (Import(problems) is not { } today)
+        {
+            var error = problems.InOrder().FirstOrDefault(problem => problem.Severity == Severity.Error);
+            return $"Its files can no longer be imported ({error}).";
+        }
+
+        return ChangesIn(today.Topology) is [_, ..] changes ? LayoutFacts.Tell(changes) : null;
     }
 
     private static Regex Origin => field ??= new(@"^# snapshot: (\{.*)$", RegexOptions.Multiline);

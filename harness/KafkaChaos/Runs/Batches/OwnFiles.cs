@@ -9,6 +9,9 @@ namespace KafkaChaos.Runs;
 /// <param name="Answers">As for <c>import</c>.</param>
 internal sealed record OwnFiles(IReadOnlyList<string> Paths, string Name, ImportAnswers Answers)
 {
+    /// <summary>The file and the line that have them; null until they are written.</summary>
+    public string? Place { get; init; }
+
     /// <summary>The paths without the detour through the batch file's folder, whose name says nothing of them.</summary>
     public List<string> PathsFrom(string folder) =>
     [
@@ -22,20 +25,28 @@ internal sealed record OwnFiles(IReadOnlyList<string> Paths, string Name, Import
     /// <returns>Null where there is an error.</returns>
     public Layout? Read(Position at, string folder, Problems problems)
     {
+        if (Import(folder, problems) is not { } result)
+        {
+            return null;
+        }
+
+        result.Problems.ToList().ForEach(problems.Add);
+        foreach (var remark in result.Remarks.OrderBy(remark => remark.Part))
+        {
+            problems.Warning(at, BatchFileReader.TopologiesKey, remark.Text);
+        }
+
+        return new Layout(Name, null, (YamlMap)YamlDocument.Parse(result.Text, Name, problems)!);
+    }
+
+    /// <param name="folder">The batch file's.</param>
+    /// <param name="problems">Gets the errors.</param>
+    /// <returns>Null where there is one.</returns>
+    public ImportResult? Import(string folder, Problems problems)
+    {
         try
         {
-            var result = Import.Read(PathsFrom(folder), Answers, Environment.GetEnvironmentVariable);
-            foreach (var problem in result.Problems)
-            {
-                problems.Add(problem);
-            }
-
-            foreach (var remark in result.Remarks.OrderBy(remark => remark.Part))
-            {
-                problems.Warning(at, BatchFileReader.TopologiesKey, remark.Text);
-            }
-
-            return new Layout(Name, null, (YamlMap)YamlDocument.Parse(result.Text, Name, problems)!);
+            return Importing.Import.Read(PathsFrom(folder), Answers.AsStored(), Environment.GetEnvironmentVariable);
         }
         catch (ScenarioException refused)
         {

@@ -35,7 +35,15 @@ internal sealed class OwnFilesReader : SectionReader<OwnFiles>
     ];
 
     /// <summary>Writes one line that this reads as the same.</summary>
-    public static string Write(OwnFiles files)
+    public static string Write(OwnFiles files) => YamlText.Map(EntriesOf(files));
+
+    /// <summary>The keys of some answers that others lack or have otherwise, each with its value.</summary>
+    public static List<string> Differences(ImportAnswers answers, ImportAnswers others) =>
+    [
+        .. EntriesOf(new([], "", answers)).Except(EntriesOf(new([], "", others))).Select(entry => $"{entry.Key}: {entry.Value}"),
+    ];
+
+    private static IEnumerable<(string Key, string Value)> EntriesOf(OwnFiles files)
     {
         var answers = files.Answers;
         var sites = answers.SameSite.Select(site => ListOf(site.Split(',', StringSplitOptions.TrimEntries)))
@@ -57,7 +65,7 @@ internal sealed class OwnFilesReader : SectionReader<OwnFiles>
             (ZooKeeperVersion, WordOf(answers.ZooKeeperVersion)),
             (Topics, ListOf(answers.Topics)),
         ];
-        return YamlText.Map(entries.Where(entry => entry.Value is not null).Select(entry => (entry.Field.Name, entry.Value!)));
+        return entries.Where(entry => entry.Value is not null).Select(entry => (entry.Field.Name, entry.Value!));
 
         static string? WordOf(object? value) => value is null ? null : YamlText.Word($"{value}");
 

@@ -23,9 +23,12 @@ internal static class Rotation
     /// <exception cref="ScenarioException">The variable that has it is no number.</exception>
     public static long RunNumber(Func<string, string?> variable, DateTimeOffset now)
     {
-        if (CiVariables.RunNumber.FirstOrDefault(name => !string.IsNullOrEmpty(variable(name))) is not { } given)
+        var given = CiVariables.RunNumber.FirstOrDefault(name => !string.IsNullOrEmpty(variable(name)));
+        var isTime = DateTimeOffset.TryParseExact(
+            given is null ? null : variable(given), "yyyy-MM-dd'T'HH:mm:ssK", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var created);
+        if (given is null || isTime)
         {
-            return DateOnly.FromDateTime(now.UtcDateTime).DayNumber;
+            return DateOnly.FromDateTime((isTime ? created : now).UtcDateTime).DayNumber;
         }
 
         const string Expected = "expected a whole number, which chooses the scenarios of the rotation";

@@ -25,6 +25,8 @@ internal sealed class LayoutVariant(Layout layout, Topology topology)
     /// <summary>Gives the limit of a wait for a condition on the layout.</summary>
     public required Func<TimeSpan, TimeSpan> Limit { get; init; }
 
+    private bool NeedsEveryVoter => !topology.HidesVoters && topology.Nodes.Count(node => node.CanVote) is 1 or 2;
+
     /// <summary>The name of a scenario without the ending of its second metadata mode.</summary>
     public static string NameOf(ReadResult read) => read is { HasBothModes: true, Required.Topology.IsKRaft: true }
         ? read.Required.Name[..^$"-{ModeFiles.Word(MetadataMode.KRaft)}".Length]
@@ -80,6 +82,13 @@ internal sealed class LayoutVariant(Layout layout, Topology topology)
         // A stated expectation must be tested, and without a fault there is nothing to recover from.
         var mustRecover = MustRecover && own.BreaksCluster;
         var demanded = Set(expect, "recovers-by-itself", _ => YamlScalar.Of(mustRecover ? "true" : "false"));
+
+        // A restart has no undo to wait for, so that would not notice the loss of a quorum that needs every voter.
+        if (mustRecover && NeedsEveryVoter && own.Expect is { QuorumSurvives: null, QuorumElectedWithin: null })
+        {
+            demanded = Set(demanded, "quorum", _ => YamlScalar.Of("survives"));
+        }
+
         var allowsLossOfWeakAcks = own.Expect.Lost is not null && own.Load?.Acks != Acks.All;
         return allowsLossOfWeakAcks || !topology.Brokers.Any()
             ? demanded

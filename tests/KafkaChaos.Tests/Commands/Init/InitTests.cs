@@ -22,9 +22,6 @@ public sealed class InitTests
           db: { image: postgres }
         """;
 
-    private static readonly string Samples =
-        Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Importing", "Samples");
-
     private readonly string _folder = Directory.CreateTempSubdirectory("kafkachaos-init-").FullName;
 
     [TearDown]
@@ -136,7 +133,7 @@ public sealed class InitTests
     }
 
     [TestCase("kafkachaos init", "found no Kafka cluster")]
-    [TestCase("for to in a b; do cp -r \"$samples/compose-anchors\" $to; done; kafkachaos init", "init --cluster b")]
+    [TestCase("for to in a b; do cp -r \"$samples/compose-anchors\" $to; done; kafkachaos init", "--cluster b")]
     [TestCase("kafkachaos init three-zones --tool-ref '${{ x }}'", "expected a tag")]
     [TestCase("echo \"$compose\" > compose.yml; kafkachaos init --service biling", "did you mean billing?")]
     [TestCase("echo \"$compose\" > compose.yml; kafkachaos init --service billing", "--input: missing")]
@@ -233,7 +230,7 @@ public sealed class InitTests
         _folder,
         $"kafkachaos() {{ dotnet \"$tool\" \"$@\" 2>&1; }}\n{script}",
         ("tool", typeof(CommandTree).Assembly.Location),
-        ("samples", Samples),
+        ("samples", TeamRepository.Samples),
         ("compose", Compose),
         ("KAFKACHAOS_HOME", ""));
 }

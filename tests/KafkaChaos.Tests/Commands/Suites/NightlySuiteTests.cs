@@ -1,5 +1,6 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Importing;
+using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Outages;
@@ -44,7 +45,6 @@ internal sealed class NightlySuiteTests
     }
 
     [TestCase("lose-the-controller", "lose-the-controler", "did you mean lose-the-controller?")]
-    [TestCase("lose-one-zone-zookeeper-only", "lose-one-zone-zookeeper-only", "has no producer")]
     public void Limit_ThatNothingWouldBeHeldTo_IsAnError(string scenario, string limited, string error) => Assert.That(
         () => Variants($"scenarios: {scenario}\nunavailable-at-most: {{ {limited}: 20s }}"),
         Throws.TypeOf<ScenarioException>().With.Message.Contains(error));
@@ -69,8 +69,60 @@ internal sealed class NightlySuiteTests
         Assert.That(Variants($"{OfController}rotation: 2", options), Has.Count.EqualTo(count).And.All.Property("Skipped").Null);
 
     [Test]
-    public void RunNumber_InCi_IsThatOfThePipeline([Values("GITHUB_RUN_NUMBER", "CI_PIPELINE_IID")] string variable) =>
-        Assert.That(Rotation.RunNumber(name => name == variable ? "17" : "", DateTimeOffset.UtcNow), Is.EqualTo(17));
+    public void RunNumber_OnGitHub_IsThatOfTheWorkflow() =>
+        Assert.That(Rotation.RunNumber(name => name == "GITHUB_RUN_NUMBER" ? "17" : "", DateTimeOffset.UtcNow), Is.EqualTo(17));
+
+    [Test]
+    public void RunNumber_OnGitLab_CountsTheNights_WhateverElseRuns_AndWheneverAShardStarts()
+    {
+        var numbers = Enumerable.Range(1, 3).Select(day => Rotation.RunNumber(
+            name => name switch
+            {
+                "CI_PIPELINE_IID" => $"{3 * day}",
+                "CI_PIPELINE_CREATED_AT" => $"2031-05-0{day}T23:58:00Z",
+                _ => null,
+            },
+            DateTimeOffset.UnixEpoch)).ToList();
+
+        Assert.That(numbers.Select(number => number - numbers[0]), Is.EqualTo([0, 1, 2]));
+    }
+
+    [Test]
+    public void Limit_OfAnEnsemble_HoldsForItsQuorum() => Assert.That(
+        Variants("scenarios: lose-one-zone-zookeeper-only\nunavailable-at-most: { lose-one-zone-zookeeper-only: 2s }")[0]
+            .Read.Required.Expect.QuorumElectedWithin,
+        Is.EqualTo(TimeSpan.FromSeconds(2)));
+
+    [TestCase("{ x: { zookeeper: 1 }, y: { zookeeper: 1 } }", true)]
+    [TestCase("{ x: { zookeeper: 1 }, y: { zookeeper: 1 }, z: { zookeeper: 1 } }", null)]
+    public void Restart_OnALayoutThatNeedsEveryVoter_DemandsTheQuorum(string zones, bool? survives)
+    {
+        var layout = Layout.Read(new SourceFile("mine", $"zones: {zones}\nzookeeper: {{ version: 3.9.4 }}"), out _)!;
+
+        var item = BatchVariants.On(BatchInput.Read([BuiltIns.Named("restart-one-node-at-a-time")!]).Items, [layout]).Single();
+
+        Assert.That(item.Read.Required.Expect.QuorumSurvives, Is.EqualTo(survives));
+    }
+
+    [Test]
+    public async Task Night_ThatIsInconclusive_StillNamesTheSettingThatChanged()
+    {
+        var folder = Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Promises", "format-14");
+        var run = await StoredOutages.ReadFileAsync(Path.Combine(folder, "history.jsonl.gz"));
+        var (topology, settings) = (run.Scenario.Topology, new Dictionary<string, string> { ["replica.lag.time.max.ms"] = "36000" });
+        var changed = run with { Scenario = run.Scenario with { Topology = topology with { Kafka = topology.Kafka! with { Settings = settings } } } };
+
+        var news = NightNews.Of([NightOf(run.Judge()), NightOf(changed.Judge() with { Verdict = Verdict.Inconclusive })]);
+
+        Assert.That(news, Has.One.Contains("to 36000").And.None.Contains("Writing stalls"));
+
+        static Night NightOf(Judgement judgement)
+        {
+            var metrics = RunMetrics.Of(judgement, new Dictionary<string, string>());
+            NightRun ran = new("lose", BatchOutcomes.Of(judgement), TimeSpan.Zero, null, null) { Metrics = metrics is null ? [] : [metrics] };
+            return new("nightly", DateTimeOffset.UnixEpoch, [ran]);
+        }
+    }
 
     [Test]
     public void Import_WithEveryAnswer_IsReadAsItWasWritten()

@@ -76,14 +76,14 @@ internal sealed class FinalStepTests
         var backup = actions.TakeWhile(action => action is Instruction.Shell or Instruction.Note)
             .Single(action => action.Lines.Any(line => line.Contains("BACKUP_DIR", StringComparison.Ordinal)));
         var script = $"""
-            mkdir -p 'snap shots/version-2' logs/version-2 kept
+            mkdir -p 'snap shots/version-2' logs elsewhere kept; ln -s ../elsewhere logs/version-2
             touch 'snap shots/version-2/snapshot.1' logs/version-2/log.1
-            printf 'dataDir = %s/snap shots\r\n#dataLogDir=/old\ndataLogDir=%s/logs\n' "$PWD" "$PWD" >zoo.cfg
+            printf 'dataDir = %s/snap shots\r\n#dataLogDir=/old\ndataLogDir\t: %s/logs \n' "$PWD" "$PWD" >zoo.cfg
             CONFIG=zoo.cfg BACKUP_DIR=kept
             {string.Join('\n', backup.Lines)}
             """;
 
-        await Bash.RunAsync(_folder, script);
+        await Bash.RunAsync(_folder, $"{script}\nrm -r elsewhere");
 
         var kept = Directory.GetFiles(Path.Combine(_folder, "kept"), "*", SearchOption.AllDirectories);
         Assert.That(kept.Select(Path.GetFileName), Is.EquivalentTo(["snapshot.1", "log.1"]));

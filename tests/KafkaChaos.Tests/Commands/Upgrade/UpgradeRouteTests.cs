@@ -18,6 +18,7 @@ internal sealed class UpgradeRouteTests
     [TestCase("3.9.2", "4.3.1", "Bridge KRaft End Software Finalize")]
     [TestCase("3.9.1", "3.9.2,zookeeper:3.9.4", "ZooKeeper Software")]
     [TestCase("2.2.2", "2.8.2,zookeeper:3.9.4", "Software Protocol ZooKeeper")]
+    [TestCase("3.9.1", "3.9.2,zookeeper:3.8.4", "Software")]
     [TestCase("3.9.2", "kraft", "Bridge KRaft End")]
     [TestCase("3.9.1", "kraft", "Bridge KRaft End")]
     [TestCase("3.9.1", "3.9.2,kraft", "Software Bridge KRaft End")]
@@ -109,12 +110,35 @@ internal sealed class UpgradeRouteTests
         Throws.TypeOf<ScenarioException>().With.Message.Contains("middle of a migration"));
 
     [Test]
-    public void Strimzi_ThatMigrates_DoesNotAddControllersAgain()
+    public void Flag_WhoseValueIsUnknown_CannotBeTold() => Assert.That(
+        new TeamCluster("zookeeper.metadata.migration.enable=${MIGRATE}").Plan("kraft").Readiness,
+        Is.EqualTo(UpgradeReadiness.Unknown));
+
+    [Test]
+    public void Flag_ThatOnlySomeBrokersHave_IsPointedOut() => Assert.That(
+        UpgradeReadinessTests.TextOf(new TeamCluster { OnlyOnLast = Flag }.Plan("kraft")), Does.Contain("Not every broker has"));
+
+    [Test]
+    public void BitnamisChart_ThatMigrates_DoesNotGetStage1Again()
     {
-        var topology = Imported.Of(Imported.ThreeSites, ("kafka.yaml", """
+        const string Values = """
+            kraft: { enabled: true }
+            zookeeper: { enabled: true, replicaCount: 3 }
+            controller: { replicaCount: 3, controllerOnly: true, zookeeperMigrationMode: true }
+            broker: { replicaCount: 3, zookeeperMigrationMode: true }
+            """;
+        var topology = Imported.Of(Imported.ThreeSites with { Version = "3.9.2" }, ("values.yaml", Values)).Topology;
+
+        Assert.That(WorkOf(UpgradePlan.Of("shop", topology, "kraft", UpgradePlatform.Kafka)), Does.Not.Contain("Bridge"));
+    }
+
+    [Test]
+    public void Strimzi_ThatMigrates_DoesNotAddControllersAgain([Values("migration", "rollback", "enabled")] string wish)
+    {
+        var topology = Imported.Of(Imported.ThreeSites, ("kafka.yaml", $$"""
             apiVersion: kafka.strimzi.io/v1beta2
             kind: Kafka
-            metadata: { name: shop, annotations: { strimzi.io/kraft: migration, strimzi.io/node-pools: enabled } }
+            metadata: { name: shop, annotations: { strimzi.io/kraft: {{wish}}, strimzi.io/node-pools: enabled } }
             spec:
               kafka: { version: 3.9.1, replicas: 3 }
               zookeeper: { replicas: 3 }

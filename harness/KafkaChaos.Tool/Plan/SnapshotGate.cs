@@ -1,0 +1,128 @@
+using KafkaChaos.Importing;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>Withdraws a gate's yes if that rests on an answer or a saved copy whose question has changed since the snapshot.</summary>
+/// <param name="snapshot">As <c>init</c> wrote it.</param>
+/// <param name="unit">What may be lost.</param>
+/// <param name="acks">Of the producers.</param>
+internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks acks)
+{
+    private const string Minimum = "min.insync.replicas";
+    private const string Replication = "default.replication.factor";
+    private const string Unclean = "unclean.leader.election.enable";
+
+    /// <param name="demand">For today's files with the stored answers, or for the snapshot itself.</param>
+    /// <param name="today">Null if the snapshot itself was planned.</param>
+    public SurvivalDemand Decide(SurvivalDemand demand, ImportResult? today)
+    {
+        if (demand.Answer != Answer.Yes)
+        {
+            return demand;
+        }
+
+        List<string> hidden = [.. today is null ? OfSnapshotItself() : OfAnswers(today), .. OfRenderedCopy()];
+        return hidden.Count == 0 ? demand : new(Answer.Conditional, hidden) { Next = $"Next, check that, and accept it with {Command()}" };
+    }
+
+    private static Dictionary<string, string> DefaultsOf(Topology topology)
+    {
+        var stated = topology.Kafka?.Settings ?? new Dictionary<string, string>();
+        var ofControllers = topology.Kafka is { HasEligibleLeaders: true, ControllerMinimum: { } own } ? $"{own}" : null;
+        return new()
+        {
+            [Minimum] = ofControllers ?? stated.GetValueOrDefault(Minimum, "1"),
+            [Replication] = stated.GetValueOrDefault(Replication, "1"),
+            [Unclean] = stated.GetValueOrDefault(Unclean, "false"),
+        };
+    }
+
+    private string Command()
+    {
+        var folder = Path.GetRelativePath(".", Path.GetDirectoryName(Path.GetFullPath(snapshot.File.Path))!);
+        string[] place = folder == InitVerb.UsualFolder ? [] : ["--folder", folder];
+        return InitDraft.CommandLine(["init", InitVerb.Accept, .. place]);
+    }
+
+    private bool Survives(Topology topology) => new ImportGate(unit, acks).DemandOf(topology).Answer == Answer.Yes;
+
+    private IEnumerable<string> OfSnapshotItself()
+    {
+        if (snapshot.Import() is not { } today)
+        {
+            return [$"The files of {snapshot.File.Path} can no longer be imported."];
+        }
+
+        var changes = snapshot.ChangesIn(today.Topology, onlyDeciding: true);
+        return changes.Count > 0 && !Survives(today.Topology)
+            ? [$"The snapshot is outdated. {LayoutFacts.Tell(changes)}"]
+            : OfAnswers(today);
+    }
+
+    private IEnumerable<string> OfAnswers(ImportResult today) =>
+        snapshot.Saved is { } saved ? [.. OfDefaults(saved, today), .. OfNewQuestions(today), .. OfNewZones(saved, today)] : [];
+
+    // A description prints what a topic inherits as if it were its own, and an answer usually repeats it, too.
+    private IEnumerable<string> OfDefaults(Topology saved, ImportResult today)
+    {
+        var topology = today.Topology;
+        var (before, now) = (DefaultsOf(saved), DefaultsOf(topology));
+        var changes = LayoutFacts.Changes(before, now, LayoutFacts.PlacesOf(topology));
+        var followers = topology.Topics.Select(topic => today.CopiedTopics.Contains(topic.Name) ? Following(topic) : topic);
+        if (changes.Count > 0 && !Survives(topology with { Topics = [.. followers] }))
+        {
+            yield return $"{LayoutFacts.Tell(changes)} Your stored topics still have the old value, which holds only if "
+                + "it is their own. Otherwise, correct them.";
+        }
+
+        TopicLayout Following(TopicLayout topic)
+        {
+            var replicas = Math.Min(NewNumber(Replication, topic.Replication), topology.Brokers.Count());
+            return topic with
+            {
+                Replication = replicas,
+                Placement = replicas == topic.Replication ? topic.Placement : null,
+                MinInsyncReplicas = Math.Min(NewNumber(Minimum, topic.MinInsyncReplicas), replicas),
+                Settings = topic.Settings.Where(setting => (setting.Key, setting.Value) != (Unclean, before[Unclean])).ToDictionary(),
+            };
+        }
+
+        int NewNumber(string name, int own) => $"{own}" == before[name] && int.TryParse(now[name], out var value) ? value : own;
+    }
+
+    // An answer that came after the snapshot was given for today's question.
+    private IEnumerable<string> OfNewQuestions(ImportResult today)
+    {
+        if (snapshot.Open is not { } open || today.TryWith(snapshot.Source.Answers.OnlyChoice()) is not { } bare)
+        {
+            yield break;
+        }
+
+        var opened = SurvivalDemand.UnknownFor(bare.Topology, unit) & ~open;
+        opened &= opened == Deciding.None ? opened : ~(today.TryWith(snapshot.Source.Answers)?.Topology.UnknownValues ?? opened);
+        if (opened != Deciding.None)
+        {
+            var causes = bare.Remarks.Where(remark => remark.IsUnconfirmed && remark.About.HasAny(opened)).Select(remark => remark.Text);
+            var places = snapshot.Places.Where(place => opened.HasAny(place.Key)).Select(place => place.Value).Distinct().ToList();
+            var where = places.Count == 0 ? "" : $" (it was {Names.And(places)})";
+            yield return Checking.FactText.Sentences(
+                [$"Your files no longer settle the {Names.And(opened.Names())}{where}, so only a stored answer does.", .. causes]);
+        }
+    }
+
+    private IEnumerable<string> OfNewZones(Topology saved, ImportResult today)
+    {
+        var (known, answers) = (saved.Zones.Select(zone => zone.Name), today.Answers);
+        var named = answers.Zones.Select(word => word.Split('=')[^1]).Concat(answers.SameSite.SelectMany(site => site.Split(',')));
+        var zones = today.Topology.Zones.Select(zone => zone.Name).Except(known).Except(named, StringComparer.Ordinal).ToList();
+        if (unit == Unit.Domain && zones.Count > 0 && answers.SameSite.SequenceEqual(snapshot.Source.Answers.SameSite))
+        {
+            var origin = today.Origins.GetValueOrDefault(Deciding.Zones)?.Source;
+            yield return $"The answer about sites was given without the {Plurals.Noun(zones.Count, "zone")} {Names.And(zones)} ({origin}).";
+        }
+    }
+
+    private IEnumerable<string> OfRenderedCopy() => snapshot.ChangedInputs() is [_, ..] changed
+        ? [$"{Names.Some(changed)} changed, and the gate reads only a rendered copy. Render it again."]
+        : [];
+}
