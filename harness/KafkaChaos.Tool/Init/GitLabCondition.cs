@@ -72,7 +72,8 @@ internal sealed class GitLabCondition
 
     private static bool? Matches(Value subject, Value pattern)
     {
-        if (subject is not { IsKnown: true, Text: not AnyText } || pattern.Text is not ['/', .. var rest] || !rest.Contains('/'))
+        if (subject is not { IsKnown: true, Text: not AnyText }
+            || pattern.Text is not ['/', .. var rest] || !rest.Contains('/'))
         {
             return null;
         }
@@ -98,7 +99,8 @@ internal sealed class GitLabCondition
 
     private bool Take(string token) => _tokens.TryPeek(out var next) && next == token && _tokens.TryDequeue(out _);
 
-    private static Regex Token => field ??= new("""\$\{?\w+\}?|"[^"]*"|'[^']*'|/(\\.|[^/\\])*/[a-z]*|&&|\|\||[=!][=~]|\w+|\S""");
+    private static Regex Token => field ??=
+        new("""\$\{?\w+\}?|"[^"]*"|'[^']*'|/(\\.|[^/\\])*/[a-z]*|&&|\|\||[=!][=~]|\w+|\S""");
 
     private readonly record struct Value(bool IsKnown, string? Text);
 }

@@ -9,10 +9,17 @@ internal sealed class GitLabProject
 
     private const string Source = "CI_PIPELINE_SOURCE";
     private const string Any = GitLabCondition.AnyText;
+    private const string Never = "never";
     private const int MostExtensions = 11;
 
     private static readonly string[] Keywords =
-        ["default", "include", "stages", "variables", "workflow", "image", "services", "cache", "before_script", "after_script"];
+    [
+        "default", "include", "stages", "variables", "workflow", "image", "services", "cache", "before_script",
+        "after_script",
+    ];
+
+    private static readonly string[] KindsOfRefs =
+        ["branches", "tags", "pushes", "schedules", "merge_requests", "api", "web", "triggers", "pipelines"];
 
     private static readonly Kind OfMergeRequest = new("merge_request_event", ["merge_requests"]);
     private static readonly Kind OfPush = new("push", ["branches", "pushes"]);
@@ -42,39 +49,36 @@ internal sealed class GitLabProject
     /// <summary>What it includes from other places, whose jobs are unknown.</summary>
     public IReadOnlyList<string> Unseen => _unseen;
 
-    private static (bool? Runs, bool IsManual) Decide(YamlNode? rules, Kind kind, string? usual)
+    // The first rule that holds decides. If that can't be told, the job may end up either way.
+    private static Start Decide(IEnumerable<YamlNode> rules, Kind kind, string? usual)
     {
-        var isCertain = true;
-        foreach (var rule in rules.Items())
+        List<string?> outcomes = [];
+        foreach (var rule in rules)
         {
-            var holds = rule is not YamlMap ? null : rule.TextAt("if") is { } text ? GitLabCondition.Holds(text, kind.Variables) : true;
-            holds &= (rule.At("changes") ?? rule.At("exists")) is null ? true : null;
-            var when = rule.TextAt("when") ?? usual;
-            if (holds != false && when != "never")
-            {
-                var rest = holds == true ? default : Decide(YamlEdit.List(rules.Items().SkipWhile(one => one != rule).Skip(1)), kind, usual);
-                var runs = isCertain && (holds == true || rest.Runs == true) ? true : (bool?)null;
-                return (runs, when == "manual" && (holds == true || rest.Runs == false || rest.IsManual));
-            }
-
+            var holds = Holds(rule, kind);
+            outcomes.AddRange(holds == false ? [] : [rule.TextAt("when") ?? usual]);
             if (holds == true)
             {
-                break;
+                return Start.Of(outcomes);
             }
-
-            isCertain &= holds == false;
         }
 
-        return (false, false);
+        return Start.Of([.. outcomes, Never]);
+    }
+
+    private static bool? Holds(YamlNode rule, Kind kind)
+    {
+        var holds = rule.TextAt("if") is { } text ? GitLabCondition.Holds(text, kind.Variables) : true;
+        var dependsOnMore = rule is not YamlMap || (rule.At("changes") ?? rule.At("exists")) is not null;
+        return dependsOnMore ? holds & null : holds;
     }
 
     // A word that is no keyword is the name or the pattern of a branch.
     private static bool? IsListed(YamlNode list, Kind kind)
     {
-        string[] keywords = ["branches", "tags", "pushes", "schedules", "merge_requests", "api", "web", "triggers", "pipelines"];
         var words = (list is YamlMap ? list.At("refs") : list).Items().Select(word => word.Text()).ToList();
         var isNamed = words.Intersect(kind.Words).Any() || (words.Count == 0 && kind != OfMergeRequest);
-        var mayBeNamed = kind != OfMergeRequest && words.Except(keywords).Any();
+        var mayBeNamed = kind != OfMergeRequest && words.Except(KindsOfRefs).Any();
         var hasConditions = list.Entries().Any(entry => entry.Key.Value != "refs");
         return isNamed && !hasConditions ? true : isNamed || mayBeNamed ? null : false;
     }
@@ -82,12 +86,14 @@ internal sealed class GitLabProject
     private IEnumerable<(string Name, bool? Runs, bool IsManual)> JobsIn(Kind kind)
     {
         var workflow = _entries.GetValueOrDefault("workflow").At("rules");
-        var exists = workflow is not null ? Decide(workflow, kind, null).Runs : !(_hasMergeRequestTemplate && kind == OfPush);
+        var exists = workflow is not null ? Decide(workflow.Items(), kind, null).Runs : !(_hasMergeRequestTemplate && kind == OfPush);
         var hasWorkflow = workflow is not null || _hasMergeRequestTemplate;
         foreach (var (name, job) in _entries.Where(entry => entry.Value is YamlMap && IsJob(entry.Key)))
         {
             var when = Find(job, "when").Text();
-            var (runs, isManual) = Find(job, "rules") is { } rules ? Decide(rules, kind, when) : (ByLists(job), when == "manual");
+            var (runs, isManual) = Find(job, "rules") is { } rules
+                ? Decide(rules.Items(), kind, when)
+                : new(ByLists(job), IsManual: when == "manual");
             if ((exists & runs) != false)
             {
                 yield return (name, exists & runs, isManual);
@@ -141,6 +147,19 @@ internal sealed class GitLabProject
         else
         {
             _unseen.Add(include.TextAt("project") ?? include.TextAt("template") ?? include.TextAt("component") ?? "an include");
+        }
+    }
+
+    /// <param name="Runs">Whether a pipeline has a job; null if that can't be told.</param>
+    /// <param name="IsManual">Whether somebody must then start it.</param>
+    private sealed record Start(bool? Runs, bool IsManual)
+    {
+        /// <param name="outcomes">The <c>when</c> of each rule that may decide.</param>
+        public static Start Of(List<string?> outcomes)
+        {
+            var starts = outcomes.FindAll(when => when != Never);
+            var runs = starts.Count == 0 ? false : starts.Count == outcomes.Count ? true : (bool?)null;
+            return new(runs, starts.TrueForAll(when => when == "manual"));
         }
     }
 

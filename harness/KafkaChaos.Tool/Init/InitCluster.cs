@@ -62,11 +62,13 @@ internal sealed class InitCluster
     {
         var old = File.Exists(draft.TopologyPath) ? ImportSnapshot.Of(OpenSnapshot(draft)) : null;
         var source = ImportOfSuite(parsed, draft) ?? old?.Source
-            ?? throw Refusal.Of(InitVerb.Accept, $"{draft.Folder} has no suite or snapshot that imports your files; run init first");
+            ?? throw Refusal.Of(InitVerb.Accept,
+                $"{draft.Folder} has no suite or snapshot that imports your files; run init first");
         var imported = Require(source, draft);
         var changes = old?.ChangesIn(imported.Topology) ?? [];
         WholeFile.Write(draft.TopologyPath, Snapshot(draft, source, imported).Text);
-        return Checking.FactText.Sentences($"Wrote {draft.TopologyPath}.", LayoutFacts.Tell(changes), "Commit it with your change.");
+        return Checking.FactText.Sentences(
+            $"Wrote {draft.TopologyPath}.", LayoutFacts.Tell(changes), "Commit it with your change.");
     }
 
     private static Layout Read(SourceFile file) => Layout.Read(file, out var problems) ?? throw new ScenarioException(problems);
@@ -98,7 +100,8 @@ internal sealed class InitCluster
         var given = _answers.Of(parsed).Or(own.Answers);
         if (OwnFilesReader.Differences(given, own.Answers) is [_, ..] keys && !HasSameEffect())
         {
-            throw Refusal.Of(own.Place!, $"the suite exists already, and stays as it is. Write this into its line: {string.Join(", ", keys)}");
+            throw Refusal.Of(
+                own.Place!, $"the suite exists already, and stays as it is. Write this into its line: {string.Join(", ", keys)}");
         }
 
         return own;
@@ -128,11 +131,12 @@ internal sealed class InitCluster
         var (answers, settled) = OpenAnswers.Of(imported, _answers.WithTyped(parsed).Or(imported.Answers));
         if (settled.Count > 0)
         {
-            draft.Notes.Add($"The suite doesn't store {Names.And(settled)}. Your files settle that, and the gate follows them.");
+            draft.Notes.Add(
+                $"The suite doesn't store {Names.And(settled)}. Your files settle that, and the gate follows them.");
         }
 
-        var source = new OwnFiles(
-            [.. paths.Select(path => Path.GetRelativePath(draft.Folder, path))], Path.GetFileNameWithoutExtension(draft.TopologyPath), answers);
+        var name = Path.GetFileNameWithoutExtension(draft.TopologyPath);
+        var source = new OwnFiles([.. paths.Select(path => Path.GetRelativePath(draft.Folder, path))], name, answers);
         if (RenderedCopy.InputsOf(imported.Files, draft.Root) is [_, ..] inputs)
         {
             var names = Names.Some([.. inputs.Select(input => Path.GetRelativePath(".", input))]);

@@ -152,8 +152,8 @@ internal sealed class InitWorkflow
 
         if (project.Unseen.Count > 0)
         {
-            draft.Notes.Add($"The jobs of {Names.And(project.Unseen.Distinct())} were not read. See whether the schedule starts them, "
-                + $"and whether the rule in {GitLabGate} fits the pipelines that block your merge requests.");
+            draft.Notes.Add($"The jobs of {Names.And(project.Unseen.Distinct())} were not read. See whether the "
+                + $"schedule starts them, and whether {GitLabGate} runs in the pipelines that block a merge.");
         }
     }
 }

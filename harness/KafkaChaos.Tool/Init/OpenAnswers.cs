@@ -2,7 +2,8 @@ using KafkaChaos.Importing;
 
 namespace KafkaChaos.Tool;
 
-/// <summary>Chooses the answers that a suite stores. One that the files give, too, would hide it when they no longer do.</summary>
+/// <summary>Chooses the answers that a suite stores.</summary>
+/// <remarks>An answer that the files give, too, would hide the day on which they no longer do.</remarks>
 internal static class OpenAnswers
 {
     private static readonly (string Option, Func<ImportAnswers, ImportAnswers> Without)[] Options =
@@ -55,7 +56,8 @@ internal static class OpenAnswers
         var facts = LayoutFacts.WithTopics(topology).Where(fact => fact.Key is not (LayoutFacts.Voters or LayoutFacts.Brokers));
         string[] guesses =
         [
-            $"{topology.UnknownValues}", $"{EnsembleSettings.Of(topology).HasAssumedRelease}", .. topology.Original?.Unread ?? [],
+            $"{topology.UnknownValues}", $"{EnsembleSettings.Of(topology).HasAssumedRelease}",
+            .. topology.Original?.Unread ?? [],
         ];
         return string.Join('\n', [.. nodes, .. facts.Select(fact => $"{fact}").Order(StringComparer.Ordinal), .. guesses]);
     }

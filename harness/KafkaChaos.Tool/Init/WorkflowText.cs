@@ -82,7 +82,7 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
 
     /// <summary>It has its own revision, because the nightly jobs may be from one that knows no gate.</summary>
     /// <param name="place">What the cluster must be able to lose.</param>
-    /// <param name="inMergeRequests">Whether the team's own jobs run in the pipelines of merge requests, and not of branches.</param>
+    /// <param name="inMergeRequests">Whether the team's own jobs run in merge request pipelines.</param>
     public string GateForGitLab(string place, bool inMergeRequests) => $"""
         # {DescribeGate(place)}
         kafkachaos-gate:

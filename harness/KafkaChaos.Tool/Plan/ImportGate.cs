@@ -27,7 +27,8 @@ internal sealed class ImportGate(Unit unit, TopicAcks acks)
         }
 
         var contradictions = imported.Contradictions.Select(contradiction => contradiction.Text);
-        var withdrawn = imported.Contradictions.Aggregate(imported.Answers, (given, contradiction) => contradiction.Withdraw(given));
+        var withdrawn = imported.Contradictions.Aggregate(
+            imported.Answers, (given, contradiction) => contradiction.Withdraw(given));
         if (imported.TryWith(withdrawn) is not { } stated)
         {
             return new(Answer.Conditional, [.. contradictions, "The other options don't fit the values of the files."]);

@@ -113,7 +113,8 @@ internal static class PlanVerb
                 return ExitCode.BadInput;
             }
 
-            var demand = place is null ? null : Demand(topology, plan, imported, SnapshotOf(new(path, text), answers), UnitOf(place));
+            var snapshot = place is null ? null : SnapshotOf(new(path, text), answers);
+            var demand = place is null ? null : Demand(topology, plan, imported, snapshot, UnitOf(place));
             if (demand is not null)
             {
                 Tell(SafeText.Line(demand.Verdict(plan.Name, UnitOf(place!))), parsed.GetValue(format));
@@ -121,7 +122,8 @@ internal static class PlanVerb
             }
 
             var wanted = demand?.Unknown ?? ~Deciding.None;
-            var next = demand?.Next ?? imported?.Steps.For(wanted, answers.ForRendered(parsed, acks, survive), answers.OfSuite?.Place);
+            var next = demand?.Next
+                ?? imported?.Steps.For(wanted, answers.ForRendered(parsed, acks, survive), answers.OfSuite?.Place);
             Show(new(plan, topology, imported, demand?.Answer, next), parsed.GetValue(format), parsed.GetValue(reasons));
             return demand?.Answer switch
             {
@@ -211,7 +213,8 @@ internal static class PlanVerb
     private static ImportSnapshot? SnapshotOf(SourceFile planned, AnswerOptions answers) =>
         answers.OfSuite is { } files ? ImportSnapshot.Beside(planned.Path, files) : ImportSnapshot.Of(planned);
 
-    private static SurvivalDemand Demand(Topology topology, Plan plan, ImportResult? imported, ImportSnapshot? snapshot, Unit unit)
+    private static SurvivalDemand Demand(
+        Topology topology, Plan plan, ImportResult? imported, ImportSnapshot? snapshot, Unit unit)
     {
         var demand = SurvivalDemand.Of(topology, plan, unit);
         demand = imported is null ? demand : new ImportGate(unit, plan.TopicAcks).Decide(demand, imported);

@@ -2,7 +2,7 @@ using KafkaChaos.Importing;
 
 namespace KafkaChaos.Tool;
 
-/// <summary>Withdraws a gate's yes if that rests on an answer or a saved copy whose question has changed since the snapshot.</summary>
+/// <summary>Withdraws a gate's yes that rests on an answer or a saved copy whose question has changed.</summary>
 /// <param name="snapshot">As <c>init</c> wrote it.</param>
 /// <param name="unit">What may be lost.</param>
 /// <param name="acks">Of the producers.</param>
@@ -22,7 +22,9 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
         }
 
         List<string> hidden = [.. today is null ? OfSnapshotItself() : OfAnswers(today), .. OfRenderedCopy()];
-        return hidden.Count == 0 ? demand : new(Answer.Conditional, hidden) { Next = $"Next, check that, and accept it with {Command()}" };
+        return hidden.Count == 0
+            ? demand
+            : new(Answer.Conditional, hidden) { Next = $"Next, check that, and accept it with {Command()}" };
     }
 
     private static Dictionary<string, string> DefaultsOf(Topology topology)
@@ -78,47 +80,56 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
         TopicLayout Following(TopicLayout topic)
         {
             var replicas = Math.Min(NewNumber(Replication, topic.Replication), topology.Brokers.Count());
+            var inherited = KeyValuePair.Create(Unclean, before[Unclean]);
             return topic with
             {
                 Replication = replicas,
                 Placement = replicas == topic.Replication ? topic.Placement : null,
                 MinInsyncReplicas = Math.Min(NewNumber(Minimum, topic.MinInsyncReplicas), replicas),
-                Settings = topic.Settings.Where(setting => (setting.Key, setting.Value) != (Unclean, before[Unclean])).ToDictionary(),
+                Settings = topic.Settings.Except([inherited]).ToDictionary(),
             };
         }
 
         int NewNumber(string name, int own) => $"{own}" == before[name] && int.TryParse(now[name], out var value) ? value : own;
     }
 
-    // An answer that came after the snapshot was given for today's question.
     private IEnumerable<string> OfNewQuestions(ImportResult today)
     {
-        if (snapshot.Open is not { } open || today.TryWith(snapshot.Source.Answers.OnlyChoice()) is not { } bare)
+        var answers = snapshot.Source.Answers;
+        if (snapshot.Open is not { } wasOpen || today.TryWith(answers.OnlyChoice()) is not { } bare)
         {
             yield break;
         }
 
-        var opened = SurvivalDemand.UnknownFor(bare.Topology, unit) & ~open;
-        opened &= opened == Deciding.None ? opened : ~(today.TryWith(snapshot.Source.Answers)?.Topology.UnknownValues ?? opened);
-        if (opened != Deciding.None)
+        var opened = SurvivalDemand.UnknownFor(bare.Topology, unit) & ~wasOpen;
+        if (opened == Deciding.None)
         {
-            var causes = bare.Remarks.Where(remark => remark.IsUnconfirmed && remark.About.HasAny(opened)).Select(remark => remark.Text);
-            var places = snapshot.Places.Where(place => opened.HasAny(place.Key)).Select(place => place.Value).Distinct().ToList();
-            var where = places.Count == 0 ? "" : $" (it was {Names.And(places)})";
-            yield return Checking.FactText.Sentences(
-                [$"Your files no longer settle the {Names.And(opened.Names())}{where}, so only a stored answer does.", .. causes]);
+            yield break;
+        }
+
+        // An answer that came after the snapshot was given for today's question.
+        var hidden = opened & ~(today.TryWith(answers)?.Topology.UnknownValues ?? opened);
+        if (hidden != Deciding.None)
+        {
+            var causes = bare.Remarks.Where(remark => remark.IsUnconfirmed && remark.About.HasAny(hidden));
+            var places = snapshot.PlacesOf(hidden);
+            var where = places.Count == 0 ? "" : $", as {Names.And(places)} did";
+            var what = $"Your files no longer settle the {Names.And(hidden.Names())}{where}. Only a stored answer does.";
+            yield return Checking.FactText.Sentences([what, .. causes.Select(remark => remark.Text)]);
         }
     }
 
     private IEnumerable<string> OfNewZones(Topology saved, ImportResult today)
     {
-        var (known, answers) = (saved.Zones.Select(zone => zone.Name), today.Answers);
-        var named = answers.Zones.Select(word => word.Split('=')[^1]).Concat(answers.SameSite.SelectMany(site => site.Split(',')));
-        var zones = today.Topology.Zones.Select(zone => zone.Name).Except(known).Except(named, StringComparer.Ordinal).ToList();
-        if (unit == Unit.Domain && zones.Count > 0 && answers.SameSite.SequenceEqual(snapshot.Source.Answers.SameSite))
+        var answers = today.Answers;
+        var known = saved.Zones.Select(zone => zone.Name)
+            .Concat(answers.Zones.Select(word => word.Split('=')[^1]))
+            .Concat(answers.SameSite.SelectMany(site => site.Split(',')));
+        var added = today.Topology.Zones.Select(zone => zone.Name).Except(known).ToList();
+        if (unit == Unit.Domain && added.Count > 0 && answers.SameSite.SequenceEqual(snapshot.Source.Answers.SameSite))
         {
-            var origin = today.Origins.GetValueOrDefault(Deciding.Zones)?.Source;
-            yield return $"The answer about sites was given without the {Plurals.Noun(zones.Count, "zone")} {Names.And(zones)} ({origin}).";
+            var zones = $"{Plurals.Noun(added.Count, "zone")} {Names.And(added)}";
+            yield return $"The answer about sites was given without the {zones} ({today.Origins[Deciding.Zones].Source}).";
         }
     }
 

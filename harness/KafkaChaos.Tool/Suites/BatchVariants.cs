@@ -26,15 +26,18 @@ internal static class BatchVariants
     }
 
     /// <summary>Turns a name that results show on a layout, such as a substitute's, into that which the suite has.</summary>
-    public static List<string> OwnNames(IEnumerable<string> words, IReadOnlyList<BatchItem> items, IReadOnlyList<Layout> layouts)
+    public static List<string> OwnNames(
+        IEnumerable<string> words, IReadOnlyList<BatchItem> items, IReadOnlyList<Layout> layouts)
     {
         var known = items.SelectMany(BatchInput.WordsOf).ToHashSet();
-        return [.. words.Select(word => known.Contains(word) ? word : items.Where(item => IsShownAs(item, word)).Select(OwnName).FirstOrDefault(word))];
+        return [.. words.Select(word => known.Contains(word) ? word : NamesShownAs(word).FirstOrDefault(word))];
 
-        static string OwnName(BatchItem item) => BatchInput.WordsOf(item).First();
-
-        bool IsShownAs(BatchItem item, string word) => layouts.Any(layout =>
-            On([item], [layout])[0] is { Skipped: null, Name: var shown } && (shown == word || shown == $"{word} on {layout.Name}"));
+        IEnumerable<string> NamesShownAs(string word) =>
+            from item in items
+            from layout in layouts
+            let shown = On([item], [layout])[0]
+            where shown.Skipped is null && (shown.Name == word || shown.Name == $"{word} on {layout.Name}")
+            select BatchInput.WordsOf(item).First();
     }
 
     /// <summary>Scenarios on layouts, with enough partitions for every broker to lead one of their load.</summary>

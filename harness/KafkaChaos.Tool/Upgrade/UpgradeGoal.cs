@@ -126,7 +126,8 @@ internal sealed record UpgradeGoal(string? Kafka, string? ZooKeeper, bool EndsOn
         {
             var canMigrate = (this with { EndsOnKRaft = true }).Migrates(topology);
             return AsksForKRaft(text) && !canMigrate
-                ? "it is on KRaft already, unless controllers whose files are missing still use ZooKeeper; give --to a later release"
+                ? "it is on KRaft already, unless controllers whose files are missing still use ZooKeeper; "
+                    + "give --to a later release"
                 : NotLater(Kind, today) + (canMigrate ? $", or --to {KRaftWord} for the migration alone" : "");
         }
 

@@ -84,7 +84,8 @@ internal sealed record UpgradePlan(
     private static List<UpgradeObstacle> ObstaclesOf(
         Topology topology, UpgradeGoal goal, List<UpgradeStage> stages, UpgradePlatform platform)
     {
-        var ofZooKeeper = goal.ZooKeeper is { } release ? ZooKeeperUpgradeChecks.Of(BeforeZooKeeper(topology, stages), release) : [];
+        var ofZooKeeper =
+            goal.ZooKeeper is { } release ? ZooKeeperUpgradeChecks.Of(BeforeZooKeeper(topology, stages), release) : [];
         if (goal.Kafka is not { } to)
         {
             return [.. ofZooKeeper, .. UpgradeDoubts.Unread(topology)];
@@ -114,7 +115,8 @@ internal sealed record UpgradePlan(
         var (kind, from) = (release.Kind, release.QualifiedVersion);
         var through = Stages.FirstOrDefault(stage => stage.Work == UpgradeWork.End)?.To switch
         {
-            var migrated when migrated is null || migrated == To => "",
+            null => "",
+            var migrated when migrated == To => "",
             var migrated when migrated == from => ", through KRaft",
             var migrated => $", through {ProjectVersion.Name(NodeKind.Kafka, migrated)} and KRaft",
         };
@@ -151,7 +153,8 @@ internal sealed record UpgradePlan(
         {
             yield return final.Count == stages.Count
                 ? $"There is no rollback{(stages.Count == 1 ? "" : " from any of them")}."
-                : $"There is no rollback from {Numbered(final)}, so let production run for a while before {(final.Count == 1 ? "it" : "each")}.";
+                : $"There is no rollback from {Numbered(final)}, so let production run for a while "
+                    + $"before {(final.Count == 1 ? "it" : "each")}.";
         }
 
         if (unproven.Count > 0)

@@ -56,7 +56,8 @@ internal static class UpgradeReport
         if (plan.HasRunbook)
         {
             console.Write(new Text("Runbook\n", new Style(decoration: Decoration.Bold)));
-            foreach (var line in RunbookText.Plain(UpgradeRunbook.ChaptersOf(plan.Stages, plan.Variables)).TrimEnd('\n').Split('\n'))
+            var chapters = UpgradeRunbook.ChaptersOf(plan.Stages, plan.Variables);
+            foreach (var line in RunbookText.Plain(chapters).TrimEnd('\n').Split('\n'))
             {
                 StandardOutput.Line(console, line);
             }

@@ -134,7 +134,8 @@ internal sealed class FoundSettings
         // While the brokers are on ZooKeeper, the controllers of a migration are no nodes of the topology.
         var flags = _audit.OwnAssignments.Where(line =>
             (SettingNames.Of(line.Name) ?? line.Name) == MigrationSettings.Flag && EnsembleSettings.IsTrue(line.Value));
-        if (!OfNodes.Any(line => line.Name == MigrationSettings.Flag) && Assignment.Places(flags.Select(line => line.Place)) is { } flagged)
+        if (!OfNodes.Any(line => line.Name == MigrationSettings.Flag)
+            && Assignment.Places(flags.Select(line => line.Place)) is { } flagged)
         {
             facts.Add(new(FactNames.Migrating, null, flagged));
         }

@@ -129,7 +129,8 @@ internal static class Import
         var origins = new Dictionary<Deciding, ValueOrigin>(result.Origins);
         if (choices.Count > 1)
         {
-            origins[Deciding.Cluster] = new(answers.Cluster is null || choice.IsChosenByKey ? choice.Files.Path : "--cluster") { Note = choice.Name };
+            var isNamed = answers.Cluster is not null && !choice.IsChosenByKey;
+            origins[Deciding.Cluster] = new(isNamed ? "--cluster" : choice.Files.Path) { Note = choice.Name };
         }
 
         var read = context.Given.Concat(context.Layers.Select(layer => layer.File)).Select(file => file.Path);

@@ -64,7 +64,7 @@ internal sealed record ImportAnswers
     public ImportAnswers AsStored() => this with { Stored = this, Ask = null };
 
     /// <summary>Only those that choose the files, so that an import shows what the files alone say.</summary>
-    public ImportAnswers OnlyChoice() => new() { Cluster = Cluster, Excluded = Excluded, IsOnlyForLosses = true };
+    public ImportAnswers OnlyChoice() => new() { Cluster = this.Cluster, Excluded = Excluded, IsOnlyForLosses = true };
 
     /// <summary>These answers, and the others for what these leave open.</summary>
     public ImportAnswers Or(ImportAnswers others) => this with

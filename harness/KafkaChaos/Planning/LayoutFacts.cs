@@ -45,7 +45,8 @@ internal static class LayoutFacts
     }
 
     /// <summary>Whether a value is about the nodes or the topics, and is no setting or release.</summary>
-    public static bool IsOfShape(string name) => name is Voters or Brokers or Racks || name.StartsWith(Topic, StringComparison.Ordinal);
+    public static bool IsOfShape(string name) =>
+        name is Voters or Brokers or Racks || name.StartsWith(Topic, StringComparison.Ordinal);
 
     /// <summary>The file and line of those that an import has found.</summary>
     public static Dictionary<string, string> PlacesOf(Topology topology)

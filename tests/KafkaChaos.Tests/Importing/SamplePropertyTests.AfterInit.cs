@@ -49,7 +49,8 @@ public sealed partial class SamplePropertyTests
             foreach (var (name, text) in HarmfulEdits(sample, random))
             {
                 (code, output) = await team.With((name, text)).TryAsync(TeamRepository.Gate);
-                Assert.That(code, Is.AnyOf(ExitCode.Failed, ExitCode.Inconclusive, ExitCode.BadInput), $"seed {seed}, {sample.Name}\n{Show([(name, text)])}\n{output}");
+                Assert.That(code, Is.AnyOf(ExitCode.Failed, ExitCode.Inconclusive, ExitCode.BadInput),
+                    $"seed {seed}, {sample.Name}\n{Show([(name, text)])}\n{output}");
                 team.With(sample.Files.Last(file => file.Name == name));
                 tried++;
             }
@@ -72,7 +73,8 @@ public sealed partial class SamplePropertyTests
             Assert.That(next.Success, Is.True, $"{story}: no hint names a key\n{output}");
             var keys = Regex.Matches(next.Groups["keys"].Value, @"([a-z-]+): ").Select(key => key.Groups[1].Value).Distinct();
             var added = string.Concat(keys.Select(key => $", {key}: {answers[key]}"));
-            (code, output) = await team.TryAsync($"sed -i '{next.Groups["line"]}s/ }}$/{added} }}/' {next.Groups["file"]}; {TeamRepository.Gate}");
+            (code, output) = await team.TryAsync(
+                $"sed -i '{next.Groups["line"]}s/ }}$/{added} }}/' {next.Groups["file"]}; {TeamRepository.Gate}");
         }
 
         Assert.That(code, Is.Zero, $"{story}\n{output}");
@@ -83,7 +85,8 @@ public sealed partial class SamplePropertyTests
     {
         var files = sample.Files.Reverse().DistinctBy(file => file.Name).ToList();
         var hasOwnTopics = OfFolder(sample.Answers with { Topics = [] }, sample.Files).Topology.HasUnknownTopics is false;
-        foreach (var ways in (IEnumerable<(string Pattern, string Weaker)[]>)[FewerNodes, WeakerRules, DeletedNodes, hasOwnTopics ? [] : WeakerDefaults])
+        (string Pattern, string Weaker)[][] kinds = [FewerNodes, WeakerRules, DeletedNodes, hasOwnTopics ? [] : WeakerDefaults];
+        foreach (var ways in kinds)
         {
             var edits = (
                 from way in ways

@@ -83,7 +83,8 @@ internal sealed class RehearsalVariants : IRehearsal
             Headline = string.Join(' ', refusals.Concat(tables.Select(table => table.Headline))),
             Rows = [.. tables.SelectMany(table => table.Rows)],
             Runs = [.. tables.SelectMany(table => table.Runs)],
-            Facts = [.. tables.SelectMany(table => table.Facts).Distinct().GroupBy(fact => fact.Label).SelectMany(alike => alike)],
+            Facts =
+                [.. tables.SelectMany(table => table.Facts).Distinct().GroupBy(fact => fact.Label).SelectMany(alike => alike)],
             Runbooks = [.. tables.SelectMany(table => table.Runbooks)],
             NotChecked = [.. tables.SelectMany(table => table.NotChecked).Distinct()],
             Writes = null,

@@ -17,7 +17,8 @@ internal static class UpgradePage
             ["title"] = answer,
             ["answer"] = answer,
             ["more"] = Html.Text(sentences.ElementAtOrDefault(1) ?? ""),
-            ["facts"] = string.Concat(table.Facts.Select(fact => $"<dt>{Html.Text(fact.Label)}</dt><dd>{Html.Text(fact.Text)}</dd>\n")),
+            ["facts"] = string.Concat(
+                table.Facts.Select(fact => $"<dt>{Html.Text(fact.Label)}</dt><dd>{Html.Text(fact.Text)}</dd>\n")),
             ["runbooks"] = string.Concat(table.Runbooks.Select(Runbook)),
             ["runs"] = string.Concat(table.Runs.Select(run => Run(run, folder))),
             ["subject"] = Html.Text(table.Subject),

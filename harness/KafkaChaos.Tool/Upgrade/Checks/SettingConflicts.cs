@@ -3,7 +3,7 @@ using static KafkaChaos.Model.BrokerListeners;
 namespace KafkaChaos.Tool;
 
 /// <summary>Holds each node's file against the rules between settings of the releases on its way.</summary>
-/// <remarks>The files run today, so a rule that every release has needs no row. SettingRuleOracleTests finds the others.</remarks>
+/// <remarks>The files run today, so mostly new rules count. SettingRuleOracleTests finds those that are missing.</remarks>
 internal static class SettingConflicts
 {
     private const string Protocols = "group.coordinator.rebalance.protocols";
@@ -17,15 +17,18 @@ internal static class SettingConflicts
     [
         new(
             new(4, 0),
-            file => file.Role == NodeRole.Controller && file.Listeners(ControllerNames).Intersect(file.Listeners(InterBrokerName)).Any(),
-            new($"{InterBrokerName} is one of {ControllerNames}", $"remove {InterBrokerName} from the controllers", InterBrokerName)),
+            file => file.Role == NodeRole.Controller
+                && file.Listeners(ControllerNames).Intersect(file.Listeners(InterBrokerName)).Any(),
+            new($"{InterBrokerName} is one of {ControllerNames}",
+                $"remove {InterBrokerName} from the controllers", InterBrokerName)),
         new(
             new(3, 0),
             file => file.Role is null && file.Has(ControllerNames) && !file.IsOn(MigrationSettings.Flag),
             new($"a broker on ZooKeeper has {ControllerNames}", "remove it", ControllerNames)),
         new(
             new(3, 0),
-            file => file.Has("node.id") && file.Has("broker.id") && !file.Items("node.id").SequenceEqual(file.Items("broker.id")),
+            file => file.Has("node.id") && file.Has("broker.id")
+                && !file.Items("node.id").SequenceEqual(file.Items("broker.id")),
             new("node.id differs from broker.id", "remove the one that meta.properties doesn't have", "node.id", "broker.id")),
         new(
             new(),
@@ -63,7 +66,8 @@ internal static class SettingConflicts
             new(4, 3),
             file => file.Role != NodeRole.Controller && file.Items(Cordoned) is not ["*"]
                 && file.Items(Cordoned).Except(file.Items(file.Has("log.dirs") ? "log.dirs" : "log.dir")).Any(),
-            new($"{Cordoned} has a folder that log.dirs lacks", "list only folders of log.dirs, or * alone", Cordoned, "log.dirs")),
+            new($"{Cordoned} has a folder that log.dirs lacks",
+                "list only folders of log.dirs, or * alone", Cordoned, "log.dirs")),
     ];
 
     /// <param name="topology">The cluster before the upgrade.</param>

@@ -1,6 +1,6 @@
 namespace KafkaChaos.Tool;
 
-/// <summary>What stands between a team's files and Apache's jars. It has rules of its own, which no plan knows in full.</summary>
+/// <summary>What stands between a team's files and Apache's jars. No plan knows all of its rules.</summary>
 internal static class UnjudgedLayers
 {
     /// <param name="topology">The cluster before the upgrade.</param>
@@ -14,7 +14,8 @@ internal static class UnjudgedLayers
             return [manager == Deployment.Msk ? manager : $"the {manager} operator"];
         }
 
-        var images = stages.Select(stage => stage.Software).Distinct().SelectMany(kind => ImagesOf(topology, kind)).Distinct().ToList();
+        var images = stages.Select(stage => stage.Software).Distinct()
+            .SelectMany(kind => ImagesOf(topology, kind)).Distinct().ToList();
         var isConfluent = stages.Any(stage => ProjectVersion.IsConfluent(stage.Software, stage.To));
         return images.Count > 0 ? [$"the {Plurals.Noun(images.Count, "image")} {Names.And(images)}"]
             : isConfluent ? ["what Confluent Platform adds"]

@@ -134,14 +134,16 @@ internal static class UpgradeChecks
         if (KnownBug.Of(BugHarm.LostZnodes, today) is [_, ..] losses)
         {
             var (left, name) = (KnownBug.Of(BugHarm.LostZnodes, release), ProjectVersion.Name(NodeKind.ZooKeeper, today));
-            var remedy = !platform.IsByHand ? $"{platform.Name} chooses ZooKeeper's release itself. A move to KRaft ends that risk."
+            var remedy = !platform.IsByHand
+                ? $"{platform.Name} chooses ZooKeeper's release itself. A move to KRaft ends that risk."
                 : left.Count == 0 ? $"Stage {stage.Index + 1} ends that."
                 : $"To end that, add {VersionWord.Of(KnownBug.FixOf(left))} to --to, behind a comma.";
             var ids = Names.And(losses.Select(bug => bug.Id));
             yield return new(UpgradeUrgency.Changes, $"{name} can lose acknowledged znodes.", remedy, ids);
         }
 
-        var hasNewClient = stages.Any(one => one.Software == NodeKind.Kafka && UpgradeRoute.LineOf(one.To) >= new Version(3, 6));
+        var hasNewClient = stages.Any(
+            one => one.Software == NodeKind.Kafka && UpgradeRoute.LineOf(one.To) >= new Version(3, 6));
         if (hasNewClient && ProjectVersion.Of(NodeKind.ZooKeeper, release) < new Version(3, 5))
         {
             const string What = "From Kafka 3.6 on, Apache tests the brokers' client only with ZooKeeper 3.5 and later.";

@@ -53,7 +53,8 @@ internal sealed record UpgradeRehearsal(
             rows = rows.Append(ReleaseRow.RowOf(ofRelease));
         }
 
-        IReadOnlyList<string> missing = LackedProvider(result) ? [.. Missing, $"ZooKeeper's {NodeMetrics.ProviderKey}"] : Missing;
+        IReadOnlyList<string> missing =
+            LackedProvider(result) ? [.. Missing, $"ZooKeeper's {NodeMetrics.ProviderKey}"] : Missing;
         return new UpgradeTable(new UpgradeHeadline(this, result) { Missing = missing }.Write(), [.. rows], runs.Told)
         {
             Facts = Ticket.FactsOf(result, missing),

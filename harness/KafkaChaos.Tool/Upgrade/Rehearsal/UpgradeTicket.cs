@@ -70,7 +70,8 @@ internal sealed class UpgradeTicket(Layout layout, IReadOnlyList<UpgradeStage> s
         var releases =
             from release in _today.Releases
             where !isKRaft || release.Kind == NodeKind.Kafka
-            select new Release(release.Kind, stages.LastOrDefault(stage => stage.Software == release.Kind)?.To ?? release.QualifiedVersion);
+            let last = stages.LastOrDefault(stage => stage.Software == release.Kind)
+            select new Release(release.Kind, last?.To ?? release.QualifiedVersion);
         return Describe(releases, isKRaft);
     }
 

@@ -81,7 +81,8 @@ internal sealed class MigrationCommands(UpgradeFacts facts)
     private static Instruction.Shell Ask(string text, params IEnumerable<string> lines) => Run(NodeKind.Kafka, text, lines);
 
     // Late in a migration, only the controllers' files have such lines.
-    private bool IsOn(string key) => facts.Files.Shared.All.Any(line => line.Name == key && EnsembleSettings.IsTrue(line.Value));
+    private bool IsOn(string key) =>
+        facts.Files.Shared.All.Any(line => line.Name == key && EnsembleSettings.IsTrue(line.Value));
 
     // An idle controller writes two records a second. If either read fails, nothing is counted.
     private Instruction.Shell CountOffsets(string text) => Ask(

@@ -10,7 +10,8 @@ internal sealed class RunningNodeChecks(UpgradeFacts facts)
     private static readonly string ForItsProcess =
         $"for process in $(grep -lszxF -- {Config} /proc/[0-9]*/cmdline | cut -d/ -f1-3); do";
 
-    private const string WhoAsks = $"Only the node's user sees its process, and {Placeholder.Config} must be as in its command line.";
+    private const string WhoAsks =
+        $"Only the node's user sees its process, and {Placeholder.Config} must be as in its command line.";
 
     /// <summary>What comes before a step that has no rollback.</summary>
     /// <param name="nodes">All that the stages before have restarted.</param>
@@ -29,7 +30,8 @@ internal sealed class RunningNodeChecks(UpgradeFacts facts)
         const string Pairs = @"grep -oE 'for broker [0-9]+|^ *process\.roles=[^ ]*' | paste - -";
         const string Modes = @"sed -E 's/^for (broker [0-9]+).*=/\1 /; s/ [a-z,]+$/ KRaft/; s/ $/ ZooKeeper/'";
         var legend = Names.And(facts.Brokers.Select(broker => $"{IdOf(broker)} is {Labels(broker)}"));
-        return Run(NodeKind.Kafka, $"Every broker says that it runs in KRaft mode. Broker {legend}.", $"{describe} | {Pairs} | {Modes}")
+        var text = $"Every broker says that it runs in KRaft mode. Broker {legend}.";
+        return Run(NodeKind.Kafka, text, $"{describe} | {Pairs} | {Modes}")
             .MustPrint(facts.Brokers.Select(broker => $"broker {IdOf(broker)} KRaft"))
             .Else("Stop here, and repeat the stage before for each broker that is missing or says ZooKeeper.");
     }

@@ -28,7 +28,8 @@ internal sealed class UpgradeFacts
         Controllers = Today.Controllers.Any() ? [.. Today.Controllers] : [.. NewControllers(today).Select(Shown)];
 
         var chroot = Commands.Chroot == Deployment.NoChroot ? "" : Commands.Chroot;
-        var stated = hidesAddresses ? null : Files.Shared.All.FirstOrDefault(line => line.Name == MigrationSettings.Connect)?.Value;
+        var connect = Files.Shared.All.FirstOrDefault(line => line.Name == MigrationSettings.Connect);
+        var stated = hidesAddresses ? null : connect?.Value;
         ZooKeeperConnect = stated ?? (Placeholder.For(Placeholder.ZooKeeperServers) + chroot);
 
         Node Shown(Node node) => hidesAddresses ? node with { Address = new(), ExistingId = null } : node;

@@ -46,7 +46,8 @@ internal static class UpgradeRunbook
             facts.Commands,
             [Backups, .. UnfinishedMigration.Remaining(facts.Today).Length == 0 ? [] : OfMigration(facts)]);
 
-    public static IEnumerable<RunbookChapter> ChaptersOf(IEnumerable<UpgradeStage> stages, IReadOnlyList<RunbookVariables> variables)
+    public static IEnumerable<RunbookChapter> ChaptersOf(
+        IEnumerable<UpgradeStage> stages, IReadOnlyList<RunbookVariables> variables)
     {
         var notes = Notes.Select(note => new Instruction.Note(note));
         yield return new("Prepare.", [new("Read", notes), .. RunbookText.SectionsOf(variables)]);

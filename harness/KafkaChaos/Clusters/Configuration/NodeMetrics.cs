@@ -67,7 +67,8 @@ internal static class NodeMetrics
         const string Line = $"'^{ProviderKey}=.*PrometheusMetricsProvider'";
         var loadsProviders = ProjectVersion.Of(NodeKind.ZooKeeper, image.Version ?? "") >= new Version(3, 6);
         return loadsProviders && image.ClassPath is [['@', ..]]
-            ? $"if grep -q {Line} {file} && ! {HasProvider(image.ClassPath)}; then sed -i /{Line}/d {file}; echo '{NoProviderLine}'; fi; "
+            ? $"if grep -q {Line} {file} && ! {HasProvider(image.ClassPath)}; "
+                + $"then sed -i /{Line}/d {file}; echo '{NoProviderLine}'; fi; "
             : "";
     }
 

@@ -112,12 +112,14 @@ internal sealed record ClusterChoice(string Name, FoundCluster Found, ClusterFil
         }
 
         var (path, name) = (key[..end], key[(end + 1)..]);
-        var ensembles = search.Ensembles.SelectMany(files => files.Clusters.Select(found => new ClusterChoice(found.Name, found, files)));
+        var ensembles = search.Ensembles
+            .SelectMany(files => files.Clusters.Select(found => new ClusterChoice(found.Name, found, files)));
         var usable = choices.Concat(ensembles).Where(choice => !choice.Files.Set.IsBase).ToList();
         var built = usable.FindAll(choice => choice.Files.Set.Sources.Any(file => PathIn(search, file) == path));
 
         // Several brokers that have come to use an ensemble are the cluster from then on.
-        var best = built.GroupBy(choice => (choice.Brokers > 1, PathIn(search, choice.Files.Set.Main) == path, choice.Brokers == 0));
+        var best = built.GroupBy(
+            choice => (choice.Brokers > 1, PathIn(search, choice.Files.Set.Main) == path, choice.Brokers == 0));
         List<ClusterChoice> found = [.. best.MaxBy(alike => alike.Key)?.ToList() ?? []];
         var isGone = !search.Files.Paths.Any(folder => Path.Exists(Path.Combine(folder, path)));
         var namesakes = (found.Count == 0 && isGone ? usable : found).FindAll(choice => choice.Found.Name == name);

@@ -67,11 +67,13 @@ internal sealed class NextStep
     }
 
     // Such as "zones: [a,b,c]" for "--zones a,b,c".
-    private static string AsKeys(string step) => string.Join(" or ", step.Split(" or --").Select(way => way.TrimStart('-').Split(' ', 2) switch
+    private static string AsKeys(string step) => string.Join(" or ", step.Split(" or --").Select(AsKey));
+
+    private static string AsKey(string option) => option.TrimStart('-').Split(' ', 2) switch
     {
         [var key and ("zones" or "machines" or "same-site" or "topics"), var list] => $"{key}: [{list}]",
         var words => string.Join(": ", words).Replace(@"'\''", "''", StringComparison.Ordinal),
-    }));
+    };
 
     private string Sentence(List<string> steps, Deciding values, string options, string? suite)
     {

@@ -35,7 +35,10 @@ internal static class TopicAnswers
 
     /// <inheritdoc cref="ImportResult.CopiedTopics"/>
     public static HashSet<string> Copied(FoundCluster cluster, ImportAnswers answers) =>
-        [.. cluster.Topics.Where(topic => topic.Exists).Select(topic => topic.Name), .. answers.Topics.Select(word => word.Split(':')[0].Trim())];
+    [
+        .. cluster.Topics.Where(topic => topic.Exists).Select(topic => topic.Name),
+        .. answers.Topics.Select(word => word.Split(':')[0].Trim()),
+    ];
 
     // The user's numbers go before those of the files, but a topic keeps its other settings.
     private static List<FoundTopic> Given(Draft draft, ImportAnswers answers)

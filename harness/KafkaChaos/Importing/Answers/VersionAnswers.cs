@@ -37,9 +37,10 @@ internal static class VersionAnswers
     {
         var cluster = draft.Cluster;
         var assumed = Usual.FirstOrDefault(version => cluster.KafkaSettings.Keys.All(name => KnownSettings.Kafka.IsIn(name, version))) ?? Usual[0];
-        var given = UnlessOutdated(cluster, answers.Version, answers.Stored?.Version, cluster.Kafka?.In(cluster.IsKRaft), ReleaseNames.Kafka(answers.Version));
-        var version = Given(draft, "--version", given, answers.Ask, cluster.Kafka?.In(cluster.IsKRaft), "Kafka", assumed, text => ReleaseNames.Kafka(text)?.In(cluster.IsKRaft), remark => cluster.Say(Part.Kafka, remark));
-        if (cluster.Kafka?.In(cluster.IsKRaft).Version is { } own && Line(own) != Line(version))
+        var found = cluster.Kafka?.In(cluster.IsKRaft);
+        var given = UnlessOutdated(cluster, answers.Version, answers.Stored?.Version, found, Read);
+        var version = Given(draft, "--version", given, answers.Ask, found, "Kafka", assumed, Read, Say);
+        if (found?.Version is { } own && Line(own) != Line(version))
         {
             draft.Contradict("--version", $"Kafka {own}", stated => stated with { Version = null });
         }
@@ -54,6 +55,10 @@ internal static class VersionAnswers
         cluster.Say(Part.Kafka, $"{objection}. {near} stands in its place.");
         draft.Origins["--version"] = Draft.Assumed;
         return near;
+
+        FoundRelease? Read(string text) => ReleaseNames.Kafka(text)?.In(cluster.IsKRaft);
+
+        void Say(string remark) => cluster.Say(Part.Kafka, remark);
     }
 
     // New clusters have eligible leader replicas from Kafka 4.1 on, and then the active controller's file decides.
@@ -98,16 +103,26 @@ internal static class VersionAnswers
     {
         var cluster = draft.Cluster;
         var assumed = kafka is null ? "3.9.4" : ProjectVersion.ZooKeeperWith(kafka);
-        var typed = answers.ZooKeeperVersion;
-        var given = UnlessOutdated(cluster, typed, answers.Stored?.ZooKeeperVersion, cluster.ZooKeeper, ReleaseNames.ZooKeeper(typed));
-        return Given(draft, "--zookeeper-version", given, answers.Ask, cluster.ZooKeeper, "ZooKeeper", assumed, text => ReleaseNames.ZooKeeper(text), remark => cluster.Say(Part.ZooKeeper, remark));
+        var found = cluster.ZooKeeper;
+        var given = UnlessOutdated(cluster, answers.ZooKeeperVersion, answers.Stored?.ZooKeeperVersion, found, Read);
+        return Given(draft, "--zookeeper-version", given, answers.Ask, found, "ZooKeeper", assumed, Read, Say);
+
+        static FoundRelease? Read(string text) => ReleaseNames.ZooKeeper(text);
+
+        void Say(string remark) => cluster.Say(Part.ZooKeeper, remark);
     }
 
     // A suite's release holds while the files name none, or only its line.
-    private static string? UnlessOutdated(FoundCluster cluster, string? given, string? stored, FoundRelease? found, FoundRelease? read)
+    private static string? UnlessOutdated(
+        FoundCluster cluster, string? given, string? stored, FoundRelease? found, Func<string, FoundRelease?> read)
     {
-        if (given is null || given != stored || found is null || read is null
-            || found.Version == read.Version || (found.Remark is not null && Line(found.Version) == Line(read.Version)))
+        if (given is null || given != stored || found is null || read(given)?.Version is not { } release)
+        {
+            return given;
+        }
+
+        var namesOnlyLine = found.Remark is not null;
+        if (found.Version == release || (namesOnlyLine && Line(found.Version) == Line(release)))
         {
             return given;
         }

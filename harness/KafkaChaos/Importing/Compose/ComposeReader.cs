@@ -146,8 +146,8 @@ internal static class ComposeReader
     {
         // The first change of a service is an overlay, whatever it does to the id. A second may be for another machine.
         var isOverride = second.Layers[^1].Node.At.File.Contains(".override.", StringComparison.Ordinal);
-        var isChange = second.Image is null && second.At("build") is null && first.Layers.DistinctBy(layer => layer.Node.At.File).Count() == 1;
-        if (isOverride || (isChange && (first.Image is not null || first.At("build") is not null)))
+        var isOfOneFile = first.Layers.DistinctBy(layer => layer.Node.At.File).Count() == 1;
+        if (isOverride || (isOfOneFile && CanRun(first) && !CanRun(second)))
         {
             return false;
         }
@@ -156,6 +156,8 @@ internal static class ComposeReader
         return Ids.Any(id => Differ(first.Environment.GetValueOrDefault(id), second.Environment.GetValueOrDefault(id)))
             || (areComplete && Differ(first.TextAt("hostname"), second.TextAt("hostname")))
             || (areComplete && HasOpenId(second) && first.Layers[^1].Folder != second.Layers[^1].Folder);
+
+        static bool CanRun(ComposeService service) => service.Image is not null || service.At("build") is not null;
 
         static bool Differ(string? value, string? other) => value is not null && other is not null && value != other;
     }

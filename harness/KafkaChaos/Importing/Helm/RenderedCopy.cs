@@ -19,10 +19,12 @@ internal static class RenderedCopy
             .ToLookup(folder => charts.Contains(ChartTemplates.NameOfChart(folder)));
 
         // A chart that only wraps another one has its values, and chooses its release.
-        var own = folders[true].Union(folders[false].Where(folder => charts.Any(name => Names(ChartOf(folder), name)))).ToList();
+        var own = folders[true]
+            .Union(folders[false].Where(folder => charts.Any(name => Names(ChartOf(folder), name)))).ToList();
         var values =
             from path in files
-            where Path.GetFileName(path).Contains("values", StringComparison.Ordinal) && Path.GetExtension(path) is ".yaml" or ".yml"
+            where Path.GetFileName(path).Contains("values", StringComparison.Ordinal)
+            where Path.GetExtension(path) is ".yaml" or ".yml"
             let chart = PathWords.WithFolders(path).FirstOrDefault(folders.SelectMany(some => some).Contains)
             where chart is null ? MayBeFor(path, charts) : own.Contains(chart)
             select path;
@@ -42,9 +44,10 @@ internal static class RenderedCopy
 
     private static string ChartOf(string folder) => Path.Combine(folder, ChartTemplates.ChartFile);
 
-    private static bool Names(string path, string word) => ImportContext.TextOf(path)?.Contains(word, StringComparison.Ordinal) == true;
+    private static bool Names(string path, string word) =>
+        ImportContext.TextOf(path)?.Contains(word, StringComparison.Ordinal) == true;
 
-    // Values beside no chart are another program's only if their text is about something else, and so is their name.
+    // Values outside a chart may be for any, unless their name and their text are about something else.
     private static bool MayBeFor(string path, HashSet<string> charts) =>
         Path.GetFileName(path).StartsWith("values", StringComparison.Ordinal)
         || charts.Any(name => Path.GetFileName(path).Contains(name, StringComparison.OrdinalIgnoreCase))

@@ -102,8 +102,9 @@ internal static class StrimziReader
 
         // The annotation says enabled as soon as somebody asks for the end of a migration, or by mistake.
         var wish = kafka.Annotation("strimzi.io/kraft");
-        var isMigrating = wish is "migration" or "rollback"
-            || (wish == "enabled" && kafka.Spec.At("zookeeper") is not null && kafka.Node.TextAt("status", "kafkaMetadataState") != "KRaft");
+        var mayHaveZooKeeper =
+            kafka.Spec.At("zookeeper") is not null && kafka.Node.TextAt("status", "kafkaMetadataState") != "KRaft";
+        var isMigrating = wish is "migration" or "rollback" || (wish == "enabled" && mayHaveZooKeeper);
         (string Name, string? Value, YamlNode? Node)[] facts =
         [
             (FactNames.Migrating, wish, isMigrating ? kafka.Node.At("metadata") : null),

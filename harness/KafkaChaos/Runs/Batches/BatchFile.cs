@@ -53,7 +53,7 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
         return (new(items, [.. problems.InOrder(), .. input.Problems]), batch with { Layouts = layouts });
     }
 
-    /// <summary>The files of its only layout, and their answers if they are imported, so that a plan is of the cluster that the suite tests.</summary>
+    /// <summary>The files of its only layout with their answers, so that a plan is of the cluster that the suite tests.</summary>
     /// <exception cref="ScenarioException">It is wrong, or hasn't exactly one layout.</exception>
     public static (IReadOnlyList<string> Paths, OwnFiles? Files) OnlyLayout(SourceFile file, Func<string, string?> builtIn)
     {

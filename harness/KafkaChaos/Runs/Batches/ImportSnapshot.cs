@@ -21,7 +21,8 @@ internal sealed class ImportSnapshot
 
     private readonly YamlNode _origin;
 
-    private ImportSnapshot(SourceFile file, YamlNode origin, OwnFiles source) => (File, _origin, Source) = (file, origin, source);
+    private ImportSnapshot(SourceFile file, YamlNode origin, OwnFiles source) =>
+        (File, _origin, Source) = (file, origin, source);
 
     public SourceFile File { get; }
 
@@ -32,11 +33,8 @@ internal sealed class ImportSnapshot
     public Topology? Saved => field ??= ScenarioReader.ReadOwnTopology(File.Text, File.Path).Topology;
 
     /// <summary>What the files alone left unknown; null if the snapshot is too old to tell.</summary>
-    public Deciding? Open => _origin.At(OpenKey) is { } names ? names.Items().Select(name => ValueNamed(name.Text())).Union() : null;
-
-    /// <summary>Where the files settled the places and the numbers of the nodes.</summary>
-    public IEnumerable<KeyValuePair<Deciding, string>> Places =>
-        _origin.At(PlacesKey).Entries().Select(entry => KeyValuePair.Create(ValueNamed(entry.Key.Value), entry.Value.Text() ?? ""));
+    public Deciding? Open =>
+        _origin.At(OpenKey) is { } names ? names.Items().Select(name => ValueNamed(name.Text())).Union() : null;
 
     private string Folder => Path.GetDirectoryName(File.Path) ?? "";
 
@@ -49,7 +47,8 @@ internal sealed class ImportSnapshot
         var bare = imported.TryWith(source.Answers.OnlyChoice());
         var open = bare?.Topology.UnknownValues ?? ~Deciding.None;
         var places = from origin in bare?.Origins.ToList() ?? []
-                     where (Deciding.Nodes | Deciding.Machines).HasAny(origin.Key) && !open.HasAny(origin.Key) && origin.Value.IsStated
+                     where (Deciding.Nodes | Deciding.Machines).HasAny(origin.Key) && !open.HasAny(origin.Key)
+                     where origin.Value.IsStated
                      select (origin.Key.Name(), YamlText.Word(origin.Value.Source));
         var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
         var inputs = RenderedCopy.InputsOf(imported.Files, root).ConvertAll(input =>
@@ -63,7 +62,8 @@ internal sealed class ImportSnapshot
             (PlacesKey, YamlText.Map(places)),
             .. inputs.Count == 0 ? [] : new[] { (InputsKey, YamlText.Map(inputs)) },
         ];
-        return $"{imported.Text}\n# By the next line, commands notice when your files have changed.\n# snapshot: {YamlText.Map(entries)}\n";
+        const string Comment = "# By the next line, commands notice when your files have changed.";
+        return $"{imported.Text}\n{Comment}\n# snapshot: {YamlText.Map(entries)}\n";
     }
 
     /// <returns>Null if it is no snapshot.</returns>
@@ -114,6 +114,10 @@ internal sealed class ImportSnapshot
         Dictionary<string, string> Compared(Topology topology) =>
             FactsOf(topology).Where(fact => !onlyDeciding || Decides(fact.Key)).ToDictionary();
     }
+
+    /// <summary>The files and lines that settled some values when it was written.</summary>
+    public List<string> PlacesOf(Deciding values) =>
+        [.. values.Names().Select(name => _origin.TextAt(PlacesKey, name)).OfType<string>().Distinct()];
 
     /// <summary>The values and templates that have changed since a chart was rendered for this snapshot.</summary>
     public List<string> ChangedInputs() =>

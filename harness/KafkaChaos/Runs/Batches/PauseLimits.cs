@@ -13,9 +13,10 @@ internal static class PauseLimits
     private const int FewestSeconds = 10;
 
     /// <summary>Twice the usual pause, in whole seconds; null if nobody waits, or if they stop on purpose.</summary>
-    public static int? Suggest(Scenario scenario) => scenario.TestsRelease || (ProducersOf(scenario).Count == 0 && !IsOfQuorum(scenario))
-        ? null
-        : Math.Max(FewestSeconds, (int)Math.Ceiling(2 * UsualPause.Of(scenario).TotalSeconds));
+    public static int? Suggest(Scenario scenario) =>
+        scenario.TestsRelease || (ProducersOf(scenario).Count == 0 && !IsOfQuorum(scenario))
+            ? null
+            : Math.Max(FewestSeconds, (int)Math.Ceiling(2 * UsualPause.Of(scenario).TotalSeconds));
 
     /// <summary>Writes an item's limit into its scenario, so that the stored run is judged by it, too.</summary>
     /// <exception cref="ScenarioException">Nothing would be held to it.</exception>

@@ -24,17 +24,18 @@ internal static class Rotation
     public static long RunNumber(Func<string, string?> variable, DateTimeOffset now)
     {
         var given = CiVariables.RunNumber.FirstOrDefault(name => !string.IsNullOrEmpty(variable(name)));
+        var text = given is null ? null : variable(given);
         var isTime = DateTimeOffset.TryParseExact(
-            given is null ? null : variable(given), "yyyy-MM-dd'T'HH:mm:ssK", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var created);
+            text, "yyyy-MM-dd'T'HH:mm:ssK", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var created);
         if (given is null || isTime)
         {
             return DateOnly.FromDateTime((isTime ? created : now).UtcDateTime).DayNumber;
         }
 
         const string Expected = "expected a whole number, which chooses the scenarios of the rotation";
-        return long.TryParse(variable(given), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        return long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
-            : throw new ScenarioException([Problem.Of(given, Expected) with { Given = variable(given) }]);
+            : throw new ScenarioException([Problem.Of(given, Expected) with { Given = text }]);
     }
 
     /// <summary>Those whose turn it is, each on all layouts that it fits.</summary>

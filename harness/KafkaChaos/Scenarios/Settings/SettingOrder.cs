@@ -64,7 +64,8 @@ internal sealed record SettingOrder(string Lower, string Upper, bool MayBeEqual 
     /// <returns>Null if the release lacks the setting, or if it is no number, which is an error of its own.</returns>
     private static long? ValueOf(string name, IReadOnlyDictionary<string, string> settings, string version)
     {
-        var text = SettingTable.Brokers.Find(name, version) is { } known ? settings.GetValueOrDefault(name, known.Default) : null;
+        var known = SettingTable.Brokers.Find(name, version);
+        var text = known is null ? null : settings.GetValueOrDefault(name, known.Default);
         return long.TryParse(text, CultureInfo.InvariantCulture, out var value) ? value : null;
     }
 

@@ -48,7 +48,8 @@ internal sealed class GitLabPipelineTests
     [Test, SecondTier]
     public async Task Init_BesideJobsOfBranches_AddsNoOtherPipeline_AndNamesWhatItsScheduleStarts()
     {
-        using var team = new TeamRepository().With((".gitlab-ci.yml", $"{Tests}include: {{ project: ops/templates, file: x.yml }}"));
+        using var team = new TeamRepository()
+            .With((".gitlab-ci.yml", $"{Tests}include: {{ project: ops/templates, file: x.yml }}"));
 
         var output = await team.TypeAsync("kafkachaos init three-zones");
 
@@ -56,5 +57,6 @@ internal sealed class GitLabPipelineTests
         Assert.That(output, Does.Contain("also start your job unit-tests").And.Contain("ops/templates"));
     }
 
-    private static GitLabProject ProjectOf(TeamRepository team, string pipeline) => new(team.With((".gitlab-ci.yml", pipeline)).Folder);
+    private static GitLabProject ProjectOf(TeamRepository team, string pipeline) =>
+        new(team.With((".gitlab-ci.yml", pipeline)).Folder);
 }

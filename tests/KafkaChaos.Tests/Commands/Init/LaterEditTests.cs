@@ -20,7 +20,8 @@ internal sealed class LaterEditTests : IDisposable
     [TestCase("--topics parcels:6:3:2", "/INSYNC_REPLICAS/d", "min.insync.replicas went from 2 to 1")]
     [TestCase("--topics parcels:6:3", "s/FACTOR: 3/FACTOR: 1/", "default.replication.factor went from 3 to 1")]
     [TestCase("", "s/INSYNC_REPLICAS: 2/INSYNC_REPLICAS: 1/", "min.insync.replicas went from 2 to 1")]
-    public async Task Default_ThatTheTopicsOnlyRepeat_GetsWeaker_CannotBeToldUntilItIsAccepted(string topics, string edit, string line)
+    public async Task Default_ThatTheTopicsOnlyRepeat_GetsWeaker_CannotBeToldUntilItIsAccepted(
+        string topics, string edit, string line)
     {
         _team.With(("compose.yml", Combined()), ("topics.txt", topics == "" ? Described : ""));
         await _team.TypeAsync($"kafkachaos init {Places} {topics}; {Gate}");
@@ -160,7 +161,8 @@ internal sealed class LaterEditTests : IDisposable
         Assert.That(output, Does.Contain("will run: isolate-the-leader-zookeeper-only").And.Not.Contain("restart-one"));
     }
 
-    internal static string AcceptingCommandIn(string output) => Regex.Match(output, "kafkachaos init --accept.*").Value is [_, ..] command
+    internal static string AcceptingCommandIn(string output) =>
+        Regex.Match(output, "kafkachaos init --accept.*").Value is [_, ..] command
         ? command
         : throw new AssertionException($"No command accepts the change:\n{output}");
 }

@@ -110,7 +110,8 @@ internal sealed class NightlySuiteTests
         var folder = Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Promises", "format-14");
         var run = await StoredOutages.ReadFileAsync(Path.Combine(folder, "history.jsonl.gz"));
         var (topology, settings) = (run.Scenario.Topology, new Dictionary<string, string> { ["replica.lag.time.max.ms"] = "36000" });
-        var changed = run with { Scenario = run.Scenario with { Topology = topology with { Kafka = topology.Kafka! with { Settings = settings } } } };
+        var changed =
+            run with { Scenario = run.Scenario with { Topology = topology with { Kafka = topology.Kafka! with { Settings = settings } } } };
 
         var news = NightNews.Of([NightOf(run.Judge()), NightOf(changed.Judge() with { Verdict = Verdict.Inconclusive })]);
 
@@ -119,7 +120,8 @@ internal sealed class NightlySuiteTests
         static Night NightOf(Judgement judgement)
         {
             var metrics = RunMetrics.Of(judgement, new Dictionary<string, string>());
-            NightRun ran = new("lose", BatchOutcomes.Of(judgement), TimeSpan.Zero, null, null) { Metrics = metrics is null ? [] : [metrics] };
+            NightRun ran = new("lose", BatchOutcomes.Of(judgement), TimeSpan.Zero, null, null)
+                { Metrics = metrics is null ? [] : [metrics] };
             return new("nightly", DateTimeOffset.UnixEpoch, [ran]);
         }
     }

@@ -70,7 +70,8 @@ internal sealed class SettingRuleOracleTests
     }
 
     private static IEnumerable<UpgradeObstacle> RefusalsOf(TeamCluster cluster, string to) => cluster.Plan(to).Obstacles.Where(
-        obstacle => obstacle.Urgency == UpgradeUrgency.MustChange && obstacle.What.Contains("doesn't start", StringComparison.Ordinal));
+        obstacle => obstacle.Urgency == UpgradeUrgency.MustChange
+            && obstacle.What.Contains("doesn't start", StringComparison.Ordinal));
 
     private static string Describe(TeamCluster cluster) => string.Join(' ', cluster.Lines.Concat(cluster.OfControllers ?? []));
 

@@ -32,7 +32,8 @@ internal sealed class UpgradePageTests
 
     [Test]
     public async Task Page_WithMarkupInAName_KeepsItAsText() =>
-        Assert.That(await PageOfAsync(new TeamCluster { IsKRaft = true }, "<b>shop"), Does.Contain("&lt;b&gt;shop").And.Not.Contain("<b>"));
+        Assert.That(await PageOfAsync(new TeamCluster { IsKRaft = true }, "<b>shop"),
+            Does.Contain("&lt;b&gt;shop").And.Not.Contain("<b>"));
 
     private static async Task<string> PageOfAsync(TeamCluster cluster, string name = "checkout-eu")
     {

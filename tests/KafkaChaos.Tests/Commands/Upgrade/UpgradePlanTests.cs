@@ -56,7 +56,8 @@ public sealed class UpgradePlanTests
     public void ThereMustBeSomewhereToGo(string from, string to, string lacks, string? objection)
     {
         var topology = Read("zookeeper", from, "");
-        Assert.That(UpgradePlan.Objection(lacks.Length == 0 ? topology : topology with { Kafka = null }, to), objection is null ? Is.Null : Does.StartWith(objection));
+        Assert.That(UpgradePlan.Objection(lacks.Length == 0 ? topology : topology with { Kafka = null }, to),
+            objection is null ? Is.Null : Does.StartWith(objection));
     }
 
     [Test]
@@ -144,7 +145,8 @@ public sealed class UpgradePlanTests
     [TestCase("3.9.1", "4.1.0", false)]
     [TestCase("4.2.1", "4.3.0", false)]
     public void ResourcesAreConvertedBeforeTheOperatorThatNeedsIt(string from, string to, bool isNeeded) =>
-        Assert.That(Of("kraft", from, "", to, "strimzi").Stages.Any(stage => stage.Do.Contains("API version v1", StringComparison.Ordinal)), Is.EqualTo(isNeeded));
+        Assert.That(Of("kraft", from, "", to, "strimzi").Stages.Any(stage => stage.Do.Contains("API version v1", StringComparison.Ordinal)),
+            Is.EqualTo(isNeeded));
 
     internal static UpgradePlan Of(string metadata, string from, string settings, string to, string platform = "kafka", string topics = Safe) =>
         UpgradePlan.Of("sample", Read(metadata, from, settings, topics), to, UpgradePlatform.Named(platform));
