@@ -1,5 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using KafkaChaos.Clusters;
 using NUnit.Framework;
 
@@ -76,6 +79,34 @@ internal sealed class OwnEngine : IAsyncDisposable
         var engine = new OwnEngine(Directory.CreateTempSubdirectory("kafkachaos-engine-"), machine, dockerd);
         await engine.AnswersAsync();
         return engine;
+    }
+
+    /// <summary>Runs <c>ip</c> among this engine's networks.</summary>
+    /// <param name="commands">Each as it is typed after <c>ip</c>.</param>
+    public async Task ConfigureAsync(params string[] commands)
+    {
+        foreach (var command in commands)
+        {
+            await IpAsync(Inside, command.Split(' '));
+        }
+    }
+
+    /// <summary>Opens a port on the loopback that this engine sees.</summary>
+    public async Task<TcpListener> ListenAsync()
+    {
+        await ConfigureAsync("link set lo up");
+
+        // Only the thread changes its namespace, and it ends here. A socket stays where it was made.
+        return await Task.Factory.StartNew(Listen, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+        TcpListener Listen()
+        {
+            using var network = File.OpenHandle($"/proc/{Holder}/ns/net");
+            Assert.That(SetNamespace((int)network.DangerousGetHandle(), 0), Is.Zero);
+            var listener = new TcpListener(IPAddress.Loopback, 0);
+            listener.Start();
+            return listener;
+        }
     }
 
     /// <summary>Lays a cable between the networks of two.</summary>
@@ -161,6 +192,9 @@ internal sealed class OwnEngine : IAsyncDisposable
         var (code, output) = await Command.TryAsync("", "/", "env", [.. within, "ip", .. arguments]);
         Assert.That(code, Is.Zero, output);
     }
+
+    [DllImport("libc", EntryPoint = "setns")]
+    private static extern int SetNamespace(int file, int kind);
 
     private Process Launch()
     {

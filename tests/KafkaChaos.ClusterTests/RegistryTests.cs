@@ -127,7 +127,7 @@ public sealed class RegistryTests : ClusterTest
         var source = new ImageSource(Engine, null, TestContext.Out.WriteLine)
         {
             Mirror = ImageMirror.Parse(silent.LocalEndpoint.ToString()),
-            Patience = TimeSpan.FromSeconds(1),
+            Pull = new(Engine, TestContext.Out.WriteLine) { AnswerTimeout = TimeSpan.FromSeconds(1) },
             Archives = new ArchiveSource(null, TestContext.Out.WriteLine) { Mirror = $"http://{nobody.Address}" },
         };
         var refused = await Assert.ThrowsAsync<EnvironmentException>(() => source.GetAsync(NodeKind.Kafka, "3.9.99", ImageFlavour.Any, CancellationToken.None));

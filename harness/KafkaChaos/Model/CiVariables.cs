@@ -6,6 +6,14 @@ internal static class CiVariables
     /// <summary>These count the runs of a pipeline: our own, and then those of GitHub Actions and GitLab.</summary>
     public static IReadOnlyList<string> RunNumber { get; } = ["KAFKACHAOS_RUN_NUMBER", "GITHUB_RUN_NUMBER", "CI_PIPELINE_IID"];
 
-    /// <summary>Whether this is a CI job, by the variable that nearly every CI system sets.</summary>
-    public static bool IsJob(Func<string, string?> variable) => variable("CI") is not (null or "" or "false");
+    /// <summary>
+    /// These mark a job. Most systems set the first. The others are those of Azure Pipelines, Jenkins, TeamCity,
+    /// AWS CodeBuild, Bamboo and GoCD.
+    /// </summary>
+    public static IReadOnlyList<string> OfJob { get; } =
+        ["CI", "TF_BUILD", "JENKINS_URL", "TEAMCITY_VERSION", "CODEBUILD_BUILD_ID", "bamboo_buildKey", "GO_PIPELINE_NAME"];
+
+    /// <summary>Whether this is a CI job. The first variable that is set decides, so <c>CI=false</c> overrules the others.</summary>
+    public static bool IsJob(Func<string, string?> variable) =>
+        OfJob.Select(variable).FirstOrDefault(value => !string.IsNullOrEmpty(value)) is not (null or "false");
 }

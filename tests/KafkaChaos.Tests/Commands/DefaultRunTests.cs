@@ -21,6 +21,18 @@ internal sealed class DefaultRunTests
         Assert.That(DefaultRun.MayFallBack(parsed, name => name == "CI" ? ci : null), Is.EqualTo(expected));
     }
 
+    [TestCase("TF_BUILD", null, false)]
+    [TestCase("JENKINS_URL", "", false)]
+    [TestCase("TEAMCITY_VERSION", null, false)]
+    [TestCase("TF_BUILD", "false", true)]
+    public void Fallback_InAJobThatSetsOnlyItsOwnVariable_IsOffUnlessCiIsFalse(string own, string? ci, bool expected)
+    {
+        var parsed = RunVerb.Parse(new CommandTree(), ["run"]);
+        var variables = new Dictionary<string, string?> { [own] = "True", ["CI"] = ci };
+
+        Assert.That(DefaultRun.MayFallBack(parsed, variables.GetValueOrDefault), Is.EqualTo(expected));
+    }
+
     [Test]
     public async Task Run_WithoutKafka_SaysSoFirstAndLastAndHasZooKeepersCode([Values(0, 1)] int code)
     {

@@ -120,10 +120,14 @@ public sealed record DockerEndpoint(Uri Address, Version ApiVersion)
     private static IEnumerable<string> RootlessSocket() =>
         Environment.GetEnvironmentVariable("XDG_RUNTIME_DIR") is { Length: > 0 } folder ? [$"unix://{folder}/docker.sock"] : [];
 
+    /// <summary>Where Docker's command line keeps its contexts and logins.</summary>
+    internal static string ConfigurationFolder(Func<string, string?> variable) => variable("DOCKER_CONFIG") is { Length: > 0 } named
+        ? named
+        : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".docker");
+
     private static string? ContextAddress()
     {
-        var folder = Environment.GetEnvironmentVariable("DOCKER_CONFIG")
-            ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".docker");
+        var folder = ConfigurationFolder(Environment.GetEnvironmentVariable);
         var name = Environment.GetEnvironmentVariable("DOCKER_CONTEXT") ?? Text(Path.Combine(folder, "config.json"), "currentContext");
         if (name is null or "" or "default")
         {

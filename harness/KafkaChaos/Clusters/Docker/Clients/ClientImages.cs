@@ -106,13 +106,13 @@ internal sealed class ClientImages(DockerEngine engine, IReadOnlyDictionary<Rele
             }
         }
 
-        return await new ImagePull(engine, TimeSpan.FromMinutes(1), say).PullAsync(served, cancellationToken) is { } refusal
+        return await new ImagePull(engine, say).PullAsync(served, cancellationToken) is { } failure
             ? throw new EnvironmentException(
                 $"The image {served} can't be pulled.",
                 $"image of {user}",
-                refusal,
+                failure.Seen,
                 "an image that Docker has, or can pull",
-                "correct its name, build it, or log in with docker login")
+                $"{failure.Remedy(served)}; or build it")
             : served;
     }
 }

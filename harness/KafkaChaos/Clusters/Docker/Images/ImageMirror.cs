@@ -39,11 +39,11 @@ internal sealed record ImageMirror(string Prefix)
     }
 
     /// <summary>The name under which the mirror has an image. One that names its own registry is pulled from there.</summary>
-    public string Serving(string image)
-    {
-        var namesRegistry = image.Split('/') is [var first, _, ..] && (first == "localhost" || first.IndexOfAny(['.', ':']) >= 0);
-        return namesRegistry ? image : Prefix + image;
-    }
+    public string Serving(string image) => NamesRegistry(image) ? image : Prefix + image;
+
+    /// <summary>Whether an image's name begins with the host of a registry.</summary>
+    public static bool NamesRegistry(string image) =>
+        image.Split('/') is [var first, _, ..] && (first == "localhost" || first.IndexOfAny(['.', ':']) >= 0);
 
     private static Regex Name => field ??= new(
         @"^(\[[0-9a-fA-F:]+\]|[a-zA-Z0-9]+([._-]+[a-zA-Z0-9]+)*)(:[0-9]+)?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*/?\z",

@@ -2,66 +2,109 @@ using System.Diagnostics;
 using Docker.DotNet;
 using Docker.DotNet.Models;
 using KafkaChaos.Model;
+using Polly;
+using Polly.Retry;
 
 namespace KafkaChaos.Clusters;
 
-/// <summary>Has the engine pull an image. The engine itself would wait for a silent registry without end.</summary>
+/// <summary>Has the engine pull an image with the user's login. The engine itself would wait for a stalled registry without end.</summary>
 /// <param name="engine">Pulls.</param>
-/// <param name="patience">How long nothing may be heard of the pull.</param>
 /// <param name="say">Told how far it is, a line every few seconds.</param>
-internal sealed class ImagePull(DockerEngine engine, TimeSpan patience, Action<string> say)
+internal sealed class ImagePull(DockerEngine engine, Action<string> say)
 {
-    private static TimeSpan Interval { get; } = TimeSpan.FromSeconds(5);
+    private const int MaxRetries = 2;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    /// <summary>How long the registry may take for its first answer.</summary>
+    public TimeSpan AnswerTimeout { get; init; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>How long no layer may grow after that.</summary>
+    public TimeSpan StallTimeout { get; init; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>The wait before the second attempt. That before the third is twice as long.</summary>
+    public TimeSpan RetryDelay { get; init; } = TimeSpan.FromSeconds(10);
+
+    public RegistryLogin Logins { get; init; } = new(Environment.GetEnvironmentVariable);
 
     /// <param name="reference">Name, with a tag or a digest.</param>
     /// <param name="token">Ends the pull.</param>
     /// <returns>Why it could not be pulled; null where it was.</returns>
-    public async Task<string?> PullAsync(string reference, CancellationToken token)
+    public async Task<PullFailure?> PullAsync(string reference, CancellationToken token)
     {
-        say($"image {reference}: pulling");
-        var refusal = await PullAnonymouslyAsync(reference, token);
-        if (refusal is null || !AuthenticatedPull.CouldHelp(refusal))
+        var (login, problem) = await Logins.FindAsync(reference, token);
+        var how = login is not null ? " with Docker's credentials" : problem is not null ? $" without a login, because {problem}" : "";
+        say($"image {reference}: pulling{how}");
+        var failure = await PullWithRetriesAsync(reference, login ?? new(), token);
+        if (login is null || failure?.Kind is not (PullFailureKind.Refused or PullFailureKind.Missing))
         {
-            return refusal;
+            return failure;
         }
 
-        say($"image {reference}: pulling with Docker's credentials");
-        return await AuthenticatedPull.PullAsync(engine, reference, token);
+        // A login that has expired must not keep a public image away, in whatever words the registry refuses it.
+        say($"image {reference}: {failure}; pulling without a login");
+        var anonymous = await PullWithRetriesAsync(reference, new(), token);
+        return anonymous?.Kind is null or PullFailureKind.Temporary ? anonymous : failure;
     }
 
-    private async Task<string?> PullAnonymouslyAsync(string reference, CancellationToken token)
+    private async Task<PullFailure?> PullWithRetriesAsync(string reference, AuthConfig login, CancellationToken token)
+    {
+        var retries = new RetryStrategyOptions<PullFailure?>
+        {
+            ShouldHandle = attempt => ValueTask.FromResult(attempt.Outcome.Result?.Kind == PullFailureKind.Temporary),
+            MaxRetryAttempts = MaxRetries,
+            Delay = RetryDelay,
+            BackoffType = DelayBackoffType.Linear,
+            OnRetry = retry =>
+            {
+                say($"image {reference}: {retry.Outcome.Result}; trying again in {Durations.WholeSeconds(retry.RetryDelay)}");
+                return ValueTask.CompletedTask;
+            },
+        };
+        var pipeline = new ResiliencePipelineBuilder<PullFailure?>().AddRetry(retries).Build();
+        var failure = await pipeline.ExecuteAsync(async attempt => await PullOnceAsync(reference, login, attempt), token);
+        token.ThrowIfCancellationRequested();
+        return failure;
+    }
+
+    private async Task<PullFailure?> PullOnceAsync(string reference, AuthConfig login, CancellationToken token)
     {
         var progress = new PullProgress(reference, Interval);
         var began = Stopwatch.GetTimestamp();
-        var (last, failure) = ("nothing", (string?)null);
-        using var silence = new CancellationTokenSource(patience);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(token, silence.Token);
+        string? error = null;
+        using var stall = CancellationTokenSource.CreateLinkedTokenSource(token);
+        stall.CancelAfter(AnswerTimeout);
         try
         {
-            await engine.Client.Images.CreateImageAsync(
-                new ImagesCreateParameters { FromImage = reference },
-                new AuthConfig(),
-                new Immediately<JSONMessage>(message =>
-                {
-                    silence.CancelAfter(patience);
-                    failure = message.Error?.Message ?? failure;
-                    last = $"{message.ID} {message.Status}".Trim() is { Length: > 0 } words ? words : last;
-                    if (progress.Hear(message, Stopwatch.GetElapsedTime(began)) is { } line)
-                    {
-                        say(line);
-                    }
-                }),
-                ended.Token);
+            var image = new ImagesCreateParameters { FromImage = reference };
+            await engine.Client.Images.CreateImageAsync(image, login, new Immediately<JSONMessage>(Hear), stall.Token);
         }
         catch (DockerApiException refused)
         {
-            return EngineFailure.Said(refused);
+            return PullFailure.Of(EngineFailure.Said(refused), progress.HasBegun, refused.StatusCode);
         }
-        catch (OperationCanceledException) when (silence.IsCancellationRequested && !token.IsCancellationRequested)
+        catch (Exception ended) when (ended is OperationCanceledException or IOException && stall.IsCancellationRequested)
         {
-            return $"nothing was heard of it for {Durations.Seconds(patience)}; the last was: {last}";
+            token.ThrowIfCancellationRequested();
+            return progress.HasBegun
+                ? new(PullFailureKind.Temporary, $"no layer grew for {Durations.Seconds(StallTimeout)}")
+                : new(PullFailureKind.Unreachable, $"nothing was heard of it for {Durations.Seconds(AnswerTimeout)}");
         }
 
-        return failure;
+        return error is null ? null : PullFailure.Of(error, progress.HasBegun);
+
+        void Hear(JSONMessage message)
+        {
+            error = message.Error?.Message ?? error;
+            if (progress.Advances(message))
+            {
+                stall.CancelAfter(StallTimeout);
+            }
+
+            if (progress.Hear(message, Stopwatch.GetElapsedTime(began)) is { } line)
+            {
+                say(line);
+            }
+        }
     }
 }

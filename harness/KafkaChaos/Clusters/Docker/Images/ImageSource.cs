@@ -24,8 +24,8 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
     /// <summary>Whether Debian's ZooKeeper may run in place of a version of which there is no distribution: only where there are no brokers.</summary>
     public bool StandIn { get; init; }
 
-    /// <summary>How long nothing may be heard of a pull.</summary>
-    internal TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(1);
+    /// <summary>Pulls the official images.</summary>
+    internal ImagePull Pull { get; init; } = new(engine, say);
 
     /// <summary>Where distributions are.</summary>
     internal Distributions Distributions { get; init; } = Distributions.Of(home);
@@ -94,32 +94,38 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
             return here;
         }
 
-        var refusals = new List<string>();
+        PullFailure? failure = null;
         if (official is not null)
         {
-            if (await PullAsync(official, token) is not { } refusal)
+            failure = await PullAsync(official, token);
+            if (failure is null)
             {
                 return official;
             }
 
-            refusals.Add($"pull:  {refusal}");
             if (here is not null)
             {
-                say($"image {official.Reference} cannot be pulled ({refusal}): running {here.Reference}, which was built here, in its place");
+                say($"image {official.Reference} cannot be pulled ({failure}): running {here.Reference}, which was built here, in its place");
                 return here;
             }
         }
 
-        var build = built is null ? new ImageBuild(null, []) { LacksSource = true } : await BuildAsync(kind, version, token);
+        // A registry that is only busy may well have the image, so no other software runs in its place.
+        var mayPass = failure?.Kind == PullFailureKind.Temporary;
+        var build = built is null
+            ? new ImageBuild(null, []) { LacksSource = true }
+            : await BuildAsync(kind, version, StandIn && !mayPass, token);
         NodeImage[] possible = [NodeImage.Built(kind, version), NodeImage.OfArchive(kind, version), NodeImage.Debian];
         return possible.FirstOrDefault(image => image.Reference == build.Reference)
-            ?? throw NoImage(kind, version, flavour, [.. refusals, .. build.Refusals], build.LacksSource);
+            ?? throw NoImage(kind, version, flavour, failure, build.Refusals, build.LacksSource && !mayPass);
     }
 
-    private EnvironmentException NoImage(NodeKind kind, string version, ImageFlavour flavour, string[] refusals, bool lacksSource)
+    private EnvironmentException NoImage(
+        NodeKind kind, string version, ImageFlavour flavour, PullFailure? failure, IEnumerable<string> ofBuild, bool lacksSource)
     {
+        var refusals = failure is null ? ofBuild : ofBuild.Prepend($"pull:  {failure}");
         var (official, built) = Ways(Mirror, kind, version, flavour);
-        var remedy = Remedy(Mirror, kind, version, official, built);
+        var remedy = Remedy(Mirror, kind, version, official, built, failure);
         var instead = StandIn ? "" : $"; or try a ZooKeeper-only scenario: {ToolName.Here} run {ZooKeeperOnlyScenario}";
         var image = kind == NodeKind.Kafka ? Prerequisite.KafkaImage : Prerequisite.ZooKeeperImage;
         return new EnvironmentException(
@@ -150,7 +156,7 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
     internal Task<ImageBuild> AnswerAsync(LinkRequest.BuildImage wanted, CancellationToken token)
     {
         var (kind, version, standIn) = wanted;
-        return new ImageSource(engine, home, say) { StandIn = standIn }.BuildAsync(kind, version, token);
+        return BuildAsync(kind, version, standIn, token);
     }
 
     /// <summary>What may be pulled, and what may be built; null where the flavour excludes it.</summary>
@@ -159,12 +165,15 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
         flavour is ImageFlavour.Any or ImageFlavour.Built ? NodeImage.Built(kind, version) : null);
 
     /// <summary>What can be done where there is no image.</summary>
-    internal static string Remedy(ImageMirror mirror, NodeKind kind, string version, NodeImage? official, NodeImage? built)
+    internal static string Remedy(
+        ImageMirror mirror, NodeKind kind, string version, NodeImage? official, NodeImage? built, PullFailure? failure = null)
     {
         var archive = new ReleaseArchive(new(kind, version));
         var pull = official is null ? null
             : kind == NodeKind.Kafka && Version.TryParse(version, out var asked) && asked < FirstOfficialKafka
             ? $"there is no official image of Kafka {version} in any registry, they begin with {FirstOfficialKafka}: ask for a later version"
+            : failure?.Kind is PullFailureKind.Temporary or PullFailureKind.Refused ? failure.Remedy(official.Reference)
+            : failure?.Kind is PullFailureKind.Unreachable ? $"{failure.Remedy(official.Reference)}; or name a registry that has it in {ImageMirror.Variable}"
             : mirror.Named ? $"put {official.Reference} into that registry (or set {ImageMirror.Variable} to another, or unset it)"
             : $"name a registry that has it in {ImageMirror.Variable}";
         var build = built is null ? "leave image out of the topology, so that an image is built here"
@@ -178,12 +187,12 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
         : NodeImage.OfArchive(kind, version) is var other && await IsHereAsync(other, token) ? other
         : null;
 
-    private async Task<ImageBuild> BuildAsync(NodeKind kind, string version, CancellationToken token)
+    private async Task<ImageBuild> BuildAsync(NodeKind kind, string version, bool standIn, CancellationToken token)
     {
         // Only the user's machine has their distributions, and keeps downloads.
         if (LinkedMachine.Current is { } user)
         {
-            return await user.AskAsync<ImageBuild>(new LinkRequest.BuildImage(kind, version, StandIn), token);
+            return await user.AskAsync<ImageBuild>(new LinkRequest.BuildImage(kind, version, standIn), token);
         }
 
         if (Distributions.Find(kind, version) is not null)
@@ -198,7 +207,7 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
             return new(NodeImage.OfArchive(kind, version).Reference, []);
         }
 
-        return missing is not null && kind == NodeKind.ZooKeeper && StandIn
+        return missing is not null && kind == NodeKind.ZooKeeper && standIn
             ? await StandInAsync(version, missing, token)
             : new(null, [$"build: {why}"]) { LacksSource = missing is not null };
     }
@@ -232,7 +241,8 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
         }
     }
 
-    private async Task<string?> PullAsync(NodeImage image, CancellationToken token) =>
-        await new ImagePull(engine, Patience, say).PullAsync(image.Reference, token)
-            ?? (await IsHereAsync(image, token) ? null : "the engine said that it had pulled it, and does not have it");
+    private async Task<PullFailure?> PullAsync(NodeImage image, CancellationToken token) =>
+        await Pull.PullAsync(image.Reference, token) ?? (await IsHereAsync(image, token)
+            ? null
+            : new PullFailure(PullFailureKind.Missing, "the engine said that it had pulled it, and does not have it"));
 }

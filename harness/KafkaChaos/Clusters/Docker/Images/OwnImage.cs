@@ -70,14 +70,14 @@ internal sealed class OwnImage(DockerEngine engine, string? home, Action<string>
         if (Mirror.Named || recipe.OnOffline is null || !await IsHereAsync(Offline, token))
         {
             var pulled = Mirror.Prefix + recipe.Pulled;
-            var refusal = await IsHereAsync(pulled, token) ? null : await new ImagePull(engine, TimeSpan.FromMinutes(1), say).PullAsync(pulled, token);
+            var refusal = await IsHereAsync(pulled, token) ? null : await new ImagePull(engine, say).PullAsync(pulled, token);
             var failure = refusal is null ? await BuildAsync(recipe, pulled, recipe.OnPulled, token) : null;
             if (refusal is null && failure is null)
             {
                 return null;
             }
 
-            refusals.Add(refusal is null ? $"build on {pulled}: {failure}" : $"pull of {pulled}: {refusal}");
+            refusals.Add(refusal is null ? $"build on {pulled}: {failure}" : $"pull of {pulled}: {refusal}\nTo get it, {refusal.Remedy(pulled)}.");
         }
 
         if (recipe.OnOffline is not null)

@@ -10,7 +10,25 @@ namespace KafkaChaos.Clusters;
 internal sealed class PullProgress(string image, TimeSpan every)
 {
     private readonly Dictionary<string, Layer> _layers = [];
+    private readonly Dictionary<(string? Id, string Status), long> _counts = [];
     private TimeSpan _said;
+
+    /// <summary>Whether the registry has answered. The engine reports no status until it has the image's manifest.</summary>
+    public bool HasBegun => _counts.Count > 0;
+
+    /// <summary>Notes a message, and says whether it has news. The containerd store repeats itself while a layer stalls.</summary>
+    public bool Advances(JSONMessage message)
+    {
+        if (message.Status is not { Length: > 0 } status)
+        {
+            return false;
+        }
+
+        var count = message.Progress?.Current ?? 0;
+        var isRepeated = _counts.TryGetValue((message.ID, status), out var before) && before == count;
+        _counts[(message.ID, status)] = count;
+        return !isRepeated;
+    }
 
     /// <param name="message">What the engine says.</param>
     /// <param name="at">Time since the pull began.</param>

@@ -108,7 +108,7 @@ internal sealed class TeamImageSource(DockerEngine engine, ImageMirror mirror, A
 
     private async Task<string> PullAsync(Release release, string name, CancellationToken token)
     {
-        if (await new ImagePull(engine, Timeout, say).PullAsync(name, token) is not { } refusal)
+        if (await new ImagePull(engine, say).PullAsync(name, token) is not { } failure)
         {
             return name;
         }
@@ -116,9 +116,9 @@ internal sealed class TeamImageSource(DockerEngine engine, ImageMirror mirror, A
         throw new EnvironmentException(
             $"The image {name} can't be pulled.",
             $"{KeyOf(release)} of the topology",
-            refusal,
+            failure.Seen,
             "an image that Docker has or can pull",
-            $"check the name, log in with docker login, and try: docker pull {name}");
+            failure.Remedy(name));
     }
 
     // The container is a run of its own, so the next run removes it if this program dies meanwhile.

@@ -28,7 +28,7 @@ internal static class GrafanaContainer
             return null;
         }
 
-        if (await new ImagePull(engine, TimeSpan.FromMinutes(1), say).PullAsync(image, token) is not { } refusal)
+        if (await new ImagePull(engine, say).PullAsync(image, token) is not { } refusal)
         {
             return image;
         }
