@@ -1,3 +1,4 @@
+using System.Net;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
@@ -67,7 +68,8 @@ public sealed class LaunchTests : ClusterTest
     {
         var (taken, free) = ("10.127.253", "10.127.254");
         await using var other = await Network(taken);
-        var made = await RunNetwork.CreateAsync(Engine, _run, _run.Labels(_held), [taken, taken, free], CancellationToken.None);
+        var choice = new SubnetChoice([IPNetwork.Parse($"{taken}.0/24"), IPNetwork.Parse($"{free}.0/24")], routes: []);
+        var made = await RunNetwork.CreateAsync(Engine, _run, _run.Labels(_held), choice, CancellationToken.None);
         Assert.That(made.Gateway, Is.EqualTo($"{free}.1"));
     }
 
@@ -76,7 +78,8 @@ public sealed class LaunchTests : ClusterTest
     {
         const string taken = "10.127.252";
         await using var other = await Network(taken);
-        var refused = await Assert.ThrowsAsync<EnvironmentException>(() => RunNetwork.CreateAsync(Engine, _run, _run.Labels(_held), [taken], CancellationToken.None));
+        var choice = SubnetChoice.Of($"{taken}.0/24", routes: []);
+        var refused = await Assert.ThrowsAsync<EnvironmentException>(() => RunNetwork.CreateAsync(Engine, _run, _run.Labels(_held), choice, CancellationToken.None));
         Assert.That(refused!.Seen, Does.Contain($"{taken}.0/24"));
     }
 

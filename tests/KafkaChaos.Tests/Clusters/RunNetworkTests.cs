@@ -1,4 +1,3 @@
-using System.Net.NetworkInformation;
 using Docker.DotNet.Models;
 using DotNet.Testcontainers.Configurations;
 using KafkaChaos.Clusters;
@@ -7,32 +6,16 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Clusters;
 
-/// <summary>Interfaces come and go while they are listed, and the runtime's list then fails. No node has an address that the rules of faults do not cover.</summary>
+/// <summary>No node has an address that the rules of faults do not cover.</summary>
 [NonParallelizable]
 public sealed class RunNetworkTests
 {
-    [Test]
-    public void TheMachinesInterfacesAreLookedAtAgainWhereOneWentMeanwhile()
-    {
-        var failures = new Queue<Exception>([new ArgumentException("An invalid IP address was specified."), new NetworkInformationException()]);
-        Assert.That(RunNetwork.Settled(() => failures.TryDequeue(out var failure) ? throw failure : 7), Is.EqualTo(7));
-        Assert.That(failures, Is.Empty);
-    }
-
-    [Test]
-    public void WhatFailsForAnotherReasonIsNotTriedAgain()
-    {
-        var looks = 0;
-        Assert.Throws<InvalidOperationException>(() => RunNetwork.Settled<int>(() => throw new InvalidOperationException($"{++looks}")));
-        Assert.That(looks, Is.EqualTo(1));
-    }
-
     [Test]
     public async Task ARunsNetworkIsAskedForWithoutIPv6WhateverTheEnginesDefault()
     {
         using var paper = new PaperEngine();
         TestcontainersSettings.ResourceReaperEnabled = false;
-        await RunNetwork.CreateAsync(paper.Engine, new RunIdentity("0badcafe", "owner"), new Dictionary<string, string>(), ["10.200.7"], CancellationToken.None);
+        await RunNetwork.CreateAsync(paper.Engine, new RunIdentity("0badcafe", "owner"), new Dictionary<string, string>(), SubnetChoice.Of("10.200.7.0/24", []), CancellationToken.None);
         var body = paper.Created["kafkachaos-0badcafe"];
         Assert.That(body.GetProperty("EnableIPv6").GetBoolean(), Is.False);
         Assert.That(body.GetProperty("Internal").GetBoolean(), Is.True);

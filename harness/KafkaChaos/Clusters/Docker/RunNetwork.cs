@@ -1,13 +1,10 @@
 using System.Globalization;
-using System.Net.NetworkInformation;
-using System.Net.Sockets;
+using System.Net;
 using Docker.DotNet;
 using Docker.DotNet.Models;
 using DotNet.Testcontainers.Builders;
 using DotNet.Testcontainers.Networks;
 using Microsoft.Extensions.Logging.Abstractions;
-using Polly;
-using Polly.Retry;
 
 namespace KafkaChaos.Clusters;
 
@@ -18,7 +15,7 @@ internal sealed record RunNetwork
     public const int MostNodes = 245;
 
     private const int FirstAddress = 10;
-    private const int Tries = 32;
+    private const int MostOverlaps = 32;
 
     private RunNetwork(INetwork network, string? bridge, string prefix)
     {
@@ -27,15 +24,6 @@ internal sealed record RunNetwork
         Prefix = prefix;
         Gateway = At(1);
     }
-
-    private static ResiliencePipeline Changing { get; } = new ResiliencePipelineBuilder()
-        .AddRetry(new RetryStrategyOptions
-        {
-            ShouldHandle = new PredicateBuilder().Handle<ArgumentException>().Handle<NetworkInformationException>(),
-            MaxRetryAttempts = 20,
-            Delay = TimeSpan.FromMilliseconds(50),
-        })
-        .Build();
 
     public INetwork Network { get; }
 
@@ -57,23 +45,24 @@ internal sealed record RunNetwork
 
     /// <exception cref="EnvironmentException">No free subnet was found.</exception>
     public static Task<RunNetwork> CreateAsync(DockerEngine engine, RunIdentity run, IReadOnlyDictionary<string, string> labels, CancellationToken token) =>
-        CreateAsync(engine, run, labels, Prefixes().Take(Tries), token);
+        CreateAsync(engine, run, labels, SubnetChoice.OfThisMachine(), token);
 
     /// <summary>A second one, which engines of a swarm share.</summary>
     /// <param name="engine">A manager of the swarm.</param>
     /// <inheritdoc cref="CreateAsync(DockerEngine, RunIdentity, IReadOnlyDictionary{string, string}, CancellationToken)"/>
-    public static Task<RunNetwork> CreateAcrossAsync(DockerEngine engine, RunIdentity run, IReadOnlyDictionary<string, string> labels, CancellationToken token) =>
-        CreateAsync(engine, $"{run.Name}-hosts", null, labels, Prefixes().Take(Tries), token);
+    public Task<RunNetwork> CreateAcrossAsync(DockerEngine engine, RunIdentity run, IReadOnlyDictionary<string, string> labels, CancellationToken token) =>
+        CreateAsync(engine, $"{run.Name}-hosts", null, labels, SubnetChoice.OfThisMachine().Beside(IPAddress.Parse(Gateway)), token);
 
-    /// <param name="prefixes">The first three numbers of each subnet that is tried, in that order.</param>
-    internal static Task<RunNetwork> CreateAsync(DockerEngine engine, RunIdentity run, IReadOnlyDictionary<string, string> labels, IEnumerable<string> prefixes, CancellationToken token) =>
-        CreateAsync(engine, run.Name, BridgeOf(run), labels, prefixes, token);
+    /// <param name="choice">Has the subnets that are tried.</param>
+    internal static Task<RunNetwork> CreateAsync(DockerEngine engine, RunIdentity run, IReadOnlyDictionary<string, string> labels, SubnetChoice choice, CancellationToken token) =>
+        CreateAsync(engine, run.Name, BridgeOf(run), labels, choice, token);
 
-    private static async Task<RunNetwork> CreateAsync(DockerEngine engine, string name, string? bridge, IReadOnlyDictionary<string, string> labels, IEnumerable<string> prefixes, CancellationToken token)
+    private static async Task<RunNetwork> CreateAsync(DockerEngine engine, string name, string? bridge, IReadOnlyDictionary<string, string> labels, SubnetChoice choice, CancellationToken token)
     {
-        var refusals = new List<string>();
-        foreach (var prefix in prefixes)
+        var overlaps = new List<IPNetwork>();
+        foreach (var subnet in choice.Candidates().TakeWhile(_ => overlaps.Count < MostOverlaps))
         {
+            var prefix = string.Join('.', subnet.BaseAddress.GetAddressBytes()[..3]);
             var network = new NetworkBuilder()
                 .WithDockerEndpoint(engine.Access)
                 .WithName(name)
@@ -96,20 +85,22 @@ internal sealed record RunNetwork
                 // Not to be cancelled half way: the engine would make it all the same, after the clean-up had looked.
                 await network.CreateAsync(CancellationToken.None);
                 token.ThrowIfCancellationRequested();
-                return new RunNetwork(network, bridge, prefix);
+                var made = new RunNetwork(network, bridge, prefix);
+                if (bridge is null || choice.FindDetour(subnet) is not { } route || MachineRoute.LeadsTo(bridge, made.Gateway, made.Address(0)))
+                {
+                    return made;
+                }
+
+                choice.Exclude(subnet, route);
+                await network.DeleteAsync(CancellationToken.None);
             }
             catch (DockerApiException refused) when (refused.ResponseBody?.Contains("overlap", StringComparison.OrdinalIgnoreCase) == true)
             {
-                refusals.Add($"{prefix}.0/24");
+                overlaps.Add(subnet);
             }
         }
 
-        throw new EnvironmentException(
-            "No free subnet for the run's network.",
-            name,
-            $"the engine refused {string.Join(", ", refusals)} as overlapping",
-            "a free /24 in 10.128.0.0/9",
-            "remove networks that nobody uses, while no run goes on or is kept: docker network prune");
+        throw choice.NoneIsFree(name, overlaps);
     }
 
     /// <summary>Whether a run's bridge is there, as seen from this program's network namespace. The engine lets anybody remove the network: it does not know of sandboxes that link themselves.</summary>
@@ -120,28 +111,4 @@ internal sealed record RunNetwork
 
     // An interface's name has 15 characters at most.
     private static string BridgeOf(RunIdentity run) => $"kc-{run.Id}";
-
-    /// <summary>What a look at the machine's interfaces says, taken again where one of them came or went meanwhile, as those of other runs do: the runtime then fails.</summary>
-    internal static T Settled<T>(Func<T> look) => Changing.Execute(look);
-
-    private static List<string> Addresses() =>
-    [
-        .. NetworkInterface.GetAllNetworkInterfaces()
-            .SelectMany(one => one.GetIPProperties().UnicastAddresses)
-            .Where(one => one.Address.AddressFamily == AddressFamily.InterNetwork)
-            .Select(one => one.Address.ToString()),
-    ];
-
-    private static IEnumerable<string> Prefixes()
-    {
-        var taken = Settled(Addresses);
-        while (true)
-        {
-            var prefix = $"10.{Random.Shared.Next(128, 256)}.{Random.Shared.Next(0, 256)}";
-            if (!taken.Any(address => address.StartsWith(prefix + ".", StringComparison.Ordinal)))
-            {
-                yield return prefix;
-            }
-        }
-    }
 }

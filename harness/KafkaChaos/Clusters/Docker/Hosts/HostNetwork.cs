@@ -25,7 +25,7 @@ internal static class HostNetwork
         var labels = run.Labels(held);
         await HostSwarm.JoinAsync(hosts, token);
         var bridge = await RunNetwork.CreateAsync(hosts.Here, run, labels, token);
-        var across = await RunNetwork.CreateAcrossAsync(hosts.Here, run, labels, token);
+        var across = await bridge.CreateAcrossAsync(hosts.Here, run, labels, token);
         var (inside, outside) = (across.At(Forwarder), bridge.Address(0));
         var containers = hosts.Here.Client.Containers;
         var made = await containers.CreateContainerAsync(

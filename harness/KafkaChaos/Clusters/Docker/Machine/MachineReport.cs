@@ -55,6 +55,7 @@ public static class MachineReport
         [
             .. EngineFacts.Of(engine),
             .. common,
+            await SubnetFacts.LookAsync(engine, token),
             .. agent,
             await MonitoringFacts.LookAsync(engine, home, token),
             .. KernelFacts.Of(kernel),
