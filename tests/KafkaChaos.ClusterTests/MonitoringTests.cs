@@ -40,12 +40,12 @@ public sealed partial class MonitoringTests : ClusterTest
             // Its condition holds for about the 10 s that it waits. AlertTests has it fire, in a longer outage.
             var history = await HistoryAsync();
             Assert.That(history.Of<AlertRaised>().Select(one => one.Alert), Has.Member("KafkaUnderReplicatedPartitions"), output);
-            Assert.That(Directory.GetFiles(Path.Combine(RunFolder, "prometheus"), "meta.json", SearchOption.AllDirectories), Is.Not.Empty);
             Assert.That(await File.ReadAllTextAsync(Path.Combine(RunFolder, "metrics.txt")), Does.Contain("kafkachaos_fault_active{fault=\"kill\",target=\"kafka-b-1\",zone=\"b\"} 1 "));
 
             Assert.That(
-                await Command.DockerAsync("", "run", "--rm", "--network", "none", "--volume", $"{RunFolder}/prometheus:/data", "--entrypoint", "/usr/bin/promtool", MonitoringImage.Name, "tsdb", "list", "/data"),
-                Does.Contain("NUM SAMPLES"), "any Prometheus can show it again");
+                await Command.DockerAsync("", "run", "--rm", "--network", "none", "--volume", $"{RunFolder}/prometheus:/data", "--entrypoint", "/usr/bin/promtool", MonitoringImage.Name, "tsdb", "dump", "--match", "kafkachaos_fault_active", "/data"),
+                Does.Contain("kafka-b-1"), "any Prometheus can show it again");
+            await AssertPrometheusIsUnprivilegedAsync(verdict.Run, new Uri(Address().Match(output).Value));
 
             using var prometheus = new PrometheusApi(new Uri(Address().Match(output).Value));
             foreach (var metric in new[] { "kafka_server_replicamanager_underreplicatedpartitions", "kafka_brokers", "kafka_consumergroup_lag", "zookeeper_avgrequestlatency", "quorum_size", "kafkachaos_fault_active" })
@@ -109,6 +109,16 @@ public sealed partial class MonitoringTests : ClusterTest
             var left = await new Cleaner(Engine).LeftoversAsync(run, token);
             return new Look(left.Count == 0, string.Join(", ", left));
         }, CancellationToken.None);
+    }
+
+    private static async Task AssertPrometheusIsUnprivilegedAsync(string run, Uri address)
+    {
+        using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        using var answer = await client.PostAsync(new Uri(address, "api/v1/admin/tsdb/snapshot"), null);
+        var container = await Engine.InspectAsync($"kafkachaos-{run}-prometheus", CancellationToken.None);
+
+        Assert.That(await answer.Content.ReadAsStringAsync(), Does.Contain("admin APIs disabled"));
+        Assert.That(container!.Config!.User, Does.StartWith("65534"));
     }
 
     private Task<string> RunAndKeepAsync(string scenario, params string[] options) => PassesAsync(async () =>

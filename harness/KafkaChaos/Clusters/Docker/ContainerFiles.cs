@@ -34,6 +34,20 @@ internal static class ContainerFiles
         await containers.ExtractArchiveToContainerAsync(id, new CopyToContainerParameters { Path = "/" }, packed, token);
     }
 
+    /// <summary>Makes a folder in which every user of the container may write.</summary>
+    public static async Task PutOpenFolderAsync(IContainerOperations containers, string id, string path, CancellationToken token)
+    {
+        const UnixFileMode Writable = UnixFileMode.UserWrite | UnixFileMode.GroupWrite | UnixFileMode.OtherWrite;
+        using var packed = new MemoryStream();
+        using (var archive = new TarWriter(packed, TarEntryFormat.Pax, leaveOpen: true))
+        {
+            archive.WriteEntry(new PaxTarEntry(TarEntryType.Directory, path.TrimStart('/')) { Mode = OwnImage.Everybody | Writable });
+        }
+
+        packed.Position = 0;
+        await containers.ExtractArchiveToContainerAsync(id, new CopyToContainerParameters { Path = "/" }, packed, token);
+    }
+
     /// <summary>Fetches a folder with all in it. Its files become those of whoever runs this program: the owners in the archive are not asked.</summary>
     /// <param name="containers">Of the engine.</param>
     /// <param name="id">The container's.</param>

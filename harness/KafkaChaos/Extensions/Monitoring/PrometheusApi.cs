@@ -9,7 +9,12 @@ internal sealed record Series(IReadOnlyDictionary<string, string> Labels, IReadO
 /// <summary>Asks a Prometheus by its HTTP API.</summary>
 internal sealed class PrometheusApi(Uri address) : IDisposable
 {
-    private readonly HttpClient _client = new() { BaseAddress = address, Timeout = TimeSpan.FromSeconds(30) };
+    // A proxy can't reach this machine's loopback.
+    private readonly HttpClient _client = new(new SocketsHttpHandler { UseProxy = false })
+    {
+        BaseAddress = address,
+        Timeout = TimeSpan.FromSeconds(30),
+    };
 
     /// <summary>Whether it has read its configuration and serves.</summary>
     public async Task<bool> IsReadyAsync(CancellationToken token)
@@ -60,15 +65,6 @@ internal sealed class PrometheusApi(Uri address) : IDisposable
         var query = string.Create(CultureInfo.InvariantCulture, $"count_over_time(({expression})[{Math.Ceiling(back.TotalSeconds)}s:2s])");
         using var answer = JsonDocument.Parse(await _client.GetStringAsync($"/api/v1/query?query={Uri.EscapeDataString(query)}", token));
         return answer.RootElement.GetProperty("data").GetProperty("result").GetArrayLength() > 0;
-    }
-
-    /// <summary>Has it write all that it knows into a folder of its data.</summary>
-    /// <returns>The folder, below its data.</returns>
-    public async Task<string> SnapshotAsync(CancellationToken token)
-    {
-        using var answer = await _client.PostAsync("/api/v1/admin/tsdb/snapshot", null, token);
-        using var said = JsonDocument.Parse(await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync(token));
-        return $"snapshots/{said.RootElement.GetProperty("data").GetProperty("name").GetString()}";
     }
 
     public void Dispose() => _client.Dispose();

@@ -62,12 +62,7 @@ internal sealed class RunMonitor(
             using var api = new PrometheusApi(prometheus.Address);
             await TryAsync("the alerts are not known", () => RecordAsync(api, token), Miss, token);
             await TryAsync("the alerts' metrics are not compared", () => CompareAsync(api, token), MissComparison, token);
-            await TryAsync("Prometheus' data is not kept", async () =>
-            {
-                var data = await api.SnapshotAsync(token);
-                await prometheus.CopyAsync(data, folder, token);
-                Directory.Move(Path.Combine(folder, Path.GetFileName(data)), Path.Combine(folder, "prometheus"));
-            }, _ => { }, token);
+            await TryAsync("Prometheus' data is not kept", () => prometheus.CopyDataAsync(folder, token), _ => { }, token);
         }
 
         await TryAsync("the run's metrics are not kept", () => File.WriteAllTextAsync(Path.Combine(folder, "metrics.txt"), MetricsFile.Of(_recorder.Snapshot(), _topology), token), _ => { }, token);

@@ -7,7 +7,9 @@ namespace KafkaChaos.Extensions.Monitoring;
 /// <summary>The container of a run's Grafana, in this machine's own network. There is one where its image is at hand or can be pulled.</summary>
 internal static class GrafanaContainer
 {
-    private const string Official = "grafana/grafana:11.6.0";
+    private const string Official = "grafana/grafana:12.4.15";
+
+    private static readonly TimeSpan OfflineTimeout = TimeSpan.FromSeconds(5);
 
     /// <returns>The image's name; null where there is none.</returns>
     /// <param name="engine">Has it, or pulls it.</param>
@@ -22,18 +24,15 @@ internal static class GrafanaContainer
             return image;
         }
 
-        // Whoever made the offline base has no registry, and need not wait to hear it again.
-        if (!mirror.Named && await ImageSource.IsHereAsync(engine, OwnImage.Offline, token))
-        {
-            return null;
-        }
-
-        if (await new ImagePull(engine, say).PullAsync(image, token) is not { } refusal)
+        // Whoever made the offline base had no registry then. There may be one now, but it isn't worth a long wait.
+        var wasOffline = !mirror.Named && await ImageSource.IsHereAsync(engine, OwnImage.Offline, token);
+        var pull = wasOffline ? new ImagePull(engine, say) { AnswerTimeout = OfflineTimeout } : new(engine, say);
+        if (await pull.PullAsync(image, token) is not { } failure)
         {
             return image;
         }
 
-        say($"no Grafana: {refusal}");
+        say($"no Grafana: {failure}. To get it, {failure.Remedy(image)}");
         return null;
     }
 
@@ -56,14 +55,26 @@ internal static class GrafanaContainer
             [
                 $"GF_SERVER_HTTP_ADDR={port.Address.Host}",
                 string.Create(null, $"GF_SERVER_HTTP_PORT={port.Address.Port}"),
-                // Only this machine reaches it, and it goes with the run.
+                // Every user of this machine reaches it, so everybody may look, and nobody may change anything.
                 "GF_AUTH_ANONYMOUS_ENABLED=true",
-                "GF_AUTH_ANONYMOUS_ORG_ROLE=Editor",
+                "GF_AUTH_ANONYMOUS_ORG_ROLE=Viewer",
+                "GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION=true",
+                "GF_AUTH_BASIC_ENABLED=false",
+                "GF_AUTH_DISABLE_LOGIN_FORM=true",
+                "GF_SECURITY_DISABLE_GRAVATAR=true",
+                "GF_PLUGINS_PREINSTALL_DISABLED=true",
                 "GF_ANALYTICS_REPORTING_ENABLED=false",
                 "GF_ANALYTICS_CHECK_FOR_UPDATES=false",
                 "GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES=false",
             ],
-            HostConfig = new HostConfig { NetworkMode = "host", UsernsMode = "host", SecurityOpt = ["no-new-privileges"], RestartPolicy = new RestartPolicy { Name = RestartPolicyKind.No } },
+            HostConfig = new HostConfig
+            {
+                NetworkMode = "host",
+                UsernsMode = "host",
+                CapDrop = ["ALL"],
+                SecurityOpt = ["no-new-privileges"],
+                RestartPolicy = new RestartPolicy { Name = RestartPolicyKind.No },
+            },
         }, CancellationToken.None);
         await ContainerFiles.PutAsync(engine.Client.Containers, made.ID, files.ToDictionary(file => $"/etc/grafana/{file.Key}", file => Encoding.UTF8.GetBytes(file.Value)), token);
         port.Release();

@@ -10,6 +10,7 @@ internal sealed class PrometheusContainer : IDisposable
 {
     private const string Data = "/prometheus";
     private const string Configuration = "/etc/kafkachaos";
+    private const string Nobody = "65534:65534";
 
     private readonly DockerEngine _engine;
     private readonly string _id;
@@ -74,6 +75,7 @@ internal sealed class PrometheusContainer : IDisposable
     public async Task StartAsync(IReadOnlyDictionary<string, string> files, CancellationToken token)
     {
         await ContainerFiles.PutAsync(_engine.Client.Containers, _id, files.ToDictionary(file => $"{Configuration}/{file.Key}", file => Encoding.UTF8.GetBytes(file.Value)), token);
+        await ContainerFiles.PutOpenFolderAsync(_engine.Client.Containers, _id, Data, token);
         _port.Release();
         await _engine.Client.Containers.StartContainerAsync(_id, new ContainerStartParameters(), CancellationToken.None);
     }
@@ -82,8 +84,23 @@ internal sealed class PrometheusContainer : IDisposable
     public Task<string?> EndedAsync(CancellationToken token) => EngineFailure.ReportAsync(async () =>
         (await _engine.InspectAsync(_id, token))?.State is { Running: true } ? null : (await SaidAsync(_engine, _id, token)).Split('\n')[^1]);
 
-    public Task CopyAsync(string path, string folder, CancellationToken token) =>
-        EngineFailure.ReportAsync(() => ContainerFiles.FetchAsync(_engine.Client.Containers, _id, $"{Data}/{path}", folder, token));
+    /// <summary>Copies its data into <c>prometheus</c> below a folder. Whichever Prometheus opens that replays its log.</summary>
+    /// <remarks>A snapshot would need the admin API, by which every user of this machine could delete series.</remarks>
+    public Task CopyDataAsync(string folder, CancellationToken token) => EngineFailure.ReportAsync(async () =>
+    {
+        var containers = _engine.Client.Containers;
+
+        // No file may grow while Docker packs it.
+        await containers.PauseContainerAsync(_id, CancellationToken.None);
+        try
+        {
+            await ContainerFiles.FetchAsync(containers, _id, Data, folder, token);
+        }
+        finally
+        {
+            await containers.UnpauseContainerAsync(_id, CancellationToken.None);
+        }
+    });
 
     public void Dispose() => _port.Dispose();
 
@@ -103,15 +120,14 @@ internal sealed class PrometheusContainer : IDisposable
         [
             $"--config.file={Configuration}/prometheus.yml",
             $"--storage.tsdb.path={Data}",
-            // By a snapshot, its data can be copied while it runs.
-            "--web.enable-admin-api",
             $"--web.listen-address={address.Authority}",
         ],
-        User = "0:0",
+        User = Nobody,
         HostConfig = new HostConfig
         {
             NetworkMode = "host",
             UsernsMode = "host",
+            CapDrop = ["ALL"],
             SecurityOpt = ["no-new-privileges"],
             Binds = [$"{volume}:{NodeMetrics.Folder}"],
             RestartPolicy = new RestartPolicy { Name = RestartPolicyKind.No },
