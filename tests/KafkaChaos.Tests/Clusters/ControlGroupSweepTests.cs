@@ -11,7 +11,11 @@ public sealed class ControlGroupSweepTests
     [TestCase("apache/kafka:3.9.2", true)]
     [TestCase("registry:5000/hub/zookeeper:3.9.4", true)]
     [TestCase("registry:5000/hub/apache/kafka:3.9.2", true)]
-    [TestCase("127.0.0.1:5000/zookeeper:3.9.4", true)]
+    [TestCase("127.0.0.1:5000/zookeeper:3.9.4", false)]
+    [TestCase("stranger/zookeeper:3.9.4", false)]
+    [TestCase("stranger/apache/kafka:3.9.2", false)]
+    [TestCase("stranger/kafkachaos/agent:1", false)]
+    [TestCase("registry:5000/hub/stranger/zookeeper:3.9.4", false)]
     [TestCase("registry:5000/exhibitor-zookeeper:3.9.4", false)]
     [TestCase("zookeeper:5000/busybox:1", false)]
     [TestCase("kafkachaos/kafkajs:2.2.4", false)]
@@ -19,13 +23,13 @@ public sealed class ControlGroupSweepTests
     [TestCase("kafkachaos/prometheus:bookworm", false)]
     [TestCase("alpine:3", false)]
     [TestCase("<none>:<none>", false)]
-    public void AnImageThatRunsUseIsKnownInWhateverRegistryItIs(string reference, bool known) =>
-        Assert.That(EngineShell.Candidates([reference], null).Any(), Is.EqualTo(known));
+    public void Candidates_AreOnlyOurImagesAndTheOfficialOnesOrTheirMirrors(string reference, bool known) =>
+        Assert.That(EngineShell.Candidates([reference], null, "registry:5000/hub/").Any(), Is.EqualTo(known));
 
     [Test]
     public void Candidates_AmongNewerImages_BeginWithOurOwnAndTheRuns() => Assert.That(
-        EngineShell.Candidates(["vendor/zookeeper:3", "kafkachaos/agent:old", AgentImage.Name], "sha256:team"),
-        Is.EqualTo([AgentImage.Name, "kafkachaos/agent:old", "sha256:team", "vendor/zookeeper:3"]));
+        EngineShell.Candidates(["zookeeper:3", "kafkachaos/agent:old", AgentImage.Name], "sha256:team"),
+        Is.EqualTo([AgentImage.Name, "kafkachaos/agent:old", "sha256:team", "zookeeper:3"]));
 
     [Test]
     public void ASliceIsStoppedBySystemdAndNotTakenFromIt()

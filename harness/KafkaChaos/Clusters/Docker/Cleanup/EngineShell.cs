@@ -17,7 +17,8 @@ internal static class EngineShell
         var images = await engine.Client.Images.ListImagesAsync(new ImagesListParameters(), token);
         var names = images.SelectMany(image => image.RepoTags ?? []);
         string? failure = null;
-        foreach (var image in Candidates(names, engine.NodeImageOfRun.GetValueOrDefault(run)))
+        var mirror = Environment.GetEnvironmentVariable(ImageMirror.Variable);
+        foreach (var image in Candidates(names, engine.NodeImageOfRun.GetValueOrDefault(run), mirror))
         {
             try
             {
@@ -42,8 +43,9 @@ internal static class EngineShell
     /// <summary>The images to try, in order. Those of clients and of Prometheus may lack a shell.</summary>
     /// <param name="names">Of all images that the engine has.</param>
     /// <param name="ofNodes">What the run's nodes ran, if known. With a team's image and no agent, there is no other.</param>
-    internal static IEnumerable<string> Candidates(IEnumerable<string> names, string? ofNodes) => names
-        .Where(name => AgentOrNode.IsMatch(name))
+    /// <param name="mirror">As the user named it. A bad name must not stop a cleanup, so it is not parsed.</param>
+    internal static IEnumerable<string> Candidates(IEnumerable<string> names, string? ofNodes, string? mirror = null) => names
+        .Where(name => IsTrusted(name, mirror))
         .Append(ofNodes)
         .OfType<string>()
         .OrderByDescending(name => name == AgentImage.Name)
@@ -74,6 +76,13 @@ internal static class EngineShell
         }
     }
 
+    // The container gets rights over the machine, so only an image will do that a run would use anyway.
+    private static bool IsTrusted(string name, string? mirror)
+    {
+        var prefix = $"{mirror?.TrimEnd('/')}/";
+        return AgentOrNode.IsMatch(name.StartsWith(prefix, StringComparison.Ordinal) ? name[prefix.Length..] : name);
+    }
+
     private static Regex AgentOrNode => field ??= new(
-        "(^|/)(kafkachaos/(agent|base|tool|(apache-)?(kafka|zookeeper))|zookeeper|apache/kafka):[^/]+$");
+        "^(kafkachaos/(agent|base|tool|(apache-)?(kafka|zookeeper))|zookeeper|apache/kafka):[^/]+$");
 }
