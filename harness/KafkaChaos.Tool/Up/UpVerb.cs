@@ -235,11 +235,13 @@ internal sealed class UpVerb : Verb
     /// <returns>Whether a browser was started.</returns>
     private static async Task<bool> OpenHereAsync(string url, CancellationToken token)
     {
-        if (await Browser.OpenAsync(url, token) is not { } obstacle)
+        var ticket = PageTicket.Issue(url);
+        if (await Browser.OpenAsync(ticket.Url, token) is not { } obstacle)
         {
             return true;
         }
 
+        ticket.Dispose();
         await Console.Error.WriteLineAsync($"{obstacle} Open {url} in a browser.");
         return false;
     }
