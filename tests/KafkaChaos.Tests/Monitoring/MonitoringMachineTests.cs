@@ -32,20 +32,22 @@ public sealed class MonitoringMachineTests
         }
     }
 
-    [TestCase(200, "{}", "pulling")]
-    [TestCase(500, """{"message":"dial tcp: no such host"}""", "docker pull")]
-    public async Task Grafana_BesideTheOfflineBase_IsPulledOrItsLackIsExplained(int status, string answer, string lastLine)
+    [TestCase(false, 200, "pulling")]
+    [TestCase(false, 500, "docker pull")]
+    [TestCase(true, 200, "docker pull")]
+    public async Task Grafana_IsPulledOrItsLackIsExplained(bool hasOfflineBase, int status, string lastLine)
     {
+        var answer = status == 200 ? "{}" : """{"message":"dial tcp: no such host"}""";
         using var docker = new PaperPort((method, path, _) => method == "POST"
             ? Reply(status, answer)
-            : Reply(path.Contains("grafana", StringComparison.Ordinal) ? 404 : 200, "{}"));
+            : Reply(hasOfflineBase && !path.Contains("grafana", StringComparison.Ordinal) ? 200 : 404, "{}"));
         var client = new DockerClientBuilder().WithEndpoint(docker.Address).Build();
         using var engine = new DockerEngine(new(docker.Address, DockerEndpoint.OldestApi), client, new SystemInfoResponse());
         var log = new List<string>();
 
         var image = await GrafanaContainer.FindImageAsync(engine, log.Add, CancellationToken.None);
 
-        Assert.That(image, status == 200 ? Does.Contain("grafana/grafana:") : Is.Null);
+        Assert.That(image, status == 200 && !hasOfflineBase ? Does.Contain("grafana/grafana:") : Is.Null);
         Assert.That(log.LastOrDefault(), Does.Contain(lastLine));
     }
 

@@ -9,8 +9,6 @@ internal static class GrafanaContainer
 {
     private const string Official = "grafana/grafana:12.4.15";
 
-    private static readonly TimeSpan OfflineTimeout = TimeSpan.FromSeconds(5);
-
     /// <returns>The image's name; null where there is none.</returns>
     /// <param name="engine">Has it, or pulls it.</param>
     /// <param name="say">Told how far the pull is, and why it failed.</param>
@@ -24,10 +22,14 @@ internal static class GrafanaContainer
             return image;
         }
 
-        // Whoever made the offline base had no registry then. There may be one now, but it isn't worth a long wait.
-        var wasOffline = !mirror.Named && await ImageSource.IsHereAsync(engine, OwnImage.Offline, token);
-        var pull = wasOffline ? new ImagePull(engine, say) { AnswerTimeout = OfflineTimeout } : new(engine, say);
-        if (await pull.PullAsync(image, token) is not { } failure)
+        // Whoever made the offline base had no registry, and should not wait for one in every run.
+        if (!mirror.Named && await ImageSource.IsHereAsync(engine, OwnImage.Offline, token))
+        {
+            say($"no Grafana: this machine once reached no registry, so none is asked. To get it, run docker pull {image}");
+            return null;
+        }
+
+        if (await new ImagePull(engine, say).PullAsync(image, token) is not { } failure)
         {
             return image;
         }
