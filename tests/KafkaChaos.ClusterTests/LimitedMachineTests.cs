@@ -53,7 +53,7 @@ internal sealed class LimitedMachineTests : ClusterTest
         var tests = await TypeAsync(machine, RealRuns, 0);
         Assert.That(tests, Does.Contain("ZooKeeper 3.8.0 of Debian ran in its place"));
         Assert.That(tests, Does.Contain("\nskipped 2: There is no image for Kafka 3.9.2."));
-        Assert.That(tests, Does.EndWith("\n3 passed, 0 failed, 2 skipped\n"));
+        Assert.That(tests, Does.EndWith("\n4 passed, 0 failed, 2 skipped\n"));
     }
 
     [Test]
@@ -70,12 +70,12 @@ internal sealed class LimitedMachineTests : ClusterTest
         await TypeAsync(machine, Plan, 0);
         Assert.That(
             await TypeAsync(machine, RealRuns, 0),
-            Does.Contain("\nskipped 4: No Docker engine answers.").And.EndWith("\n1 passed, 0 failed, 4 skipped\n"));
+            Does.Contain("\nskipped 5: No Docker engine answers.").And.EndWith("\n1 passed, 0 failed, 5 skipped\n"));
 
         // A team runs its copy of the suite without our launcher.
         Assert.That(
             await TypeAsync(machine, "dotnet test tests/KafkaChaos.ResilienceTests --no-build -c Release", 1),
-            Does.Match("Failed: +4, Passed: +1, Skipped: +0"));
+            Does.Match("Failed: +5, Passed: +1, Skipped: +0"));
     }
 
     // Only the program that fetches Debian's packages gets this machine's network.
