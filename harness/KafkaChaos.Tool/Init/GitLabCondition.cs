@@ -8,6 +8,9 @@ internal sealed class GitLabCondition
     /// <summary>The value of a variable that is set, but to a text that nobody knows beforehand.</summary>
     public const string AnyText = "\0";
 
+    /// <summary>Such a text that equals none in the file, as the name of a feature branch does.</summary>
+    public const string OtherText = "\u0001";
+
     private readonly Queue<string> _tokens;
     private readonly IReadOnlyDictionary<string, string?> _variables;
 
@@ -66,13 +69,14 @@ internal sealed class GitLabCondition
     private static bool? AreEqual(Value left, Value right) => (left, right) switch
     {
         ({ IsKnown: false }, _) or (_, { IsKnown: false }) => null,
+        ({ Text: OtherText }, _) or (_, { Text: OtherText }) => left.Text == right.Text,
         ({ Text: AnyText }, { Text: not null }) or ({ Text: not null }, { Text: AnyText }) => null,
         _ => left.Text == right.Text,
     };
 
     private static bool? Matches(Value subject, Value pattern)
     {
-        if (subject is not { IsKnown: true, Text: not AnyText }
+        if (subject is not { IsKnown: true, Text: not (AnyText or OtherText) }
             || pattern.Text is not ['/', .. var rest] || !rest.Contains('/'))
         {
             return null;

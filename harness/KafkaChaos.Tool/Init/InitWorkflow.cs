@@ -133,16 +133,31 @@ internal sealed class InitWorkflow
 
     private static void IncludeInPipeline(string pipeline, string[] files, InitDraft draft)
     {
-        var include = $"include:{string.Concat(files.Select(file => $"\n  - local: {file}"))}";
-        draft.Add(pipeline, $"{include}\n");
+        var project = new GitLabProject(draft.Root);
+        var entries = string.Concat(files.Select(file => $"\n  - local: {file}"));
+        draft.Add(pipeline, $"include:{entries}\n");
         if (Array.Exists(files, file => InitDraft.IsKeptWithout(pipeline, file)))
         {
-            draft.Notes.Add($"Add this to {GitLabPipeline}. The jobs need the stage test.\n{include}");
+            // A second key of that name would replace the team's own includes.
+            draft.Notes.Add(project.HasIncludes
+                ? $"Add this to the list under include in {GitLabPipeline}. The jobs need the stage test.{entries}"
+                : $"Add this to {GitLabPipeline}. The jobs need the stage test.\ninclude:{entries}");
         }
 
         draft.Notes.Add(
             "In GitLab, add a schedule under Build, Pipeline schedules. The runner must allow privileged containers.");
-        var project = new GitLabProject(draft.Root);
+        if (!project.AllowsSchedules)
+        {
+            draft.Notes.Add("Your workflow's rules allow no scheduled pipeline. Add this as the first:\n"
+                + "  - if: $CI_PIPELINE_SOURCE == \"schedule\"");
+        }
+
+        if (files.Contains(GitLabGate) && project.OccasionalJobs is [_, ..] occasional)
+        {
+            draft.Notes.Add($"Some merge requests may get a pipeline of their own for {Names.And(occasional)}. Then the "
+                + "jobs of the branch don't block the merge, and the gate is one of those.");
+        }
+
         if (project.ScheduledJobs is [_, ..] jobs)
         {
             draft.Notes.Add($"That schedule can also start your {Plurals.Noun(jobs.Count, "job")} {Names.And(jobs)}. To keep "
