@@ -66,9 +66,12 @@ internal sealed class InitCluster
                 $"{draft.Folder} has no suite or snapshot that imports your files; run init first");
         var imported = Require(source, draft);
         var changes = old?.ChangesIn(imported.Topology) ?? [];
+        var unrendered = changes is [] && old?.ChangedInputs(imported) is [_, ..] inputs
+            ? $"{Names.Some(inputs)} changed, but the rendered cluster did not. Be sure that you have rendered it again."
+            : "";
         WholeFile.Write(draft.TopologyPath, Snapshot(draft, source, imported).Text);
         return Checking.FactText.Sentences(
-            $"Wrote {draft.TopologyPath}.", LayoutFacts.Tell(changes), "Commit it with your change.");
+            $"Wrote {draft.TopologyPath}.", LayoutFacts.Tell(changes), unrendered, "Commit it with your change.");
     }
 
     private static Layout Read(SourceFile file) => Layout.Read(file, out var problems) ?? throw new ScenarioException(problems);
@@ -137,9 +140,9 @@ internal sealed class InitCluster
 
         var name = Path.GetFileNameWithoutExtension(draft.TopologyPath);
         var source = new OwnFiles([.. paths.Select(path => Path.GetRelativePath(draft.Folder, path))], name, answers);
-        if (RenderedCopy.InputsOf(imported.Files, draft.Root) is [_, ..] inputs)
+        if (RenderedCopy.InputsOf(imported.Files, draft.Root) is { Count: > 0 } inputs)
         {
-            var names = Names.Some([.. inputs.Select(input => Path.GetRelativePath(".", input))]);
+            var names = Names.Some([.. inputs.Keys.Select(input => Path.GetRelativePath(".", input))]);
             draft.Notes.Add($"The suite reads a rendered copy. After a change of {names}, the gate fails until you have "
                 + $"rendered it again, and run init {InitVerb.Accept}.");
         }

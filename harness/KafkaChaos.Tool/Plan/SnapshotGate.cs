@@ -21,7 +21,7 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
             return demand;
         }
 
-        List<string> hidden = [.. today is null ? OfSnapshotItself() : OfAnswers(today), .. OfRenderedCopy()];
+        List<string> hidden = [.. today is null ? OfSnapshotItself() : OfFiles(today)];
         return hidden.Count == 0
             ? demand
             : new(Answer.Conditional, hidden) { Next = $"Next, check that, and accept it with {Command()}" };
@@ -58,11 +58,16 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
         var changes = snapshot.ChangesIn(today.Topology, onlyDeciding: true);
         return changes.Count > 0 && !Survives(today.Topology)
             ? [$"The snapshot is outdated. {LayoutFacts.Tell(changes)}"]
-            : OfAnswers(today);
+            : OfFiles(today);
     }
 
-    private IEnumerable<string> OfAnswers(ImportResult today) =>
-        snapshot.Saved is { } saved ? [.. OfDefaults(saved, today), .. OfNewQuestions(today), .. OfNewZones(saved, today)] : [];
+    private IEnumerable<string> OfFiles(ImportResult today) =>
+    [
+        .. snapshot.Saved is { } saved ? OfDefaults(saved, today).Concat(OfNewZones(saved, today)) : [],
+        .. OfNewQuestions(today),
+        .. OfLoosePods(today),
+        .. OfRenderedCopy(today),
+    ];
 
     // A description prints what a topic inherits as if it were its own, and an answer usually repeats it, too.
     private IEnumerable<string> OfDefaults(Topology saved, ImportResult today)
@@ -126,14 +131,24 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
             .Concat(answers.Zones.Select(word => word.Split('=')[^1]))
             .Concat(answers.SameSite.SelectMany(site => site.Split(',')));
         var added = today.Topology.Zones.Select(zone => zone.Name).Except(known).ToList();
-        if (unit == Unit.Domain && added.Count > 0 && answers.SameSite.SequenceEqual(snapshot.Source.Answers.SameSite))
+        if (unit == Unit.Domain && added.Count > 0 && answers.SameSite.Count > 0)
         {
             var zones = $"{Plurals.Noun(added.Count, "zone")} {Names.And(added)}";
-            yield return $"The answer about sites was given without the {zones} ({today.Origins[Deciding.Zones].Source}).";
+            yield return $"The answer about sites may not fit the new {zones} ({today.Origins[Deciding.Zones].Source}).";
         }
     }
 
-    private IEnumerable<string> OfRenderedCopy() => snapshot.ChangedInputs() is [_, ..] changed
+    // A rule without minDomains needs the answer about zones, too, so its loss opens no new question.
+    private IEnumerable<string> OfLoosePods(ImportResult today)
+    {
+        var loosened = today.LooseSets.Except(snapshot.LooseSets).ToList();
+        if (unit != Unit.Machine && snapshot.Open is not null && today.LoosePods is not null && loosened.Count > 0)
+        {
+            yield return $"No rule spreads the pods of {Names.And(loosened)} over the zones, and that is new.";
+        }
+    }
+
+    private IEnumerable<string> OfRenderedCopy(ImportResult today) => snapshot.ChangedInputs(today) is [_, ..] changed
         ? [$"{Names.Some(changed)} changed, and the gate reads only a rendered copy. Render it again."]
         : [];
 }

@@ -21,6 +21,9 @@ internal sealed record ImportResult(string Text, IReadOnlyList<Remark> Remarks, 
     /// <inheritdoc cref="MissingRules.Caveat"/>
     public string? LoosePods { get; init; }
 
+    /// <inheritdoc cref="MissingRules.LooseSets"/>
+    public IReadOnlyList<string> LooseSets { get; init; } = [];
+
     public IReadOnlyList<Contradiction> Contradictions { get; init; } = [];
 
     public Topology Topology => field ??= ScenarioReader.ReadOwnTopology(Text, "the imported topology").Topology!;
@@ -256,6 +259,7 @@ internal static class Import
             Origins = table.OfDecidingValues(),
             Steps = new NextStep(draft, rules, render),
             LoosePods = rules.Caveat,
+            LooseSets = rules.LooseSets,
             Contradictions = draft.Contradictions,
             Answers = answers,
             CopiedTopics = TopicAnswers.Copied(cluster, answers),

@@ -25,6 +25,42 @@ internal sealed class ListedVoterTests
         OfFolder(OnlySites, ("k1/zoo.cfg", ZooCfg), ("k1/myid", "1"), ("k2/zoo.cfg", ZooCfg), ("k2/myid", "2")).Survival.Answer,
         Is.EqualTo(Answer.Conditional));
 
+    [TestCase("3", Answer.Yes)]
+    [TestCase("2", Answer.Conditional)]
+    public void Member_CountsOnlyIfSomeMyIdHasItsNumber(string third, Answer expected)
+    {
+        var files = ((string[])["1", "2", third]).Index()
+            .SelectMany(node => ((string, string)[])[($"k{node.Index + 1}/zoo.cfg", ZooCfg), ($"k{node.Index + 1}/myid", node.Item)]);
+
+        Assert.That(OfFolder(OnlySites, [.. files]).Survival.Answer, Is.EqualTo(expected));
+    }
+
+    [TestCase(0, 0, true)]
+    [TestCase(1, 1, true)]
+    [TestCase(1, 0, false)]
+    public void Pod_CountsOnlyIfItsOrdinalExists(int start, int firstListed, bool isSurvived)
+    {
+        var voters = string.Join(',', Enumerable.Range(firstListed, 3).Select(id => $"{id}@hub-{id}.hub:9093"));
+        var set = $$"""
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: { name: hub }
+            spec:
+              replicas: 3
+              ordinals: { start: {{start}} }
+              template:
+                spec:
+                  containers:
+                    - name: kafka
+                      image: apache/kafka:3.9.2
+                      env:
+                        - { name: KAFKA_PROCESS_ROLES, value: "broker,controller" }
+                        - { name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "{{voters}}" }
+            """;
+
+        Assert.That(OfFolder(ThreeSites, ("hub.yaml", set)).Survival.Answer == Answer.Yes, Is.EqualTo(isSurvived));
+    }
+
     [Test]
     public void OneFile_ThatAllMachinesShare_CountsForEveryMember()
     {

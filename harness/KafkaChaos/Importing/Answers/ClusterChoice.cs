@@ -123,7 +123,18 @@ internal sealed record ClusterChoice(string Name, FoundCluster Found, ClusterFil
         List<ClusterChoice> found = [.. best.MaxBy(alike => alike.Key)?.ToList() ?? []];
         var isGone = !search.Files.Paths.Any(folder => Path.Exists(Path.Combine(folder, path)));
         var namesakes = (found.Count == 0 && isGone ? usable : found).FindAll(choice => choice.Found.Name == name);
-        return namesakes.Count > 0 ? namesakes : found;
+        return namesakes.Count > 0 ? namesakes
+            : found.Count == 0 && isGone ? usable.FindAll(choice => choice.HasFilesLike(path, search))
+            : found;
+    }
+
+    // Where each node has a file, such as hosts/NAME/server.properties, the cluster outlives any of them.
+    private bool HasFilesLike(string path, ClusterSearch search)
+    {
+        var parts = path.Split('/');
+        var alike = Files.Set.Sources.Select(file => PathIn(search, file).Split('/'))
+            .Where(other => other.Length == parts.Length && other.Zip(parts).Count(pair => pair.First != pair.Second) == 1);
+        return Files.Format == Format.Properties && alike.Count() > 1;
     }
 
     private static List<ClusterChoice> Named(List<ClusterChoice> choices, string name)

@@ -18,16 +18,13 @@ internal sealed class MissingRules(Draft draft, Func<string, string> nameOf)
     private readonly List<PodPlacement> _sets = SetsOf(draft.Nodes);
 
     /// <summary>Says that only an option spreads some pods over zones; null if none does.</summary>
-    public string? Caveat
-    {
-        get
-        {
-            var loose = _sets.FindAll(pods => pods.Zone is null && !IsApart(pods) && SpreadOf(pods) == 0);
-            return loose.Count > 0 && draft.Origins.ContainsKey(ZoneAnswers.Option)
-                ? $"That rests on --zones alone: no rule spreads the pods of {NamesOf(loose)} evenly over the zones."
-                : null;
-        }
-    }
+    public string? Caveat => LooseSets is [_, ..] loose && draft.Origins.ContainsKey(ZoneAnswers.Option)
+        ? $"That rests on --zones alone: no rule spreads the pods of {Remark.List(loose)} evenly over the zones."
+        : null;
+
+    /// <summary>The names of the sets of pods that no rule spreads over zones.</summary>
+    public List<string> LooseSets =>
+        [.. _sets.Where(pods => pods.Zone is null && !IsApart(pods) && SpreadOf(pods) == 0).Select(NameOf)];
 
     /// <param name="render">The command that plans the rendered files; null if they are rendered already.</param>
     /// <returns>Null if no rule is missing.</returns>
@@ -83,8 +80,9 @@ internal sealed class MissingRules(Draft draft, Func<string, string> nameOf)
 
     private int SpreadOf(PodPlacement pods) => pods.SpreadOver(PodZones.IsZone, _sets);
 
-    private string NamesOf(List<PodPlacement> sets) =>
-        Remark.List(sets.Select(pods => ClusterValues.SetOf(draft.Nodes.First(node => node.Limits.Pods == pods))));
+    private string NamesOf(List<PodPlacement> sets) => Remark.List(sets.Select(NameOf));
+
+    private string NameOf(PodPlacement pods) => ClusterValues.SetOf(draft.Nodes.First(node => node.Limits.Pods == pods));
 
     private string Constraint(PodPlacement pods)
     {

@@ -26,7 +26,7 @@ internal sealed class NextStep
         [
             .. draft.Cluster.Remarks.Where(remark => remark.IsUnconfirmed)
                 .Select(doubt => (doubt.Option ?? (doubt.Part == Part.Topics ? forTopics : render), doubt.About)),
-            (rules.ForZones(render) ?? Zones, draft.HasAssumedZones ? Deciding.Zones : Deciding.None),
+            (rules.ForZones(render) ?? OfRacks(draft) ?? Zones, draft.HasAssumedZones ? Deciding.Zones : Deciding.None),
             (Topics, draft.HasStandInTopic ? Deciding.Topics : Deciding.None),
         ];
         _places =
@@ -64,6 +64,14 @@ internal sealed class NextStep
             .Select(way => Sentence(way.Steps, way.Values, options, suite));
         var places = _places.Where(place => place.Values.HasAny(wanted));
         return best.Concat(places.Select(place => Sentence([place.Step], place.Values, options, suite))).FirstOrDefault();
+    }
+
+    // Other names would give the nodes without a rack zones of their own.
+    private static string? OfRacks(Draft draft)
+    {
+        var racks = draft.Brokers.Select(broker => broker.Rack).OfType<string>().Distinct().Order(StringComparer.Ordinal).ToList();
+        var arePlain = racks.TrueForAll(rack => rack.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_'));
+        return racks.Count > 1 && arePlain ? $"--zones {string.Join(',', racks)}" : null;
     }
 
     // Such as "zones: [a,b,c]" for "--zones a,b,c".

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace KafkaChaos.Importing;
 
@@ -7,39 +8,76 @@ namespace KafkaChaos.Importing;
 internal static class RenderedCopy
 {
     private const int ChecksumLength = 12;
+    private const int LargestScript = 256 * 1024;
 
     /// <param name="rendered">The texts of a cluster's files.</param>
     /// <param name="root">The repository's top folder.</param>
-    /// <returns>The paths of values and of folders of templates. The charts of others have only values here.</returns>
-    public static List<string> InputsOf(IEnumerable<Source> rendered, string root)
+    /// <returns>
+    /// A checksum for the full path of each file of values, each folder of templates, and each script that calls Helm.
+    /// </returns>
+    public static Dictionary<string, string> InputsOf(IEnumerable<Source> rendered, string root)
     {
         var charts = rendered.SelectMany(ChartTemplates.SourcesOf).Select(path => path.Split('/')[0]).ToHashSet();
-        var files = charts.Count == 0 ? [] : FolderWalk.Files(root).ConvertAll(file => Path.GetFullPath(file.Path));
-        var folders = files.Where(path => Path.GetFileName(path) == ChartTemplates.ChartFile).Select(PathWords.FolderOf)
-            .ToLookup(folder => charts.Contains(ChartTemplates.NameOfChart(folder)));
+        var walked = charts.Count == 0 ? [] : FolderWalk.Files(root);
+        var files = walked.ConvertAll(file => Path.GetFullPath(file.Path));
+        var folders = files.Where(path => Path.GetFileName(path) == ChartTemplates.ChartFile).Select(PathWords.FolderOf).ToList();
 
         // A chart that only wraps another one has its values, and chooses its release.
-        var own = folders[true]
-            .Union(folders[false].Where(folder => charts.Any(name => Names(ChartOf(folder), name)))).ToList();
-        var values =
-            from path in files
-            where Path.GetFileName(path).Contains("values", StringComparison.Ordinal)
-            where Path.GetExtension(path) is ".yaml" or ".yml"
-            let chart = PathWords.WithFolders(path).FirstOrDefault(folders.SelectMany(some => some).Contains)
-            where chart is null ? MayBeFor(path, charts) : own.Contains(chart)
-            select path;
+        var own = folders.FindAll(folder =>
+            charts.Contains(ChartTemplates.NameOfChart(folder)) || charts.Any(name => Names(ChartOf(folder), name)));
+        var commands = CommandsIn(walked, [.. charts, .. own.Select(folder => Path.GetFileName(folder))]);
+        var keys = own.SelectMany(folder => KeysOf(Path.Combine(folder, "values.yaml"))).ToHashSet();
+        var values = files.Where(path => Path.GetExtension(path) is ".yaml" or ".yml" && AreValues(path));
         var dependencies = own.Select(ChartOf).Where(path => Names(path, "dependencies:"));
-        return [.. values, .. dependencies, .. own.Select(folder => Path.Combine(folder, "templates")).Where(Directory.Exists)];
+        var templates = own.Select(folder => Path.Combine(folder, "templates")).Where(Directory.Exists);
+        var inputs = values.Union(dependencies).Union(templates).ToDictionary(path => path, path => ChecksumOf(LinesOf(path)));
+        foreach (var script in commands)
+        {
+            inputs.TryAdd(script.Key, ChecksumOf(script));
+        }
+
+        return inputs;
+
+        bool AreValues(string path)
+        {
+            var name = Path.GetFileName(path);
+            var isCalledSo = name.Contains("values", StringComparison.Ordinal);
+            var isGiven = commands.SelectMany(script => script).Any(command => GivesValues(command, name));
+            return PathWords.WithFolders(path).FirstOrDefault(folders.Contains) is { } chart
+                ? own.Contains(chart) && (isCalledSo || isGiven)
+                : isGiven || (isCalledSo && MayBeFor(path, charts)) || HasMostly(keys, path);
+        }
     }
 
-    /// <summary>Of a file, or of all files of a folder. Comments and the ends of lines don't count.</summary>
-    public static string ChecksumOf(string path)
+    // Only these lines of a script count, so that its other targets may change.
+    private static ILookup<string, string> CommandsIn(List<WalkedFile> files, string[] charts) => (
+        from file in files
+        where file.Length <= LargestScript && Path.GetExtension(file.Path) != ".md"
+        let text = (ImportContext.TextOf(file.Path) ?? "").Replace("\\\n", " ", StringComparison.Ordinal)
+        from command in HelmCommand.Matches(text).Select(match => match.Value)
+        where charts.Any(chart => command.Contains(chart, StringComparison.Ordinal))
+        select (Path: Path.GetFullPath(file.Path), command)).ToLookup(found => found.Path, found => found.command);
+
+    private static bool GivesValues(string command, string fileName) =>
+        Regex.IsMatch(command, $@"(-f|--values)[ =]+(\S*[/""'])?{Regex.Escape(fileName)}");
+
+    private static bool HasMostly(HashSet<string> keys, string path) =>
+        keys.Count > 0 && KeysOf(path) is [_, ..] own && 2 * own.Count(keys.Contains) >= own.Count;
+
+    private static List<string> KeysOf(string path) =>
+        [.. TopKey.Matches(ImportContext.TextOf(path) ?? "").Select(key => key.Value)];
+
+    private static IEnumerable<string> LinesOf(string path)
     {
         var files = Directory.Exists(path) ? FolderWalk.Files(path).Select(file => file.Path) : [path];
-        var lines = files.SelectMany(file => (ImportContext.TextOf(file) ?? "").Split('\n'))
-            .Select(line => line.TrimEnd())
-            .Where(line => line.TrimStart() is not ("" or ['#', ..]));
-        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))))[..ChecksumLength];
+        return files.SelectMany(file => (ImportContext.TextOf(file) ?? "").Split('\n'));
+    }
+
+    // Comments and the ends of lines don't count.
+    private static string ChecksumOf(IEnumerable<string> lines)
+    {
+        var code = lines.Select(line => line.TrimEnd()).Where(line => line.TrimStart() is not ("" or ['#', ..]));
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', code))))[..ChecksumLength];
     }
 
     private static string ChartOf(string folder) => Path.Combine(folder, ChartTemplates.ChartFile);
@@ -52,4 +90,8 @@ internal static class RenderedCopy
         Path.GetFileName(path).StartsWith("values", StringComparison.Ordinal)
         || charts.Any(name => Path.GetFileName(path).Contains(name, StringComparison.OrdinalIgnoreCase))
         || FileTriage.MentionsKafka(ImportContext.TextOf(path) ?? "");
+
+    private static Regex HelmCommand => field ??= new(@"\bhelm +(install|upgrade|template) .*");
+
+    private static Regex TopKey => field ??= new(@"^[\w-]+(?=:)", RegexOptions.Multiline);
 }

@@ -97,9 +97,11 @@ internal sealed class WorkloadReader(IReadOnlyList<Resource> resources, PodZones
             Neighbors = [.. others.Where(workload.IsNear).Select(LabelsOf)],
         };
         var services = ServicesOf(workload);
+        var first = Math.Min(Numbers.Count(workload.Spec.TextAt("ordinals", "start")) ?? 0, int.MaxValue - count);
+        var uncounted = Numbers.Count(replicas) is null ? $"The number of pods of {workload.Name} is not in the files." : null;
         return
         [
-            .. from index in Enumerable.Range(0, count)
+            .. from index in Enumerable.Range(first, count)
                let name = count == 1 && workload.Kind != "StatefulSet" ? workload.Name : $"{workload.Name}-{index}"
                let template = serverOf(index)
                select template with
@@ -111,9 +113,18 @@ internal sealed class WorkloadReader(IReadOnlyList<Resource> resources, PodZones
                    Zone = placement.Zone ?? (placement.Seeks(placement, PodZones.IsPlace) ? null : template.Zone),
                    Limits = new() { Pods = placement },
                    Machine = placement.Machine,
-                   CopiesInDoubt = Numbers.Count(replicas) is null ? $"The number of pods of {workload.Name} is not in the files." : template.CopiesInDoubt,
+                   CopiesInDoubt = uncounted ?? ListedBelow(first, workload, template) ?? template.CopiesInDoubt,
                },
         ];
+    }
+
+    // The number of pods still equals that of the listed voters, so nothing else would notice.
+    private static string? ListedBelow(int firstOrdinal, Resource workload, Server pod)
+    {
+        var prefix = $"{workload.Name}-";
+        var absent = pod.Members.Concat(ServerClusters.VotersOf(pod)).Select(voter => voter.Host.Split('.')[0]).FirstOrDefault(
+            name => name.StartsWith(prefix, StringComparison.Ordinal) && Numbers.Count(name[prefix.Length..]) < firstOrdinal);
+        return absent is null ? null : $"{absent} is listed as a voter, but the ordinals begin at {Text(firstOrdinal)}.";
     }
 
     private static PodLabels LabelsOf(Resource workload) => ZooKeeperOperators.Knows(workload)

@@ -62,7 +62,16 @@ internal static class PropertiesReader
                 Resources = ZooKeeperResources.OfServer(file.Path),
                 Start = ZooKeeperStart.OfServer(file.Path),
             };
-        return server with { File = Path.GetFileName(file.Path) };
+        var id = server.IsZooKeeper ? IdBeside(file.Path) ?? server.Id : server.Id;
+        return server with { Id = id, File = Path.GetFileName(file.Path) };
+    }
+
+    // Beside the files of several members, one myid can't be that of all.
+    private static string? IdBeside(string path)
+    {
+        var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
+        var id = Path.GetFileName(path) == "zoo.cfg" ? ImportContext.TextOf(Path.Combine(folder, "myid"))?.Trim() : null;
+        return Numbers.Count(id) is null ? null : id;
     }
 
     // With dynamicConfigFile, the members of an ensemble are in a file of their own.

@@ -14,6 +14,7 @@ internal sealed class ImportSnapshot
 {
     private const int ChecksumLength = 12;
     private const string OpenKey = "open";
+    private const string LooseKey = "not-spread";
     private const string PlacesKey = "settled-at";
     private const string InputsKey = "rendered-from";
     private const string ZonesFact = "The nodes' zones";
@@ -36,6 +37,11 @@ internal sealed class ImportSnapshot
     public Deciding? Open =>
         _origin.At(OpenKey) is { } names ? names.Items().Select(name => ValueNamed(name.Text())).Union() : null;
 
+    /// <summary>The sets of pods that no rule spread over zones.</summary>
+    public IEnumerable<string> LooseSets => _origin.At(LooseKey).Items().Select(name => name.Text()).OfType<string>();
+
+    private string Root => Path.GetFullPath(File.Path)[..^_origin.TextAt("path")!.Length];
+
     private string Folder => Path.GetDirectoryName(File.Path) ?? "";
 
     /// <param name="imported">With the answers of the source.</param>
@@ -51,8 +57,8 @@ internal sealed class ImportSnapshot
                      where origin.Value.IsStated
                      select (origin.Key.Name(), YamlText.Word(origin.Value.Source));
         var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
-        var inputs = RenderedCopy.InputsOf(imported.Files, root).ConvertAll(input =>
-            (YamlText.Word(Path.GetRelativePath(folder, input)), YamlText.InQuotes(RenderedCopy.ChecksumOf(input))));
+        var inputs = RenderedCopy.InputsOf(imported.Files, root)
+            .Select(input => (YamlText.Word(Path.GetRelativePath(folder, input.Key)), YamlText.InQuotes(input.Value))).ToList();
         (string, string)[] entries =
         [
             ("path", YamlText.Word(Path.GetRelativePath(root, path))),
@@ -60,6 +66,7 @@ internal sealed class ImportSnapshot
             ("of", OwnFilesReader.Write(source)),
             (OpenKey, YamlText.List(open.Names())),
             (PlacesKey, YamlText.Map(places)),
+            .. imported.LooseSets.Count == 0 ? [] : new[] { (LooseKey, YamlText.List(imported.LooseSets)) },
             .. inputs.Count == 0 ? [] : new[] { (InputsKey, YamlText.Map(inputs)) },
         ];
         const string Comment = "# By the next line, commands notice when your files have changed.";
@@ -119,14 +126,14 @@ internal sealed class ImportSnapshot
     public List<string> PlacesOf(Deciding values) =>
         [.. values.Names().Select(name => _origin.TextAt(PlacesKey, name)).OfType<string>().Distinct()];
 
-    /// <summary>The values and templates that have changed since a chart was rendered for this snapshot.</summary>
-    public List<string> ChangedInputs() =>
-    [
-        .. from input in _origin.At(InputsKey).Entries()
-           let path = Path.GetRelativePath(".", Path.Combine(Folder, input.Key.Value))
-           where RenderedCopy.ChecksumOf(path) != input.Value.Text()
-           select path,
-    ];
+    /// <summary>What has changed, come or gone of the files from which a chart was rendered for this snapshot.</summary>
+    public List<string> ChangedInputs(ImportResult today)
+    {
+        var before = _origin.At(InputsKey).Values()
+            .Select(input => KeyValuePair.Create(Path.GetFullPath(Path.Combine(Folder, input.Key)), input.Value)).ToHashSet();
+        before.SymmetricExceptWith(RenderedCopy.InputsOf(today.Files, Root));
+        return [.. before.Select(input => Path.GetRelativePath(".", input.Key)).Distinct()];
+    }
 
     private static Deciding ValueNamed(string? name) => DecidingNames.All.FirstOrDefault(named => named.Name == name).Value;
 

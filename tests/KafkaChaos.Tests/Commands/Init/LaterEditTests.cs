@@ -57,10 +57,32 @@ internal sealed class LaterEditTests : IDisposable
     }
 
     [Test]
-    public async Task Zone_ThatTheAnswerAboutSitesNeverSaw_CannotBeTold()
+    public async Task SpreadRule_ThatNeededTheOptionZones_GetsWeaker_CannotBeToldUntilItIsAccepted()
+    {
+        var withoutMinimum = TeamFiles.SpreadStrimzi().Replace("minDomains: 3, ", "", StringComparison.Ordinal);
+        await _team.With(("kafka.yaml", withoutMinimum)).TypeAsync($"kafkachaos init {Places} --topics parcels:6:3; {Gate}");
+
+        var (code, output) = await _team.TryAsync($"sed -i s/DoNotSchedule/ScheduleAnyway/ kafka.yaml; {Gate}");
+
+        Assert.That(code, Is.EqualTo(2), output);
+        await _team.TypeAsync($"{AcceptingCommandIn(output)}; {Gate}");
+    }
+
+    [Test]
+    public async Task FirstHost_IsReplaced_StaysTheClusterOfTheGate()
+    {
+        _team.With([.. Enumerable.Range(1, 3).Select(id => ($"hosts/node{id}/server.properties", TeamFiles.CombinedProperties(id)))]);
+        await _team.TypeAsync($"kafkachaos init {Places} --topics parcels:6:3:2; {Gate}");
+
+        await _team.TypeAsync($"mv hosts/node1 hosts/node4; sed -i s/node1/node4/ hosts/*/*; {Gate}");
+    }
+
+    [TestCase("kafkachaos init --same-site none --topics parcels:6:3")]
+    [TestCase("kafkachaos init --topics parcels:6:3; sed -i '3s/ }$/, same-site: [none] }/' resilience/nightly.yaml")]
+    public async Task Zone_ThatTheAnswerAboutSitesNeverSaw_CannotBeTold(string setUp)
     {
         var racks = Regex.Replace(Combined(), @"KAFKA_NODE_ID: (\d)", "$0\n      KAFKA_BROKER_RACK: hall-$1");
-        await _team.With(("compose.yml", racks)).TypeAsync($"kafkachaos init --same-site none --topics parcels:6:3; {Gate}");
+        await _team.With(("compose.yml", racks)).TypeAsync($"{setUp}; {Gate}");
 
         var (code, output) = await _team.TryAsync($"sed -i s/hall-3/hall-2b/ compose.yml; {Gate}");
 
@@ -97,11 +119,17 @@ internal sealed class LaterEditTests : IDisposable
     [TestCase("chart/templates/kafka.yaml", "replicas: {{ 1 }}", 2)]
     [TestCase("chart/values.yaml", "# Only a comment is new.\nvoters: 3", 0)]
     [TestCase("chart/README.md", "voters: 1", 0)]
+    [TestCase("chart/values-prod.yaml", "voters: 1", 2)]
+    [TestCase("envs/prod.yaml", "voters: 1", 2)]
+    [TestCase("envs/other.yaml", "colors: 1", 0)]
+    [TestCase("Makefile", "deploy:\n\thelm upgrade events chart \\\n\t  --set voters=1", 2)]
+    [TestCase("Makefile", "lint:\n\tyamllint .\ndeploy:\n\thelm upgrade events chart", 0)]
     public async Task RenderedChart_OlderThanWhatItIsMadeOf_CannotBeTold(string file, string text, int expected)
     {
         _team.With(
             ("chart/Chart.yaml", "name: events"),
             ("chart/values.yaml", "voters: 3"),
+            ("Makefile", "deploy:\n\thelm upgrade events chart"),
             ("chart/templates/kafka.yaml", "replicas: {{ .Values.voters }}"),
             ("rendered.yaml", $"# Source: events/templates/kafka.yaml\n{TeamFiles.SpreadStrimzi()}"));
         await _team.TypeAsync($"kafkachaos init rendered.yaml --same-site none --topics parcels:6:3; {Gate}");
@@ -109,7 +137,10 @@ internal sealed class LaterEditTests : IDisposable
         var (code, output) = await _team.With((file, text)).TryAsync(Gate);
 
         Assert.That(code, Is.EqualTo(expected), output);
-        await _team.TypeAsync(expected == 0 ? "true" : $"{AcceptingCommandIn(output)}; {Gate}");
+        if (expected != 0)
+        {
+            Assert.That(await _team.TypeAsync($"{AcceptingCommandIn(output)}; {Gate}"), Does.Contain("rendered it again"));
+        }
     }
 
     [TestCase("s/INSYNC_REPLICAS: 2/INSYNC_REPLICAS: 1/", 2)]
@@ -136,6 +167,19 @@ internal sealed class LaterEditTests : IDisposable
         Assert.That(code, Is.EqualTo(64), refusal);
         Assert.That(refusal, Does.Contain("resilience/nightly.yaml:3").And.Contain("topics: [").And.Contain("parcels:6:3"));
         await _team.TypeAsync($"sed -i '3s/ }}$/, topics: [parcels:6:3] }}/' resilience/nightly.yaml; {Gate}");
+    }
+
+    [Test]
+    public async Task Hint_ForNodesWithoutARack_NamesTheZonesOfTheOthers()
+    {
+        var services = ((int[])[1, 2, 3, 7, 8, 9]).Select(id => $"\n  c{id}: {{ image: 'apache/kafka:3.9.2', environment: {{ "
+            + $"KAFKA_NODE_ID: {id}, KAFKA_CONTROLLER_QUORUM_VOTERS: '7@c7:9093,8@c8:9093,9@c9:9093', KAFKA_PROCESS_ROLES: "
+            + (id < 7 ? $"broker, KAFKA_BROKER_RACK: hall-{id} }} }}" : "controller } }"));
+        _team.With(("compose.yml", $"services:{string.Concat(services)}"));
+
+        var (_, hint) = await _team.TryAsync("kafkachaos plan . --topics parcels:6:3 --must-survive zone");
+
+        Assert.That(hint, Does.Contain("with --zones hall-1,hall-2,hall-3"));
     }
 
     [Test]
