@@ -177,7 +177,7 @@ internal sealed class LaterEditTests : IDisposable
             + (id < 7 ? $"broker, KAFKA_BROKER_RACK: hall-{id} }} }}" : "controller } }"));
         _team.With(("compose.yml", $"services:{string.Concat(services)}"));
 
-        var (_, hint) = await _team.TryAsync("kafkachaos plan . --topics parcels:6:3 --must-survive zone");
+        var (_, hint) = await _team.TryAsync("kafkachaos plan . --topics parcels:6:3:2 --must-survive zone");
 
         Assert.That(hint, Does.Contain("with --zones hall-1,hall-2,hall-3"));
     }
