@@ -34,7 +34,7 @@ public sealed partial class SamplePropertyTests
     {
         var seed = given ?? Environment.TickCount;
         var random = new Random(seed);
-        var samples = Green.DistinctBy(sample => sample.Name).ToArray();
+        var samples = Green.DistinctBy(sample => sample.Name).Where(HasReleaseThatRuns).ToArray();
         random.Shuffle(samples);
         var tried = 0;
         foreach (var sample in samples.Take(RandomCases.AreAll ? 6 : 3))
@@ -59,6 +59,10 @@ public sealed partial class SamplePropertyTests
         Assert.That(tried, Is.Positive, $"seed {seed}");
     }
 
+    // For an older release, init has no night to set up, and says so.
+    private static bool HasReleaseThatRuns(Sample sample) =>
+        !Regex.IsMatch($"{OfFolder(sample.Answers, sample.Files).Topology.Kafka?.Version}", @"^([01]\.|2\.[01]\.)");
+
     private static async Task FollowHintsAsync(TeamRepository team, string story)
     {
         Dictionary<string, string> answers = new()
@@ -80,12 +84,15 @@ public sealed partial class SamplePropertyTests
         Assert.That(code, Is.Zero, $"{story}\n{output}");
     }
 
-    // One of each kind that the sample has. A lower minimum does harm only where no topic states its own.
+    // One of each kind that the sample has. A lower minimum does harm only where no topic states its own, and a
+    // rule that the scheduler may ignore can't get weaker.
     private static IEnumerable<(string Name, string Text)> HarmfulEdits(Sample sample, Random random)
     {
         var files = sample.Files.Reverse().DistinctBy(file => file.Name).ToList();
         var hasOwnTopics = OfFolder(sample.Answers with { Topics = [] }, sample.Files).Topology.HasUnknownTopics is false;
-        (string Pattern, string Weaker)[][] kinds = [FewerNodes, WeakerRules, DeletedNodes, hasOwnTopics ? [] : WeakerDefaults];
+        var hasHardRule = files.Exists(file => file.Text.Contains("DoNotSchedule", StringComparison.Ordinal));
+        (string Pattern, string Weaker)[][] kinds =
+            [FewerNodes, hasHardRule ? WeakerRules : [], DeletedNodes, hasOwnTopics ? [] : WeakerDefaults];
         foreach (var ways in kinds)
         {
             var edits = (
