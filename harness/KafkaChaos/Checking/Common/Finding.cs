@@ -89,7 +89,7 @@ public sealed record Finding(
 
     /// <summary>
     /// For programs: <c>checker-error</c>, <c>guarantee-broken</c>, <c>host-overloaded</c>, <c>known-defect</c>,
-    /// <c>node-down</c> or <c>start-refused</c>; null for any other cause.
+    /// <c>lucky-kill</c>, <c>node-down</c> or <c>start-refused</c>; null for any other cause.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ReasonCode { get; init; }

@@ -13,7 +13,9 @@ internal sealed record Reason(string Cause, string? Remedy = null, string? Code 
 
     public string? Remedy { get => Change?.Advice; init => Change = Change.InWords(value); }
 
-    /// <summary>The cause for a summary, in at most 30 words; null if the cause itself is that short.</summary>
+    /// <summary>
+    /// The cause for a summary, in at most <see cref="Brevity.GistWords"/> words; null if the cause itself is that short.
+    /// </summary>
     public string? Gist { get; init; }
 
     /// <summary>Null if the cause was not traced through the cluster.</summary>
