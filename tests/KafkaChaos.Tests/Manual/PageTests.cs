@@ -52,6 +52,26 @@ public sealed partial class PageTests
         Assert.That(keys.Where(key => !Regex.IsMatch(text, $"[`{{ ,]{Regex.Escape(key)}[`:]")), Is.Empty);
     }
 
+    [Test]
+    public void Readme_ItsScenario_IsTheFileThatItsCommandRuns()
+    {
+        const string Example = "docs/examples/lose-site-east.yaml";
+        var readme = File.ReadAllText(Path.Combine(Repository.Root, "README.md"));
+
+        Assert.That(readme, Does.Contain($"$ ./kafkachaos run {Example}\n"));
+        Assert.That(
+            Scenario().Match(readme).Groups[1].Value,
+            Is.EqualTo(File.ReadAllText(Path.Combine(Repository.Root, Example))));
+    }
+
+    [Test]
+    public void Readme_CountedAsWcDoes_HasUnder900Words()
+    {
+        var readme = File.ReadAllText(Path.Combine(Repository.Root, "README.md"));
+
+        Assert.That(readme.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries), Has.Length.LessThan(900));
+    }
+
     [TestCase("docs")]
     [TestCase("docs/contributing")]
     public void Index_EveryPageOfItsFolder_IsLinked(string folder)
