@@ -1,0 +1,96 @@
+using System.Globalization;
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Runs;
+using NUnit.Framework;
+
+namespace KafkaChaos.ClusterTests;
+
+/// <summary>The shortest real rehearsal of an upgrade and comparison of layouts. Their long forms need --all.</summary>
+internal sealed class MainUseTests : ClusterTest
+{
+    private const string Kafka = "kafka: { version: 3.9.2, metadata: kraft }";
+
+    [Test]
+    public async Task RunUpgrade_ToKafka4_TakesEveryNodeThereAndLosesNothing()
+    {
+        var layout = Write("payments.yaml", $$"""
+            zones: { east: &node { combined: 1 }, west: *node, north: *node }
+            {{Kafka}}
+            topics: { payments: { partitions: 3, replication: 3, min.insync.replicas: 2 } }
+            """);
+
+        var runs = await RunAsync("upgrade", "--topology", layout, "--to", "4.3.1", "--only", "whole-way");
+
+        var run = runs.Single();
+        var lastReleases = run.History.Of<LogLine>()
+            .Where(line => line.Sign == LogSign.Release)
+            .GroupBy(line => line.Node, (_, lines) => lines.MaxBy(line => line.At)!.Text);
+        var judgement = run.Judge();
+        var comparisons = judgement.Findings.Where(finding => finding.Property == "upgrade" && !finding.NotTested);
+        Assert.That(lastReleases.ToList(), Has.Count.EqualTo(3).And.All.Contains("4.3.1"));
+        Assert.That(comparisons.Select(finding => finding.Verdict), Is.Not.Empty.And.All.EqualTo(Verdict.Passed));
+        Assert.That(judgement.Impact!.AcknowledgedRecords, Is.Positive);
+        Assert.That(judgement.Impact.LostRecords, Is.Zero);
+        Assert.That(await ReadPageAsync("upgrade.html"), Does.Contain("3.9.2").And.Contain("4.3.1"));
+    }
+
+    [Test]
+    public async Task RunSpread_OfOneSiteAndOfTwo_LosesRecordsOnlyInTheOneSite()
+    {
+        Write("one-site.yaml", TwoBrokersIn("{ main: [left, right] }"));
+        Write("two-sites.yaml", TwoBrokersIn("{ main: [left], other: [right] }"));
+        Write("blackout.yaml", """
+            question: What does the loss of a site's power take?
+            topology: one-site.yaml
+            load: { rate: 40/s, idempotence: false }
+            steps:
+              - { after: 5s, as: outage, power-off: { site: main } }
+              - { after: 10s, power-on: { same-as: outage } }
+            """);
+        var batch = Write("layouts.yaml", """
+            scenarios: blackout.yaml
+            topologies: [one-site.yaml, two-sites.yaml]
+            spread: true
+            """);
+
+        var runs = await RunAsync(batch);
+
+        var lostByNodesDown = runs.ToLookup(
+            run => run.History.Of<FaultRequested>().First().Nodes.Count, run => run.Judge().Impact!.LostRecords);
+        Assert.That(lostByNodesDown[1], Is.EqualTo((long[])[0, 0]));
+        var lost = lostByNodesDown[2].Single()!.Value;
+        Assert.That(lost, Is.Positive);
+        var figure = lost.ToString("N0", CultureInfo.InvariantCulture);
+        Assert.That(await ReadPageAsync("spread.html"), Does.Match($"Records lost</h3><b>.*?{figure}</b>"));
+    }
+
+    private string Results => Path.Combine(Runs, "runs");
+
+    private static string TwoBrokersIn(string sites) => $$"""
+        sites: {{sites}}
+        zones: { left: { combined: 1 }, right: { kafka: 1 } }
+        {{Kafka}}
+        topics: { payments: { partitions: 2, replication: 2, min.insync.replicas: 2 } }
+        """;
+
+    private string Write(string name, string text)
+    {
+        var path = Path.Combine(Runs, name);
+        File.WriteAllText(path, text);
+        return path;
+    }
+
+    private async Task<RecordedRun[]> RunAsync(params string[] arguments)
+    {
+        var (code, output) = await OnceMore.IfInDoubtAsync(
+            () => ToolProcess.RunAsync(["run", .. arguments, "--runs", Results]),
+            clear: () => Directory.Move(Results, Path.Combine(Runs, $"repeated-{Guid.NewGuid():N}")));
+        Assert.That(code, Is.EqualTo(ExitCode.Passed), output);
+
+        var histories = Directory.GetFiles(Results, "history.jsonl", SearchOption.AllDirectories);
+        return await Task.WhenAll(histories.Select(history => RecordedRun.ReadAsync(history, CancellationToken.None)));
+    }
+
+    private Task<string> ReadPageAsync(string name) => File.ReadAllTextAsync(Path.Combine(Results, name));
+}
