@@ -1,4 +1,5 @@
 using KafkaChaos.Checking;
+using KafkaChaos.Reports;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
@@ -55,8 +56,13 @@ public sealed class WatchTests : ClusterTest
 
         (code, output) = await WatchAsync(cluster, "", AtOnce, nodes);
         Assert.That(code, Is.EqualTo(1), output);
-        Assert.That(output, Does.Contain("too few brokers").And.Contain("kafka-1 and kafka-2 were away"));
-        foreach (var (folder, verdict) in Directory.GetDirectories(Watched).Order(StringComparer.Ordinal).Zip([Verdict.Passed, Verdict.Failed]))
+        var folders = Directory.GetDirectories(Watched).Order(StringComparer.Ordinal).ToList();
+        var stored = await VerdictFile.ReadAsync(Path.Combine(folders[1], "verdict.json"), CancellationToken.None);
+        var restarts = stored.Findings.Single(finding => finding.Property == "restarts");
+        Assert.That(restarts.Verdict, Is.EqualTo(Verdict.Failed), output);
+        Assert.That(restarts.Nodes, Is.SupersetOf(["kafka-1", "kafka-2"]), output);
+        Assert.That(restarts.Figures.Single(figure => figure.Name == "waited for a broker").Value, Is.Positive, output);
+        foreach (var (folder, verdict) in folders.Zip([Verdict.Passed, Verdict.Failed]))
         {
             Assert.That((await RecordedRun.ReadAsync(folder, CancellationToken.None)).Judge().Verdict, Is.EqualTo(verdict), "judged again");
         }

@@ -3,6 +3,7 @@ using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using KafkaChaos.Checking;
 using KafkaChaos.Model;
+using KafkaChaos.Reports;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
@@ -107,15 +108,18 @@ public sealed partial class TeamTopicTests : ClusterTest
         (code, output) = await ToolProcess.RunAsync("run", Scenario(text), "--yes", "--runs", Runs);
         await TestContext.Out.WriteLineAsync(output);
         Assert.That(code, Is.EqualTo(1), output);
-        Assert.That(output, Does.Contain("Zone a has brokers of the racks a and b").And.Match("All writing stopped for .* came back"));
+        Assert.That(output, Does.Contain("Zone a has brokers of the racks a and b"));
         var findings = await FindingsAsync();
         Assert.That(findings["survival"].Verdict, Is.EqualTo(Verdict.Failed));
+        Assert.That(findings["availability"].Figures, Has.Some.Matches<Figure>(IsLongPause), output);
         Assert.That(findings["topic-offsets"].Verdict, Is.EqualTo(Verdict.Passed));
 
         // Any consumer that lives long enough makes Kafka create its offsets topic, which then stops, too.
         var stopped = findings["topic-availability"].Partitions!
             .Where(partition => !partition.StartsWith(InternalTopics.Offsets, StringComparison.Ordinal));
         Assert.That(stopped, Is.EqualTo((string[])["orders/0"]));
+
+        static bool IsLongPause(Figure figure) => figure is { Id: "write-pause", Value: > 5 };
     }
 
     [Test]
@@ -192,8 +196,8 @@ public sealed partial class TeamTopicTests : ClusterTest
 
     private async Task<Dictionary<string, Finding>> FindingsAsync()
     {
-        var run = await RecordedRun.ReadAsync(RunFolder, CancellationToken.None);
-        return run.Judge().Findings.DistinctBy(finding => finding.Property).ToDictionary(finding => finding.Property);
+        var verdict = await VerdictFile.ReadAsync(Path.Combine(RunFolder, "verdict.json"), CancellationToken.None);
+        return verdict.Findings.DistinctBy(finding => finding.Property).ToDictionary(finding => finding.Property);
     }
 
     [GeneratedRegex(@"^\| (?<type>Topic|Cluster) `(?<name>[^`]+)`(?<prefixed>, prefixed)? \| (?<operations>[\w, ]+) \|", RegexOptions.Multiline)]
