@@ -1,6 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Reports;
+using KafkaChaos.Tests;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
@@ -116,10 +117,10 @@ public sealed class LeftoverTests : ClusterTest
     }
 
     [Test]
-    [OnlyWithAll]
+    [OnlyWithAll, NewSeed]
     public async Task NothingIsLeftWheneverTheToolIsKilled()
     {
-        var seed = Environment.TickCount;
+        var seed = NewSeedAttribute.Value;
         var random = new Random(seed);
         for (var kill = 1; kill <= Kills; kill++)
         {

@@ -24,11 +24,11 @@ internal static class RandomCases
     }
 
     /// <param name="cases">How many FsCheck tries.</param>
-    /// <param name="seed">Null asks for a new one.</param>
+    /// <param name="seed">Null asks for the new one.</param>
     public static Config ForFsCheck(int cases, int? seed)
     {
         // FsCheck's generator, SplitMix, takes this odd step from one state to the next.
         const ulong Gamma = 0x9E3779B97F4A7C15;
-        return Config.QuickThrowOnFailure.WithMaxTest(cases).WithReplay((ulong)(seed ?? Random.Shared.Next()), Gamma);
+        return Config.QuickThrowOnFailure.WithMaxTest(cases).WithReplay((ulong)(seed ?? NewSeedAttribute.Value), Gamma);
     }
 }

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tests;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
@@ -12,11 +13,9 @@ public sealed class SchedulerTests
 {
     private const int Cases = 250;
 
-    [TestCase(20261231)]
-    [TestCase(null)]
-    public async Task Import_RandomRules_KeepsApartOnlyWhatTheSchedulerDoes(int? given)
+    [Seeded(20261231)]
+    public async Task Import_RandomRules_KeepsApartOnlyWhatTheSchedulerDoes(int seed)
     {
-        var seed = given ?? Environment.TickCount;
         var random = new Random(seed);
         var cases = Enumerable.Range(0, Cases).Select(index => new PlacementCase($"case{index}", random)).ToList();
         var machines = await ScheduleAsync(cases);

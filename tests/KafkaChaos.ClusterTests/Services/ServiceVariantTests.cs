@@ -1,4 +1,5 @@
 using KafkaChaos.Checking;
+using KafkaChaos.Tests;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
@@ -9,13 +10,12 @@ internal sealed class ServiceVariantTests : ClusterTest
 {
     private const int FixedSeed = 1;
 
-    private static readonly int NewSeed = Random.Shared.Next();
-
     [Test]
     public Task Variant_OfTheFixedSeed_FailsOnlyWithItsBug([Range(0, 15)] int index) => JudgeAsync(FixedSeed, index);
 
-    [Test]
-    public Task Variant_OfANewSeed_FailsOnlyWithItsBug([Range(0, 11)] int index) => JudgeAsync(NewSeed, index);
+    [Test, NewSeed]
+    public Task Variant_OfANewSeed_FailsOnlyWithItsBug([Range(0, 11)] int index) =>
+        JudgeAsync(NewSeedAttribute.Value, index);
 
     private async Task JudgeAsync(int seed, int index)
     {

@@ -21,9 +21,8 @@ public sealed partial class FuzzTests
     ];
 
     [Seeded(20261223)]
-    public void AnyFileIsImportedOrRefused(int? given)
+    public void AnyFileIsImportedOrRefused(int seed)
     {
-        var seed = given ?? Environment.TickCount;
         var random = new Random(seed);
         var imported = 0;
         for (var i = 0; i < RandomCases.Of(Mutations); i++)

@@ -113,8 +113,8 @@ public sealed class PlantedValueTests
     }
 
     [Seeded(20261229)]
-    public void Plan_UnsafeValueWhereNoReaderLooks_NeverPassesAndNamesTheLine(int? given) =>
-        ForPlanted(given, [.. Values.Select(value => (value.Name, value.Unsafe))], (found, place, story) =>
+    public void Plan_UnsafeValueWhereNoReaderLooks_NeverPassesAndNamesTheLine(int seed) =>
+        ForPlanted(seed, [.. Values.Select(value => (value.Name, value.Unsafe))], (found, place, story) =>
         {
             // The topic has a replication of its own, so the brokers' default can't harm it.
             var isHarmless = found.Topology.UnconfirmedValues == Deciding.Replication;
@@ -124,15 +124,14 @@ public sealed class PlantedValueTests
         });
 
     [Seeded(20261229)]
-    public void Plan_HarmlessValueWhereNoReaderLooks_NeedsNoConfirmation(int? given) => ForPlanted(
-        given,
+    public void Plan_HarmlessValueWhereNoReaderLooks_NeedsNoConfirmation(int seed) => ForPlanted(
+        seed,
         [.. Values.Where(value => value.Harmless is not null).Select(value => (value.Name, value.Harmless!))],
         (found, _, story) => Assert.That(found.Unconfirmed, Is.Empty, story));
 
     private static void ForPlanted(
-        int? given, (string Name, string Value)[] values, Action<Imported, string, string> check)
+        int seed, (string Name, string Value)[] values, Action<Imported, string, string> check)
     {
-        var seed = given ?? Environment.TickCount;
         var random = new Random(seed);
         using var all = Assert.EnterMultipleScope();
         for (var round = 0; round < RandomCases.Of(240 * values.Length); round++)

@@ -30,9 +30,8 @@ public sealed partial class SamplePropertyTests
     ];
 
     [Seeded(20270102), SecondTier]
-    public async Task Gate_AfterInitAndItsHints_PassesNoHarmfulEdit_AndStaysWithItsCluster(int? given)
+    public async Task Gate_AfterInitAndItsHints_PassesNoHarmfulEdit_AndStaysWithItsCluster(int seed)
     {
-        var seed = given ?? Environment.TickCount;
         var random = new Random(seed);
         var samples = Green.DistinctBy(sample => sample.Name).Where(HasReleaseThatRuns).ToArray();
         random.Shuffle(samples);

@@ -35,9 +35,8 @@ public sealed partial class SamplePropertyTests
         .Select(sample => sample with { Files = [.. sample.Files.Select(file => ($"prod/{file.Name}", file.Text))] });
 
     [Seeded(20270101)]
-    public void MustSurvive_FewerNodesOrAWeakerRule_NeverPassesInSilence(int? given)
+    public void MustSurvive_FewerNodesOrAWeakerRule_NeverPassesInSilence(int seed)
     {
-        var seed = given ?? Environment.TickCount;
         using var all = Assert.EnterMultipleScope();
         foreach (var sample in Green)
         {
@@ -57,9 +56,8 @@ public sealed partial class SamplePropertyTests
     }
 
     [Seeded(20270101)]
-    public void MustSurvive_NewTopicUnderARandomPath_PassesOnlyIfItIsHarmless(int? given)
+    public void MustSurvive_NewTopicUnderARandomPath_PassesOnlyIfItIsHarmless(int seed)
     {
-        var seed = given ?? Environment.TickCount;
         var random = new Random(seed);
         using var all = Assert.EnterMultipleScope();
         foreach (var sample in Enumerable.Repeat(Green, RandomCases.AreAll ? 8 : 1).SelectMany(samples => samples))

@@ -38,9 +38,8 @@ public sealed partial class SamplePropertyTests
 
     [Seeded(20261230)]
     [BothTiers]
-    public void MustSurvive_SplitIntoLayers_StaysOrDoesNotTell(int? given)
+    public void MustSurvive_SplitIntoLayers_StaysOrDoesNotTell(int seed)
     {
-        var seed = given ?? Environment.TickCount;
         var layers = new SampleLayers(new Random(seed));
         var (all, same) = (0, 0);
         var repeated = Enumerable.Repeat(Decided, RandomCases.AreAll ? 20 : 2).SelectMany(samples => samples);
@@ -60,9 +59,8 @@ public sealed partial class SamplePropertyTests
 
     [Seeded(20261230)]
     [BothTiers]
-    public void MustSurvive_OneValueUnreadable_StaysOnlyIfNoValueChangesIt(int? given)
+    public void MustSurvive_OneValueUnreadable_StaysOnlyIfNoValueChangesIt(int seed)
     {
-        var seed = given ?? Environment.TickCount;
         var random = new Random(seed);
         var outcomes = new HashSet<Answer>();
 

@@ -13,15 +13,15 @@ internal sealed class HarmlessChangeTests
     private delegate Task<ChangedRun?> Change(RecordedRun run, string history, Random random);
 
     [Seeded(1)]
-    public Task Verdicts_WithADelayOfOneMillisecond_StayTheSame(int? seed) =>
+    public Task Verdicts_WithADelayOfOneMillisecond_StayTheSame(int seed) =>
         AssertSameVerdictsAsync(seed, RandomCases.Of(400), (run, _, random) => Task.FromResult(AddDelay(run, random)));
 
     [Seeded(2)]
-    public Task Verdicts_WithOneUndoForEachNode_StayTheSame(int? seed) =>
+    public Task Verdicts_WithOneUndoForEachNode_StayTheSame(int seed) =>
         AssertSameVerdictsAsync(seed, RandomCases.Of(160), (run, _, random) => Task.FromResult(SplitUndo(run, random)));
 
     [Seeded(3)]
-    public Task Verdicts_WithOtherNamesOfNodesAndZones_StayTheSame(int? seed) => AssertSameVerdictsAsync(
+    public Task Verdicts_WithOtherNamesOfNodesAndZones_StayTheSame(int seed) => AssertSameVerdictsAsync(
         seed,
         RandomCases.Of(120),
         async (run, history, random) =>
@@ -58,9 +58,8 @@ internal sealed class HarmlessChangeTests
         return new(HarmlessChanges.WithSplitUndo(run, chosen), $"the undo at {chosen.At} split");
     }
 
-    private static async Task AssertSameVerdictsAsync(int? givenSeed, int cases, Change change)
+    private static async Task AssertSameVerdictsAsync(int seed, int cases, Change change)
     {
-        var seed = givenSeed ?? Random.Shared.Next();
         var random = new Random(seed);
         var histories = EveryStoredRunTests.Histories.ToArray();
         random.Shuffle(histories);

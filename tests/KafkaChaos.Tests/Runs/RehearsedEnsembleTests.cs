@@ -29,9 +29,8 @@ internal sealed class RehearsedEnsembleTests
     ];
 
     [Seeded(7)]
-    public void Servers_OfARandomEnsemble_HaveTheTeamsLinesAndOptions(int? given)
+    public void Servers_OfARandomEnsemble_HaveTheTeamsLinesAndOptions(int seed)
     {
-        var seed = given ?? Random.Shared.Next();
         var random = new Random(seed);
         for (var round = 0; round < RandomCases.Of(320); round++)
         {

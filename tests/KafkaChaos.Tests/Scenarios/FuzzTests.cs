@@ -19,9 +19,8 @@ public sealed partial class FuzzTests
     ];
 
     [Seeded(20261122)]
-    public void AMutatedScenarioIsAScenarioOrHasProblemsWithPlaces(int? given)
+    public void AMutatedScenarioIsAScenarioOrHasProblemsWithPlaces(int seed)
     {
-        var seed = given ?? Environment.TickCount;
         var random = new Random(seed);
         var spent = TimeSpan.Zero;
         var scenarios = 0;

@@ -14,12 +14,12 @@ public sealed class SchemaMutationTests
         [.. Corpus.TopologyFiles.Select(File.ReadAllText), .. ((string[])[Sample.Text, Topologies.Rich, Topologies.KRaft]).Select(Topologies.FileOf)];
 
     [Seeded(Fixed)]
-    public async Task TheSchemaOfScenariosAndTheReaderAgree(int? given) =>
-        Assert.That(await DisagreementAsync(given, RandomCases.Of(Mutations), Schemas.Scenario.Text, Corpus.Texts, ReadScenario), Is.Null);
+    public async Task TheSchemaOfScenariosAndTheReaderAgree(int seed) =>
+        Assert.That(await DisagreementAsync(seed, RandomCases.Of(Mutations), Schemas.Scenario.Text, Corpus.Texts, ReadScenario), Is.Null);
 
     [Seeded(Fixed)]
-    public async Task TheSchemaOfTopologiesAndTheReaderAgree(int? given) =>
-        Assert.That(await DisagreementAsync(given, RandomCases.Of(Mutations), Schemas.Topology.Text, OwnTopologies, ReadTopology), Is.Null);
+    public async Task TheSchemaOfTopologiesAndTheReaderAgree(int seed) =>
+        Assert.That(await DisagreementAsync(seed, RandomCases.Of(Mutations), Schemas.Topology.Text, OwnTopologies, ReadTopology), Is.Null);
 
     [TestCase("[\n                \"string\",\n                \"boolean\",\n                \"number\"\n              ]", "\"number\"", "stricter")]
     [TestCase("\"maximum\": 999", "\"maximum\": 0", "stricter")]
@@ -41,9 +41,8 @@ public sealed class SchemaMutationTests
 
     // The first file on which the two disagree; null where there is none.
     private static async Task<string?> DisagreementAsync(
-        int? given, int count, string schemaText, IReadOnlyList<string> seeds, Func<string, IReadOnlyList<Problem>> read)
+        int seed, int count, string schemaText, IReadOnlyList<string> seeds, Func<string, IReadOnlyList<Problem>> read)
     {
-        var seed = given ?? Environment.TickCount;
         var mutation = new FileMutation(new Random(seed), seeds);
         var schema = await ParsedSchemas.OfAsync(schemaText);
         var (refused, right) = (0, 0);

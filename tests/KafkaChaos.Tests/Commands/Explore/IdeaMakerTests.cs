@@ -24,9 +24,9 @@ public sealed class IdeaMakerTests
     private const string Ensemble = "zones: { a: &z { zookeeper: 1 }, b: *z, c: *z }" + ZooKeeper;
 
     [Seeded(90417)]
-    public void Seeds_OnAnyLayout_GiveValidScenariosWithBoundedShutdowns(int? seed)
+    public void Seeds_OnAnyLayout_GiveValidScenariosWithBoundedShutdowns(int seed)
     {
-        var seeds = Enumerable.Range(seed ?? Random.Shared.Next(1_000_000), RandomCases.Of(320));
+        var seeds = Enumerable.Range(seed, RandomCases.Of(320));
         var cases = from layout in new[] { Stock, WithSpares, OneZone, Ensemble }.Select(LayoutOf)
                     from withinSite in (bool[])[false, true]
                     from idea in seeds.Select(new IdeaMaker(layout, withinSite, null).Of)
