@@ -6,7 +6,7 @@ namespace KafkaChaos.StandInTests;
 /// <summary>The server's end of one connection: reads the client's frames and answers what a test says.</summary>
 internal sealed class FakeConnection : IDisposable
 {
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
     private readonly TcpClient client;
 

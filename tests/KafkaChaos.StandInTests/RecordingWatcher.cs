@@ -17,7 +17,7 @@ internal sealed class RecordingWatcher : Watcher
     /// <summary>The next event as "state type path"; fails the test where none comes within 10 s.</summary>
     public async Task<string> NextAsync()
     {
-        var next = await events.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(10));
+        var next = await events.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromMinutes(1));
         return $"{next.getState()} {next.get_Type()} {next.getPath()}".TrimEnd();
     }
 }

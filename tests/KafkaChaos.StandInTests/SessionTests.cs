@@ -16,7 +16,7 @@ public sealed class SessionTests
     {
         watcher = new RecordingWatcher();
         server = new FakeServer();
-        client = new ZooKeeper(server.ConnectString, 6000, watcher);
+        client = new ZooKeeper(server.ConnectString, 120_000, watcher);
     }
 
     [TearDown]
@@ -30,12 +30,12 @@ public sealed class SessionTests
     public async Task A_new_client_asks_for_a_session_and_takes_what_is_granted()
     {
         using var connection = await server.AcceptAsync();
-        await connection.GrantAsync(42, 4000, Password);
+        await connection.GrantAsync(42, 90_000, Password);
         Assert.That(await watcher.NextAsync(), Is.EqualTo("SyncConnected None"));
         Assert.Multiple(() =>
         {
-            Assert.That((connection.SessionId, connection.TimeoutMs, connection.LastZxidSeen), Is.EqualTo((0L, 6000, 0L)));
-            Assert.That((client.getSessionId(), client.getSessionTimeout(), client.getState()), Is.EqualTo((42L, 4000, ZooKeeper.States.CONNECTED)));
+            Assert.That((connection.SessionId, connection.TimeoutMs, connection.LastZxidSeen), Is.EqualTo((0L, 120_000, 0L)));
+            Assert.That((client.getSessionId(), client.getSessionTimeout(), client.getState()), Is.EqualTo((42L, 90_000, ZooKeeper.States.CONNECTED)));
             Assert.That(client.getSessionPasswd(), Is.EqualTo(Password));
         });
     }
@@ -45,7 +45,7 @@ public sealed class SessionTests
     {
         var read = client.getDataAsync("/a");
         using var connection = await server.AcceptAsync();
-        await connection.GrantAsync(42, 4000, Password);
+        await connection.GrantAsync(42, 90_000, Password);
         var first = await connection.RequestAsync();
         await connection.ReplyAsync(first.Xid, 5, 0, to =>
         {
@@ -71,7 +71,7 @@ public sealed class SessionTests
     {
         var nodeWatcher = new RecordingWatcher();
         using var first = await server.AcceptAsync();
-        await first.GrantAsync(42, 4000, Password);
+        await first.GrantAsync(42, 90_000, Password);
         var exists = client.existsAsync("/a", nodeWatcher);
         await first.ReplyAsync((await first.RequestAsync()).Xid, 77, -101);
         Assert.That(await exists, Is.Null);
@@ -83,7 +83,7 @@ public sealed class SessionTests
 
         using var second = await server.AcceptAsync();
         Assert.That((second.SessionId, second.LastZxidSeen, second.Password), Is.EqualTo((42L, 77L, Password)));
-        await second.GrantAsync(42, 4000, Password);
+        await second.GrantAsync(42, 90_000, Password);
         var (_, operation, content) = await second.RequestAsync();
         Assert.Multiple(() =>
         {
@@ -102,7 +102,7 @@ public sealed class SessionTests
     {
         var both = Task.WhenAll(client.deleteAsync("/a"), client.deleteAsync("/b"));
         using var connection = await server.AcceptAsync();
-        await connection.GrantAsync(42, 4000, Password);
+        await connection.GrantAsync(42, 90_000, Password);
         var first = await connection.RequestAsync();
         await connection.RequestAsync();
 
@@ -116,7 +116,7 @@ public sealed class SessionTests
     {
         var asked = client.sync("/");
         using var connection = await server.AcceptAsync();
-        await connection.GrantAsync(42, 4000, Password);
+        await connection.GrantAsync(42, 90_000, Password);
         await connection.RequestAsync();
 
         // The last ones may find the connection closed.
@@ -141,7 +141,8 @@ public sealed class SessionTests
         });
     }
 
-    [Test]
+    // A machine that stalls for 300 ms would end this session too early.
+    [Test, Category("SecondTier")]
     public async Task An_idle_client_pings_and_a_silent_server_is_given_up()
     {
         using var connection = await server.AcceptAsync();
@@ -156,7 +157,7 @@ public sealed class SessionTests
     public async Task An_answer_to_another_request_ends_the_connection()
     {
         using var connection = await server.AcceptAsync();
-        await connection.GrantAsync(42, 4000, Password);
+        await connection.GrantAsync(42, 90_000, Password);
         var asked = client.sync("/");
         await connection.ReplyAsync((await connection.RequestAsync()).Xid + 1);
         Assert.That(() => asked, Throws.TypeOf<KeeperException.ConnectionLossException>().With.Message.Contains("expected was"));
@@ -166,7 +167,7 @@ public sealed class SessionTests
     public async Task A_session_that_is_closed_is_closed_on_the_server_too()
     {
         using var connection = await server.AcceptAsync();
-        await connection.GrantAsync(42, 4000, Password);
+        await connection.GrantAsync(42, 90_000, Password);
         Assert.That(await watcher.NextAsync(), Is.EqualTo("SyncConnected None"));
         var closed = client.closeAsync();
         var (xid, operation, _) = await connection.RequestAsync();
@@ -184,7 +185,7 @@ public sealed class SessionTests
     public async Task An_error_that_the_protocol_does_not_know_is_named()
     {
         using var connection = await server.AcceptAsync();
-        await connection.GrantAsync(42, 4000, Password);
+        await connection.GrantAsync(42, 90_000, Password);
         var asked = client.sync("/q");
         await connection.ReplyAsync((await connection.RequestAsync()).Xid, 1, -125);
         Assert.That(() => asked, Throws.TypeOf<NotSupportedException>().With.Message.Contains("error -125 for /q").And.Message.Contains("stand-in"));

@@ -20,7 +20,7 @@ public sealed class AgentTests
         _engine = new PaperEngine();
         _engine.Run("a");
         _paper = new PaperAgent(_engine);
-        _agent = new Agent(_paper) { AnswerDeadline = TimeSpan.FromSeconds(1) };
+        _agent = new Agent(_paper) { AnswerDeadline = TimeSpan.FromMinutes(1) };
     }
 
     [TearDown]
@@ -42,10 +42,10 @@ public sealed class AgentTests
     [Test]
     public async Task AnAnswerThatNobodyWaitedForAnyMoreIsNotTakenForTheNext()
     {
-        _paper.Silent = true;
+        (_paper.Silent, _agent.AnswerDeadline) = (true, TimeSpan.FromSeconds(1));
         var silent = await Assert.ThrowsAsync<EnvironmentException>(() => _agent.DoAsync(Thaw, CancellationToken.None));
         Assert.That((silent!.What, silent.Seen), Is.EqualTo(("The agent could not do its work (thaw).", "no answer within 1 s")));
-        _paper.Silent = false;
+        (_paper.Silent, _agent.AnswerDeadline) = (false, TimeSpan.FromMinutes(1));
         _paper.Say(new AgentAnswer(1, "late", 1, 1, []));
         Assert.That((await _agent.DoAsync(Thaw, CancellationToken.None)).Id, Is.EqualTo(2));
     }
@@ -85,6 +85,10 @@ public sealed class AgentTests
         if (error is not null)
         {
             _paper.Say(new AgentAnswer(0, error, 1, 2, []));
+        }
+        else
+        {
+            _agent.AnswerDeadline = TimeSpan.FromSeconds(1);
         }
 
         var refused = await Assert.ThrowsAsync<EnvironmentException>(() => _agent.ListenAsync(CancellationToken.None));

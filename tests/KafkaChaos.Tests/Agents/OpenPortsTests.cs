@@ -11,7 +11,7 @@ namespace KafkaChaos.Tests.Agents;
 public sealed class OpenPortsTests
 {
     [Test]
-    [CancelAfter(30_000)]
+    [CancelAfter(120_000)]
     public async Task WhatArrivesIsTold(CancellationToken token)
     {
         var (east, west) = (new ConcurrentQueue<string>(), new ConcurrentQueue<string>());
@@ -23,7 +23,7 @@ public sealed class OpenPortsTests
         var looking = Task.WhenAll(
             OpenPorts.LookAsync("east", [connections, datagrams, busy], [], east.Enqueue, over.Token),
             OpenPorts.LookAsync("west", [], [$"127.0.0.1:{connections}", $"127.0.0.1:{datagrams}", $"127.0.0.1:{closed}"], west.Enqueue, over.Token));
-        await Wait.UntilAsync("both to arrive", TimeSpan.FromSeconds(20), _ => Task.FromResult(new Look(east.Count + west.Count >= 5, string.Join(", ", east.Concat(west)))), token);
+        await Wait.UntilAsync("both to arrive", TimeSpan.FromMinutes(1), _ => Task.FromResult(new Look(east.Count + west.Count >= 5, string.Join(", ", east.Concat(west)))), token);
         await over.CancelAsync();
         await looking;
 

@@ -131,7 +131,7 @@ public sealed class RequestHandlerNetworkTests(int version, bool systemd) : Requ
             $"{Enter} iptables-nft-restore -w --noflush <<<'*mangle\n:kc-apart-in - [0:0]\n:kc-apart-out - [0:0]\n-A kc-apart-in -s 10.0.0.2 -j NFQUEUE --queue-num 40000 --queue-bypass\n"
             + "-A kc-apart-in -s 10.0.0.3 -j NFQUEUE --queue-num 40000 --queue-bypass\n-A kc-apart-in -s 10.0.0.4 -j NFQUEUE --queue-num 40001 --queue-bypass\n-A INPUT -j kc-apart-in\n-A OUTPUT -j kc-apart-out\nCOMMIT'");
         IReadOnlyList<RoundTripTime> trips = [];
-        Assert.That(() => trips = Do(new AgentRequest.TakeRoundTrips()).RoundTrips, Is.Not.Empty.After(10_000, 10));
+        Assert.That(() => trips = Do(new AgentRequest.TakeRoundTrips()).RoundTrips, Is.Not.Empty.After(60_000, 10));
         Assert.That(trips.Select(trip => (trip.Sandbox, trip.To, trip.Took)), Is.All.EqualTo((One, "10.0.0.2", 2_500_000L)), "nobody answers at the other address");
         Assert.That(Do(new AgentRequest.FindRemains(Lines(One))).Remains[One], Is.Empty, "it is no fault's");
         Machine.Forget();

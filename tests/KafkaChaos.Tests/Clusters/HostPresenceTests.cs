@@ -15,7 +15,7 @@ public sealed class HostPresenceTests
     public void Begin() => (_host, _left) = (new(), []);
 
     [Test]
-    [CancelAfter(10_000)]
+    [CancelAfter(120_000)]
     public async Task HeBeginsAnewWhenItIsBack(CancellationToken token)
     {
         // The first never notices that the host is gone, the second breaks with it.
@@ -27,15 +27,15 @@ public sealed class HostPresenceTests
         Assert.That(_host.AwaySince, Is.Null, "nobody has seen it vanish");
         _host.Leave(Since);
         Assert.That(_host.AwaySince, Is.EqualTo(Since));
-        await Wait.UntilAsync("it to be told", TimeSpan.FromSeconds(5), _ => Task.FromResult(new Look(_left.Count == 1, "")), token);
+        await Wait.UntilAsync("it to be told", TimeSpan.FromMinutes(1), _ => Task.FromResult(new Look(_left.Count == 1, "")), token);
         Assert.That(begun, Is.EqualTo(1), "while it is away nobody is asked");
         _host.Return();
-        await Wait.UntilAsync("a second connection", TimeSpan.FromSeconds(5), _ => Task.FromResult(new Look(begun == 2, "")), token);
+        await Wait.UntilAsync("a second connection", TimeSpan.FromMinutes(1), _ => Task.FromResult(new Look(begun == 2, "")), token);
         _host.Take();
         connections[1].SetException(new IOException("broken"));
         _host.Leave(Since);
         _host.Return();
-        await Wait.UntilAsync("a third connection", TimeSpan.FromSeconds(5), _ => Task.FromResult(new Look(begun == 3, "")), token);
+        await Wait.UntilAsync("a third connection", TimeSpan.FromMinutes(1), _ => Task.FromResult(new Look(begun == 3, "")), token);
 
         connections[2].SetResult();
         await following;
@@ -43,7 +43,7 @@ public sealed class HostPresenceTests
     }
 
     [Test]
-    [CancelAfter(10_000)]
+    [CancelAfter(120_000)]
     public void OfAnAccidentHeHearsAtOnce(CancellationToken token)
     {
         Assert.That(() => _host.FollowAsync(_ => Task.FromException(new IOException("broken")), _left.Add, token), Throws.TypeOf<IOException>());

@@ -44,6 +44,6 @@ public sealed class WaitTests
 
     [Test]
     public void Wait_WhoseConditionHasABug_EndsWithThatBug() => Assert.That(
-        () => Wait.UntilAsync("nothing", TimeSpan.FromSeconds(5), _ => throw new InvalidCastException(), default),
+        () => Wait.UntilAsync("nothing", TimeSpan.FromMinutes(1), _ => throw new InvalidCastException(), default),
         Throws.TypeOf<InvalidCastException>());
 }

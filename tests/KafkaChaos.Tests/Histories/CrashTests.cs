@@ -9,7 +9,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Histories;
 
 /// <summary>A program that records under load and is killed in the middle of it.</summary>
-[NonParallelizable]
+[NonParallelizable, SecondTier]
 public sealed class CrashTests
 {
     // A machine whose cores are taken may give neither program its turn for so long; it does not do so each time.

@@ -11,8 +11,6 @@ namespace KafkaChaos.Tests.Importing;
 /// <summary>A cluster that does not answer is told within seconds, with what to do.</summary>
 public sealed class ConnectionTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
-
     [Test]
     public Task ANameThatNobodyKnows() => IsToldAsync("no..name:9092", "", "check the name after --bootstrap");
 
@@ -55,11 +53,14 @@ public sealed class ConnectionTests
             """, "check the user, the password and sasl.mechanism");
     }
 
-    [Test]
+    // Only this listener makes an import wait out its whole timeout.
+    [Test, SecondTier]
     public async Task SomebodyWhoNeverAnswers()
     {
         using var listener = PlayedListener.Silent();
+        var watch = Stopwatch.StartNew();
         await IsToldAsync(listener.Address, "", "firewall");
+        Assert.That(watch.Elapsed, Is.LessThan(TimeSpan.FromSeconds(20)));
     }
 
     private static async Task IsToldAsync(string bootstrap, string client, string remedy, Action? begin = null)
@@ -69,11 +70,9 @@ public sealed class ConnectionTests
         {
             await File.WriteAllTextAsync(file, client);
             begin?.Invoke();
-            var watch = Stopwatch.StartNew();
             var told = (await Assert.ThrowsAsync<EnvironmentException>(() => Import.AskAsync(bootstrap, file, new ImportAnswers(), CancellationToken.None)))!;
             Assert.That(told.Remedy, Does.Contain(remedy), told.Message);
             Assert.That(told.Message, Does.Not.Contain("hunter2"));
-            Assert.That(watch.Elapsed, Is.LessThan(Patience));
         }
         finally
         {

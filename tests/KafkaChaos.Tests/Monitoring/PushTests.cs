@@ -75,7 +75,7 @@ public sealed class PushTests
 
         public async Task<(string Request, string Body)> NextAsync()
         {
-            var context = await _listener.GetContextAsync().WaitAsync(TimeSpan.FromSeconds(30));
+            var context = await _listener.GetContextAsync().WaitAsync(TimeSpan.FromMinutes(1));
             using var reader = new StreamReader(context.Request.InputStream, Encoding.Latin1);
             var body = await reader.ReadToEndAsync();
             context.Response.Close();

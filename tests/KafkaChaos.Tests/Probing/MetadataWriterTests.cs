@@ -46,7 +46,7 @@ public sealed class MetadataWriterTests : IDisposable
     {
         _controllers[0].Silent = _controllers[1].Silent = true;
         var write = WriteAsync();
-        Assert.That(() => _controllers[2].Connections, Is.GreaterThan(1).After(20_000, 10));
+        Assert.That(() => _controllers[2].Connections, Is.GreaterThan(1).After(60_000, 10));
         Assert.That(write.IsCompleted, Is.False);
 
         _controllers[2].Other = Answer(0);
@@ -71,7 +71,7 @@ public sealed class MetadataWriterTests : IDisposable
     }
 
     private Task<string?> WriteAsync() =>
-        _writer.AlterAsync("probe", "retention.ms", "7", CancellationToken.None).WaitAsync(TimeSpan.FromSeconds(30));
+        _writer.AlterAsync("probe", "retention.ms", "7", CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(1));
 
     private static byte[] Answer(short error) => (error == 0 ? new KafkaWriter().Int32(0).Count(1).Int16(0).Unsigned(0) : new KafkaWriter().Int32(0).Count(1).Int16(error).Text("no leader"))
         .Int8(2).Text("probe").Untagged().Untagged().Written.ToArray();

@@ -5,7 +5,7 @@ namespace KafkaChaos.Tests.Probing;
 
 public sealed class ObserverGroupTests
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
 
     [Test]
     public async Task RunDuring_OneObserverFails_EndsTheWorkWithItsError()

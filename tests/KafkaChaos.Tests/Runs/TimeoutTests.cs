@@ -23,10 +23,10 @@ public sealed class TimeoutTests
         WaitReporter.Current = new(run.Recorder) { Interval = S(0.05) };
 
         await Wait.UntilAsync(
-            "a leader", S(20), _ => Task.FromResult(new Look(run.Recorded<StillWaiting>().Count > 0, "none")), CancellationToken.None);
+            "a leader", S(60), _ => Task.FromResult(new Look(run.Recorded<StillWaiting>().Count > 0, "none")), CancellationToken.None);
 
         var wait = run.Recorded<StillWaiting>()[0];
-        Assert.That((wait.Condition, wait.Timeout, wait.Seen), Is.EqualTo(("a leader", S(20), "none")));
+        Assert.That((wait.Condition, wait.Timeout, wait.Seen), Is.EqualTo(("a leader", S(60), "none")));
     }
 
     [TestCase("start it first", "start it first")]

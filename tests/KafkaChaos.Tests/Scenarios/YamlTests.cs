@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text;
 using NUnit.Framework;
 
@@ -91,7 +90,7 @@ public sealed class YamlTests
     }
 
     [Test]
-    public void AliasesThatMultiplyAreRefusedAtOnce()
+    public async Task AliasesThatMultiplyAreRefusedAtOnce()
     {
         var bomb = new StringBuilder("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n");
         for (var i = 1; i < 60; i++)
@@ -100,8 +99,8 @@ public sealed class YamlTests
             bomb.Append(null, $"a{i}: &a{i} [{aliases}]\n");
         }
 
-        RefusedQuickly(bomb.ToString(), "aliases repeat more than");
-        RefusedQuickly(bomb.ToString().Replace(": &", ": &", StringComparison.Ordinal) + "<<: *a9\n", "aliases repeat more than");
+        await RefusedCheaplyAsync(bomb.ToString(), "aliases repeat more than");
+        await RefusedCheaplyAsync(bomb.ToString().Replace(": &", ": &", StringComparison.Ordinal) + "<<: *a9\n", "aliases repeat more than");
     }
 
     [TestCase("[")]
@@ -120,8 +119,8 @@ public sealed class YamlTests
     [TestCase("#")]
     [TestCase("\t")]
     [TestCase("a: b\n")]
-    public void AMebibyteOfNonsenseIsRefusedQuickly(string piece) =>
-        RefusedQuickly(string.Concat(Enumerable.Repeat(piece, 1024 * 1024 / piece.Length)), "");
+    public Task AMebibyteOfNonsenseIsRefusedCheaply(string piece) =>
+        RefusedCheaplyAsync(string.Concat(Enumerable.Repeat(piece, 1024 * 1024 / piece.Length)), "");
 
     [Test]
     public void DeepNestingIsShownWithItsPlace()
@@ -130,13 +129,18 @@ public sealed class YamlTests
         Assert.That(result.Problems.Single().ToString(), Is.EqualTo("sample.yaml:1:42: nested deeper than 32 levels"));
     }
 
-    private static void RefusedQuickly(string text, string words)
+    // The memory that it takes counts the reader's work, whatever else the machine does. The timeout is for a loop
+    // that takes none, such as one that scans the text again for each character.
+    private static async Task RefusedCheaplyAsync(string text, string words)
     {
-        var clock = Stopwatch.StartNew();
-        var result = Sample.Read(text);
-        Assert.That(clock.Elapsed, Is.LessThan(TimeSpan.FromSeconds(10)), "bounds an explosion; the machine may be busy");
+        var (result, bytes) = await Task.Run(() =>
+        {
+            var before = GC.GetAllocatedBytesForCurrentThread();
+            return (Sample.Read(text), GC.GetAllocatedBytesForCurrentThread() - before);
+        }).WaitAsync(TimeSpan.FromMinutes(3));
+        Assert.That(bytes >> 20, Is.LessThan(1024), "MiB, of which the worst text needs about 250");
         Assert.That(result.Scenario, Is.Null);
         Assert.That(string.Join("\n", result.Problems.Take(3)), Does.Contain(words));
-        TestContext.Out.WriteLine($"{clock.ElapsedMilliseconds} ms: {result.Problems[0]}");
+        TestContext.Out.WriteLine($"{bytes >> 20} MiB: {result.Problems[0]}");
     }
 }

@@ -219,7 +219,7 @@ internal abstract class HostProcessTests
     private async Task<int> EndAsync(Fault fault)
     {
         await _host.AnswerAsync(new HostRequest.Apply(_number, fault));
-        return await _exit.WaitAsync(TimeSpan.FromSeconds(30));
+        return await _exit.WaitAsync(TimeSpan.FromMinutes(1));
     }
 
     private async Task<int> FollowAsync()

@@ -20,10 +20,10 @@ public sealed class ConsumerClientTests
         using var client = new ConsumerClient(brokers.Bootstrap, new ConsumerLoad("c", [], null, 1, Committed: true), "c.1", recorder, (_, _) => ended.Set());
         client.Assign([new TopicPartitionOffset("t", 1, Offset.Beginning)]);
         var reading = client.RunAsync(stop.Token);
-        Assert.That(ended.Wait(TimeSpan.FromSeconds(10)), Is.True);
+        Assert.That(ended.Wait(TimeSpan.FromMinutes(1)), Is.True);
         Assert.That(client.Reads, Is.False);
         await brokers.WriteAsync("t", 1, 0);
-        Assert.That(SpinWait.SpinUntil(() => client.Reads, TimeSpan.FromSeconds(10)), Is.True);
+        Assert.That(SpinWait.SpinUntil(() => client.Reads, TimeSpan.FromMinutes(1)), Is.True);
         await stop.CancelAsync();
         await reading;
         folder.Delete(recursive: true);

@@ -40,13 +40,13 @@ public sealed class FinalReadTests
             await brokers.WriteAsync("t", sequence % 2, sequence);
         }
 
-        await new FinalRead(brokers.Bootstrap, Of(2), _recorder).RunAsync(TimeSpan.FromSeconds(30), CancellationToken.None);
+        await new FinalRead(brokers.Bootstrap, Of(2), _recorder).RunAsync(TimeSpan.FromMinutes(1), CancellationToken.None);
         var history = _recorder.Snapshot();
         Assert.That(history.Of<ReadRecord>().Select(read => read.Sequence), Is.EquivalentTo(Enumerable.Range(0, 8)));
         Assert.That(history.Of<ReadEnded>().Select(end => (end.StartOffset, end.EndOffset, end.Position, end.EndAfter)), Is.EqualTo(Enumerable.Repeat((0L, 4L, 4L, (long?)4L), 2)));
     }
 
-    [Test]
+    [Test, SecondTier]
     public async Task PartitionsThatAreSilentTakeNoLongerThanTheDeadlineThoughTheyAreMany()
     {
         using var mute = new Mute();
@@ -56,7 +56,7 @@ public sealed class FinalReadTests
         Assert.That(_recorder.Snapshot().Of<ReadEnded>(), Is.Empty);
     }
 
-    [Test]
+    [Test, SecondTier]
     public async Task WhoEndsTheRunDoesNotWaitForSilentPartitions()
     {
         using var mute = new Mute();

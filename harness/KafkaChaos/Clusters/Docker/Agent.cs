@@ -21,7 +21,7 @@ public sealed class Agent : IAsyncDisposable
     internal Agent(IAgentLines lines) => _lines = lines;
 
     /// <summary>How long an answer may take: the agent itself gives a process five seconds to freeze and ten to die.</summary>
-    internal TimeSpan AnswerDeadline { get; init; } = TimeSpan.FromSeconds(20);
+    internal TimeSpan AnswerDeadline { get; set; } = TimeSpan.FromSeconds(20);
 
     /// <summary>Whether it tells times of another machine's clock.</summary>
     internal bool HasOtherClock { get; init; }

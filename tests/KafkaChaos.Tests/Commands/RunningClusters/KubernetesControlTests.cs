@@ -18,10 +18,11 @@ public sealed class KubernetesControlTests : KubernetesFixture
         using var server = Serve();
         using var control = await FindAsync(server);
         Assert.That((await control.StateAsync(Node, CancellationToken.None))!.Running, Is.True);
+        var before = DateTimeOffset.UtcNow;
         await DoAsync(control, Fault.Kill);
         var state = await control.StateAsync(Node, CancellationToken.None);
         Assert.That((state!.Running, state.End), Is.EqualTo((false, "its pod is gone")), "until the start is asked for");
-        Assert.That(state.Finished, Is.EqualTo(DateTimeOffset.UtcNow).Within(Patience));
+        Assert.That(state.Finished, Is.InRange(before, DateTimeOffset.UtcNow));
         await DoAsync(control, Fault.Start);
         Assert.That((await control.StateAsync(Node, CancellationToken.None))!.Running, Is.True);
         await DoAsync(control, Fault.Stop);

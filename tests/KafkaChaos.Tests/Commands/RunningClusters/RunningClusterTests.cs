@@ -49,10 +49,11 @@ public sealed class RunningClusterTests
         var (_, cluster) = await OpenAsync();
         var node = cluster.Named("kafka-a");
         Assert.That(await node.StateAsync(CancellationToken.None), Has.Property("Running").True);
+        var before = DateTimeOffset.UtcNow;
         await node.KillAsync(CancellationToken.None);
         var state = await node.StateAsync(CancellationToken.None);
         Assert.That((state.Running, state.End, state.Finished), Is.EqualTo((false, "it refuses connections", state.Finished)));
-        Assert.That(state.Finished, Is.EqualTo(DateTimeOffset.UtcNow).Within(TimeSpan.FromMinutes(1)));
+        Assert.That(state.Finished, Is.InRange(before, DateTimeOffset.UtcNow));
         Assert.That(cluster.Down.Select(one => one.Name), Is.EqualTo((string[])["kafka-a"]));
         await node.StartAsync(CancellationToken.None);
         Assert.That(await node.StateAsync(CancellationToken.None), Has.Property("Running").True);
