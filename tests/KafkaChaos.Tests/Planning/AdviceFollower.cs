@@ -271,12 +271,12 @@ internal static class AdviceFollower
         static int Parse(Group number) => int.Parse(number.Value, CultureInfo.InvariantCulture);
     }
 
-    // Each partition gets the first broker of each site.
+    // Each partition gets the first broker of each site, and then the second, until it has all its replicas.
     private static void PlaceInTurn(YamlMappingNode file, Match words)
     {
         var read = KafkaChaos.Scenarios.ScenarioReader.ReadText(Text(file), "advice.yaml").Scenario!.Topology;
-        var row = string.Join(' ',
-            read.Brokers.DistinctBy(read.DomainOf).Select(broker => broker.Name).Take(read.Topics[0].Replication));
+        var inTurn = read.Brokers.GroupBy(read.DomainOf).SelectMany(site => site.Index()).OrderBy(broker => broker.Index);
+        var row = string.Join(' ', inTurn.Select(broker => broker.Item.Name).Take(read.Topics[0].Replication));
         var rows = Enumerable.Range(0, read.Topics[0].Partitions).Select(_ => new YamlScalarNode(row));
         file.Topics()[0].Children["placement"] = new YamlSequenceNode(rows);
     }

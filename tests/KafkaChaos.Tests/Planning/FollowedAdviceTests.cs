@@ -131,10 +131,9 @@ internal sealed class FollowedAdviceTests
     }
 
     [Seeded(1)]
-    public void Cures_FollowedOnRandomLayouts_ImproveThePlan(int? seed)
+    public void Cures_FollowedOnRandomLayouts_ImproveThePlan(int seed)
     {
-        var chosen = seed ?? Random.Shared.Next();
-        var random = new Random(chosen);
+        var random = new Random(seed);
         var followed = new HashSet<string>();
         for (var left = RandomCases.Of(1600); left > 0; left--)
         {
@@ -152,7 +151,7 @@ internal sealed class FollowedAdviceTests
             foreach (var (advice, harm) in offers.Where(offer => offer.Advice is not null))
             {
                 var changed = Read(AdviceFollower.Follow(text, advice!)).Topology;
-                var context = $"seed {chosen}, loss of {site}: {advice}\n{text}";
+                var context = $"loss of {site}: {advice}\n{text}";
                 Assert.That(harm(RowOf(changed, site)), Is.LessThan(harm(RowOf(layout, site))), context);
                 Assert.That(advice!.Split(' '), Has.Length.AtMost(36), context);
                 followed.UnionWith(AdviceFollower.KindsIn(advice));
@@ -163,10 +162,9 @@ internal sealed class FollowedAdviceTests
     }
 
     [Seeded(1)]
-    public void PlanAdvice_FollowedOnRandomLayouts_SurvivesEverySite(int? seed)
+    public void PlanAdvice_FollowedOnRandomLayouts_SurvivesEverySite(int seed)
     {
-        var chosen = seed ?? Random.Shared.Next();
-        var random = new Random(chosen);
+        var random = new Random(seed);
         for (var left = RandomCases.Of(400); left > 0; left--)
         {
             var text = RandomLayout(random);
@@ -176,8 +174,36 @@ internal sealed class FollowedAdviceTests
             var changed = fix.Apply(layout);
 
             var fatal = changed.Nodes.Select(changed.DomainOf).Distinct().Where(site => !LossEffect.IsHarmless(RowOf(changed, site)));
-            Assert.That(fatal, Is.Empty, $"seed {chosen}: {fix.Remedy}\n{text}");
+            Assert.That(fatal, Is.Empty, $"{fix.Remedy}\n{text}");
         }
+    }
+
+    [Test]
+    public void SpreadReplicas_FollowedWithMoreReplicasThanSites_KeepsThemAll()
+    {
+        const string Text = """
+            question: Does the advice help?
+            topology:
+              zones: { a: { controllers: 1, kafka: 2 }, b: { kafka: 2 }, c: { kafka: 1 } }
+              kafka: { version: 3.9.2, metadata: kraft }
+              topics: { orders: { partitions: 1, replication: 4, min.insync.replicas: 3 } }
+            load: { rate: 60/s }
+            steps: [ { after: 1s, kill: { zone: b } } ]
+            """;
+
+        var followed = Read(AdviceFollower.Follow(Text, Remedies.SpreadReplicas)).Topology.Topics[0];
+
+        Assert.That(followed.Placement![0], Is.EqualTo(["kafka-a-1", "kafka-b-1", "kafka-c-1", "kafka-a-2"]));
+    }
+
+    [Test]
+    public void PlanAdvice_ThreeZonesShareASite_AlsoProtectsTheOffsets()
+    {
+        var layout = Sketch.Of("a=x:2/2 b=x:0/2 c=x:0/2 d=y:1/2", Sketch.Topic(4, 3));
+
+        var changed = Change.Of(PlanChanges.Followed(layout, Acks.All)).Apply(layout);
+
+        Assert.That(RowOf(changed, "x").Groups!.Answer, Is.EqualTo(Answer.Yes));
     }
 
     [Test]

@@ -57,6 +57,27 @@ public sealed class PlanAnswerTests
     }
 
     [Test]
+    public void Advice_SiteKeepsSeveralZonesAfterTheSpread_SaysThatAtOnce()
+    {
+        var before = Sketch.Of("a=x:2/2 b=x:0/2 c=x:0/2 d=y:1/2", Sketch.Topic(4, 3));
+        var after = Sketch.Of("a=x:1/3 d=y:1/3 e=z:1/2", Sketch.Topic(3, 2));
+
+        Assert.That(before.Plan().Answer[^1], Is.EqualTo(
+            "To survive more, spread the voters and brokers over three sites; "
+            + "give orders replication 3 and min.insync.replicas 2; keep the brokers of each site in one zone."));
+        Assert.That(after.Plan().Answer[0], Does.StartWith("You can lose any one node, zone or site."));
+    }
+
+    [TestCase(true, "give orders replication 3; keep the brokers of each site in one zone")]
+    [TestCase(false, "give orders replication 3; turn on rack awareness; keep the brokers of each site in one zone")]
+    public void Advice_MoreReplicasCanStillShareASite_SaysWhereTheyMustBe(bool hasRacks, string advice)
+    {
+        var layout = Sketch.Of("a=x:1/1 b=x:0/1 c=y:1/1 d=z:1/1", Sketch.Topic(2, 2));
+
+        Assert.That((hasRacks ? layout : layout.WithoutRacks()).Plan().Answer[^1], Is.EqualTo($"To survive more, {advice}."));
+    }
+
+    [Test]
     public void WithFewerAcksTheAdviceIsToAskForAll() =>
         Assert.That(Sketch.Of(ThreeSites, Sketch.Topic(3, 2)).Plan(Acks.Leader).Answer[^1], Is.EqualTo("To survive more, use acks=all."));
 

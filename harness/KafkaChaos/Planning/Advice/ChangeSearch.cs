@@ -198,7 +198,8 @@ internal sealed class ChangeSearch(Topology topology, TopicAcks acks, LostNodes 
     /// <summary>What a plan advises, without the changes that these losses don't need.</summary>
     private IEnumerable<Change> OfPlan(Func<PlanRow, bool> survives)
     {
-        var ofSites = PlanChanges.Followed(topology, acks).Where(part => part is not MachineSpread);
+        // A run advises to place the replicas, which moves no broker to another zone.
+        var ofSites = PlanChanges.Followed(topology, acks).Where(part => part is not (MachineSpread or ZonePerSite));
         var fix = Change.Of(ofSites.Where(IsFair));
         if (!Helps(fix, survives))
         {

@@ -25,7 +25,7 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
         ? $"{Names.And(witnesses)} is a witness: it has a vote and no broker. It keeps the quorum if another site is lost. It holds no replica, so it protects no records."
         : null;
 
-    public IReadOnlyList<Change> All => field ??= [.. Find()];
+    public IReadOnlyList<Change> All => field ??= WithPlacement([.. Find()]);
 
     private LossTable Table => field ??= new(topology, acks);
 
@@ -76,6 +76,22 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
         {
             yield return AcksAll.For(acks.Load) with { Why = "Without acks=all, replicas don't protect acknowledged records." };
         }
+    }
+
+    // More sites or replicas help only if Kafka then keeps the replicas of a partition in different sites.
+    private List<Change> WithPlacement(List<Change> changes)
+    {
+        var layout = Change.Of(changes).Apply(topology);
+        if (changes.Count == 0 || (layout.Kafka is not { Racks: false } && !ZonePerSite.Changes(layout)))
+        {
+            return changes;
+        }
+
+        var placement = new PlanChanges(layout, acks, SiteLosses(layout, acks)).Find()
+            .FirstOrDefault(change => change.Parts.Any(part => part is RackAwareness or ZonePerSite));
+        return placement is null || changes.Exists(change => change.Remedy == placement.Remedy)
+            ? changes
+            : WithPlacement([.. changes, placement]);
     }
 
     /// <summary>What protects records, but costs more than a better place for replicas.</summary>
@@ -218,16 +234,18 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
                 new ReplicaSpread());
         }
 
+        var zones = new ZonePerSite();
         return topology.Kafka is { Racks: false }
             ? Advise(
                 "turn on rack awareness",
                 "Without broker.rack, Kafka may put all replicas of a partition into one zone.",
                 new RackAwareness())
             : Advise(
-                "keep the brokers of each site in one zone",
+                Remedies.Clause(zones.Remedy),
                 $"Kafka spreads replicas over zones, not sites, so a site with several zones can hold too many replicas "
                     + $"of {names}. An explicit placement helps, too.",
-                new ReplicaSpread());
+                new ReplicaSpread(),
+                zones);
     }
 
     // Consumer groups depend on a topic that Kafka creates by settings of its own, whatever the other topics have.
