@@ -1,4 +1,5 @@
 using KafkaChaos.Tests.Commands;
+using KafkaChaos.Tests.Outages;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
@@ -6,12 +7,25 @@ namespace KafkaChaos.ClusterTests;
 /// <summary>The commands of README and docs that need containers, as they stand there.</summary>
 public sealed class DocumentedCommandTests : ClusterTest
 {
-    [Test]
-    public async Task EachDoesWhatItsPageSays()
+    private static IEnumerable<DocumentedCommand> Due => DocumentedCommand.Below(ToolProcess.Home).Where(IsDue);
+
+    // Together, the pages would be longer than a shard.
+    private static IEnumerable<string> Pages => Due.Select(command => command.Page).Distinct();
+
+    [TestCaseSource(nameof(Pages))]
+    public async Task Commands_OfAPage_DoWhatItSays(string page)
     {
         using var reader = new ReadersFolder(ToolProcess.Home);
+        var commands = Due.Where(command => command.Page == page).ToList();
+        if (commands.Exists(command => command.Words is [_, "explain"]))
+        {
+            // It explains its reader's latest run with damage. This is the one that the page shows.
+            var folder = OutageAnswers.FolderOf(ToolProcess.Home, "two-faults/broker-dies-while-replicas-move");
+            await reader.TypeAsync($"./kafkachaos run '{folder}/scenario.yaml'");
+        }
+
         var wrong = new List<string>();
-        foreach (var command in DocumentedCommand.Below(ToolProcess.Home).Where(IsDue))
+        foreach (var command in commands)
         {
             var (code, output) = await OnceMore.IfInDoubtAsync(() => reader.TypeAsync(command.Typed), command.Code);
             if (code != command.Code)
