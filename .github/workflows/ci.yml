@@ -21,3 +21,9 @@ jobs:
       - run: |
           sudo cp -R . /opt/kafkachaos
           sudo env "PATH=$PATH" CI=true /opt/kafkachaos/.ci/run
+      - uses: actions/upload-artifact@v6
+        if: failure()
+        with:
+          name: test-results
+          path: /opt/kafkachaos/.kafkachaos/test-results
+          include-hidden-files: true

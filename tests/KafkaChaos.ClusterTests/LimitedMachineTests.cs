@@ -51,7 +51,8 @@ internal sealed class LimitedMachineTests : ClusterTest
         Assert.That(run, Does.Match(@"\nKafka did not run.*\nTo get it, .*KAFKACHAOS_DIST\.$"));
 
         var tests = await TypeAsync(machine, RealRuns, 0);
-        Assert.That(tests, Does.Contain("ZooKeeper 3.8.0 of Debian ran in its place"));
+        var log = Path.Combine(Runs, "kafkachaos/.kafkachaos/test-results/KafkaChaos.ResilienceTests.log");
+        Assert.That(await File.ReadAllTextAsync(log), Does.Contain("ZooKeeper 3.8.0 of Debian ran in its place"));
         Assert.That(tests, Does.Contain("\nskipped 2: There is no image for Kafka 3.9.2."));
         Assert.That(tests, Does.EndWith("\n4 passed, 0 failed, 2 skipped\n"));
     }

@@ -66,7 +66,10 @@ internal sealed class StrangerTests : ClusterTest
 
         var filter = string.Join('|', Tests.Select(name => $"FullyQualifiedName~{name}"));
         var options = wholeTier ? "" : $"--filter '{filter}'";
-        Assert.That(await SucceedsAsync(stranger, $"./kafkachaos test {options}"), Does.Contain("Passed Producer_ZoneLosesPower"));
+        var tests = await SucceedsAsync(stranger, $"./kafkachaos test {options}");
+        Assert.That(tests.Split('\n'), Has.Length.AtMost(50), tests);
+        var log = Path.Combine(stranger.Clone, ".kafkachaos/test-results/KafkaChaos.ResilienceTests.log");
+        Assert.That(await File.ReadAllTextAsync(log), Does.Contain("Passed Producer_ZoneLosesPower"));
 
         var client = Path.Combine(stranger.Clone, "tests/KafkaChaos.Tests/bin/Release/net10.0/ZooKeeperNetEx.dll");
         Assert.That(AssemblyName.GetAssemblyName(client).GetPublicKeyToken(), Is.Not.Empty);

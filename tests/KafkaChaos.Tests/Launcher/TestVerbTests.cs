@@ -4,7 +4,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Launcher;
 
-/// <summary><c>./kafkachaos test</c>: its last line and its exit code.</summary>
+/// <summary><c>./kafkachaos test</c>: what it runs, what it prints, and its exit code.</summary>
 [SecondTier]
 internal sealed class TestVerbTests
 {
@@ -31,6 +31,8 @@ internal sealed class TestVerbTests
 
     private PlayedMachine _machine = null!;
 
+    private string Results => _machine.At("checkout/.kafkachaos/test-results");
+
     [SetUp]
     public void MakeMachine()
     {
@@ -54,7 +56,132 @@ internal sealed class TestVerbTests
         Counts("fast", total, executed, passed);
         var ended = await _machine.RunAsync("test");
         Assert.That(ended.Code, Is.EqualTo(code), ended.Errors);
-        Assert.That(ended.Output, Does.Contain("own words on fast tests\n").And.Contain("own words on cluster tests\n").And.EndWith($"\n{last}\n"));
+        Assert.That(ended.Output, Does.Match($"(^|\n){last}\n$"));
+    }
+
+    [Test]
+    public async Task RunnersOutput_OfTestsThatPass_IsOnlyInTheNamedLogs()
+    {
+        var ended = await _machine.RunAsync("test");
+
+        Assert.That(ended.Output, Is.EqualTo("18 passed, 0 failed\n"));
+        Assert.That(ended.Errors, Does.Contain($"{Results}/*.log").And.Not.Contain("own words"));
+        Assert.That(ended.Errors, Does.Contain("KafkaChaos.Tests: 5 tests done"));
+        Assert.That(File.ReadAllText($"{Results}/KafkaChaos.Tests.log"), Does.Contain("own words on fast tests"));
+    }
+
+    [Test]
+    public async Task Progress_OfAnHour_ComesRarelyAndNamesTheFirstFailuresOnce()
+    {
+        await _machine.PipeAsync("logged");
+        await _machine.PipeAsync("hour");
+        await _machine.PipeAsync("nothing");
+        File.AppendAllText(_machine.At("fast"), """
+            printf '  Passed Good%s [1 ms]\n' {1..20}
+            printf '  Failed Bad%s [1 ms]\n' {1..20}
+            echo >"$machine/logged"
+            read -r <"$machine/hour"
+            """);
+
+        // This clock stands still until the second project has written its log, and again after an hour.
+        File.Delete(_machine.At("programs/sleep"));
+        _machine.Plays("sleep", """
+            [ -e "$machine/slept" ] || read -r <"$machine/logged"
+            echo "$1" >>"$machine/slept"
+            if [ $(($(paste -sd + "$machine/slept"))) -ge 3600 ]; then
+              echo >"$machine/hour"
+              read -r <>"$machine/nothing"
+            fi
+            """);
+
+        var ended = await _machine.RunAsync("test", "--fast");
+
+        var lines = ended.Errors.Split('\n');
+        var reports = lines.Count(line => line.Contains("40 tests done after", StringComparison.Ordinal));
+        Assert.That(reports, Is.InRange(12, 24), ended.Errors);
+        Assert.That(File.ReadLines(_machine.At("slept")).Select(int.Parse), Has.All.AtMost(300));
+        Assert.That(
+            lines.Where(line => line.Contains("Bad", StringComparison.Ordinal)),
+            Is.EqualTo(["  failed: Bad1 [1 ms]", "  failed: Bad2 [1 ms]", "  failed: Bad3 [1 ms]"]));
+    }
+
+    [Test]
+    public async Task Failures_ByTheThousand_ShowEachMethodInAFewLines()
+    {
+        File.WriteAllText(_machine.At("fast"), """
+            total=1001 executed=1001 passed=0
+            for name in 'Many('{1..1000}')' Other; do
+              printf '<UnitTestResult testName="%s" outcome="Failed">\n<Message>why %s\n' "$name" "$name"
+              printf '%0900d\n' {1..20}
+              echo '</Message>'
+            done >"$folder/$file"
+            """);
+
+        var ended = await _machine.RunAsync("test", "--fast");
+
+        Assert.That(ended.Output.Split('\n'), Has.Length.AtMost(40).And.All.Length.AtMost(410));
+        Assert.That(ended.Output, Does.Contain("why Many(1)").And.Contain("why Other").And.Contain("and 989 more"));
+        Assert.That(ended.Output, Does.EndWith("\n10 passed, 1001 failed\n"));
+    }
+
+    [Test]
+    public async Task Runner_ThatCrashes_ShowsItsFailuresAndItsLastWords()
+    {
+        File.WriteAllText(_machine.At("fast"), """
+            printf '  Failed Early [1 ms]\n  Error Message:\n   1 is not 2\n'
+            printf 'line %s\n' {1..1000}
+            echo 'Stack overflow.'
+            exit 1
+            """);
+
+        var ended = await _machine.RunAsync("test", "--fast");
+
+        Assert.That(ended.Errors, Does.Contain("1 is not 2").And.Contain("Stack overflow."));
+        Assert.That(ended.Errors.Split('\n'), Has.Length.AtMost(40));
+    }
+
+    [TestCase("all 2/4 ", "--all", "--shard", "2/4")]
+    [TestCase("all 12/12 --filter x", "--shard=12/12", "--filter", "x", "--all")]
+    [TestCase("all  ", "--all")]
+    public async Task Shard_OnlyOfTheOption_ReachesEveryProject(string seen, params string[] options)
+    {
+        _machine.Tests($$"""
+            echo "$KAFKACHAOS_TESTS $KAFKACHAOS_TESTS_SHARD ${*:12}" >>"$machine/seen"
+            {{Runner}}
+            """);
+
+        await PlayedMachine.EndAsync(
+            _machine.Start("env", ["KAFKACHAOS_TESTS_SHARD=1/9", _machine.At("checkout/kafkachaos"), "test", .. options]));
+
+        Assert.That(File.ReadAllLines(_machine.At("seen")), Is.EqualTo(Enumerable.Repeat(seen, 4)));
+    }
+
+    [TestCase("--shard", "2/4")]
+    [TestCase("--all", "--shard")]
+    [TestCase("--all", "--shard", "0/4")]
+    [TestCase("--all", "--shard", "5/4")]
+    [TestCase("--all", "--shard=2")]
+    public async Task Shard_WrongOrWithoutAll_IsRefusedBeforeTheBuild(params string[] options)
+    {
+        var ended = await _machine.RunAsync(["test", .. options]);
+
+        Assert.That(ended.Code, Is.EqualTo(64), ended.Errors);
+        Assert.That(_machine.Calls, Is.Empty);
+    }
+
+    [Test]
+    public async Task Shard_WithoutATestOfSomeProjects_PassesAndListsItsSlowest()
+    {
+        Counts("cluster", 0, 0, 0);
+        File.AppendAllText(_machine.At("fast"), """
+            printf '<UnitTestResult testName="%s" duration="%s" outcome="Passed" />\n' \
+              Quick 00:00:00.9 'Slow(&quot;a b&quot;)' 00:09:08.5 Slowest 01:00:00 >"$folder/$file"
+            """);
+
+        var ended = await _machine.RunAsync("test", "--all", "--shard", "2/4");
+
+        Assert.That(ended.Output, Does.EndWith("    3600 Slowest\n    548 Slow(\"a b\")\n15 passed, 0 failed\n"));
+        Assert.That(File.ReadAllText($"{Results}/durations.txt"), Is.EqualTo("3600 Slowest\n548 Slow(\"a b\")\n"));
     }
 
     [Test]
@@ -69,29 +196,32 @@ internal sealed class TestVerbTests
             END
             """, StringComparison.Ordinal));
         var ended = await _machine.RunAsync("test");
-        Assert.That(ended.Output, Does.EndWith("""
-            on cluster tests
+        Assert.That(ended.Output, Is.EqualTo($"""
             skipped 2: no reason given
                 Skipped
                 Skipped
             failed: Bad("fast <&lt;> *")
             failed: Bad("cluster <&lt;> *")
+            The whole output is in {Results}.
             12 passed, 2 failed, 2 skipped
 
             """));
     }
 
     [Test]
-    public async Task The_end_of_each_failure_s_message_stands_below_its_name()
+    public async Task Failure_WithALongMessage_ShowsBothEndsItsPlaceAndItsRuns()
     {
         _machine.Tests(Runner.Replace(". \"$machine/$which\"", """
             total=3 executed=2 passed=0
             cat >"$folder/$file" <<END
                 <UnitTestResult testId="1" testName="Long" computerName="c" outcome="Failed">
-                  <StdOut>not this</StdOut>
+                  <StdOut>not this
+            The runs of this test are kept in /tmp/runs</StdOut>
                   <Message>$(printf '%s\n' {1..30})
             </Message>
-                  <StackTrace>nor this</StackTrace>
+                  <StackTrace>   at NUnit.Framework.Assert.That()
+               at Some.Long() in /checkout/tests/SomeTests.cs:line 7
+               at Some.Other() in /checkout/tests/SomeTests.cs:line 9</StackTrace>
                 <UnitTestResult testId="2" testName="Skipped" computerName="c" outcome="NotExecuted">
                   <Message>needs root</Message>
                 <UnitTestResult testId="3" testName="Short" computerName="c" outcome="Failed">
@@ -99,14 +229,16 @@ internal sealed class TestVerbTests
             END
             """, StringComparison.Ordinal));
         var ended = await _machine.RunAsync("test", "--fast");
-        Assert.That(ended.Output, Does.EndWith($"""
-            on fast tests
+        Assert.That(ended.Output, Is.EqualTo($"""
             skipped 1: needs root
                 Skipped
             failed: Long
-            {string.Join('\n', Enumerable.Range(19, 12).Select(line => $"    {line}"))}
+                {"1 2 3 4 ... 23 24 25 26 27 28 29 30".Replace(" ", "\n    ", StringComparison.Ordinal)}
+                at SomeTests.cs:7
+                The runs of this test are kept in /tmp/runs
             failed: Short
                 1 < 2
+            The whole output is in {Results}.
             10 passed, 2 failed, 1 skipped
 
             """));
@@ -117,7 +249,7 @@ internal sealed class TestVerbTests
     {
         File.Delete(_machine.At("engine"));
         var ended = await _machine.RunAsync("test", "--fast");
-        Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "the runner's own words on fast tests\n15 passed, 0 failed\n")), ended.Errors);
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "15 passed, 0 failed\n")), ended.Errors);
     }
 
     [Test]
@@ -163,7 +295,7 @@ internal sealed class TestVerbTests
     {
         File.Delete(_machine.At("engine"));
         var ended = await TestAsync(strict, options);
-        Assert.That((ended.Code, ended.Output), Is.EqualTo((1, "the runner's own words on fast tests\n15 passed, 1 failed\n")), ended.Errors);
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((1, "15 passed, 1 failed\n")), ended.Errors);
         Assert.That(ended.Errors, Does.Contain("no Docker engine answers").And.Contain("the real runs: not run"));
     }
 
@@ -199,6 +331,7 @@ internal sealed class TestVerbTests
     {
         _machine.Tests("""
             trap 'touch "$machine/told"; exit 1' TERM
+            printf '  Failed Early [1 ms]\n  Error Message:\n   1 is not 2\n'
             echo $$ >"$machine/testing"
             read -r <>"$machine/nothing"
             """);
@@ -213,6 +346,7 @@ internal sealed class TestVerbTests
         Assert.That((ended.Code, ended.Output), Is.EqualTo((130, "0 passed, 1 failed\n")), ended.Errors);
         Assert.That(File.Exists(_machine.At("told")), Is.True);
         Assert.That(Directory.Exists($"/proc/{tests}"), Is.False);
+        Assert.That(ended.Errors, Does.Contain("1 is not 2"), "a job that is cancelled keeps nothing but its output");
     }
 
     [Test]
@@ -248,7 +382,7 @@ internal sealed class TestVerbTests
         _machine.Plays("apt-get", "touch \"$machine/browser\"");
         File.AppendAllText(_machine.At("fast"), """[ -e "$machine/browser" ] || passed=0""");
         var ended = await _machine.RunAsync("test", "--second-tier");
-        Assert.That(ended.Output, Does.EndWith("\n8 passed, 0 failed\n"), ended.Errors);
+        Assert.That(ended.Output, Is.EqualTo("18 passed, 0 failed\n"), ended.Errors);
         Assert.That(_machine.Calls, Has.One.Match("^apt-get install .*--no-install-recommends chromium "));
     }
 
@@ -275,7 +409,7 @@ internal sealed class TestVerbTests
     }
 
     [TestCase("", "KafkaChaos.StandInTests KafkaChaos.Tests KafkaChaos.ResilienceTests")]
-    [TestCase("--second-tier", "KafkaChaos.Tests KafkaChaos.ClusterTests")]
+    [TestCase("--second-tier", "KafkaChaos.StandInTests KafkaChaos.Tests KafkaChaos.ClusterTests")]
     [TestCase("--all", "KafkaChaos.StandInTests KafkaChaos.Tests KafkaChaos.ResilienceTests KafkaChaos.ClusterTests")]
     [TestCase("--filter=x", "KafkaChaos.StandInTests KafkaChaos.Tests KafkaChaos.ResilienceTests KafkaChaos.ClusterTests")]
     public async Task Tier_ChosenByItsOption_RunsItsProjects(string option, string projects)
