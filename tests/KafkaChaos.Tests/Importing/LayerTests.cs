@@ -39,6 +39,19 @@ public sealed class LayerTests
         new("resilience/old.yaml", "zones: { a: { combined: 1 } }\nkafka: { version: 3.6.0, settings: { min.insync.replicas: 3 } }"),
     ];
 
+    [TestCase("transactionStateLogReplicationFactor: 3")]
+    [TestCase("transactionStateLogMinIsr: 2")]
+    public void Values_WhoseOnlyKeyOfKafkaIsForTransactions_AreFoundWithTheirOverlay(string line)
+    {
+        var found = OfFolder(
+            ThreeSites,
+            ("values.yaml", $"replicaCount: 3\nzookeeper: {{ replicaCount: 3 }}\n{line}"),
+            ("production.yaml", "offsetsTopicReplicationFactor: 2"));
+
+        Assert.That(found.Topology.Brokers.Count(), Is.EqualTo(3));
+        Assert.That(found.Setting("offsets.topic.replication.factor"), Is.EqualTo("2"));
+    }
+
     [TestCase("values.yaml", "values-prod.yaml")]
     [TestCase("kafka/values.yaml", "kafka/envs/production/values.yaml")]
     [TestCase("base/values.yaml", "prod/values.yaml")]

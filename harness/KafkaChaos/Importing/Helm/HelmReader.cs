@@ -11,7 +11,7 @@ internal static class HelmReader
     [
         "kraft", "defaultReplicationFactor", "offsetsTopicReplicationFactor", "numPartitions", "logRetentionHours",
         "brokerRackAssignment", "brokerRackAwareness", "deleteTopicEnable", "autoCreateTopicsEnable", "interBrokerProtocol",
-        "maxMessageBytes",
+        "maxMessageBytes", "transactionStateLogReplicationFactor", "transactionStateLogMinIsr",
     ];
 
     // Other charts have these, too. But replicaCount and controller are in too many to be a sign at all.
