@@ -196,6 +196,28 @@ internal sealed class FollowedAdviceTests
         Assert.That(followed.Placement![0], Is.EqualTo(["kafka-a-1", "kafka-b-1", "kafka-c-1", "kafka-a-2"]));
     }
 
+    // A plan first advises a third site for a voter, and then moves a broker there. The records need only the broker.
+    [Test]
+    public void Cure_WithoutThePlansNewVoter_NamesNoZoneThatIsMissing([Values(2, 3)] int replicas, [Values] bool isFirst)
+    {
+        var text = $$"""
+            question: Does the advice help?
+            topology:
+              domains: { east: [a], west: [b] }
+              zones: { a: { controllers: 1, kafka: 2 }, b: { controllers: 1, kafka: 1 } }
+              kafka: { version: 3.9.2, metadata: kraft, settings: { offsets.topic.replication.factor: 1 } }
+              topics: { orders: { partitions: 6, replication: {{replicas}}, min.insync.replicas: 1 } }
+            load: { rate: 60/s }
+            steps: [ { after: 1s, kill: { zone: a } } ]
+            """;
+        var layout = Read(text).Topology;
+        var search = new ChangeSearch(layout, Acks.All, new LostNodes(layout, NodesIn(layout, isFirst ? "east" : "west"), []));
+
+        var followed = Read(AdviceFollower.Follow(text, search.ForRecords(wiped: false)!.Remedy)).Topology;
+
+        Assert.That(RowOf(followed, isFirst ? "east" : "west").Topics[0].LostByPowerLoss.Answer, Is.EqualTo(Answer.No));
+    }
+
     [Test]
     public void PlanAdvice_ThreeZonesShareASite_AlsoProtectsTheOffsets()
     {

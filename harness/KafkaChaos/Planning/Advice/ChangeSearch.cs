@@ -200,7 +200,7 @@ internal sealed class ChangeSearch(Topology topology, TopicAcks acks, LostNodes 
     {
         // A run advises to place the replicas, which moves no broker to another zone.
         var ofSites = PlanChanges.Followed(topology, acks).Where(part => part is not (MachineSpread or ZonePerSite));
-        var fix = Change.Of(ofSites.Where(IsFair));
+        var fix = Change.Of(ofSites.Where(IsFair).Select(part => part is NodeSpread spread ? spread.For(topology) : part));
         if (!Helps(fix, survives))
         {
             yield break;

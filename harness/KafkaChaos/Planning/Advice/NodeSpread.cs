@@ -22,6 +22,13 @@ internal sealed record NodeSpread(
 
     public bool HasOneRoute => Remedy != BriefRemedy;
 
+    /// <summary>The zones that were there when it was advised, so that its route may name them.</summary>
+    private IReadOnlyList<Zone> Known { get; init; } = [];
+
+    /// <summary>Without its route, if that leads to a zone which only other advice would add to a topology.</summary>
+    public NodeSpread For(Topology topology) =>
+        Known.Except(topology.Zones).Any(zone => Moved.Values.Contains(zone.Name)) ? this with { Remedy = BriefRemedy } : this;
+
     /// <summary>The ways to spread the voters, the smallest first.</summary>
     public static IEnumerable<NodeSpread> OfVoters(Topology topology)
     {
@@ -83,7 +90,10 @@ internal sealed record NodeSpread(
             $"{Plurals.Count(nodes.Count, noun)} in {Plurals.Count(occupied, unit.Noun())}",
             zones.FindAll(zone => InZone(zone) > 0),
             moves.ToDictionary(node => node.Second.Name, node => node.Second.Zone),
-            nodes[old.Count..]);
+            nodes[old.Count..])
+        {
+            Known = topology.Zones,
+        };
 
         string PlaceOf(Zone zone) => unit == Unit.Zone ? zone.Name : zone.Domain;
 
