@@ -198,8 +198,9 @@ internal sealed class ChangeSearch(Topology topology, TopicAcks acks, LostNodes 
     /// <summary>What a plan advises, without the changes that these losses don't need.</summary>
     private IEnumerable<Change> OfPlan(Func<PlanRow, bool> survives)
     {
-        var ofSites = PlanChanges.Followed(topology, acks).Where(part => part is not MachineSpread);
-        var fix = Change.Of(ofSites.Where(IsFair));
+        // A run advises to place the replicas, which moves no broker to another zone.
+        var ofSites = PlanChanges.Followed(topology, acks).Where(part => part is not (MachineSpread or ZonePerSite));
+        var fix = Change.Of(ofSites.Where(IsFair).Select(part => part is NodeSpread spread ? spread.For(topology) : part));
         if (!Helps(fix, survives))
         {
             yield break;
