@@ -29,9 +29,8 @@ public sealed class ConsumedReferenceTests
     };
 
     [Seeded(20261129)]
-    public void TheCheckersAgreeWithBruteForceOnSmallRandomHistories(int? given)
+    public void TheCheckersAgreeWithBruteForceOnSmallRandomHistories(int seed)
     {
-        var seed = given ?? Environment.TickCount;
         var random = new Random(seed);
         var seen = new HashSet<(string, bool)>();
         for (var number = 0; number < Cases; number++)
@@ -49,7 +48,7 @@ public sealed class ConsumedReferenceTests
         }
 
         // A new seed may miss the rarest of them.
-        if (given is not null)
+        if (seed != NewSeedAttribute.Value)
         {
             Assert.That(seen, Has.Count.EqualTo(2 * Checkers.Length), "every anomaly occurs in some history and is absent from another");
         }

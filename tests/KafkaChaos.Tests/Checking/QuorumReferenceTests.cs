@@ -14,9 +14,8 @@ public sealed class QuorumReferenceTests
     private static readonly Scenario Scenario = new Story(2).Scenario;
 
     [Seeded(20261127)]
-    public void TheCheckersAgreeWithBruteForceOnSmallRandomHistories(int? given)
+    public void TheCheckersAgreeWithBruteForceOnSmallRandomHistories(int seed)
     {
-        var seed = given ?? Environment.TickCount;
         var random = new Random(seed);
         var seen = new HashSet<Verdict>();
         for (var number = 0; number < Cases; number++)
@@ -35,7 +34,7 @@ public sealed class QuorumReferenceTests
         }
 
         // A new seed may miss the rarest of them.
-        if (given is not null)
+        if (seed != NewSeedAttribute.Value)
         {
             Assert.That(seen, Has.Count.EqualTo(3), "some lose a write, some none, and some show nothing");
         }
@@ -84,9 +83,8 @@ public sealed class QuorumReferenceTests
 
     /// <summary>A read of a session must show no less than any of its own requests that had ended when it began, and a version has one value.</summary>
     [Seeded(20261129)]
-    public void SessionReadsAgreeWithBruteForceOnSmallRandomHistories(int? given)
+    public void SessionReadsAgreeWithBruteForceOnSmallRandomHistories(int seed)
     {
-        var seed = given ?? Environment.TickCount;
         var random = new Random(seed);
         var seen = new HashSet<Verdict>();
         for (var number = 0; number < Cases; number++)

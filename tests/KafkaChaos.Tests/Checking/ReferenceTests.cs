@@ -17,9 +17,8 @@ public sealed class ReferenceTests
     private static readonly Scenario Scenario = new Story(2).Scenario;
 
     [Seeded(20261122)]
-    public void TheCheckersAgreeWithBruteForceOnSmallRandomHistories(int? given)
+    public void TheCheckersAgreeWithBruteForceOnSmallRandomHistories(int seed)
     {
-        var seed = given ?? Environment.TickCount;
         var random = new Random(seed);
         var seen = new HashSet<(string, Verdict)>();
         for (var number = 0; number < Cases; number++)
@@ -36,7 +35,7 @@ public sealed class ReferenceTests
         }
 
         // A new seed may miss the rarest of them.
-        if (given is not null)
+        if (seed != NewSeedAttribute.Value)
         {
             Assert.That(seen, Has.Count.EqualTo((2 * Properties) + 1), "every anomaly occurs in some history and is absent from another, and records are lost at the tail");
         }
