@@ -1,0 +1,127 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Tests.Checking;
+using NUnit.Framework;
+using static KafkaChaos.Tests.Checking.FaultStory;
+using static KafkaChaos.Tests.Checking.Moment;
+using static KafkaChaos.Tests.Services.ServiceStory;
+
+namespace KafkaChaos.Tests.Services;
+
+/// <summary>When a missing input, commit or answer is the service's failure. Inputs 18 to 42 are exposed to a fault.</summary>
+internal sealed class ServiceOutcomeTests
+{
+    private const int Calm = 16;
+
+    // Of 40 inputs, 25 are exposed. A filter drops 3 of them among 4 with a chance of 0.5, and 23 among 24 with 0.0002.
+    [TestCase(3, ExpectedResult = Verdict.Inconclusive)]
+    [TestCase(23, ExpectedResult = Verdict.Failed)]
+    public Verdict Loss_OfACalmInput_ExcusesOnlyWhatAFilterWouldDrop(int exposed) =>
+        LossOf(Exposed().Drop([Calm, .. Enumerable.Range(20, exposed)]));
+
+    [Test]
+    public void Loss_WithoutAnyExposedInput_HasNoChanceOfBeingAmongThem() =>
+        Assert.That(LossControl.BinomialTail(hits: 1, tries: 2, chance: 0), Is.Zero);
+
+    [TestCase(null, ExpectedResult = Verdict.Inconclusive)]
+    [TestCase(Story.Topic, ExpectedResult = Verdict.Failed)]
+    [TestCase(Output, ExpectedResult = Verdict.Failed)]
+    public Verdict Loss_OfACalmInputThatATopicHadBefore_IsNoFilter(string? goneFrom)
+    {
+        var story = goneFrom == Output ? Exposed() : Exposed().Drop(Calm);
+        FoundInputs[] others = [new(10, Calm - 10, 1), new(Calm + 1, 49 - Calm, 1)];
+        return LossOf(goneFrom is null ? story : story.Add(new ServiceRead(goneFrom, others, null) { At = S(51) }));
+    }
+
+    [TestCase(true, ExpectedResult = Verdict.Failed)]
+    [TestCase(false, ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Loss_OfAnExposedInput_IsCertainOnlyAfterTheOutage(bool isHealed) => LossOf(Exposed(isHealed).Drop(30));
+
+    [TestCase(null, ExpectedResult = Verdict.Passed)]
+    [TestCase("waited 30 s for the end of the log", ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Loss_WithEveryInputFound_PassesOnlyIfTheReadCameToItsEnd(string? error) =>
+        LossOf(Exposed().Add(new ServiceRead(Output, [new(10, 40, 1)], error) { At = S(51) }));
+
+    [Test]
+    public void Loss_WithOutputsOfInputsThatHaveNoOutcomeYet_LeavesThoseOut()
+    {
+        var story = Exposed().Remove<ServiceInput>(input => input.Number > 47);
+
+        Assert.That((LossOf(story), story.Fates.Accepted), Is.EqualTo((Verdict.Passed, 38)));
+    }
+
+    [TestCase(RunEnd.Completed, true, ExpectedResult = Verdict.Failed)]
+    [TestCase(RunEnd.Completed, false, ExpectedResult = Verdict.Inconclusive)]
+    [TestCase(RunEnd.Cancelled, true, ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Progress_WithAStuckInput_FailsOnlyIfTheServiceHadItsChance(RunEnd how, bool isHealed) =>
+        ProgressOf(StuckAt(49, Exposed(isHealed)).Change<RunEnded>(end => end with { How = how }));
+
+    [TestCase(49, ExpectedResult = Verdict.Inconclusive)]
+    [TestCase(30, ExpectedResult = Verdict.Failed)]
+    public Verdict Progress_OfAServiceWithAFilter_FailsOnlyIfAnExposedInputIsStuck(int stuck) =>
+        ProgressOf(StuckAt(stuck, Exposed().Drop(Calm)));
+
+    [TestCase(true, ExpectedResult = Verdict.Failed)]
+    [TestCase(false, ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Commits_ThatStop_FailOnlyAfterTheOutage(bool isHealed) =>
+        CommitsOf(Exposed(isHealed).Remove<OffsetCommitted>(commit => commit.At > S(20)));
+
+    // A batch that was sent again can be acknowledged without its offset.
+    [Test]
+    public void Commits_ThatStop_FailAlthoughTheLastInputOfTheOutageHasNoOffset()
+    {
+        var story = Exposed().Remove<OffsetCommitted>(commit => commit.At > S(20))
+            .ChangeInputs(41, 41, input => input with { Offset = null });
+
+        Assert.That(CommitsOf(story), Is.EqualTo(Verdict.Failed));
+    }
+
+    // Three commits have the offset of the last finished input. The others have that of an input which is still to come.
+    [TestCase(1, ExpectedResult = true)]
+    [TestCase(2, ExpectedResult = false)]
+    public bool Commits_AtTheLatestInput_AreOneShortOnlyIfMostOfThoseAreFinished(int unfinished)
+    {
+        var story = new ServiceStory().Remove<OffsetCommitted>().Arrive(30, 39, 40);
+        foreach (var offset in Enumerable.Range(27, 3 + unfinished))
+        {
+            story.Commit(offset + 0.5, offset);
+        }
+
+        return ShortCommits.AreShown(ServiceStates.Of(story.Trial), story.Fates);
+    }
+
+    [TestCase(21, ExpectedResult = Verdict.Passed)]
+    [TestCase(31, ExpectedResult = Verdict.Failed)]
+    public Verdict Answer_AfterAPauseOfTheService_CountsUnlessThatTookMostOfTheWait(int pausedAt) =>
+        AnswersOf(WithSlowAnswer().Do(pausedAt, Fault.Pause).Do(32, Fault.Resume)).Verdict;
+
+    // A busy machine can excuse a delay, but no outage.
+    [TestCase(false, ExpectedResult = HarmKind.Delay)]
+    [TestCase(true, ExpectedResult = HarmKind.Outage)]
+    public HarmKind Answer_TooLate_IsAnOutageOnlyIfTheClusterWasInTheWay(bool isCutOff) =>
+        AnswersOf(isCutOff ? WithSlowAnswer().CutOff(B) : WithSlowAnswer()).Objections.Single().Harm;
+
+    private static ServiceStory Exposed(bool isHealed = true)
+    {
+        var story = new ServiceStory();
+        _ = isHealed ? story.CutOff(B).Run : story.Run.Isolate(20, Peers.Clients, B);
+        return story;
+    }
+
+    private static ServiceStory StuckAt(int number, ServiceStory story) =>
+        story.Drop(number).Change<OffsetCommitted>(commit => commit with { Offset = Math.Min(commit.Offset, number) });
+
+    private static ServiceStory WithSlowAnswer() => new ServiceStory(overHttp: true)
+        .Describe(service => service with { StatedAnswerLimit = S(5) })
+        .ChangeInputs(20, 20, request => request with { At = S(32) })
+        .Arrive(20, 20, 32);
+
+    private static Verdict LossOf(ServiceStory story) => ServiceLoss.Check(story.Trial).Single().Verdict;
+
+    private static Verdict ProgressOf(ServiceStory story) => ServiceProgress.Check(story.Trial).Single().Verdict;
+
+    private static Verdict CommitsOf(ServiceStory story) => ServiceCommits.Check(story.Trial).Single().Verdict;
+
+    private static ServiceAnswersFact AnswersOf(ServiceStory story) => ServiceAnswers.Check(story.Trial).Single();
+}
