@@ -1,0 +1,48 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using NUnit.Framework;
+using static KafkaChaos.Tests.Checking.Moment;
+
+namespace KafkaChaos.Tests.Checking;
+
+/// <summary>A run whose metadata moves from ZooKeeper to three controllers at 25 s.</summary>
+internal sealed class MigratedLimitTests
+{
+    [TestCase(15, "zookeeper", 1, ExpectedResult = true)]
+    [TestCase(15, "zookeeper", 2, ExpectedResult = false)]
+    [TestCase(30, "controller", 1, ExpectedResult = true)]
+    [TestCase(30, "controller", 2, ExpectedResult = false)]
+    public bool? Quorum_OfEitherMode_IsExpectedToSurviveOnlyWithAMajority(int at, string kind, int killed)
+    {
+        string[] voters = [$"{kind}-a-1", $"{kind}-c-1"];
+        var story = Migrated().Do(at, Fault.Kill, voters[..killed]).Do(at + 5, Fault.Start, voters[..killed]);
+        return story.Trial.Expect.QuorumSurvives;
+    }
+
+    [TestCase(12, "zookeeper-b-1")]
+    [TestCase(30, "controller-a-1")]
+    public void HiddenOutage_OfTheQuorum_IsOfTheLeaderOfItsTime(int from, string leader)
+    {
+        var story = Migrated();
+        story.Change<QuorumWrite>(
+            write => write.Invoked > S(from) && write.Invoked < S(from + 5),
+            write => write with { Outcome = Outcome.Unknown, Version = null, Error = "timed out" });
+
+        var ofQuorum = HiddenOutage.All(story.Trial).Where(outage => outage.Writer is null);
+
+        Assert.That(ofQuorum.SelectMany(outage => outage.Nodes), Is.EqualTo(new[] { leader }));
+    }
+
+    private static Story Migrated()
+    {
+        var story = FaultStory.Quiet();
+        var topology = story.Scenario.Topology;
+        var controllers = topology.Zones.Select((zone, index) =>
+            new Node($"controller-{zone.Name}-1", NodeKind.Kafka, 101 + index, zone.Name) { Role = NodeRole.Controller });
+        story.Scenario = story.Scenario with { Topology = topology with { Nodes = [.. topology.Nodes, .. controllers] } };
+        story.Add(new MemberRole("controller-a-1", S(7.9), MemberMode.Leader, 1) { At = S(8) });
+        story.Add(new MetadataMoved(MetadataMode.KRaft) { At = S(25) });
+        return story;
+    }
+}
