@@ -32,7 +32,8 @@ internal sealed class CopyComparisonGuardTests
     {
         var story = WithShortFollower();
         story.Change<ClusterDescribed>(
-            _ => true, cluster => cluster with { Kafka = cluster.Kafka.Append(new("log.retention.ms", "10000")).ToDictionary() });
+            _ => true,
+            cluster => cluster with { Kafka = cluster.Kafka.Append(new("log.retention.ms", "10000")).ToDictionary() });
         Edit(story, topology => topology with
         {
             Topics = [.. topology.Topics, new("audit", 1, 3, 2)],
@@ -98,6 +99,71 @@ internal sealed class CopyComparisonGuardTests
         Assert.That(ZnodeAcls.Check(story.Trial).Single().Verdict, Is.EqualTo(verdict));
     }
 
+    [Test]
+    public void ReplicasAgree_OnlyAnotherTopicIsCompacted_StillFails()
+    {
+        var story = WithShortFollower();
+        var compacted = new Dictionary<string, string> { ["cleanup.policy"] = "compact" };
+        var audit = new TopicLayout("audit", 1, 3, 2) { Settings = compacted };
+        Edit(story, topology => topology with { Topics = [.. topology.Topics, audit] });
+
+        Assert.That(ReplicaAgreement.Check(story.Trial).Single().Verdict, Is.EqualTo(Verdict.Failed));
+    }
+
+    [Test]
+    public void ReplicasAgree_ReplicaWasCountedButHasNoChecksums_IsInconclusive()
+    {
+        var story = new Story().CompareReplicas();
+        story.Change<ReplicaLog>(log => log.Node == FaultStory.B, log => log with { Blocks = null });
+
+        Assert.That(ReplicaAgreement.Check(story.Trial).Single().Verdict, Is.EqualTo(Verdict.Inconclusive));
+    }
+
+    [Test]
+    public void ReplicasAgree_AnotherFollowerLeavesTheIsr_StillComparesTheShortOne()
+    {
+        var story = WithShortFollower().Lead(51.2, leader: 1, [1, 2]);
+
+        Assert.That(ReplicaAgreement.Check(story.Trial).Single().Differing, Has.Count.EqualTo(3));
+    }
+
+    [Test]
+    public void ZnodesAgree_UnreadServerIsReadyAndAnotherIsNot_IsInconclusive()
+    {
+        var story = WithUnreadServer();
+        story.Add(new MemberRole("zookeeper-a-1", S(50.4), MemberMode.NotServing, null) { At = S(50.5) });
+
+        Assert.That(ZnodeAgreement.Check(story.Trial).Single().Verdict, Is.EqualTo(Verdict.Inconclusive));
+    }
+
+    [Test]
+    public void ZnodesAgree_UnreadServerAnsweredAsServingBeforeAPollSawIt_IsInconclusive()
+    {
+        var story = WithUnreadServer(serves: true);
+        story.Add(new MemberRole(Server, S(49.9), MemberMode.NotServing, null) { At = S(50) });
+
+        Assert.That(ZnodeAgreement.Check(story.Trial).Single().Verdict, Is.EqualTo(Verdict.Inconclusive));
+    }
+
+    [Test]
+    public void ZnodesAgree_MigrationIsDone_ComparesNothing()
+    {
+        var story = new Story().CompareZnodes();
+        story.Add(new MigrationEnded { At = S(45) });
+
+        Assert.That(ZnodeAgreement.Check(story.Trial), Is.Empty);
+    }
+
+    [Test]
+    public void ZnodeAcls_OneOfTwoServersHasAnotherAcl_Fails()
+    {
+        var story = new Story();
+        story.Add(new AclsRead("zookeeper-a-1", 1, []) { At = S(51) });
+        story.Add(new AclsRead(Server, 1, [new("/guarded", "digest:owner:cdrwa", "world:anyone:cdrwa")]) { At = S(51) });
+
+        Assert.That(ZnodeAcls.Check(story.Trial).Single().Verdict, Is.EqualTo(Verdict.Failed));
+    }
+
     private static void Edit(Story story, Func<Topology, Topology> edit) =>
         story.Scenario = story.Scenario with { Topology = edit(story.Scenario.Topology) };
 
@@ -108,12 +174,12 @@ internal sealed class CopyComparisonGuardTests
         return story;
     }
 
-    private static Story WithUnreadServer()
+    private static Story WithUnreadServer(bool serves = false)
     {
         var story = new Story().CompareZnodes();
         story.Change<ZnodesCompared>(_ => true, compared => compared with
         {
-            Servers = [compared.Servers[0], new(Server, Serves: false, null, null), compared.Servers[2]],
+            Servers = [compared.Servers[0], new(Server, serves, null, null), compared.Servers[2]],
         });
         return story;
     }

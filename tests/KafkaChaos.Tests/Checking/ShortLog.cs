@@ -43,6 +43,15 @@ internal sealed class ShortLog
         return this;
     }
 
+    /// <summary>Adds a topic to the scenario, of which nothing is recorded.</summary>
+    internal ShortLog WithTopic(string name, int partitions)
+    {
+        var topology = Story.Scenario.Topology;
+        topology = topology with { Topics = [.. topology.Topics, new(name, partitions, 3, 2)] };
+        Story.Scenario = Story.Scenario with { Topology = topology };
+        return this;
+    }
+
     /// <summary>Adds sends, which all have their outcome at that second.</summary>
     internal ShortLog Sent(string records, double at = 11, long? transaction = null, int partition = 0)
     {

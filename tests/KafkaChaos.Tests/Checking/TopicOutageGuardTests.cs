@@ -14,9 +14,11 @@ internal sealed class TopicOutageGuardTests
     [TestCase(false, 24, Verdict.Passed)]
     [TestCase(false, 23, Verdict.Failed)]
     [TestCase(true, 24, Verdict.Failed)]
-    public void Availability_RunStopsATopicFor24Seconds_FailsOnlyIfTheScenarioForbidsIt(bool recovers, int? limit, Verdict verdict)
+    public void Availability_RunStopsATopicFor24Seconds_FailsOnlyIfTheScenarioForbidsIt(
+        bool recovers, int? limit, Verdict verdict)
     {
-        var story = Expecting(new(UnavailableAtMost: limit is { } seconds ? S(seconds) : null) { RecoversByItself = recovers });
+        TimeSpan? atMost = limit is { } seconds ? S(seconds) : null;
+        var story = Expecting(new(UnavailableAtMost: atMost) { RecoversByItself = recovers });
         story.Scenario = story.Scenario with { Steps = [new(null, S(10), Fault.Stop, Target.Node(FaultStory.B))] };
         See(story, PartitionAvailability.UnderMinIsr, 20);
         See(story, PartitionAvailability.Available, 44);
@@ -44,6 +46,29 @@ internal sealed class TopicOutageGuardTests
         story.Change<RunStarted>(_ => true, started => started with { Format = format });
 
         Assert.That(Check(story)?.Verdict, Is.EqualTo(verdict));
+    }
+
+    [TestCase(16, Verdict.Passed)]
+    [TestCase(16.1, Verdict.Inconclusive)]
+    public void Availability_NoPollWasAnswered_Allows15SecondsAndTwoIntervals(double gap, Verdict verdict)
+    {
+        var story = WatchedStory.Of();
+        story.Change<TopicsWatched>(_ => true, watched => watched with { Interval = S(0.5), LongestGap = S(gap) });
+
+        Assert.That(Check(story)?.Verdict, Is.EqualTo(verdict));
+    }
+
+    [Test]
+    public void Availability_TwoOutages_PointsAtTheOneThatNeverEnded()
+    {
+        var story = Expecting(new() { MayStop = ["audit"] });
+        See(story, PartitionAvailability.Offline, 20);
+        See(story, PartitionAvailability.Available, 44);
+        See(story, PartitionAvailability.Offline, 48);
+
+        var fact = Check(story)!;
+
+        Assert.That((fact.Unexpected.Count, fact.When), Is.EqualTo((2, new Span(S(48), S(51.9)))));
     }
 
     private static Story Expecting(Expectations expect)
