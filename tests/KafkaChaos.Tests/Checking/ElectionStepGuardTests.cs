@@ -58,7 +58,7 @@ internal sealed class ElectionStepGuardTests
     public bool Election_ARecordIsDueEvery13Seconds_NeedsOneWithinFiveOfTheMove(double due)
     {
         var story = Elected().Edit(scenario => scenario with { Load = new(Writer with { Rate = 3.0 / 13 }) });
-        story.Story.Remove<SendOperation>(send => (send.Scheduled.TotalSeconds - due) % 13 != 0);
+        story.Story.Remove<SendOperation>(send => (send.Scheduled.TotalSeconds - (send.Partition == 1 ? due : 30)) % 13 != 0);
 
         var fact = Decide(story);
 
@@ -82,8 +82,9 @@ internal sealed class ElectionStepGuardTests
     [TestCase("other", ExpectedResult = Verdict.Inconclusive)]
     public Verdict Election_ProducerWithoutAcks_IsLoadOnItsOwnTopicOnly(string topic)
     {
+        var unanswered = Writer with { Name = Story.Producer, Acks = Acks.None, Idempotence = false, Topics = [topic] };
         var reader = new ConsumerLoad("reader", [Story.Topic], null, 1, false);
-        var story = Writing(new([Writer with { Acks = Acks.None, Idempotence = false, Topics = [topic] }], [reader]), topic);
+        var story = Writing(new([unanswered, Writer with { Name = "second", Topics = ["other"] }], [reader]), topic);
 
         return Decide(story).Verdict;
     }

@@ -75,6 +75,40 @@ internal sealed class HarmlessRestartGuardTests
         Assert.That(Decide(story.Stall(20, 41, partition: 0)).Verdict, Is.EqualTo(Verdict.Passed));
     }
 
+    [Test]
+    public void Restarts_AKillAndAHardRestart_CountOnlyTheRestartUntilItsBrokerIsReady()
+    {
+        var story = new StepStory().Take(12, Fault.Kill, A).Take(15, Fault.Start, A).Ask(20, Fault.HardRestart, B);
+        story.Part(20, Fault.Kill, B).Part(25, Fault.Start, B).Finish(28);
+        story.Proof(applied => applied.Fault == Fault.Start ? applied with { Seen = S(28), At = S(28) } : applied);
+
+        var absence = ((RestartsFact)Decide(story)).Absences.Single();
+
+        Assert.That((absence.Node, absence.Until, absence.On.Count), Is.EqualTo((B, S(28), 2)));
+    }
+
+    [TestCase(12, 15, ExpectedResult = 5)]
+    [TestCase(22, 25, ExpectedResult = 0)]
+    [TestCase(33, 35, ExpectedResult = 3)]
+    public double Absence_FromTwentyToThirtySeconds_HasItsDistanceToAPause(double from, double to) =>
+        new Absence(A, S(20), S(30), []).DistanceTo(new(S(from), S(to))).TotalSeconds;
+
+    [Test]
+    public void Restarts_WithoutALoad_HaveNoFinding()
+    {
+        var story = new StepStory().Cycle(Fault.Restart, 20, 25, A).Edit(scenario => scenario with { Load = null });
+
+        Assert.That(Restarts.Check(story.Expect(new() { RestartsAreHarmless = true }).Trial), Is.Empty);
+    }
+
+    [Test]
+    public void Restarts_OnlyAnotherStepChangedTheCluster_AreNotTested()
+    {
+        var story = new StepStory().Ask(20, Fault.Reassign, A).Add(new ReplicaAssignment(Story.Topic, 0, [2, 3]) { At = S(22) });
+
+        Assert.That(Decide(story.Finish(25)).NotTested, Is.True);
+    }
+
     private static StepStory Hasty(StepStory story) => story.Cycle(Fault.Restart, 20, 28, B, C).Stall(20.5, 30);
 
     private static Fact Decide(StepStory story) =>

@@ -111,6 +111,19 @@ internal sealed class HeldQuorumGuardTests
         Assert.That(Only(story.Trial).NotTested, Is.True);
     }
 
+    [Test]
+    public void Quorum_SurvivesAStallAndNothingIsExpected_Passes() =>
+        Assert.That(Only(Stalled(40, VoterB).Trial).Verdict, Is.EqualTo(Verdict.Passed));
+
+    [TestCase(B, ExpectedResult = false)]
+    [TestCase(B, VoterB, ExpectedResult = true)]
+    public bool Quorum_NodesAreKilledWhileAMajorityStalls_IsJudgedAnewOnlyIfAVoterIsAmongThem(params string[] killed)
+    {
+        var story = new StepStory().Take(20, Fault.StallDisk, VoterA, VoterC).Take(22, Fault.Kill, killed);
+
+        return HeldQuorum.Of(story.StopQuorum(20, 47).Trial).Facts().Single().Episode.Loss is not null;
+    }
+
     private static HeldQuorumFact Only(Trial trial) => HeldQuorum.Of(trial).Facts().Single();
 
     private static StepStory Stalled(double until, params string[] voters) =>

@@ -93,6 +93,14 @@ internal sealed class HoldProofGuardTests
         Assert.That((gap.LastHeld, gap.After?.Fault), Is.EqualTo((S(17), Fault.Pause)));
     }
 
+    [Test]
+    public void Hold_FaultIsGoneOnlyAtTheUndo_BlamesNoStepAfterWhichItStillHeld()
+    {
+        var story = Slowed().Take(20, Fault.Pause, A).Add(Check(21, true));
+
+        Assert.That(((HoldGap.Vanished)GapOf(Released(story, holds: false))!).After, Is.Null);
+    }
+
     private static StepStory Slowed() => new StepStory().Take(15, Fault.SlowDisk, A);
 
     private static FaultChecked Check(double at, bool? holds) => new(0, Fault.SlowDisk, A, "") { At = S(at), Holds = holds };

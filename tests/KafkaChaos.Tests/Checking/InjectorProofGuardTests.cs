@@ -75,4 +75,66 @@ internal sealed class InjectorProofGuardTests
 
         return Skew.OfDeaths(story.EffectOf(0).Applied) is not null;
     }
+
+    [TestCase(0, ExpectedResult = 0)]
+    [TestCase(3, ExpectedResult = 1)]
+    [TestCase(null, ExpectedResult = 1)]
+    public int PowerOn_CountsWhatTheNodeSentMeanwhile_NeedsNone(int? packets) => new StepStory()
+        .Take(20, Fault.PowerOff, A).Take(40, Fault.PowerOn, A).Proof(applied => applied with { Packets = packets })
+        .EffectOf(1).MissingProofs.Count;
+
+    [TestCase(ExpectedResult = 0)]
+    [TestCase("a rule", ExpectedResult = 1)]
+    public int Heal_ListsWhatRemains_NeedsNothingToRemain(params string[] rules) => new StepStory()
+        .Isolate(20, Peers.Clients, A).Take(40, Fault.Heal, A).Proof(applied => applied with { Remains = rules })
+        .EffectOf(1).MissingProofs.Count;
+
+    [Test]
+    public void Isolation_OfANodeThatIsDown_NeedsNoDroppedPacket()
+    {
+        var story = new StepStory().Take(15, Fault.Kill, A).Isolate(20, Peers.All, A);
+
+        Assert.That(story.Proof(applied => applied with { Packets = 0 }).GapsOf(1), Is.Empty);
+    }
+
+    [TestCase(99, 1, ExpectedResult = null)]
+    [TestCase(98, 1, ExpectedResult = typeof(ProofGap.DelayEscaped))]
+    public Type? Delay_SomePacketsEscape_AllowsOnePercent(long delayed, long escaped) => new StepStory()
+        .Take(20, Fault.Slow, A).With(new FaultOptions.Slowness(null, S(0.1), null, null, null))
+        .Proof(applied => applied with { Delayed = delayed, Undelayed = escaped })
+        .EffectOf(0).MissingProofs.SingleOrDefault()?.GetType();
+
+    [TestCase(5, false, ExpectedResult = null)]
+    [TestCase(0, false, ExpectedResult = typeof(ProofGap.NoPacketAffected))]
+    [TestCase(0, true, ExpectedResult = null)]
+    [TestCase(null, true, ExpectedResult = typeof(ProofGap.PacketsUncounted))]
+    public Type? Loss_OnTwoNodes_MustHitPacketsOfEachUnlessItIsTowardAThird(int? lostByB, bool isToward) => new StepStory()
+        .Take(20, Fault.Slow, A, B).With(new FaultOptions.Slowness(isToward ? Target.Node(C) : null, null, null, 0.1, null))
+        .Proof(applied => applied with { Lost = applied.Node == A ? 5 : lostByB })
+        .EffectOf(0).MissingProofs.SingleOrDefault()?.GetType();
+
+    [Test]
+    public void SkewOfDeaths_OnlyOneOfTwoIsSeen_IsUnknown()
+    {
+        var story = new StepStory().Take(20, Fault.Kill, A, B)
+            .Proof(applied => applied with { Freezing = S(20), Died = applied.Node == A ? S(20.2) : null });
+
+        Assert.That(Skew.OfDeaths(story.EffectOf(0).Applied), Is.Null);
+    }
+
+    [TestCase(null, false, ExpectedResult = Verdict.Passed)]
+    [TestCase(null, true, ExpectedResult = Verdict.Failed)]
+    [TestCase(StartOutcome.Either, true, ExpectedResult = Verdict.Passed)]
+    [TestCase(StartOutcome.Refuses, true, ExpectedResult = Verdict.Passed)]
+    [TestCase(StartOutcome.Refuses, false, ExpectedResult = Verdict.Failed)]
+    public Verdict Damage_EmptiesTheNewestLog_NodeMustStartUnlessTheStepSaysOtherwise(StartOutcome? outcome, bool refuses)
+    {
+        var story = new Story().DamageLog(outcome: outcome);
+        if (refuses)
+        {
+            story.Add(new StartRefused(1, DiskStory.Damaged, 1) { At = S(41) });
+        }
+
+        return DamagedStarts.Check(story.Trial).Single().Verdict;
+    }
 }

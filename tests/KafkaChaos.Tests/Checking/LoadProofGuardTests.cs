@@ -69,7 +69,8 @@ internal sealed class LoadProofGuardTests
         var story = new StepStory();
         var first = story.Story.Scenario.Load!.Producers[0] with { Name = Story.Producer };
         story.Edit(scenario => scenario with { Load = new([first, first with { Name = "other" }], []) });
-        story.Story.Events.AddRange([.. story.Story.Of<SendOperation>().Select(send => send with { Producer = "other" })]);
+        var later = story.Story.Of<SendOperation>().Where(send => send.Scheduled > S(15));
+        story.Story.Events.AddRange([.. later.Select(send => send with { Producer = "other" })]);
         foreach (var (at, producer) in new[] { (20, first.Name), (22, "other"), (30, first.Name) })
         {
             story.Plan(Fault.SetRate).Add(new RateChanged(story.LastStep, producer, rate) { At = S(at) });
@@ -80,6 +81,37 @@ internal sealed class LoadProofGuardTests
         Assert.That((fact.Held, fact.Sent), Is.EqualTo((new Span(S(20), S(30)), 60L)));
         return fact.Verdict;
     }
+
+    [TestCase(Fault.Kill, false, ExpectedResult = LoadGap.NothingAcknowledgedBefore)]
+    [TestCase(Fault.HideName, false, ExpectedResult = LoadGap.NothingAcknowledgedBefore)]
+    [TestCase(Fault.Kill, true, ExpectedResult = null)]
+    public LoadGap? Step_ComesDuringAStall_CountsOnlyAfterAnEarlierFault(Fault fault, bool isSecond) =>
+        GapOfLast((isSecond ? new StepStory().Take(20, Fault.Kill, B) : new()).Stall(20, 35).Take(30, fault, A));
+
+    [TestCase(50, ExpectedResult = null)]
+    [TestCase(25, ExpectedResult = LoadGap.NothingSentBefore)]
+    public LoadGap? Restart_StopsOneNodeAfterAnother_NeedsLoadAtEachButSuccessOnlyAtTheFirst(double loadEnds)
+    {
+        var story = new StepStory().Ask(15, Fault.Restart, A, B).Part(15, Fault.Stop, A).Part(20, Fault.Start, A);
+        story.Story.Remove<SendOperation>(send => send.Scheduled > S(loadEnds - 5));
+
+        return GapOfLast(story.Part(30, Fault.Stop, B).Part(35, Fault.Start, B).Finish(36).Stall(21, 37));
+    }
+
+    [TestCase(9, 20, ExpectedResult = LoadGap.NotBegun)]
+    [TestCase(20, 25, ExpectedResult = null)]
+    [TestCase(20, 48, ExpectedResult = LoadGap.NothingDueAfter)]
+    public LoadGap? Step_TakesEffectOnTwoNodes_NeedsLoadFromTheFirstToTheLast(double first, double last) =>
+        GapOfLast(new StepStory().Take(first, Fault.HideName, A, B)
+            .Proof(applied => applied.Node == B ? applied with { Effect = S(last), Seen = S(last), At = S(last) } : applied));
+
+    [TestCase(Fault.Wipe, ExpectedResult = LoadGap.NotBegun)]
+    [TestCase(Fault.HideName, ExpectedResult = null)]
+    public LoadGap? Step_IsRequestedBeforeTheLoad_CountsFromItsEffectUnlessThatIsItsEnd(Fault fault) =>
+        GapOfLast(new StepStory().Take(8.5, Fault.Kill, A).Ask(9, fault, A).Finish(15));
+
+    private static LoadGap? GapOfLast(StepStory story) =>
+        story.EffectOf(story.LastStep).MissingProofs.OfType<ProofGap.OfLoad>().SingleOrDefault()?.Kind;
 
     private static StepStory Probed()
     {

@@ -61,6 +61,42 @@ internal sealed class MemberProofGuardTests
         Assert.That(story.GapsOf(0), Is.EqualTo(gaps));
     }
 
+    [TestCase(Fault.RemoveVoter, VoterA, 22)]
+    [TestCase(Fault.RemoveVoter, VoterA, 30, NodeGap.KeptItsVote)]
+    [TestCase(Fault.RemoveBroker, A, 22)]
+    [TestCase(Fault.RemoveBroker, A, 30, NodeGap.DidNotLeave)]
+    public void Remove_NodeLeaves_CountsOnlyWithinTheStep(Fault fault, string node, double at, params NodeGap[] gaps)
+    {
+        var voters = new[] { VoterA, VoterB, VoterC }.Except([node]).ToList();
+        var members = new MembersChanged([.. voters.Concat([A, B, C]).Except([node])], voters) { At = S(at) };
+
+        Assert.That(Changing(fault, node).Add(members).GapsOf(0), Is.EqualTo(gaps));
+    }
+
+    [TestCase(true, false, 16)]
+    [TestCase(false, false, 15)]
+    [TestCase(false, false, 16, NodeGap.NotErased)]
+    [TestCase(false, true, 16, NodeGap.NotErased)]
+    public void AddVoter_ThatARebuildLeftOut_MustHaveBeenErased(
+        bool isErased, bool leadsOldQuorum, int format, params NodeGap[] gaps)
+    {
+        var story = Changing(Fault.RebuildQuorum, VoterB).InFormat(format).Ask(30, Fault.AddVoter, VoterA).Finish(35);
+        story.Add(new MembersChanged([VoterB, A, B, C], [VoterB]) { At = S(24) });
+        story.Add(new MembersChanged([VoterA, VoterB, A, B, C], [VoterA, VoterB]) { At = S(34) });
+        if (isErased)
+        {
+            story.Add(new VoterErased(1, VoterA) { At = S(31) });
+        }
+
+        story.Poll(33, VoterA, leadsOldQuorum ? MemberMode.Leader : MemberMode.Follower);
+
+        Assert.That(story.GapsOf(1), Is.EqualTo(gaps));
+    }
+
+    [Test]
+    public void Rebuild_ElectsNoLeader_IsNotProved() =>
+        Assert.That(Changing(Fault.RebuildQuorum, VoterA).GapsOf(0), Is.EqualTo([NodeGap.RebuiltWithoutLeader]));
+
     // The step lasts from 20 s to 25 s.
     private static StepStory Changing(Fault fault, string node)
     {

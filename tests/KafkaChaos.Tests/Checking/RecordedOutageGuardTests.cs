@@ -1,7 +1,5 @@
-using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
-using KafkaChaos.Planning;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.FaultStory;
 using static KafkaChaos.Tests.Checking.Moment;
@@ -22,7 +20,7 @@ internal sealed class RecordedOutageGuardTests
             [producer, producer with { Name = "placed", Program = new(null) { Zone = producerZone } }],
             [consumer, consumer with { Name = "near", Program = new(null) { Zone = consumerZone } }]);
 
-        return OutagesOf(new StepStory().Edit(scenario => scenario with { Load = load }).Cut(20, [A], VoterA)).Single().Muted;
+        return new StepStory().Edit(scenario => scenario with { Load = load }).Cut(20, [A], VoterA).Outages().Single().Muted;
     }
 
     [Test]
@@ -30,7 +28,7 @@ internal sealed class RecordedOutageGuardTests
     {
         var story = new StepStory().Edit(scenario => scenario with { Load = null }).Cut(20, [A], VoterA);
 
-        Assert.That(OutagesOf(story).Single().Muted, Is.False);
+        Assert.That(story.Outages().Single().Muted, Is.False);
     }
 
     [Test]
@@ -40,7 +38,7 @@ internal sealed class RecordedOutageGuardTests
 
         story.Change<FaultRequested>(request => request with { Others = [VoterB] });
 
-        Assert.That(OutagesOf(story).Single().Silent, Is.True);
+        Assert.That(story.Outages().Single().Silent, Is.True);
     }
 
     [TestCase(true, new[] { 1, 2, 3 }, ExpectedResult = 0)]
@@ -50,7 +48,7 @@ internal sealed class RecordedOutageGuardTests
     {
         var story = isWatched ? new StepStory().Watched() : new();
 
-        return OutagesOf(story.Add(new ReplicaAssignment(Story.Topic, 0, replicas) { At = S(20) })).Count;
+        return story.Add(new ReplicaAssignment(Story.Topic, 0, replicas) { At = S(20) }).Outages().Count;
     }
 
     [TestCase(true, ExpectedResult = 25)]
@@ -58,18 +56,14 @@ internal sealed class RecordedOutageGuardTests
     public double Kill_BrokerIsStartedBeforeItsQuorum_LastsUntilAnUndoAfterWhichNodesGetReady(bool isUnready)
     {
         var story = new StepStory().Take(12, Fault.Slow, C).With(new FaultOptions.Slowness(null, S(0.001), null, null, null));
-        story.Take(15, Fault.Kill, A, VoterA, VoterB, VoterC);
+        story.Take(15, Fault.Kill, A).Take(16, Fault.Kill, B, VoterA, VoterB, VoterC);
         story.Add(new StartDeferred(A, "") { At = S(20) });
-        story.Take(20, Fault.Start, A).Proof(applied => applied with { Unready = true });
-        story.Take(25, Fault.Heal, C);
-        string[] early = isUnready ? [VoterA] : [VoterA, VoterB];
-        story.Take(30, Fault.Start, early).Proof(applied => applied with { Unready = isUnready ? true : null });
-        if (isUnready)
-        {
-            story.Add(new StartDeferred(VoterA, "") { At = S(30) });
-        }
+        story.Take(20, Fault.Start, A).Proof(applied => applied with { Unready = true }).Take(25, Fault.Heal, C);
+        string[] early = isUnready ? [B, VoterA] : [B, VoterA, VoterB];
+        story.Take(30, Fault.Start, early);
+        story.Proof(applied => applied with { Unready = isUnready || applied.Node == B ? true : null });
 
-        return OutagesOf(story.Take(40, Fault.Start, VoterC))[0].Lasts.TotalSeconds;
+        return story.Take(40, Fault.Start, VoterC).Outages()[0].Lasts.TotalSeconds;
     }
 
     [TestCase(true, ExpectedResult = 1)]
@@ -80,7 +74,7 @@ internal sealed class RecordedOutageGuardTests
 
         story.Ask(25, Fault.RemoveVoter, VoterA).Finish(30).Ask(35, Fault.Reassign, A).Finish(40);
 
-        return OutagesOf(story)[0].Lasts.TotalSeconds;
+        return story.Outages()[0].Lasts.TotalSeconds;
     }
 
     [TestCase(3, ExpectedResult = 1)]
@@ -90,12 +84,49 @@ internal sealed class RecordedOutageGuardTests
         var story = new StepStory().Layout(topology =>
             topology with { Nodes = [.. topology.Brokers, .. topology.Ensemble.Take(voters)] });
 
-        return OutagesOf(story.Take(20, Fault.StallDisk, VoterA)).Count;
+        return story.Take(20, Fault.StallDisk, VoterA).Outages().Count;
     }
 
-    private static List<Outage> OutagesOf(StepStory story)
+    [TestCase(VoterB, ExpectedResult = false)]
+    [TestCase(B, ExpectedResult = true)]
+    public bool Cut_OfAVoter_CanDropFollowersOnlyWithABrokerAtTheOtherEnd(string other) =>
+        new StepStory().Cut(20, [VoterA], other).Outages().Single().CutsFollowers;
+
+    [Test]
+    public void Kill_OtherFaultsOnItsNodesEndSooner_LastsUntilItsOwnUndo()
     {
-        var (scenario, history) = (story.Story.Scenario, story.Story.History);
-        return RecordedOutages.Of(scenario, new(scenario.Topology, history), history);
+        var story = new StepStory().Take(11, Fault.Pause, A).Take(12, Fault.Resume, A).Take(15, Fault.SlowDisk, A);
+
+        story.Take(20, Fault.Kill, A).Isolate(22, Peers.Clients, A).Take(24, Fault.Heal, A).Take(25, Fault.ReleaseDisk, A);
+
+        var kill = story.Take(40, Fault.Start, A).Outages().Single(outage => outage.Began == S(20));
+        Assert.That(kill.Lasts, Is.EqualTo(S(20)));
+    }
+
+    [TestCase(false, false, ExpectedResult = false)]
+    [TestCase(true, false, ExpectedResult = true)]
+    [TestCase(false, true, ExpectedResult = true)]
+    public bool Kill_ClusterMayChange_KeepsTheLayoutThatItFound(bool hasSpare, bool isReassigned)
+    {
+        var story = new StepStory().Take(20, Fault.Kill, A);
+        if (hasSpare)
+        {
+            var spare = new Node("kafka-a-2", NodeKind.Kafka, 4, "a") { IsSpare = true };
+            story.Layout(topology => topology with { Nodes = [.. topology.Nodes, spare] });
+        }
+
+        story.Add(new ReplicaAssignment(Story.Topic, 0, isReassigned ? [2, 3] : [1, 2, 3]) { At = S(30) });
+
+        return story.Outages()[0].Layout is not null;
+    }
+
+    [Test]
+    public void Kill_AfterAVoterWasRemoved_HasTheLayoutWithoutIt()
+    {
+        var story = new StepStory().Ask(12, Fault.RemoveVoter, VoterA).Finish(15);
+
+        story.Add(new MembersChanged([VoterB, VoterC, A, B, C], [VoterB, VoterC]) { At = S(14) }).Take(20, Fault.Kill, VoterB);
+
+        Assert.That(story.Outages()[^1].Layout?.Topology.Members.Count(), Is.EqualTo(2));
     }
 }

@@ -1,6 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Planning;
 using static KafkaChaos.Tests.Checking.Moment;
 
 namespace KafkaChaos.Tests.Checking;
@@ -39,6 +40,12 @@ internal sealed class StepStory
     /// <summary>What is missing in the proof of a step on its nodes.</summary>
     internal NodeGap[] GapsOf(int step) =>
         [.. EffectOf(step).MissingProofs.OfType<ProofGap.OnNode>().Select(gap => gap.Kind)];
+
+    internal List<Outage> Outages()
+    {
+        var (scenario, history) = (Story.Scenario, Story.History);
+        return RecordedOutages.Of(scenario, new(scenario.Topology, history), history);
+    }
 
     internal StepStory InFormat(int format) => Change<RunStarted>(start => start with { Format = format });
 

@@ -33,7 +33,7 @@ internal sealed class VersionProofGuardTests
     }
 
     [TestCase(Fault.SlowDisk, A, 11, ExpectedResult = true)]
-    [TestCase(Fault.SlowDisk, A, 10, ExpectedResult = false)]
+    [TestCase(Fault.HideName, B, 10, ExpectedResult = false)]
     [TestCase(Fault.SlowDisk, B, 11, ExpectedResult = false)]
     [TestCase(Fault.HideName, B, 11, ExpectedResult = true)]
     public bool Upgrade_VersionIsLoggedAfterTheStep_CountsIfAnotherFaultHeldTheNodeUp(Fault fault, string node, int format)
@@ -59,6 +59,18 @@ internal sealed class VersionProofGuardTests
         story.Add(new LogLine(A, LogSign.NodeError, $"Bad version: {New}") { At = S(25.6) });
 
         Assert.That(GapOf(story), Is.EqualTo(new ProofGap.OnNode(A, NodeGap.VersionNotLogged)));
+    }
+
+    [Test]
+    public void Upgrade_WithoutAnotherFault_CountsALineThatDockerDatesBeforeTheStart() =>
+        Assert.That(GapOf(Log(Upgraded(new()), 24.9, New)), Is.Null);
+
+    [Test]
+    public void Downgrade_OldKafkaLogsItsVersionAfterTheStep_IsNotProved()
+    {
+        var story = new StepStory().Cycle(Fault.Downgrade, 20, 25, A).With(To(NodeKind.Kafka, "3.5.2"));
+
+        Assert.That(GapOf(Log(story, 30, "3.5.2")), Is.Not.Null);
     }
 
     private static FaultOptions.Replacement To(NodeKind kind, string version) =>

@@ -9,7 +9,7 @@ using static KafkaChaos.Tests.Checking.StepStory;
 namespace KafkaChaos.Tests.Checking;
 
 /// <summary>Which predictions a fault tests, and what must return without an undo.</summary>
-internal sealed class SurvivalGuardTests
+internal sealed class SurvivalFindingGuardTests
 {
     private static readonly Expectations ByItself = new() { RecoversByItself = true };
 
@@ -77,6 +77,49 @@ internal sealed class SurvivalGuardTests
 
         return CellsOf(isKilled ? Killed(story) : story).OfType<WriterCell>().Count();
     }
+
+    [TestCase(true, false)]
+    [TestCase(false, true)]
+    public void RunningCluster_HasNoStepsOrNeedNotRecover_IsNotJudged(bool hasSteps, bool mustRecover)
+    {
+        var story = hasSteps ? Killed(new StepStory().Watched()).Story : WatchedStory.Of();
+        story.Scenario = story.Scenario with { Expect = new() { RecoversByItself = mustRecover } };
+
+        Assert.That(Survival.Check(story.Trial), Is.Empty);
+    }
+
+    [Test]
+    public void RunningCluster_LeaderIsNeverReplaced_HasNoPredictionThatItWould()
+    {
+        var story = new StepStory().Watched().Take(20, Fault.Kill, B).Register(30, 2, null).Expect(ByItself);
+
+        Assert.That(Survival.Check(story.Trial).OfType<PredictionsFact>(), Is.Empty);
+    }
+
+    [TestCase(true, ExpectedResult = Verdict.Failed)]
+    [TestCase(false, ExpectedResult = null)]
+    public Verdict? Plan_StopsWritesButTheUndoComesFirst_FailsOnlyIfTheClusterMustRecover(bool mustRecover)
+    {
+        var story = NeedingAllReplicas().Take(12, Fault.SlowDisk, C).Take(20, Fault.Kill, B).Take(25, Fault.Start, B);
+
+        var facts = Survival.Check(story.StopQuorum(20, 25).Expect(new() { RecoversByItself = mustRecover }).Trial);
+
+        return facts.OfType<PredictionsFact>().SingleOrDefault()?.Verdict;
+    }
+
+    [Test]
+    public void RecoversByItself_WritesThatShouldSurviveWaitForTheUndo_AreADelayAndAnOutage()
+    {
+        var story = Killed(new()).Stall(20, 44).Expect(ByItself with { UnavailableAtMost = S(15) });
+
+        var harms = Survival.Check(story.Trial).SelectMany(fact => fact.Objections).Select(objection => objection.Harm);
+
+        Assert.That(harms.Distinct(), Is.EquivalentTo([HarmKind.Delay, HarmKind.Outage]));
+    }
+
+    [Test]
+    public void RecoversByItself_AllWentWell_StatesNoLimitOfItsOwn() =>
+        Assert.That(Survival.Check(Killed(new()).Expect(ByItself).Trial).Single().IsLimitStated, Is.False);
 
     private static StepStory NeedingAllReplicas(StepStory? story = null) =>
         (story ?? new()).Layout(topology => topology with { Topics = [new TopicLayout(Story.Topic, 3, 3, 3)] });
