@@ -169,7 +169,7 @@ internal sealed class HarnessGuardTests
         story.Add(new ProducerFailed(Story.Producer, ProducerFailure.Fatal, "fenced") { At = S(49.5) });
         story.Add(new ConsumerFailed(ConsumedStory.Reader, "fenced") { At = S(49.5) });
 
-        var findings = Judge.Of(story.Trial, [Checks.Of("software"), Checks.Of("placement")]).Findings;
+        var findings = Judge.Of(story.Finished(), [Checks.Of("software"), Checks.Of("placement")]).Findings;
 
         Assert.That(findings.Select(finding => finding.Verdict), Is.EqualTo([Verdict.Inconclusive, Verdict.Inconclusive]));
         Assert.That(findings.DistinctBy(finding => finding.Cause).Count(), Is.EqualTo(seesNode ? 2 : 1));
