@@ -89,9 +89,9 @@ internal sealed class PassNeedGuardTests
     }
 
     [Test]
-    public void VoterRestart_NodeIsKilled_IsMetOnlyByAVoter([Values] bool isVoter)
+    public void VoterRestart_NodesAreKilled_IsMetOnlyByAVoter([Values] bool isVoter)
     {
-        var story = isVoter ? Healthy().KillVoters(12, 24, VoterA) : Healthy().KillBroker(12, 24, 1);
+        var story = (isVoter ? Healthy().KillVoters(11, 12, VoterA) : Healthy()).KillBroker(20, 32, 1);
 
         Assert.That(PassNeed.VoterRestart.IsMet(story.Trial), Is.EqualTo(isVoter));
     }
@@ -116,6 +116,141 @@ internal sealed class PassNeedGuardTests
     [TestCase(true, 2, 3)]
     public void Lapse_SlowLeaderIsReplaced_IsMetOnlyIfTheIsrShrank(bool isMet, params int[] inSync) =>
         Assert.That(PassNeed.Lapse.IsMet(Healthy().Slow(A, delay: 0.5).Lead(25, 2, inSync).Trial), Is.EqualTo(isMet));
+
+    [Test]
+    public void Lapse_BrokerIsAddedBesideASlowOne_IsMet()
+    {
+        var story = Healthy().WithEmptyBroker().Slow(A, delay: 0.1).Do(20, Fault.AddBroker, EmptyBroker);
+
+        Assert.That(PassNeed.Lapse.IsMet(story.Trial));
+    }
+
+    [Test]
+    public void Lapse_VoterDidNotServeDuringTheLaunch_IsNotMet()
+    {
+        var story = Healthy().Slow(VoterA, delay: 0.5);
+        story.Add(new MemberRole(VoterA, S(2.9), MemberMode.NotServing, null) { At = S(3) });
+
+        Assert.That(PassNeed.Lapse.IsMet(story.Trial), Is.False);
+    }
+
+    [Test]
+    public void Lapse_SlowBrokerIsSeenAgain_IsMetOnlyIfItLostItsRegistration([Values] bool isRegistered)
+    {
+        var story = Healthy().WithEmptyBroker().Slow(EmptyBroker, delay: 0.5);
+        story.Add(new BrokerRegistration(4, S(29.9), isRegistered, isRegistered ? 104 : null) { At = S(30) });
+
+        Assert.That(PassNeed.Lapse.IsMet(story.Trial), Is.EqualTo(!isRegistered));
+    }
+
+    [Test]
+    public void Lapse_NodeIsBackBeforeAnyPollMissesIt_IsMetByItsExitOrItsRestart()
+    {
+        var launched = Healthy().Do(20, Fault.PowerOff, A).Do(21, Fault.PowerOn, A);
+        launched.Add(new NodeProcess(A, ProcessChange.Exited, "process gone") { At = S(20.01) });
+        var watched = WatchedStory.Of();
+        watched.Remove<PartitionState>(state => state.At > S(20));
+        watched.Remove<BrokerRegistration>(seen => seen.At > S(20));
+
+        Assert.That((PassNeed.Lapse.IsMet(launched.Trial), PassNeed.Lapse.IsMet(watched.Trial)), Is.EqualTo((true, true)));
+    }
+
+    // Without two of its three brokers, the topic would have stopped if the undo had come later.
+    [TestCase(true, A)]
+    [TestCase(false, A, C)]
+    public void LastingFault_FollowsAShortOne_IsMetUnlessThatWasSparedAnOutage(bool isMet, params string[] frozen)
+    {
+        var story = Healthy().Freeze(20.05, 20.45, frozen).Freeze(30, 33, VoterA);
+
+        Assert.That(PassNeed.LastingFault.IsMet(story.Trial), Is.EqualTo(isMet));
+    }
+
+    [Test]
+    public void LastingFault_EndsByItselfBetweenTwoRecords_IsMet() =>
+        Assert.That(PassNeed.LastingFault.IsMet(Healthy().Cycle(Fault.Restart, 20.1, 20.2, 20.4, VoterA).Trial));
+
+    [TestCase(VoterB, true)]
+    [TestCase(VoterA, false)]
+    public void Election_VoterIsFrozenAndNobodyIsElected_IsTestedOnlyIfItLed(string voter, bool isMet) =>
+        Assert.That(PassNeed.QuorumElection.IsMet(Healthy().Freeze(20, 21, voter).Trial), Is.EqualTo(isMet));
+
+    [Test]
+    public void Election_BeforeTheLoad_TestsNothing()
+    {
+        var story = Healthy().ElectVoter(3, VoterA, 1);
+        story.Change<MemberRole>(role => role.At == S(5), role => role with { Epoch = 2 });
+
+        Assert.That(PassNeed.QuorumElection.IsMet(story.Trial), Is.False);
+    }
+
+    // The successor is seen at 25 s, and Docker may report an exit a little later than the polls see its effect.
+    [TestCase(VoterB, 24.5, false)]
+    [TestCase(VoterB, 25.05, false)]
+    [TestCase(VoterB, 30, true)]
+    [TestCase(VoterA, 20, true)]
+    public void DeposedLeader_VoterIsKilled_IsMetIfTheOldLeaderLivedToSeeItsSuccessor(string killed, double at, bool isMet)
+    {
+        var story = LeaderStepsDown().ElectVoter(25, VoterC, 2).KillVoters(at, at + 2, killed);
+
+        Assert.That(PassNeed.DeposedLeader.IsMet(story.Trial), Is.EqualTo(isMet));
+    }
+
+    [Test]
+    public void DeposedLeader_StillClaimsToLeadJustBeforeItsKill_IsMet()
+    {
+        var story = Healthy().Slow(VoterB, delay: 2).ElectVoter(25, VoterC, 2).KillVoters(25.15, 30, VoterB);
+
+        Assert.That(PassNeed.DeposedLeader.IsMet(story.Trial));
+    }
+
+    [TestCase(Fault.AddVoter, true)]
+    [TestCase(Fault.Slow, false)]
+    public void NewVoter_StepOnAVoter_IsMetOnlyIfItAddsOne(Fault fault, bool isMet) =>
+        Assert.That(PassNeed.NewVoter.IsMet(Healthy().Do(20, fault, VoterA).Trial), Is.EqualTo(isMet));
+
+    [Test]
+    public void Contention_LockLoadRuns_NeedsASessionThatLost([Values] bool hasLoser)
+    {
+        var story = Healthy().CompeteForLocks();
+        story.Remove<LockOperation>(operation => !hasLoser && operation.Session == "0xb");
+
+        Assert.That(PassNeed.Contention.IsMet(story.Trial), Is.EqualTo(hasLoser));
+    }
+
+    [Test]
+    public void LeaderFailover_PreferredElectionComesFirst_TimesNoFailover([Values] bool isPreempted)
+    {
+        var story = Healthy().WithEmptyBroker().Lead(11, 4, [1, 2, 4]).Do(20, Fault.Kill, EmptyBroker);
+        story.Change<ReplicaAssignment>(replicas => replicas.Partition == 0, _ => new(Story.Topic, 0, [1, 2, 4]) { At = S(9.4) });
+        story.Add(new BrokerRegistration(4, S(26.4), false, null) { At = S(26.5) });
+        if (isPreempted)
+        {
+            story.Do(22, Fault.ElectLeaders, A).Lead(22.1, 1, [1, 2, 4]);
+            story.Add(new LeadersElected(1, S(22), 1, 0) { At = S(22.2) });
+        }
+
+        Assert.That(PassNeed.LeaderFailover.IsMet(story.Lead(27, 1, [1, 2]).Trial), Is.EqualTo(!isPreempted));
+    }
+
+    [TestCase(Fault.Pause, Fault.Resume, 10, true)]
+    [TestCase(Fault.Pause, Fault.Resume, 3, false)]
+    [TestCase(Fault.FillDisk, Fault.Empty, 10, true)]
+    [TestCase(Fault.Kill, Fault.Start, 10, false)]
+    public void FalseHealth_NobodyWaits_NeedsARunningNodeHeldUpBeyondTheLimit(Fault fault, Fault undo, double seconds, bool isMet)
+    {
+        var story = Healthy().Freeze(12, 13, VoterC).Do(20, fault, VoterA).Do(20 + seconds, undo, VoterA);
+        story.Expecting(new() { FalseHealthAtMost = S(5) });
+
+        Assert.That(PassNeed.ChanceOfFalseHealth.IsMet(story.Trial), Is.EqualTo(isMet));
+    }
+
+    [Test]
+    public void FalseHealth_ClientsWaitWithoutAFault_IsTestedOnlyByAWriter([Values] bool isWriter)
+    {
+        var story = isWriter ? Healthy().HoldRecords(20, 25) : Healthy().Consume();
+
+        Assert.That(PassNeed.ChanceOfFalseHealth.IsMet(story.Trial), Is.EqualTo(isWriter));
+    }
 
     private static Story LeaderStepsDown()
     {

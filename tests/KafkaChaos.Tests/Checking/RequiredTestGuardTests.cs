@@ -55,6 +55,31 @@ internal sealed class RequiredTestGuardTests
         Assert.That((finding.Verdict, finding.NotTested), Is.EqualTo((verdict, true)));
     }
 
+    [TestCase(60, Verdict.Inconclusive)]
+    [TestCase(null, Verdict.Passed)]
+    public void Availability_FaultMissesTheProducer_IsInconclusiveOnlyWithALimitForPauses(int? seconds, Verdict verdict)
+    {
+        var story = Healthy().WithEmptyBroker().Freeze(20, 23, EmptyBroker);
+        var limits = new ClientLimits(seconds is { } limit ? S(limit) : null, S(60), null);
+        var producer = story.Scenario.Load!.Producers[0].Name;
+        story.Expecting(new() { Clients = new Dictionary<string, ClientLimits> { [producer] = limits } });
+
+        var finding = story.Result().Findings.Single(finding => finding.Property == "availability");
+
+        Assert.That((finding.Verdict, finding.NotTested), Is.EqualTo((verdict, true)));
+    }
+
+    [Test]
+    public void RequiredCheck_HasNothingToJudge_IsNotTested()
+    {
+        var story = Healthy().KillVoters(12, 24, VoterA);
+        story.Scenario = story.Scenario with { TestsRelease = true };
+
+        var finding = Judge.Of(story.Finished(), [Checks.Of("watches")]).Findings.Single();
+
+        Assert.That((finding.Verdict, finding.NotTested), Is.EqualTo((Verdict.Inconclusive, true)));
+    }
+
     private sealed class FailingCheck : IChecker
     {
         public IEnumerable<Finding> Check(Trial trial) => [new("own", Verdict.Failed, "It failed.", [], [])];
