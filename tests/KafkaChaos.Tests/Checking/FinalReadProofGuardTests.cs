@@ -78,6 +78,18 @@ internal sealed class FinalReadProofGuardTests
         Assert.That(Lost.Check(log.Trial).Single().Verdict, Is.EqualTo(Verdict.Failed));
     }
 
+    [TestCase("a0 a1", Verdict.Passed)]
+    [TestCase("a0", Verdict.Failed)]
+    [TestCase("", Verdict.Inconclusive, Description = "The brokers' disks may still have the records.")]
+    public void Lost_PartitionVanishedWithTheVotersData_IsJudgedOnlyIfABrokerServesIt(string found, Verdict verdict)
+    {
+        var log = new ShortLog().Sent("a0 a1").Found(found).Add(
+            new FaultApplied(0, Fault.Damage, "zookeeper-b-1", S(25), S(25), S(25), "its log is missing") { At = S(25) },
+            new ReplicaAssignment(Story.Topic, 0, []) { At = S(47) });
+
+        Assert.That(Lost.Check(log.Trial).Single().Verdict, Is.EqualTo(verdict));
+    }
+
     [Test]
     public void Lost_TwoRecords_ObjectsFromTheFirstToTheLast()
     {
