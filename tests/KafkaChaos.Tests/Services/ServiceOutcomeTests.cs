@@ -9,7 +9,7 @@ using static KafkaChaos.Tests.Services.ServiceStory;
 
 namespace KafkaChaos.Tests.Services;
 
-/// <summary>When a missing input, commit or answer is the service's failure. Inputs 18 to 42 are exposed to a fault.</summary>
+/// <summary>When a missing input, commit or answer is the service's failure. Inputs 18 to 42 are exposed.</summary>
 internal sealed class ServiceOutcomeTests
 {
     private const int Calm = 16;
@@ -20,9 +20,9 @@ internal sealed class ServiceOutcomeTests
     public Verdict Loss_OfACalmInput_ExcusesOnlyWhatAFilterWouldDrop(int exposed) =>
         LossOf(Exposed().Drop([Calm, .. Enumerable.Range(20, exposed)]));
 
-    [Test]
-    public void Loss_WithoutAnyExposedInput_HasNoChanceOfBeingAmongThem() =>
-        Assert.That(LossControl.BinomialTail(hits: 1, tries: 2, chance: 0), Is.Zero);
+    [TestCase(0, ExpectedResult = 1)]
+    [TestCase(1, ExpectedResult = 0)]
+    public double Filter_WithoutExposedInputs_DropsNoneOfThem(int hits) => LossControl.BinomialTail(hits, 2, chance: 0);
 
     [TestCase(null, ExpectedResult = Verdict.Inconclusive)]
     [TestCase(Story.Topic, ExpectedResult = Verdict.Failed)]
@@ -77,20 +77,6 @@ internal sealed class ServiceOutcomeTests
         Assert.That(CommitsOf(story), Is.EqualTo(Verdict.Failed));
     }
 
-    // Three commits have the offset of the last finished input. The others have that of an input which is still to come.
-    [TestCase(1, ExpectedResult = true)]
-    [TestCase(2, ExpectedResult = false)]
-    public bool Commits_AtTheLatestInput_AreOneShortOnlyIfMostOfThoseAreFinished(int unfinished)
-    {
-        var story = new ServiceStory().Remove<OffsetCommitted>().Arrive(30, 39, 40);
-        foreach (var offset in Enumerable.Range(27, 3 + unfinished))
-        {
-            story.Commit(offset + 0.5, offset);
-        }
-
-        return ShortCommits.AreShown(ServiceStates.Of(story.Trial), story.Fates);
-    }
-
     [TestCase(21, ExpectedResult = Verdict.Passed)]
     [TestCase(31, ExpectedResult = Verdict.Failed)]
     public Verdict Answer_AfterAPauseOfTheService_CountsUnlessThatTookMostOfTheWait(int pausedAt) =>
@@ -101,6 +87,68 @@ internal sealed class ServiceOutcomeTests
     [TestCase(true, ExpectedResult = HarmKind.Outage)]
     public HarmKind Answer_TooLate_IsAnOutageOnlyIfTheClusterWasInTheWay(bool isCutOff) =>
         AnswersOf(isCutOff ? WithSlowAnswer().CutOff(B) : WithSlowAnswer()).Objections.Single().Harm;
+
+    [Test]
+    public void Answer_OfAnInstanceThatWasPausedWhenAsked_DoesNotCount() => Assert.That(
+        AnswersOf(WithSlowAnswer().Do(19, Fault.Pause).Do(22, Fault.Resume)).Verdict, Is.EqualTo(Verdict.Passed));
+
+    [Test]
+    public void Loss_OfNothing_PassesAlthoughTheOutageLasts() =>
+        Assert.That(LossOf(Exposed(isHealed: false)), Is.EqualTo(Verdict.Passed));
+
+    [Test]
+    public void Loss_OfAnInputThatHadARecord_IsNotExplainedByAFilterOfWholeInputs()
+    {
+        var read = new ServiceRead(Output, [new(10, 6, 1), new(17, 13, 1), new(31, 19, 1)], null) { At = S(51) };
+
+        Assert.That(LossOf(Exposed().Drop(Calm).Add(read)), Is.EqualTo(Verdict.Failed));
+    }
+
+    // A late exit may be the fault's doing, so the inputs up to it are exposed, too.
+    [TestCase(null, 24, 15)]
+    [TestCase(45.5, 27, 12)]
+    public void LossControl_OfAcceptedInputs_CountsTheExposedAndTheCalm(double? exit, int exposed, int calm)
+    {
+        var story = Exposed().Drop(Calm, 20, 25).ChangeInputs(25, 25, input => input with { Outcome = Outcome.Unknown });
+        if (exit is { } at)
+        {
+            story.Add(new ServiceProcess(Name, ServiceChange.Exited) { At = S(at), ExitCode = 1 });
+        }
+
+        var control = LossControl.Of(story.Trial);
+
+        Assert.That((control.Exposed, control.Calm, control.Missing), Is.EqualTo((exposed, calm, 1)));
+        Assert.That(control.ChanceOfFilter, Is.EqualTo(1 - Math.Pow(calm / 39.0, 2)).Within(1e-9));
+    }
+
+    // The input waits for 28 s, of which 20 s are the cluster's.
+    [Test]
+    public void Progress_AfterAnOutage_AddsTheClustersPartToTheLimit()
+    {
+        var story = Exposed().Arrive(20, 20, 48).Describe(service => service with { PauseLimit = S(5) });
+
+        var objection = ServiceProgress.Check(story.Trial).Single().Objections.Single();
+
+        Assert.That(objection.Limit, Is.EqualTo(S(25)).Within(S(0.1)));
+    }
+
+    // Input 41 is the last before the recovery. A service whose commits are one short has not stopped them.
+    [TestCase(41, ExpectedResult = Verdict.Passed)]
+    [TestCase(40, ExpectedResult = Verdict.Failed)]
+    public Verdict Commits_AtTheEnd_MustReachTheLastInputOfTheOutage(int offset) =>
+        CommitsOf(Exposed().Remove<OffsetCommitted>(commit => commit.At > S(20)).Commit(49.5, offset));
+
+    [TestCase(50, 50, ExpectedResult = Verdict.Passed)]
+    [TestCase(50, 30, ExpectedResult = Verdict.Inconclusive)]
+    [TestCase(30, 50, ExpectedResult = Verdict.Inconclusive)]
+    [TestCase(30, 30, ExpectedResult = Verdict.Failed)]
+    public Verdict Commits_OfTwoGroupsWithoutMembers_CountOnlyIfTheyAgree(int first, int second) => CommitsOf(
+        Exposed().Remove<GroupChanged>().Remove<OffsetCommitted>(commit => commit.At > S(20))
+            .Commit(12.6, 13, "audit").Commit(49.5, first).Commit(49.5, second, "audit"));
+
+    [Test]
+    public void Commits_OfAGroupThatNeverCommits_AreNotJudged() =>
+        Assert.That(ServiceCommits.Check(Exposed().Remove<OffsetCommitted>().Trial), Is.Empty);
 
     private static ServiceStory Exposed(bool isHealed = true)
     {

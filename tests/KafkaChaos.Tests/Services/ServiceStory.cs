@@ -115,6 +115,13 @@ internal sealed class ServiceStory
         return this;
     }
 
+    /// <summary>Another output gets all that the first one has so far.</summary>
+    internal ServiceStory CopyTo(string output)
+    {
+        var first = Run.Of<ServiceOutput>().Where(seen => seen.Source == Output);
+        return Add([.. first.Select(seen => seen with { Source = output })]);
+    }
+
     internal ServiceStory Drop(params int[] numbers) => Remove<ServiceOutput>(seen => numbers.Contains(seen.Number));
 
     internal ServiceStory Commit(double at, long offset, string group = Name, int partition = 0) =>
