@@ -44,6 +44,41 @@ internal sealed class ClientLatencyGuardTests
         Assert.That((Check(story).Verdict, Check(story).NotTested), Is.EqualTo((Verdict.Inconclusive, true)));
     }
 
+    // A busy machine can excuse a delay. A run that was cut off excuses only what is missing.
+    [TestCase(Outcome.Ok, HarmKind.Delay, Verdict.Failed)]
+    [TestCase(Outcome.Unknown, HarmKind.Outage, Verdict.Inconclusive)]
+    public void P99_InACancelledRun_FailsOnlyByRecordsThatCameLate(Outcome outcome, HarmKind harm, Verdict verdict)
+    {
+        var story = Prompt();
+        story.Change<SendOperation>(
+            send => send.Sequence == 30, send => send with { Outcome = outcome, At = send.At + S(1) });
+        story.Change<RunEnded>(_ => true, end => end with { How = RunEnd.Cancelled });
+
+        var objection = Check(story).Objections.Single();
+
+        Assert.That((objection.Harm, objection.Verdict), Is.EqualTo((harm, verdict)));
+    }
+
+    [Test]
+    public void Slowest_AmongLateAndUnacknowledgedRecords_IsAnUnacknowledgedOne()
+    {
+        var story = Prompt();
+        story.Change<SendOperation>(
+            send => send.Sequence == 10, send => send with { Outcome = Outcome.Unknown, Offset = null });
+        story.Change<SendOperation>(send => send.Sequence == 30, send => send with { At = send.At + S(1) });
+
+        Assert.That(Check(story).Slowest!.IsAcknowledged, Is.False);
+    }
+
+    [Test]
+    public void Latency_WithoutAnyAcknowledgement_DoesNotPass()
+    {
+        var story = Prompt();
+        story.Change<SendOperation>(_ => true, send => send with { Outcome = Outcome.Unknown, Offset = null });
+
+        Assert.That(Latency.Check(story.Trial), Is.Empty);
+    }
+
     private static Story Prompt()
     {
         var story = FaultStory.Quiet();

@@ -34,6 +34,24 @@ internal sealed class MigratedLimitTests
         Assert.That(ofQuorum.SelectMany(outage => outage.Nodes), Is.EqualTo(new[] { leader }));
     }
 
+    // The session of a broker lasts 10 s on ZooKeeper, and 30 s on KRaft.
+    [Test]
+    public void Limit_OfLeaders_FollowsFromTheModeInWhichTheBrokerWasLost()
+    {
+        var (before, after) = (LimitAfterKill(at: 12, session: 30), LimitAfterKill(at: 30, session: 30));
+
+        Assert.That(after, Is.GreaterThan(S(30)).And.GreaterThanOrEqualTo(before));
+        Assert.That(LimitAfterKill(at: 30, session: 40) - after, Is.GreaterThanOrEqualTo(S(10)));
+
+        static TimeSpan LimitAfterKill(int at, int session)
+        {
+            var story = Migrated().SetOnBrokers("broker.session.timeout.ms", $"{session}000")
+                .Do(at, Fault.Kill, FaultStory.B).Do(at + 10, Fault.Start, FaultStory.B);
+            story.Remove<ClusterDescribed>();
+            return story.Trial.Expect.LeadersElectedWithin!.Value;
+        }
+    }
+
     private static Story Migrated()
     {
         var story = FaultStory.Quiet();

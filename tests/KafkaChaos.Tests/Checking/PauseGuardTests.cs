@@ -42,7 +42,8 @@ internal sealed class PauseGuardTests
     public Verdict NoAcknowledgementAfterTheFault_InACancelledRun_FailsOnlyAfterTheLimit(int end)
     {
         var story = Expecting(new(UnavailableAtMost: S(9)));
-        story.Change<SendOperation>(send => send.Scheduled >= S(20) && send.Scheduled < S(end), send => TimedOut(send, end));
+        story.Change<SendOperation>(
+            send => send.Scheduled >= S(20) && send.Scheduled < S(end), send => TimedOut(send, end));
         story.Remove<HistoryEvent>(late => late.At > S(end));
         story.Add(new RunEnded(RunEnd.Cancelled, null) { At = S(end) });
         return Check(story).Verdict;
@@ -71,6 +72,14 @@ internal sealed class PauseGuardTests
         Assert.That((last.To, last.IsOpen), Is.EqualTo((S(20), false)));
     }
 
+    [Test]
+    public void Pauses_BeforeAClientLosesItsZone_KeepTheirLengths()
+    {
+        var story = ClientLimitTests.Waiting(Java with { Zone = "b" }, until: 40.2);
+
+        Assert.That(ProducerPauses.Of(story.Trial, out _)[0].Longest.Length, Is.LessThan(S(1)));
+    }
+
     // The only replica of logs/0 is down until the undo, so its records may fill the client's queue for that long.
     [TestCase(false, ExpectedResult = Verdict.Passed)]
     [TestCase(true, ExpectedResult = Verdict.Failed)]
@@ -85,6 +94,22 @@ internal sealed class PauseGuardTests
 
         Assert.That(fact.Problems.Select(problem => problem.HasHealthyLimit), Has.None.True);
         return fact.Verdict;
+    }
+
+    [Test]
+    public void Pause_BehindSlowRecords_IsNotAllowedByAnotherProducersTopic()
+    {
+        var story = WithTopicOnZoneB();
+        var producer = story.Scenario.Load!.Producers[0];
+        ProducerLoad[] producers =
+            [producer with { Name = "web", Topics = [Story.Topic] }, producer with { Name = "audit", Topics = ["logs"] }];
+        story.Scenario = story.Scenario with { Load = new(producers, []) };
+        story.Change<SendOperation>(_ => true, send => send with { Producer = send.Topic == "logs" ? "audit" : "web" });
+        story.Change<SendOperation>(
+            send => send.Topic == Story.Topic && send.Scheduled >= S(20) && send.Scheduled < S(45),
+            send => send.Partition == 0 ? send with { Invoked = S(44.9), At = S(45) } : send with { At = send.At + S(2) });
+
+        Assert.That(Check(story).Verdict, Is.EqualTo(Verdict.Failed));
     }
 
     // A producer that writes as fast as it can always has a full queue.
