@@ -5,7 +5,7 @@ using static KafkaChaos.Tests.Checking.Moment;
 
 namespace KafkaChaos.Tests.Checking;
 
-/// <summary>An alert of which the scenario expects something. The load begins at 10 s, and the fault comes at 20 s.</summary>
+/// <summary>An alert of which the scenario expects something. The load begins at 10 s, the fault at 20 s.</summary>
 internal sealed class ExpectedAlertGuardTests
 {
     private const string Alert = "NodeDown";
@@ -72,6 +72,40 @@ internal sealed class ExpectedAlertGuardTests
         story.Remove<ObserverLooked>(poll => poll.At > S(until));
         story.Change<ObserverEnded>(_ => true, end => new(end.Observer, S(until), "it crashed") { At = S(until) });
         return Decide(story, within: 15).Verdict;
+    }
+
+    [Test]
+    public void MustFire_AndDoesNot_IsMissedFromTheFaultToItsLimit() =>
+        Assert.That(Decide(Evaluated(new Story()), within: 15).When, Is.EqualTo(new Span(S(20.03), S(35.03))));
+
+    [TestCase(3, Verdict.Passed)]
+    [TestCase(1, Verdict.Failed)]
+    public void MustFire_AndFiresTwice_IsJudgedByItsQuickestReaction(int within, Verdict verdict)
+    {
+        var fact = Decide(Firing(Firing(Evaluated(new Story()), 22, 24), 40, 44), within);
+
+        Assert.That(fact.Verdict, Is.EqualTo(verdict));
+        Assert.That(fact.Objections.Select(late => late.When), Has.All.EqualTo(new Span(S(20.03), S(22))));
+    }
+
+    [TestCase(false, ExpectedResult = Verdict.Inconclusive)]
+    [TestCase(true, ExpectedResult = Verdict.Passed)]
+    public Verdict MustFire_AndWasPendingLongBefore_NeedsAFiringThatBeganWithTheFault(bool firesForAnotherNode)
+    {
+        var story = Evaluated(new Story());
+        story.Add(new AlertRaised(Alert, new Dictionary<string, string> { ["node"] = "a" }, S(25), null) { At = S(6) });
+        return Decide(firesForAnotherNode ? Firing(story, 22, 44) : story, within: 15).Verdict;
+    }
+
+    // It is evaluated for 31 s after the fault. Histories before format 11 keep their verdicts.
+    [TestCase(30, true, ExpectedResult = Verdict.Passed)]
+    [TestCase(32, true, ExpectedResult = Verdict.Inconclusive)]
+    [TestCase(32, false, ExpectedResult = Verdict.Passed)]
+    public Verdict MustStaySilent_WithARuleThatWaits_NeedsThatTime(int waits, bool isCurrent)
+    {
+        var story = isCurrent ? new Story().InCurrentFormat() : new Story();
+        story.Add(new AlertsEvaluated([new(Alert, "up == 0", S(waits))], S(5), S(51), S(2)) { At = S(52) });
+        return Decide(story, within: null).Verdict;
     }
 
     private static Story Evaluated(Story story, int until = 51, int gap = 2)

@@ -80,6 +80,62 @@ internal sealed class LockProofTests
         Assert.That(Fact.Verdict, Is.EqualTo(Verdict.Failed));
     }
 
+    [TestCase(47, null)]
+    [TestCase(46, LockProof.WriteAfterLastUndo)]
+    public void Pass_WithAnEarlyLastWrite_NeedsItAfterTheUndo(int last, LockProof? missing)
+    {
+        _story.Remove<LockOperation>(write => write.Action == LockAction.Write && write.Invoked > S(last));
+
+        AssertLacks(missing);
+    }
+
+    [Test]
+    public void Pass_WithoutAnyOperation_IsNotTested()
+    {
+        _story.Remove<LockOperation>();
+
+        AssertLacks(LockProof.WriteAfterLastUndo);
+    }
+
+    [TestCase("0xa", null)]
+    [TestCase("0xb", LockViolationKind.DoubleHolder)]
+    public void Lock_ThatIsTakenAgain_HasTwoHoldersOnlyWithAnotherSession(string session, LockViolationKind? kind)
+    {
+        _story.Add(Operation(session, LockAction.Acquire, 30.2));
+
+        Assert.That(Fact.Violations.SingleOrDefault()?.Kind, Is.EqualTo(kind));
+    }
+
+    [TestCase(48.2, LockViolationKind.LostZnode)]
+    [TestCase(48.8, null)]
+    public void Znode_ThatIsGone_WasLostOnlyIfItsSessionWroteAgain(double at, LockViolationKind? kind)
+    {
+        _story.Add(Operation("0xa", LockAction.Check, at) with { Owner = "0xb", Found = false });
+
+        Assert.That(Fact.Violations.SingleOrDefault()?.Kind, Is.EqualTo(kind));
+    }
+
+    // The session dies at 18 s. From the election at 20.5 s, it gets its own timeout, two ticks and 5 s.
+    [TestCase(6, false, ExpectedResult = 19.1)]
+    [TestCase(6, true, ExpectedResult = null)]
+    [TestCase(14, false, ExpectedResult = null)]
+    public double? Znode_OfADeadSessionUntil40Seconds_IsOverdueOnlyWhileWritesAreAnswered(int timeout, bool isSilent)
+    {
+        _story.Change<LockOperation>(death => death.Session == "0xd", death => death with { Timeout = S(timeout) });
+        _story.Change<LockOperation>(check => check.Owner == "0xd", check => check with { Found = check.At < S(40) });
+        _story.Remove<LockOperation>(
+            write => isSilent && write.Action == LockAction.Write && write.At > S(29) && write.At < S(32));
+        return Fact.Violations.SingleOrDefault() is { } overdue ? Math.Round(overdue.Took.TotalSeconds, 1) : null;
+    }
+
+    [Test]
+    public void Survivors_OfAnElection_MustHaveWrittenAfterIt()
+    {
+        _story.Remove<LockOperation>(write => write is { Session: "0xb", Action: LockAction.Write } && write.At > S(20));
+
+        Assert.That(Fact.Survivors, Is.EqualTo(1));
+    }
+
     private void AssertLacks(LockProof? missing)
     {
         var verdict = missing is null ? Verdict.Passed : Verdict.Inconclusive;

@@ -11,11 +11,12 @@ namespace KafkaChaos.Tests.Checking;
 internal sealed class OverloadGuardTests
 {
     private const string Voter = "zookeeper-b-1";
+    private static readonly Hardware Unlimited = new(null, null, null, null);
 
     [Test]
     public void Capacity_WithOnlyAMemoryLimit_NeedsNoSampleOfTheCpu()
     {
-        var story = Limited(new Story(), A, new(null, null, null, null) { MemoryBytes = 512 << 20 });
+        var story = Limited(new Story(), A, Unlimited with { MemoryBytes = 512 << 20 });
         story.Add(new NodeUsage(A, S(28), null, 0.5) { At = S(29) });
 
         Assert.That(Check(story).Verdict, Is.EqualTo(Verdict.Passed));
@@ -27,11 +28,8 @@ internal sealed class OverloadGuardTests
     [TestCase(Voter, true, ExpectedResult = Verdict.Passed)]
     public Verdict Backlog_WhileANodeIsAtItsLimit_IsAnOverloadOnlyOfANodeOnItsWay(string node, bool hasSlowLink)
     {
-        var story = AtCpuLimit(hasSlowLink ? Calm().Slow(A, delay: 1.5) : Calm(), node, from: 15);
-        story.Change<SendOperation>(
-            send => send.Partition == 0 && send.Scheduled > S(20),
-            send => send with { At = send.At + Span.Earlier((send.Scheduled - S(20)) / 2, S(2.5)) });
-        return Check(story).Verdict;
+        var story = AtCpuLimit(FallingBehind(from: 20), node, from: 15);
+        return Check(hasSlowLink ? story.Slow(A, delay: 1.5) : story).Verdict;
     }
 
     // The voter has the id of a broker, whose start is none of its own.
@@ -45,6 +43,96 @@ internal sealed class OverloadGuardTests
 
         Assert.That(Check(story).Verdict, Is.EqualTo(Verdict.Failed));
         Assert.That(Overloads.Of(story.Trial).Single().ProvenAt, Is.EqualTo(S(25)));
+    }
+
+    // The load lasts from 10 s to 50 s. A node that is down needs no sample.
+    [TestCase(35, false, ExpectedResult = Verdict.Passed)]
+    [TestCase(25, false, ExpectedResult = Verdict.Inconclusive)]
+    [TestCase(25, true, ExpectedResult = Verdict.Passed)]
+    public Verdict Cpu_ThatIsMeasuredForAWhile_NeedsHalfTheTimeInWhichItsNodeRan(int until, bool isKilled)
+    {
+        var story = AtCpuLimit(isKilled ? Calm().Do(until, Fault.Kill, Voter) : Calm(), Voter, from: 60);
+        story.Remove<NodeUsage>(usage => usage.At > S(until));
+        return Check(story).Verdict;
+    }
+
+    [TestCase(false, ExpectedResult = Verdict.Passed)]
+    [TestCase(true, ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Pause_ThatIsNoBacklog_IsNoOverload(bool isExpected) =>
+        Check(AtCpuLimit(Expecting(Quiet(), isExpected), Voter, from: 60)).Verdict;
+
+    [Test]
+    public void Backlog_ForNoVisibleReason_IsInconclusiveBesideANodeWithoutACpuLimit()
+    {
+        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 60);
+        Limited(story, C, Unlimited with { MemoryBytes = 512 << 20 });
+        story.Add(new NodeUsage(C, S(28), null, 0.5) { At = S(29) });
+
+        Assert.That(Check(story).Verdict, Is.EqualTo(Verdict.Inconclusive));
+    }
+
+    [Test]
+    public void Backlog_ThatIsTooShort_IsInconclusiveWhateverOtherNodesUse()
+    {
+        var story = AtCpuLimit(AtCpuLimit(FallingBehind(from: 42), A, from: 41), Voter, from: 15);
+
+        Assert.That(Check(story).Verdict, Is.EqualTo(Verdict.Inconclusive));
+    }
+
+    // The broker is started again at 13 s, and its old session ends at 15 s.
+    [TestCase(16, 26)]
+    [TestCase(22, 32)]
+    public void Broker_AtItsLimitSinceItsStart_IsOverloaded10SecondsAfterItRegisters(int registered, int proven)
+    {
+        var story = AtCpuLimit(FallingBehind(from: 24), A, from: 13);
+        story.Add(new NodeProcess(A, ProcessChange.Started, "running") { At = S(13) });
+        story.Add(new BrokerRegistration(1, S(14.9), false, null) { At = S(15) });
+        story.Add(new BrokerRegistration(1, S(registered - 0.1), true, 200) { At = S(registered) });
+
+        Assert.That(Overloads.Of(story.Trial).Single().ProvenAt, Is.EqualTo(S(proven)));
+    }
+
+    [Test]
+    public void Stall_ThatAlsoHasAnotherCause_StillProvesAnOverload()
+    {
+        var story = AtCpuLimit(Quiet(), A, from: 11);
+        story.Change<NodeUsage>(usage => usage.At > S(25), usage => usage with { Cpu = 0.4 });
+
+        Assert.That(Check(story).Verdict, Is.EqualTo(Verdict.Failed));
+    }
+
+    // The fault comes at 20 s. Only the first overload decides on an expected one.
+    [TestCase(15, false, Verdict.Failed, 2)]
+    [TestCase(15, true, Verdict.Inconclusive, 1)]
+    [TestCase(25, true, Verdict.Passed, 1)]
+    public void Heaps_ThatAreFullSeveralTimes_CountFromTheFirst(int first, bool isExpected, Verdict verdict, int objections)
+    {
+        var story = Expecting(new Story(), isExpected);
+        foreach (var (node, at) in new[] { (A, first), (A, 30), (C, 35) })
+        {
+            Limited(story, node, Unlimited with { HeapBytes = 64 << 20 });
+            story.Add(new LogLine(node, LogSign.NodeError, "java.lang.OutOfMemoryError: Java heap space") { At = S(at) });
+        }
+
+        var fact = (OverloadFact)Check(story);
+
+        Assert.That((fact.Verdict, fact.Objections.Count), Is.EqualTo((verdict, objections)));
+        Assert.That(fact.CameTooEarly, Is.EqualTo(verdict == Verdict.Inconclusive));
+    }
+
+    private static Story Expecting(Story story, bool overload)
+    {
+        story.Scenario = story.Scenario with { Expect = new() { ExceedsCapacity = overload } };
+        return story;
+    }
+
+    private static Story FallingBehind(int from)
+    {
+        var story = Calm();
+        story.Change<SendOperation>(
+            send => send.Partition == 0 && send.Scheduled > S(from),
+            send => send with { At = send.At + Span.Earlier((send.Scheduled - S(from)) / 2, S(2.5)) });
+        return story;
     }
 
     private static Story Calm()
@@ -70,7 +158,7 @@ internal sealed class OverloadGuardTests
             story.Add(new NodeUsage(node, S(second), second >= from ? 1 : 0.4, null) { At = S(second + 1) });
         }
 
-        return Limited(story, node, new(null, null, null, null) { Cpu = 0.5 });
+        return Limited(story, node, Unlimited with { Cpu = 0.5 });
     }
 
     private static Fact Check(Story story) => Capacity.Check(story.Trial).Single();

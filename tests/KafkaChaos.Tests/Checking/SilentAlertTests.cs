@@ -9,6 +9,52 @@ namespace KafkaChaos.Tests.Checking;
 /// <summary>Which alerts should have fired after a kill at 20 s. A state must last 10 s longer than a rule waits.</summary>
 internal sealed class SilentAlertTests
 {
+    [Test]
+    public void Silent_AmongRulesThatTheRunCannotJudge_IsNone()
+    {
+        var unjudged = OutOfSync with { NotJudged = "This run has no such series." };
+
+        Assert.That(SilentIn(new Story(), unjudged, new("DiskFull", "disk_free < 1", S(0))), Is.Empty);
+    }
+
+    // What a single evaluation saw is noise.
+    [TestCase(22, 30, null)]
+    [TestCase(25, 38, 8)]
+    [TestCase(25, null, 20)]
+    public void Silent_AfterPendingTwice_HasTheLongerTime(int firstUntil, int? secondUntil, double? lasted)
+    {
+        var (story, patient) = (new Story(), new EvaluatedRule("Patient", "up == 0", S(60)));
+        story.Add(Raised(patient, 22, firstUntil) with { Fired = null });
+        story.Add(Raised(patient, 30, 30) with { Fired = null, Until = secondUntil * S(1) });
+        story.Add(Raised(Offline, 22, 44));
+
+        var silent = SilentIn(story, patient, Offline).SingleOrDefault();
+
+        Assert.That(silent?.Lasted, Is.EqualTo(lasted is { } seconds ? S(seconds) : (TimeSpan?)null));
+    }
+
+    [Test]
+    public void Alert_ThatIsOnlyPendingBeforeTheFault_HasNotFiredEarly()
+    {
+        var story = new Story();
+        story.Add(Evaluated(OutOfSync));
+        story.Add(Raised(OutOfSync, at: 12, until: 14) with { Fired = null });
+
+        Assert.That(AlertReactions.Check(story.Trial).OfType<EarlyAlertsFact>(), Is.Empty);
+    }
+
+    [Test]
+    public void Alert_ThatFiresOnlyForALaterFault_IsSilentForTheFirst()
+    {
+        var story = Killed().Lead(21, 1, [1, 3]).Do(40, Fault.Kill, FaultStory.C);
+        story.Add(Evaluated(OutOfSync));
+        story.Add(Raised(OutOfSync, at: 42, until: 49));
+
+        var faults = AlertReactions.Check(story.Trial).OfType<FaultAlertsFact>();
+
+        Assert.That(faults.Select(fault => fault.Silent.Count), Is.EqualTo((int[])[1, 0]));
+    }
+
     private static readonly EvaluatedRule Offline = new("Offline", "kafka_offline_partitions_count > 0", S(5));
     private static readonly EvaluatedRule BelowMinimum = new("BelowMinimum", "kafka_under_min_isr > 0", S(5));
     private static readonly EvaluatedRule OutOfSync = new("OutOfSync", "kafka_under_replicated > 0", S(5));

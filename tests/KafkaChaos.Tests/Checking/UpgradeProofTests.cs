@@ -28,6 +28,29 @@ internal sealed class UpgradeProofTests
         return Check(story).Verdict;
     }
 
+    [TestCase(SurveySubject.Broker, true, Verdict.Passed)]
+    [TestCase(SurveySubject.Broker, false, Verdict.Failed)]
+    [TestCase(SurveySubject.Topic, true, Verdict.Failed)]
+    public void Value_OfTheSecondOfTwo_MayChangeOnlyIfExcused(SurveySubject of, bool isExcused, Verdict verdict)
+    {
+        var (first, second) = (Present(of, "first"), Present(of, "second"));
+        var story = Rehearsal(Migration(MigrationStage.Bridge), Migration(MigrationStage.Bridge));
+        story.Change<ClusterSurveyed>(_ => true, survey => survey with { Answers = [first, second] });
+        foreach (var step in new[] { 0, 1 })
+        {
+            var changed = second with { Values = new Dictionary<string, string> { ["state"] = $"changed {step}" } };
+            story.Add(new ClusterSurveyed(step, [first.Since(first), changed.Since(second)], isExcused ? ["state"] : [])
+            {
+                At = S(30 + step),
+            });
+        }
+
+        var fact = Check(story);
+
+        Assert.That((fact.Verdict, fact.ChangedDefaults.Count), Is.EqualTo((verdict, 0)));
+        Assert.That(fact.When?.From, verdict == Verdict.Failed ? Is.EqualTo(S(30)) : Is.Null);
+    }
+
     private static SurveyAnswer Present(SurveySubject subject, string? name) =>
         new(subject, name) { Values = new Dictionary<string, string> { ["state"] = "present" }, Stated = ["state"] };
 
@@ -39,7 +62,8 @@ internal sealed class UpgradeProofTests
     private static Story Rehearsal(params Step[] steps)
     {
         var story = FaultStory.Quiet();
-        story.Scenario = story.Scenario with { Topology = story.Scenario.Topology with { Rehearsal = new() }, Steps = steps };
+        var topology = story.Scenario.Topology with { Rehearsal = new() };
+        story.Scenario = story.Scenario with { Topology = topology, Steps = steps };
         story.Add(new ClusterSurveyed(null, [Acl], []) { At = S(9) });
         return story;
     }
