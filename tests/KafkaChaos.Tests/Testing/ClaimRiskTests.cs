@@ -1,3 +1,4 @@
+using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Tests.Checking;
@@ -13,11 +14,20 @@ namespace KafkaChaos.Tests.Testing;
 internal sealed class ClaimRiskTests
 {
     [Test]
-    public void NoRecordLost_PassedRunHasNoFault_CanOnlyBeRefuted([Values] bool losesRecord)
+    public void NoRecordLost_RunHasNoFault_CanOnlyBeRefuted([Values] bool losesRecord)
     {
         var story = losesRecord ? Healthy().Lose(1).Expecting(new(Lost: Limit.AtMost(1L))) : Healthy();
 
         AssertAnswer(Proves.NoRecordLost, story, losesRecord ? No : NotProved);
+    }
+
+    [TestCase("lost", Yes)]
+    [TestCase("completed", NotProved)]
+    public void NoRecordLost_OneCheckWasChosen_NeedsItToBeItsOwn(string check, string answer)
+    {
+        var run = Judge.Of(Healthy().KillBroker(12, 24, 1).Finished(), [Checks.Of(check)]);
+
+        Assert.That(Of(Proves.NoRecordLost, run), Is.EqualTo(answer));
     }
 
     [Test]
