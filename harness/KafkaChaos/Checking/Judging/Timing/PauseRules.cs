@@ -47,6 +47,13 @@ internal sealed class PauseRules
         return [.. objections, .. unresumed.OrderByDescending(objection => objection.Weight)];
     }
 
+    /// <summary>The last pause, if the producer still waited for an acknowledgement when the load ended.</summary>
+    public static ProducerPause? Unresumed(Trial trial, ProducerPauses pauses) =>
+        pauses.All.Last() is { IsOpen: true } last
+        && last.Length > Stall.Of(trial, pauses.Writer, last).Timeouts!.Interval + Standstills.MinWait
+            ? last
+            : null;
+
     private static PauseObjection Doubt(
         PauseProblem problem, PartitionWriter? writer = null, ProducerPause? pause = null) =>
         new(problem, writer)
@@ -142,16 +149,12 @@ internal sealed class PauseRules
     // The length of a pause that never ended is only a lower bound, which can't prove that it kept to its limit.
     private PauseObjection? RequireResumption(ProducerPauses pauses)
     {
-        if (pauses.All.Last() is not { IsOpen: true } last)
+        if (Unresumed(_trial, pauses) is not { } last)
         {
             return null;
         }
 
         var stall = Stall.Of(_trial, pauses.Writer, last);
-        if (last.Length <= stall.Timeouts!.Interval + Standstills.MinWait)
-        {
-            return null;
-        }
 
         // A client in a container is stopped at the end, even in the middle of an ordinary wait.
         var isInDoubt = !_timeline.SeenThrough || DamagingStalls.Of(_trial).IsDamage(StallExplainer.Of(_trial).Explain(stall));
