@@ -113,8 +113,10 @@ internal sealed class LeaderElections
             .Where(state => state.LeaderEpoch > before.LeaderEpoch || _timeline.Rebuilds.Separate(before.At, state.At))
             .FirstOrDefault(state => _aftermath.CanTakeOver(state.Leader, state.At));
 
-        // A preferred election may come long after the old leader has taken the partition over as it was.
-        var reinstated = after is null || IsReturn(after) ? _timeline.Reinstated(partition, lost, Loss.Requested.At, after?.At) : null;
+        // A preferred election or another fault may come long after the old leader has taken the partition over as it was.
+        var nextFault = _timeline.NextOn(Loss, oldLeader);
+        var mayBeReinstated = after is null || IsReturn(after) || after.At > nextFault;
+        var reinstated = mayBeReinstated ? _timeline.Reinstated(partition, lost, Loss.Requested.At, after?.At) : null;
         after = reinstated?.At < after?.At ? null : after;
         var poll = after is null ? reinstated : (after.At, after.Since);
         if (poll is not (var at, var since))

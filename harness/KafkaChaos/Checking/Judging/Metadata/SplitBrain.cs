@@ -9,7 +9,7 @@ internal sealed record SecondEnsemble(LeaderTerm Newcomer, LeaderTerm Incumbent)
     /// <summary>Whether the newcomer is a voter of the old quorum, which came back with its old files.</summary>
     public bool IsOfOldQuorum { get; init; }
 
-    public TimeSpan From => Newcomer.At;
+    public TimeSpan From => Span.Later(Newcomer.At, Incumbent.At);
 
     public TimeSpan Lasted => new Span(From, Newcomer.Until).Overlap(new(Incumbent.At, Incumbent.Until));
 }
@@ -101,9 +101,12 @@ internal static class SplitBrain
         [
             .. from newcomer in terms
                where timeline.Modes.MembersAt(newcomer.At).All(member => member.Name != newcomer.Node)
-               from incumbent in terms
-               where incumbent.Node != newcomer.Node && incumbent.At < newcomer.At && incumbent.Until > newcomer.At
-               where newcomer.Epoch <= incumbent.Epoch
+               let others = terms.Where(term => term.Node != newcomer.Node).ToList()
+               where others.Exists(earlier => earlier.At < newcomer.At && earlier.Epoch >= newcomer.Epoch)
+
+               // The old voters may be electing when the newcomer begins, so their leader can come later.
+               from incumbent in others
+               where incumbent.At <= newcomer.Until && incumbent.Until > newcomer.At
                select new SecondEnsemble(newcomer, incumbent),
         ];
     }
