@@ -31,7 +31,7 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
     /// <summary>Null if the scenario doesn't name the reader.</summary>
     public ConsumerLoad? Load { get; init; }
 
-    /// <summary>When the reader had not started, or was lost with its zone. A record waits for it only from its return.</summary>
+    /// <summary>When the reader had not started, or was lost with its zone. No record waits for it in that time.</summary>
     public List<(TimeSpan From, TimeSpan To)> Absences { get; init; } = [];
 
     /// <summary>Gets each wait, because only the long ones are kept.</summary>
@@ -74,7 +74,7 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
         if (isNew && delivery is { Session: { } session, Sent: { Outcome: Outcome.Ok } sent })
         {
             Arrived++;
-            Add(session, sent, WaitOf(session, sent, delivery.Handed.At));
+            Add(session, sent, WaitsOf(session, sent, delivery.Handed.At).Longest);
         }
     }
 
@@ -86,7 +86,7 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
             let highest = _received[session.Index].Highest
             where highest < session.Highest
             from sent in session.Records.Where(record => record.Sequence > highest && IsToCome(record)).Take(1)
-            let wait = WaitOf(session, sent, end)
+            let wait = WaitsOf(session, sent, end).Last
             orderby wait.From
             select (session, sent, wait);
         foreach (var (session, sent, wait) in waiting.Take(1))
@@ -99,17 +99,24 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
             record.Outcome == Outcome.Ok && (record.Found is not null || !reads.Proves(Log, record.Acknowledged, record.At));
     }
 
-    private Span WaitOf(ProducerSession session, SentRecord sent, TimeSpan until)
+    /// <summary>A record waits anew after each absence of the reader.</summary>
+    private (Span Longest, Span Last) WaitsOf(ProducerSession session, SentRecord sent, TimeSpan until)
     {
         // Who reads committed records is shown those of a transaction from its commit on.
         var known = sent.InTransaction ? session.Commits.First(sent.At) ?? sent.At : sent.At;
         var since = Span.Later(known, from);
+        var longest = default(Span);
         foreach (var (left, returned) in Absences)
         {
-            since = left < until ? Span.Later(since, returned) : since;
+            if (left < until)
+            {
+                longest = left - since > longest.Length ? new Span(since, left) : longest;
+                since = Span.Later(since, returned);
+            }
         }
 
-        return new Span(Span.Earlier(since, until), until);
+        var last = new Span(Span.Earlier(since, until), until);
+        return (longest.Length > last.Length ? longest : last, last);
     }
 
     private void Add(ProducerSession session, SentRecord sent, Span wait)
