@@ -34,11 +34,19 @@ internal static class PrefillWords
 
     private static Finding OfLoss(PrefillFact fact, Trial trial)
     {
-        var evidence =
-            from partition in fact.Damaged
-            let read = partition.Log!.End!
-            select new Evidence(read.At, "final read", $"{partition.Partition} has {read.Prefilled ?? 0}") { On = [read] };
         var statement = $"{fact.Fill.Topic} lost {Count(fact.Missing)} of its {Count(fact.Records)} prefilled records.";
-        return fact.Say(statement, evidence: evidence).WhereFailed(() => LossReasons.OfAll(trial).Reason);
+        return fact.Say(statement, evidence: fact.Damaged.Select(EvidenceOf))
+            .WhereFailed(() => LossReasons.OfAll(trial).Reason);
+    }
+
+    private static Evidence EvidenceOf(PrefilledRecords records)
+    {
+        if (records.Removed is { } removed)
+        {
+            return new Evidence(removed, "metadata", $"{records.Partition} is removed") { On = [records.Fill] };
+        }
+
+        var read = records.Log!.End!;
+        return new Evidence(read.At, "final read", $"{records.Partition} has {read.Prefilled ?? 0}") { On = [read] };
     }
 }
