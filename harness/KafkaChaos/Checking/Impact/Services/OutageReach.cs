@@ -43,8 +43,12 @@ internal sealed record OutageReach(ServiceOutage Outage, int Inputs, int HeldUp)
     }
 
     // An input that went to the dead letters at once has met the outage, too.
-    private static bool IsPrompt(InputFates fates, ServiceInput input) => fates.Rule.Usual.Count > 0
-        && fates.Rule.Usual.All(output => fates.Outputs.Arrival(output, input.Number) - input.Invoked <= 2 * LongWaits.Notable);
+    private static bool IsPrompt(InputFates fates, ServiceInput input)
+    {
+        // A service that spreads its inputs has no usual output.
+        var arrivals = fates.Rule.Usual.Select(output => fates.Outputs.Arrival(output, input.Number));
+        return arrivals.DefaultIfEmpty(fates.ArrivalOf(input)).All(at => at - input.Invoked <= 2 * LongWaits.Notable);
+    }
 
     private static bool Names(Target target, TeamService service) =>
         ServiceTargets.Names(target, service) || (target is Target.LeaderOf leader && service.Topics.Contains(leader.Topic));
