@@ -77,7 +77,7 @@ internal sealed class HostProcess(string folder) : IAsyncDisposable
     private string Log => Path.Combine(folder, $"host-{GetHashCode()}.log");
 
     // The host runs with the tests' own packages and settings. A mutant that allocates without end fails at 4 GiB.
-    private Task Start(string pipeName, CancellationToken kill) => Cli.Wrap("dotnet")
+    private Task<CommandResult> Start(string pipeName, CancellationToken kill) => Cli.Wrap("dotnet")
         .WithArguments(
         [
             "exec", "--depsfile", $"{TestHost.Tests}.deps.json", "--runtimeconfig", $"{TestHost.Tests}.runtimeconfig.json",

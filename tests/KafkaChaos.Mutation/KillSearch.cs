@@ -6,20 +6,20 @@ namespace KafkaChaos.Mutation;
 /// <summary>Finds out which mutants fail a test.</summary>
 /// <remarks>
 /// Each test first runs without mutants, which shows the ones that it could notice. Then the tests run from the
-/// quickest to the slowest, each with all of its living mutants on at once, and a failure is narrowed down by halving.
+/// quickest to the slowest, each with many of its living mutants on at once, and a failure is narrowed down by halving.
 /// So a mutant is killed only by a test that fails with it alone. One mutant can hide the effect of another, which
 /// then counts as a survivor.
 /// </remarks>
 /// <param name="hosts">Each runs one test at a time.</param>
-/// <param name="mutantCount">The mutants' numbers are below it.</param>
+/// <param name="mutants">The index of each is its number.</param>
 /// <param name="slowest">A test that takes longer without mutants gets no mutants.</param>
-internal sealed class KillSearch(IReadOnlyList<HostProcess> hosts, int mutantCount, TimeSpan slowest)
+internal sealed class KillSearch(IReadOnlyList<HostProcess> hosts, IReadOnlyList<Mutant> mutants, TimeSpan slowest)
 {
     private static readonly TimeSpan LongestTest = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromMinutes(1);
 
     private readonly ConcurrentBag<Baseline> _baselines = [];
-    private readonly bool[] _isKilled = new bool[mutantCount];
+    private readonly bool[] _isKilled = new bool[mutants.Count];
 
     public bool IsKilled(int mutant) => _isKilled[mutant];
 
@@ -51,7 +51,7 @@ internal sealed class KillSearch(IReadOnlyList<HostProcess> hosts, int mutantCou
 
     private async Task KillAsync(HostProcess host, Baseline test, CancellationToken cancellationToken)
     {
-        var killed = await FindKilledAsync(host, test, test.Mutants, cancellationToken);
+        var killed = await FindKilledAsync(host, test, cancellationToken);
         if (killed.Count == 0)
         {
             return;
@@ -68,11 +68,10 @@ internal sealed class KillSearch(IReadOnlyList<HostProcess> hosts, int mutantCou
         killed.ForEach(mutant => _isKilled[mutant] = true);
     }
 
-    private async Task<List<int>> FindKilledAsync(
-        HostProcess host, Baseline test, IEnumerable<int> mutants, CancellationToken cancellationToken)
+    private async Task<List<int>> FindKilledAsync(HostProcess host, Baseline test, CancellationToken cancellationToken)
     {
         var killed = new List<int>();
-        var groups = new Stack<IEnumerable<int>>([mutants]);
+        var groups = new Stack<IEnumerable<int>>(InGroups(test.Mutants));
         while (groups.TryPop(out var group))
         {
             int[] alive = [.. group.Where(mutant => !_isKilled[mutant])];
@@ -94,7 +93,6 @@ internal sealed class KillSearch(IReadOnlyList<HostProcess> hosts, int mutantCou
             }
             else if (failure is not null)
             {
-                // Neighbors get into different halves, because they are the most likely to act on each other.
                 groups.Push(fired.Where((_, index) => index % 2 == 0));
                 groups.Push(fired.Where((_, index) => index % 2 == 1));
             }
@@ -102,6 +100,13 @@ internal sealed class KillSearch(IReadOnlyList<HostProcess> hosts, int mutantCou
 
         return killed;
     }
+
+    // Mutants of one method often hide each other, so a group has at most one of them.
+    private IEnumerable<IEnumerable<int>> InGroups(int[] numbers) => numbers
+        .Where(number => !_isKilled[number])
+        .GroupBy(number => mutants[number].Member)
+        .SelectMany(ofMember => ofMember.Index())
+        .GroupBy(ranked => ranked.Index, ranked => ranked.Item);
 
     private async Task OnAllHostsAsync<TTest>(
         string phase, TTest[] tests, Func<HostProcess, TTest, CancellationToken, Task> run, CancellationToken cancellationToken)
@@ -119,13 +124,13 @@ internal sealed class KillSearch(IReadOnlyList<HostProcess> hosts, int mutantCou
 
         void Report() => Console.Error.WriteLine(
             $"{clock.Elapsed.TotalMinutes:0} min: {tests.Length - waiting.Count:N0} of {tests.Length:N0} tests {phase}, "
-            + $"{_isKilled.Count(isKilled => isKilled):N0} of {mutantCount:N0} mutants killed");
+            + $"{_isKilled.Count(isKilled => isKilled):N0} of {mutants.Count:N0} mutants killed");
     }
 
     /// <summary>What a test did without mutants.</summary>
     private sealed record Baseline(int Test, string Name, TimeSpan Duration, int[] Mutants)
     {
         // The timeout is generous, so that a busy machine kills no mutant.
-        public TestRequest With(int[] mutants) => new(Test, mutants, (Duration * 10) + TimeSpan.FromSeconds(5));
+        public TestRequest With(int[] numbers) => new(Test, numbers, (Duration * 10) + TimeSpan.FromSeconds(5));
     }
 }

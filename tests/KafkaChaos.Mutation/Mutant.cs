@@ -14,6 +14,9 @@ internal sealed record Mutant(string File, ExpressionSyntax Original, string Rep
 
     public int LastLine => Original.GetLocation().GetLineSpan().EndLinePosition.Line + 1;
 
+    /// <summary>The method or property that it changes.</summary>
+    public MemberDeclarationSyntax? Member { get; } = Original.FirstAncestorOrSelf<MemberDeclarationSyntax>();
+
     /// <summary>Its place, the original and the replacement, in one line with tabs between them.</summary>
     public string Name => $"{File}:{FirstLine}\t{InOneLine(Original.ToString())}\t{InOneLine(Replacement)}";
 

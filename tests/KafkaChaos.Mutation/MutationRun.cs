@@ -27,7 +27,7 @@ internal sealed record MutationRun(Selection Selection, int? SampleSize, int See
 
         var tests = CopyBuiltTests();
         Array.ForEach(projects, project => project.Emit(mutants, tests, Path.Combine(Folder, "compiled")));
-        return Report(mutants, await SearchAsync(tests, mutants.Length, cancellationToken));
+        return Report(mutants, await SearchAsync(tests, mutants, cancellationToken));
     }
 
     private Mutant[] Choose(Mutant[] mutants)
@@ -66,7 +66,7 @@ internal sealed record MutationRun(Selection Selection, int? SampleSize, int See
         return copy;
     }
 
-    private async Task<KillSearch> SearchAsync(string folder, int mutantCount, CancellationToken cancellationToken)
+    private async Task<KillSearch> SearchAsync(string folder, Mutant[] mutants, CancellationToken cancellationToken)
     {
         // Each host takes more than 1 GiB.
         var hosts = Enumerable.Range(0, Math.Min(Environment.ProcessorCount, 8)).Select(_ => new HostProcess(folder)).ToList();
@@ -79,7 +79,7 @@ internal sealed record MutationRun(Selection Selection, int? SampleSize, int See
                 throw new MutationException($"No test of the first tier has a full name that matches {Tests}.");
             }
 
-            var search = new KillSearch(hosts, mutantCount, Slowest);
+            var search = new KillSearch(hosts, mutants, Slowest);
             await search.RunAsync(chosen, cancellationToken);
             return search;
         }
