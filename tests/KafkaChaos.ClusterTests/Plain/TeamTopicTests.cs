@@ -119,7 +119,7 @@ public sealed partial class TeamTopicTests : ClusterTest
             .Where(partition => !partition.StartsWith(InternalTopics.Offsets, StringComparison.Ordinal));
         Assert.That(stopped, Is.EqualTo((string[])["orders/0"]));
 
-        static bool IsLongPause(Figure figure) => figure is { Id: "write-pause", Value: > 5 };
+        static bool IsLongPause(Figure? figure) => figure is { Id: "write-pause", Value: > 5 };
     }
 
     [Test]
