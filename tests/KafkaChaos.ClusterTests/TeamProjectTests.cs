@@ -81,7 +81,7 @@ internal sealed class TeamProjectTests : ClusterTest
         """;
 
     [TestCase(false, "--logger 'trx;LogFileName=tests.trx'", @"Failed:\s+2, Passed")]
-    [TestCase(true, "--report-trx --report-trx-filename tests.trx", @"failed: 2\b")]
+    [TestCase(true, "--report-trx --report-trx-filename tests.trx", @"failed: 2\b", Category = "OnlyWithAll")]
     public async Task FinalVerdict_ThatFailsOrLacksItsEvidence_FailsTheLastTest(bool isNewest, string trx, string summary)
     {
         var project = await PackedProject.CreateAsync(Runs, isNewest);
