@@ -9,6 +9,7 @@ internal sealed partial class ReadersFolder : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("kafkachaos-reader-").FullName;
     private readonly string _keptRun;
+    private readonly Dictionary<string, string?> _variables;
 
     /// <param name="checkout">Nothing is written there.</param>
     public ReadersFolder(string checkout)
@@ -36,21 +37,15 @@ internal sealed partial class ReadersFolder : IDisposable
         var guide = File.ReadAllText(Path.Combine(checkout, "docs", "write-a-scenario.md"));
         File.WriteAllText(Path.Combine(_folder, "my-scenario.yaml"), guide.Split("```yaml\n")[1].Split("```")[0]);
 
-        // A copy has the launcher's mode.
-        var tool = Path.Combine(_folder, "kafkachaos");
-        File.Copy(Path.Combine(checkout, "kafkachaos"), tool);
-        File.WriteAllText(tool, $"""
-            #!/usr/bin/env bash
-            tool='{Path.Combine(AppContext.BaseDirectory, "KafkaChaos.Tool.dll")}'
-            if [ "$1" = bench ]; then
-              shift
-              tool='{checkout}/harness/KafkaChaos.Benchmarks/bin/Release/net10.0/KafkaChaos.Benchmarks.dll'
-            fi
-            export KAFKACHAOS_HOME='{_folder}' KAFKACHAOS_DIST="$KAFKACHAOS_DIST"
-            [ -n "$KAFKACHAOS_DIST" ] || KAFKACHAOS_DIST='{checkout}/../shared/dist'
-            exec dotnet "$tool" "$@"
-
-            """);
+        // A script that was just written can't be started while a process that another test forked has it open.
+        var launcher = Path.Combine(checkout, "tests", "KafkaChaos.Tests", "Commands", "readers-launcher");
+        File.CreateSymbolicLink(Path.Combine(_folder, "kafkachaos"), launcher);
+        _variables = new()
+        {
+            ["READER_TOOL"] = Path.Combine(AppContext.BaseDirectory, "KafkaChaos.Tool.dll"),
+            ["READER_CHECKOUT"] = checkout,
+            ["READER_FOLDER"] = _folder,
+        };
     }
 
     /// <summary>Types a line, and waits for its end.</summary>
@@ -64,7 +59,12 @@ internal sealed partial class ReadersFolder : IDisposable
             File.CreateSymbolicLink(run, _keptRun);
         }
 
-        var ended = await Cli.Wrap("bash").WithArguments(["-o", "pipefail", "-c", line]).WithWorkingDirectory(_folder).WithValidation(CommandResultValidation.None).ExecuteBufferedAsync();
+        var ended = await Cli.Wrap("bash")
+            .WithArguments(["-o", "pipefail", "-c", line])
+            .WithWorkingDirectory(_folder)
+            .WithEnvironmentVariables(_variables)
+            .WithValidation(CommandResultValidation.None)
+            .ExecuteBufferedAsync();
         return (ended.ExitCode, ended.StandardOutput + ended.StandardError);
     }
 
