@@ -39,8 +39,13 @@ internal sealed class FinalStepTests
     {
         var check = Before("Protocol").OfType<Instruction.Shell>().Single(shell => shell.Nodes.Count > 0);
         var script = $$"""
-            touch {{jar}} kafka_2.13-4.3.1.jar; mkfifo started
-            node() { bash -c 'echo >started; read -r' "$1" 3<"$2" < <(tail --pid=$$ -f /dev/null) >/dev/null 2>&1 & read -r <started; }
+            touch {{jar}} kafka_2.13-4.3.1.jar
+            # The pipe stays open, or the second read could meet the end of the first node's line.
+            mkfifo started; exec 4<>started
+            node() {
+              bash -c 'echo >&4; read -r' "$1" 3<"$2" < <(tail --pid=$$ -f /dev/null) >/dev/null 2>&1 &
+              read -r <&4
+            }
             node "$PWD/broker.properties" {{jar}}
             node "$PWD/broker.properties.of-a-neighbor" kafka_2.13-4.3.1.jar
             rm {{jar}}; touch kafka_2.13-3.9.2.jar
