@@ -19,4 +19,18 @@ internal sealed class WaitBeforeAbsenceTests
 
         Assert.That(ConsumerDelay.Check(log.Trial).Single().Verdict, Is.EqualTo(expected));
     }
+
+    // The record of producer a is the younger one, and both wait anew from the same moment.
+    [TestCase(12, true)]
+    [TestCase(16, false)]
+    public void ConsumerDelay_OfARecordThatNeverArrives_KeepsItsWaitBeforeTheAbsence(double sent, bool isOverdue)
+    {
+        var log = new ShortLog(Producer("a"), Producer("b")).Expect(new() { DeliveredWithin = S(5) });
+        log.Sent("a0", at: 11).Sent("b0@1", at: sent).Sent("a1@2", at: 17).Found("a0 b0@1 a1@2");
+        log.ReadBy(Group with { Program = new(ClientLibrary.Java) { Zone = "b" } }).Received("a0", 11.5);
+
+        var overdue = Consumption.Of(log.Trial).Delays.Single().Overdue.Select(delay => delay.Wait);
+
+        Assert.That(overdue.Contains(new Span(S(sent), S(20))), Is.EqualTo(isOverdue));
+    }
 }

@@ -74,7 +74,8 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
         if (isNew && delivery is { Session: { } session, Sent: { Outcome: Outcome.Ok } sent })
         {
             Arrived++;
-            Add(session, sent, WaitsOf(session, sent, delivery.Handed.At).Longest);
+            var (earlier, last) = WaitsOf(session, sent, delivery.Handed.At);
+            Add(session, sent, earlier.Length > last.Length ? earlier : last);
         }
     }
 
@@ -86,13 +87,18 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
             let highest = _received[session.Index].Highest
             where highest < session.Highest
             from sent in session.Records.Where(record => record.Sequence > highest && IsToCome(record)).Take(1)
-            let wait = WaitsOf(session, sent, end).Last
-            orderby wait.From
-            select (session, sent, wait);
-        foreach (var (session, sent, wait) in waiting.Take(1))
+            let waits = WaitsOf(session, sent, end)
+            orderby waits.Last.From, waits.Earlier.Length descending
+            select (session, sent, waits);
+        foreach (var (session, sent, (earlier, last)) in waiting.Take(1))
         {
-            Open = wait;
-            Add(session, sent, wait);
+            if (earlier.Length > TimeSpan.Zero)
+            {
+                Add(session, sent, earlier);
+            }
+
+            Open = last;
+            Add(session, sent, last);
         }
 
         bool IsToCome(SentRecord record) =>
@@ -100,7 +106,8 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
     }
 
     /// <summary>A record waits anew after each absence of the reader.</summary>
-    private (Span Longest, Span Last) WaitsOf(ProducerSession session, SentRecord sent, TimeSpan until)
+    /// <returns>Its longest wait that an absence ended, and its wait since the last absence.</returns>
+    private (Span Earlier, Span Last) WaitsOf(ProducerSession session, SentRecord sent, TimeSpan until)
     {
         // Who reads committed records is shown those of a transaction from its commit on.
         var known = sent.InTransaction ? session.Commits.First(sent.At) ?? sent.At : sent.At;
@@ -115,8 +122,7 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
             }
         }
 
-        var last = new Span(Span.Earlier(since, until), until);
-        return (longest.Length > last.Length ? longest : last, last);
+        return (longest, new Span(Span.Earlier(since, until), until));
     }
 
     private void Add(ProducerSession session, SentRecord sent, Span wait)
