@@ -34,6 +34,10 @@ internal sealed class RecoveryGuardTests
         Case("registered too late", Broker().Expires(36, 3).Registers(45, 3), Failed, Recovered),
         Case("ISR that never changed", new MetadataStory().Down(20, 30, B3).Registers(32, 3), Failed, NotRecovered),
         Case("ISR that was never full", Voter().Follows(32, V2).Partition(15, 2, 0, 1, 2), Failed, NotRecovered),
+        Case("ISR that filled beside a lost voter", Filling(Voter().Follows(32, V2), at: 25), Passed, Recovered),
+        Case("the same, too late", Filling(Voter().Follows(32, V2), at: 45), Failed, Recovered),
+        Case("ISR that filled before a lost broker was noticed",
+            Filling(new MetadataStory().Down(20, 30, B1).Registers(32, 1), at: 21), Failed, NotRecovered),
         Case("voter at the limit", Voter().Follows(40, V2), Passed, Recovered),
         Case("voter too late", Voter().Follows(40.5, V2), Failed, Recovered),
         Case("voter only during the clean-up", Voter().Follows(62, V2), Failed, NotRecovered),
@@ -166,6 +170,9 @@ internal sealed class RecoveryGuardTests
         .If(inSync is not null, story => story.Partition(inSync!.Value, 2, 1, 1, 2, 3));
 
     private static MetadataStory Voter(int end = 60) => new MetadataStory(end: end).Down(20, 30, V2).Silent(21, V2);
+
+    private static MetadataStory Filling(MetadataStory story, double at) =>
+        story.Partition(15, 2, 0, 1, 2).Partition(at, 2, 0, 1, 2, 3);
 
     private static MetadataStory Wiped(params string[] voters) => new MetadataStory().Wipe(29, voters);
 

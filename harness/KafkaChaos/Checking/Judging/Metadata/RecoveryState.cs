@@ -106,21 +106,23 @@ internal sealed class RecoveryState
         var before = _timeline.StateAt(partition, fault);
         var states = _timeline.StatesAfter(partition, fault).TakeWhile(state => state.At <= _timeline.End).ToList();
         var lastShrunk = states.FindLastIndex(state => !_timeline.IsWhole(partition, state));
+        var wasFull = before is not null && _timeline.IsWhole(partition, before);
+        var lostAReplica = (_timeline.ReplicasAt(partition, _undo) ?? before?.InSync ?? []).Any(lostBrokers.Contains);
 
         // An ISR can look full because nobody has noticed the fault yet, so it must be known to be newer.
+        var isAnyStateNewer = lastShrunk >= 0 || (!wasFull && !lostAReplica);
         var full = states.Skip(lastShrunk + 1)
-            .FirstOrDefault(state => lastShrunk >= 0 || before is null || IsOfLaterEpoch(state, before));
+            .FirstOrDefault(state => isAnyStateNewer || before is null || IsOfLaterEpoch(state, before));
         if (full is not null)
         {
             return (full.At, full.Since);
         }
 
-        if (before is null || !_timeline.IsWhole(partition, before))
+        if (!wasFull)
         {
             return null;
         }
 
-        var lostAReplica = (_timeline.ReplicasAt(partition, _undo) ?? before.InSync).Any(lostBrokers.Contains);
         return lostAReplica ? _timeline.Reinstated(partition, lostBrokers, fault) : AtUndo;
     }
 
