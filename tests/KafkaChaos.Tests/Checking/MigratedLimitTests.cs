@@ -40,7 +40,7 @@ internal sealed class MigratedLimitTests
     {
         var (before, after) = (LimitAfterKill(at: 12, session: 30), LimitAfterKill(at: 30, session: 30));
 
-        Assert.That(after, Is.GreaterThan(S(30)).And.GreaterThanOrEqualTo(before));
+        Assert.That(after, Is.EqualTo(S(30 + (30 / 8.0) + 2)).And.GreaterThanOrEqualTo(before));
         Assert.That(LimitAfterKill(at: 30, session: 40) - after, Is.GreaterThanOrEqualTo(S(10)));
 
         static TimeSpan LimitAfterKill(int at, int session)
@@ -49,6 +49,21 @@ internal sealed class MigratedLimitTests
                 .Do(at, Fault.Kill, FaultStory.B).Do(at + 10, Fault.Start, FaultStory.B);
             story.Remove<ClusterDescribed>();
             return story.Trial.Expect.LeadersElectedWithin!.Value;
+        }
+    }
+
+    // An unresponsive broker costs a producer its socket's timeout of 10 s, on top of the session.
+    [Test]
+    public void Limit_OfAPause_AddsAFrozenBrokerOnlyToTheSessionOfItsMode()
+    {
+        Assert.That(LimitAfterPause(at: 12) - LimitAfterPause(at: 30), Is.GreaterThan(S(5)));
+
+        static TimeSpan LimitAfterPause(int at)
+        {
+            var story = Migrated().SetOnBrokers("broker.session.timeout.ms", "2000")
+                .Do(at, Fault.Pause, FaultStory.B).Do(at + 10, Fault.Resume, FaultStory.B);
+            story.Remove<ClusterDescribed>();
+            return story.Trial.Expect.UnavailableAtMost!.Value;
         }
     }
 
