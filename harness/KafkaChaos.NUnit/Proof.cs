@@ -60,8 +60,7 @@ internal sealed record Proof(bool Holds, string Seen)
         var wasCutShort = Standstills.Of(run.Trial!).All
             .Any(wait => wait is { Stall.Kind: StallKind.Write, Undo.Within: null });
         Require(!holds || limit is null || !wasCutShort, "The undo came while a producer still waited.");
-        var hasResumed = ProducerPauses.Of(run.Trial!, out _).All(pauses => PauseRules.Unresumed(run.Trial!, pauses) is null);
-        Require(!holds || hasResumed, "The load ended while a producer still waited.");
+        Require(!holds || PauseRules.HaveAllResumed(run.Trial!), "The load ended while a producer still waited.");
         var proof = Conclusive(run, new(holds, $"{producer}"), Producer.Property);
         return Tested(run, Availability.Property, proof);
     }

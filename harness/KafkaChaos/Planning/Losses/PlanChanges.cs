@@ -81,8 +81,13 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
     // More sites or replicas help only if Kafka then keeps the replicas of a partition in different sites.
     private List<Change> WithPlacement(List<Change> changes)
     {
+        if (changes.Count == 0)
+        {
+            return changes;
+        }
+
         var layout = Change.Of(changes).Apply(topology);
-        if (changes.Count == 0 || (layout.Kafka is not { Racks: false } && !ZonePerSite.Changes(layout)))
+        if (layout.Kafka is not { Racks: false } && !ZonePerSite.Changes(layout))
         {
             return changes;
         }

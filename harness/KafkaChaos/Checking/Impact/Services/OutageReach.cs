@@ -29,7 +29,7 @@ internal sealed record OutageReach(ServiceOutage Outage, int Inputs, int HeldUp)
     public static OutageReach Of(Trial trial, InputFates fates, ServiceOutage outage)
     {
         var inputs = fates.Inputs.Where(input => outage.Span.Contains(input.Invoked)).ToList();
-        var heldUp = inputs.Count(input => !(fates.ArrivalOf(input) - input.Invoked <= 2 * LongWaits.Notable));
+        var heldUp = inputs.Count(input => !IsPrompt(input, fates.ArrivalOf(input)));
 
         // A record that Kafka accepted only after the outage was never the service's to write.
         var handed = inputs.Where(input => input.Partition is null || outage.Span.Contains(input.At));
@@ -47,8 +47,10 @@ internal sealed record OutageReach(ServiceOutage Outage, int Inputs, int HeldUp)
     {
         // A service that spreads its inputs has no usual output.
         var arrivals = fates.Rule.Usual.Select(output => fates.Outputs.Arrival(output, input.Number));
-        return arrivals.DefaultIfEmpty(fates.ArrivalOf(input)).All(at => at - input.Invoked <= 2 * LongWaits.Notable);
+        return arrivals.DefaultIfEmpty(fates.ArrivalOf(input)).All(arrival => IsPrompt(input, arrival));
     }
+
+    private static bool IsPrompt(ServiceInput input, TimeSpan? arrival) => arrival - input.Invoked <= 2 * LongWaits.Notable;
 
     private static bool Names(Target target, TeamService service) =>
         ServiceTargets.Names(target, service) || (target is Target.LeaderOf leader && service.Topics.Contains(leader.Topic));

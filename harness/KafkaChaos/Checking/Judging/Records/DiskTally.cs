@@ -101,7 +101,7 @@ internal sealed class DiskTally
             Unread++;
             Keep(Contradicted, disks, session, record);
         }
-        else if (holders > 0 && (onLeader == false || holders < disks.Read))
+        else if (holders > 0 && holders < disks.Read)
         {
             OnSome++;
             Keep(Stray, disks, session, record);

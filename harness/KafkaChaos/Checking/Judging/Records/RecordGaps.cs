@@ -66,7 +66,7 @@ internal static class RecordGaps
 
     // A session that takes another's place may go on with its numbers.
     private static long Inherited(Send first) =>
-        first.Log.Sessions.Any(other => other != first.Session && other.Highest == first.Sequence - 1) ? first.Sequence - 1 : -1;
+        first.Log.Sessions.Any(other => other.Highest == first.Sequence - 1) ? first.Sequence - 1 : -1;
 
     private static IEnumerable<MissingSequences> Holes(IEnumerable<Send> sends, long previous)
     {

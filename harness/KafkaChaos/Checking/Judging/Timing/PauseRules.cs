@@ -47,12 +47,20 @@ internal sealed class PauseRules
         return [.. objections, .. unresumed.OrderByDescending(objection => objection.Weight)];
     }
 
-    /// <summary>The last pause, if the producer still waited for an acknowledgement when the load ended.</summary>
-    public static ProducerPause? Unresumed(Trial trial, ProducerPauses pauses) =>
-        pauses.All.Last() is { IsOpen: true } last
-        && last.Length > Stall.Of(trial, pauses.Writer, last).Timeouts!.Interval + Standstills.MinWait
-            ? last
-            : null;
+    /// <summary>Whether no producer still waited for an acknowledgement when the load ended.</summary>
+    public static bool HaveAllResumed(Trial trial) =>
+        ProducerPauses.Of(trial, out _).All(pauses => Unresumed(trial, pauses) is null);
+
+    private static (ProducerPause Pause, Stall Stall)? Unresumed(Trial trial, ProducerPauses pauses)
+    {
+        if (pauses.All.Last() is not { IsOpen: true } last)
+        {
+            return null;
+        }
+
+        var stall = Stall.Of(trial, pauses.Writer, last);
+        return last.Length > stall.Timeouts!.Interval + Standstills.MinWait ? (last, stall) : null;
+    }
 
     private static PauseObjection Doubt(
         PauseProblem problem, PartitionWriter? writer = null, ProducerPause? pause = null) =>
@@ -149,12 +157,10 @@ internal sealed class PauseRules
     // The length of a pause that never ended is only a lower bound, which can't prove that it kept to its limit.
     private PauseObjection? RequireResumption(ProducerPauses pauses)
     {
-        if (Unresumed(_trial, pauses) is not { } last)
+        if (Unresumed(_trial, pauses) is not var (last, stall))
         {
             return null;
         }
-
-        var stall = Stall.Of(_trial, pauses.Writer, last);
 
         // A client in a container is stopped at the end, even in the middle of an ordinary wait.
         var isInDoubt = !_timeline.SeenThrough || DamagingStalls.Of(_trial).IsDamage(StallExplainer.Of(_trial).Explain(stall));
