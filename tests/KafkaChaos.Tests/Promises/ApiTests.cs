@@ -39,6 +39,7 @@ public sealed class ApiTests
     [TestCase("010b2a48", 13)]
     [TestCase("36c979c2", 15)]
     [TestCase("6d0d2b82", 17)]
+    [TestCase("bc363464", 20)]
     public void Api_OfAnEarlierCommit_IsStillThereWithItsEnumValues(string commit, int itsFormat)
     {
         var promised = File.ReadAllLines(Path.Combine(FirstVersion.Folder, "..", commit, "api.txt"));
