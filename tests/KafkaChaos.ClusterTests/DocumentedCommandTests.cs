@@ -1,5 +1,4 @@
 using KafkaChaos.Tests.Commands;
-using KafkaChaos.Tests.Outages;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
@@ -16,16 +15,8 @@ public sealed class DocumentedCommandTests : ClusterTest
     public async Task Commands_OfAPage_DoWhatItSays(string page)
     {
         using var reader = new ReadersFolder(ToolProcess.Home);
-        var commands = Due.Where(command => command.Page == page).ToList();
-        if (commands.Exists(command => command.Words is [_, "explain"]))
-        {
-            // It explains its reader's latest run with damage. This is the one that the page shows.
-            var folder = OutageAnswers.FolderOf(ToolProcess.Home, "two-faults/broker-dies-while-replicas-move");
-            await reader.TypeAsync($"./kafkachaos run '{folder}/scenario.yaml'");
-        }
-
         var wrong = new List<string>();
-        foreach (var command in commands)
+        foreach (var command in Due.Where(command => command.Page == page))
         {
             var (code, output) = await OnceMore.IfInDoubtAsync(() => reader.TypeAsync(command.Typed), command.Code);
             if (code != command.Code)
@@ -44,8 +35,8 @@ public sealed class DocumentedCommandTests : ClusterTest
         [_, "run"] or [_, "run", "scenarios"] => false,
         // ServiceTests runs the example, with substitutes for its images.
         [_, "run", "service", ..] => false,
-        // MoveTests and KnownBugTests type the same commands.
-        [_, "run", "move", ..] or [_, "run", _, "--version", _] => false,
+        // ExplainTests, MoveTests and KnownBugTests type the same commands.
+        [_, "explain"] or [_, "run", "move", ..] or [_, "run", _, "--version", _] => false,
         [_, "run", var scenario] when ScenarioTests.Files.Contains($"{Path.GetFileNameWithoutExtension(scenario)}.yaml") => false,
         _ => OnlyWithAllAttribute.IsAll,
     };

@@ -5,7 +5,7 @@ using NUnit.Framework;
 namespace KafkaChaos.ClusterTests;
 
 /// <summary>Clusters that must lose records or znodes: a run that finds none of it is a failing test.</summary>
-/// <remarks>Losses of records by power have scenarios of their own.</remarks>
+/// <remarks>Losses of records by power or with acks=1 have scenarios of their own.</remarks>
 public sealed class NegativeControlTests : ClusterTest
 {
     private const string Lossy = """
@@ -18,7 +18,7 @@ public sealed class NegativeControlTests : ClusterTest
           kafka:
             version: 3.9.2
             metadata: zookeeper
-            settings: { zookeeper.session.timeout.ms: 6000, unclean.leader.election.enable: "UNCLEAN" }
+            settings: { zookeeper.session.timeout.ms: 6000, unclean.leader.election.enable: "true" }
           topics: { orders: { partitions: 2, replication: 2, min.insync.replicas: 1 } }
         expect: { producer: { lost: { at-least: 1 } } }
 
@@ -26,19 +26,7 @@ public sealed class NegativeControlTests : ClusterTest
 
     [Test]
     [OnlyWithAll]
-    public Task WithAcksOfOneALeaderThatDiesAloneTakesItsRecordsAlong() => LosesAsync(Lossy.Replace("UNCLEAN", "false", StringComparison.Ordinal) + """
-        load: { rate: 30/s, acks: 1, idempotence: false }
-        steps:
-          # For less than replica.lag.time.max.ms, so that the follower is in the in-sync set still, and can be elected.
-          - { after: 3s, as: cut, isolate: { node: kafka-b-1, from: peers } }
-          - { after: 5s, as: crash, kill: { node: kafka-a-1 } }
-          - { after: 12s, heal: { same-as: cut } }
-          - { after: 1s, start: { same-as: crash } }
-        """);
-
-    [Test]
-    [OnlyWithAll]
-    public Task AnUncleanElectionLosesWhatItsLeaderDoesNotHave() => LosesAsync(Lossy.Replace("UNCLEAN", "true", StringComparison.Ordinal) + """
+    public Task AnUncleanElectionLosesWhatItsLeaderDoesNotHave() => LosesAsync(Lossy + """
         load: { rate: 30/s, acks: all }
         steps:
           # Beyond its session, so that the leader is the whole in-sync set.

@@ -24,10 +24,11 @@ public sealed class ScenarioTests : ClusterTest
     private const string ReplicasInOneSite = "lose-power-of-two-zones-of-one-site.yaml";
     private const string OtherSiteOutOfSync = "lose-power-of-a-site-with-the-other-out-of-sync.yaml";
     private const string ReplicasInTwoSites = "lose-power-of-one-of-two-sites.yaml";
+    private const string OnlyOnTheLeader = "lose-what-only-the-leader-has.yaml";
     private const string Upgrade = "upgrade-one-node-at-a-time.yaml";
 
     private static IEnumerable<string> WithoutOwnTest() =>
-        Files.Except([ZooKeeperOnly, ReplicasInOneSite, OtherSiteOutOfSync, ReplicasInTwoSites, Upgrade]);
+        Files.Except([ZooKeeperOnly, ReplicasInOneSite, OtherSiteOutOfSync, ReplicasInTwoSites, OnlyOnTheLeader, Upgrade]);
 
     // Those of files with both modes: the files' own test takes the first.
     private static IEnumerable<TestScenario> SecondModes() =>
@@ -73,6 +74,14 @@ public sealed class ScenarioTests : ClusterTest
     public async Task PowerLoss_OfEveryInSyncReplica_TakesRecordsFromTheDisks()
     {
         await PassesTwiceAsync(OtherSiteOutOfSync);
+
+        await TheDisksLackWhatIsLostAsync(Is.GreaterThan(0));
+    }
+
+    [Test, OnlyWithAll]
+    public async Task Kill_OfAnIsolatedLeaderWithAcksOfOne_TakesRecordsFromTheDisks()
+    {
+        await PassesTwiceAsync(OnlyOnTheLeader);
 
         await TheDisksLackWhatIsLostAsync(Is.GreaterThan(0));
     }
