@@ -2,6 +2,7 @@ using System.Globalization;
 using NUnit.Framework;
 using NUnit.Framework.Interfaces;
 using NUnit.Framework.Internal;
+using static KafkaChaos.Tests.TestTree;
 
 [assembly: KafkaChaos.Tests.Shards]
 
@@ -59,8 +60,6 @@ internal sealed class ShardsAttribute : NUnitAttribute, IApplyToTest
         }
     }
 
-    public static IEnumerable<ITest> CasesOf(ITest test) => test.IsSuite ? test.Tests.SelectMany(CasesOf) : [test];
-
     private static decimal SecondsOf(ITest test, ITest project, Dictionary<string, decimal> known)
     {
         string?[] names = [test.Name, test.MethodName, test.TypeInfo?.Name, Path.GetFileNameWithoutExtension(project.Name)];
@@ -79,8 +78,6 @@ internal sealed class ShardsAttribute : NUnitAttribute, IApplyToTest
             Remove(suite);
         }
     }
-
-    private static IEnumerable<ITest> Lineage(ITest? test) => test is null ? [] : [test, .. Lineage(test.Parent)];
 
     private static Dictionary<string, decimal> Read(string durations)
     {

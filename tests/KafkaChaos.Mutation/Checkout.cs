@@ -1,13 +1,13 @@
-using System.Runtime.CompilerServices;
 using System.Text;
 using CliWrap;
+using KafkaChaos.Tests;
 
 namespace KafkaChaos.Mutation;
 
 /// <summary>The checkout that this program was built from.</summary>
 internal static class Checkout
 {
-    public static string Root { get; } = Path.GetFullPath(Path.Combine(Path.GetDirectoryName(Here())!, "..", ".."));
+    public static string Root => Repository.Root;
 
     public static string NameOf(string path) => Path.GetRelativePath(Root, path).Replace('\\', '/');
 
@@ -34,6 +34,4 @@ internal static class Checkout
         string[] arguments = ["build", project, "-c", "Release", "-p:RunAnalyzers=false", "-p:NuGetAudit=false"];
         return RunAsync("dotnet", [.. arguments, .. options], cancellationToken);
     }
-
-    private static string Here([CallerFilePath] string path = "") => path;
 }

@@ -6,6 +6,7 @@ using NUnit;
 using NUnit.Framework.Api;
 using NUnit.Framework.Interfaces;
 using NUnit.Framework.Internal;
+using static KafkaChaos.Tests.TestTree;
 
 namespace KafkaChaos.Mutation;
 
@@ -67,8 +68,8 @@ internal sealed class TestHost
     private ITestResult RunAlone(ITest test)
     {
         var root = new TestAssembly(_assembly, Tests);
-        root.Add(WithParents(test).OfType<TestFixture>().First());
-        return Load(new LoadedTests(root)).Run(TestListener.NULL, new OneTest([.. WithParents(test)]));
+        root.Add(Lineage(test).OfType<TestFixture>().First());
+        return Load(new LoadedTests(root)).Run(TestListener.NULL, new OneTest([.. Lineage(test)]));
     }
 
     private NUnitTestAssemblyRunner Load(ITestAssemblyBuilder builder)
@@ -98,13 +99,8 @@ internal sealed class TestHost
         return cache.GetType().GetMethod("Clear")!.CreateDelegate<Action>(cache);
     }
 
-    private static IEnumerable<ITest> CasesOf(ITest test) => test.IsSuite ? test.Tests.SelectMany(CasesOf) : [test];
-
     private static bool IsInFirstTier(ITest test) =>
-        !WithParents(test).Any(part => part.Properties[PropertyNames.Category].Contains("SecondTier"));
-
-    private static IEnumerable<ITest> WithParents(ITest test) =>
-        test.Parent is { } parent ? [test, .. WithParents(parent)] : [test];
+        !Lineage(test).Any(part => part.Properties[PropertyNames.Category].Contains("SecondTier"));
 
     private sealed class LoadedTests(ITest root) : ITestAssemblyBuilder
     {

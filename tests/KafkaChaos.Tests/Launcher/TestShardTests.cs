@@ -74,7 +74,7 @@ internal sealed class TestShardTests
         project.Add(Fixture<FakeClassWithSetUp>("Shared", 3, isReversed));
 
         ShardsAttribute.Keep(project, number, count, durations);
-        return [.. ShardsAttribute.CasesOf(project).Select(test => test.Name)];
+        return [.. TestTree.CasesOf(project).Select(test => test.Name)];
     }
 
     private static TestFixture Fixture<T>(string name, int cases, bool isReversed)
