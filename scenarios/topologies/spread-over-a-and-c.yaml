@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/topology.schema.json
-# Two zones in two sites: one loss is survived, that of the site without the majority of the voters.
+# Two zones in two sites. The quorum and orders survive the loss of site west, which has only one of the voters.
 sites: { east: [a, b], west: [c, d] }
 zones:
   a: { zookeeper: 2, kafka: 2 }

@@ -11,7 +11,7 @@ internal static class ExplainVerb
     {
         var run = new Argument<string?>("run")
         {
-            Description = $"{StoredRunArgument.Meaning} [default: the latest that wasn't green]",
+            Description = $"{StoredRunArgument.Meaning} [default: the latest that was no plain pass]",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var most = new Option<int>("--max-runs")
