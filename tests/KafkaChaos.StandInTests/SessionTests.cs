@@ -35,7 +35,9 @@ public sealed class SessionTests
         Assert.Multiple(() =>
         {
             Assert.That((connection.SessionId, connection.TimeoutMs, connection.LastZxidSeen), Is.EqualTo((0L, 120_000, 0L)));
-            Assert.That((client.getSessionId(), client.getSessionTimeout(), client.getState()), Is.EqualTo((42L, 90_000, ZooKeeper.States.CONNECTED)));
+            Assert.That(
+                (client.getSessionId(), client.getSessionTimeout(), client.getState()),
+                Is.EqualTo((42L, 90_000, ZooKeeper.States.CONNECTED)));
             Assert.That(client.getSessionPasswd(), Is.EqualTo(Password));
         });
     }

@@ -23,7 +23,11 @@ public sealed class OpenPortsTests
         var looking = Task.WhenAll(
             OpenPorts.LookAsync("east", [connections, datagrams, busy], [], east.Enqueue, over.Token),
             OpenPorts.LookAsync("west", [], [$"127.0.0.1:{connections}", $"127.0.0.1:{datagrams}", $"127.0.0.1:{closed}"], west.Enqueue, over.Token));
-        await Wait.UntilAsync("both to arrive", TimeSpan.FromMinutes(1), _ => Task.FromResult(new Look(east.Count + west.Count >= 5, string.Join(", ", east.Concat(west)))), token);
+        await Wait.UntilAsync(
+            "both to arrive",
+            TimeSpan.FromMinutes(1),
+            _ => Task.FromResult(new Look(east.Count + west.Count >= 5, string.Join(", ", east.Concat(west)))),
+            token);
         await over.CancelAsync();
         await looking;
 

@@ -101,5 +101,9 @@ public sealed class HostPowerTests
     }
 
     private Task AskedForAsync(string file, CancellationToken token) =>
-        Wait.UntilAsync($"the command {file}", TimeSpan.FromMinutes(1), _ => Task.FromResult(new Look(File.Exists(Path.Combine(_folder, file)), "")), token);
+        Wait.UntilAsync(
+            $"the command {file}",
+            TimeSpan.FromMinutes(1),
+            _ => Task.FromResult(new Look(File.Exists(Path.Combine(_folder, file)), "")),
+            token);
 }

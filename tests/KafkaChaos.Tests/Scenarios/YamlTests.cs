@@ -100,7 +100,7 @@ public sealed class YamlTests
         }
 
         await RefusedCheaplyAsync(bomb.ToString(), "aliases repeat more than");
-        await RefusedCheaplyAsync(bomb.ToString().Replace(": &", ": &", StringComparison.Ordinal) + "<<: *a9\n", "aliases repeat more than");
+        await RefusedCheaplyAsync($"{bomb}<<: *a9\n", "aliases repeat more than");
     }
 
     [TestCase("[")]
