@@ -23,6 +23,7 @@ internal sealed class ControllerGuardTests
         Case("short pause", Paused(), Passed, Stayed),
         Case("short pause, polled until the undo", Paused().LastPoll(22), Passed, Stayed),
         Case("short pause, not polled after it", Paused().LastPoll(21), Inconclusive, NotSeenAfter),
+        Case("short pause, seen again in its epoch", Paused().Controller(23, 1, 1), Passed, Stayed),
         Case("short pause, elected again", Paused().Controller(23, 1, 2), Passed, Replaced),
         Case("short pause, another one in its epoch", Paused().Controller(23, 2, 1), Failed, NotReplaced),
         Case("short pause, resigned", Paused().Controller(23, null, 1), Failed, NotReplaced),

@@ -41,7 +41,7 @@ public static class Trials
         var plans = modes.All.Select(mode => Planner.FillWithStalls(
             scenario.Expect,
             scenario with { Topology = mode.Topology },
-            hasMigrated ? settings with { IsKRaft = mode.Topology.IsKRaft } : settings,
+            settings,
             hasMigrated ? [.. outages.Where(outage => modes.SinceWhen(outage.Began) == mode.Since)] : outages,
             replicas,
             returns)).ToList();
