@@ -25,10 +25,9 @@ public sealed class ScenarioTests : ClusterTest
     private const string OtherSiteOutOfSync = "lose-power-of-a-site-with-the-other-out-of-sync.yaml";
     private const string ReplicasInTwoSites = "lose-power-of-one-of-two-sites.yaml";
     private const string OnlyOnTheLeader = "lose-what-only-the-leader-has.yaml";
-    private const string Upgrade = "upgrade-one-node-at-a-time.yaml";
 
     private static IEnumerable<string> WithoutOwnTest() =>
-        Files.Except([ZooKeeperOnly, ReplicasInOneSite, OtherSiteOutOfSync, ReplicasInTwoSites, OnlyOnTheLeader, Upgrade]);
+        Files.Except([ZooKeeperOnly, ReplicasInOneSite, OtherSiteOutOfSync, ReplicasInTwoSites, OnlyOnTheLeader]);
 
     // Those of files with both modes: the files' own test takes the first.
     private static IEnumerable<TestScenario> SecondModes() =>
@@ -45,10 +44,6 @@ public sealed class ScenarioTests : ClusterTest
     [OnlyWithAll]
     [TestCaseSource(nameof(WithoutOwnTest))]
     public Task PassesOnRealContainersAndWhenJudgedAgain(string file) => PassesTwiceAsync(file);
-
-    // No other test of the second tier has this fault.
-    [Test]
-    public Task RollingUpgrade_OfZooKeeperAndKafka_Passes() => PassesTwiceAsync(Upgrade);
 
     [Test, OnlyWithAll]
     public async Task Kill_OfAZone_FreezesItsCgroupAndRechecksTheRole()

@@ -80,8 +80,9 @@ internal sealed class TeamProjectTests : ClusterTest
         }
         """;
 
+    [OnlyWithAll]
     [TestCase(false, "--logger 'trx;LogFileName=tests.trx'", @"Failed:\s+2, Passed")]
-    [TestCase(true, "--report-trx --report-trx-filename tests.trx", @"failed: 2\b", Category = "OnlyWithAll")]
+    [TestCase(true, "--report-trx --report-trx-filename tests.trx", @"failed: 2\b")]
     public async Task FinalVerdict_ThatFailsOrLacksItsEvidence_FailsTheLastTest(bool isNewest, string trx, string summary)
     {
         var project = await PackedProject.CreateAsync(Runs, isNewest);

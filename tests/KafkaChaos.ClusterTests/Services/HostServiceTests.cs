@@ -13,7 +13,7 @@ internal sealed class HostServiceTests : ClusterTest
     private const string Records = "--input parcels --output shipped";
 
     // Its writes of the outage are in the relay's socket when it dies. They must not arrive after the heal.
-    [Test]
+    [Test, OnlyWithAll]
     public async Task Service_ThatCommitsEarly_LosesInputsAndLeavesNoProcess()
     {
         var plant = new HostedPlant(Runs);

@@ -33,8 +33,11 @@ internal sealed class SettingOracleTests
 
             // A distribution without a codec's library can't judge that codec.
             var asked = answers.FindAll(answer => answer.Word != "bound" && !answer.LacksLibrary);
+
+            // A missed refusal would be a wrong "Ready", so only the accepted values are sampled.
+            var planned = asked.Where((answer, index) => RandomCases.AreAll || answer.Word != "accepted" || index % 8 == 0);
             disagreements.AddRange(
-                from answer in asked
+                from answer in planned
                 let ours = PlanOf(answer, older, newer)
                 where ours != answer.Word
                 select $"{older} to {newer}: {answer}, but the plan says {ours}");

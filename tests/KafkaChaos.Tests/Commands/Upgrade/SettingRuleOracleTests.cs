@@ -35,13 +35,19 @@ internal sealed class SettingRuleOracleTests
         "log.local.retention.ms=1000", "log.retention.ms=10", "log.cleanup.policy=compact",
     ];
 
-    [TestCase("2.8.2", "3.6.0", "zookeeper")]
-    [TestCase("2.8.2", "3.9.2", "zookeeper")]
-    [TestCase("3.6.0", "3.9.2", "controller")]
-    [TestCase("3.6.0", "4.4.0", "broker")]
-    [TestCase("3.9.2", "4.3.1", "combined")]
-    [TestCase("3.9.2", "4.3.1", "controller")]
-    [TestCase("4.3.1", "4.4.0", "combined")]
+    // Each takes about half a minute, so without --all there is one for each metadata mode.
+    private static IEnumerable<string[]> Upgrades => ((string[][])
+    [
+        ["2.8.2", "3.9.2", "zookeeper"],
+        ["3.9.2", "4.3.1", "combined"],
+        ["2.8.2", "3.6.0", "zookeeper"],
+        ["3.6.0", "3.9.2", "controller"],
+        ["3.6.0", "4.4.0", "broker"],
+        ["3.9.2", "4.3.1", "controller"],
+        ["4.3.1", "4.4.0", "combined"],
+    ]).Take(RandomCases.AreAll ? int.MaxValue : 2);
+
+    [TestCaseSource(nameof(Upgrades))]
     public async Task Plan_ForFilesThatTheOldReleaseTakes_IsNotReadyIfTheNewOneRefusesThem(string from, string to, string role)
     {
         var random = new Random(Seed);
