@@ -46,7 +46,8 @@ internal static class LogSigns
     // The leader of an empty ensemble has the first zxid of epoch 1. A server that only lags has a higher one.
     private static Regex RefusedWithoutData => field ??= new(@"Refusing session.* our last zxid is 0x(0|100000000) ");
 
-    private static Regex DigestMismatch => field ??= new("Digests are not matching");
+    // ZooKeeper holds the first back for 15 minutes if it has just logged the same for a snapshot.
+    private static Regex DigestMismatch => field ??= new("Digests are not matching|First digest mismatch on txn");
 
     private static Regex UnmatchedCommit => field ??= new("Committing zxid 0x[0-9a-f]+ but next pending txn");
 

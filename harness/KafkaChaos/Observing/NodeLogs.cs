@@ -56,7 +56,7 @@ public sealed partial class NodeLogs
             var errors = new NodeErrors(node.Name, _recorder.OnClock);
             var repeated = new RepeatedErrors(node.Name, firstFault, _topology, _recorder.OnClock);
             var loads = new LogLoading(node.Name, _topology, _recorder.OnClock);
-            var snapshotSync = new SnapshotSync();
+            var snapshots = new FuzzySnapshots();
             LogSign? previous = null;
             await foreach (var line in File.ReadLinesAsync(PathOf(folder, node.Name), token))
             {
@@ -67,8 +67,8 @@ public sealed partial class NodeLogs
                 errors.Add(line);
                 repeated.Add(line);
                 loads.Add(line);
-                snapshotSync.Add(line);
-                previous = FindSign(node, line, previous, snapshotSync, take) ?? previous;
+                snapshots.Add(line);
+                previous = FindSign(node, line, previous, snapshots, take) ?? previous;
             }
 
             List<HistoryEvent> found =
@@ -80,14 +80,14 @@ public sealed partial class NodeLogs
     }
 
     /// <returns>Null if the line shows no event.</returns>
-    private LogSign? FindSign(Node node, string line, LogSign? previous, SnapshotSync sync, Action<HistoryEvent> take)
+    private LogSign? FindSign(Node node, string line, LogSign? previous, FuzzySnapshots snapshots, Action<HistoryEvent> take)
     {
         if (LogSigns.Read(node.Kind, line) is not var (at, sign, text))
         {
             return null;
         }
 
-        if (sign == LogSign.DigestMismatch && sync.IsUnderWay)
+        if (sign == LogSign.DigestMismatch && snapshots.Explain(line))
         {
             return null;
         }

@@ -31,6 +31,19 @@ internal sealed class DigestMismatchTests
         Assert.That(signs.Count(line => line.Sign == LogSign.DigestMismatch), Is.EqualTo(expected));
     }
 
+    // The server had been killed while it took writes.
+    [TestCase(0, "Message:Digests are not matching. Value is Zxid. Value:4294967392 (DataTree)")]
+    [TestCase(1, "Message:Digests are not matching. Value is Zxid. Value:4294967393 (DataTree)")]
+    [TestCase(1, "First digest mismatch on txn: 72057594037927936,5,4294967393,1798907651000,5")]
+    public async Task Mismatch_AfterASnapshotWasRead_CountsOnlyForATransaction(int expected, string mismatch)
+    {
+        const string Read = "The digest in the snapshot has digest version of 2, with zxid as 0x100000060, and digest";
+
+        var signs = await SignsOfAsync([$"{Read} value as 68557489614 (DataTree)", mismatch]);
+
+        Assert.That(signs.Count(line => line.Sign == LogSign.DigestMismatch), Is.EqualTo(expected));
+    }
+
     private static async Task<IEnumerable<LogLine>> SignsOfAsync(string[] messages)
     {
         var topology = new TestLayoutBuilder().WithZone("a", voters: 1, brokers: 1).Build().Topology;
