@@ -38,12 +38,14 @@ internal sealed class Transactions(IProducer<byte[]?, byte[]> producer, Producer
         None,
     }
 
+    private TransactionEnd PlannedEnd => (_number + 1) % load.AbortsEvery == 0 ? TransactionEnd.Abort : TransactionEnd.Commit;
+
     /// <summary>The number of the open transaction; one is begun where none is. Null where that cannot be done now.</summary>
     public long? Open()
     {
         if (_open)
         {
-            return _asked is null ? _number : null;
+            return _asked is null && _records < load.TransactionRecords ? _number : null;
         }
 
         try
@@ -86,6 +88,7 @@ internal sealed class Transactions(IProducer<byte[]?, byte[]> producer, Producer
     {
         if (_open && !TryEnd(token))
         {
+            _asked ??= (PlannedEnd, recorder.Now);
             Ended(Outcome.Unknown, ErrorCode.Local_TimedOut);
             (_open, _asked) = (false, null);
         }
@@ -94,7 +97,12 @@ internal sealed class Transactions(IProducer<byte[]?, byte[]> producer, Producer
     /// <returns>False where <paramref name="token"/> was cancelled before there was an answer: it can be asked again.</returns>
     private bool TryEnd(CancellationToken token)
     {
-        _asked ??= (ChooseEnd(token), recorder.Now);
+        if (_asked is null && PlannedEnd == TransactionEnd.Abort && !TryFlush(token))
+        {
+            return false;
+        }
+
+        _asked ??= (PlannedEnd, recorder.Now);
         var answer = Ask(token);
         if (answer == Answer.MustAbort)
         {
@@ -117,20 +125,20 @@ internal sealed class Transactions(IProducer<byte[]?, byte[]> producer, Producer
         return true;
     }
 
-    private TransactionEnd ChooseEnd(CancellationToken token)
+    // An abort discards what the client has not sent yet, and then no broker would have anything to hide. If the
+    // coordinator doesn't know the transaction yet, it even refuses the abort, which is fatal to the client.
+    private bool TryFlush(CancellationToken token)
     {
-        if (load.AbortsEvery is not { } every || (_number + 1) % every != 0)
-        {
-            return TransactionEnd.Commit;
-        }
-
-        // An abort discards what the client has not sent yet, and then no broker would have anything to hide.
         var began = recorder.Now;
-        while (producer.Flush(Pause) > 0 && !token.IsCancellationRequested && recorder.Now - began < _patience)
+        while (producer.Flush(Pause) > 0 && recorder.Now - began < _patience)
         {
+            if (token.IsCancellationRequested)
+            {
+                return false;
+            }
         }
 
-        return TransactionEnd.Abort;
+        return true;
     }
 
     private Answer Ask(CancellationToken token)

@@ -46,6 +46,25 @@ public sealed class TransactionsTests
         Assert.That(client.Calls[client.Calls.IndexOf("AbortTransaction") - 1], Is.EqualTo("Flush"));
     }
 
+    [TestCase(false, "0 Abort Ok")]
+    [TestCase(true, "0 Abort Unknown")]
+    public void Abort_WhenTheLoadEndsBeforeItsRecordsWereSent_StillWaitsForThem(bool isCancelled, string expected)
+    {
+        var (transactions, client) = On(Load with { AbortsEvery = 1 });
+        client.Unsent = 5;
+        for (var record = 0; record < 2; record++)
+        {
+            transactions.Open();
+            transactions.Sent(new CancellationToken(canceled: true));
+        }
+
+        Assert.That(transactions.Open(), Is.Null, "it is full");
+        transactions.End(new CancellationToken(isCancelled));
+
+        Assert.That(Ends, Is.EqualTo([expected]));
+        Assert.That((client.Calls.Contains("AbortTransaction"), client.Unsent == 0), Is.EqualTo((!isCancelled, !isCancelled)));
+    }
+
     [Test]
     public void EachIsCommittedAfterItsLastRecordAndTheNextHasTheNextNumber()
     {
@@ -196,10 +215,13 @@ public sealed class TransactionsTests
 
         public Dictionary<string, Queue<Exception>> Answers { get; } = [];
 
+        /// <summary>Each flush sends one of them.</summary>
+        public int Unsent { get; set; }
+
         protected override object? Invoke(MethodInfo? targetMethod, object?[]? args)
         {
             Calls.Add(targetMethod!.Name);
-            object? done = targetMethod.Name == "Flush" ? 0 : null;
+            object? done = targetMethod.Name == "Flush" ? Unsent = Math.Max(0, Unsent - 1) : null;
             return Answers.TryGetValue(targetMethod.Name, out var answers) && answers.TryDequeue(out var problem) ? throw problem : done;
         }
     }
