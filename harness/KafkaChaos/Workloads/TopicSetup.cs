@@ -55,7 +55,8 @@ public sealed class TopicSetup(ICluster cluster)
     /// <exception cref="EnvironmentException">The brokers did not answer.</exception>
     internal async Task<List<TopicPartitionError>> ElectPreferredLeadersAsync()
     {
-        var options = new ElectLeadersOptions { RequestTimeout = Timeout, OperationTimeout = Timeout };
+        // A controller may answer an election that it has done only when the operation's time is up.
+        var options = new ElectLeadersOptions { RequestTimeout = Timeout, OperationTimeout = Timeout * 2 / 3 };
         List<TopicPartitionError> answers = [];
         try
         {
