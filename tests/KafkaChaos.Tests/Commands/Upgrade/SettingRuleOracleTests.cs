@@ -35,7 +35,7 @@ internal sealed class SettingRuleOracleTests
         "log.local.retention.ms=1000", "log.retention.ms=10", "log.cleanup.policy=compact",
     ];
 
-    // Each takes about half a minute, so without --all there is one for each metadata mode.
+    // Each takes over a minute, so without --all there is one for each metadata mode.
     private static IEnumerable<string[]> Upgrades => ((string[][])
     [
         ["2.8.2", "3.9.2", "zookeeper"],
