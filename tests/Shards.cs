@@ -10,8 +10,8 @@ namespace KafkaChaos.Tests;
 
 /// <summary>Keeps only the tests of the shard that <c>./kafkachaos test --all --shard</c> names.</summary>
 /// <remarks>
-/// Each test project deals its own tests out to all shards. Those of other shards are removed before the runner sees
-/// them, so they don't count as skipped, and a filter chooses among the rest.
+/// Each test project sorts its own tests by name, and cuts that list into shards. The tests of other shards are removed
+/// before the runner sees them, so they don't count as skipped, and a filter chooses among the rest.
 /// </remarks>
 [AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class ShardsAttribute : NUnitAttribute, IApplyToTest
@@ -45,18 +45,20 @@ internal sealed class ShardsAttribute : NUnitAttribute, IApplyToTest
             from test in fixture
             group test by staysTogether ? fixture.Key.FullName : test.FullName;
 
-        // Names break a tie, because tests that come from files have another order on each machine.
-        var longestFirst = parts.OrderByDescending(part => part.Sum(test => seconds[test]))
-            .ThenBy(part => part.Key, StringComparer.Ordinal);
-        var lengths = new decimal[count];
-        foreach (var part in longestFirst)
+        // In the order of names, a new test or a corrected duration moves only the tests at the ends of the shards.
+        var secondsOfAShard = seconds.Values.Sum() / count;
+        var start = 0m;
+        foreach (var part in parts.OrderBy(part => part.Key, StringComparer.Ordinal))
         {
-            var shortest = Array.IndexOf(lengths, lengths.Min());
-            lengths[shortest] += part.Sum(test => seconds[test]);
-            if (shortest != number - 1)
+            var length = part.Sum(test => seconds[test]);
+            var middle = start + (length / 2);
+            var shard = Math.Min(count, (int)(middle / secondsOfAShard) + 1);
+            if (shard != number)
             {
                 part.ToList().ForEach(Remove);
             }
+
+            start += length;
         }
     }
 

@@ -45,11 +45,15 @@ internal sealed class TestShardTests
         Assert.That(shards.Count(shard => shard.Exists(name => name.StartsWith(method, StringComparison.Ordinal))), Is.EqualTo(expected));
     }
 
-    [TestCase("720 Own(3)", "Own(3)")]
-    [TestCase("1 Own(3)\n720 Own(3)", "Own(3)")]
-    [TestCase("330 Alone(0)", "Alone(0)")]
-    public void Test_AsLongAsAllOthers_GetsAShardOfItsOwn(string line, string test) =>
-        Assert.That(Shard(1, 2, Minutes + line), Is.EqualTo([test]));
+    [TestCase("720 Own(3)", 2, 3, "Own(3)")]
+    [TestCase("1 Own(3)\n720 Own(3)", 2, 3, "Own(3)")]
+    [TestCase("330 Alone(0)", 1, 2, "Alone(0)")]
+    public void Test_AsLongAsAllOthers_GetsAShardOfItsOwn(string line, int number, int count, string test) =>
+        Assert.That(Shard(number, count, Minutes + line), Is.EqualTo([test]));
+
+    [Test]
+    public void Shard_AfterASmallCorrectionOfADuration_KeepsItsTests([Values("", "70 Own(6)", "50 Own(0)")] string line) =>
+        Assert.That(Shard(2, 3, Minutes + line), Is.EqualTo(["Own(2)", "Own(3)", "Own(4)", "Own(5)", "Own(6)"]));
 
     [Test]
     public void Workflow_OfAllTests_HasAJobForEachShard()
