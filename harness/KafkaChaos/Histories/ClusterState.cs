@@ -18,6 +18,7 @@ public sealed class ClusterState
 
     // A producer mostly writes to one topic.
     private TopicCounters? _last;
+    private volatile QuorumWrite? _lastWritten;
 
     /// <summary>The last that was seen of it; null before the first look.</summary>
     public ControllerSeen? Controller { get; private set; }
@@ -48,6 +49,10 @@ public sealed class ClusterState
 
     /// <summary>Writes of the quorum probe that succeeded, in ZooKeeper's mode through its session across all members.</summary>
     public long Written => _written.Count;
+
+    /// <summary>Whether a write of that probe began after a moment and succeeded.</summary>
+    /// <remarks>The count can't tell, because the next answer may be to a write that was already under way.</remarks>
+    internal bool HasQuorumWrittenSince(TimeSpan moment) => _lastWritten?.Invoked > moment;
 
     /// <summary>Whether a node was last seen to answer as a member, and to be registered as a broker, as far as it is either.</summary>
     internal bool IsUp(Node node) => _roles.GetValueOrDefault(node.Name) is not { Mode: MemberMode.Silent } && (!node.IsBroker || _brokers.GetValueOrDefault(node.Id) is { Registered: true });
@@ -87,8 +92,9 @@ public sealed class ClusterState
             case ReplicaAssignment assignment:
                 _assignments[(assignment.Topic, assignment.Partition)] = assignment;
                 break;
-            case QuorumWrite { Outcome: Outcome.Ok, Session: null }:
+            case QuorumWrite { Outcome: Outcome.Ok, Session: null } write:
                 _written.Add();
+                _lastWritten = write;
                 break;
         }
     }

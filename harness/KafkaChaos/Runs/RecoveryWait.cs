@@ -26,9 +26,9 @@ internal sealed class RecoveryWait(Scenario scenario, RunObservers observers)
     public async Task WaitAsync(bool hasWaitedAlready, CancellationToken token)
     {
         // A producer that gave up has a new client, and the probe must find a server. Both must show that they can write.
-        var quorumWrites = _state.Written;
-        var acknowledged = _state.Partitions.Keys.ToDictionary(key => key, key => _state.AcknowledgedIn(key.Topic, key.Partition));
         var recorder = observers.Recorder;
+        var began = recorder.Now;
+        var acknowledged = _state.Partitions.Keys.ToDictionary(key => key, key => _state.AcknowledgedIn(key.Topic, key.Partition));
         var timeout = Deadlines.Recovery(scenario, _cluster, recorder.Snapshot());
         if (hasWaitedAlready)
         {
@@ -48,7 +48,7 @@ internal sealed class RecoveryWait(Scenario scenario, RunObservers observers)
 
                 // The checks only see what the pollers have recorded, and those may still wait for an answer.
                 Conditions.Observed(_state, _cluster),
-                new(!_cluster.HasProbe || _state.Written > quorumWrites, "no quorum write succeeded"),
+                new(!_cluster.HasProbe || _state.HasQuorumWrittenSince(began), "no quorum write succeeded"),
                 .. UnacknowledgedSince(acknowledged).Select(partition => new Look(false, $"{partition} acknowledged nothing")),
                 .. (observers.Further?.AwayBrokers ?? []).Select(broker => new Look(false, $"{broker} is away")),
             ];

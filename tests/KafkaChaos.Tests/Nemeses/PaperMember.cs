@@ -37,10 +37,13 @@ internal sealed class PaperMember : IDisposable
             try
             {
                 using var client = await _listener.AcceptTcpClientAsync();
-                await client.GetStream().ReadExactlyAsync(new byte[4]);
+                var command = new byte[4];
+                await client.GetStream().ReadExactlyAsync(command);
                 if (_mode() is { } mode)
                 {
-                    await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"Zxid: 0x100000000\nMode: {mode}\n"));
+                    var asksForMetrics = Encoding.ASCII.GetString(command) == "mntr";
+                    var answer = asksForMetrics ? "zk_synced_followers\t2\n" : $"Zxid: 0x100000000\nMode: {mode}\n";
+                    await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes(answer));
                 }
             }
             catch (IOException)

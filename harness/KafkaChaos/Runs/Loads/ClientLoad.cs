@@ -120,11 +120,11 @@ internal sealed class ClientLoad(Scenario scenario, ICluster cluster, ClusterSta
     {
         if (scenario.Load is not { } load || Clients is not { } clients)
         {
-            var written = state.Written;
+            var since = recorder.Now;
             await Wait.UntilAsync(
                 "a quorum write to succeed",
                 Deadlines.Ensemble(cluster),
-                _ => Task.FromResult(new Look(state.Written > written, "none did")),
+                _ => Task.FromResult(new Look(state.HasQuorumWrittenSince(since), "none did")),
                 cancellationToken);
             return;
         }

@@ -17,7 +17,7 @@ internal sealed record ReadBack(History History, TimeSpan Cut, History Read)
     public static async Task<ReadBack> TakeAsync(Scenario scenario, RunObservers observers, CancellationToken token)
     {
         var (load, recorder) = (scenario.Load, observers.Recorder);
-        var (cut, quorumWrites) = (recorder.Now, observers.State.Written);
+        var cut = recorder.Now;
         var topics = scenario.Topology.Topics.Where(topic => load?.Uses(topic.Name) == true).ToList();
         var timeout = load is null ? Deadlines.Ensemble(observers.Cluster) : Deadlines.FinalRead(load);
         var (follower, written) = (recorder.Follow(), new HashSet<(string, int)>());
@@ -36,11 +36,9 @@ internal sealed record ReadBack(History History, TimeSpan Cut, History Read)
         {
             written.UnionWith(SentAfter(follower, cut).Select(send => (send.Topic, send.Partition)));
             var waiting = topics.Sum(topic => topic.Partitions) - written.Count;
-
-            // The quorum's first answer may be to a write from before the cut.
             return Task.FromResult(waiting > 0
                 ? new Look(false, $"{Plurals.Count(waiting, "partition")} took none")
-                : new Look(observers.State.Written > quorumWrites + 1, "the quorum took none"));
+                : new Look(observers.State.HasQuorumWrittenSince(cut), "the quorum took none"));
         }
     }
 
