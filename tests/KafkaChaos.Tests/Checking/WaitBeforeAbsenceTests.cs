@@ -33,4 +33,15 @@ internal sealed class WaitBeforeAbsenceTests
 
         Assert.That(overdue.Contains(new Span(S(sent), S(20))), Is.EqualTo(isOverdue));
     }
+
+    [Test]
+    public void Record_ThatIsOverdueBeforeAndAfterAnAbsence_IsLateOnce()
+    {
+        var log = new ShortLog().Expect(new() { DeliveredWithin = S(5) }).Sent("a0 a1", at: 11).Found("a0 a1");
+        log.ReadBy(Group with { Program = new(ClientLibrary.Java) { Zone = "b" } }).Received("a0", 11.5);
+
+        var delays = Consumption.Of(log.Trial).Delays.Single();
+
+        Assert.That((delays.Overdue.Count, delays.Late), Is.EqualTo((2, 1L)));
+    }
 }

@@ -75,7 +75,8 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
         {
             Arrived++;
             var (earlier, last) = WaitsOf(session, sent, delivery.Handed.At);
-            Add(session, sent, earlier.Length > last.Length ? earlier : last);
+            var isLate = AddWait(session, sent, earlier.Length > last.Length ? earlier : last);
+            Late += isLate ? 1 : 0;
         }
     }
 
@@ -92,13 +93,10 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
             select (session, sent, waits);
         foreach (var (session, sent, (earlier, last)) in waiting.Take(1))
         {
-            if (earlier.Length > TimeSpan.Zero)
-            {
-                Add(session, sent, earlier);
-            }
-
+            var wasLate = earlier.Length > TimeSpan.Zero && AddWait(session, sent, earlier);
             Open = last;
-            Add(session, sent, last);
+            var isLate = AddWait(session, sent, last);
+            Late += wasLate || isLate ? 1 : 0;
         }
 
         bool IsToCome(SentRecord record) =>
@@ -125,7 +123,8 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
         return (longest, new Span(Span.Earlier(since, until), until));
     }
 
-    private void Add(ProducerSession session, SentRecord sent, Span wait)
+    /// <returns>Whether the wait was over its limit.</returns>
+    private bool AddWait(ProducerSession session, SentRecord sent, Span wait)
     {
         Waits.Add(wait);
         OnWait?.Invoke(Reader, wait);
@@ -141,18 +140,24 @@ internal sealed class Delays(Reader reader, PartitionLog log, StallLimit? limit,
 
         if (wait.Length > limit?.Usual && limit.Of(wait.From, wait.To) is var allowed && wait.Length > allowed)
         {
-            Late++;
-            var delay = new Delay(this, session, sent, wait, allowed);
-            if (Overdue.Count == 0 || Overdue[^1].Wait.To <= wait.From)
-            {
-                Overdue.Add(delay);
-            }
+            AddOverdue(new Delay(this, session, sent, wait, allowed));
+            return true;
+        }
 
-            Overdue[^1] = Overdue[^1].Beyond >= delay.Beyond ? Overdue[^1] : delay;
-            if (_late.Count < Finding.MostEvidence)
-            {
-                _late.Add(delay);
-            }
+        return false;
+    }
+
+    private void AddOverdue(Delay delay)
+    {
+        if (Overdue.Count == 0 || Overdue[^1].Wait.To <= delay.Wait.From)
+        {
+            Overdue.Add(delay);
+        }
+
+        Overdue[^1] = Overdue[^1].Beyond >= delay.Beyond ? Overdue[^1] : delay;
+        if (_late.Count < Finding.MostEvidence)
+        {
+            _late.Add(delay);
         }
     }
 
