@@ -1,6 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Scenarios;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Checking.Moment;
 
@@ -50,6 +51,19 @@ public sealed class ResentBatchTests
         story.Passes();
         Assert.That(story.Find("duplicated").Note, Does.StartWith("KafkaChaos's own producer duplicated 1 record"));
         Assert.That(story.Judge().Records.Duplicated, Is.Zero);
+    }
+
+    [Test]
+    public void Producers_OfATestsCluster_AreOurOwnButNotOnTheTeamsTopic()
+    {
+        var draft = ScenarioDraft.Read(TestLayout.Named("three-zones").File, LoadTopic.ThreeReplicas);
+        var scenario = draft.With([]).Required;
+        var ours = scenario.Load!.Producers;
+        var ofTeam = ours[0] with { Topics = [DraftLoad.TopicsOfUser(scenario.Topology).First().Name] };
+
+        var own = ours.Append(ofTeam).Where(producer => ResentBatches.IsOwn(producer, scenario.Topology));
+
+        Assert.That(own.Select(producer => producer.Name), Is.EqualTo(["kafkachaos", "twin-1"]));
     }
 
     [TestCaseSource(nameof(Gaps))]

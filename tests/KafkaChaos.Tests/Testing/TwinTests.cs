@@ -61,7 +61,7 @@ internal sealed class TwinTests
     {
         var draft = ScenarioDraft.Read(TestLayout.Named(layout).File, LoadTopic.NoWeakerThanTheLayouts);
 
-        var own = draft.With([]).Required.Topology.Topics.Single(topic => topic.Name == DraftLoad.Topic);
+        var own = draft.With([]).Required.Topology.Topics.Single(topic => topic.Name == SessionLoad.Topic);
 
         Assert.That((own.Replication, own.MinInsyncReplicas), Is.EqualTo((replicas, minimum)));
     }

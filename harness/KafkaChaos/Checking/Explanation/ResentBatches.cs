@@ -90,8 +90,9 @@ internal sealed class ResentBatches
         _own.Contains(new(session.Producer, log.Topic, log.Partition, record.Sequence));
 
     // A client in a container, or one with settings, stands for the team's application, which would have the defect, too.
-    private static bool IsOwn(ProducerLoad producer, Topology topology) =>
-        producer is { Program: null, Idempotence: true, TransactionRecords: 0 } && ProducerTimeouts.AreAllOf(producer, topology);
+    public static bool IsOwn(ProducerLoad producer, Topology topology) =>
+        producer is { Program: null, Idempotence: true, TransactionRecords: 0 }
+        && ProducerTimeouts.AreAllOf(SessionLoad.WithoutSetting(producer, topology), topology);
 
     // Two copies in one epoch are the broker's failure, whatever else happened.
     private bool IsProven(IGrouping<RecordId, BatchRead?> copies)

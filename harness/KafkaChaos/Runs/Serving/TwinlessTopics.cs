@@ -1,7 +1,6 @@
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Probing;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
 
@@ -19,7 +18,7 @@ internal sealed class TwinlessTopics(Load load, RunStage stage, AllTopics topics
         _partitions = [.. (await topics.ReadAsync(token)).Where(partition => !InternalTopics.Contains(partition.Topic))];
         if (isHealthy)
         {
-            using var poller = new TopicPoller(stage.Observers.Cluster.Access, DraftLoad.Topic);
+            using var poller = new TopicPoller(stage.Observers.Cluster.Access, SessionLoad.Topic);
             _minimums = await poller.GetMinInSyncAsync(_partitions.Select(partition => partition.Topic).Distinct());
         }
     }

@@ -18,8 +18,6 @@ internal enum LoadTopic
 /// <summary>The light load that measures a test's cluster. Each of its topics has a producer of its own.</summary>
 internal static class DraftLoad
 {
-    public const string Topic = "kafkachaos-load";
-
     private const string Producer = "kafkachaos";
     private const int MaxPartitions = 12;
     private const int MaxReplicas = 3;
@@ -32,7 +30,7 @@ internal static class DraftLoad
     {
         var brokers = ValueOf(scenario, "topology") is YamlMap topology ? ScenarioDraft.BrokersOf(topology) : 0;
         var replicas = Math.Min(brokers, MaxReplicas);
-        var topic = new TopicLayout(Topic, Math.Min(brokers, MaxPartitions), replicas, Math.Max(1, replicas - 1));
+        var topic = new TopicLayout(SessionLoad.Topic, Math.Min(brokers, MaxPartitions), replicas, Math.Max(1, replicas - 1));
         return brokers == 0 ? scenario : Add(scenario, topic, Producer);
     }
 
@@ -45,7 +43,7 @@ internal static class DraftLoad
             return scenario;
         }
 
-        var own = topology.Topics.First(topic => topic.Name == Topic);
+        var own = topology.Topics.First(topic => topic.Name == SessionLoad.Topic);
         var minimum = Math.Min(own.MinInsyncReplicas, strictest);
         return Add(scenario, own with { Replication = topology.AtLaunch.Brokers.Count(), MinInsyncReplicas = minimum }, Producer);
     }
@@ -58,7 +56,7 @@ internal static class DraftLoad
         .Aggregate(scenario, (sum, twin) => Add(sum, twin.Item, $"twin-{twin.Index + 1}"));
 
     public static IEnumerable<TopicLayout> TopicsOfUser(Topology topology) =>
-        topology.Topics.Where(topic => topic.Name != Topic && !topic.IsTwin);
+        topology.Topics.Where(topic => !SessionLoad.Owns(topic));
 
     /// <summary>A topic as a file has it.</summary>
     public static YamlMap Write(TopicLayout topic)
@@ -83,9 +81,7 @@ internal static class DraftLoad
     {
         var writer = Put(Map(null), Name(topic.Name), "topic");
         writer = Put(writer, YamlScalar.Of($"{RateOnAPartition * topic.Partitions}/s"), "rate");
-
-        // A broker that starts alone briefly denies its topics. By default, librdkafka then ignores their return for 30 s.
-        writer = Put(writer, YamlScalar.Of("1000"), "settings", "topic.metadata.propagation.max.ms");
+        writer = Put(writer, YamlScalar.Of(SessionLoad.Setting.Value), "settings", SessionLoad.Setting.Key);
         var withTopic = Put(scenario, Write(topic), "topology", "topics", topic.Name);
         return Put(withTopic, writer, "load", "producers", producer);
     }
