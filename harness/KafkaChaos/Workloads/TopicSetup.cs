@@ -55,7 +55,8 @@ public sealed class TopicSetup(ICluster cluster)
     /// <exception cref="EnvironmentException">The brokers did not answer.</exception>
     internal async Task<List<TopicPartitionError>> ElectPreferredLeadersAsync()
     {
-        // A controller may answer an election that it has done only when the operation's time is up.
+        // A controller on ZooKeeper overlooks new leaders that arrive just before it sets the request's timer. It then
+        // answers only when the operation's time is up, and the client must still be waiting.
         var options = new ElectLeadersOptions { RequestTimeout = Timeout, OperationTimeout = Timeout * 2 / 3 };
         List<TopicPartitionError> answers = [];
         try
