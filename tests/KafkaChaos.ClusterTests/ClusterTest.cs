@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json.Nodes;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
@@ -8,7 +7,6 @@ using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Outages;
 using NUnit.Framework;
 using NUnit.Framework.Interfaces;
-using NUnit.Framework.Internal;
 
 namespace KafkaChaos.ClusterTests;
 
@@ -23,9 +21,6 @@ public abstract class ClusterTest
     public async Task MakeRuns()
     {
         await Lanes.EnterAsync();
-
-        // Shards are made even by the tests' durations, so these leave out the wait for a lane.
-        TestExecutionContext.CurrentContext.StartTicks = Stopwatch.GetTimestamp();
         Runs = Directory.CreateTempSubdirectory("kafkachaos-runs-").FullName;
     }
 

@@ -1,5 +1,7 @@
+using System.Diagnostics;
 using KafkaChaos.Clusters;
 using NUnit.Framework;
+using NUnit.Framework.Internal;
 
 [assembly: Parallelizable(ParallelScope.All)]
 [assembly: FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
@@ -23,7 +25,7 @@ internal static class Lanes
     };
 
     // More than all tests together take.
-    private static readonly TimeSpan Patience = TimeSpan.FromHours(4);
+    private static readonly TimeSpan Patience = TimeSpan.FromDays(1);
 
     // Who waits for a lane is waited for by all others.
     private static readonly SemaphoreSlim Turn = new(1);
@@ -32,9 +34,10 @@ internal static class Lanes
 
     public static async Task EnterAsync()
     {
+        var began = Stopwatch.GetTimestamp();
         await Turn.WaitAsync();
         await Wait.UntilAsync("a lane", Patience, _ => Task.FromResult(new Look(_running < Count, $"{_running} tests run")), CancellationToken.None);
-        Interlocked.Increment(ref _running);
+        Take(began);
         Turn.Release();
     }
 
@@ -44,6 +47,7 @@ internal static class Lanes
     /// <remarks>So what is to be alone comes last, and a test of half an hour holds up nobody.</remarks>
     public static async Task<T> AloneAsync<T>(Func<Task<T>> act)
     {
+        var began = Stopwatch.GetTimestamp();
         Leave();
         await Wait.UntilAsync("all other tests to end", Patience, async _ =>
         {
@@ -59,7 +63,7 @@ internal static class Lanes
 
             return new Look(_running == 0, $"{_running} tests run");
         }, CancellationToken.None);
-        Interlocked.Increment(ref _running);
+        Take(began);
         try
         {
             return await act();
@@ -68,5 +72,13 @@ internal static class Lanes
         {
             Turn.Release();
         }
+    }
+
+    private static void Take(long startOfWait)
+    {
+        Interlocked.Increment(ref _running);
+
+        // Shards are made even by the tests' durations, so these leave out each wait for a lane.
+        TestExecutionContext.CurrentContext.StartTicks += Stopwatch.GetTimestamp() - startOfWait;
     }
 }
