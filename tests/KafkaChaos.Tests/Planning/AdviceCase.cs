@@ -142,7 +142,9 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
             "BrokerStopsAfterZooKeeper",
             "availability",
             "Stop the brokers before ZooKeeper, so that they can end their sessions.",
-            StockKafka(OneBroker, replicas: 1) + """
+
+            // The broker's own restarts keep two cores busy for a third of the pause. The rest must be over the limit.
+            StockKafka(OneBroker, replicas: 1, sessionMs: 36_000) + """
             steps:
               - { after: 1s, stop: { node: zookeeper-a-1 } }
               - { after: 1s, stop: { node: kafka-a-1, grace: 5s } }
@@ -439,11 +441,11 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
 
         """;
 
-    private static string StockKafka(string zones, int replicas) => $$"""
+    private static string StockKafka(string zones, int replicas, int sessionMs = 18_000) => $$"""
         topology:
           zones: {{zones}}
           zookeeper: { version: 3.9.4 }
-          kafka: { version: 3.9.2, metadata: zookeeper, settings: { zookeeper.session.timeout.ms: 18000 } }
+          kafka: { version: 3.9.2, metadata: zookeeper, settings: { zookeeper.session.timeout.ms: {{sessionMs}} } }
           topics: { orders: { partitions: 2, replication: {{replicas}}, min.insync.replicas: 1 } }
         load: { rate: 20/s }
 
