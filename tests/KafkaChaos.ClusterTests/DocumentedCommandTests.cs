@@ -35,6 +35,8 @@ public sealed class DocumentedCommandTests : ClusterTest
         [_, "run"] or [_, "run", "scenarios"] => false,
         // ServiceTests runs the example, with substitutes for its images.
         [_, "run", "service", ..] => false,
+        // The same page makes the same nine runs again with --topology.
+        [_, "run", "spread"] => false,
         // ExplainTests, MoveTests and KnownBugTests type the same commands.
         [_, "explain"] or [_, "run", "move", ..] or [_, "run", _, "--version", _] => false,
         [_, "run", var scenario] when ScenarioTests.Files.Contains($"{Path.GetFileNameWithoutExtension(scenario)}.yaml") => false,

@@ -8,7 +8,7 @@ namespace KafkaChaos.ClusterTests;
 /// <remarks>Losses of records by power or with acks=1 have scenarios of their own.</remarks>
 public sealed class NegativeControlTests : ClusterTest
 {
-    private const string Lossy = """
+    private const string UncleanElection = """
         question: A test's own.
         topology:
           zones:
@@ -21,12 +21,6 @@ public sealed class NegativeControlTests : ClusterTest
             settings: { zookeeper.session.timeout.ms: 6000, unclean.leader.election.enable: "true" }
           topics: { orders: { partitions: 2, replication: 2, min.insync.replicas: 1 } }
         expect: { producer: { lost: { at-least: 1 } } }
-
-        """;
-
-    [Test]
-    [OnlyWithAll]
-    public Task AnUncleanElectionLosesWhatItsLeaderDoesNotHave() => LosesAsync(Lossy + """
         load: { rate: 30/s, acks: all }
         steps:
           # Beyond its session, so that the leader is the whole in-sync set.
@@ -34,7 +28,19 @@ public sealed class NegativeControlTests : ClusterTest
           - { after: 15s, as: crash, kill: { node: kafka-a-1 } }
           - { after: 1s, heal: { same-as: cut } }
           - { after: 12s, start: { same-as: crash } }
-        """);
+        """;
+
+    [Test]
+    [OnlyWithAll]
+    public async Task AnUncleanElectionLosesWhatItsLeaderDoesNotHave()
+    {
+        var output = await PassesAsync(Scenario(UncleanElection));
+
+        var verdict = await VerdictFile.ReadAsync(Path.Combine(RunFolder, "verdict.json"), CancellationToken.None);
+        var lost = verdict.Findings.Single(finding => finding.Property == "lost");
+        Assert.That(lost.Figures.Single(figure => figure.Name == "lost").Value, Is.Positive, output);
+        Assert.That(verdict.Findings, Has.Some.Property(nameof(Finding.Property)).EqualTo("lost-on-disk"), output);
+    }
 
     [Test]
     [OnlyWithAll]
@@ -47,13 +53,5 @@ public sealed class NegativeControlTests : ClusterTest
         var lost = verdict.Findings.Where(finding => finding.Property == "znode-loss").ToList();
         Assert.That(lost, Is.Not.Empty.And.All.Property(nameof(Finding.Verdict)).EqualTo(Verdict.Failed), output);
         Assert.That(code, Is.EqualTo(1), output);
-    }
-
-    private async Task LosesAsync(string scenario)
-    {
-        var output = await PassesAsync(Scenario(scenario));
-        var findings = (await VerdictFile.ReadAsync(Path.Combine(RunFolder, "verdict.json"), CancellationToken.None)).Findings;
-        Assert.That(findings.Single(finding => finding.Property == "lost").Figures.Single(figure => figure.Name == "lost").Value, Is.Positive, output);
-        Assert.That(findings, Has.Some.Property(nameof(Finding.Property)).EqualTo("lost-on-disk"), output);
     }
 }
