@@ -101,8 +101,11 @@ internal sealed class LimitedMachineTests : ClusterTest
         ];
         var clone = Path.Combine(Runs, "kafkachaos");
         var (code, output) = await OnceMore.IfInDoubtAsync(() => Command.TryAsync("", clone, "env", arguments), expected);
-        await TestContext.Out.WriteLineAsync($"$ {line}\n{output}");
-        Assert.That(code, Is.EqualTo(expected), $"{line}\n{output}");
+
+        // Without the bars, the launcher's progress would take an inner runner's results for those of our own tests.
+        var transcript = $"$ {line}\n{output}".ReplaceLineEndings("\n| ");
+        await TestContext.Out.WriteLineAsync(transcript);
+        Assert.That(code, Is.EqualTo(expected), transcript);
         return output;
     }
 }
