@@ -48,6 +48,32 @@ internal sealed class ContinuityTests
         Assert.That(StoppedPartitions(story), Is.EqualTo(3));
     }
 
+    // B is back just before C is lost, and then B loses its session for a while.
+    [TestCase(26, true), TestCase(35, false)]
+    public void Stall_ByAFaultRightAfterAnUndo_IsAnOutageOnlyUntilItsOwnUndo(double resumed, bool isOutage)
+    {
+        var story = Quiet().Do(19.2, Fault.Pause, B).Do(19.6, Fault.Resume, B)
+            .Do(19.7, Fault.Pause, C).Do(resumed, Fault.Resume, C)
+            .Lead(22, leader: 1, inSync: [1]).Lead(27, leader: 1, inSync: [1, 2]);
+        story.Add(new BrokerRegistration(2, S(21.9), false, null) { At = S(22) });
+        story.Add(new BrokerRegistration(2, S(26.4), true, 199) { At = S(26.5) });
+        TimeSpan[] expected = isOutage ? [S(resumed)] : [];
+
+        var undos = Standstills.Of(story.Trial).Producers.Select(outage => outage.Undo.Requested).Distinct().ToList();
+
+        Assert.That(undos, Is.EqualTo(expected));
+    }
+
+    [Test]
+    public void Stall_ByAFaultBeforeTheLastBrokerCaughtUp_IsAnOutage()
+    {
+        var story = Quiet().Do(19.2, Fault.Pause, B).Do(19.6, Fault.Resume, B)
+            .Do(19.7, Fault.Pause, C).Do(35, Fault.Resume, C)
+            .Lead(19.4, leader: 1, inSync: [1, 3]).Lead(22, leader: 1, inSync: [1]).Lead(27, leader: 1, inSync: [1, 2]);
+
+        Assert.That(StoppedPartitions(story), Is.EqualTo(1));
+    }
+
     [TestCase(true), TestCase(false)]
     public void Writes_BeforeTheBrokersAreDropped_ShowRecoveryOnlyIfEnoughAreLeft(bool areEnoughLeft)
     {

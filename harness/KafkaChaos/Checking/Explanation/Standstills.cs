@@ -143,7 +143,8 @@ internal sealed class Standstills(Trial trial)
 
         var pieces = StallExplainer.Of(trial).Explain(stall).Pieces.Where(piece => piece.Span.To > undo.JustBefore).ToList();
         var hadBegun = fate == WriteFate.Stopping && stall.Span.From < undo.Requested;
-        if (hadBegun || pieces.Exists(piece => LacksNodeOf(undo, piece.Blocker)))
+        var lacksNode = pieces.Exists(piece => LacksNodeOf(undo, piece.Blocker) && !ComesOfLaterFault(stall, undo, piece.Blocker));
+        if (hadBegun || lacksNode)
         {
             return new(stall, undo, IsLasting: true);
         }
@@ -171,6 +172,18 @@ internal sealed class Standstills(Trial trial)
     private static bool LacksNodeOf(Undoing undo, Blocker blocker) => blocker.IsLasting
         && blocker.Troubles.All(trouble => trouble.Kind is TroubleKind.Down or TroubleKind.Passing)
         && blocker.Troubles.Any(trouble => undo.Request!.Nodes.Contains(trouble.Node));
+
+    // A stall counts from the last answer, so that of the next step can seem to begin before this undo was done.
+    // But a broker that had not caught up by that step was still on its way back.
+    private bool ComesOfLaterFault(Stall stall, Undoing undo, Blocker blocker)
+    {
+        var requests = blocker.Troubles.SelectMany(trouble => trouble.Faults).Select(fault => fault.Request.At);
+        return requests.Any(at => at > undo.Done && blocker.Troubles.All(trouble => WasInSync(trouble.Node, at)));
+
+        bool WasInSync(string node, TimeSpan at) => stall.Partition is { } partition
+            && _timeline.StateAt(partition, at) is { } state
+            && state.InSync.Any(id => _timeline.NameOf(id) == node);
+    }
 
     // The undo of another fault leaves the same thing in the way, and the stall later ends for another reason.
     private bool IsUnrelated(Undoing undo, Stall stall)
