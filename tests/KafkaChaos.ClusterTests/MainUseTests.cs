@@ -1,6 +1,7 @@
 using System.Globalization;
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
+using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using NUnit.Framework;
 
@@ -33,6 +34,23 @@ internal sealed class MainUseTests : ClusterTest
         Assert.That(judgement.Impact!.AcknowledgedRecords, Is.Positive);
         Assert.That(judgement.Impact.LostRecords, Is.Zero);
         Assert.That(await ReadPageAsync("upgrade.html"), Does.Contain("3.9.2").And.Contain("4.3.1"));
+    }
+
+    [Test, OnlyWithAll]
+    public async Task RunUpgrade_OfAnOnlyBroker_FailsAlthoughItsOutageWasExpected()
+    {
+        var layout = Write("ledger.yaml", $$"""
+            zones: { cellar: { combined: 1 } }
+            {{Kafka}}
+            topics: { ledger: { partitions: 1, replication: 1, min.insync.replicas: 1 } }
+            """);
+
+        var (code, output) = await ToolProcess.RunAsync(
+            "run", "upgrade", "--topology", layout, "--to", "4.3.1", "--only", "whole-way", "--runs", Runs);
+
+        var judgement = (await RecordedRun.ReadAsync(RunFolder, CancellationToken.None)).Judge();
+        Assert.That(BatchOutcomes.Of(judgement), Is.EqualTo(BatchOutcome.Damaged), output);
+        Assert.That(code, Is.EqualTo(ExitCode.Failed), output);
     }
 
     [Test]

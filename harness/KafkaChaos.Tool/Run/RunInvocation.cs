@@ -77,8 +77,14 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         {
             UpgradeConsole.Write(StandardOutput.Console(), table, Folder.PageOf(rehearsal));
         }
+        else if (table.IsUnsafe)
+        {
+            // The other formats have only the runs, which may all have passed.
+            await Console.Error.WriteLineAsync(Printable.Line(table.Headline));
+        }
 
-        return await ShowAsync(plan, result);
+        await ShowAsync(plan, result);
+        return table.ExitCodeOf(result);
     }
 
     public async Task<BatchResult> ExecuteAsync(BatchPlan plan, CancellationToken token)

@@ -32,10 +32,13 @@ internal sealed record MoveRehearsal(
         return new UpgradeTable(HeadlineOf(runs.Told), [.. rows], runs.Told)
         {
             Subject = "a move",
+            IsUnsafe = IsUnsafe(runs.Told),
             Columns = TriesRollbacks ? [RehearsalColumn.LostZone, RehearsalColumn.Rollback] : [RehearsalColumn.LostZone],
             NotChecked = Items[0].Read.Required.NotChecked,
         };
     }
+
+    private static bool IsUnsafe(IReadOnlyList<UpgradeRun> runs) => runs.Any(run => RehearsedRuns.IsUnsafe(run.Outcome));
 
     private string HeadlineOf(IReadOnlyList<UpgradeRun> runs)
     {
@@ -47,8 +50,7 @@ internal sealed record MoveRehearsal(
             .ToList();
         var told = Names.And(outcomes.Select(run => $"{run.Name} {BatchOutcomes.Told(run.Outcome, 1)}"));
 
-        // An outage is no safe way, even if the planner expected it.
-        if (outcomes.Exists(run => run.Outcome is BatchOutcome.Failed or BatchOutcome.Known or BatchOutcome.Damaged))
+        if (IsUnsafe(runs))
         {
             return $"The move {way} is not safe: {told}.";
         }

@@ -81,6 +81,7 @@ internal sealed class RehearsalVariants : IRehearsal
         return tables[0] with
         {
             Headline = string.Join(' ', refusals.Concat(tables.Select(table => table.Headline))),
+            IsUnsafe = tables.Exists(table => table.IsUnsafe),
             Rows = [.. tables.SelectMany(table => table.Rows)],
             Runs = [.. tables.SelectMany(table => table.Runs)],
             Facts =

@@ -26,6 +26,10 @@ internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> run
         return new(runs) { Told = [.. told] };
     }
 
+    /// <summary>An outage is no safe way, even if the planner expected it.</summary>
+    public static bool IsUnsafe(BatchOutcome outcome) =>
+        outcome is BatchOutcome.Failed or BatchOutcome.Known or BatchOutcome.Damaged;
+
     /// <summary>What some steps of a run took; null if it did not come so far.</summary>
     /// <param name="name">Of the run.</param>
     /// <param name="firstStep">Its index.</param>

@@ -54,6 +54,9 @@ internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> R
     /// <summary>What was rehearsed.</summary>
     public string Subject { get; init; } = "an upgrade";
 
+    /// <summary>Whether a run of its stages failed or had damage, as the headline then says.</summary>
+    public bool IsUnsafe { get; init; }
+
     public IReadOnlyList<RehearsalColumn> Columns { get; init; } = [RehearsalColumn.Rollback];
 
     public IReadOnlyList<RehearsalFact> Facts { get; init; } = [];
@@ -69,4 +72,7 @@ internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> R
 
     /// <summary>The same in a sentence; empty where nothing was measured.</summary>
     public string WritesTold => Writes is { } writes ? $"Half of all writes took up to {Durations.Milliseconds(writes.Before)} before the upgrade, and {Durations.Milliseconds(writes.After)} after it." : "";
+
+    /// <summary>A job that rehearses a change must not be green if the change is unsafe, even if each run passed.</summary>
+    public int ExitCodeOf(BatchResult result) => IsUnsafe && !result.IsCancelled ? ExitCode.Failed : ExitCode.Of(result);
 }

@@ -11,6 +11,8 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
     /// <summary>What the runs lacked of the cluster.</summary>
     public IReadOnlyList<string> Missing { get; init; } = rehearsal.Missing;
 
+    public bool IsUnsafe => OfStages.Any(entry => RehearsedRuns.IsUnsafe(entry.Outcome));
+
     private IEnumerable<BatchEntry> OfStages => result.Entries.Except(_ofRelease);
 
     public string Write() => FactText.Sentences(
@@ -27,8 +29,7 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
         var unpassed = tried.Where(entry => entry.Outcome != BatchOutcome.Passed).Concat(untried).ToList();
         var limit = Missing.Count == 0 ? "" : $" (rehearsed without {Names.And(Missing)})";
 
-        // An outage is no safe way, even if the planner expected it.
-        if (unpassed.Exists(entry => entry.Outcome is BatchOutcome.Failed or BatchOutcome.Known or BatchOutcome.Damaged))
+        if (IsUnsafe)
         {
             var ran = unpassed.Where(entry => entry.Outcome != BatchOutcome.NotRun);
             return $"Not every way {_way} is safe{limit}: {OutcomesOf(ran)}.";

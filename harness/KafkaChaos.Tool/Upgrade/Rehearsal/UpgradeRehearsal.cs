@@ -55,8 +55,10 @@ internal sealed record UpgradeRehearsal(
 
         IReadOnlyList<string> missing =
             LackedProvider(result) ? [.. Missing, $"ZooKeeper's {NodeMetrics.ProviderKey}"] : Missing;
-        return new UpgradeTable(new UpgradeHeadline(this, result) { Missing = missing }.Write(), [.. rows], runs.Told)
+        var headline = new UpgradeHeadline(this, result) { Missing = missing };
+        return new UpgradeTable(headline.Write(), [.. rows], runs.Told)
         {
+            IsUnsafe = headline.IsUnsafe,
             Facts = Ticket.FactsOf(result, missing),
             Runbooks = [new("The runbook that was rehearsed", Runbook)],
             Writes = Items[0].Read.Required.Load is null ? null : runs.WritesOf(Items[0].Name),

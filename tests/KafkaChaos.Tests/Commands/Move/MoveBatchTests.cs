@@ -81,6 +81,21 @@ internal sealed class MoveBatchTests
         Assert.That(table.Headline, Does.StartWith(start).And.Contain(part));
     }
 
+    [TestCase(BatchOutcome.Passed, BatchOutcome.Passed, ExitCode.Passed)]
+    [TestCase(BatchOutcome.Passed, BatchOutcome.Inconclusive, ExitCode.Inconclusive)]
+    [TestCase(BatchOutcome.Passed, BatchOutcome.Damaged, ExitCode.Failed)]
+    [TestCase(BatchOutcome.Damaged, BatchOutcome.Inconclusive, ExitCode.Failed)]
+    public async Task ExitCode_OfAMove_IsAFailureAfterAnyDamage(BatchOutcome whole, BatchOutcome lossy, int code)
+    {
+        var rehearsal = Of(BuiltIn(Today), BuiltIn(Wanted));
+        var result = ResultOf(rehearsal, whole, lossy);
+
+        var table = await rehearsal.ReadAsync(result, CancellationToken.None);
+
+        Assert.That(table.ExitCodeOf(result), Is.EqualTo(code));
+        Assert.That(table.ExitCodeOf(result with { IsCancelled = true }), Is.EqualTo(ExitCode.Cancelled));
+    }
+
     [Test]
     public async Task Headline_OfALayoutWithoutATiebreaker_NamesTheSiteThatItCannotLose()
     {
@@ -94,13 +109,15 @@ internal sealed class MoveBatchTests
     private static Layout BuiltIn(string name) =>
         Layout.Read(Path.Combine(Repository.Root, "scenarios", "topologies", $"{name}.yaml"), out _)!;
 
-    private static Task<UpgradeTable> TableAsync(MoveRehearsal rehearsal, params BatchOutcome[] outcomes)
+    private static Task<UpgradeTable> TableAsync(MoveRehearsal rehearsal, params BatchOutcome[] outcomes) =>
+        rehearsal.ReadAsync(ResultOf(rehearsal, outcomes), CancellationToken.None);
+
+    private static BatchResult ResultOf(MoveRehearsal rehearsal, params BatchOutcome[] outcomes)
     {
         var summary = new RunSummary("Ended.", null, null);
         var entries = rehearsal.Items.Zip(
             outcomes, (item, outcome) => new BatchEntry(item.Name, [new BatchRun(1, outcome, summary, TimeSpan.Zero, null)]));
-        var result = new BatchResult(MoveBatch.Name, DateTimeOffset.UnixEpoch, TimeSpan.Zero, [.. entries], true);
-        return rehearsal.ReadAsync(result, CancellationToken.None);
+        return new BatchResult(MoveBatch.Name, DateTimeOffset.UnixEpoch, TimeSpan.Zero, [.. entries], false);
     }
 
     private static MoveRehearsal Of(Layout today, Layout wanted) =>

@@ -1,6 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Model;
 using KafkaChaos.Reports;
+using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Outages;
 using KafkaChaos.Tool;
@@ -73,8 +74,8 @@ internal sealed class UpgradeHeadlineTests
     private static Task<RecordedRun> ReadAsync(string name) => StoredOutages.ReadFileAsync(
         Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Rehearsals", name, "history.jsonl.gz"));
 
-    [Test]
-    public async Task Variants_OnePassesOneFailsAndOneDoesNotFit_EachHasItsOwnAnswer()
+    [TestCase(BatchOutcome.Failed), TestCase(BatchOutcome.Damaged)]
+    public async Task Variants_OnePassesOneIsUnsafeAndOneDoesNotFit_EachHasItsOwnAnswer(BatchOutcome harmful)
     {
         var layout = new Layout("mine", null, (YamlMap)YamlDocument.Parse(Layout, "mine.yaml", new Problems())!);
         string[] versions = ["3.9.2", "4.0.0", "4.3.1"];
@@ -87,7 +88,7 @@ internal sealed class UpgradeHeadlineTests
             from item in variants.Items
             where item.Skipped is null
             let fails = item.Name == "whole-way, Kafka 4.0.0 instead of 3.9.2"
-            select new BatchEntry(item.Name, [passed with { Outcome = fails ? BatchOutcome.Failed : BatchOutcome.Passed }]);
+            select new BatchEntry(item.Name, [passed with { Outcome = fails ? harmful : BatchOutcome.Passed }]);
         var result = new BatchResult("upgrade", DateTimeOffset.UnixEpoch, TimeSpan.Zero, [.. entries], false);
 
         var table = await variants.ReadAsync(result, CancellationToken.None);
@@ -96,6 +97,7 @@ internal sealed class UpgradeHeadlineTests
         Assert.That(table.Headline, Does.Contain("can go from Kafka 3.9.2 to 4.3.1 while it is written"));
         Assert.That(table.Headline, Does.Contain("Not every way from Kafka 4.0.0 to 4.3.1 is safe"));
         Assert.That(table.Runs.Select(run => run.Name), Is.EqualTo(result.Entries.Select(entry => entry.Name)));
+        Assert.That(table.ExitCodeOf(result), Is.EqualTo(ExitCode.Failed));
     }
 
     private static BatchRun RunOf(Judgement judgement) =>
