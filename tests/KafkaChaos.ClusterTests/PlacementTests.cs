@@ -37,7 +37,7 @@ public sealed class PlacementTests : ClusterTest
         var (moves, found) = (Path.Combine(Runs, "moves.json"), await ImportAsync(cluster));
         var (code, plan) = await ToolProcess.RunAsync("plan", found, "--must-survive", "site");
         Assert.That(code, Is.EqualTo(1), plan);
-        Assert.That(plan, Does.Contain("partitions loses every copy"));
+        Assert.That(plan, Does.Match(@": 2 of \d+ partitions lose every copy"), "one of orders, and one of its twin");
         (code, plan) = await ToolProcess.RunAsync("plan", found, "--fix", moves);
         Assert.That(code, Is.Zero, plan);
 

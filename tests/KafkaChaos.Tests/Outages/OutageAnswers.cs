@@ -209,7 +209,9 @@ internal static class OutageAnswers
             return;
         }
 
-        Assert.That(run.Judge().ExpectedDamage, Does.Match(@"riting .*stopped for \d\d(\.\d)? s"));
+        var outages = run.Judge().Impact!.Stalls.Where(stall => stall is { Kind: StallKind.Write, IsDamage: true });
+        Assert.That(BatchOutcomes.Of(run.Judge()), Is.EqualTo(BatchOutcome.Damaged));
+        Assert.That(outages.Select(outage => outage.Length), Has.Some.AtLeast(TimeSpan.FromSeconds(10)));
         Assert.That(
             summary.Why,
             Does.Contain("was the only in-sync replica").And.Match(@"controller was (\S+), but .* old address of \1"));
