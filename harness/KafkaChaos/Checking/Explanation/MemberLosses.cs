@@ -39,7 +39,8 @@ internal static class MemberLosses
 
         if (NodesOf(fatal.Where(loss => loss.Fault.Harm() != DataHarm.Unsynced)) is var damaged && !Planning.Quorum.Survives(topology, damaged))
         {
-            return new($"{Names.And(damaged)} had damaged or lost files at the same time, which is a majority.");
+            var cause = $"{Names.And(damaged)} had damaged or lost files at the same time, which is a majority.";
+            return new(cause, Remedies.RestoreVoterData);
         }
 
         var off = Names.And(NodesOf(fatal.Where(loss => loss.Fault.Harm() == DataHarm.Unsynced)));

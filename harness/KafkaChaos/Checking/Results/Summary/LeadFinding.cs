@@ -60,5 +60,10 @@ internal static class LeadFinding
         .Where(other => RankOf(other).AmongCorruptions > RankOf(lead).AmongCorruptions)
         .MinBy(other => RankOf(other).AmongCorruptions);
 
-    private static CheckRank RankOf(Finding finding) => Property.Named(finding.Property)?.Rank ?? CheckRank.Unranked;
+    private static CheckRank RankOf(Finding finding)
+    {
+        // A team misses its topics as it misses prefilled data, and more than the probe's writes that went with them.
+        var hasLostTopics = finding.Fact is QuorumFact { Case: QuorumCase.CameBackWithoutTopics };
+        return Property.Named(hasLostTopics ? PrefillCheck.Property : finding.Property)?.Rank ?? CheckRank.Unranked;
+    }
 }
