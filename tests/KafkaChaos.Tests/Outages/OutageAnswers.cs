@@ -395,9 +395,12 @@ internal static class OutageAnswers
             summary.ToString(),
             Does.Contain("without the metadata of payments").And.Contain("Invalid cluster.id").And.Contain("and was not back"));
         Assert.That(summary.Why, Does.StartWith("After the file damage"));
-        Assert.That(
-            RunPage.Of(run, run.Judge()),
-            Does.Not.Contain("Kafka removed").And.Not.Contain("stopped until the undo").And.Not.Contain("sends failed ("));
+        Assert.That(RunPage.Of(run, run.Judge()), Does.Not.Contain("Kafka removed").And.Not.Contain("stopped until the undo"));
+
+        // A send that still waited when the run ended has not failed.
+        var givenUp = run.History.Of<SendOperation>()
+            .Count(send => send is { Outcome: not Outcome.Ok, Error: not SendOperation.Unanswered });
+        Assert.That(FindingOf(run, "failed-sends").Figures, Has.One.EqualTo(new Figure("failed", givenUp, "records")));
     }
 
     private static RunSummary SummaryOf(Judgement judgement, Verdict expected)

@@ -1,5 +1,6 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
+using KafkaChaos.Planning;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Outages;
@@ -46,6 +47,17 @@ internal sealed class SuiteRunTests
     [Test]
     public async Task Summary_EmptyEnsembleLacksTheProbesZnodes_StillNamesKafkasMetadata() => OutageAnswers.AssertRight(
         "zookeeper-comes-back-empty", await StoredOutages.ReadAsync("others/empty-ensemble-without-its-znodes"));
+
+    [Test]
+    public async Task Summary_TopicsVanishWithTheProbesZnodes_IsAboutTheTopics()
+    {
+        var run = await StoredOutages.ReadAsync("others/topics-vanish-with-the-znodes");
+
+        var znodeLosses = run.Judge().Findings.Where(finding => finding.Property == ZnodeLoss.Property).ToList();
+
+        Assert.That(znodeLosses.Select(loss => loss.Remedy), Is.Not.Empty.And.All.EqualTo(Remedies.RestoreVoterData));
+        OutageAnswers.AssertRight("zookeeper-keeps-only-snapshots", run);
+    }
 
     private static Finding Find(Judgement judgement, string check) =>
         judgement.Findings.Single(finding => finding.Property == check);
