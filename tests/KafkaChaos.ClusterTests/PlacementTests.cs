@@ -46,7 +46,7 @@ public sealed class PlacementTests : ClusterTest
         Assert.That(code, Is.Zero, plan);
 
         await ReassignAsync(cluster, Path.Combine(Runs, "moves-undo.json"));
-        Assert.That(await File.ReadAllTextAsync(await ImportAsync(cluster)), Is.EqualTo(await File.ReadAllTextAsync(found)), "the undo");
+        Assert.That(SteadyLinesOf(await ImportAsync(cluster)), Is.EqualTo(SteadyLinesOf(found)), "the undo");
     }
 
     [Test]
@@ -63,6 +63,10 @@ public sealed class PlacementTests : ClusterTest
         Assert.That(told.Ensemble!.Where(line => line.Key.StartsWith("server.", StringComparison.Ordinal)).Select(line => line.Value.Split(';')[0]), Is.EquivalentTo((string[])
             ["zookeeper-a-1:2888:3888:participant", "zookeeper-a-2:2888:3888:participant", "zookeeper-b-1:2888:3888:participant", "observer-b-1:2888:3888:observer"]));
     }
+
+    // On KRaft, each write of the quorum probe changes retention.ms of its own topic.
+    private static List<string> SteadyLinesOf(string imported) =>
+        [.. File.ReadLines(imported).Where(line => !line.Contains("name: retention.ms,", StringComparison.Ordinal))];
 
     // The ZooKeepers' names mean nothing outside of the run's network.
     private async Task<string> ImportAsync(TestCluster cluster)
