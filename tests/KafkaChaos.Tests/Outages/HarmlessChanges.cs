@@ -74,14 +74,15 @@ internal static class HarmlessChanges
         int NewStep(int step, string node) => step == undo.Step ? stepOf.GetValueOrDefault(node, step) : step;
     }
 
-    /// <summary>Gives every zone and node another name, which also changes their alphabetical order.</summary>
+    /// <summary>Renames the zones, and the nodes that are not named after their ids. That also changes their order.</summary>
     public static async Task<RecordedRun> RenamedAsync(string history, Topology topology, Random random)
     {
         var names = topology.Zones.ToDictionary(zone => zone.Name, _ => NewName());
         foreach (var node in topology.Nodes)
         {
             var inNewZone = Regex.Replace(node.Name, $@"-{Regex.Escape(node.Zone)}(?=-\d+$)", $"-{names[node.Zone]}");
-            names[node.Name] = inNewZone == node.Name ? NewName() : inNewZone;
+            var isNamedAfterItsId = Regex.IsMatch(node.Name, @"^(kafka|zookeeper|controller|combined)-\d+$");
+            names[node.Name] = inNewZone != node.Name || isNamedAfterItsId ? inNewZone : NewName();
         }
 
         var nodes = string.Join('|', topology.Nodes.Select(node => Regex.Escape(node.Name)));
