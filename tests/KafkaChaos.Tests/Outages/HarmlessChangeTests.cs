@@ -16,6 +16,18 @@ internal sealed class HarmlessChangeTests
     public Task Verdicts_WithADelayOfOneMillisecond_StayTheSame(int seed) =>
         AssertSameVerdictsAsync(seed, RandomCases.Of(400), (run, _, random) => Task.FromResult(AddDelay(run, random)));
 
+    // The first begins while a quorum write hangs. The second lasts while two controllers exit.
+    [TestCase("others/host-exit-beside-a-stall", "zookeeper-b-1", 28, 34)]
+    [TestCase("../Defects/controllers-halt", "combined-b-1", 36.5, 51.5)]
+    public async Task Verdicts_WithATinyDelayDuringAnOutage_StayTheSame(string name, string node, double from, double to)
+    {
+        var run = await StoredOutages.ReadAsync(name);
+
+        var delayed = HarmlessChanges.WithDelay(run, node, new(TimeSpan.FromSeconds(from), TimeSpan.FromSeconds(to)));
+
+        Assert.That(VerdictsOf(delayed), Is.EqualTo(VerdictsOf(run)));
+    }
+
     [Seeded(2)]
     public Task Verdicts_WithOneUndoForEachNode_StayTheSame(int seed) =>
         AssertSameVerdictsAsync(seed, RandomCases.Of(160), (run, _, random) => Task.FromResult(SplitUndo(run, random)));

@@ -35,7 +35,9 @@ internal sealed class Continuity(Trial trial, TimeSpan at)
 
     private Topology Topology => field ??= _timeline.Modes.TopologyAt(at);
 
-    private IEnumerable<NodeFault> Faults => Topology.Nodes.SelectMany(node => NodeFaults.Of(trial).On(node.Name, at));
+    // The cluster has nothing to react to in a tiny delay.
+    private IEnumerable<NodeFault> Faults => Topology.Nodes.SelectMany(node => NodeFaults.Of(trial).On(node.Name, at))
+        .Where(fault => Disruptions.Of(trial).Exists(action => action.Step == fault.Step));
 
     /// <summary>At the last moment before any of the lost nodes was asked to come back.</summary>
     public static Continuity During(Trial trial, NodeLoss loss) =>

@@ -50,8 +50,10 @@ internal sealed class LoadProof(Trial trial)
     private ProofGap.OfLoad? GapInProbe(Span effect, bool needsSuccess)
     {
         var writes = trial.History.Of<QuorumWrite>().Where(write => write.Session is null).ToList();
-        var before = writes.Where(write => write.At >= effect.From - ShortestWindow && write.At <= effect.From);
-        if (!before.Any(write => write.Outcome == Outcome.Ok || !needsSuccess))
+
+        // A write that an earlier fault holds up is load, too.
+        var before = writes.Where(write => write.At >= effect.From - ShortestWindow && write.Invoked <= effect.From);
+        if (!before.Any(write => !needsSuccess || (write.Outcome == Outcome.Ok && write.At <= effect.From)))
         {
             return new(LoadGap.NoQuorumWriteBefore, ShortestWindow);
         }
