@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Xml.Linq;
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Reports;
@@ -51,6 +52,7 @@ internal sealed class MainUseTests : ClusterTest
         var judgement = (await RecordedRun.ReadAsync(RunFolder, CancellationToken.None)).Judge();
         Assert.That(BatchOutcomes.Of(judgement), Is.EqualTo(BatchOutcome.Damaged), output);
         Assert.That(code, Is.EqualTo(ExitCode.Failed), output);
+        Assert.That(XDocument.Load(Path.Combine(Runs, "junit.xml")).Descendants("failure"), Has.One.Items);
     }
 
     [Test]

@@ -79,12 +79,11 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         }
         else if (table.IsUnsafe)
         {
-            // The other formats have only the runs, which may all have passed.
+            // JSON has only the runs, which may all have passed, and --quiet has no reason.
             await Console.Error.WriteLineAsync(Printable.Line(table.Headline));
         }
 
-        await ShowAsync(plan, result);
-        return table.ExitCodeOf(result);
+        return await ShowAsync(plan, Folder.Keep(table.Conclude(result)));
     }
 
     public async Task<BatchResult> ExecuteAsync(BatchPlan plan, CancellationToken token)

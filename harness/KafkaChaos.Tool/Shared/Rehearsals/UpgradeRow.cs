@@ -74,5 +74,5 @@ internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> R
     public string WritesTold => Writes is { } writes ? $"Half of all writes took up to {Durations.Milliseconds(writes.Before)} before the upgrade, and {Durations.Milliseconds(writes.After)} after it." : "";
 
     /// <summary>A job that rehearses a change must not be green if the change is unsafe, even if each run passed.</summary>
-    public int ExitCodeOf(BatchResult result) => IsUnsafe && !result.IsCancelled ? ExitCode.Failed : ExitCode.Of(result);
+    public BatchResult Conclude(BatchResult result) => result with { WhyUnsafe = IsUnsafe ? Headline : null };
 }

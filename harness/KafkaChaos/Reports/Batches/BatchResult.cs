@@ -63,8 +63,13 @@ internal sealed record BatchResult(string Name, DateTimeOffset Started, TimeSpan
     /// <summary>What its verdicts say nothing about, a sentence each.</summary>
     public IReadOnlyList<string> NotChecked => [.. Entries.SelectMany(entry => entry.Runs).SelectMany(run => run.Judgement?.NotChecked ?? []).Distinct()];
 
+    /// <summary>Why the change that it rehearsed is not safe; otherwise null. It fails then, even if each run passed.</summary>
+    public string? WhyUnsafe { get; init; }
+
     /// <summary>The worst of all.</summary>
-    public BatchOutcome Outcome => Entries.Count == 0 ? BatchOutcome.NotRun : Entries.Max(entry => entry.Outcome);
+    public BatchOutcome Outcome => WhyUnsafe is null
+        ? Entries.Select(entry => entry.Outcome).DefaultIfEmpty(BatchOutcome.NotRun).Max()
+        : BatchOutcome.Failed;
 
     /// <summary>The worst first; equal ones as they were given.</summary>
     public IEnumerable<BatchEntry> WorstFirst => Entries.OrderByDescending(entry => entry.Outcome);
@@ -79,5 +84,12 @@ internal sealed record BatchResult(string Name, DateTimeOffset Started, TimeSpan
             : null;
 
     /// <summary>All of it in a sentence, such as <c>2 of 12 scenarios failed, 1 is inconclusive, 9 passed.</c></summary>
-    public string Headline => BatchOutcomes.Headline([.. Entries.Select(entry => entry.Outcome)], passedToo: true);
+    public string Headline
+    {
+        get
+        {
+            var counts = BatchOutcomes.Headline([.. Entries.Select(entry => entry.Outcome)], passedToo: true);
+            return WhyUnsafe is null ? counts : $"Not safe. {counts}";
+        }
+    }
 }

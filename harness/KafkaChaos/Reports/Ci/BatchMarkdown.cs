@@ -10,6 +10,11 @@ internal static class BatchMarkdown
     {
         var news = string.Concat(batch.News.Select(paragraph => $"{Markdown.Text(paragraph)}\n\n"));
         var text = new StringBuilder($"{news}### {Markdown.Text(batch.Headline)}\n");
+        if (batch.WhyUnsafe is { } why)
+        {
+            text.Append($"\n{Markdown.Text(why)}\n");
+        }
+
         if (batch.Entries.Count > 0)
         {
             text.Append("\n| Scenario | Result | Time | Reason |\n|---|---|---|---|\n");

@@ -36,10 +36,15 @@ internal static class GitHubReport
         select Annotation(finding.Verdict == Verdict.Failed, $"{judgement.Scenario}: {Checking.Property.TitleWithId(finding.Property)}", new[] { VerdictWords.Statement(finding), finding.Cause, finding.Remedy }.OfType<string>());
 
     /// <summary>One annotation for each scenario that may need somebody, the worst first: the runner shows only the first ten.</summary>
-    public static IEnumerable<string> Annotations(BatchResult batch) =>
-        from entry in batch.WorstFirst
-        where entry.Outcome >= BatchOutcome.Inconclusive
-        select Annotation(entry.Outcome >= BatchOutcome.NotStarted, $"{entry.Name}: {BatchOutcomes.Word(entry.Outcome)}", entry.Reasons);
+    public static IEnumerable<string> Annotations(BatchResult batch)
+    {
+        var scenarios =
+            from entry in batch.WorstFirst
+            where entry.Outcome >= BatchOutcome.Inconclusive
+            let title = $"{entry.Name}: {BatchOutcomes.Word(entry.Outcome)}"
+            select Annotation(entry.Outcome >= BatchOutcome.NotStarted, title, entry.Reasons);
+        return batch.WhyUnsafe is { } why ? scenarios.Prepend(Annotation(true, $"{batch.Name}: not safe", [why])) : scenarios;
+    }
 
     private static string Annotation(bool isError, string title, IEnumerable<string> lines) =>
         $"::{(isError ? "error" : "warning")} title={Property(title)}::{Message(string.Join('\n', lines))}";

@@ -19,10 +19,18 @@ internal static class JUnitReport
         Write([.. runs.Select(run => SuiteOf(run.Judgement, run.Took))]);
 
     /// <summary>A batch, without the tries that were repeated.</summary>
-    public static string Of(BatchResult batch) => Write([.. from entry in batch.Entries
-                                                            from round in entry.Runs.GroupBy(run => run.Round)
-                                                            let name = round.Key == 1 ? entry.Name : $"{entry.Name} {round.Key}"
-                                                            select new Suite(name, round.Last().Took, Cases(round.Last()), round.Last().Judgement?.Impact)]);
+    public static string Of(BatchResult batch)
+    {
+        var runs =
+            from entry in batch.Entries
+            from round in entry.Runs.GroupBy(run => run.Round)
+            let name = round.Key == 1 ? entry.Name : $"{entry.Name} {round.Key}"
+            select new Suite(name, round.Last().Took, Cases(round.Last()), round.Last().Judgement?.Impact);
+        Suite[] whole = batch.WhyUnsafe is { } why
+            ? [new(batch.Name, TimeSpan.Zero, [new("safe", Failure, "failed", why, why)], null)]
+            : [];
+        return Write([.. whole, .. runs]);
+    }
 
     private static Suite SuiteOf(Judgement judgement, TimeSpan took) =>
         new(judgement.Scenario, took, Cases(judgement, RunSummary.Of(judgement)), judgement.Impact);

@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using KafkaChaos.Checking;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
@@ -92,8 +93,23 @@ internal sealed class MoveBatchTests
 
         var table = await rehearsal.ReadAsync(result, CancellationToken.None);
 
-        Assert.That(table.ExitCodeOf(result), Is.EqualTo(code));
-        Assert.That(table.ExitCodeOf(result with { IsCancelled = true }), Is.EqualTo(ExitCode.Cancelled));
+        Assert.That(ExitCode.Of(table.Conclude(result)), Is.EqualTo(code));
+        Assert.That(ExitCode.Of(table.Conclude(result with { IsCancelled = true })), Is.EqualTo(ExitCode.Cancelled));
+    }
+
+    [TestCase(BatchOutcome.Passed, 0), TestCase(BatchOutcome.Damaged, 1)]
+    public async Task Reports_OfAMoveWhoseRunsAllPassed_HaveAFailureAfterAnyDamage(BatchOutcome lossy, int failures)
+    {
+        var rehearsal = Of(BuiltIn(Today), BuiltIn(Wanted));
+        var runs = ResultOf(rehearsal, BatchOutcome.Passed, lossy);
+        var table = await rehearsal.ReadAsync(runs, CancellationToken.None);
+
+        var result = table.Conclude(runs);
+
+        var messages = XDocument.Parse(JUnitReport.Of(result)).Descendants("failure").Select(failure => failure.Value);
+        Assert.That(messages, Is.EqualTo(Enumerable.Repeat(table.Headline, failures)));
+        Assert.That(GitHubReport.Annotations(result), Has.Exactly(failures).StartsWith("::error "));
+        Assert.That(BatchMarkdown.Of(result).Split('\n'), Has.Exactly(failures).EqualTo(Markdown.Text(table.Headline)));
     }
 
     [Test]

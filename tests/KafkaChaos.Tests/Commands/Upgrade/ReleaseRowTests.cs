@@ -85,7 +85,7 @@ internal sealed class ReleaseRowTests
         var result = await fakes.RunAsync(new("upgrade", rehearsal.Items));
         var table = await rehearsal.ReadAsync(result, CancellationToken.None);
 
-        Assert.That(table.ExitCodeOf(result), Is.EqualTo(code));
+        Assert.That(ExitCode.Of(table.Conclude(result)), Is.EqualTo(code));
         Assert.That(fakes.Ran.Count(name => name == ReleaseVariant.OfReplicas), Is.EqualTo(runs));
         Assert.That(table.Headline, Does.Contain(start).IgnoreCase);
         Assert.That(table.Headline.Contains(ReleaseVariant.OfReplicas, StringComparison.Ordinal), Is.EqualTo(runs == 2));

@@ -235,7 +235,7 @@ internal sealed class UpgradeBatchTests
         var table = await Of(ZooKeeper, "3.6.0", "4.3.1").ReadAsync(result, CancellationToken.None);
 
         Assert.That(table.Headline, Does.StartWith("Not every way").And.Contain("whole-way passed with expected damage"));
-        Assert.That(table.ExitCodeOf(result), Is.EqualTo(ExitCode.Failed));
+        Assert.That(ExitCode.Of(table.Conclude(result)), Is.EqualTo(ExitCode.Failed));
     }
 
     [Test]

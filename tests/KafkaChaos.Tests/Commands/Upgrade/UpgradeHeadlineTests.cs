@@ -97,7 +97,7 @@ internal sealed class UpgradeHeadlineTests
         Assert.That(table.Headline, Does.Contain("can go from Kafka 3.9.2 to 4.3.1 while it is written"));
         Assert.That(table.Headline, Does.Contain("Not every way from Kafka 4.0.0 to 4.3.1 is safe"));
         Assert.That(table.Runs.Select(run => run.Name), Is.EqualTo(result.Entries.Select(entry => entry.Name)));
-        Assert.That(table.ExitCodeOf(result), Is.EqualTo(ExitCode.Failed));
+        Assert.That(ExitCode.Of(table.Conclude(result)), Is.EqualTo(ExitCode.Failed));
     }
 
     private static BatchRun RunOf(Judgement judgement) =>
