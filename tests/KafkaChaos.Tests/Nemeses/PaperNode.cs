@@ -41,7 +41,13 @@ internal sealed class PaperNode(Node node, PaperContainer container, string addr
 
     public Task StartAsync(CancellationToken token) => DoAsync(container.Start);
 
-    public Task ExecuteAsync(IReadOnlyList<string> command, Stream output, CancellationToken token) => Task.CompletedTask;
+    /// <summary>What the next commands print before they fail. All later ones succeed.</summary>
+    public Queue<string> CommandErrors { get; } = new();
+
+    public Task ExecuteAsync(IReadOnlyList<string> command, Stream output, CancellationToken token) =>
+        CommandErrors.TryDequeue(out var error)
+            ? Task.FromException(new EnvironmentException("a command failed", node.Name, error, "exit code 0", "read its output"))
+            : Task.CompletedTask;
 
     public Task SyncAsync(CancellationToken token) => Task.CompletedTask;
 

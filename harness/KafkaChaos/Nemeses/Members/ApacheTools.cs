@@ -11,6 +11,8 @@ internal sealed record ToolResult(bool Succeeded, string Output)
 {
     private const int MaxLines = 4;
 
+    public bool HasTimedOut => !Succeeded && Output.Contains("TimeoutException", StringComparison.Ordinal);
+
     /// <summary>What it said of an error, without its stack traces.</summary>
     public string Gist => string.Join(
         " ",
@@ -37,6 +39,14 @@ internal sealed class ApacheTools(ICluster cluster)
     public async Task<string> RunAsync(INode node, ToolCall call, CancellationToken cancellationToken)
     {
         var result = await TryAsync(node, call, cancellationToken);
+
+        // A broker forwards a change to the controller that it last asked. If that one has gone silent, the broker turns
+        // to the new one after 30 s. The other tools wait longer than that, but kafka-configs.sh has just given up.
+        if (call.Tool == KafkaTool.Configs && result.HasTimedOut)
+        {
+            result = await TryAsync(node, call, cancellationToken);
+        }
+
         return result.Succeeded ? result.Output : throw new FaultException($"{call} failed on {node.Name}: {result.Gist}");
     }
 
