@@ -15,6 +15,18 @@ internal sealed class CapacityTests
     private static readonly Hardware Unlimited = new(null, null, null, null);
     private static readonly Hardware SmallHeap = Unlimited with { HeapBytes = 64 << 20 };
 
+    /// <summary>What may have ended a backlog, other than the node's own work.</summary>
+    public enum Relief
+    {
+        None,
+        Undo,
+        Fault,
+        LowerRate,
+        OtherLeader,
+        OutOfSync,
+        EndOfLoad,
+    }
+
     [TestCase(true, Verdict.Failed, "ran out of its heap of 64 MiB")]
     [TestCase(false, Verdict.Inconclusive, "ran out of KafkaChaos's small default heap")]
     public void Heap_Full_IsTheClustersFailureOnlyIfStated(bool isStated, Verdict verdict, string cause)
@@ -76,6 +88,40 @@ internal sealed class CapacityTests
 
         Assert.That(Check(story, "capacity").Verdict, Is.EqualTo(Verdict.Inconclusive));
         Assert.That(Check(story, "capacity").Remedy, Does.StartWith("Hold that load for longer"));
+    }
+
+    [TestCase(Relief.None, Verdict.Passed)]
+    [TestCase(Relief.Undo, Verdict.Inconclusive)]
+    [TestCase(Relief.Fault, Verdict.Inconclusive)]
+    [TestCase(Relief.LowerRate, Verdict.Inconclusive)]
+    [TestCase(Relief.OtherLeader, Verdict.Inconclusive)]
+    [TestCase(Relief.OutOfSync, Verdict.Inconclusive)]
+    [TestCase(Relief.EndOfLoad, Verdict.Inconclusive)]
+    public void Backlog_ThatEndsAt34Seconds_ProvesHeadroomOnlyWithoutRelief(Relief relief, Verdict verdict)
+    {
+        var story = WithCpu(1, idleProcessors: 1);
+        story.Change<NodeUsage>(usage => usage.At > S(36), usage => usage with { Cpu = 0.4 });
+        story.Change<SendOperation>(
+            send => send.Partition == 0 && send.Scheduled > S(28) && send.Scheduled < S(36),
+            send => send with { At = send.At + S(2) - ((send.Scheduled - S(32)).Duration() / 2) });
+        story.Remove<FaultRequested>(request => request.Fault == Fault.Start);
+        story.Remove<FaultApplied>(applied => applied.Fault == Fault.Start);
+        var kill = story.Of<FaultRequested>().Single();
+        HistoryEvent[] added = relief switch
+        {
+            Relief.Undo => [kill with { Step = 1, Fault = Fault.Start, At = S(33) }],
+            Relief.Fault => [kill with { Step = 1, At = S(40) }],
+            Relief.LowerRate => [new RateChanged(1, "producer", 1) { At = S(33) }],
+            Relief.OtherLeader => [new PartitionState(Story.Topic, 0, S(38), 3, 2, [1, 3], 2) { At = S(38) }],
+            Relief.OutOfSync => [new PartitionState(Story.Topic, 2, S(38), 3, 2, [3], 2) { At = S(38) }],
+            _ => [],
+        };
+        Array.ForEach(added, story.Add);
+        story.Change<PhaseBegan>(
+            began => relief == Relief.EndOfLoad && began.Phase is (Phase.Recovering or Phase.FinalRead),
+            began => began with { At = S(43) });
+
+        Assert.That(Check(story, "capacity").Verdict, Is.EqualTo(verdict));
     }
 
     [TestCase(15, Verdict.Inconclusive)]

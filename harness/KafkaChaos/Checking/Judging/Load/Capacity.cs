@@ -23,7 +23,7 @@ internal sealed record HeadroomFact(Verdict Verdict, IReadOnlyList<(string Node,
     /// <summary>A time in which a producer fell behind for no visible reason; null if there was none.</summary>
     public ExplainedStall? UnexplainedBacklog { get; init; }
 
-    /// <summary>A time in which a producer waited for a node's CPU, but too briefly to prove an overload; else null.</summary>
+    /// <summary>A time in which a producer waited for a node's CPU, but too briefly to prove either answer; else null.</summary>
     public ExplainedStall? ShortBacklog { get; init; }
 }
 
@@ -96,10 +96,11 @@ internal static class Capacity
         var slowWrites = StallExplainer.Of(trial).All.Where(stall => hasCpuLimits && stall.Stall.Kind == StallKind.SlowWrite).ToList();
         return slowWrites.Find(stall => stall.Unexplained > stall.Length / 2) is { } unexplained
             ? seen with { UnexplainedBacklog = unexplained }
-            : seen with { ShortBacklog = slowWrites.Find(WaitedForCpu) };
+            : seen with { ShortBacklog = slowWrites.Find(MayBeAnOverload) };
 
-        bool WaitedForCpu(ExplainedStall stall) =>
-            NodeLimits.Of(trial).OfCpu.Exists(reached => reached.IsAmong(stall.Parts[0].Blocker.Troubles));
+        bool MayBeAnOverload(ExplainedStall stall) => NodeLimits.Of(trial).OfCpu
+            .Where(reached => reached.IsAmong(stall.Parts[0].Blocker.Troubles))
+            .Any(reached => !Overloads.HasCaughtUp(trial, reached.Node, stall.Stall.Span));
     }
 
     private static bool IsUnmeasured(Timeline timeline, string node, Span load, IEnumerable<NodeUsage> samples)
