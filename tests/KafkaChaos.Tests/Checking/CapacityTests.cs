@@ -121,7 +121,10 @@ internal sealed class CapacityTests
             began => relief == Relief.EndOfLoad && began.Phase is (Phase.Recovering or Phase.FinalRead),
             began => began with { At = S(43) });
 
-        Assert.That(Check(story, "capacity").Verdict, Is.EqualTo(verdict));
+        var fact = (HeadroomFact)Capacity.Check(story.Trial).Single();
+
+        Assert.That(fact.Verdict, Is.EqualTo(verdict));
+        Assert.That(fact.ShortBacklog, relief == Relief.None ? Is.Null : Is.Not.Null);
     }
 
     [TestCase(15, Verdict.Inconclusive)]
