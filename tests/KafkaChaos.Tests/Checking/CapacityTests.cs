@@ -19,8 +19,12 @@ internal sealed class CapacityTests
     public enum Relief
     {
         None,
+        FaultAtItsStart,
         Undo,
+        FaultInIt,
         Fault,
+        SilentProducer,
+        RefusedPartition,
         LowerRate,
         OtherLeader,
         OutOfSync,
@@ -91,8 +95,12 @@ internal sealed class CapacityTests
     }
 
     [TestCase(Relief.None, Verdict.Passed)]
+    [TestCase(Relief.FaultAtItsStart, Verdict.Passed)]
     [TestCase(Relief.Undo, Verdict.Inconclusive)]
+    [TestCase(Relief.FaultInIt, Verdict.Inconclusive)]
     [TestCase(Relief.Fault, Verdict.Inconclusive)]
+    [TestCase(Relief.SilentProducer, Verdict.Inconclusive)]
+    [TestCase(Relief.RefusedPartition, Verdict.Inconclusive)]
     [TestCase(Relief.LowerRate, Verdict.Inconclusive)]
     [TestCase(Relief.OtherLeader, Verdict.Inconclusive)]
     [TestCase(Relief.OutOfSync, Verdict.Inconclusive)]
@@ -109,14 +117,20 @@ internal sealed class CapacityTests
         var kill = story.Of<FaultRequested>().Single();
         HistoryEvent[] added = relief switch
         {
-            Relief.Undo => [kill with { Step = 1, Fault = Fault.Start, At = S(33) }],
+            Relief.FaultAtItsStart => [kill with { Step = 1, At = S(30.5) }],
+            Relief.Undo => [kill with { Step = 1, Fault = Fault.Start, At = S(30.5) }],
+            Relief.FaultInIt => [kill with { Step = 1, At = S(33) }],
             Relief.Fault => [kill with { Step = 1, At = S(40) }],
-            Relief.LowerRate => [new RateChanged(1, "producer", 1) { At = S(33) }],
+            Relief.LowerRate => [new RateChanged(1, "producer", 1) { At = S(31.5) }],
             Relief.OtherLeader => [new PartitionState(Story.Topic, 0, S(38), 3, 2, [1, 3], 2) { At = S(38) }],
             Relief.OutOfSync => [new PartitionState(Story.Topic, 2, S(38), 3, 2, [3], 2) { At = S(38) }],
             _ => [],
         };
         Array.ForEach(added, story.Add);
+        story.Remove<SendOperation>(send => relief == Relief.SilentProducer && send.Scheduled > S(38));
+        story.Change<SendOperation>(
+            send => relief == Relief.RefusedPartition && send.Partition == 0 && send.Scheduled > S(36),
+            send => send with { Outcome = Outcome.Failed, Offset = null, Error = "NotEnoughReplicas" });
         story.Change<PhaseBegan>(
             began => relief == Relief.EndOfLoad && began.Phase is (Phase.Recovering or Phase.FinalRead),
             began => began with { At = S(43) });
@@ -124,7 +138,7 @@ internal sealed class CapacityTests
         var fact = (HeadroomFact)Capacity.Check(story.Trial).Single();
 
         Assert.That(fact.Verdict, Is.EqualTo(verdict));
-        Assert.That(fact.ShortBacklog, relief == Relief.None ? Is.Null : Is.Not.Null);
+        Assert.That(fact.ShortBacklog, verdict == Verdict.Passed ? Is.Null : Is.Not.Null);
     }
 
     [TestCase(15, Verdict.Inconclusive)]

@@ -94,14 +94,21 @@ internal static class Capacity
     {
         var hasCpuLimits = trial.History.Of<NodeUsage>().Any(usage => usage.Cpu is not null);
         var slowWrites = StallExplainer.Of(trial).All.Where(stall => hasCpuLimits && stall.Stall.Kind == StallKind.SlowWrite).ToList();
-        return slowWrites.Find(stall => stall.Unexplained > stall.Length / 2) is { } unexplained
-            ? seen with { UnexplainedBacklog = unexplained }
-            : seen with { ShortBacklog = slowWrites.Find(MayBeAnOverload) };
+        if (slowWrites.Find(stall => stall.Unexplained > stall.Length / 2) is { } unexplained)
+        {
+            return seen with { UnexplainedBacklog = unexplained };
+        }
 
-        bool MayBeAnOverload(ExplainedStall stall) => NodeLimits.Of(trial).OfCpu
-            .Where(reached => reached.IsAmong(stall.Parts[0].Blocker.Troubles))
-            .Any(reached => !Overloads.HasCaughtUp(trial, reached.Node, stall.Stall.Span));
+        var mayBeOverloads =
+            from reached in NodeLimits.Of(trial).OfCpu
+            let longest = slowWrites.Find(stall => WaitedFor(stall, reached))
+            where longest is not null && !BriefBacklog.IsWorkedOff(trial, reached)
+            select longest;
+        return seen with { ShortBacklog = mayBeOverloads.MaxBy(stall => stall.Length) };
     }
+
+    private static bool WaitedFor(ExplainedStall stall, LimitReached reached) =>
+        reached.IsAmong(stall.Parts[0].Blocker.Troubles) && stall.Stall.Span.Overlap(reached.Span) > TimeSpan.Zero;
 
     private static bool IsUnmeasured(Timeline timeline, string node, Span load, IEnumerable<NodeUsage> samples)
     {

@@ -1,5 +1,3 @@
-using KafkaChaos.Histories;
-
 namespace KafkaChaos.Checking;
 
 /// <summary>A stated limit that was too low for the load.</summary>
@@ -16,7 +14,7 @@ internal sealed record Overload(LimitReached Limit, TimeSpan ProvenAt)
 internal static class Overloads
 {
     // Every start and every backlog takes all the CPU there is for a while. A node with headroom is done by then.
-    private static readonly TimeSpan Burst = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan Burst = TimeSpan.FromSeconds(10);
 
     /// <summary>In order of time.</summary>
     public static IReadOnlyList<Overload> Of(Trial trial) => RunAnalysis.PartOf(trial, run =>
@@ -26,34 +24,6 @@ internal static class Overloads
         var ofCpu = limits.OfCpu.Select(reached => OfCpu(run, reached)).OfType<Overload>();
         return ofMemory.Concat(ofCpu).OrderBy(overload => overload.Limit.Span.From).ToList();
     });
-
-    /// <summary>Whether a node worked off a backlog by itself, and then had the same work for longer than a burst.</summary>
-    public static bool HasCaughtUp(Trial trial, string node, Span backlog)
-    {
-        var calm = new Span(backlog.To, backlog.To + Burst);
-        var whole = backlog with { To = calm.To };
-
-        // The fault that causes a backlog may come after its first record.
-        var hasStep = trial.Faults.Actions.Any(action => (action.Kind.IsUndo ? whole : calm).Contains(action.Requested));
-        var hasNewRate = trial.History.Of<RateChanged>().Any(changed => whole.Contains(changed.At));
-        return calm.To <= Timeline.Of(trial).Ended && !hasStep && !hasNewRate && !HasLostARole(trial, node, whole);
-    }
-
-    private static bool HasLostARole(Trial trial, string node, Span span)
-    {
-        var (timeline, id) = (Timeline.Of(trial), trial.Scenario.Topology.NodeNamed(node).Id);
-        return timeline.Partitions.Any(partition =>
-        {
-            var states = timeline.StatesAfter(partition, span.From).TakeWhile(state => state.At <= span.To)
-                .Prepend(timeline.StateAt(partition, span.From))
-                .OfType<PartitionState>()
-                .ToList();
-            return states.Zip(states.Skip(1), Loses).Contains(true);
-        });
-
-        bool Loses(PartitionState before, PartitionState after) =>
-            (before.Leader == id && after.Leader != id) || before.InSync.Except(after.InSync).Contains(id);
-    }
 
     private static Overload OfMemory(Trial trial, List<LimitReached> times)
     {
