@@ -83,7 +83,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
             await Console.Error.WriteLineAsync(Printable.Line(table.Headline));
         }
 
-        return await ShowAsync(plan, Folder.Keep(table.Conclude(result)));
+        return await ShowAsync(plan, table.IsUnsafe ? BatchRunner.Save(plan, table.Conclude(result), Options.Runs) : result);
     }
 
     public async Task<BatchResult> ExecuteAsync(BatchPlan plan, CancellationToken token)

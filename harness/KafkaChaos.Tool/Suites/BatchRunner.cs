@@ -66,9 +66,11 @@ internal static class BatchRunner
         }
     };
 
-    // A shard writes no page, because a part of the suite must not pass for a whole night.
-    private static BatchResult Save(BatchPlan plan, BatchResult result, string runs)
+    /// <summary>Replaces the files that sum the batch up.</summary>
+    /// <returns>The batch with what earlier nights add to it.</returns>
+    public static BatchResult Save(BatchPlan plan, BatchResult result, string runs)
     {
+        // A shard writes no page, because a part of the suite must not pass for a whole night.
         if (plan.Shard is { } shard)
         {
             ShardFile.Of(shard, plan.Rounds, result).Write(runs);
