@@ -41,8 +41,8 @@ internal sealed class ApacheTools(ICluster cluster)
         var result = await TryAsync(node, call, cancellationToken);
 
         // A broker forwards a change to the controller that it last asked. If that one has gone silent, the broker turns
-        // to the new one after 30 s. The other tools wait longer than that, but kafka-configs.sh has just given up.
-        if (call.Tool == KafkaTool.Configs && result.HasTimedOut)
+        // to the new one after 30 s, when the tool may just have given up.
+        if (result.HasTimedOut && call.Tool.MayBeRepeated)
         {
             result = await TryAsync(node, call, cancellationToken);
         }

@@ -77,7 +77,7 @@ internal sealed record KafkaTool(string Script, string LoginOption, params IRead
         "kafka-leader-election.sh", "--admin.config", $"{Tools}.LeaderElectionCommand", "kafka.admin.LeaderElectionCommand");
 
     public static KafkaTool Configs { get; } =
-        new("kafka-configs.sh", CommandConfig, $"{Tools}.ConfigCommand", "kafka.admin.ConfigCommand");
+        new("kafka-configs.sh", CommandConfig, $"{Tools}.ConfigCommand", "kafka.admin.ConfigCommand") { MayBeRepeated = true };
 
     public static KafkaTool Registrations { get; } =
         new("kafka-cluster.sh", "--config", $"{Tools}.ClusterTool", "kafka.tools.ClusterTool");
@@ -100,4 +100,7 @@ internal sealed record KafkaTool(string Script, string LoginOption, params IRead
 
     public static IReadOnlyList<KafkaTool> All { get; } =
         [Reassign, LeaderElection, Configs, Registrations, Features, MetadataQuorum, Topics, LogDirs, ApiVersions, Storage];
+
+    /// <summary>Whether it may be called again after a timeout, although the first call may have taken effect.</summary>
+    public bool MayBeRepeated { get; private init; }
 }
