@@ -95,35 +95,6 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
         var members = cluster.Members.ToList();
         await Task.WhenAll(members.Select(node => ServeAsync(node, 1, token)));
         await Task.WhenAll(cluster.Nodes.Except(members).Select(node => ServeAsync(node, 1, token)));
-        if (cluster.Migration is not null && cluster.Controllers.Any())
-        {
-            await SettleControllersAsync([.. cluster.Controllers], token);
-        }
-    }
-
-    // Controllers that wait for a migration can still exit after they were seen to serve: see LostFirstRecords.
-    private async Task SettleControllersAsync(List<INode> controllers, CancellationToken token)
-    {
-        var isCommitted = false;
-        while (!isCommitted)
-        {
-            await Wait.UntilAsync("the controllers to commit their first records", Deadline(controllers[0]), PollAsync, token);
-            await Task.WhenAll(controllers.Select(node => ServeAsync(node, 1, token)));
-        }
-
-        async Task<Look> PollAsync(CancellationToken cancelled)
-        {
-            var states = await Task.WhenAll(controllers.Select(node => node.StateAsync(cancelled)));
-            if (!states.All(state => state.Running))
-            {
-                return new(true, "a controller has exited");
-            }
-
-            // A reader of its own, because the run's must not remember a log that a later step replaces.
-            await using var metadata = new KRaftMetadata(cluster);
-            isCommitted = (await metadata.ImageAsync(cancelled)).Level > 0;
-            return new(isCommitted, "no metadata version is committed");
-        }
     }
 
     /// <summary>Starts the nodes again, and records each when it serves.</summary>
@@ -221,7 +192,7 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
                     return new Look(false, $"exited with {code}, started again");
                 }
 
-                var look = await readiness.LookAsync(node, cancelled);
+                var look = await PollAsync(node, cancelled);
                 servesSince = look.Holds ? servesSince ?? recorder.Now : null;
                 if (OnProbation.ContainsKey(node) && recorder.Now - servesSince < Probation)
                 {
@@ -252,6 +223,24 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
         {
             await served.CancelAsync();
         }
+    }
+
+    // A controller that waits for a migration can still exit after it has joined the quorum: see LostFirstRecords.
+    private async Task<Look> PollAsync(INode node, CancellationToken token)
+    {
+        var look = await readiness.LookAsync(node, token);
+        var awaitsMigration = node.Node.IsController && cluster is { Migration: not null, Metadata: MetadataMode.ZooKeeper };
+        if (!look.Holds || !awaitsMigration)
+        {
+            return look;
+        }
+
+        // A reader of its own, because the run's must not remember a log that a later step replaces.
+        await using var metadata = new KRaftMetadata(cluster);
+        var isCommitted = (await metadata.ImageAsync(token)).Level > 0;
+
+        // The node may have exited while another leader committed them.
+        return isCommitted ? await readiness.LookAsync(node, token) : new(false, "no metadata version is committed");
     }
 
     private string? WhyNotAwaited(INode node, bool hasExited)

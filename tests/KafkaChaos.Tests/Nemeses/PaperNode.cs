@@ -51,7 +51,9 @@ internal sealed class PaperNode(Node node, PaperContainer container, string addr
 
     public Task SyncAsync(CancellationToken token) => Task.CompletedTask;
 
-    public Task<IReadOnlyList<StampedLine>> LastLinesAsync(int lines, CancellationToken token) => Task.FromResult<IReadOnlyList<StampedLine>>([]);
+    public Task<IReadOnlyList<StampedLine>> LastLinesAsync(int lines, CancellationToken token) =>
+        Task.FromResult<IReadOnlyList<StampedLine>>(
+            [.. container.Log.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(StampedLine.Read).OfType<StampedLine>()]);
 
     private static Task DoAsync(Action act)
     {

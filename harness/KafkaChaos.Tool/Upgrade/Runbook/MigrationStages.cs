@@ -32,6 +32,9 @@ internal sealed class MigrationStages(UpgradeFacts facts, PlannedFile brokers)
                 .. _listener.Notes(),
                 .. InstallControllers(stage.To),
                 Start(facts.Controllers, _commands.KnowsLeader),
+                new Instruction.Note(
+                    "If a controller exits now with \"Should not have ZK migrations enabled\" and metadata.version 3.0-IV1, "
+                    + "start it again. It has met a race in the first election."),
                 Backup(facts.Brokers, Copy),
                 .. brokers.Set(facts.Brokers, Quorum(brokers, NodeRole.Broker)),
                 .. facts.Platform.IsByHand ? RestartInSafeOrder() : [facts.Roll(facts.Brokers), _commands.WritesToZooKeeper],

@@ -183,8 +183,14 @@ public sealed class ClusterNode : INode, ISandbox
     /// <param name="output">Gets what it prints on its standard output.</param>
     /// <param name="token">Ends the wait.</param>
     /// <exception cref="EnvironmentException">It ended with another code than 0.</exception>
-    public Task ExecuteAsync(IReadOnlyList<string> command, Stream output, CancellationToken token) =>
-        EngineFailure.ReportAsync(() => ExecuteAsync(Container, command, output, token));
+    public Task ExecuteAsync(IReadOnlyList<string> command, Stream output, CancellationToken token) => WasStarted
+        ? EngineFailure.ReportAsync(() => ExecuteAsync(Container, command, output, token))
+        : Task.FromException(new EnvironmentException(
+            $"A command could not run on {Name}.",
+            string.Join(' ', command),
+            "it has no container yet",
+            "a node that runs",
+            "start the node first"));
 
     /// <summary>The same in its sandbox, which runs whether its process does or not.</summary>
     internal Task ExecuteInSandboxAsync(IReadOnlyList<string> command, Stream output, CancellationToken token) =>
