@@ -21,6 +21,7 @@ Options:
 
 The last line is the sum, such as "812 passed, 0 failed". Skipped and failed tests are named above it.
 The tests' whole output is in .kafkachaos/test-results. The exit code is 0 if no test failed.
+--second-tier and --all need root on Debian or Ubuntu, and a checkout that every user can read.
 KAFKACHAOS_TESTS_AT_ONCE says how many cluster tests run at a time: 2 if it is not set.
 KAFKACHAOS_TESTS_SEED takes the place of the new seed of --all, to repeat a failure.
 END
