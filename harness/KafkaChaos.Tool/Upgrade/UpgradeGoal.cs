@@ -90,8 +90,16 @@ internal sealed record UpgradeGoal(string? Kafka, string? ZooKeeper, bool EndsOn
     private static string? Find(string text, NodeKind kind) =>
         ReleasesIn(text).Find(release => release.Kind == kind)?.QualifiedVersion;
 
-    private static string NotLater(NodeKind kind, string today) =>
-        $"it has {ProjectVersion.Name(kind, today)}; give --to a later release";
+    private static string NotLater(Topology topology, NodeKind kind, string today)
+    {
+        var name = ProjectVersion.Name(kind, today);
+        var (isAssumed, option) = kind == NodeKind.Kafka
+            ? (topology.Original is { HasAssumedRelease: true }, "--version")
+            : (EnsembleSettings.Of(topology).HasAssumedRelease, "--zookeeper-version");
+        return isAssumed
+            ? $"the import did not see its release, so it counts as {name}; import with {option}, or give --to a later release"
+            : $"it has {name}; give --to a later release";
+    }
 
     private string? ObjectionOfZooKeeper(Topology topology, UpgradePlatform platform)
     {
@@ -108,7 +116,7 @@ internal sealed record UpgradeGoal(string? Kafka, string? ZooKeeper, bool EndsOn
 
         return !platform.IsByHand ? $"{platform.Name} chooses ZooKeeper's release itself; give --to a release of Kafka"
             : topology.HasUnknownVoters ? "its ensemble is unknown; import zoo.cfg, too"
-            : ProjectVersion.Of(Kind, ZooKeeper) <= ProjectVersion.Of(Kind, today) ? NotLater(Kind, today)
+            : ProjectVersion.Of(Kind, ZooKeeper) <= ProjectVersion.Of(Kind, today) ? NotLater(topology, Kind, today)
             : null;
     }
 
@@ -128,7 +136,7 @@ internal sealed record UpgradeGoal(string? Kafka, string? ZooKeeper, bool EndsOn
             return AsksForKRaft(text) && !canMigrate
                 ? "it is on KRaft already, unless controllers whose files are missing still use ZooKeeper; "
                     + "give --to a later release"
-                : NotLater(Kind, today) + (canMigrate ? $", or --to {KRaftWord} for the migration alone" : "");
+                : NotLater(topology, Kind, today) + (canMigrate ? $", or --to {KRaftWord} for the migration alone" : "");
         }
 
         var needed = UpgradeRoute.ReleaseOfMigration(Kafka, platform);

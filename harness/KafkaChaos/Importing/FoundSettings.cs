@@ -184,7 +184,7 @@ internal sealed class FoundSettings
     {
         if (draft.Origins.GetValueOrDefault("--version") == Draft.Assumed)
         {
-            yield return "the real release of your Kafka";
+            yield return OriginalSettings.RealRelease;
         }
 
         NodeRole[] voting = [NodeRole.Controller, NodeRole.Combined];

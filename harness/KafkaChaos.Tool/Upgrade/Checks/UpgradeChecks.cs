@@ -134,12 +134,14 @@ internal static class UpgradeChecks
         if (KnownBug.Of(BugHarm.LostZnodes, today) is [_, ..] losses)
         {
             var (left, name) = (KnownBug.Of(BugHarm.LostZnodes, release), ProjectVersion.Name(NodeKind.ZooKeeper, today));
+            var isAssumed = platform.IsByHand && EnsembleSettings.Of(topology).HasAssumedRelease;
+            var subject = isAssumed ? $"{name}, which is only assumed without --zookeeper-version," : name;
             var remedy = !platform.IsByHand
                 ? $"{platform.Name} chooses ZooKeeper's release itself. A move to KRaft ends that risk."
                 : left.Count == 0 ? $"Stage {stage.Index + 1} ends that."
                 : $"To end that, add {VersionWord.Of(KnownBug.FixOf(left))} to --to, behind a comma.";
             var ids = Names.And(losses.Select(bug => bug.Id));
-            yield return new(UpgradeUrgency.Changes, $"{name} can lose acknowledged znodes.", remedy, ids);
+            yield return new(UpgradeUrgency.Changes, $"{subject} can lose acknowledged znodes.", remedy, ids);
         }
 
         var hasNewClient = stages.Any(

@@ -7,8 +7,13 @@ internal sealed record OriginalSettings(IReadOnlyList<StatedSetting> All)
     /// <summary>What a topology lacks if it has no such list.</summary>
     public const string NotListed = "any settings that your topology doesn't list";
 
+    /// <summary>What a topology lacks if its release of Kafka is only assumed.</summary>
+    public const string RealRelease = "the real release of your Kafka";
+
     /// <summary>What the import could not see, such as "the controllers' own files".</summary>
     public IReadOnlyList<string> Unread { get; init; } = [];
+
+    public bool HasAssumedRelease => Unread.Contains(RealRelease);
 
     /// <summary>Whether the topics were only named, so that nobody knows their own settings.</summary>
     public bool LacksTopicSettings { get; init; }

@@ -60,6 +60,20 @@ public sealed class UpgradePlanTests
             objection is null ? Is.Null : Does.StartWith(objection));
     }
 
+    [TestCase("3.9.2", "import with --version")]
+    [TestCase("zookeeper:3.8.3", "import with --zookeeper-version")]
+    public void AssumedRelease_ThatIsNotBeforeTheTarget_AsksForTheRealOne(string to, string advice) =>
+        Assert.That(UpgradePlan.Objection(WithAssumedReleases(), to), Does.Contain(advice));
+
+    [Test]
+    public void AssumedZooKeeper_WithAKnownBug_IsCalledAssumed()
+    {
+        var obstacles = UpgradePlan.Of("team", WithAssumedReleases(), "4.3.1", UpgradePlatform.Kafka).Obstacles;
+
+        var loss = obstacles.Single(obstacle => obstacle.What.Contains("acknowledged znodes", StringComparison.Ordinal));
+        Assert.That(loss.What, Does.Contain("--zookeeper-version"));
+    }
+
     [Test]
     public void ATopicThatARestartStopsIsInTheWay()
     {
@@ -150,6 +164,20 @@ public sealed class UpgradePlanTests
 
     internal static UpgradePlan Of(string metadata, string from, string settings, string to, string platform = "kafka", string topics = Safe) =>
         UpgradePlan.Of("sample", Read(metadata, from, settings, topics), to, UpgradePlatform.Named(platform));
+
+    private static Topology WithAssumedReleases()
+    {
+        var topology = Read("zookeeper", "3.9.2", "");
+        return topology with
+        {
+            ZooKeeper = topology.ZooKeeper! with { Version = "3.8.3" },
+            Original = topology.Original! with
+            {
+                Unread = [OriginalSettings.RealRelease],
+                ZooKeeperFacts = [new(ZooKeeperFact.AssumedRelease, "3.8.3")],
+            },
+        };
+    }
 
     private static Topology Read(string metadata, string version, string settings, string topics = Safe)
     {
