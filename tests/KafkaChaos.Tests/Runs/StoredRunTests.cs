@@ -55,6 +55,7 @@ public sealed class StoredRunTests
 
         Assert.That(Missing(History, null), Does.Contain("no scenario.yaml beside it").And.Contain("--scenario FILE"));
         Assert.That(Missing(History, Beside), Does.Contain(Beside));
+        Assert.That(Missing(Shipped, null), Does.Contain("use validate"));
         Assert.That(Missing(Path.Combine(_folder, "none.jsonl"), Shipped), Does.Contain("none.jsonl").And.Contain("a history of JSON lines"));
         File.Delete(History);
         Assert.That(Missing(_folder, Shipped), Does.Contain("expected history.jsonl in it"));

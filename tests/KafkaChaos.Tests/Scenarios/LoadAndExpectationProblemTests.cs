@@ -5,7 +5,7 @@ namespace KafkaChaos.Tests.Scenarios;
 public sealed class LoadAndExpectationProblemTests
 {
     [TestCase("§{ acks: all }", "load.rate", "missing; expected a rate such as 200/s")]
-    [TestCase("{ rate: §200 }", "load.rate", "has no unit; one of /s")]
+    [TestCase("{ rate: §200 }", "load.rate", "has no unit; write 200/s")]
     [TestCase("{ rate: §0/s }", "load.rate", "above 0/s and at most 100000/s")]
     [TestCase("{ rate: §100001/s }", "load.rate", "at most 100000/s", "given 100001/s")]
     [TestCase("{ rate: 1/s, acks: §2 }", "load.acks", "allowed: all, leader, none, 1, 0")]
@@ -21,7 +21,7 @@ public sealed class LoadAndExpectationProblemTests
     [TestCase("{ quorum: §survive }", "expect.quorum", "did you mean survives?", "allowed: survives, lost")]
     [TestCase("{ quorum: §[] }", "expect.quorum", "expected one of survives, lost, or a map of survives, elected-within")]
     [TestCase("{ quorum: { survives: false, elected-within: §5s } }", "expect.quorum.elected-within", "a lost quorum elects nobody")]
-    [TestCase("{ leaders: { elected-within: §10 } }", "expect.leaders.elected-within", "has no unit; one of ms, s, m, h")]
+    [TestCase("{ leaders: { elected-within: §10 } }", "expect.leaders.elected-within", "has no unit; write 10ms or 10s or 10m or 10h")]
     [TestCase("{ leaders: { §lost: 0 } }", "expect.leaders.lost", "unknown key")]
     [TestCase("{ producer: { lost: §-1 } }", "expect.producer.lost", "a whole number from 0")]
     [TestCase("{ producer: { unavailable-at-most: §61m } }", "expect.producer.unavailable-at-most", "at most 1h")]

@@ -23,7 +23,7 @@ public sealed class NodeProblemTests
     [TestCase("memory: 2GiB", "settings: { unclean.leader.election.enable: §yes }", "topology.kafka.settings.unclean.leader.election.enable", "one word", "allowed: true, false")]
     [TestCase("memory: 2GiB", "settings: { replica.lag.time.max.ms: §10s }", "topology.kafka.settings.replica.lag.time.max.ms", "a whole number above 0")]
     [TestCase("image: built", "image: §debian", "topology.zookeeper.image", "allowed: official, built, confluent")]
-    [TestCase("memory: 2GiB", "memory: §2", "topology.kafka.memory", "has no unit; one of MB, MiB, GB, GiB")]
+    [TestCase("memory: 2GiB", "memory: §2", "topology.kafka.memory", "has no unit; write 2MB or 2MiB or 2GB or 2GiB")]
     [TestCase("memory: 2GiB", "memory: §100MiB", "topology.kafka.memory", "from 384MiB")]
     [TestCase("memory: 2GiB", "memory: §99999999GiB", "topology.kafka.memory", "must be from")]
     [TestCase("memory: 2GiB", "memory: §500.0000001MB", "topology.kafka.memory", "not in whole bytes")]

@@ -22,7 +22,7 @@ public sealed class StepOptionTests
     [TestCase("slow: { zone: a, jitter: §6ms }", "slow.jitter", "give delay, too")]
     [TestCase("slow: { zone: a, loss: §0% }", "slow.loss", "above 0% and at most 100%")]
     [TestCase("slow: { zone: a, loss: §101% }", "slow.loss", "at most 100%")]
-    [TestCase("slow: { zone: a, loss: §0.1 }", "slow.loss", "has no unit; one of %")]
+    [TestCase("slow: { zone: a, loss: §0.1 }", "slow.loss", "has no unit; write 0.1%")]
     [TestCase("slow: { zone: a, rate: §10/s }", "slow.rate", "expected a rate such as 10Mbit/s")]
     [TestCase("slow: { zone: a, rate: §10MB/s }", "slow.rate", "expected a rate such as 10Mbit/s")]
     [TestCase("slow: { zone: a, rate: §7bit/s }", "slow.rate", "from 8bit/s to 100Gbit/s")]

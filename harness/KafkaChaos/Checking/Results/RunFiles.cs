@@ -38,14 +38,29 @@ internal sealed record RunFiles(string Folder, string History)
 
     /// <summary>What is not there and what to give; null where all is.</summary>
     /// <param name="scenario">The scenario to judge by; null for the one in the folder.</param>
-    public string? Missing(string? scenario) =>
-        !File.Exists(History)
-            ? Path.GetFileName(History) == HistoryFile && Directory.Exists(Folder)
+    public string? Missing(string? scenario)
+    {
+        if (!File.Exists(History))
+        {
+            return Path.GetFileName(History) == HistoryFile && Directory.Exists(Folder)
                 ? $"{Folder}: this is no run folder; expected {HistoryFile} in it"
-                : $"{History}: there is no such file or folder; give a run folder, or a history of JSON lines"
-        : scenario is null && !File.Exists(Scenario) ? $"{History}: there is no scenario.yaml beside it; give the scenario that it is judged by: --scenario FILE"
-        : scenario is not null && !File.Exists(scenario) ? $"{scenario}: there is no such file; give a scenario with --scenario"
-        : null;
+                : $"{History}: there is no such file or folder; give a run folder, or a history of JSON lines";
+        }
+
+        if (scenario is not null)
+        {
+            return File.Exists(scenario) ? null : $"{scenario}: there is no such file; give a scenario with --scenario";
+        }
+
+        if (Path.GetExtension(History) is ".yaml" or ".yml")
+        {
+            return $"{History}: this is no stored run; to find the mistakes in a scenario or a topology, use validate";
+        }
+
+        return File.Exists(Scenario)
+            ? null
+            : $"{History}: there is no scenario.yaml beside it; give the scenario that it is judged by: --scenario FILE";
+    }
 
     /// <summary>What the run was given: its scenario, and its topology where that is a file of its own.</summary>
     /// <exception cref="IOException">The folder holds no scenario.</exception>

@@ -176,7 +176,7 @@ internal static class Units
 
         if (isNumber && unit.Length == 0)
         {
-            refusal = $"has no unit; one of {string.Join(", ", units.Select(known => known.Unit))} belongs to it";
+            refusal = $"has no unit; write {string.Join(" or ", units.Select(known => number + known.Unit))}";
             return false;
         }
 
