@@ -1,6 +1,6 @@
 using System.ComponentModel;
+using System.Text;
 using CliWrap;
-using CliWrap.Buffered;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
@@ -8,6 +8,9 @@ namespace KafkaChaos.ClusterTests;
 /// <summary>A program of this machine, run to its end.</summary>
 internal static class Command
 {
+    // A script that waits in vain must fail its test, and not hold up the whole shard. The longest takes 15 minutes.
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(30);
+
     /// <param name="input">Its standard input; it ends there.</param>
     /// <param name="folder">Where it runs.</param>
     /// <param name="program">Found in PATH.</param>
@@ -15,10 +18,23 @@ internal static class Command
     /// <returns>Its exit code, and what it printed on either stream; 127, as a shell says, where there is no such program.</returns>
     public static async Task<(int Code, string Output)> TryAsync(string input, string folder, string program, params string[] arguments)
     {
+        var (output, errors) = (new StringBuilder(), new StringBuilder());
+        using var limit = new CancellationTokenSource(Limit);
         try
         {
-            var ended = await Cli.Wrap(program).WithArguments(arguments).WithWorkingDirectory(folder).WithStandardInputPipe(PipeSource.FromString(input)).WithValidation(CommandResultValidation.None).ExecuteBufferedAsync();
-            return (ended.ExitCode, ended.StandardOutput + ended.StandardError);
+            var ended = await Cli.Wrap(program)
+                .WithArguments(arguments)
+                .WithWorkingDirectory(folder)
+                .WithStandardInputPipe(PipeSource.FromString(input))
+                .WithStandardOutputPipe(PipeTarget.ToStringBuilder(output))
+                .WithStandardErrorPipe(PipeTarget.ToStringBuilder(errors))
+                .WithValidation(CommandResultValidation.None)
+                .ExecuteAsync(limit.Token);
+            return (ended.ExitCode, $"{output}{errors}");
+        }
+        catch (OperationCanceledException)
+        {
+            throw new TimeoutException($"{program} {string.Join(' ', arguments)} did not end within {Limit}.\n{output}{errors}");
         }
         catch (Win32Exception missing)
         {
