@@ -15,7 +15,7 @@ Options:
   --fast                  Leave out the real runs.
   --second-tier           What CI runs next: most faults, the pages in a browser, a new user's first run, and more.
   --all                   Both tiers, every scenario, the commands of the manual, and new random seeds. It takes hours.
-  --shard <number/count>  Run one of several even parts of --all, such as 2/12. --filter then chooses within that part.
+  --shard <number/count>  Run one of several even parts of --all, such as 2/18. --filter then chooses within that part.
   --filter <expression>   Only some tests, of either tier, such as FullyQualifiedName~Planning.
   -?, -h, --help          Show help and usage information
 
@@ -100,7 +100,7 @@ read_shard() {
   local pattern='^[1-9][0-9]{0,2}/[1-9][0-9]{0,2}$'
   shard=$1
   if [[ $shard =~ $pattern ]] && [ "${shard%/*}" -le "${shard#*/}" ]; then return; fi
-  problem "\"$shard\" is no shard" 'expected: its number and the count of all shards, such as --shard 2/12'
+  problem "\"$shard\" is no shard" 'expected: its number and the count of all shards, such as --shard 2/18'
   exit 64
 }
 
