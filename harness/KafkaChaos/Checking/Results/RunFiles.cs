@@ -52,13 +52,13 @@ internal sealed record RunFiles(string Folder, string History)
             return File.Exists(scenario) ? null : $"{scenario}: there is no such file; give a scenario with --scenario";
         }
 
-        if (Path.GetExtension(History) is ".yaml" or ".yml")
+        if (File.Exists(Scenario))
         {
-            return $"{History}: this is no stored run; to find the mistakes in a scenario or a topology, use validate";
+            return null;
         }
 
-        return File.Exists(Scenario)
-            ? null
+        return Path.GetExtension(History) is ".yaml" or ".yml"
+            ? $"{History}: this is no stored run; to find the mistakes in a scenario or a topology, use validate"
             : $"{History}: there is no scenario.yaml beside it; give the scenario that it is judged by: --scenario FILE";
     }
 
