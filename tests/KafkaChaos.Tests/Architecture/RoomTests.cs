@@ -194,7 +194,9 @@ public sealed partial class RoomTests
     public void TheRecordsOfAHistoryAreGoneThroughOnceForAllCheckers()
     {
         // Where something is wrong, the lines of the examples are looked for, too, and what was under way at a refusal.
-        string[] allowed = ["Ledger.cs", "Consumption.cs", "Examples.cs", "ResentBatches.cs", "ClientLatency.cs", "RateProof.cs"];
+        // So is the load around a backlog, if writes waited for a node at its CPU limit.
+        string[] allowed =
+            ["Ledger.cs", "Consumption.cs", "Examples.cs", "ResentBatches.cs", "ClientLatency.cs", "RateProof.cs", "BriefBacklog.cs"];
         var wrong = from file in Repository.SourcesBelow(Path.Combine(Library, "Checking"))
                     where !allowed.Contains(Path.GetFileName(file)) && Records().IsMatch(File.ReadAllText(file))
                     select Path.GetRelativePath(Library, file);
