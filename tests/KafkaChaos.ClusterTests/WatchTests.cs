@@ -22,8 +22,12 @@ public sealed class WatchTests : ClusterTest
 
     // A broker says itself whether it serves: the others may count on one that has just ended.
     private const string AwaitEach = """
+        under_replicated() {
+          docker exec "$1" java -cp '/opt/kafka/libs/*' org.apache.kafka.tools.TopicCommand \
+            --bootstrap-server "$(docker exec "$1" hostname -i):9092" --describe --under-replicated-partitions
+        }
         await() {
-          until lacking=$(docker exec "$1" java -cp '/opt/kafka/libs/*' org.apache.kafka.tools.TopicCommand --bootstrap-server "$(docker exec "$1" hostname -i):9092" --describe --under-replicated-partitions 2> /dev/null) && [ -z "$lacking" ]; do
+          until lacking=$(under_replicated "$1" 2> /dev/null) && [ -z "$lacking" ]; do
             docker exec "$1" true || { docker logs --tail 20 "$1"; exit 1; }
           done
         }
@@ -42,7 +46,9 @@ public sealed class WatchTests : ClusterTest
 
     // A listener that asks for a login, beside the one that the cluster has.
     private const string AskForLogin = """
-        sed -i 's#^\(listeners=.*\)#\1,LOGIN://:9095#; s#^\(advertised.listeners=PLAINTEXT://\([^:]*\):.*\)#\1,LOGIN://\2:9095#; s#^\(listener.security.protocol.map=.*\)#\1,LOGIN:SASL_PLAINTEXT#' /kafkachaos/server.properties
+        sed -i -e 's#^\(listeners=.*\)#\1,LOGIN://:9095#' \
+          -e 's#^\(advertised.listeners=PLAINTEXT://\([^:]*\):.*\)#\1,LOGIN://\2:9095#' \
+          -e 's#^\(listener.security.protocol.map=.*\)#\1,LOGIN:SASL_PLAINTEXT#' /kafkachaos/server.properties
         printf '%s\n' sasl.enabled.mechanisms=PLAIN 'listener.name.login.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required user_test="hunter2";' >> /kafkachaos/server.properties
         """;
 
