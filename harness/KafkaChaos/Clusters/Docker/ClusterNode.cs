@@ -63,7 +63,13 @@ public sealed class ClusterNode : INode, ISandbox
     public string ControllerEndpoint => string.Create(CultureInfo.InvariantCulture, $"{Address}:{NodeConfiguration.ControllerPort}");
 
     /// <summary>The engine's id of the container that runs the node's process.</summary>
-    public string Container => _containers[^1];
+    /// <exception cref="EnvironmentException">It is a spare node that no step has added yet.</exception>
+    public string Container => WasStarted ? _containers[^1] : throw new EnvironmentException(
+        $"{Name} has no container yet.",
+        Name,
+        "a spare node that no step has added",
+        "a node that was started",
+        "start the node first");
 
     /// <summary>False for a spare node until a step adds it. It has no <see cref="Container"/> then.</summary>
     internal bool WasStarted => _containers.Count > 0;
@@ -183,14 +189,8 @@ public sealed class ClusterNode : INode, ISandbox
     /// <param name="output">Gets what it prints on its standard output.</param>
     /// <param name="token">Ends the wait.</param>
     /// <exception cref="EnvironmentException">It ended with another code than 0.</exception>
-    public Task ExecuteAsync(IReadOnlyList<string> command, Stream output, CancellationToken token) => WasStarted
-        ? EngineFailure.ReportAsync(() => ExecuteAsync(Container, command, output, token))
-        : Task.FromException(new EnvironmentException(
-            $"A command could not run on {Name}.",
-            string.Join(' ', command),
-            "it has no container yet",
-            "a node that runs",
-            "start the node first"));
+    public Task ExecuteAsync(IReadOnlyList<string> command, Stream output, CancellationToken token) =>
+        EngineFailure.ReportAsync(() => ExecuteAsync(Container, command, output, token));
 
     /// <summary>The same in its sandbox, which runs whether its process does or not.</summary>
     internal Task ExecuteInSandboxAsync(IReadOnlyList<string> command, Stream output, CancellationToken token) =>
