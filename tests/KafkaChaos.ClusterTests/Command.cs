@@ -8,8 +8,9 @@ namespace KafkaChaos.ClusterTests;
 /// <summary>A program of this machine, run to its end.</summary>
 internal static class Command
 {
-    // A script that waits in vain must fail its test, and not hold up the whole shard. The longest takes 15 minutes.
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(30);
+    /// <summary>A program that waits in vain must fail its test, and not hold up the whole shard.</summary>
+    /// <remarks>The longest, a whole rehearsal, takes more than half of this.</remarks>
+    public static TimeSpan Limit { get; } = TimeSpan.FromHours(1);
 
     /// <param name="input">Its standard input; it ends there.</param>
     /// <param name="folder">Where it runs.</param>

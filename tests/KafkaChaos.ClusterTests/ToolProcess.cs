@@ -82,8 +82,15 @@ internal sealed class ToolProcess : IDisposable
 
     public async Task<int> ExitAsync()
     {
-        await _process.WaitForExitAsync();
-        return _process.ExitCode;
+        try
+        {
+            await _process.WaitForExitAsync().WaitAsync(Command.Limit);
+            return _process.ExitCode;
+        }
+        catch (TimeoutException)
+        {
+            throw new TimeoutException($"The tool did not end within {Command.Limit}.\n{Output}");
+        }
     }
 
     /// <summary>What stands of the run that this process owns; null where nothing does.</summary>
