@@ -8,20 +8,19 @@ namespace KafkaChaos.Tests.Clusters;
 internal sealed class SpareNodeTests
 {
     [Test]
-    public void Request_ForItsContainer_IsRefusedWithTheNodesName()
+    public async Task Request_ForItsContainer_IsRefusedWithTheNodesName()
     {
         using var engine = new PaperEngine();
         var node = PaperCluster.Topology.Brokers.First();
         var image = NodeImage.Built(node.Kind, "3.9.2");
         var spare = new ClusterNode(
             engine.Engine, node, "127.0.0.1", container: null, image, (_, _, _) => throw new NotSupportedException(), "/", "/");
-        var isRefused = Throws.TypeOf<EnvironmentException>().With.Property(nameof(EnvironmentException.Where)).EqualTo(node.Name);
 
-        Assert.Multiple(() =>
-        {
-            Assert.That(() => spare.SyncAsync(CancellationToken.None), isRefused);
-            Assert.That(() => spare.LastLinesAsync(1, CancellationToken.None), isRefused);
-            Assert.That(() => spare.KillAsync(CancellationToken.None), isRefused);
-        });
+        Assert.That(await RefusedNodeAsync(() => spare.SyncAsync(CancellationToken.None)), Is.EqualTo(node.Name));
+        Assert.That(await RefusedNodeAsync(() => spare.LastLinesAsync(1, CancellationToken.None)), Is.EqualTo(node.Name));
+        Assert.That(await RefusedNodeAsync(() => spare.KillAsync(CancellationToken.None)), Is.EqualTo(node.Name));
     }
+
+    private static async Task<string> RefusedNodeAsync(Func<Task> request) =>
+        (await Assert.ThrowsAsync<EnvironmentException>(request))!.Where;
 }
