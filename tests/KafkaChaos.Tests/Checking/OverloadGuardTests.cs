@@ -120,6 +120,42 @@ internal sealed class OverloadGuardTests
         Assert.That(fact.CameTooEarly, Is.EqualTo(verdict == Verdict.Inconclusive));
     }
 
+    // The producer goes on with 6 records a second, whatever the step asks for.
+    [TestCase(A, 12, ExpectedResult = Verdict.Passed)]
+    [TestCase(A, 3, ExpectedResult = Verdict.Inconclusive, Description = "No backlog explains too many records.")]
+    [TestCase(Voter, 12, ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Rate_ThatIsNotKept_CountsOnlyIfAnOverloadHeldTheProducerBack(string node, double rate) =>
+        RateFromSecond30(AtCpuLimit(FallingBehind(from: 20), node, from: 15), "producer", rate);
+
+    [Test]
+    public void Rate_StillMissedAfterTheOverloadHasEnded_IsInconclusive()
+    {
+        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
+        story.Change<NodeUsage>(usage => usage.At > S(35), usage => usage with { Cpu = 0.4 });
+
+        Assert.That(RateFromSecond30(story, "producer", 12), Is.EqualTo(Verdict.Inconclusive));
+        Assert.That(Overloads.Of(story.Trial), Is.Not.Empty);
+    }
+
+    [Test]
+    public void Rate_OfAnIdleProducerWhileAnotherWaitsForAnOverload_IsInconclusive()
+    {
+        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
+        var first = story.Scenario.Load!.Producers[0] with { Name = Story.Producer };
+        story.Scenario = story.Scenario with { Load = new([first, first with { Name = "other" }], []) };
+
+        Assert.That(RateFromSecond30(story, "other", 12), Is.EqualTo(Verdict.Inconclusive));
+        Assert.That(Overloads.Of(story.Trial), Is.Not.Empty);
+    }
+
+    // The next step ends that rate at 40 s.
+    private static Verdict RateFromSecond30(Story story, string producer, double rate)
+    {
+        story.Add(new RateChanged(0, producer, rate) { At = S(30) });
+        story.Add(new RateChanged(1, producer, 6) { At = S(40) });
+        return RateProof.Of(story.Trial, 0)!.Verdict;
+    }
+
     private static Story Expecting(Story story, bool overload)
     {
         story.Scenario = story.Scenario with { Expect = new() { ExceedsCapacity = overload } };

@@ -3,9 +3,13 @@ using KafkaChaos.Histories;
 namespace KafkaChaos.Checking;
 
 /// <summary>How many records a producer sent, and how many were due, while a step's rate held.</summary>
-internal sealed record RateFact(Verdict Verdict, RateChanged Change, Span Held, long Sent, double Due) : Fact(Bite.Property, Verdict);
+internal sealed record RateFact(Verdict Verdict, RateChanged Change, Span Held, long Sent, double Due) : Fact(Bite.Property, Verdict)
+{
+    /// <summary>The overloaded node that kept the producer from sending all that was due; null if none did.</summary>
+    public string? HeldBackBy { get; init; }
+}
 
-/// <summary>A step that sets a rate counts only if the producer then sent that much.</summary>
+/// <summary>A step that sets a rate counts only if the producer then sent that much, or the cluster could not take it.</summary>
 internal static class RateProof
 {
     private const double Tolerance = 0.1;
@@ -24,8 +28,12 @@ internal static class RateProof
         var (sent, due) = (SentIn(trial, change.Producer, held), change.Rate * held.Length.TotalSeconds);
 
         // A record for each partition may be due at once.
-        var keptRate = Math.Abs(sent - due) <= (Tolerance * due) + Timeline.Of(trial).Partitions.Count;
-        return new(keptRate ? Verdict.Passed : Verdict.Inconclusive, change, held, sent, due);
+        var allowed = (Tolerance * due) + Timeline.Of(trial).Partitions.Count;
+
+        // A backlog fills the client's queue. What is due then waits outside it, and is never sent if the load ends first.
+        var overloaded = sent < due - allowed ? Overloads.AwaitedBy(trial, change.Producer, held.To)?.Limit.Node : null;
+        var counts = Math.Abs(sent - due) <= allowed || overloaded is not null;
+        return new(counts ? Verdict.Passed : Verdict.Inconclusive, change, held, sent, due) { HeldBackBy = overloaded };
     }
 
     private static long SentIn(Trial trial, string name, Span span)

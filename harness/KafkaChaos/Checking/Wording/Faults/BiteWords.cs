@@ -51,12 +51,13 @@ internal static class BiteWords
         var sent = $"Step {change.Step + 1} set the rate of {change.Producer} to {rate} at {Seconds(change.At)}. "
             + $"It sent {Count(fact.Sent, "record")} for the next {Seconds(fact.Held.Length)}";
         Evidence[] evidence = [new(change.At, "nemesis", "the rate was changed") { On = [change] }];
+        var due = Count((long)fact.Due);
         if (fact.Verdict == Verdict.Passed)
         {
-            return fact.Say($"{sent}.", evidence: evidence);
+            var heldBack = fact.HeldBackBy is { } node ? $" {due} were due, but it waited for {node}, which was overloaded." : "";
+            return fact.Say($"{sent}.{heldBack}", evidence: evidence);
         }
 
-        var due = Count((long)fact.Due);
         var reason = RunCauses.Of(history) ?? new(
             "The producer did not keep that rate, so the run doesn't show whether the cluster would.",
             "Give a lower rate with larger records, or use a faster machine.");
