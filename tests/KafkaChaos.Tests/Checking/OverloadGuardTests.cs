@@ -138,6 +138,25 @@ internal sealed class OverloadGuardTests
     }
 
     [Test]
+    public void Rate_MissedBeforeTheOverloadBegan_IsInconclusive()
+    {
+        var story = AtCpuLimit(FallingBehind(from: 41), A, from: 15);
+
+        Assert.That(RateFromSecond30(story, "producer", 12), Is.EqualTo(Verdict.Inconclusive));
+        Assert.That(Overloads.Of(story.Trial), Is.Not.Empty);
+    }
+
+    [TestCase(6, ExpectedResult = null)]
+    [TestCase(12, ExpectedResult = A)]
+    public string? Rate_DuringAnOverload_BlamesTheNodeOnlyIfItWasMissed(double rate)
+    {
+        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
+
+        Assert.That(RateFromSecond30(story, "producer", rate), Is.EqualTo(Verdict.Passed));
+        return RateProof.Of(story.Trial, 0)!.HeldBackBy;
+    }
+
+    [Test]
     public void Rate_OfAnIdleProducerWhileAnotherWaitsForAnOverload_IsInconclusive()
     {
         var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
