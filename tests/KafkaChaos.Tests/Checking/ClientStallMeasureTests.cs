@@ -114,7 +114,7 @@ internal sealed class ClientStallMeasureTests
     }
 
     /// <summary>Adds a group that gets each record at once, except in a time in which it gets nothing.</summary>
-    private static Story Reading(Story story, string group, double from = 0, double until = 0)
+    internal static Story Reading(Story story, string group, double from = 0, double until = 0)
     {
         var (load, member) = (story.Scenario.Load!, $"{group}.1");
         ConsumerLoad[] consumers = [.. load.Consumers, new(group, [], group, 1, true)];

@@ -61,6 +61,17 @@ internal sealed class OverloadGuardTests
     public Verdict Pause_ThatIsNoBacklog_IsNoOverload(bool isExpected) =>
         Check(AtCpuLimit(Expecting(Quiet(), isExpected), Voter, from: 60)).Verdict;
 
+    // The broker answers every producer at once, so its CPU doesn't explain why the reader gets nothing.
+    [Test]
+    public void Reader_ThatStallsBesideABrokerAtItsLimit_ProvesNoOverload()
+    {
+        var reading = ClientStallMeasureTests.Reading(Calm(), "readers", from: 30, until: 38);
+        var trial = AtCpuLimit(reading, A, from: 15).Trial;
+
+        Assert.That(StallExplainer.Of(trial).All, Is.Not.Empty);
+        Assert.That(Overloads.Of(trial), Is.Empty);
+    }
+
     [Test]
     public void Backlog_ForNoVisibleReason_IsInconclusiveBesideANodeWithoutACpuLimit()
     {
