@@ -164,7 +164,7 @@ internal sealed class OverloadGuardTests
         var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
 
         Assert.That(RateFromSecond30(story, "producer", rate), Is.EqualTo(Verdict.Passed));
-        return RateProof.Of(story.Trial, 0)!.HeldBackBy;
+        return RateProof.Of(story.Trial, 1)!.HeldBackBy;
     }
 
     [Test]
@@ -178,12 +178,51 @@ internal sealed class OverloadGuardTests
         Assert.That(Overloads.Of(story.Trial), Is.Not.Empty);
     }
 
-    // The next step ends that rate at 40 s.
+    // Only a higher rate that it had to keep shows that the producer itself can send that much.
+    [TestCase("producer", 24, ExpectedResult = Verdict.Passed)]
+    [TestCase("producer", 12, ExpectedResult = Verdict.Inconclusive)]
+    [TestCase("other", 24, ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Rate_MissedDuringAnOverload_CountsOnlyAfterAHigherOne(string earlierProducer, double earlierRate)
+    {
+        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
+        story.Add(new RateChanged(0, earlierProducer, earlierRate) { At = S(20) });
+        story.Add(new RateChanged(1, "producer", 12) { At = S(30) });
+        story.Add(new RateChanged(2, "producer", 24) { At = S(40) });
+        return RateProof.Of(story.Trial, 1)!.Verdict;
+    }
+
+    // Each record of the step is sent at last, but those of its second half only after the step.
+    [TestCase(40.9, false, ExpectedResult = Verdict.Passed)]
+    [TestCase(41.1, false, ExpectedResult = Verdict.Inconclusive)]
+    [TestCase(41.1, true, ExpectedResult = Verdict.Passed)]
+    public Verdict Rate_ThatIsMadeUpForLater_CountsOnlyIfTheClusterHeldTheProducerUp(double sent, bool isSlow)
+    {
+        var story = isSlow ? FallingBehind(from: 20).Slow(A, delay: 1.5) : Calm();
+        story.Change<SendOperation>(
+            send => send.Scheduled > S(35) && send.Scheduled < S(40),
+            send => send with { Invoked = S(sent), At = S(sent + 0.005) });
+        return RateFromSecond30(story, "producer", 6);
+    }
+
+    // The records wait for 2.5 s, and the load's interval on a partition is 0.5 s.
+    [TestCase(900, ExpectedResult = Verdict.Passed)]
+    [TestCase(1100, ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Overload_ThatIsExpected_IsNotProvenByTheProducersOwnLinger(int milliseconds)
+    {
+        var story = Expecting(AtCpuLimit(FallingBehind(from: 20), A, from: 15), overload: true);
+        var settings = new Dictionary<string, string> { ["linger.ms"] = $"{milliseconds}" };
+        var producer = story.Scenario.Load!.Producers[0] with { Settings = settings };
+        story.Scenario = story.Scenario with { Load = new(producer) };
+        return Check(story).Verdict;
+    }
+
+    // The step before has a higher rate, and the next one comes at 40 s.
     private static Verdict RateFromSecond30(Story story, string producer, double rate)
     {
-        story.Add(new RateChanged(0, producer, rate) { At = S(30) });
-        story.Add(new RateChanged(1, producer, 6) { At = S(40) });
-        return RateProof.Of(story.Trial, 0)!.Verdict;
+        story.Add(new RateChanged(0, producer, 24) { At = S(20) });
+        story.Add(new RateChanged(1, producer, rate) { At = S(30) });
+        story.Add(new RateChanged(2, producer, 6) { At = S(40) });
+        return RateProof.Of(story.Trial, 1)!.Verdict;
     }
 
     private static Story Expecting(Story story, bool overload)

@@ -38,6 +38,10 @@ internal sealed record Stall(StallKind Kind, string Client, PartitionName? Parti
     /// <summary>Null unless a reader waited.</summary>
     public ConsumerLoad? Consumer { get; init; }
 
+    /// <summary>Whether a producer's own <c>linger.ms</c> may be all that makes the wait notable.</summary>
+    public bool MayBeLinger =>
+        Producer is not null && Span.Length <= Timeouts!.Interval + Timeouts.Linger + LongWaits.Notable;
+
     public static Stall Of(Trial trial, ProducerLoad producer, PartitionName partition, Span span) =>
         new(StallKind.Write, producer.Name, partition, span, ClientTimeouts.Of(producer, trial.Scenario.Topology))
         {

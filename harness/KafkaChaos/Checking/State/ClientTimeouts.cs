@@ -19,6 +19,9 @@ internal sealed record ClientTimeouts(
     /// <summary>What it may add to a failover.</summary>
     public TimeSpan OwnWait => Request.In(Settings) + Interval;
 
+    /// <summary>How long a producer may keep a record to fill its batch.</summary>
+    public TimeSpan Linger => Library.Linger?.In(Settings) ?? TimeSpan.Zero;
+
     public static ClientTimeouts Of(ProducerLoad producer, Topology topology)
     {
         var library = producer.Program?.Behavior ?? ClientLibrary.Librdkafka;

@@ -25,18 +25,30 @@ internal static class RateProof
 
         var next = changes.Find(later => later.Producer == change.Producer && later.Step > step);
         var held = new Span(change.At, next?.At ?? Timeline.Of(trial).Recovering);
-        var (sent, due) = (SentIn(trial, change.Producer, held), change.Rate * held.Length.TotalSeconds);
+        var due = change.Rate * held.Length.TotalSeconds;
+
+        // A producer that makes up for a rate afterward never had that rate, unless the cluster held it up.
+        var blockers = StallExplainer.Of(trial).BlockersOf(change.Producer, held.To);
+        var deadline = blockers.Count > 0 ? TimeSpan.MaxValue : held.To + LongWaits.Notable;
+        var sent = SentIn(trial, change.Producer, held, deadline);
 
         // A record for each partition may be due at once.
         var allowed = (Tolerance * due) + Timeline.Of(trial).Partitions.Count;
 
         // A backlog fills the client's queue. What is due then waits outside it, and is never sent if the load ends first.
-        var overloaded = sent < due - allowed ? Overloads.AwaitedBy(trial, change.Producer, held.To)?.Limit.Node : null;
+        // Only an earlier step with a higher rate, which has its own proof, shows that the producer is not to blame.
+        var isLowered = changes.Exists(earlier =>
+            earlier.Producer == change.Producer && earlier.Step < step && earlier.Rate > change.Rate);
+        var overloaded = isLowered && sent < due - allowed ? OverloadedAmong(trial, blockers) : null;
         var counts = Math.Abs(sent - due) <= allowed || overloaded is not null;
         return new(counts ? Verdict.Passed : Verdict.Inconclusive, change, held, sent, due) { HeldBackBy = overloaded };
     }
 
-    private static long SentIn(Trial trial, string name, Span span)
+    private static string? OverloadedAmong(Trial trial, List<Blocker> blockers) => Overloads.Of(trial)
+        .FirstOrDefault(overload => overload.Limit.IsAmong(blockers.SelectMany(blocker => blocker.Troubles)))?.Limit.Node;
+
+    /// <summary>Counts the records that were due in a span, and that the client had accepted by a deadline.</summary>
+    private static long SentIn(Trial trial, string name, Span span, TimeSpan deadline)
     {
         var load = trial.Scenario.Load!;
         var producer = load.Producers.First(known => known.Name == name);
@@ -48,7 +60,7 @@ internal static class RateProof
                 isOwn.Add(load.IsOf(producer, sends.Origin.Producer!));
             }
 
-            count += isOwn[sends.Number] && span.Contains(send.Scheduled) ? 1 : 0;
+            count += isOwn[sends.Number] && span.Contains(send.Scheduled) && send.Invoked <= deadline ? 1 : 0;
         }
 
         return count;

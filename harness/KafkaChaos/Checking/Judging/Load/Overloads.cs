@@ -25,19 +25,6 @@ internal static class Overloads
         return ofMemory.Concat(ofCpu).OrderBy(overload => overload.Limit.Span.From).ToList();
     });
 
-    /// <summary>The overload that a producer's records were waiting for at that time; null if there was none.</summary>
-    public static Overload? AwaitedBy(Trial trial, string producer, TimeSpan at)
-    {
-        var waits = StallExplainer.Of(trial).All.Where(explained => explained.Stall.Producer?.Name == producer)
-            .SelectMany(explained => explained.Pieces)
-            .Where(piece => piece.Span.From < at && at <= piece.Span.To)
-            .ToList();
-        return Of(trial).FirstOrDefault(overload => waits.Exists(piece => IsCausedBy(piece, overload.Limit)));
-    }
-
-    private static bool IsCausedBy(StallPiece piece, LimitReached reached) =>
-        piece.IsExplained && reached.IsAmong(piece.Blocker.Troubles);
-
     private static Overload OfMemory(Trial trial, List<LimitReached> times)
     {
         var first = times.MinBy(full => full.Span.From)!;
@@ -53,8 +40,11 @@ internal static class Overloads
         var ready = timeline.RegistrationsAfter(node.Id, start).FirstOrDefault(seen => node.IsBroker && seen.Registered)?.At;
         var span = reached.Span with { From = new[] { reached.Span.From, ready, timeline.Began }.Max()!.Value };
         var afterBurst = span with { From = span.From + Burst };
-        var longest = StallExplainer.Of(trial).All.FirstOrDefault(stall => stall.Pieces.Any(piece =>
-            piece.Span.Overlap(afterBurst) > TimeSpan.Zero && IsCausedBy(piece, reached)));
+        var longest = StallExplainer.Of(trial).All
+            .FirstOrDefault(explained => !explained.Stall.MayBeLinger && explained.Pieces.Any(WaitsForNode));
         return longest is null ? null : new(reached with { Span = span }, afterBurst.From) { Backlog = longest };
+
+        bool WaitsForNode(StallPiece piece) =>
+            piece.IsExplained && piece.Span.Overlap(afterBurst) > TimeSpan.Zero && reached.IsAmong(piece.Blocker.Troubles);
     }
 }

@@ -59,8 +59,8 @@ internal static class BiteWords
         }
 
         var reason = RunCauses.Of(history) ?? new(
-            "The producer did not keep that rate, so the run doesn't show whether the cluster would.",
-            "Give a lower rate with larger records, or use a faster machine.");
+            $"{change.Producer} did not keep the rate of {rate}, so the run doesn't show whether the cluster would.",
+            "Give a lower rate, or use a faster machine. A small queue or a long linger.ms also holds a producer back.");
         return fact.Say($"{sent}, and {due} were due.", evidence: evidence).For(reason) with
         {
             Brief = $"{change.Producer} did not keep the rate of {rate}: it sent {Count(fact.Sent, "record")} instead of {due}.",
