@@ -210,10 +210,23 @@ internal sealed class OverloadGuardTests
     public Verdict Overload_ThatIsExpected_IsNotProvenByTheProducersOwnLinger(int milliseconds)
     {
         var story = Expecting(AtCpuLimit(FallingBehind(from: 20), A, from: 15), overload: true);
+        return Check(Lingering(story, milliseconds)).Verdict;
+    }
+
+    [TestCase(900, ExpectedResult = true)]
+    [TestCase(1100, ExpectedResult = false)]
+    public bool Producer_ThatLingers_IsHeldUpOnlyByALongerWait(int milliseconds)
+    {
+        var story = Lingering(AtCpuLimit(FallingBehind(from: 20), A, from: 15), milliseconds);
+        return StallExplainer.Of(story.Trial).BlockersOf("producer", S(40)).Count > 0;
+    }
+
+    private static Story Lingering(Story story, int milliseconds)
+    {
         var settings = new Dictionary<string, string> { ["linger.ms"] = $"{milliseconds}" };
         var producer = story.Scenario.Load!.Producers[0] with { Settings = settings };
         story.Scenario = story.Scenario with { Load = new(producer) };
-        return Check(story).Verdict;
+        return story;
     }
 
     // The step before has a higher rate, and the next one comes at 40 s.
