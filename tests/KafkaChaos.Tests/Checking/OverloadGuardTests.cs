@@ -10,7 +10,7 @@ namespace KafkaChaos.Tests.Checking;
 /// <summary>A node at its CPU limit is overloaded only if clients wait for that node.</summary>
 internal sealed class OverloadGuardTests
 {
-    private const string Voter = "zookeeper-b-1";
+    internal const string Voter = "zookeeper-b-1";
     private static readonly Hardware Unlimited = new(null, null, null, null);
 
     [Test]
@@ -131,79 +131,6 @@ internal sealed class OverloadGuardTests
         Assert.That(fact.CameTooEarly, Is.EqualTo(verdict == Verdict.Inconclusive));
     }
 
-    // The producer goes on with 6 records a second, whatever the step asks for.
-    [TestCase(A, 12, ExpectedResult = Verdict.Passed)]
-    [TestCase(A, 3, ExpectedResult = Verdict.Inconclusive, Description = "No backlog explains too many records.")]
-    [TestCase(Voter, 12, ExpectedResult = Verdict.Inconclusive)]
-    public Verdict Rate_ThatIsNotKept_CountsOnlyIfAnOverloadHeldTheProducerBack(string node, double rate) =>
-        RateFromSecond30(AtCpuLimit(FallingBehind(from: 20), node, from: 15), "producer", rate);
-
-    [Test]
-    public void Rate_StillMissedAfterTheOverloadHasEnded_IsInconclusive()
-    {
-        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
-        story.Change<NodeUsage>(usage => usage.At > S(35), usage => usage with { Cpu = 0.4 });
-
-        Assert.That(RateFromSecond30(story, "producer", 12), Is.EqualTo(Verdict.Inconclusive));
-        Assert.That(Overloads.Of(story.Trial), Is.Not.Empty);
-    }
-
-    [Test]
-    public void Rate_MissedBeforeTheOverloadBegan_IsInconclusive()
-    {
-        var story = AtCpuLimit(FallingBehind(from: 41), A, from: 15);
-
-        Assert.That(RateFromSecond30(story, "producer", 12), Is.EqualTo(Verdict.Inconclusive));
-        Assert.That(Overloads.Of(story.Trial), Is.Not.Empty);
-    }
-
-    [TestCase(6, ExpectedResult = null)]
-    [TestCase(12, ExpectedResult = A)]
-    public string? Rate_DuringAnOverload_BlamesTheNodeOnlyIfItWasMissed(double rate)
-    {
-        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
-
-        Assert.That(RateFromSecond30(story, "producer", rate), Is.EqualTo(Verdict.Passed));
-        return RateProof.Of(story.Trial, 1)!.HeldBackBy;
-    }
-
-    [Test]
-    public void Rate_OfAnIdleProducerWhileAnotherWaitsForAnOverload_IsInconclusive()
-    {
-        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
-        var first = story.Scenario.Load!.Producers[0] with { Name = Story.Producer };
-        story.Scenario = story.Scenario with { Load = new([first, first with { Name = "other" }], []) };
-
-        Assert.That(RateFromSecond30(story, "other", 12), Is.EqualTo(Verdict.Inconclusive));
-        Assert.That(Overloads.Of(story.Trial), Is.Not.Empty);
-    }
-
-    // Only a higher rate that it had to keep shows that the producer itself can send that much.
-    [TestCase("producer", 24, ExpectedResult = Verdict.Passed)]
-    [TestCase("producer", 12, ExpectedResult = Verdict.Inconclusive)]
-    [TestCase("other", 24, ExpectedResult = Verdict.Inconclusive)]
-    public Verdict Rate_MissedDuringAnOverload_CountsOnlyAfterAHigherOne(string earlierProducer, double earlierRate)
-    {
-        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
-        story.Add(new RateChanged(0, earlierProducer, earlierRate) { At = S(20) });
-        story.Add(new RateChanged(1, "producer", 12) { At = S(30) });
-        story.Add(new RateChanged(2, "producer", 24) { At = S(40) });
-        return RateProof.Of(story.Trial, 1)!.Verdict;
-    }
-
-    // Each record of the step is sent at last, but those of its second half only after the step.
-    [TestCase(40.9, false, ExpectedResult = Verdict.Passed)]
-    [TestCase(41.1, false, ExpectedResult = Verdict.Inconclusive)]
-    [TestCase(41.1, true, ExpectedResult = Verdict.Passed)]
-    public Verdict Rate_ThatIsMadeUpForLater_CountsOnlyIfTheClusterHeldTheProducerUp(double sent, bool isSlow)
-    {
-        var story = isSlow ? FallingBehind(from: 20).Slow(A, delay: 1.5) : Calm();
-        story.Change<SendOperation>(
-            send => send.Scheduled > S(35) && send.Scheduled < S(40),
-            send => send with { Invoked = S(sent), At = S(sent + 0.005) });
-        return RateFromSecond30(story, "producer", 6);
-    }
-
     // The records wait for 2.5 s, and the load's interval on a partition is 0.5 s.
     [TestCase(900, ExpectedResult = Verdict.Passed)]
     [TestCase(1100, ExpectedResult = Verdict.Inconclusive)]
@@ -213,29 +140,12 @@ internal sealed class OverloadGuardTests
         return Check(Lingering(story, milliseconds)).Verdict;
     }
 
-    [TestCase(900, ExpectedResult = true)]
-    [TestCase(1100, ExpectedResult = false)]
-    public bool Producer_ThatLingers_IsHeldUpOnlyByALongerWait(int milliseconds)
-    {
-        var story = Lingering(AtCpuLimit(FallingBehind(from: 20), A, from: 15), milliseconds);
-        return StallExplainer.Of(story.Trial).BlockersOf("producer", S(40)).Count > 0;
-    }
-
-    private static Story Lingering(Story story, int milliseconds)
+    internal static Story Lingering(Story story, int milliseconds)
     {
         var settings = new Dictionary<string, string> { ["linger.ms"] = $"{milliseconds}" };
         var producer = story.Scenario.Load!.Producers[0] with { Settings = settings };
         story.Scenario = story.Scenario with { Load = new(producer) };
         return story;
-    }
-
-    // The step before has a higher rate, and the next one comes at 40 s.
-    private static Verdict RateFromSecond30(Story story, string producer, double rate)
-    {
-        story.Add(new RateChanged(0, producer, 24) { At = S(20) });
-        story.Add(new RateChanged(1, producer, rate) { At = S(30) });
-        story.Add(new RateChanged(2, producer, 6) { At = S(40) });
-        return RateProof.Of(story.Trial, 1)!.Verdict;
     }
 
     private static Story Expecting(Story story, bool overload)
@@ -244,7 +154,7 @@ internal sealed class OverloadGuardTests
         return story;
     }
 
-    private static Story FallingBehind(int from)
+    internal static Story FallingBehind(int from)
     {
         var story = Calm();
         story.Change<SendOperation>(
@@ -253,7 +163,7 @@ internal sealed class OverloadGuardTests
         return story;
     }
 
-    private static Story Calm()
+    internal static Story Calm()
     {
         var story = Quiet();
         story.Change<SendOperation>(_ => true, send => send with { At = send.Scheduled + S(0.005) });
@@ -269,7 +179,7 @@ internal sealed class OverloadGuardTests
         return story;
     }
 
-    private static Story AtCpuLimit(Story story, string node, int from)
+    internal static Story AtCpuLimit(Story story, string node, int from)
     {
         for (var second = 10; second < 51; second++)
         {

@@ -47,16 +47,6 @@ internal sealed class StallExplainer
 
     public static StallExplainer Of(Trial trial) => RunAnalysis.PartOf(trial, run => new StallExplainer(run));
 
-    /// <summary>What is shown to have held up a producer's records at that time.</summary>
-    public List<Blocker> BlockersOf(string producer, TimeSpan at) =>
-    [
-        .. from explained in All
-           where explained.Stall.Producer?.Name == producer && !explained.Stall.MayBeLinger
-           from piece in explained.Pieces
-           where piece.IsExplained && piece.Span.From < at && at <= piece.Span.To
-           select piece.Blocker,
-    ];
-
     public ExplainedStall Explain(Stall stall)
     {
         var (span, path) = (stall.Span, new RequestPath(_trial, stall));

@@ -26,11 +26,8 @@ internal static class RateProof
         var next = changes.Find(later => later.Producer == change.Producer && later.Step > step);
         var held = new Span(change.At, next?.At ?? Timeline.Of(trial).Recovering);
         var due = change.Rate * held.Length.TotalSeconds;
-
-        // A producer that makes up for a rate afterward never had that rate, unless the cluster held it up.
-        var blockers = StallExplainer.Of(trial).BlockersOf(change.Producer, held.To);
-        var deadline = blockers.Count > 0 ? TimeSpan.MaxValue : held.To + LongWaits.Notable;
-        var sent = SentIn(trial, change.Producer, held, deadline);
+        var holdUp = HoldUp.Of(trial, change.Producer, held.To);
+        var sent = SentIn(trial, change.Producer, held, holdUp);
 
         // A record for each partition may be due at once.
         var allowed = (Tolerance * due) + Timeline.Of(trial).Partitions.Count;
@@ -39,16 +36,16 @@ internal static class RateProof
         // Only an earlier step with a higher rate, which has its own proof, shows that the producer is not to blame.
         var isLowered = changes.Exists(earlier =>
             earlier.Producer == change.Producer && earlier.Step < step && earlier.Rate > change.Rate);
-        var overloaded = isLowered && sent < due - allowed ? OverloadedAmong(trial, blockers) : null;
+        var overloaded = isLowered && sent < due - allowed ? OverloadedIn(trial, holdUp) : null;
         var counts = Math.Abs(sent - due) <= allowed || overloaded is not null;
         return new(counts ? Verdict.Passed : Verdict.Inconclusive, change, held, sent, due) { HeldBackBy = overloaded };
     }
 
-    private static string? OverloadedAmong(Trial trial, List<Blocker> blockers) => Overloads.Of(trial)
-        .FirstOrDefault(overload => overload.Limit.IsAmong(blockers.SelectMany(blocker => blocker.Troubles)))?.Limit.Node;
+    private static string? OverloadedIn(Trial trial, HoldUp? holdUp) =>
+        Overloads.Of(trial).FirstOrDefault(overload => overload.Limit.IsAmong(holdUp?.Troubles ?? []))?.Limit.Node;
 
-    /// <summary>Counts the records that were due in a span, and that the client had accepted by a deadline.</summary>
-    private static long SentIn(Trial trial, string name, Span span, TimeSpan deadline)
+    /// <summary>Counts the records that were due in a span, and that the client accepted.</summary>
+    private static long SentIn(Trial trial, string name, Span span, HoldUp? holdUp)
     {
         var load = trial.Scenario.Load!;
         var producer = load.Producers.First(known => known.Name == name);
@@ -60,7 +57,10 @@ internal static class RateProof
                 isOwn.Add(load.IsOf(producer, sends.Origin.Producer!));
             }
 
-            count += isOwn[sends.Number] && span.Contains(send.Scheduled) && send.Invoked <= deadline ? 1 : 0;
+            // A producer that makes up for a rate afterward never had that rate, unless the cluster held it up.
+            var isInTime = send.Invoked <= span.To + LongWaits.Notable;
+            var isExcused = send.Scheduled >= holdUp?.Since;
+            count += isOwn[sends.Number] && span.Contains(send.Scheduled) && (isInTime || isExcused) ? 1 : 0;
         }
 
         return count;

@@ -1,0 +1,131 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using NUnit.Framework;
+using static KafkaChaos.Tests.Checking.FaultStory;
+using static KafkaChaos.Tests.Checking.Moment;
+using static KafkaChaos.Tests.Checking.OverloadGuardTests;
+
+namespace KafkaChaos.Tests.Checking;
+
+/// <summary>A rate that a producer missed counts only as far as the cluster is to blame.</summary>
+internal sealed class RateGuardTests
+{
+    // The producer goes on with 6 records a second, whatever the step asks for.
+    [TestCase(A, 12, ExpectedResult = Verdict.Passed)]
+    [TestCase(A, 3, ExpectedResult = Verdict.Inconclusive, Description = "No backlog explains too many records.")]
+    [TestCase(Voter, 12, ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Rate_ThatIsNotKept_CountsOnlyIfAnOverloadHeldTheProducerBack(string node, double rate) =>
+        RateFromSecond30(AtCpuLimit(FallingBehind(from: 20), node, from: 15), "producer", rate);
+
+    [Test]
+    public void Rate_StillMissedAfterTheOverloadHasEnded_IsInconclusive()
+    {
+        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
+        story.Change<NodeUsage>(usage => usage.At > S(35), usage => usage with { Cpu = 0.4 });
+
+        Assert.That(RateFromSecond30(story, "producer", 12), Is.EqualTo(Verdict.Inconclusive));
+        Assert.That(Overloads.Of(story.Trial), Is.Not.Empty);
+    }
+
+    [Test]
+    public void Rate_MissedBeforeTheOverloadBegan_IsInconclusive()
+    {
+        var story = AtCpuLimit(FallingBehind(from: 41), A, from: 15);
+
+        Assert.That(RateFromSecond30(story, "producer", 12), Is.EqualTo(Verdict.Inconclusive));
+        Assert.That(Overloads.Of(story.Trial), Is.Not.Empty);
+    }
+
+    [TestCase(6, ExpectedResult = null)]
+    [TestCase(12, ExpectedResult = A)]
+    public string? Rate_DuringAnOverload_BlamesTheNodeOnlyIfItWasMissed(double rate)
+    {
+        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
+
+        Assert.That(RateFromSecond30(story, "producer", rate), Is.EqualTo(Verdict.Passed));
+        return RateProof.Of(story.Trial, 1)!.HeldBackBy;
+    }
+
+    [Test]
+    public void Rate_OfAnIdleProducerWhileAnotherWaitsForAnOverload_IsInconclusive()
+    {
+        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
+        var first = story.Scenario.Load!.Producers[0] with { Name = Story.Producer };
+        story.Scenario = story.Scenario with { Load = new([first, first with { Name = "other" }], []) };
+
+        Assert.That(RateFromSecond30(story, "other", 12), Is.EqualTo(Verdict.Inconclusive));
+        Assert.That(Overloads.Of(story.Trial), Is.Not.Empty);
+    }
+
+    // Only a higher rate that it had to keep shows that the producer itself can send that much.
+    [TestCase("producer", 24, ExpectedResult = Verdict.Passed)]
+    [TestCase("producer", 12, ExpectedResult = Verdict.Inconclusive)]
+    [TestCase("other", 24, ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Rate_MissedDuringAnOverload_CountsOnlyAfterAHigherOne(string earlierProducer, double earlierRate)
+    {
+        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
+        story.Add(new RateChanged(0, earlierProducer, earlierRate) { At = S(20) });
+        story.Add(new RateChanged(1, "producer", 12) { At = S(30) });
+        story.Add(new RateChanged(2, "producer", 24) { At = S(40) });
+        return RateProof.Of(story.Trial, 1)!.Verdict;
+    }
+
+    // Each record of the step is sent at last, but those of its second half only after the step.
+    [TestCase(40.9, false, ExpectedResult = Verdict.Passed)]
+    [TestCase(41.1, false, ExpectedResult = Verdict.Inconclusive)]
+    [TestCase(41.1, true, ExpectedResult = Verdict.Passed)]
+    public Verdict Rate_ThatIsMadeUpForLater_CountsOnlyIfTheClusterHeldTheProducerUp(double sent, bool isSlow)
+    {
+        var story = isSlow ? FallingBehind(from: 20).Slow(A, delay: 1.5) : Calm();
+        story.Change<SendOperation>(
+            send => send.Scheduled > S(35) && send.Scheduled < S(40),
+            send => send with { Invoked = S(sent), At = S(sent + 0.005) });
+        return RateFromSecond30(story, "producer", 6);
+    }
+
+    [TestCase(15, ExpectedResult = Verdict.Passed)]
+    [TestCase(38, ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Rate_MadeUpForLater_IsNotExcusedByACpuLimitThatCameAfterTheBacklog(int from) =>
+        FirstRate(AtCpuLimit(AtHalfTheRate(), A, from));
+
+    [TestCase(19, ExpectedResult = Verdict.Passed)]
+    [TestCase(38, ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Rate_MadeUpForLater_IsNotExcusedByAFaultThatCameAfterTheBacklog(double at) =>
+        FirstRate(AtHalfTheRate().Slow(A, delay: 1.5, at: at));
+
+    // The partition pauses for 3.5 s, and the load's interval on it is 0.5 s.
+    [TestCase(1900, ExpectedResult = Verdict.Passed)]
+    [TestCase(2100, ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Rate_MadeUpForLater_IsNotExcusedByTheProducersOwnLinger(int milliseconds) =>
+        FirstRate(Lingering(AtCpuLimit(AtHalfTheRate(), A, from: 15), milliseconds));
+
+    /// <summary>From 30 s on, the producer takes twice as long. From 38 s on, broker 1 answers after 2.5 s.</summary>
+    private static Story AtHalfTheRate()
+    {
+        var story = Calm();
+        story.Change<SendOperation>(send => send.Scheduled > S(30), send =>
+        {
+            var sent = send.Scheduled + (send.Scheduled - S(30));
+            var wait = send.Partition == 0 && sent > S(38) ? S(2.5) : S(0.005);
+            return send with { Invoked = sent, At = sent + wait };
+        });
+        return story;
+    }
+
+    // The step asks for the story's 6 records a second from 30 s to 40 s.
+    private static Verdict FirstRate(Story story)
+    {
+        story.Add(new RateChanged(0, "producer", 6) { At = S(30) });
+        story.Add(new RateChanged(1, "producer", 3) { At = S(40) });
+        return RateProof.Of(story.Trial, 0)!.Verdict;
+    }
+
+    // The step before has a higher rate, and the next one comes at 40 s.
+    private static Verdict RateFromSecond30(Story story, string producer, double rate)
+    {
+        story.Add(new RateChanged(0, producer, 24) { At = S(20) });
+        story.Add(new RateChanged(1, producer, rate) { At = S(30) });
+        story.Add(new RateChanged(2, producer, 6) { At = S(40) });
+        return RateProof.Of(story.Trial, 1)!.Verdict;
+    }
+}
