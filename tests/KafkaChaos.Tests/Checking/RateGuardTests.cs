@@ -49,13 +49,16 @@ internal sealed class RateGuardTests
     [Test]
     public void Rate_OfAnIdleProducerWhileAnotherWaitsForAnOverload_IsInconclusive()
     {
-        var story = AtCpuLimit(FallingBehind(from: 20), A, from: 15);
-        var first = story.Scenario.Load!.Producers[0] with { Name = Story.Producer };
-        story.Scenario = story.Scenario with { Load = new([first, first with { Name = "other" }], []) };
+        var story = WithAnIdleProducer(AtCpuLimit(FallingBehind(from: 20), A, from: 15));
 
         Assert.That(RateFromSecond30(story, "other", 12), Is.EqualTo(Verdict.Inconclusive));
         Assert.That(Overloads.Of(story.Trial), Is.Not.Empty);
     }
+
+    [TestCase(Story.Producer, ExpectedResult = Verdict.Passed)]
+    [TestCase("other", ExpectedResult = Verdict.Inconclusive)]
+    public Verdict Rate_OfOneOfTwoProducers_CountsOnlyItsOwnRecords(string producer) =>
+        RateFromSecond30(WithAnIdleProducer(Calm()), producer, 6);
 
     // Only a higher rate that it had to keep shows that the producer itself can send that much.
     [TestCase("producer", 24, ExpectedResult = Verdict.Passed)]
@@ -93,6 +96,23 @@ internal sealed class RateGuardTests
     public Verdict Rate_MadeUpForLater_IsNotExcusedByAFaultThatCameAfterTheBacklog(double at) =>
         FirstRate(AtHalfTheRate().Slow(A, delay: 1.5, at: at));
 
+    [Test]
+    public void Rate_MadeUpForLater_IsNotExcusedByTheLimitOfANodeThatNoRecordNeeds()
+    {
+        var story = AtCpuLimit(AtHalfTheRate(), Voter, from: 15).Slow(A, delay: 1.5, at: 38);
+
+        Assert.That(FirstRate(story), Is.EqualTo(Verdict.Inconclusive));
+    }
+
+    [Test]
+    public void Rate_MadeUpForLater_IsNotExcusedByALimitThatHadEnded()
+    {
+        var story = AtCpuLimit(AtHalfTheRate(), A, from: 15);
+        story.Change<NodeUsage>(usage => usage.At > S(25) && usage.At <= S(38), usage => usage with { Cpu = 0.4 });
+
+        Assert.That(FirstRate(story), Is.EqualTo(Verdict.Inconclusive));
+    }
+
     // The partition pauses for 3.5 s, and the load's interval on it is 0.5 s.
     [TestCase(1900, ExpectedResult = Verdict.Passed)]
     [TestCase(2100, ExpectedResult = Verdict.Inconclusive)]
@@ -109,6 +129,13 @@ internal sealed class RateGuardTests
             var wait = send.Partition == 0 && sent > S(38) ? S(2.5) : S(0.005);
             return send with { Invoked = sent, At = sent + wait };
         });
+        return story;
+    }
+
+    private static Story WithAnIdleProducer(Story story)
+    {
+        var first = story.Scenario.Load!.Producers[0] with { Name = Story.Producer };
+        story.Scenario = story.Scenario with { Load = new([first, first with { Name = "other" }], []) };
         return story;
     }
 
