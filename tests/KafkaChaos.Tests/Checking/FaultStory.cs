@@ -32,17 +32,11 @@ internal static class FaultStory
         story.Do(at, Fault.Isolate, new FaultOptions.Isolation(from, Direction.Both), nodes);
 
     internal static Story Slow(
-        this Story story,
-        string node,
-        double? delay = null,
-        double? loss = null,
-        long? kilobits = null,
-        string? toward = null,
-        double at = 19)
+        this Story story, string node, double? delay = null, double? loss = null, long? kilobits = null, string? toward = null)
     {
         var options = new FaultOptions.Slowness(
             toward is null ? null : Target.Node(toward), delay is { } seconds ? S(seconds) : null, null, loss, kilobits * 125);
-        return story.Do(at, Fault.Slow, options, [node]);
+        return story.Do(19, Fault.Slow, options, [node]);
     }
 
     /// <summary>Changes the leader or the ISR of a partition.</summary>

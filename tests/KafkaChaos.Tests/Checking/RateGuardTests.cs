@@ -86,47 +86,63 @@ internal sealed class RateGuardTests
         return RateFromSecond30(story, "producer", 6);
     }
 
-    [TestCase(15, ExpectedResult = Verdict.Passed)]
+    // The link has been slow since 19 s, but that excuses only the time in which records waited for it.
+    [TestCase(30, ExpectedResult = Verdict.Passed)]
     [TestCase(38, ExpectedResult = Verdict.Inconclusive)]
-    public Verdict Rate_MadeUpForLater_IsNotExcusedByACpuLimitThatCameAfterTheBacklog(int from) =>
-        FirstRate(AtCpuLimit(AtHalfTheRate(), A, from));
-
-    [TestCase(19, ExpectedResult = Verdict.Passed)]
-    [TestCase(38, ExpectedResult = Verdict.Inconclusive)]
-    public Verdict Rate_MadeUpForLater_IsNotExcusedByAFaultThatCameAfterTheBacklog(double at) =>
-        FirstRate(AtHalfTheRate().Slow(A, delay: 1.5, at: at));
+    public Verdict Rate_MadeUpForLater_IsExcusedOnlyWhileRecordsWaited(double waitsFrom) =>
+        FirstRate(AtHalfTheRate(waitsFrom).Slow(A, delay: 1.5)).Verdict;
 
     [Test]
-    public void Rate_MadeUpForLater_IsNotExcusedByTheLimitOfANodeThatNoRecordNeeds()
-    {
-        var story = AtCpuLimit(AtHalfTheRate(), Voter, from: 15).Slow(A, delay: 1.5, at: 38);
+    public void Rate_MadeUpForLater_IsNotExcusedByWaitsWithoutAVisibleCause() =>
+        Assert.That(FirstRate(AtHalfTheRate(waitsFrom: 30)).Verdict, Is.EqualTo(Verdict.Inconclusive));
 
-        Assert.That(FirstRate(story), Is.EqualTo(Verdict.Inconclusive));
-    }
-
-    [Test]
-    public void Rate_MadeUpForLater_IsNotExcusedByALimitThatHadEnded()
-    {
-        var story = AtCpuLimit(AtHalfTheRate(), A, from: 15);
-        story.Change<NodeUsage>(usage => usage.At > S(25) && usage.At <= S(38), usage => usage with { Cpu = 0.4 });
-
-        Assert.That(FirstRate(story), Is.EqualTo(Verdict.Inconclusive));
-    }
-
-    // The partition pauses for 3.5 s, and the load's interval on it is 0.5 s.
-    [TestCase(1900, ExpectedResult = Verdict.Passed)]
+    // The pause is 3.5 s long, and the load's interval on a partition is 0.5 s.
+    [TestCase(900, ExpectedResult = Verdict.Passed)]
     [TestCase(2100, ExpectedResult = Verdict.Inconclusive)]
     public Verdict Rate_MadeUpForLater_IsNotExcusedByTheProducersOwnLinger(int milliseconds) =>
-        FirstRate(Lingering(AtCpuLimit(AtHalfTheRate(), A, from: 15), milliseconds));
+        FirstRate(Lingering(AtHalfTheRate(waitsFrom: 30).Slow(A, delay: 1.5), milliseconds)).Verdict;
 
-    /// <summary>From 30 s on, the producer takes twice as long. From 38 s on, broker 1 answers after 2.5 s.</summary>
-    private static Story AtHalfTheRate()
+    // The producer has no reserve, so it never clears the backlog. Each hold-up leaves it 2.5 s further behind.
+    [TestCase(new[] { 31.0 }, 7)]
+    [TestCase(new[] { 31.0, 36 }, 4)]
+    public void Rate_KeptBetweenHoldUps_Counts(double[] starts, int freeSeconds)
+    {
+        var story = Calm().Slow(A, delay: 1.5);
+        foreach (var start in starts)
+        {
+            story.Change<SendOperation>(
+                send => send.Invoked > S(start),
+                send => send with { Invoked = send.Invoked + S(2.5), At = send.At + S(2.5) });
+        }
+
+        var fact = FirstRate(story);
+
+        Assert.That(fact.Verdict, Is.EqualTo(Verdict.Passed));
+        Assert.That(fact.Pace.Time.TotalSeconds, Is.EqualTo(freeSeconds).Within(0.75));
+    }
+
+    // Until 30 s the producer falls 10 s behind, and then it sends that backlog at the rate of the step.
+    [Test]
+    public void Rate_KeptWithTheBacklogOfAnEarlierOne_Counts()
+    {
+        var story = Calm();
+        story.Change<SendOperation>(send => send.Scheduled > S(15), send =>
+        {
+            var behind = Span.Earlier((send.Scheduled - S(15)) * 2, S(10));
+            return send with { Invoked = send.Invoked + behind, At = send.At + behind };
+        });
+
+        Assert.That(FirstRate(story).Verdict, Is.EqualTo(Verdict.Passed));
+    }
+
+    /// <summary>From 30 s on, the producer takes twice as long. From the given second on, broker 1 answers after 2.5 s.</summary>
+    private static Story AtHalfTheRate(double waitsFrom)
     {
         var story = Calm();
         story.Change<SendOperation>(send => send.Scheduled > S(30), send =>
         {
             var sent = send.Scheduled + (send.Scheduled - S(30));
-            var wait = send.Partition == 0 && sent > S(38) ? S(2.5) : S(0.005);
+            var wait = send.Partition == 0 && sent > S(waitsFrom) ? S(2.5) : S(0.005);
             return send with { Invoked = sent, At = sent + wait };
         });
         return story;
@@ -140,11 +156,11 @@ internal sealed class RateGuardTests
     }
 
     // The step asks for the story's 6 records a second from 30 s to 40 s.
-    private static Verdict FirstRate(Story story)
+    private static RateFact FirstRate(Story story)
     {
         story.Add(new RateChanged(0, "producer", 6) { At = S(30) });
         story.Add(new RateChanged(1, "producer", 3) { At = S(40) });
-        return RateProof.Of(story.Trial, 0)!.Verdict;
+        return RateProof.Of(story.Trial, 0)!;
     }
 
     // The step before has a higher rate, and the next one comes at 40 s.

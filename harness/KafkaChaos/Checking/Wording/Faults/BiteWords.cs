@@ -52,18 +52,24 @@ internal static class BiteWords
             + $"It sent {Count(fact.Sent, "record")} for the next {Seconds(fact.Held.Length)}";
         Evidence[] evidence = [new(change.At, "nemesis", "the rate was changed") { On = [change] }];
         var due = Count((long)fact.Due);
+        var heldUp = fact.Held.Length - fact.Pace.Time;
+        var waited = heldUp > TimeSpan.Zero ? $" The cluster held it up for {Seconds(heldUp)} of that time." : "";
         if (fact.Verdict == Verdict.Passed)
         {
-            var heldBack = fact.HeldBackBy is { } node ? $" {due} were due, but it waited for {node}, which was overloaded." : "";
+            var heldBack = fact.HeldBackBy is { } node ? $" {due} were due, but it waited for {node}, which was overloaded." : waited;
             return fact.Say($"{sent}.{heldBack}", evidence: evidence);
         }
 
         var reason = RunCauses.Of(history) ?? new(
             $"{change.Producer} did not keep the rate of {rate}, so the run doesn't show whether the cluster would.",
             "Give a lower rate, or use a faster machine. A small queue or a long linger.ms also holds a producer back.");
-        return fact.Say($"{sent}, and {due} were due.", evidence: evidence).For(reason) with
+        var shortfall = fact.WasLate
+            ? $"{Count(fact.Pace.Sent, "record")} instead of {Count((long)fact.Pace.Due)} while nothing held it up"
+            : $"{Count(fact.Sent, "record")} instead of {due}";
+        var text = fact.WasLate ? $"{sent}, but too late: it sent {shortfall}.{waited}" : $"{sent}, and {due} were due.";
+        return fact.Say(text, evidence: evidence).For(reason) with
         {
-            Brief = $"{change.Producer} did not keep the rate of {rate}: it sent {Count(fact.Sent, "record")} instead of {due}.",
+            Brief = $"{change.Producer} did not keep the rate of {rate}: it sent {shortfall}.",
         };
     }
 

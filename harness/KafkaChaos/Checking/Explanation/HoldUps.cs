@@ -1,0 +1,39 @@
+namespace KafkaChaos.Checking;
+
+/// <summary>The times in which the cluster is shown to have kept a producer's records waiting.</summary>
+internal sealed class HoldUps(Trial trial, string producer)
+{
+    private readonly List<StallPiece> _pieces =
+    [
+        .. from explained in StallExplainer.Of(trial).All
+           where explained.Stall.Producer?.Name == producer && !explained.Stall.MayBeLinger
+           from piece in explained.Pieces
+           where piece.IsExplained
+           orderby piece.Span.From
+           select piece,
+    ];
+
+    /// <summary>The nodes and links that were in the way just before that moment.</summary>
+    public IEnumerable<Trouble> TroublesAt(TimeSpan at) =>
+        _pieces.Where(piece => piece.Span.From < at && at <= piece.Span.To).SelectMany(piece => piece.Blocker.Troubles);
+
+    /// <summary>The parts of a span in which nothing held the producer up, in order.</summary>
+    public IEnumerable<Span> FreeIn(Span span)
+    {
+        var from = span.From;
+        foreach (var held in _pieces.Select(piece => piece.Span).Where(held => held.From < span.To))
+        {
+            if (from < held.From)
+            {
+                yield return new(from, held.From);
+            }
+
+            from = Span.Later(from, held.To);
+        }
+
+        if (from < span.To)
+        {
+            yield return new(from, span.To);
+        }
+    }
+}
