@@ -96,7 +96,7 @@ internal sealed class RateGuardTests
     public void Rate_MadeUpForLater_IsNotExcusedByWaitsWithoutAVisibleCause() =>
         Assert.That(FirstRate(AtHalfTheRate(waitsFrom: 30)).Verdict, Is.EqualTo(Verdict.Inconclusive));
 
-    // The pause is 3.5 s long, and the load's interval on a partition is 0.5 s.
+    // No wait is longer than 3.5 s, and the load's interval on a partition is 0.5 s.
     [TestCase(900, ExpectedResult = Verdict.Passed)]
     [TestCase(2100, ExpectedResult = Verdict.Inconclusive)]
     public Verdict Rate_MadeUpForLater_IsNotExcusedByTheProducersOwnLinger(int milliseconds) =>
@@ -105,20 +105,40 @@ internal sealed class RateGuardTests
     // The producer has no reserve, so it never clears the backlog. Each hold-up leaves it 2.5 s further behind.
     [TestCase(new[] { 31.0 }, 7)]
     [TestCase(new[] { 31.0, 36 }, 4)]
+    [TestCase(new[] { 39.0 }, 9)]
+    [TestCase(new[] { 43.0 }, 10)]
     public void Rate_KeptBetweenHoldUps_Counts(double[] starts, int freeSeconds)
     {
-        var story = Calm().Slow(A, delay: 1.5);
-        foreach (var start in starts)
-        {
-            story.Change<SendOperation>(
-                send => send.Invoked > S(start),
-                send => send with { Invoked = send.Invoked + S(2.5), At = send.At + S(2.5) });
-        }
-
-        var fact = FirstRate(story);
+        var fact = FirstRate(HeldUpAt(starts));
 
         Assert.That(fact.Verdict, Is.EqualTo(Verdict.Passed));
         Assert.That(fact.Pace.Time.TotalSeconds, Is.EqualTo(freeSeconds).Within(0.75));
+    }
+
+    // It sends 3 records at each full second. Those from 30 s to 38 s count, and those at the step's very end.
+    [Test]
+    public void Finding_OfALateProducer_HasTheFiguresOfItsFreeTime()
+    {
+        var story = AtHalfTheRate(waitsFrom: 38).Slow(A, delay: 1.5);
+        var fact = FirstRate(story);
+
+        var finding = BiteWords.Describe(fact, story.Trial);
+
+        Assert.That(finding.Statement, Does.Contain("30 records").And.Contain("of 48").And.Contain("for 2 s"));
+        Assert.That(finding.Brief, Does.Contain("30 records").And.Contain("of 48"));
+    }
+
+    [Test]
+    public void Finding_OfTooFewRecords_HasTheFiguresOfTheWholeStep()
+    {
+        var story = HeldUpAt(31);
+        story.Add(new RateChanged(0, "producer", 12) { At = S(30) });
+        story.Add(new RateChanged(1, "producer", 3) { At = S(40) });
+
+        var finding = BiteWords.Describe(RateProof.Of(story.Trial, 0)!, story.Trial);
+
+        Assert.That(finding.Statement, Does.Contain("60 records").And.Contain("120"));
+        Assert.That(finding.Brief, Does.Contain("60 records").And.Contain("120"));
     }
 
     // Until 30 s the producer falls 10 s behind, and then it sends that backlog at the rate of the step.
@@ -133,6 +153,20 @@ internal sealed class RateGuardTests
         });
 
         Assert.That(FirstRate(story).Verdict, Is.EqualTo(Verdict.Passed));
+    }
+
+    /// <summary>At each of these seconds, a slow link stops the producer for 2.5 s.</summary>
+    private static Story HeldUpAt(params double[] starts)
+    {
+        var story = Calm().Slow(A, delay: 1.5);
+        foreach (var start in starts)
+        {
+            story.Change<SendOperation>(
+                send => send.Invoked > S(start),
+                send => send with { Invoked = send.Invoked + S(2.5), At = send.At + S(2.5) });
+        }
+
+        return story;
     }
 
     /// <summary>From 30 s on, the producer takes twice as long. From the given second on, broker 1 answers after 2.5 s.</summary>
