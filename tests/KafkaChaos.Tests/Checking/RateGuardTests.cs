@@ -115,6 +115,15 @@ internal sealed class RateGuardTests
         Assert.That(fact.Pace.Time.TotalSeconds, Is.EqualTo(freeSeconds).Within(0.75));
     }
 
+    // The hold-up begins with a partition's last acknowledgement, which is one interval of 0.5 s before the stop.
+    [Test]
+    public void FreeTime_OfASpanThatEndsInAHoldUp_EndsWhereThatBegins()
+    {
+        var free = new HoldUps(HeldUpAt(31).Trial, "producer").FreeIn(new Span(S(25), S(32)));
+
+        Assert.That(free.Single().Length.TotalSeconds, Is.EqualTo(5.5).Within(0.1));
+    }
+
     // It sends 3 records at each full second. Those from 30 s to 38 s count, and those at the step's very end.
     [Test]
     public void Finding_OfALateProducer_HasTheFiguresOfItsFreeTime()
@@ -137,7 +146,7 @@ internal sealed class RateGuardTests
 
         var finding = BiteWords.Describe(RateProof.Of(story.Trial, 0)!, story.Trial);
 
-        Assert.That(finding.Statement, Does.Contain("60 records").And.Contain("120"));
+        Assert.That(finding.Statement, Does.Contain("60 records").And.Contain("120").And.Not.Contain("late"));
         Assert.That(finding.Brief, Does.Contain("60 records").And.Contain("120"));
     }
 

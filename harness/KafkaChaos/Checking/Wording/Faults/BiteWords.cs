@@ -56,7 +56,9 @@ internal static class BiteWords
         var waited = heldUp > TimeSpan.Zero ? $" The cluster held it up for {Seconds(heldUp)} of that time." : "";
         if (fact.Verdict == Verdict.Passed)
         {
-            var heldBack = fact.HeldBackBy is { } node ? $" {due} were due, but it waited for {node}, which was overloaded." : waited;
+            var heldBack = fact.HeldBackBy is { } node
+                ? $" {due} were due, but it waited for {node}, which was overloaded."
+                : waited;
             return fact.Say($"{sent}.{heldBack}", evidence: evidence);
         }
 
