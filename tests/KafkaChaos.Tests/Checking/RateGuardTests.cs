@@ -141,10 +141,9 @@ internal sealed class RateGuardTests
     public void Finding_OfTooFewRecords_HasTheFiguresOfTheWholeStep()
     {
         var story = HeldUpAt(31);
-        story.Add(new RateChanged(0, "producer", 12) { At = S(30) });
-        story.Add(new RateChanged(1, "producer", 3) { At = S(40) });
+        var fact = FirstRate(story, rate: 12);
 
-        var finding = BiteWords.Describe(RateProof.Of(story.Trial, 0)!, story.Trial);
+        var finding = BiteWords.Describe(fact, story.Trial);
 
         Assert.That(finding.Statement, Does.Contain("60 records").And.Contain("120").And.Not.Contain("late"));
         Assert.That(finding.Brief, Does.Contain("60 records").And.Contain("120"));
@@ -198,10 +197,10 @@ internal sealed class RateGuardTests
         return story;
     }
 
-    // The step asks for the story's 6 records a second from 30 s to 40 s.
-    private static RateFact FirstRate(Story story)
+    // The step's rate holds from 30 s to 40 s. The story itself has 6 records a second.
+    private static RateFact FirstRate(Story story, double rate = 6)
     {
-        story.Add(new RateChanged(0, "producer", 6) { At = S(30) });
+        story.Add(new RateChanged(0, "producer", rate) { At = S(30) });
         story.Add(new RateChanged(1, "producer", 3) { At = S(40) });
         return RateProof.Of(story.Trial, 0)!;
     }

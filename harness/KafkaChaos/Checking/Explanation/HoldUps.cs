@@ -20,6 +20,7 @@ internal sealed class HoldUps(Trial trial, string producer)
     /// <summary>The parts of a span in which nothing held the producer up, in order.</summary>
     public IEnumerable<Span> FreeIn(Span span)
     {
+        // Each partition has its own pieces, so cutting at all their ends and asking about each part would be quadratic.
         var from = span.From;
         foreach (var held in _pieces.Select(piece => piece.Span).Where(held => held.From < span.To))
         {
