@@ -30,7 +30,8 @@ internal static class Guarded
         {
             var acting = Task.Run(() => isCheck
                 ? InputCheck.InvokeAsync(parsed, configuration, stop.Token)
-                : Elsewhere.InvokeAsync(parsed, args, configuration, stop.Token));
+                : Interview.ConductAsync(
+                    root, parsed, args, (answered, words) => Elsewhere.InvokeAsync(answered, words, configuration, stop.Token)));
             return await (CommandTree.CleansUp(parsed) ? acting : acting.WaitAsync(stop.Token));
         }
         catch (Exception problem) when (stop.IsCancellationRequested && (problem is OperationCanceledException or EnvironmentException { MayPass: true } || EngineFailure.Is(problem)))

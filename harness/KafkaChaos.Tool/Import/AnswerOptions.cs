@@ -50,8 +50,6 @@ internal sealed class AnswerOptions
     private readonly Option<string[]> _exclude =
         Several("--exclude", "A file or folder to leave out of the search. Repeat it for each.", "path");
 
-    private ImportAnswers _typed = new();
-
     /// <summary>What the suite that was opened last imports; null if it was no such suite.</summary>
     public OwnFiles? OfSuite { get; private set; }
 
@@ -67,9 +65,6 @@ internal sealed class AnswerOptions
     /// <summary>Adds those options whose names the command doesn't have yet.</summary>
     public void AddTo(Verb verb) => verb.AddGroup("Import", All.Where(option => !verb.HasOption(option.Name)));
 
-    /// <summary>The options, and what was typed on the terminal so far.</summary>
-    public ImportAnswers WithTyped(ParseResult parsed) => _typed.Or(Of(parsed));
-
     public ImportAnswers Of(ParseResult parsed) => new()
     {
         Cluster = parsed.GetValue(_cluster),
@@ -84,8 +79,7 @@ internal sealed class AnswerOptions
         ZooKeeperVersion = parsed.GetValue(_zooKeeperVersion),
         Topics = Split(parsed.GetValue(_topics)),
         HasAcks = Acks is not null && parsed.GetResult(Acks) is not null,
-        Ask = Prompt.IsPossible ? Prompt.Ask : null,
-        OnTyped = typed => _typed = typed.Or(_typed),
+        Ask = Prompt.Ask,
     };
 
     /// <summary>Opens a topology or a scenario, or imports a team's own files and tells what that assumed.</summary>
@@ -132,6 +126,9 @@ internal sealed class AnswerOptions
         {
             Version = given.Version ?? version,
             ZooKeeperVersion = given.ZooKeeperVersion ?? zooKeeperVersion,
+
+            // An option holds for all layouts, so it can't answer a question about one of several.
+            Ask = paths.Count == 1 ? given.Ask : null,
         };
         var sources = paths.Select(path => OpenOrImport([path], answers)).ToList();
         if (sources.TrueForAll(source => source.Result is null))
@@ -162,13 +159,13 @@ internal sealed class AnswerOptions
     {
         foreach (var problem in result.Problems)
         {
-            Console.Error.WriteLine(problem);
+            Prompt.Tell($"{problem}");
         }
 
         var remarks = result.SkippedFiles is { } skipped ? result.Remarks.Prepend(new(Part.Whole, skipped)) : result.Remarks;
         foreach (var remark in remarks.Where(shows).OrderBy(remark => (remark.IsUnconfirmed, remark.Part)))
         {
-            Console.Error.WriteLine(SafeText.Line($"- {(remark.IsUnconfirmed ? "Unconfirmed: " : "")}{remark.Text}"));
+            Prompt.Tell($"- {(remark.IsUnconfirmed ? "Unconfirmed: " : "")}{remark.Text}");
         }
     }
 
@@ -203,7 +200,7 @@ internal sealed class AnswerOptions
         }
 
         (var ofLayout, OfSuite) = BatchFile.OnlyLayout(file, BuiltIns.Named);
-        var all = OfSuite is null ? answers : answers.Or(OfSuite.Answers.AsStored());
+        var all = OfSuite is null ? answers : answers.Or(OfSuite.Answers.AsStored()) with { Ask = null };
         var (opened, imported) = Import.OpenOrRead(ofLayout, all, Environment.GetEnvironmentVariable);
         return (imported is null ? opened : opened with { Path = file.Path }, imported);
     }

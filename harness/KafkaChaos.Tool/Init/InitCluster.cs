@@ -131,7 +131,7 @@ internal sealed class InitCluster
             return new(draft.TopologyPath, imported.Text);
         }
 
-        var (answers, settled) = OpenAnswers.Of(imported, _answers.WithTyped(parsed).Or(imported.Answers));
+        var (answers, settled) = OpenAnswers.Of(imported, imported.Answers);
         if (settled.Count > 0)
         {
             draft.Notes.Add(
@@ -173,7 +173,11 @@ internal sealed class InitCluster
                 + "To test only a service, give --service");
         }
 
-        answers = answers with { Cluster = answers.Cluster ?? Choose(choices, parsed) };
+        if (answers.Cluster is null)
+        {
+            RequireChoice(choices, parsed);
+        }
+
         var chosen = answers.Cluster is null ? choices[0] : ClusterChoice.Of(choices, answers, search);
         var files = chosen.Files.Set.Sources.Prepend(chosen.Files.Set.Main);
         var paths = Assignment.Places(files.Select(file => Path.GetRelativePath(".", file.Path)), mostNamed: 2);
@@ -183,19 +187,22 @@ internal sealed class InitCluster
         return Follow(parsed, repository.Paths, result, draft);
     }
 
-    // Returns null if only the first one comes into question. The import then notes the others.
-    private static string? Choose(List<ClusterChoice> choices, ParseResult parsed)
+    // Returns if only the first one comes into question. The import then notes the others.
+    private static void RequireChoice(List<ClusterChoice> choices, ParseResult parsed)
     {
         var rivals = choices.FindAll(choice => choice == choices[0] || choices[0].HasRival(choice));
-        var replicated = rivals.FindAll(choice => choice.Brokers > 1);
-        if (rivals.Count == 1 || (!Prompt.IsPossible && replicated is [var only] && only == choices[0]))
+        if (rivals.Count == 1)
         {
-            return null;
+            return;
         }
 
-        if (Prompt.IsPossible)
+        Prompt.Ask(new(Askable.Cluster, "Which cluster do you want to test?")
         {
-            return rivals[Prompt.Choose("Which cluster do you want to test?", rivals.ConvertAll(choice => choice.Description))].Name;
+            Choices = rivals.ConvertAll(choice => (choice.Name, choice.Description)),
+        });
+        if (rivals.FindAll(choice => choice.Brokers > 1) is [var only] && only == choices[0])
+        {
+            return;
         }
 
         var first = rivals.Count > MostListed ? $" of them, such as these {MostListed}" : "";

@@ -44,16 +44,23 @@ internal sealed class InitService
                 _name.Name, "name a service of a Compose file", name, [.. all.Select(application => application.Name).Distinct()]);
         }
 
-        if ((isAskedFor ? Require(candidates) : Offer(candidates, draft)) is not { } chosen)
+        if (candidates.Count > (isAskedFor ? 1 : 0))
         {
+            AskForService(candidates);
+        }
+
+        if (!isAskedFor)
+        {
+            Offer(candidates, draft);
             return null;
         }
 
-        var input =
-            parsed.GetValue(_input) ?? AskForTopic(_input, $"Which topic does {chosen.Name} read?", chosen.LikelyInput);
-        var outputs = parsed.GetValue(_outputs) is { Length: > 0 } given
-            ? given
-            : [AskForTopic(_outputs, $"Which topics does {chosen.Name} write? Separate them with commas.", chosen.LikelyOutput)];
+        var chosen = candidates is [var only] ? only : throw Refusal.Of(
+            "init", $"found {Remark.List(candidates.Select(Describe))}; choose with {_name.Name} and {_compose.Name}");
+        var input = parsed.GetValue(_input)
+            ?? throw Missing(Askable.Input, $"Which topic does {chosen.Name} read?", chosen.LikelyInput);
+        var outputs = parsed.GetValue(_outputs) is { Length: > 0 } given ? given : throw Missing(
+            Askable.Output, $"Which topics does {chosen.Name} write? Separate them with commas.", chosen.LikelyOutput);
         return new(chosen, input, AnswerOptions.Split(outputs));
     }
 
@@ -65,40 +72,36 @@ internal sealed class InitService
             : throw Refusal.Of(_compose.Name, "expected a Compose file with a service of your own", file);
     }
 
-    private ComposeApplication? Require(List<ComposeApplication> candidates) => candidates switch
-    {
-        [var only] => only,
-        _ when Prompt.IsPossible => Ask(candidates),
-        _ => throw Refusal.Of(
-            "init", $"found {Remark.List(candidates.Select(Describe))}; choose with {_name.Name} and {_compose.Name}"),
-    };
-
-    private ComposeApplication? Offer(List<ComposeApplication> candidates, InitDraft draft)
+    private void Offer(List<ComposeApplication> candidates, InitDraft draft)
     {
         if (candidates is not [var first, ..])
         {
-            return null;
-        }
-
-        if (Prompt.IsPossible)
-        {
-            return Ask(candidates);
+            return;
         }
 
         var command = InitDraft.CommandLine(
             "init", _name.Name, first.Name, _input.Name, first.LikelyInput ?? "TOPIC", _outputs.Name, first.LikelyOutput ?? "TOPIC");
         draft.Notes.Add($"These services use Kafka: {Remark.List(candidates.Select(Describe))}. To test one:\n  {command}");
-        return null;
     }
 
-    private static ComposeApplication? Ask(List<ComposeApplication> candidates) =>
-        candidates.ElementAtOrDefault(
-            Prompt.Choose("Which service do you want to test?", [.. candidates.Select(Describe), None]));
+    // The second question is reached once the name is given, and several files have a service of that name.
+    private static void AskForService(List<ComposeApplication> candidates)
+    {
+        var services = candidates.GroupBy(application => application.Name)
+            .Select(namesakes => (namesakes.Key, Remark.List(namesakes.Select(Describe))));
+        Prompt.Ask(new(Askable.Service, "Which service do you want to test?") { Choices = [.. services, (None, None)] });
+        Prompt.Ask(new(Askable.Compose, $"Which file has the {candidates[0].Name} that you want to test?")
+        {
+            Choices = [.. candidates.Select(application => (application.Files[0], application.Files[0])).Distinct()],
+        });
+    }
 
     // A guess counts only if somebody has seen it.
-    private static string AskForTopic(Option option, string question, string? likely) =>
-        (Prompt.IsPossible ? Prompt.Ask(question, likely) ?? likely : null)
-            ?? throw Refusal.Of(option.Name, $"missing. {question}");
+    private static ScenarioException Missing(Askable topic, string question, string? likely)
+    {
+        Prompt.Ask(new(topic, question) { Default = likely });
+        return Refusal.Of(OpenQuestion.OptionOf(topic), $"missing. {question}");
+    }
 
     private static string Describe(ComposeApplication application) => $"{application.Name} in {application.Files[0]}";
 }

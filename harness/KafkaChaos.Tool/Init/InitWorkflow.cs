@@ -50,9 +50,13 @@ internal sealed class InitWorkflow
     public async Task AddAsync(ParseResult parsed, InitDraft draft, CancellationToken token)
     {
         var root = draft.Root;
-        var system = parsed.GetValue(_system)
-            ?? await DetectAsync(root, token)
-            ?? Systems[Prompt.Choose("Which CI system runs the suite?", [.. Systems])];
+        var system = parsed.GetValue(_system) ?? await DetectAsync(root, token);
+        if (system is null)
+        {
+            Prompt.Ask(new(Askable.Ci, "Which CI system runs the suite?") { Choices = [.. Systems.Zip(Systems)] });
+            system = GitHub;
+        }
+
         if (system == None)
         {
             return;
@@ -115,12 +119,15 @@ internal sealed class InitWorkflow
     {
         var address = parsed.GetValue(_repository)
             ?? (await GitRemote.OriginAsync(Home.Path, token))?.AbsoluteUri
-            ?? OfThisBuild("RepositoryUrl")
-            ?? Prompt.Ask("From which Git address can CI get KafkaChaos?", "set it later");
-        return address is null
-            ? null
-            : GitRemote.Parse(address)
-                ?? throw Refusal.Of(_repository.Name, "expected an address such as https://example.com/kafkachaos.git");
+            ?? OfThisBuild("RepositoryUrl");
+        if (address is null)
+        {
+            Prompt.Ask(new(Askable.ToolRepository, "From which Git address can CI get KafkaChaos?") { Assumed = "set it later" });
+            return null;
+        }
+
+        return GitRemote.Parse(address)
+            ?? throw Refusal.Of(_repository.Name, "expected an address such as https://example.com/kafkachaos.git");
     }
 
     private string? Revision(ParseResult parsed)

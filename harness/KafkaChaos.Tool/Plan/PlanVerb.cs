@@ -16,9 +16,9 @@ internal static class PlanVerb
     {
         var file = new Argument<string[]>("files")
         {
-            Description = "A topology, a scenario, a built-in name, or files to import.",
+            Description = "A topology, a scenario, a built-in name, or files to import. [default: search the current folder]",
             CompletionSources = { BuiltIns.ScenarioNames, BuiltIns.LayoutNames },
-            Arity = ArgumentArity.OneOrMore,
+            Arity = ArgumentArity.ZeroOrMore,
         };
         var pairs = new Option<bool>("--pairs")
         {
@@ -52,6 +52,7 @@ internal static class PlanVerb
         var verb = new Verb(
             "plan",
             "Predict what survives each failure, or plan an upgrade or a move.",
+            "plan",
             "plan docker-compose.yml --zones a,b,c --same-site a,b",
             "plan my-cluster.yaml --must-survive site",
             "plan my-cluster.yaml --to 4.3",
@@ -66,7 +67,8 @@ internal static class PlanVerb
 
             // A plan of losses has what is unconfirmed by itself, and for a person nothing may come before its answer.
             var isOfLosses = !upgrade.Asks(parsed) && !move.Asks(parsed) && parsed.GetValue(fix) is null;
-            var paths = parsed.GetValue(file)!.Select(given => given == "-" ? given : BuiltIns.FindTopology(given)).ToList();
+            var paths = parsed.GetValue(file)!.Select(given => given == "-" ? given : BuiltIns.FindTopology(given))
+                .DefaultIfEmpty(".").ToList();
             var ((path, text), imported) = answers.OpenQuietly(parsed, paths, isOfLosses);
             if (imported is not null && !isOfLosses && !upgrade.Asks(parsed))
             {

@@ -1,11 +1,5 @@
 namespace KafkaChaos.Importing;
 
-/// <summary>Asks somebody what the files leave open.</summary>
-/// <param name="question">One sentence or more.</param>
-/// <param name="assumed">What is taken without an answer.</param>
-/// <returns>Null without an answer.</returns>
-internal delegate string? Ask(string question, string assumed);
-
 /// <summary>An option that says something else than the files.</summary>
 /// <param name="Text">Names both.</param>
 /// <param name="Withdraw">Changes the answers so that the value of the files holds.</param>
@@ -51,11 +45,8 @@ internal sealed record ImportAnswers
     /// <summary>Whether the topology is only for a plan of losses, which needs no list of each topic's settings.</summary>
     public bool IsOnlyForLosses { get; init; }
 
-    /// <summary>Null where nobody can answer.</summary>
-    public Ask? Ask { get; init; }
-
-    /// <summary>Is told of each typed answer that was right, so that the next import needn't ask.</summary>
-    public Action<ImportAnswers>? OnTyped { get; init; }
+    /// <summary>Is told what the files leave open. An answer comes only as an option of the next import.</summary>
+    public Action<OpenQuestion>? Ask { get; init; }
 
     /// <summary>Those of these answers that a suite has kept since an earlier day; null if there are none.</summary>
     public ImportAnswers? Stored { get; init; }

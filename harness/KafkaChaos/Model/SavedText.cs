@@ -17,8 +17,10 @@ internal static class SavedText
     /// <summary>The file's text in UTF-8, without a mark.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">The file may not be read.</exception>
-    public static Stream Open(string path) =>
-        Decode(path == StandardInput ? OpenInput() : File.OpenRead(path));
+    public static Stream Open(string path) => Decode(OpenBytes(path));
+
+    /// <summary>The file as it is saved.</summary>
+    public static Stream OpenBytes(string path) => path == StandardInput ? OpenInput() : File.OpenRead(path);
 
     /// <summary>The same of a stream, which is closed with the result.</summary>
     /// <exception cref="InvalidDataException">On reading, where it is packed and damaged.</exception>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text;
 using KafkaChaos.Model;
 
@@ -17,9 +18,18 @@ public sealed record SourceFile(string Path, string Text)
 
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
+    // A pipe can be read only once, but a command starts again after each answer that is typed.
+    private static readonly ConcurrentDictionary<string, SourceFile> Pipes = new();
+
     /// <summary>The file's text, or null; then a problem at <paramref name="asked"/> says why.</summary>
     internal static SourceFile? Open(string path, Position asked, string key, Problems problems)
     {
+        if (Pipes.TryGetValue(path, out var kept))
+        {
+            Opened(kept);
+            return kept;
+        }
+
         try
         {
             if (Directory.Exists(path))
@@ -28,7 +38,8 @@ public sealed record SourceFile(string Path, string Text)
                 return null;
             }
 
-            using var file = SavedText.Open(path);
+            using var saved = SavedText.OpenBytes(path);
+            using var file = SavedText.Decode(saved);
             var (bytes, length) = ReadToLimit(file);
             if (length > MostBytes)
             {
@@ -44,6 +55,11 @@ public sealed record SourceFile(string Path, string Text)
             }
 
             var read = new SourceFile(path, Utf8.GetString(bytes, 0, length).TrimStart('\uFEFF'));
+            if (saved is FileStream { CanSeek: false })
+            {
+                Pipes[path] = read;
+            }
+
             Opened(read);
             return read;
         }

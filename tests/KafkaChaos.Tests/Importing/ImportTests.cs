@@ -38,14 +38,15 @@ public sealed class ImportTests
     }
 
     [Test]
-    public void OnATerminalEverythingOpenIsAsked()
+    public void Import_WithOpenValues_AsksForEachOptionAndAssumesTheRest()
     {
         var asked = new List<string>();
-        var answers = new Queue<string?>(["a,b,kafka-9=c", "a,b,c", null, "a,d", "a,b"]);
-        var found = Imported.Of(new ImportAnswers { Ask = (question, _) => { asked.Add(question); return answers.Dequeue(); } }, ("compose.yaml", Three.Item2.Replace(":4.1.0", "", StringComparison.Ordinal)));
-        Assert.That(asked.Select(question => question.Split(' ')[0]), Is.EqualTo((string[])["In", "--zones:", "Which", "Which", "--same-site:"]), "a wrong answer is asked again, with what is wrong");
-        Assert.That(found.Topology.Unknown, Is.Empty);
-        Assert.That(found.Topology.Zones[0].Domain, Is.EqualTo("a-b"));
+        var withoutRelease = Three.Item2.Replace(":4.1.0", "", StringComparison.Ordinal);
+
+        var found = Imported.Of(new ImportAnswers { Ask = question => asked.Add(question.Option) }, ("compose.yaml", withoutRelease));
+
+        Assert.That(asked, Is.EqualTo(["--zones", "--version", "--same-site"]));
+        Assert.That(found.Topology.Unknown, Is.Not.Empty);
     }
 
     [TestCase("--zones", "the cluster has no such node; given kafka-7")]

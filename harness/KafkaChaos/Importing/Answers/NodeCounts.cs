@@ -5,8 +5,8 @@ namespace KafkaChaos.Importing;
 /// <summary>Settles how many nodes there are where the files do not.</summary>
 internal static class NodeCounts
 {
-    private const string Broker = "broker";
-    private const string Controller = "controller";
+    private const Askable Broker = Askable.Brokers;
+    private const Askable Controller = Askable.Controllers;
 
     public static void Settle(Draft draft, ImportAnswers answers)
     {
@@ -27,14 +27,17 @@ internal static class NodeCounts
             throw Refusal.Of("--controllers", "this cluster keeps its metadata in ZooKeeper and has no controllers of its own; leave it out");
         }
 
-        foreach (var (role, noun, given) in Questions(cluster, answers))
+        // Where two roles share an option, it counts only the first.
+        var counts = Counts(cluster, answers);
+        foreach (var (role, subject, given) in counts)
         {
-            Settle(draft, role, noun, given, answers.Ask);
+            var isOfOption = counts.First(count => count.Subject == subject).Role == role;
+            Settle(draft, role, subject, given, isOfOption ? answers.Ask : null);
         }
     }
 
     // Where the controllers are brokers, too, --controllers counts these nodes. It must not add further voters to them.
-    private static (NodeRole Role, string Noun, int? Given)[] Questions(FoundCluster cluster, ImportAnswers answers)
+    private static (NodeRole Role, Askable Subject, int? Given)[] Counts(FoundCluster cluster, ImportAnswers answers)
     {
         var roles = cluster.Nodes.Select(node => node.Role).Union(cluster.CountsInDoubt.Keys).ToList();
         var (brokers, voters) = (answers.Brokers, answers.Controllers);
@@ -43,7 +46,7 @@ internal static class NodeCounts
         return (votersAreBrokers, HasPlainBrokers: roles.Contains(NodeRole.Broker)) switch
         {
             _ when !cluster.IsKRaft =>
-                [(NodeRole.Broker, Broker, brokers), (NodeRole.Voter, "ZooKeeper", answers.ZooKeepers)],
+                [(NodeRole.Broker, Broker, brokers), (NodeRole.Voter, Askable.Zookeepers, answers.ZooKeepers)],
             (true, true) => [(NodeRole.Combined, Controller, voters), (NodeRole.Broker, Broker, brokers)],
 
             // The files have one kind of node and the user gives both numbers, so the larger one has nodes of its own.
@@ -60,9 +63,10 @@ internal static class NodeCounts
         };
     }
 
-    private static void Settle(Draft draft, NodeRole role, string noun, int? given, Ask? ask)
+    private static void Settle(Draft draft, NodeRole role, Askable subject, int? given, Action<OpenQuestion>? ask)
     {
-        var (cluster, option) = (draft.Cluster, $"--{noun.ToLowerInvariant()}s");
+        var (cluster, option) = (draft.Cluster, OpenQuestion.OptionOf(subject));
+        var noun = subject switch { Broker => "broker", Controller => "controller", _ => "ZooKeeper" };
         var doubt = cluster.CountsInDoubt.GetValueOrDefault(role);
         if (given is not null)
         {
@@ -73,15 +77,12 @@ internal static class NodeCounts
         if (doubt is not null && given is null)
         {
             var assumed = some.Count > 0 ? some.Count : role is NodeRole.Voter or NodeRole.Controller ? Numbers.UsualNodes : 1;
-            given = Numbers.Count(ask?.Invoke($"{doubt} How many {noun}s are there?", $"{assumed}")) is > 0 and var answer ? answer : null;
-            draft.Origins[$"{role}"] = given is null ? Draft.Assumed : "your answer";
-            if (given is null)
-            {
-                var text = $"{doubt} {Plurals.Count(assumed, noun)} {Plurals.Agree(assumed, "is", "are")} assumed. "
-                    + $"Give the number with {option}.";
-                cluster.Doubt(role == NodeRole.Voter ? Part.ZooKeeper : Part.Zones, text, CountOf(role), $"{option} NUMBER");
-                given = assumed;
-            }
+            ask?.Invoke(new(subject, $"{doubt} How many {noun}s are there?") { Assumed = $"{assumed}" });
+            draft.Origins[$"{role}"] = Draft.Assumed;
+            var text = $"{doubt} {Plurals.Count(assumed, noun)} {Plurals.Agree(assumed, "is", "are")} assumed. "
+                + $"Give the number with {option}.";
+            cluster.Doubt(role == NodeRole.Voter ? Part.ZooKeeper : Part.Zones, text, CountOf(role), $"{option} NUMBER");
+            given = assumed;
         }
 
         if (given is not { } count || count == some.Count)
@@ -94,7 +95,7 @@ internal static class NodeCounts
             throw Refusal.Of(option, $"the files give groups or weights to {some.Count} ZooKeepers; change the files, or leave this out");
         }
 
-        if (doubt is null && !(cluster.HasFileForEachBroker && noun == Broker && count > some.Count))
+        if (doubt is null && !(cluster.HasFileForEachBroker && subject == Broker && count > some.Count))
         {
             draft.Contradict(option, Plurals.Count(some.Count, noun), stated => role switch
             {

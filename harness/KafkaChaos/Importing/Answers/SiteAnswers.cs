@@ -27,21 +27,7 @@ internal static class SiteAnswers
         }
 
         var question = $"Which of the zones {string.Join(", ", zones)} share a site or its power? Write them with commas, such as {zones[0]},{zones[1]}, and a blank between sites; {None} if each has its own.";
-        while (answers.Ask?.Invoke(question, "unknown") is { } answer)
-        {
-            try
-            {
-                var typed = answer.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-                draft.Sites = Sites(draft, typed);
-                answers.OnTyped?.Invoke(new() { SameSite = typed });
-                return;
-            }
-            catch (Runs.ScenarioException wrong)
-            {
-                question = wrong.Message;
-            }
-        }
-
+        answers.Ask?.Invoke(new(Askable.SameSite, question) { Assumed = "unknown" });
         draft.Cluster.Say(Part.Domains, $"Which zones share a site? The files don't say, so plans can't tell whether you can lose one. If {zones[0]} and {zones[1]} do, import again with {Option} {zones[0]},{zones[1]}. If none do, use {Option} {None}.");
     }
 

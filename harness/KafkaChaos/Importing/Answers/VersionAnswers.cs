@@ -39,7 +39,7 @@ internal static class VersionAnswers
         var assumed = Usual.FirstOrDefault(version => cluster.KafkaSettings.Keys.All(name => KnownSettings.Kafka.IsIn(name, version))) ?? Usual[0];
         var found = cluster.Kafka?.In(cluster.IsKRaft);
         var given = UnlessOutdated(cluster, answers.Version, answers.Stored?.Version, found, Read);
-        var version = Given(draft, "--version", given, answers.Ask, found, "Kafka", assumed, Read, Say);
+        var version = Given(draft, Part.Kafka, given, answers, found, assumed, Read);
         if (found?.Version is { } own && Line(own) != Line(version))
         {
             draft.Contradict("--version", $"Kafka {own}", stated => stated with { Version = null });
@@ -57,8 +57,6 @@ internal static class VersionAnswers
         return near;
 
         FoundRelease? Read(string text) => ReleaseNames.Kafka(text)?.In(cluster.IsKRaft);
-
-        void Say(string remark) => cluster.Say(Part.Kafka, remark);
     }
 
     // New clusters have eligible leader replicas from Kafka 4.1 on, and then the active controller's file decides.
@@ -105,11 +103,9 @@ internal static class VersionAnswers
         var assumed = kafka is null ? "3.9.4" : ProjectVersion.ZooKeeperWith(kafka);
         var found = cluster.ZooKeeper;
         var given = UnlessOutdated(cluster, answers.ZooKeeperVersion, answers.Stored?.ZooKeeperVersion, found, Read);
-        return Given(draft, "--zookeeper-version", given, answers.Ask, found, "ZooKeeper", assumed, Read, Say);
+        return Given(draft, Part.ZooKeeper, given, answers, found, assumed, Read);
 
         static FoundRelease? Read(string text) => ReleaseNames.ZooKeeper(text);
-
-        void Say(string remark) => cluster.Say(Part.ZooKeeper, remark);
     }
 
     // A suite's release holds while the files name none, or only its line.
@@ -131,8 +127,12 @@ internal static class VersionAnswers
         return null;
     }
 
-    private static string Given(Draft draft, string option, string? given, Ask? ask, FoundRelease? found, string software, string assumed, Func<string, FoundRelease?> read, Action<string> say)
+    private static string Given(
+        Draft draft, Part software, string? given, ImportAnswers answers, FoundRelease? found, string assumed,
+        Func<string, FoundRelease?> read)
     {
+        var subject = software == Part.Kafka ? Askable.Version : Askable.ZookeeperVersion;
+        var option = OpenQuestion.OptionOf(subject);
         if (given is not null)
         {
             draft.Origins[option] = option;
@@ -143,22 +143,15 @@ internal static class VersionAnswers
         {
             if (found.Remark is { } remark)
             {
-                say(remark);
+                draft.Cluster.Say(software, remark);
             }
 
             return found.Version;
         }
 
-        while (ask?.Invoke($"Which release of {software} is it?", assumed) is { } answer)
-        {
-            if (read(answer) is { } release)
-            {
-                draft.Origins[option] = "your answer";
-                return release.Version;
-            }
-        }
-
-        say($"Nothing names the release of {software}. {assumed} is assumed. Give the real one with {option}.");
+        answers.Ask?.Invoke(new(subject, $"Which release of {software} is it?") { Assumed = assumed });
+        draft.Cluster.Say(
+            software, $"Nothing names the release of {software}. {assumed} is assumed. Give the real one with {option}.");
         draft.Origins[option] = Draft.Assumed;
         return assumed;
     }

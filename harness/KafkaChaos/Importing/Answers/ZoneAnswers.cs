@@ -36,12 +36,6 @@ internal static class ZoneAnswers
             return;
         }
 
-        if (open.Count > 0 && names.Count == 0 && answers.Ask is not null)
-        {
-            names = Asked(draft, answers);
-            open = Open(draft);
-        }
-
         if (open.Count == 0)
         {
             if (names.Count > 0)
@@ -61,6 +55,9 @@ internal static class ZoneAnswers
             return;
         }
 
+        var question = $"In which zones are {List(open)}? Write the zones, such as a,b,c, to spread the nodes evenly, "
+            + $"or a zone for each node, such as {open[0].Name}=a.";
+        answers.Ask?.Invoke(new(Askable.Zones, question) { Assumed = "a guess", AddsToOption = true });
         draft.HasAssumedZones = true;
         var known = Known(draft);
         var unsaid = $"Nothing says where {List(open)} {(open.Select(node => node.Name).Distinct().Count() == 1 ? "is" : "are")}.";
@@ -155,27 +152,6 @@ internal static class ZoneAnswers
     private static bool IsBoundElsewhere(Draft draft, FoundNode node, string zone) => !Allows(node, zone)
         || (node.Limits is { IsPinned: true, Pods: null } && node.Zone != zone)
         || draft.Nodes.Exists(other => other.Name != node.Name && other.Limits.IsPinned && other.Zone != zone && MustShareZone(node, other));
-
-    private static List<string> Asked(Draft draft, ImportAnswers answers)
-    {
-        var question = $"In which zones are {List(Open(draft))}? Write the zones, such as a,b,c, to spread the nodes evenly, or a zone for each node, such as {Open(draft)[0].Name}=a.";
-        while (answers.Ask?.Invoke(question, "a guess") is { } answer)
-        {
-            try
-            {
-                var typed = answer.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-                var names = Place(draft, typed);
-                answers.OnTyped?.Invoke(new() { Zones = [.. answers.Zones, .. typed] });
-                return names;
-            }
-            catch (Runs.ScenarioException wrong)
-            {
-                question = wrong.Message;
-            }
-        }
-
-        return [];
-    }
 
     // A voter has no rack of its own, but its machine may have a broker with one.
     private static void ByMachines(Draft draft)

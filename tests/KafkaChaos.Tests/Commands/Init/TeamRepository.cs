@@ -52,6 +52,10 @@ internal sealed class TeamRepository : IDisposable
 
     public Task<(int Code, string Output)> TryAsync(string script) => Bash.TryAsync(Folder, WithTool(script), Variables);
 
+    /// <summary>Types a script on a terminal, and then the answer to each question.</summary>
+    public Task<(int Code, string Screen)> AnswerAsync(string script, params (string Question, string Answer)[] dialog) =>
+        Terminal.RunAsync(Folder, WithTool(script), dialog, Variables);
+
     public void Dispose() => Directory.Delete(Folder, recursive: true);
 
     private static (string, string)[] Variables =>

@@ -1,0 +1,45 @@
+using System.Text.Json;
+
+namespace KafkaChaos.Importing;
+
+/// <summary>All that a command asks on a terminal. Each member has the name of the option that answers it.</summary>
+internal enum Askable
+{
+    Cluster,
+    Brokers,
+    Zookeepers,
+    Controllers,
+    Zones,
+    Version,
+    ZookeeperVersion,
+    SameSite,
+    Service,
+    Compose,
+    Input,
+    Output,
+    Ci,
+    ToolRepository,
+}
+
+/// <summary>A question whose answer is the value of an option.</summary>
+/// <param name="Subject">Names the option.</param>
+/// <param name="Text">One sentence or more.</param>
+internal sealed record OpenQuestion(Askable Subject, string Text)
+{
+    /// <summary>The option, such as <c>--same-site</c>.</summary>
+    public string Option => OptionOf(Subject);
+
+    /// <summary>Tells what happens without an answer, which leaves the option out.</summary>
+    public string? Assumed { get; init; }
+
+    /// <summary>The value that an empty line gives the option.</summary>
+    public string? Default { get; init; }
+
+    /// <summary>The only values that the user may choose, by their numbers, too. An empty line takes the first.</summary>
+    public IReadOnlyList<(string Value, string Label)> Choices { get; init; } = [];
+
+    /// <summary>Whether it is asked although the option is given, because the answer adds to its values.</summary>
+    public bool AddsToOption { get; init; }
+
+    public static string OptionOf(Askable subject) => $"--{JsonNamingPolicy.KebabCaseLower.ConvertName($"{subject}")}";
+}
