@@ -68,7 +68,7 @@ internal sealed class ResultOptions(params string[] ownFormats)
     /// <param name="code">The program's exit code.</param>
     public void Write(ParseResult parsed, BatchResult batch, string place, int code)
     {
-        var judgements = batch.Entries.SelectMany(entry => entry.Runs).Select(run => run.Judgement).OfType<Judgement>().ToList();
+        var judgements = JudgementsOf(batch);
         if (FormatOf(parsed) == FormatOption.Json)
         {
             Console.Out.Write(VerdictFile.ListOf(judgements));
@@ -84,11 +84,7 @@ internal sealed class ResultOptions(params string[] ownFormats)
         }
         else
         {
-            foreach (var judgement in parsed.GetValue(_verbose) ? judgements : [])
-            {
-                VerdictConsole.Write(judgement, judgement.Folder ?? place, ExitCode.Of(judgement.Verdict));
-            }
-
+            WriteChecksIfVerbose(parsed, batch, place);
             BatchConsole.Write(StandardOutput.Console(), batch, place);
         }
 
@@ -111,6 +107,40 @@ internal sealed class ResultOptions(params string[] ownFormats)
             SpreadConsole.Write(StandardOutput.Console(), columns, page, throughput);
         }
     }
+
+    /// <param name="parsed">With the options.</param>
+    /// <param name="batch">What is shown, the runs of a rehearsal.</param>
+    /// <param name="table">What they showed.</param>
+    /// <param name="page">The page with all of it.</param>
+    public void Write(ParseResult parsed, BatchResult batch, UpgradeTable table, string page)
+    {
+        if (AreForPeople(parsed))
+        {
+            WriteChecksIfVerbose(parsed, batch, page);
+            UpgradeConsole.Write(StandardOutput.Console(), table, batch, page);
+            GitHubReport.Tell(batch);
+            return;
+        }
+
+        if (table.IsUnsafe || table.IsIncomplete)
+        {
+            // JSON has only the runs, which may all have passed, and --quiet has no reason.
+            Console.Error.WriteLine(Printable.Line(table.Headline));
+        }
+
+        Write(parsed, batch, page, ExitCode.Of(batch));
+    }
+
+    private void WriteChecksIfVerbose(ParseResult parsed, BatchResult batch, string place)
+    {
+        foreach (var judgement in parsed.GetValue(_verbose) ? JudgementsOf(batch) : [])
+        {
+            VerdictConsole.Write(judgement, judgement.Folder ?? place, ExitCode.Of(judgement.Verdict));
+        }
+    }
+
+    private static List<Judgement> JudgementsOf(BatchResult batch) =>
+        [.. batch.Entries.SelectMany(entry => entry.Runs).Select(run => run.Judgement).OfType<Judgement>()];
 
     // Scripts read the verdict from standard output, so the damage goes to standard error.
     private static void WarnOfDamage(IEnumerable<Judgement> judgements)

@@ -73,17 +73,10 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         var result = await ExecuteAsync(plan, token);
         var table = await rehearsal.ReadAsync(result, CancellationToken.None);
         WholeFile.Write(Folder.PageOf(rehearsal), UpgradePage.Of(table, Options.Runs));
-        if (IsForPeople)
-        {
-            UpgradeConsole.Write(StandardOutput.Console(), table, Folder.PageOf(rehearsal));
-        }
-        else if (table.IsUnsafe)
-        {
-            // JSON has only the runs, which may all have passed, and --quiet has no reason.
-            await Console.Error.WriteLineAsync(Printable.Line(table.Headline));
-        }
-
-        return await ShowAsync(plan, table.IsUnsafe ? BatchRunner.Save(plan, table.Conclude(result), Options.Runs) : result);
+        result = table.Conclude(result);
+        result = table.IsUnsafe ? BatchRunner.Save(plan, result, Options.Runs) : result;
+        shared.Result.Write(parsed, result, table, Folder.PageOf(rehearsal));
+        return ExitCode.Of(result);
     }
 
     public async Task<BatchResult> ExecuteAsync(BatchPlan plan, CancellationToken token)

@@ -23,6 +23,13 @@ internal static class BatchConsole
         var (planned, ended) = batch.Runs;
         var stopped = ended < planned ? $"Stopped after {ended} of {Plurals.Count(planned, "run")}. " : "";
         console.Write(new Text($"{stopped}{batch.Headline}\n\n", StyleOf(batch.Outcome)));
+        WriteEntries(console, batch);
+        StandardOutput.Line(console, $"Report: {Printable.Line(page)}");
+    }
+
+    /// <summary>The scenarios alone, for a command that has a verdict and a page of its own.</summary>
+    public static void WriteEntries(IAnsiConsole console, BatchResult batch)
+    {
         var grid = new Grid();
         grid.AddColumn(new GridColumn { NoWrap = true, Padding = new Padding(2, 0, 2, 0) });
         grid.AddColumn(new GridColumn { Padding = new Padding(0, 0, 0, 0) });
@@ -42,8 +49,6 @@ internal static class BatchConsole
         {
             console.Write(new Text($"Not checked: {Printable.Line(sentence)}\n\n", Faint));
         }
-
-        StandardOutput.Line(console, $"Report: {Printable.Line(page)}");
     }
 
     /// <summary>One run in a line, for who watches the batch go on.</summary>

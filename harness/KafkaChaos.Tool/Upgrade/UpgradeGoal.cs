@@ -20,6 +20,13 @@ internal sealed record UpgradeGoal(string? Kafka, string? ZooKeeper, bool EndsOn
 
     public static string[] WordsOf(string text) => text.Split(',', StringSplitOptions.TrimEntries);
 
+    /// <summary>The same text, where it asks for this release in place of any other of its software.</summary>
+    public static string With(string text, Release release)
+    {
+        var others = WordsOf(text).Where(word => IsKRaftWord(word) || VersionWord.Read(word).Kind != release.Kind);
+        return string.Join(',', others.Append(VersionWord.Of(release)));
+    }
+
     /// <summary>Whether each word is a version or <see cref="KRaftWord"/>, and no software has two.</summary>
     public static bool IsWellFormed(string text)
     {

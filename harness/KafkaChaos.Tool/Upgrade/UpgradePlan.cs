@@ -60,7 +60,7 @@ internal sealed record UpgradePlan(
         var today = topology.Releases.First(release => release.Kind == target.Kind);
         var facts = new UpgradeFacts(topology, platform);
         var stages = platform.IsByHand ? UpgradeRunbook.StagesOf(facts, goal) : UpgradeRoute.OfVendor(topology, goal, platform);
-        var obstacles = ObstaclesOf(topology, goal, stages, platform)
+        var obstacles = ObstaclesOf(topology, goal, to, stages, platform)
             .Concat(RestartChecks.Of(topology, stages))
             .Concat(UnfinishedMigration.Doubts(topology))
             .Distinct().OrderBy(obstacle => obstacle.Urgency);
@@ -82,7 +82,7 @@ internal sealed record UpgradePlan(
     }
 
     private static List<UpgradeObstacle> ObstaclesOf(
-        Topology topology, UpgradeGoal goal, List<UpgradeStage> stages, UpgradePlatform platform)
+        Topology topology, UpgradeGoal goal, string words, List<UpgradeStage> stages, UpgradePlatform platform)
     {
         var ofZooKeeper =
             goal.ZooKeeper is { } release ? ZooKeeperUpgradeChecks.Of(BeforeZooKeeper(topology, stages), release) : [];
@@ -99,7 +99,7 @@ internal sealed record UpgradePlan(
             .. SettingConflicts.Of(topology, ofKafka),
             .. UpgradeDoubts.Of(topology, stated, to),
             .. goal.EndsOnKRaft && !topology.IsKRaft ? MigrationChecks.Of(topology, stated, platform) : [],
-            .. UpgradeChecks.Of(topology, stages, platform),
+            .. UpgradeChecks.Of(topology, stages, platform, words),
             .. platform.IsByHand ? DynamicQuorumChecks.Of(topology, ofKafka) : [],
         ];
     }

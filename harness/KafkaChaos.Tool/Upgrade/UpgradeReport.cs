@@ -13,14 +13,6 @@ internal static class UpgradeReport
     private const string None = "none";
     private const string BugsTitle = "Known bugs that an upgrade fixes, and the commands that show them";
 
-    private static readonly (UpgradeUrgency Urgency, string Title)[] Titles =
-    [
-        (UpgradeUrgency.MustChange, "In the way"),
-        (UpgradeUrgency.Unknown, "Unknown"),
-        (UpgradeUrgency.Changes, "Different afterwards"),
-        (UpgradeUrgency.Check, "To check, because the file doesn't tell"),
-    ];
-
     /// <summary>On standard output.</summary>
     /// <param name="plan">As made.</param>
     /// <param name="format">For whom.</param>
@@ -149,10 +141,19 @@ internal static class UpgradeReport
 
     private static IEnumerable<(string Title, List<UpgradeObstacle> Obstacles)> Grouped(
         IEnumerable<UpgradeObstacle> all) =>
-        from title in Titles
-        let obstacles = all.Where(obstacle => obstacle.Urgency == title.Urgency).ToList()
-        where obstacles.Count > 0
-        select (title.Title, obstacles);
+        from obstacle in all
+        orderby obstacle.Urgency, obstacle.IsKnownBug
+        group obstacle by TitleOf(obstacle) into alike
+        select (alike.Key, alike.ToList());
+
+    private static string TitleOf(UpgradeObstacle obstacle) => obstacle switch
+    {
+        { Urgency: UpgradeUrgency.MustChange } => "In the way",
+        { Urgency: UpgradeUrgency.Unknown } => "Unknown",
+        { IsKnownBug: true } => "Known bugs on this route",
+        { Urgency: UpgradeUrgency.Changes } => "Different afterwards",
+        _ => "To check, because the file doesn't tell",
+    };
 
     private static string SentencesOf(UpgradeObstacle obstacle, bool reasons)
     {

@@ -33,6 +33,7 @@ internal sealed record MoveRehearsal(
         {
             Subject = "a move",
             IsUnsafe = IsUnsafe(runs.Told),
+            IsIncomplete = !IsUnsafe(runs.Told) && Unpassed(runs.Told).Count > 0,
             Columns = TriesRollbacks ? [RehearsalColumn.LostZone, RehearsalColumn.Rollback] : [RehearsalColumn.LostZone],
             NotChecked = Items[0].Read.Required.NotChecked,
         };
@@ -40,14 +41,18 @@ internal sealed record MoveRehearsal(
 
     private static bool IsUnsafe(IReadOnlyList<UpgradeRun> runs) => runs.Any(run => RehearsedRuns.IsUnsafe(run.Outcome));
 
+    private List<(string Name, BatchOutcome Outcome)> Unpassed(IReadOnlyList<UpgradeRun> runs)
+    {
+        var due = WithLoss.Any(row => row.LostZone is not null) ? Items : Items.Where((_, index) => index != 1);
+        var ended = runs.ToDictionary(run => run.Name, run => run.Outcome);
+        var outcomes = due.Select(item => (item.Name, Outcome: ended.GetValueOrDefault(item.Name, BatchOutcome.NotRun)));
+        return [.. outcomes.Where(run => run.Outcome != BatchOutcome.Passed)];
+    }
+
     private string HeadlineOf(IReadOnlyList<UpgradeRun> runs)
     {
         var way = $"from {Runbook.From} to {Runbook.To}";
-        var due = WithLoss.Any(row => row.LostZone is not null) ? Items : Items.Where((_, index) => index != 1);
-        var ended = runs.ToDictionary(run => run.Name, run => run.Outcome);
-        var outcomes = due.Select(item => (item.Name, Outcome: ended.GetValueOrDefault(item.Name, BatchOutcome.NotRun)))
-            .Where(run => run.Outcome != BatchOutcome.Passed)
-            .ToList();
+        var outcomes = Unpassed(runs);
         var told = Names.And(outcomes.Select(run => $"{run.Name} {BatchOutcomes.Told(run.Outcome, 1)}"));
 
         if (IsUnsafe(runs))

@@ -3,12 +3,12 @@ using Spectre.Console;
 
 namespace KafkaChaos.Tool;
 
-/// <summary>A rehearsal for a terminal: a line for each stage.</summary>
+/// <summary>A rehearsal for a terminal: its one verdict, a line for each stage, and then its runs.</summary>
 internal static class UpgradeConsole
 {
     private static readonly string[] Titles = ["Stage", "Took", "Writes paused", "with a zone lost"];
 
-    public static void Write(IAnsiConsole console, UpgradeTable table, string page)
+    public static void Write(IAnsiConsole console, UpgradeTable table, BatchResult runs, string page)
     {
         string[] titles = [.. Titles, .. table.Columns.Select(column => column.Title)];
         var grid = new Grid();
@@ -29,7 +29,8 @@ internal static class UpgradeConsole
         console.Write(new Text($"{Printable.Line(table.Headline)}\n\n"));
         console.Write(grid);
         console.WriteLine();
-        console.Write(new Text(table.WritesTold.Length > 0 ? $"{table.WritesTold}\n" : ""));
+        console.Write(new Text(table.WritesTold.Length > 0 ? $"{table.WritesTold}\n\n" : ""));
+        BatchConsole.WriteEntries(console, runs);
         StandardOutput.Line(console, $"Report: {Printable.Line(page)}");
     }
 

@@ -6,12 +6,15 @@ namespace KafkaChaos.Tool;
 /// <remarks>It needs no server, no network and no script.</remarks>
 internal static class UpgradePage
 {
+    private static readonly string[] TimeTitles = ["Took", "Writes paused for up to", "Pause with a zone lost"];
+
     /// <param name="table">What is shown.</param>
     /// <param name="folder">Where the page will be, for the links to its runs.</param>
     public static string Of(UpgradeTable table, string folder)
     {
         var sentences = table.Headline.Split(". ", 2);
         var answer = Html.Text(sentences.Length > 1 ? $"{sentences[0]}." : sentences[0]);
+        var titles = TimeTitles.Concat(table.Columns.Select(column => column.PageTitle));
         return PageTemplate.Fill(typeof(UpgradePage), "upgrade", new Dictionary<string, string>
         {
             ["title"] = answer,
@@ -22,7 +25,7 @@ internal static class UpgradePage
             ["runbooks"] = string.Concat(table.Runbooks.Select(Runbook)),
             ["runs"] = string.Concat(table.Runs.Select(run => Run(run, folder))),
             ["subject"] = Html.Text(table.Subject),
-            ["columns"] = string.Concat(table.Columns.Select(column => $"<th class=\"back\">{Html.Text(column.PageTitle)}</th>")),
+            ["columns"] = string.Concat(titles.Select(title => $"<th>{Html.Text(title)}</th>")),
             ["rows"] = string.Concat(table.Rows.Select(row => Row(row, table.Columns))),
             ["notes"] = Html.Text(string.Join(' ', [.. table.NotChecked, table.WritesTold, "Times are this machine's own."])),
         });
@@ -41,10 +44,13 @@ internal static class UpgradePage
 
     private static string Row(UpgradeRow row, IReadOnlyList<RehearsalColumn> columns)
     {
-        var times = $"{Cell(row.Alone?.Took)}{Cell(row.Alone?.Pause)}{Cell(row.WithLoss?.Pause)}";
-        var others = columns.Select(column => $"<td class=\"back\">{Html.Text(column.PageCell(row))}</td>");
-        return $"<tr><th scope=\"row\">{Html.Text(row.Stage)}</th>{times}{string.Concat(others)}</tr>\n";
+        TimeSpan?[] times = [row.Alone?.Took, row.Alone?.Pause, row.WithLoss?.Pause];
+        var cells = TimeTitles.Zip(times, (title, time) => Cell(title, UpgradeConsole.Told(time), "time"))
+            .Concat(columns.Select(column => Cell(column.PageTitle, column.PageCell(row), "back")));
+        return $"<tr><th scope=\"row\">{Html.Text(row.Stage)}</th>{string.Concat(cells)}</tr>\n";
     }
 
-    private static string Cell(TimeSpan? time) => $"<td>{Html.Text(UpgradeConsole.Told(time))}</td>";
+    // A narrow screen has no room for the table's head, and shows the title beside each cell.
+    private static string Cell(string title, string text, string kind) =>
+        $"""<td class="{kind}" data-title="{Html.Text(title)}">{Html.Text(text)}</td>""";
 }

@@ -3,7 +3,7 @@ using KafkaChaos.Checking;
 namespace KafkaChaos.Tool;
 
 /// <summary>One stage of an upgrade that was rehearsed.</summary>
-/// <param name="Stage">What changed, such as <c>Kafka 3.9.2 on every node</c>.</param>
+/// <param name="Stage">What changed, such as <c>restart with Kafka 3.9.2</c>.</param>
 /// <param name="Back">The way back once it is done; null where there is none.</param>
 /// <param name="Alone">By itself; null where the run did not come so far.</param>
 /// <param name="WithLoss">While a zone was lost; null if the stage loses none, or the run did not come so far.</param>
@@ -22,7 +22,7 @@ internal sealed record UpgradeRow(string Stage, string? Back, StageTimes? Alone,
     public string BackVerdict => Back is null ? "none" : BackOutcome switch
     {
         BatchOutcome.Passed => "yes",
-        null or BatchOutcome.Skipped => "not tried",
+        null or BatchOutcome.Skipped or BatchOutcome.NotRun => "not tried",
         { } outcome => BatchOutcomes.Word(outcome),
     };
 }
@@ -57,6 +57,9 @@ internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> R
     /// <summary>Whether a run of its stages failed or had damage, as the headline then says.</summary>
     public bool IsUnsafe { get; init; }
 
+    /// <summary>Whether its headline gives no answer, because a run that decides was left out or proved nothing.</summary>
+    public bool IsIncomplete { get; init; }
+
     public IReadOnlyList<RehearsalColumn> Columns { get; init; } = [RehearsalColumn.Rollback];
 
     public IReadOnlyList<RehearsalFact> Facts { get; init; } = [];
@@ -74,5 +77,9 @@ internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> R
     public string WritesTold => Writes is { } writes ? $"Half of all writes took up to {Durations.Milliseconds(writes.Before)} before the upgrade, and {Durations.Milliseconds(writes.After)} after it." : "";
 
     /// <summary>A job that rehearses a change must not be green if the change is unsafe, even if each run passed.</summary>
-    public BatchResult Conclude(BatchResult result) => result with { WhyUnsafe = IsUnsafe ? Headline : null };
+    public BatchResult Conclude(BatchResult result) => result with
+    {
+        WhyUnsafe = IsUnsafe ? Headline : null,
+        WhyIncomplete = IsIncomplete ? Headline : null,
+    };
 }

@@ -98,9 +98,11 @@ internal static class RunbookText
         var text = Readable(instruction.Text);
         if (instruction is Instruction.Shell { Prints: { } expected } check)
         {
-            var order = expected.Count > 1 ? ", in any order" : "";
-            var demand = $"{(check.Repeats ? "Repeat until it prints" : "It must print")} only what follows the #{order}.";
-            var advice = check.Otherwise is null ? "" : $" If it doesn't: {check.Otherwise}";
+            var output = expected.Count > 1
+                ? "The # lines show the expected output, in any order."
+                : "The # line shows the expected output.";
+            var demand = $"{output} {(check.Repeats ? "Repeat the command until you get" : "You must get")} exactly that.";
+            var advice = check.Otherwise is null ? "" : $" If you don't: {check.Otherwise}";
             return new($"{text} {demand}{advice}", [.. check.Lines, .. expected.Select(line => $"# {Readable(line)}")]);
         }
 

@@ -3,8 +3,12 @@ namespace KafkaChaos.Tool;
 /// <summary>What an upgrade needs beside other settings: clients, Java, hardware, releases without known defects.</summary>
 internal static class UpgradeChecks
 {
+    /// <param name="topology">As it is today.</param>
+    /// <param name="stages">The whole route.</param>
+    /// <param name="platform">Who carries it out.</param>
+    /// <param name="words">What the user gave as <c>--to</c>, for advice that adds to it.</param>
     public static IEnumerable<UpgradeObstacle> Of(
-        Topology topology, IReadOnlyList<UpgradeStage> stages, UpgradePlatform platform)
+        Topology topology, IReadOnlyList<UpgradeStage> stages, UpgradePlatform platform, string words)
     {
         var to = stages.Last(stage => stage.Software == NodeKind.Kafka).To;
         var (kafka, stated) = (topology.Kafka!, OriginalSettings.Of(topology));
@@ -18,7 +22,7 @@ internal static class UpgradeChecks
             .. Transactions(topology, stated),
             .. JavaChecks.OfKafka(topology, to),
             .. Defects(topology, stages, to),
-            .. OfEnsemble(topology, stages, platform),
+            .. OfEnsemble(topology, stages, platform, words),
             .. Comes(new(4, 0, 0)) ? Four(isManaged, kafka).Concat(BitnamiChart(stated)) : [],
             .. Comes(new(3, 8, 0)) && platform == UpgradePlatform.Kafka ? NativeLibraries() : [],
             .. platform == UpgradePlatform.Strimzi ? StrimziChecks.OfUpgrade(kafka, stated, stages) : [],
@@ -115,14 +119,14 @@ internal static class UpgradeChecks
                 var remedy = version == to
                     ? $"Go to {bug.Fix.Version} or later."
                     : $"{bug.Fix} fixes that. Upgrade when a pause does no harm.";
-                yield return new(UpgradeUrgency.Changes, what, remedy, bug.Id);
+                yield return new(UpgradeUrgency.Changes, what, remedy, bug.Id) { IsKnownBug = true };
             }
         }
     }
 
     // Kafka 3.9.2 and its migration work even with ZooKeeper 3.4.14, so an old ensemble is a warning, and no stage.
     private static IEnumerable<UpgradeObstacle> OfEnsemble(
-        Topology topology, IReadOnlyList<UpgradeStage> stages, UpgradePlatform platform)
+        Topology topology, IReadOnlyList<UpgradeStage> stages, UpgradePlatform platform, string words)
     {
         if (topology is not { ZooKeeper.Version: var today, HidesVoters: false })
         {
@@ -139,9 +143,13 @@ internal static class UpgradeChecks
             var remedy = !platform.IsByHand
                 ? $"{platform.Name} chooses ZooKeeper's release itself. A move to KRaft ends that risk."
                 : left.Count == 0 ? $"Stage {stage.Index + 1} ends that."
-                : $"To end that, add {VersionWord.Of(KnownBug.FixOf(left))} to --to, behind a comma.";
+                : $"To end that, use --to {UpgradeGoal.With(words, KnownBug.FixOf(left))}.";
             var ids = Names.And(losses.Select(bug => bug.Id));
-            yield return new(UpgradeUrgency.Changes, $"{subject} can lose acknowledged znodes.", remedy, ids);
+            yield return new(UpgradeUrgency.Changes, $"{subject} can lose acknowledged znodes.", remedy, ids)
+            {
+                IsKnownBug = left.Count > 0,
+                IsDetail = isAssumed,
+            };
         }
 
         var hasNewClient = stages.Any(

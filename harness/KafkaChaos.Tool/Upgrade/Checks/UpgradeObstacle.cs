@@ -29,6 +29,9 @@ internal sealed record UpgradeObstacle(UpgradeUrgency Urgency, string What, stri
     /// <summary>Whether only the verbose plan has it, because it is harmless, or the same for every cluster.</summary>
     public bool IsDetail { get; init; }
 
+    /// <summary>Whether it is a bug that no stage fixes, so that it is nothing that the upgrade changes.</summary>
+    internal bool IsKnownBug { get; init; }
+
     /// <summary>The same at the places of its causes, or nothing if there are none.</summary>
     public IEnumerable<UpgradeObstacle> IfAny(IEnumerable<StatedSetting> causes) =>
         causes.ToList() is [_, ..] all ? [At(all)] : [];

@@ -13,7 +13,14 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
 
     public bool IsUnsafe => OfStages.Any(entry => RehearsedRuns.IsUnsafe(entry.Outcome));
 
+    public bool IsIncomplete => !IsUnsafe && !HasReleaseFailed && Unpassed().Exists(entry => Forward.Contains(entry.Name));
+
+    private bool HasReleaseFailed => _ofRelease.Exists(entry => entry.Outcome == BatchOutcome.Failed);
+
     private IEnumerable<BatchEntry> OfStages => result.Entries.Except(_ofRelease);
+
+    /// <summary>The names of the two runs without which there is no answer.</summary>
+    private IEnumerable<string> Forward => rehearsal.Items.Take(2).Select(item => item.Name);
 
     public string Write() => FactText.Sentences(
     [
@@ -23,10 +30,7 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
 
     private string Answer()
     {
-        var forward = rehearsal.Items.Take(2).Select(item => item.Name).ToList();
-        var tried = OfStages.Where(entry => entry.Outcome != BatchOutcome.Skipped).ToList();
-        var untried = forward.Except(tried.Select(entry => entry.Name)).Select(name => new BatchEntry(name, []));
-        var unpassed = tried.Where(entry => entry.Outcome != BatchOutcome.Passed).Concat(untried).ToList();
+        var unpassed = Unpassed();
         var limit = Missing.Count == 0 ? "" : $" (rehearsed without {Names.And(Missing)})";
 
         if (IsUnsafe)
@@ -35,12 +39,12 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
             return $"Not every way {_way} is safe{limit}: {OutcomesOf(ran)}.";
         }
 
-        if (_ofRelease.Exists(entry => entry.Outcome == BatchOutcome.Failed))
+        if (HasReleaseFailed)
         {
             return $"Don't go {_way} yet{limit}: the new release failed its scenarios.";
         }
 
-        if (unpassed.Exists(entry => forward.Contains(entry.Name)))
+        if (IsIncomplete)
         {
             return $"This doesn't tell whether the cluster can go {_way}{limit}: {OutcomesOf(unpassed)}.";
         }
@@ -50,6 +54,13 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
             : $"The rehearsal lacked {Names.And(Missing)}; apart from that, the cluster";
         var answer = $"{subject} can go {_way} while it is written, also if a zone fails on the way.";
         return unpassed.Count == 0 ? answer : $"{answer} Not every rollback is proven: {OutcomesOf(unpassed)}.";
+    }
+
+    private List<BatchEntry> Unpassed()
+    {
+        var tried = OfStages.Where(entry => entry.Outcome != BatchOutcome.Skipped).ToList();
+        var untried = Forward.Except(tried.Select(entry => entry.Name)).Select(name => new BatchEntry(name, []));
+        return [.. tried.Where(entry => entry.Outcome != BatchOutcome.Passed), .. untried];
     }
 
     private static string OutcomesOf(IEnumerable<BatchEntry> entries)

@@ -59,6 +59,7 @@ internal sealed record UpgradeRehearsal(
         return new UpgradeTable(headline.Write(), [.. rows], runs.Told)
         {
             IsUnsafe = headline.IsUnsafe,
+            IsIncomplete = headline.IsIncomplete,
             Facts = Ticket.FactsOf(result, missing),
             Runbooks = [new("The runbook that was rehearsed", Runbook)],
             Writes = Items[0].Read.Required.Load is null ? null : runs.WritesOf(Items[0].Name),
@@ -89,7 +90,7 @@ internal sealed record UpgradeRehearsal(
     private static string Titled(UpgradeStage stage) => stage.Work switch
     {
         UpgradeWork.ZooKeeper => $"ZooKeeper {stage.To} on every server",
-        UpgradeWork.Software => $"Kafka {stage.To} on every node",
+        UpgradeWork.Software => $"restart with Kafka {stage.To}",
         UpgradeWork.Protocol => $"protocol of Kafka {UpgradeRoute.LineOf(stage.To)}",
         UpgradeWork.Bridge => "controllers beside ZooKeeper",
         UpgradeWork.KRaft => "brokers on KRaft",

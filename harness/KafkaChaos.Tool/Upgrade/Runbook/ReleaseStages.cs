@@ -46,7 +46,8 @@ internal sealed class ReleaseStages(UpgradeFacts facts, PlannedFile brokers)
     public UpgradeStage Software(UpgradeStage stage, bool isOnKRaft)
     {
         var (before, after) = (UpgradeRoute.LineOf(stage.From), UpgradeRoute.LineOf(stage.To));
-        var restart = $"every node with {ProjectVersion.Name(NodeKind.Kafka, stage.To)}.";
+        var nodes = isOnKRaft ? "every controller and broker" : "every broker";
+        var restart = $"{nodes} with {ProjectVersion.Name(NodeKind.Kafka, stage.To)}.";
         List<Instruction> pin = [];
         var title = $"Restart {restart}";
         if (!isOnKRaft && brokers.Find(Protocol) is { } stated)
@@ -65,9 +66,9 @@ internal sealed class ReleaseStages(UpgradeFacts facts, PlannedFile brokers)
         var planned = stage with
         {
             Do = title,
-            Back = "Restart every node with the old version.",
-            Actions = [.. facts.Healthy, .. pin, .. rounds.Select(nodes => facts.Roll(nodes, stage.To))],
-            Rollback = [.. Enumerable.Reverse(rounds).Select(nodes => facts.Roll(nodes, stage.From))],
+            Back = $"Restart {nodes} with the old version.",
+            Actions = [.. facts.Healthy, .. pin, .. rounds.Select(round => facts.Roll(round, stage.To))],
+            Rollback = [.. Enumerable.Reverse(rounds).Select(round => facts.Roll(round, stage.From))],
         };
         return UpgradeRoute.IsRollbackKnown(stage.From, stage.To) ? planned : planned.WithUnprovenRollback();
     }
@@ -103,7 +104,7 @@ internal sealed class ReleaseStages(UpgradeFacts facts, PlannedFile brokers)
         return stage with
         {
             Do = $"Run {new ToolCall(KafkaTool.Features, arguments)}."
-                + (isMadeDynamic ? $" Then restart every node with {MigrationSettings.BootstrapServers}." : ""),
+                + (isMadeDynamic ? $" Then restart every controller and broker with {MigrationSettings.BootstrapServers}." : ""),
             Actions =
             [
                 .. _running.BeforeFinalStep(facts.KafkaNodes, stage.To),

@@ -66,6 +66,9 @@ internal sealed record BatchResult(string Name, DateTimeOffset Started, TimeSpan
     /// <summary>Why the change that it rehearsed is not safe; otherwise null. It fails then, even if each run passed.</summary>
     public string? WhyUnsafe { get; init; }
 
+    /// <summary>Why it doesn't tell whether the change that it rehearsed is safe; otherwise null. Its runs still give the outcome.</summary>
+    public string? WhyIncomplete { get; init; }
+
     /// <summary>The worst of all.</summary>
     public BatchOutcome Outcome => WhyUnsafe is null
         ? Entries.Select(entry => entry.Outcome).DefaultIfEmpty(BatchOutcome.NotRun).Max()
@@ -89,7 +92,9 @@ internal sealed record BatchResult(string Name, DateTimeOffset Started, TimeSpan
         get
         {
             var counts = BatchOutcomes.Headline([.. Entries.Select(entry => entry.Outcome)], passedToo: true);
-            return WhyUnsafe is null ? counts : $"Not safe. {counts}";
+            return WhyUnsafe is not null ? $"Not safe. {counts}"
+                : WhyIncomplete is not null && Outcome < BatchOutcome.Inconclusive ? "The rehearsal is incomplete."
+                : counts;
         }
     }
 }

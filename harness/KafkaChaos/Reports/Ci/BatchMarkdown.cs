@@ -10,7 +10,7 @@ internal static class BatchMarkdown
     {
         var news = string.Concat(batch.News.Select(paragraph => $"{Markdown.Text(paragraph)}\n\n"));
         var text = new StringBuilder($"{news}### {Markdown.Text(batch.Headline)}\n");
-        if (batch.WhyUnsafe is { } why)
+        if ((batch.WhyUnsafe ?? batch.WhyIncomplete) is { } why)
         {
             text.Append($"\n{Markdown.Text(why)}\n");
         }

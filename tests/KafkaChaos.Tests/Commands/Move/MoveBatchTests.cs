@@ -112,6 +112,18 @@ internal sealed class MoveBatchTests
         Assert.That(BatchMarkdown.Of(result).Split('\n'), Has.Exactly(failures).EqualTo(Markdown.Text(table.Headline)));
     }
 
+    [TestCase(1, true), TestCase(2, false)]
+    public async Task Reports_OfAMoveWithARunLeftOut_DoNotSayThatItPassed(int runs, bool isIncomplete)
+    {
+        var rehearsal = Of(BuiltIn(Today), BuiltIn(Wanted));
+        var passed = ResultOf(rehearsal, [.. Enumerable.Repeat(BatchOutcome.Passed, runs)]);
+
+        var result = (await rehearsal.ReadAsync(passed, CancellationToken.None)).Conclude(passed);
+
+        Assert.That(result.Headline, isIncomplete ? Does.Not.Contain("passed") : Does.Contain("passed"));
+        Assert.That(ExitCode.Of(result), Is.EqualTo(ExitCode.Passed));
+    }
+
     [Test]
     public async Task Headline_OfALayoutWithoutATiebreaker_NamesTheSiteThatItCannotLose()
     {

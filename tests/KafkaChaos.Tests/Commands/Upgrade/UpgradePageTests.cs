@@ -1,8 +1,10 @@
 using System.Net;
 using KafkaChaos.Checking;
 using KafkaChaos.Reports;
+using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Outages;
+using KafkaChaos.Tests.Reports;
 using KafkaChaos.Tool;
 using NUnit.Framework;
 
@@ -35,10 +37,48 @@ internal sealed class UpgradePageTests
         Assert.That(await PageOfAsync(new TeamCluster { IsKRaft = true }, "<b>shop"),
             Does.Contain("&lt;b&gt;shop").And.Not.Contain("<b>"));
 
+    [Test]
+    public async Task Page_OfARollbackWithoutARun_SaysThatItWasNotTried() =>
+        Assert.That(await PageOfAsync(new TeamCluster { IsKRaft = true }), Does.Contain("old version. Not tried.</td>"));
+
+    [Test, SecondTier]
+    public async Task Page_OnAPhone_NamesEachCellOfItsTable()
+    {
+        const string Titles = "[...document.querySelectorAll('tbody tr:first-child td')]"
+            + ".map(cell => getComputedStyle(cell, '::before').content).join(' ')";
+        var html = await PageOfAsync(new TeamCluster { IsKRaft = true });
+
+        await using var page = await Reports.Browser.OpenAsync(html, 390);
+
+        await page.PictureAsync("upgrade-390");
+        Assert.That(await page.AskAsync<string>(Titles), Does.Match("Took.*Writes paused.*zone lost.*Rollback"));
+        Assert.That(await page.ProblemsAsync(), Is.Empty);
+    }
+
+    [Test]
+    public async Task Rehearsal_WhoseOnlyRunPassed_HasOneVerdictAndOneReport()
+    {
+        var rehearsal = RehearsalOf(new TeamCluster { IsKRaft = true }, "checkout-eu");
+        var run = new BatchRun(1, BatchOutcome.Passed, new RunSummary("Ended.", null, null), TimeSpan.Zero, null);
+        var runs = new BatchResult("upgrade", DateTimeOffset.UnixEpoch, TimeSpan.Zero, [new("whole-way", [run])], false);
+        var table = await rehearsal.ReadAsync(runs, CancellationToken.None);
+        var (console, text) = Sample.Plain(120);
+
+        var result = table.Conclude(runs);
+        UpgradeConsole.Write(console, table, result, "upgrade.html");
+
+        Assert.That(Sample.Seen(text).Trim(), Does.StartWith("This doesn't tell").And.Match("passed +whole-way"));
+        Assert.That(Sample.Seen(text).Split('\n'), Has.One.StartsWith("Report:").And.None.Contains("scenario passed"));
+        Assert.That(BatchMarkdown.Of(result), Does.StartWith("### The rehearsal is incomplete.").And.Contain("did not run"));
+        Assert.That(ExitCode.Of(result), Is.EqualTo(ExitCode.Passed));
+    }
+
+    private static UpgradeRehearsal RehearsalOf(TeamCluster cluster, string name) =>
+        UpgradeBatch.Of(Layout.Read(new SourceFile($"{name}.yaml", cluster.Imported()), out _)!, "4.3.1", UpgradePlatform.Kafka);
+
     private static async Task<string> PageOfAsync(TeamCluster cluster, string name = "checkout-eu")
     {
-        var layout = Layout.Read(new SourceFile($"{name}.yaml", cluster.Imported()), out _)!;
-        var rehearsal = UpgradeBatch.Of(layout, "4.3.1", UpgradePlatform.Kafka);
+        var rehearsal = RehearsalOf(cluster, name);
         var stored = await StoredOutages.ReadFileAsync(
             Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Rehearsals", "removed-topic-setting", "history.jsonl.gz"));
         var judgement = stored.Judge().WithoutTrial() with { Folder = null };

@@ -1,5 +1,7 @@
 using KafkaChaos.Model;
+using KafkaChaos.Reports;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tests.Reports;
 using KafkaChaos.Tool;
 using NUnit.Framework;
 
@@ -141,9 +143,35 @@ public sealed class UpgradePlanTests
         Assert.That(obstacles.Any(obstacle => obstacle.Do.Contains("zookeeper:3.9", StringComparison.Ordinal)), Is.EqualTo(isAdvised));
     }
 
+    [TestCase("3.9.2", "Known bugs on this route")]
+    [TestCase("3.9.2,zookeeper:3.9.4", "Different afterwards")]
+    public void BugOfZooKeeper_IsDifferentAfterwards_OnlyIfAStageFixesIt(string to, string title)
+    {
+        var today = Read("zookeeper", "3.6.1", "");
+        today = today with { ZooKeeper = today.ZooKeeper! with { Version = "3.8.3" } };
+        var plan = UpgradePlan.Of("old", today, to, UpgradePlatform.Kafka);
+        var (console, text) = Sample.Plain(100);
+
+        UpgradeReport.Write(console, plan, ReportFormat.Markdown, reasons: false);
+
+        var sections = Sample.Seen(text).Split("\n## ").Where(section => section.StartsWith(title, StringComparison.Ordinal));
+        Assert.That(sections, Has.One.Contains("ZooKeeper 3.8.3 can lose acknowledged znodes."));
+    }
+
+    [TestCase("zookeeper", "Restart every broker with")]
+    [TestCase("kraft", "Restart every controller and broker with")]
+    public void StageOfNewSoftware_AndItsRollback_NameTheNodesThatRestart(string metadata, string start)
+    {
+        var stage = Of(metadata, "3.9.1", "", "3.9.2").Stages[0];
+
+        Assert.That(new[] { stage.Do, stage.Back }, Has.All.StartsWith(start));
+    }
+
     [TestCase("4.3.1,zookeeper:3.9.4", "Stage 3 ends that")]
     [TestCase("3.9.2,zookeeper:3.9.4", "Stage 3 ends that")]
-    [TestCase("3.9.2,zookeeper:3.8.6", "To end that, add zookeeper:3.9.4")]
+    [TestCase("3.9.2,zookeeper:3.8.6", "To end that, use --to 3.9.2,zookeeper:3.9.4.")]
+    [TestCase("3.9.2", "To end that, use --to 3.9.2,zookeeper:3.9.4.")]
+    [TestCase("KRaft, 3.9.2", "To end that, use --to KRaft,3.9.2,zookeeper:3.9.4.")]
     public void OldZooKeeper_WithBrokersBefore24_IsNotUpgradedInStage1(string to, string remedy)
     {
         var today = new TeamCluster { Version = "2.3.1" }.Topology();
