@@ -8,4 +8,4 @@ steps:
   - repeat: each-site
     steps:
       - { when: full-in-sync, within: 60s, as: outage, kill: { each: site } }
-      - { when: writes-succeed, within: 60s, start: { same-as: outage } }
+      - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }

@@ -8,4 +8,4 @@ steps:
     steps:
       # A zone goes only when the one before is back in sync.
       - { when: full-in-sync, within: 60s, as: outage, kill: { each: zone } }
-      - { when: writes-succeed, within: 60s, start: { same-as: outage } }
+      - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }

@@ -7,4 +7,4 @@ steps:
   - repeat: each-zone
     steps:
       - { when: full-in-sync, within: 60s, as: outage, kill: { each: zone } }
-      - { when: writes-succeed, within: 60s, start: { same-as: outage } }
+      - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }

@@ -7,5 +7,6 @@ load: { rate: 60/s }
 steps:
   - repeat: each-site
     steps:
-      - { when: full-in-sync, within: 60s, as: outage, power-off: { each: site } }
-      - { when: writes-succeed, within: 60s, power-on: { same-as: outage } }
+      # Only what was written before a power failure is at risk, so the load runs first.
+      - { after: 10s, when: full-in-sync, within: 60s, as: outage, power-off: { each: site } }
+      - { when: writes-as-predicted, within: 60s, power-on: { same-as: outage } }

@@ -90,6 +90,8 @@ internal static class VerdictSchema
         ["FaultResult.fault"] = "The fault and its nodes.",
         ["FaultResult.outcome"] = "What it cost, and how it ended.",
         ["FaultResult.causedDamage"] = "Whether it took records, or had a part in an outage.",
+        ["FaultResult.acknowledgedBefore"] = "Of a power failure: how many records had been acknowledged by then.",
+        ["Judgement.leftOut"] = "Names the steps that the run never took. Absent before format 21.",
         ["Judgement.outage"] = "Says that the quorum was lost, or that clients waited for an undo or for too long.",
         ["Judgement.outageCause"] = "Why, if the history shows it.",
         ["Judgement.workaround"] = "Says which nodes KafkaChaos had to restart because they exited or hung, and with which errors.",

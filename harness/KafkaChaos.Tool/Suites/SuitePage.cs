@@ -98,7 +98,7 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
     {
         var cells = string.Concat(row.Runs.Zip(nights, NightCell).TakeLast(MarkedNights));
         var stalls = row.Runs.Select(run => run?.Metrics.Max(metrics => metrics.Stall)).ToList();
-        var stall = row.LastRan is { } last && stalls[last] is { } length ? Durations.Seconds(length) : "";
+        var stall = row.LastRan is { } last ? StallOf(row.Runs[last]!) : "";
         var day = row.LastRan is { } ran ? NightNews.DayOf(nights[ran]) : "never";
         var worse = row.CompareStall()?.Trend == Trend.Worse ? " worse" : "";
         return $"""
@@ -107,6 +107,11 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
 
             """;
     }
+
+    private static string StallOf(NightRun run) =>
+        run.Metrics.Any(metrics => metrics.HadOutage) ? "outage"
+        : run.Metrics.Max(metrics => metrics.Stall) is { } length ? Durations.Seconds(length)
+        : "";
 
     private string NightCell(NightRun? run, Night night)
     {

@@ -19,6 +19,9 @@ public abstract record Condition
     /// <summary>Every partition and the quorum took a write since the last fault or undo.</summary>
     public sealed record WritesSucceed : Condition;
 
+    /// <summary>Writes succeed, except those that the plan rules out and that have had the time of a failover.</summary>
+    internal sealed record WritesAsPredicted : Condition;
+
     /// <summary>So many records were acknowledged since the load began.</summary>
     public sealed record Acknowledged(long Records) : Condition;
 
@@ -33,7 +36,11 @@ public abstract record Condition
 }
 
 /// <summary>A condition, and how long it may take.</summary>
-public sealed record Await(Condition Condition, TimeSpan Within);
+public sealed record Await(Condition Condition, TimeSpan Within)
+{
+    /// <summary>The time before the first poll. It is no part of <see cref="Within"/>.</summary>
+    internal TimeSpan Delay { get; init; }
+}
 
 /// <summary>One fault at one time.</summary>
 /// <param name="Name">For <see cref="Target.SameAs"/> of later steps; null where none refers to it.</param>
@@ -50,6 +57,9 @@ public sealed record Step(string? Name, TimeSpan After, Fault Fault, Target Targ
 
     /// <summary>Most that may lie between the first and the last process to stop; null for no limit.</summary>
     public TimeSpan? SkewBudget { get; init; }
+
+    /// <summary>The longest that it may wait before it is taken.</summary>
+    internal TimeSpan LongestWait => When is null ? After : When.Delay + When.Within;
 
     /// <summary>Whether it only delays packets by as little as the zones of one region are apart without any fault.</summary>
     internal bool IsTinyDelay => Options is FaultOptions.Slowness { Loss: null, BytesPerSecond: null } slowness

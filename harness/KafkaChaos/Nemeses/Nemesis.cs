@@ -114,6 +114,7 @@ public sealed class Nemesis(
     {
         foreach (var (index, step) in steps.Index().Skip(from))
         {
+            await WaitForWritesAfterAsync(steps.ElementAtOrDefault(index - 1), index, token);
             var waited = await TakeInsertedStepsAsync(index, token);
             var due = await WaitUntilDueAsync(index, step, step.After - waited, token);
             Func<TimeSpan, Task> take = step.Fault.HasNodes()
@@ -292,6 +293,12 @@ public sealed class Nemesis(
         await DelayAsync(isLast ? HoldOfLastElection : TimeSpan.Zero, token);
     }
 
+    // The undo may have come during an outage, which must not run into that of the next fault.
+    private Task WaitForWritesAfterAsync(Step? previous, int index, CancellationToken token) =>
+        previous is { When: { Condition: Condition.WritesAsPredicted } writes } && previous.Fault.IsUndo()
+            ? WaitAsync(writes with { Delay = TimeSpan.Zero }, TimeSpan.Zero, $"step {index + 1}", token)
+            : Task.CompletedTask;
+
     /// <returns>How much of the wait before the scenario's step was theirs.</returns>
     private async Task<TimeSpan> TakeInsertedStepsAsync(int before, CancellationToken token)
     {
@@ -317,9 +324,14 @@ public sealed class Nemesis(
         return isOnSchedule ? scheduled : recorder.Now;
     }
 
-    private Task WaitAsync(Await? when, TimeSpan delay, string step, CancellationToken token) => when is { Condition: var awaited }
-        ? Wait.UntilAsync($"{Describe(awaited)}, before {step}", when.Within, timeout => PollAsync(awaited, timeout), token)
-        : DelayAsync(delay, token);
+    private async Task WaitAsync(Await? when, TimeSpan delay, string step, CancellationToken token)
+    {
+        await DelayAsync(when?.Delay ?? delay, token);
+        if (when is var (awaited, within))
+        {
+            await Wait.UntilAsync($"{Describe(awaited)}, before {step}", within, timeout => PollAsync(awaited, timeout), token);
+        }
+    }
 
     internal async Task<Look> PollAsync(Condition condition, CancellationToken token) => condition is Condition.IsrShrunk shrunk
         ? await conditions(shrunk with { Leader = await targets.PartitionOfAsync(shrunk.Leader, token) }, token)
@@ -340,7 +352,7 @@ public sealed class Nemesis(
         Condition.FullInSync => "all replicas to be in sync",
         Condition.QuorumWhole => "every voter to lead or follow",
         Condition.EveryNodeServes => "every node to serve",
-        Condition.WritesSucceed => "every partition and the quorum to accept a write",
+        Condition.WritesSucceed or Condition.WritesAsPredicted => "every partition and the quorum to accept a write",
         Condition.IsrShrunk { To: { } size } => $"the ISR to shrink to {Plurals.Count(size, "replica")}",
         Condition.IsrShrunk => "the ISR to shrink",
         Condition.Acknowledged records =>

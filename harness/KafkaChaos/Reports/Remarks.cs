@@ -10,7 +10,11 @@ internal static class Remarks
 
     /// <summary>The notes, a sentence each.</summary>
     public static IEnumerable<string> Notes(Judgement judgement) =>
-        [.. HowToFail(judgement), .. VerdictWords.Notes(judgement).Select(note => $"{note}.")];
+        [.. Essential(judgement), .. VerdictWords.Notes(judgement).Select(note => $"{note}.")];
+
+    /// <summary>The notes that even the shortest result has.</summary>
+    public static IEnumerable<string> Essential(Judgement judgement) =>
+        judgement.LeftOut is { } steps ? [steps, .. HowToFail(judgement)] : HowToFail(judgement);
 
     /// <summary>The note of a run that passed with an outage which nobody asked for; empty for any other run.</summary>
     public static IEnumerable<string> HowToFail(Judgement judgement) =>

@@ -34,7 +34,7 @@ internal sealed class ResultLayout(Judgement judgement, string report)
     public IReadOnlyList<ResultLine> Lines(int width)
     {
         // The names of many failed checks leave less room for the sentences.
-        var chosen = new Choice([], [.. Remarks.HowToFail(judgement)], HasGaps: false, SentenceWords: MaxWords);
+        var chosen = new Choice([], [.. Remarks.Essential(judgement)], HasGaps: false, SentenceWords: MaxWords);
         while (!Fits(chosen, width) && chosen.SentenceWords > MinSentenceWords)
         {
             chosen = chosen with { SentenceWords = Math.Min(chosen.SentenceWords, MaxWords / 3) - 1 };
@@ -63,7 +63,7 @@ internal sealed class ResultLayout(Judgement judgement, string report)
         return
         [
             .. Ranked(0, early),
-            .. Notes.Except(Remarks.HowToFail(judgement)).Select(Adding),
+            .. Notes.Except(Remarks.Essential(judgement)).Select(Adding),
             .. Ranked(early, EventsBeforeNotes),
             choice => choice with { HasGaps = true },
             .. Ranked(EventsBeforeNotes, int.MaxValue),

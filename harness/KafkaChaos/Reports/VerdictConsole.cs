@@ -65,7 +65,7 @@ public static class VerdictConsole
             console.WriteLine();
         }
 
-        foreach (var note in Remarks.HowToFail(judgement))
+        foreach (var note in Remarks.Essential(judgement))
         {
             console.Write(new Text($"{Printable.Line(note)}\n\n"));
         }

@@ -15,6 +15,9 @@ internal sealed class Conditions(ICluster cluster, Readiness readiness, ClusterS
     private readonly WriteWatch _writes = new(
         load, cluster.Topology with { Topics = [.. cluster.Topology.Topics.Where(topic => !topic.IsTwin)] }, canWrite);
 
+    /// <summary>Whether the run has shown the outage that the plan predicts for its open faults.</summary>
+    public Func<bool> IsOutageMeasured { get; init; } = () => false;
+
     /// <summary>Takes note of the run's events.</summary>
     public void Add(HistoryEvent one)
     {
@@ -42,6 +45,9 @@ internal sealed class Conditions(ICluster cluster, Readiness readiness, ClusterS
                 return silent.Count > 0 ? new Look(false, string.Join("; ", silent)) : _inSync.LookAtEnded() is { Holds: false } away ? away : Observed(state, cluster);
             case Condition.WritesSucceed:
                 return _writes.Look();
+            case Condition.WritesAsPredicted:
+                var writes = _writes.Look();
+                return writes with { Holds = writes.Holds || IsOutageMeasured() };
             case Condition.Acknowledged wanted:
                 var count = state.Acknowledged - _acknowledgedInWarmUp;
                 return new Look(count >= wanted.Records, string.Create(null, $"{count} acknowledged"));

@@ -68,7 +68,10 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
         var recovery = new RecoveryWait(_scenario, observers);
 
         // 5. Take the steps.
-        var conditions = new Conditions(cluster, observers.Readiness, observers.State, _scenario.Load, clients.CanWrite);
+        var conditions = new Conditions(cluster, observers.Readiness, observers.State, _scenario.Load, clients.CanWrite)
+        {
+            IsOutageMeasured = new PredictedOutageWatch(_scenario, recorder).Poll,
+        };
         var nemesis = nemeses.Create(conditions, Extensions);
         var stage = new RunStage(observers, nemesis, folder, clients.TriedAsync) { Logs = Logs };
         foreach (var extension in Extensions)

@@ -263,7 +263,7 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
 
     private static void CheckDeadline(Section section, TimeSpan deadline, List<Step> steps)
     {
-        var needed = TimeSpan.FromTicks(steps.Sum(step => (step.When?.Within ?? step.After).Ticks));
+        var needed = TimeSpan.FromTicks(steps.Sum(step => step.LongestWait.Ticks));
         if (needed > deadline)
         {
             section.Error(Deadline, string.Create(CultureInfo.InvariantCulture, $"the steps' own times are {needed.TotalSeconds:0.###}s together; give more, or let the steps come sooner"));

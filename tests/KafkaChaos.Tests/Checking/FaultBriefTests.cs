@@ -83,7 +83,7 @@ public sealed class FaultBriefTests
     }
 
     [Test]
-    public void Survival_WritingWaitsForTheUndo_CountsThePartitions()
+    public void Survival_WritingWaitsForTheUndo_SaysWhatEndedIt()
     {
         var story = new Story(30);
         story.Change<SendOperation>(send => send.At > S(20) && send.Scheduled < S(44), send => send with { At = S(44.5) });
@@ -91,7 +91,7 @@ public sealed class FaultBriefTests
 
         var finding = Checks.Run("survival", story.Trial).First();
 
-        Assert.That(finding.Brief, Is.EqualTo("Writing to 30 partitions did not survive, and did not return before the undo."));
+        Assert.That(finding.Brief, Is.EqualTo("All writing stopped until site site-b ran again."));
         Assert.That(finding.Fact!.IsLimitStated, Is.True);
     }
 

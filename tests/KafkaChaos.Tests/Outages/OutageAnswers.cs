@@ -192,7 +192,7 @@ internal static class OutageAnswers
         var stalled = run.History.Of<DiskHeld>().Single().Node;
         var expected = run.Scenario with { Expect = run.Scenario.Expect with { UnavailableAtLeast = TimeSpan.FromSeconds(20) } };
 
-        Assert.That(summary.Sentence, Does.Match(@"^(All writing|Writing to .*) stopped for (up to )?[23]\d"));
+        Assert.That(summary.Sentence, Does.Match(@"^(All writing|Writing to .*) stopped until the disk release of kafka-\S+ \([23]\d"));
         Assert.That(summary.Why, Does.Contain(stalled).And.Contain("waited for its disk"));
         Assert.That(summary.Remedy, Does.StartWith($"Kill {stalled}"));
         SummaryOf((run with { Scenario = expected }).Judge(), Verdict.Passed);

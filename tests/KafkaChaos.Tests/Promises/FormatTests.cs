@@ -38,6 +38,7 @@ public sealed class FormatTests
     [TestCase("format-17")]
     [TestCase("format-18")]
     [TestCase("format-19")]
+    [TestCase("format-20")]
     public async Task Run_OfAnEarlierFormat_KeepsTheVerdictOfEveryFinding(string name)
     {
         var folder = Path.Combine(FirstVersion.Folder, "..", name);

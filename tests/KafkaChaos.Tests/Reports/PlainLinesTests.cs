@@ -24,6 +24,22 @@ public sealed class PlainLinesTests
     }
 
     [Test]
+    public void Status_BrokersStartAfterAPowerFailure_CountsNoPartitionOfTheirs()
+    {
+        var story = new NotableChange(Scenario());
+        story.Add(new PhaseBegan(Phase.Load) { At = At(1) });
+        story.Add(new BrokerRegistration(1, At(1), true, 20) { At = At(1) });
+        story.Add(new ReplicaAssignment("orders", 0, [1]) { At = At(1) });
+        story.Add(new PartitionState("orders", 0, At(1), 1, 0, [1], 1) { At = At(1) });
+        Assert.That(StatusLine.Of(story, 0), Does.EndWith("1 of 1 partitions have a leader, 1 are fully in sync"));
+
+        story.Add(new NodeProcess("kafka-a-1", ProcessChange.Exited, "") { At = At(2) });
+        story.Add(new NodeProcess("kafka-a-1", ProcessChange.Started, "") { At = At(3) });
+
+        Assert.That(StatusLine.Of(story, 0), Does.EndWith("0 of 1 partitions have a leader, 0 are fully in sync"));
+    }
+
+    [Test]
     public void Wait_GoesOn_IsToldWheneverItSeesSomethingElse()
     {
         var lines = new PlainLines(Scenario());
@@ -64,7 +80,7 @@ public sealed class PlainLinesTests
             "   +12.000 s  zookeeper-b-1 was killed (exit code 137)",
             "   +12.000 s  kafka-b-1 was killed (exit code 137)",
             "   +12.100 s  zookeeper-a-1 stopped serving, because of an election or a lost quorum",
-            "   +15.000 s    300 acks/s, 1,500 acknowledged, 1 of 4 nodes up, 0 of 1 partitions have a leader, 1 are fully in sync",
+            "   +15.000 s    300 acks/s, 1,500 acknowledged, 1 of 4 nodes up, 0 of 1 partitions have a leader, 0 are fully in sync",
             "   +18.000 s  kafka-b-1 is no longer registered",
             "   +18.000 s  there is no controller",
             "   +18.200 s  the controller moved from kafka-b-1 to kafka-a-1 (epoch 2)",

@@ -31,6 +31,36 @@ public sealed class RunPlanTests
     }
 
     [Test]
+    public async Task Step_WithATimeAndACondition_PollsOnlyAfterThatTime()
+    {
+        var delay = TimeSpan.FromMilliseconds(300);
+        var step = Pause with { When = new(new Condition.FullInSync(), TimeSpan.FromMinutes(1)) { Delay = delay } };
+        var (began, polled) = (_paper.Recorder.Now, TimeSpan.Zero);
+        var nemesis = _paper.MakeNemesis(() =>
+        {
+            polled = _paper.Recorder.Now;
+            return new Look(true, "");
+        });
+
+        await nemesis.RunAsync([step], 0, CancellationToken.None);
+
+        Assert.That(polled - began, Is.AtLeast(delay));
+    }
+
+    [TestCase(true, 2), TestCase(false, 3)]
+    public async Task NextFault_WritesStayAwayAfterAnUndo_IsLeftOutOnlyIfThatUndoAllowedAnOutage(bool allowsOutage, int taken)
+    {
+        Condition writes = allowsOutage ? new Condition.WritesAsPredicted() : new Condition.WritesSucceed();
+        var resume = Pause with { Fault = Fault.Resume, When = new(writes, TimeSpan.FromSeconds(1)) };
+        var plan = RunPlan.Of(null!, new Scenario("turns", "", PaperCluster.Topology, null, [Pause, resume, Pause], new Expectations()));
+        var nemesis = _paper.MakeNemesis(() => new Look(_paper.Recorded<FaultRequested>().Count == 1, ""));
+
+        await plan.Steps.TakeAsync(new(null!, nemesis, null!, _ => Task.CompletedTask), CancellationToken.None);
+
+        Assert.That(_paper.Recorded<FaultRequested>(), Has.Count.EqualTo(taken));
+    }
+
+    [Test]
     public async Task WhereHarmIsExpectedTheRunIsBrokenOff()
     {
         Expectations[] harm = [new(QuorumSurvives: false), new(UnavailableAtLeast: TimeSpan.FromSeconds(1)), new(Lost: new Limit<long>(Comparison.AtLeast, 1)), new() { Alerts = new Dictionary<string, TimeSpan?> { ["Fires"] = TimeSpan.FromSeconds(30) } }];

@@ -5,7 +5,7 @@ namespace KafkaChaos.Tests.Scenarios;
 
 public sealed class StepProblemTests
 {
-    [TestCase("§{ kill: { zone: a } }", "steps[0]", "exactly one of after, when must stand here")]
+    [TestCase("§{ kill: { zone: a } }", "steps[0]", "give after, when or both")]
     [TestCase("§{ after: 1s }", "steps[0]", "exactly one of kill, start, stop, pause")]
     [TestCase("{ after: 1s, kill: { zone: a }, §start: { zone: a } }", "steps[0].start", "only one of kill, start, stop")]
     [TestCase("{ after: §-1s, kill: { zone: a } }", "steps[0].after", "must not be negative")]

@@ -45,13 +45,16 @@ internal sealed class Continuity(Trial trial, TimeSpan at)
 
     public bool CanLead(PartitionName partition) => PartitionPath.At(trial, partition, at)?.LacksNodes(Acks.Leader) != true;
 
+    /// <summary>Whether the plan says that only an undo lets this producer write to its partition again.</summary>
+    public bool RulesOut(PartitionWriter writer) => PartitionPath.At(trial, writer.Partition, at) is { } path
+        && (path.LacksNodes(writer.Load.Acks) || path.HasUnreachableLeader);
+
     public WriteFate Of(ProducerPauses pauses)
     {
         var (partition, producer) = (pauses.Writer.Partition, pauses.Writer.Load);
         var client = ClientTimeouts.Of(producer, trial.Scenario.Topology);
         var last = pauses.Acknowledgements.LastOrDefault(acknowledged => acknowledged <= at, pauses.From);
-        var needsUndo = PartitionPath.At(trial, partition, at) is { } path
-            && (path.LacksNodes(producer.Acks) || path.HasUnreachableLeader);
+        var needsUndo = RulesOut(pauses.Writer);
         var reacted = Reacted(Bounds.Failover(Topology, trial.Settings), fault => Dropped(partition, fault));
         return Decide(last, client.Interval, reacted, needsUndo || at - last > client.OrdinaryFailover(trial, at));
     }

@@ -39,8 +39,10 @@ internal sealed class FaultText(Trial trial)
             .OrderByDescending(explained => explained.Length / (explained.Stall.Kind == StallKind.SlowWrite ? 2 : 1))
             .DistinctBy(explained => explained.Stall.Kind == StallKind.SlowWrite ? StallKind.Write : explained.Stall.Kind)
             .OrderBy(explained => explained.Stall.Kind);
+        var atRisk = AcknowledgedBeforePowerFailure(fault);
         string?[] sentences =
         [
+            atRisk is { } records ? $"It came after {Count(records, "acknowledged record")}." : null,
             Sentence("It took", costs.OfType<string>()),
             Sentence("It had a part in", stalls.Select(Describe)) ?? "No stall was traced to it.",
             Failure(fault) ?? DamagedStart(fault) ?? HeldStarts(fault) ?? Returns(fault),
@@ -48,7 +50,24 @@ internal sealed class FaultText(Trial trial)
 
         var name = trial.Scenario.Steps.ElementAtOrDefault(fault.Step)?.Name is { } given ? $" ({given})" : "";
         var causedDamage = lost > 0 || _stalls[fault.Step].Any(DamagingStalls.Of(trial).IsDamage);
-        return new(fault.Step + 1, fault.What + name, string.Join(' ', sentences.OfType<string>()), causedDamage);
+        return new(fault.Step + 1, fault.What + name, string.Join(' ', sentences.OfType<string>()), causedDamage)
+        {
+            AcknowledgedBefore = atRisk,
+        };
+    }
+
+    // An answer that was under way when the power failed arrives a moment later, and its record was at risk, too.
+    private long? AcknowledgedBeforePowerFailure(FaultSpan fault)
+    {
+        var cuts = trial.Faults.EffectsOf(fault.Step).Where(effect => effect.Fault == Fault.PowerOff);
+        if (trial.Scenario.Load is null || cuts.Max(cut => (TimeSpan?)cut.Effect) is not { } failed)
+        {
+            return null;
+        }
+
+        var written = Ledger.Of(trial.History).Logs.SelectMany(log => log.Sessions).SelectMany(session => session.Records)
+            .LongCount(record => record.Outcome == Outcome.Ok && record.At <= failed + Timeline.ClockTolerance);
+        return written + PrefilledRecords.Of(trial).Sum(partition => partition.Fill.Records);
     }
 
     private static string? Sentence(string beginning, IEnumerable<string> parts) =>

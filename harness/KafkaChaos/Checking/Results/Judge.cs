@@ -39,7 +39,11 @@ public static class Judge
     {
         var run = trial.History.Of<RunStarted>().FirstOrDefault()?.Run ?? "unknown";
         var verdict = findings.Count == 0 ? Verdict.Inconclusive : findings.Max(finding => finding.Verdict);
-        return new(verdict, run, trial.Scenario.Name, trial.Scenario.Question, findings) { Trial = trial };
+        return new(verdict, run, trial.Scenario.Name, trial.Scenario.Question, findings)
+        {
+            Trial = trial,
+            LeftOut = LeftOutSteps.Of(trial, findings),
+        };
     }
 
     // No change of a setting would have helped, whatever the faults suggest.

@@ -53,6 +53,11 @@ public sealed record Judgement(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Workaround { get; init; }
 
+    /// <summary>Names the steps that the run never took; null if it took all, and before format 21.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? LeftOut { get; init; }
+
     /// <summary>The story that every report tells; null in a verdict file from before format 12.</summary>
     /// <remarks>It is written when it is asked for, so that it follows the findings of a copy with other ones.</remarks>
     [JsonInclude]

@@ -81,6 +81,9 @@ public sealed record RunImpact
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool AreStallsIntended { get; init; }
 
+    /// <summary>How many records had been acknowledged before the last power failure; null without one.</summary>
+    internal long? AcknowledgedBeforePowerFailure => Faults.Max(fault => fault.AcknowledgedBefore);
+
     /// <summary>The three numbers and whatever else clients suffered, after the numbers of a service.</summary>
     public override string ToString()
     {
@@ -153,10 +156,19 @@ public sealed record RunImpact
         {
             (null, 0) => "unknown",
             (null, _) => $"unknown. {unread} of {all} were not read back",
-            ({ } lost, 0) => $"{Plurals.Count(lost)} of {all}",
-            ({ } lost, _) => $"{Plurals.Count(lost)} of {all}, and {unread} more were not read back",
+            ({ } lost, 0) => $"{Plurals.Count(lost)} of {all}{DescribeRisk()}",
+            ({ } lost, _) => $"{Plurals.Count(lost)} of {all}{DescribeRisk()}, and {unread} more were not read back",
         };
     }
+
+    // The total alone overstates what a power failure could have taken.
+    private string DescribeRisk() => Faults.Select(fault => fault.AcknowledgedBefore).OfType<long>().Distinct().ToList() switch
+    {
+        [] => "",
+        [var only] => $" ({Plurals.Count(only)} acknowledged before the power failure)",
+        [var first, .., var last] =>
+            $" ({Plurals.Count(first)} acknowledged before the first power failure, {Plurals.Count(last)} before the last)",
+    };
 
     private string Describe(TimeSpan? longest, StallKind kind)
     {
@@ -216,4 +228,9 @@ public sealed record StallCause(TimeSpan Length, string Text);
 /// <param name="Fault">Such as <c>disk wipe of kafka-a-1</c>.</param>
 /// <param name="Outcome">What it cost, and how it ended, in sentences.</param>
 /// <param name="CausedDamage">Whether it took records, or had a part in an outage.</param>
-public sealed record FaultResult(int Step, string Fault, string Outcome, bool CausedDamage);
+public sealed record FaultResult(int Step, string Fault, string Outcome, bool CausedDamage)
+{
+    /// <summary>How many records had been acknowledged when the power failed; null for any other fault.</summary>
+    /// <remarks>Later records were not at risk from it.</remarks>
+    public long? AcknowledgedBefore { get; init; }
+}

@@ -1,10 +1,11 @@
+using System.Text.Json.Serialization;
 using KafkaChaos.Checking;
 using KafkaChaos.Planning;
 
 namespace KafkaChaos.Reports;
 
 /// <summary>What a suite keeps of a run, to compare it with those of other nights.</summary>
-/// <param name="Stall">The longest of writing, or without brokers of the quorum; null if neither was measured.</param>
+/// <param name="Stall">The longest of writing, or without brokers of the quorum; null if neither was measured, or beside an outage.</param>
 /// <param name="Roles">What its faults hit, such as <c>quorum-leader</c>. The stall depends on that.</param>
 /// <param name="Figures">Those of <c>compare</c>, in seconds or records.</param>
 /// <param name="Facts">The <see cref="LayoutFacts"/>, and the kind of machine.</param>
@@ -16,6 +17,10 @@ internal sealed record RunMetrics(
     IReadOnlyDictionary<string, string> Facts,
     IReadOnlyDictionary<string, string> Places)
 {
+    /// <summary>Whether writing stopped until an undo. The scenario has then chosen the stall's length.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HadOutage { get; init; }
+
     /// <returns>Null if it tests a release. An inconclusive run has only its facts, because its times may be the machine's.</returns>
     public static RunMetrics? Of(Judgement judgement, IReadOnlyDictionary<string, string> environment)
     {
@@ -37,8 +42,13 @@ internal sealed record RunMetrics(
             .Where(figure => double.IsFinite(figure.Value))
             .DistinctBy(figure => figure.Name)
             .ToDictionary(figure => figure.Name, figure => Math.Round(figure.Value, 4));
-        var stall = trial.Scenario.Topology.Brokers.Any() ? judgement.Impact?.LongestWriteStall : QuorumStall(figures);
-        return new(stall, RolesHit(trial), figures, facts, places);
+        var hasBrokers = trial.Scenario.Topology.Brokers.Any();
+        var stall = hasBrokers ? judgement.Impact?.LongestWriteStall : QuorumStall(figures);
+
+        // The run's other stalls don't stand in for it, or a new outage would read as a shorter stall.
+        var kind = hasBrokers ? StallKind.Write : StallKind.Quorum;
+        var hadOutage = stall is not null && Standstills.Of(trial).Outages(kind).Count > 0;
+        return new(hadOutage ? null : stall, RolesHit(trial), figures, facts, places) { HadOutage = hadOutage };
     }
 
     /// <summary>What is different since an earlier run, a sentence each.</summary>

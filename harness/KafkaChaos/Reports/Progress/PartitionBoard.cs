@@ -3,7 +3,7 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Reports;
 
-/// <summary>How many partitions have a leader that runs, and how many have all their replicas in sync.</summary>
+/// <summary>How many partitions have a leader that is up, and how many have all their replicas in sync.</summary>
 internal sealed class PartitionBoard(NodeBoard nodes)
 {
     private readonly Dictionary<(string Topic, int Partition), PartitionState> _states = [];
@@ -15,9 +15,16 @@ internal sealed class PartitionBoard(NodeBoard nodes)
     /// <summary>The topology's partitions, and those of Kafka's internal topics that exist by now.</summary>
     public int Expected { get; private set; } = nodes.Topology.Topics.Sum(topic => topic.Partitions);
 
-    public int Led => _states.Values.Count(state => state.Leader >= 0 && nodes.Runs(nodes.NameOf(state.Leader)));
-
+    /// <summary>Those whose ISR is full in the metadata.</summary>
     public int Whole => _whole.Count;
+
+    /// <summary>Counts only brokers that are up, because the metadata keeps the others until it notices their loss.</summary>
+    public (int Led, int InSync) CountLive()
+    {
+        var down = nodes.Topology.Brokers.Where(broker => !nodes.Of(broker).IsUp).Select(broker => broker.Id).ToHashSet();
+        var led = _states.Values.Count(state => state.Leader >= 0 && !down.Contains(state.Leader));
+        return (led, _whole.Count(partition => !_states[partition].InSync.Any(down.Contains)));
+    }
 
     public void Add(PartitionState state)
     {

@@ -1,3 +1,4 @@
+using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 

@@ -28,7 +28,8 @@ internal static class StatusLine
             : $"{story.Nodes.Up} of {story.Nodes.Members.Count} nodes up");
         if (story.Partitions.Expected > 0 && story.Phase is Phase.WarmingUp or Phase.Load or Phase.Recovering)
         {
-            parts.Add($"{story.Partitions.Led} of {story.Partitions.Expected} partitions have a leader, {story.Partitions.Whole} are fully in sync");
+            var (led, inSync) = story.Partitions.CountLive();
+            parts.Add($"{led} of {story.Partitions.Expected} partitions have a leader, {inSync} are fully in sync");
         }
 
         return string.Join(", ", parts);

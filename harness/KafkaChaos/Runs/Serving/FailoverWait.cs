@@ -8,8 +8,8 @@ namespace KafkaChaos.Runs;
 /// <summary>Lets faults last until they can be judged. One that is undone during its failover proves nothing.</summary>
 internal sealed class FailoverWait
 {
-    // Each poll analyzes the whole history, which must not slow the failover down.
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+    /// <summary>Each poll analyzes the whole history, which must not slow the failover down.</summary>
+    public static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly Scenario _scenario;
     private readonly RunObservers _observers;

@@ -12,9 +12,11 @@ internal static class StepText
         var reader = FaultReader.Of(kind);
         var target = reader.ExactlyOneOf.Count > 0 ? Where(step.Target) : [];
         var options = step.Options is null ? [] : reader.Write(step.Options);
+        var delay = step.When?.Delay ?? step.After;
         (string Key, string? Value)[] entries =
         [
-            step.When is null ? ("after", Duration(step.After)) : ("when", Word(step.When.Condition)),
+            ("after", step.When is null || delay > TimeSpan.Zero ? Duration(delay) : null),
+            ("when", step.When is null ? null : Word(step.When.Condition)),
             ("within", step.When is null ? null : Duration(step.When.Within)),
             ("as", step.Name is null ? null : YamlText.Word(step.Name)),
             (kind.Key, YamlText.Map([.. target, .. options])),
@@ -59,6 +61,7 @@ internal static class StepText
         Condition.QuorumWhole => "quorum-whole",
         Condition.EveryNodeServes => "every-node-serves",
         Condition.WritesSucceed => "writes-succeed",
+        Condition.WritesAsPredicted => "writes-as-predicted",
         Condition.Acknowledged wanted => YamlText.Map([("acknowledged", $"{wanted.Records}")]),
         Condition.IsrShrunk { To: null } shrunk => YamlText.Map([("isr-shrunk", Partition(shrunk.Leader))]),
         Condition.IsrShrunk shrunk => YamlText.Map([("isr-shrunk", Partition(shrunk.Leader)), ("to", $"{shrunk.To}")]),

@@ -25,7 +25,7 @@ internal static class StepWaits
 
     /// <summary>The longest that the steps of a scenario may wait in all.</summary>
     public static TimeSpan Sum(Scenario scenario) =>
-        TimeSpan.FromTicks(scenario.Steps.Sum(step => (step.When?.Within ?? step.After).Ticks));
+        TimeSpan.FromTicks(scenario.Steps.Sum(step => step.LongestWait.Ticks));
 
     /// <summary>A time in whole seconds, rounded up, and no longer than a scenario may state.</summary>
     public static YamlScalar Text(TimeSpan time) =>

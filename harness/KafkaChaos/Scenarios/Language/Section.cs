@@ -12,6 +12,9 @@ internal sealed class Section(YamlMap map, string key, Reading reading)
 
     internal bool Has(Field field) => entries.ContainsKey(NameOf(field));
 
+    /// <summary>Whether it has a key that is none of these fields, and so may be a missing one, mistyped.</summary>
+    internal bool HasUnknownKey(IEnumerable<Field> fields) => entries.Keys.Except(fields.SelectMany(field => field.Keys)).Any();
+
     /// <summary>The key by which the file gives a field; its name if it is absent.</summary>
     internal string NameOf(Field field) => field.Keys.FirstOrDefault(entries.ContainsKey) ?? field.Name;
 

@@ -9,7 +9,8 @@ internal sealed class ConditionReader() : EitherReader<Condition>(Word, Map)
         ("full-in-sync", new Condition.FullInSync()),
         ("quorum-whole", new Condition.QuorumWhole()),
         ("every-node-serves", new Condition.EveryNodeServes()),
-        ("writes-succeed", new Condition.WritesSucceed()));
+        ("writes-succeed", new Condition.WritesSucceed()),
+        ("writes-as-predicted", new Condition.WritesAsPredicted()));
 
     private static readonly SectionReader<Condition> Map = new ConditionMapReader();
 

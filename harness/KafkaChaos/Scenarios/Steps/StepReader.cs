@@ -8,7 +8,7 @@ internal sealed class StepReader : SectionReader<Step>
     private static readonly TimeSpan LeastWait = TimeSpan.FromMilliseconds(100);
 
     internal static readonly Field<TimeSpan> After = new("after", Units.Duration, "Time since the step before was complete, or since the start of the load.");
-    internal static readonly Field<Condition> When = new("when", new ConditionReader(), "What the step waits for in place of a time.");
+    internal static readonly Field<Condition> When = new("when", new ConditionReader(), "What the step waits for, in place of a time or after it.");
     internal static readonly Field<TimeSpan> Within = new("within", Units.Duration, "How long the condition may take; given exactly with when.");
     private static readonly Field<string> As = new("as", Words.Name, "A name for later steps to refer to; in a repetition, for those of its round.");
     private static readonly Field<TimeSpan> SkewAtMost = new("skew-at-most", Units.Duration, "Most that may lie between the first and the last process to stop.");
@@ -22,8 +22,6 @@ internal sealed class StepReader : SectionReader<Step>
         [.. FaultKind.All.Select(kind => (kind.Fault, new Field<Aimed>(kind.Key, FaultReader.Of(kind), kind.Meaning)))];
 
     internal override IReadOnlyList<Field> ExactlyOneOf { get; } = [.. Faults.Select(fault => fault.Field)];
-
-    internal override IReadOnlyList<IReadOnlyList<Field>> Choices => [[After, When], ExactlyOneOf];
 
     internal override IReadOnlyList<IReadOnlyList<Field>> Ways { get; } = [[After], [When, Within]];
 
@@ -49,6 +47,11 @@ internal sealed class StepReader : SectionReader<Step>
         reading.Steps.Count++;
         var after = section.Get(After);
         var when = AwaitOf(section);
+        if (!section.Has(After) && !section.Has(When) && !section.HasUnknownKey(Fields))
+        {
+            section.Error($"give {After.Name}, {When.Name} or both, to say when this step is due");
+        }
+
         var name = section.Get(As);
         var skew = section.Get(SkewAtMost);
         var runbook = section.Get(ByRunbook);
@@ -71,8 +74,15 @@ internal sealed class StepReader : SectionReader<Step>
             return null;
         }
 
-        var wait = after is null ? TimeSpan.Zero : after.Value + ServiceStep.WaitBefore(reading.Steps.OfService, reading.Steps.Count - 1);
-        var step = new Step(full, wait, fault, target) { When = when, Options = aimed.Value.Options, SkewBudget = skew?.Value, Runbook = runbook?.Value };
+        var delay = after?.Value ?? TimeSpan.Zero;
+        var ofService = ServiceStep.WaitBefore(reading.Steps.OfService, reading.Steps.Count - 1);
+        var step = new Step(full, when is null ? delay + ofService : TimeSpan.Zero, fault, target)
+        {
+            When = when is null ? null : when with { Delay = delay },
+            Options = aimed.Value.Options,
+            SkewBudget = skew?.Value,
+            Runbook = runbook?.Value,
+        };
         reading.Steps.Places[step] = section.PlaceOf(field);
         return step;
     }

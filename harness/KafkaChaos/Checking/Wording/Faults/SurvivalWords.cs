@@ -10,15 +10,17 @@ internal static class SurvivalWords
 {
     public static Finding Describe(Fact fact, Trial trial) => fact switch
     {
-        PredictionsFact { Damage.Count: > 0 } predictions => OfDamage(predictions, new(trial, predictions.Window)),
+        PredictionsFact { Damage.Count: > 0 } predictions => OfDamage(predictions, trial),
         PredictionsFact { Refuted.Count: > 0 } predictions => OfRefuted(predictions, new(trial, predictions.Window)),
         PredictionsFact predictions => fact.Say(AsPredicted(predictions), Figures(predictions)),
         UndoNeededFact standstill => OfStandstill(standstill, trial),
         _ => fact.Say("No client of KafkaChaos had to wait for an undo."),
     };
 
-    private static Finding OfDamage(PredictionsFact fact, SurvivalCellWords cells)
+    private static Finding OfDamage(PredictionsFact fact, Trial trial)
     {
+        var cells = new SurvivalCellWords(trial, fact.Window);
+
         // The next fault may come before any undo.
         var until = fact.Window.To == fact.Loss.Undone ? "before the undo" : "by itself";
         var predicted = fact.Damage.Any(cell => !cell.Predicted) ? ", as predicted" : "";
@@ -29,8 +31,23 @@ internal static class SurvivalWords
         var brief = stopped.Count > 0
             ? $"{Foremost(stopped)} did not survive, and did not return {until}"
             : $"by the plan, {Foremost(fact.Damage)} can't survive this fault";
-        var finding = fact.Say(statement, Figures(fact), cells.Shown(fact.Damage)) with { Brief = Names.Sentence(brief) };
+        var finding = fact.Say(statement, Figures(fact), cells.Shown(fact.Damage)) with
+        {
+            Brief = UntilUndo(fact, trial) ?? Names.Sentence(brief),
+        };
         return finding.WhereFailed(() => cells.Why(fact.Damage));
+    }
+
+    /// <returns>Null unless writing stopped, and the undo of this fault brought it back.</returns>
+    private static string? UntilUndo(PredictionsFact fact, Trial trial)
+    {
+        var outages = Standstills.Of(trial).Producers.Where(outage => outage.Undo.Requested == fact.Loss.Undone).ToList();
+        var lostQuorum = fact.Damage.Any(cell => cell is QuorumCell { Survived: false });
+        return outages.Count == 0 || outages.Exists(outage => outage.Stall.IsOpen)
+            ? null
+            : FactText.Sentences(
+                $"{StandstillText.Until(trial, outages.MaxBy(outage => outage.Pause.Length)!)}.",
+                lostQuorum ? "The quorum was lost." : null);
     }
 
     private static Finding OfRefuted(PredictionsFact fact, SurvivalCellWords cells)

@@ -32,17 +32,47 @@ internal static class StandstillText
     {
         var together = Beside(worst, Standstills.Of(trial).All);
         var longest = together.MaxBy(other => (other.Stall.IsOpen, other.Pause.Length))!;
-        var undo = LastUndoIn(longest);
+        var undo = LastUndoIn(trial, longest);
         var step = undo.Step < 0 ? "the undo" : $"{(undo.Parent is null ? "" : "the start in ")}step {undo.Step + 1}";
         var sinceUndo = longest.Pause.To - undo.Requested;
         var delay = sinceUndo < longest.Pause.Length ? $"{Durations.Seconds(sinceUndo)} " : "";
         var end = longest.Stall.IsOpen ? "was not back when the run ended" : $"came back only {delay}after {step}";
         var length = Durations.Longest([.. together.Select(other => other.Pause.Length)]);
-        var some = together.TrueForAll(other => LastUndoIn(other) == undo) ? "" : "some of it ";
+        var some = together.TrueForAll(other => LastUndoIn(trial, other) == undo) ? "" : "some of it ";
         return $"{Subject(trial, together)} stopped for {length}, and {some}{end}.";
+    }
 
-        FaultAction LastUndoIn(Standstill stopped) =>
-            Disruptions.Undos(trial).Last(action => action.Requested <= Span.Later(stopped.Pause.To, stopped.Undo.Requested));
+    /// <summary>Tells an outage of writing by what ended it, without a full stop.</summary>
+    public static string Until(Trial trial, Standstill outage)
+    {
+        var together = Beside(outage, Standstills.Of(trial).Producers);
+        var partitions = LimitText.NamedOrCounted(together.Select(stopped => $"{stopped.Partition}"), "partition");
+        var producers = together.Select(stopped => stopped.Client).Distinct().ToList();
+        var by = trial.Scenario.Load!.Producers.Count > 1 && producers is [var only] ? $" by {only}" : "";
+        var writers = together.DistinctBy(stopped => (stopped.Client, stopped.Partition)).Count();
+        var writing = writers == ProducerPauses.Of(trial, out _).Count ? "All writing" : $"Writing to {partitions}{by}";
+
+        var undo = LastUndoIn(trial, outage);
+        var place = PlaceOf(trial.Scenario.Topology, undo.Nodes);
+        var end = undo.Fault switch
+        {
+            Fault.PowerOn => $"{place} had power again",
+            Fault.Start => $"{place} ran again",
+            _ => $"the {undo.Kind.Noun} of {place}",
+        };
+        return $"{writing} stopped until {end}";
+    }
+
+    private static FaultAction LastUndoIn(Trial trial, Standstill stopped) =>
+        Disruptions.Undos(trial).Last(action => action.Requested <= Span.Later(stopped.Pause.To, stopped.Undo.Requested));
+
+    // A zone that is in no site has one of its own name.
+    private static string PlaceOf(Topology topology, IReadOnlyList<string> nodes)
+    {
+        var site = topology.AtLaunch.Nodes.GroupBy(topology.DomainOf)
+            .Where(members => members.Any(node => node.Zone != members.Key))
+            .FirstOrDefault(members => members.Select(node => node.Name).ToHashSet().SetEquals(nodes));
+        return site is null ? NodeNames.Of(topology, nodes) : $"site {site.Key}";
     }
 
     // Overlapping faults make one outage.

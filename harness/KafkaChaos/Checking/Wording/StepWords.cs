@@ -2,7 +2,7 @@ using System.Text.Json;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 
-namespace KafkaChaos.Reports;
+namespace KafkaChaos.Checking;
 
 /// <summary>Faults and targets in the words of a scenario.</summary>
 internal static class StepWords
@@ -24,6 +24,7 @@ internal static class StepWords
         Condition.QuorumWhole => "every voter leads or follows",
         Condition.EveryNodeServes => "every node serves",
         Condition.WritesSucceed => "every partition and the quorum accept writes",
+        Condition.WritesAsPredicted => "writes succeed, or a predicted outage is measured",
         Condition.Acknowledged records => FormattableString.Invariant($"{records.Records} records are acknowledged"),
         Condition.IsrShrunk { To: null } shrunk => $"the ISR of {Partition(shrunk.Leader)} has shrunk",
         Condition.IsrShrunk shrunk => $"the ISR of {Partition(shrunk.Leader)} has shrunk to {shrunk.To}",
@@ -54,6 +55,7 @@ internal static class StepWords
         Target.Domains domains => $"site {string.Join(", ", domains.Names)}",
         Target.HolderOf { Role: Role.ZooKeeperLeader } => "the ZooKeeper leader",
         Target.HolderOf { Role: Role.Controller } => "the controller",
+        Target.QuorumLeader => "the quorum's leader",
         Target.LeaderOf leader => $"the leader of {Partition(leader)}",
         Target.FollowersOf followers => $"the followers of {Partition(followers.Leader)}",
         Target.Voters voters => $"all {voters.Word}",

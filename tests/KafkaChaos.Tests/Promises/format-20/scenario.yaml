@@ -1,0 +1,8 @@
+# yaml-language-server: $schema=schema/scenario.schema.json
+question: Does another node take over when the controller dies?
+tags: [quorum]
+topology: { zookeeper: three-zones, kraft: three-zones-kraft }
+load: { rate: 60/s }
+steps:
+  - { after: 5s, as: crash, kill: { role: controller } }
+  - { when: writes-succeed, within: 60s, start: { same-as: crash } }
