@@ -7,8 +7,12 @@ namespace KafkaChaos.Tool;
 internal sealed class RunningNodeChecks(UpgradeFacts facts)
 {
     // A machine may have several nodes. The one that is meant has its file as a whole argument.
-    private static readonly string ForItsProcess =
-        $"for process in $(grep -lszxF -- {Config} /proc/[0-9]*/cmdline | cut -d/ -f1-3); do";
+    // Apache's image has BusyBox's grep, which has no option for arguments that end in a zero byte.
+    private static readonly string[] ForItsProcess =
+    [
+        "for process in /proc/[0-9]*; do",
+        $@"  grep -qxF -- {Config} < <(tr '\0' '\n' 2>/dev/null <$process/cmdline) || continue",
+    ];
 
     private const string WhoAsks =
         $"Only the node's user sees its process, and {Placeholder.Config} must be as in its command line.";
@@ -40,9 +44,7 @@ internal sealed class RunningNodeChecks(UpgradeFacts facts)
     public Instruction.Shell ControllersHaveLeftZooKeeper() => RunOn(
         facts.Controllers,
         "Its process has no client of ZooKeeper, which would be a SendThread.",
-        ForItsProcess,
-        "  cat $process/task/*/comm 2>/dev/null",
-        "done | grep -oE 'data-plane|SendThread' | sort -u")
+        [.. ForItsProcess, "  cat $process/task/*/comm 2>/dev/null", "done | grep -oE 'data-plane|SendThread' | sort -u"])
         .MustPrint("data-plane")
         .Else($"Repeat the edit and the restart there. {WhoAsks} Java 8 names no threads, so there use jstack.");
 
@@ -54,9 +56,7 @@ internal sealed class RunningNodeChecks(UpgradeFacts facts)
         return RunOn(
             nodes,
             $"Its process runs {ProjectVersion.Name(NodeKind.Kafka, release)}.",
-            ForItsProcess,
-            "  ls -l $process/fd 2>/dev/null",
-            $"done | grep -oE '{pattern}' | cut -d- -f2 | sort -u")
+            [.. ForItsProcess, "  ls -l $process/fd 2>/dev/null", $"done | grep -oE '{pattern}' | cut -d- -f2 | sort -u"])
             .MustPrint(numbers)
             .Else($"Stop here, and restart that node with this release. {WhoAsks}");
     }
