@@ -24,6 +24,11 @@ internal sealed class ApacheToolsTests
         Assert.That(() => RunAsync(SetMinInSync, errors), Throws.TypeOf<FaultException>().With.Message.Contain(errors[^1]));
 
     [Test]
+    public void Tool_ThatLacksAnOption_FailsWithThatAndNotWithTheEndOfItsUsage() => Assert.That(
+        () => RunAsync(SetMinInSync, "alter is not a recognized option\nOption\n------\n--all\n--help\n--version"),
+        Throws.TypeOf<FaultException>().With.Message.EndWith(": alter is not a recognized option"));
+
+    [Test]
     public void OtherTool_TimesOutOnce_Fails() =>
         Assert.That(() => RunAsync(ToolCall.Unregister("127.0.0.1:9092", "1"), TimedOut), Throws.TypeOf<FaultException>());
 
@@ -31,10 +36,10 @@ internal sealed class ApacheToolsTests
     {
         await using var cluster = new PaperCluster();
         var broker = (PaperNode)cluster.Named("kafka-c-1");
-        Array.ForEach(errors, broker.CommandErrors.Enqueue);
+        Array.ForEach(errors, error => broker.CommandEnds.Enqueue(new(1, error, "")));
 
         await new ApacheTools(cluster).RunAsync(broker, call, CancellationToken.None);
 
-        Assert.That(broker.CommandErrors, Is.Empty);
+        Assert.That(broker.CommandEnds, Is.Empty);
     }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 
@@ -41,13 +42,21 @@ internal sealed class PaperNode(Node node, PaperContainer container, string addr
 
     public Task StartAsync(CancellationToken token) => DoAsync(container.Start);
 
-    /// <summary>What the next commands print before they fail. All later ones succeed.</summary>
-    public Queue<string> CommandErrors { get; } = new();
+    /// <summary>How the next commands fail. All later ones succeed.</summary>
+    public Queue<CommandEnd> CommandEnds { get; } = new();
 
-    public Task ExecuteAsync(IReadOnlyList<string> command, Stream output, CancellationToken token) =>
-        CommandErrors.TryDequeue(out var error)
-            ? Task.FromException(new EnvironmentException("a command failed", node.Name, error, "exit code 0", "read its output"))
-            : Task.CompletedTask;
+    public async Task ExecuteAsync(IReadOnlyList<string> command, Stream output, CancellationToken token)
+    {
+        if (CommandEnds.TryDequeue(out var end))
+        {
+            await output.WriteAsync(Encoding.UTF8.GetBytes(end.Output), token);
+            var seen = $"exit code {end.Code}: {end.Errors}";
+            throw new EnvironmentException("a command failed", node.Name, seen, "exit code 0", "read its output")
+            {
+                CommandErrors = end.Errors,
+            };
+        }
+    }
 
     public Task SyncAsync(CancellationToken token) => Task.CompletedTask;
 
@@ -60,4 +69,6 @@ internal sealed class PaperNode(Node node, PaperContainer container, string addr
         act();
         return Task.CompletedTask;
     }
+
+    internal sealed record CommandEnd(int Code, string Output, string Errors);
 }

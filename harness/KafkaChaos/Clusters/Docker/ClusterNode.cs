@@ -244,12 +244,13 @@ public sealed class ClusterNode : INode, ISandbox
 
         if ((await _engine.Client.Exec.InspectContainerExecAsync(made.ID, token)).ExitCode is not 0 and var code)
         {
+            var said = System.Text.Encoding.UTF8.GetString(errors.ToArray()).Trim();
             throw new EnvironmentException(
                 $"A command in the container of {Name} failed.",
                 string.Join(' ', command),
-                $"exit code {code}: {System.Text.Encoding.UTF8.GetString(errors.ToArray()).Trim()}",
+                $"exit code {code}: {said}",
                 "exit code 0",
-                "read what it said");
+                "read what it said") { CommandErrors = said };
         }
     }
 }

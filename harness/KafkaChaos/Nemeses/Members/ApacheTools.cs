@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using KafkaChaos.Clusters;
 using KafkaChaos.Planning;
 
@@ -13,13 +14,23 @@ internal sealed record ToolResult(bool Succeeded, string Output)
 
     public bool HasTimedOut => !Succeeded && Output.Contains("TimeoutException", StringComparison.Ordinal);
 
-    /// <summary>What it said of an error, without its stack traces.</summary>
-    public string Gist => string.Join(
-        " ",
-        Output.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-            .Where(line => !line.StartsWith("at ", StringComparison.Ordinal)
-                && !line.StartsWith("...", StringComparison.Ordinal))
-            .TakeLast(MaxLines));
+    /// <summary>The first line that says that a program is missing or refuses its arguments; null if none does.</summary>
+    /// <remarks>The exit code can't tell: BusyBox's sed ends with 1 for that, and a shell drops the code of <c>$(...)</c>.</remarks>
+    public string? WhyItCannotRun => Succeeded ? null : Lines.FirstOrDefault(CannotRun.IsMatch);
+
+    /// <summary>What it said of an error, without its stack traces or its usage.</summary>
+    public string Gist => WhyItCannotRun ?? string.Join(" ", Lines.Where(line => !IsOfStackTrace(line)).TakeLast(MaxLines));
+
+    private string[] Lines => Output.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+
+    // These are the words of bash, Docker, BusyBox, GNU's programs, Java, and the two parsers of Kafka's tools.
+    private static Regex CannotRun => field ??= new(
+        "command not found|executable file not found|Could not find or load main class|not a recognized option"
+        + "|(unrecognized|invalid|unknown|bad) option|unrecognized arguments|bad regex",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
+
+    private static bool IsOfStackTrace(string line) =>
+        line.StartsWith("at ", StringComparison.Ordinal) || line.StartsWith("...", StringComparison.Ordinal);
 }
 
 /// <summary>Runs Apache's command line tools beside a node, from the node's own jars.</summary>

@@ -47,6 +47,12 @@ internal sealed class RunbookShell(ICluster cluster, long throttle, string? clus
         nc() { timeout "$2" bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && cat <&3' "$3" "$4" || [ $? = 1 ]; }
         """;
 
+    // A command may hide its errors, and a missing program would then look like a check that doesn't hold.
+    private const string TellMissingPrograms = """
+        exec 9>&2
+        command_not_found_handle() { echo "$1: command not found" >&9; return 127; }
+        """;
+
     private readonly Dictionary<string, string> _values = ValuesOf(cluster, throttle, clusterId);
 
     public static string ConfigOf(INode node) =>
@@ -72,6 +78,7 @@ internal sealed class RunbookShell(ICluster cluster, long throttle, string? clus
         string[] script =
         [
             ApacheTools.FirstToDie,
+            TellMissingPrograms,
             .. Scripts(ApacheTools.Java(node, heap: "96m")),
             .. _values.Select(variable => $"{variable.Key}={FilledCommand.Quoted(variable.Value)}"),
             $"{Placeholder.Config}={ConfigOf(node)}",
@@ -82,21 +89,34 @@ internal sealed class RunbookShell(ICluster cluster, long throttle, string? clus
         return ["bash", "-c", string.Join('\n', script)];
     }
 
+    /// <exception cref="EnvironmentException">The node's image can't run the commands, so no wait could help.</exception>
     public async Task<ShellOutput> RunAsync(INode node, Instruction instruction, CancellationToken cancellationToken)
     {
         using var output = new MemoryStream();
-        string? failure = null;
+        EnvironmentException? failure = null;
         try
         {
             await node.ExecuteAsync(CommandOf(node, instruction), output, cancellationToken);
         }
         catch (EnvironmentException failed)
         {
-            failure = failed.Seen;
+            failure = failed;
         }
 
-        return ShellOutput.Of(Encoding.UTF8.GetString(output.ToArray()), failure);
+        // Docker says on the standard output that it can't start bash.
+        var printed = Encoding.UTF8.GetString(output.ToArray());
+        var result = new ToolResult(failure is null, $"{failure?.CommandErrors}\n{printed}");
+        return result.WhyItCannotRun is { } error
+            ? throw CannotRun(node, instruction, error)
+            : ShellOutput.Of(printed, failure?.Seen);
     }
+
+    private static EnvironmentException CannotRun(INode node, Instruction instruction, string error) => new(
+        $"A command of the runbook can't run in the image of {node.Software}.",
+        string.Join("; ", instruction.Lines),
+        $"It said \"{error}\"",
+        "bash, GNU's coreutils, and a grep and a sed such as BusyBox's",
+        "use an image that has that program with that option. If this is Apache's own image, report a bug of KafkaChaos");
 
     private static Dictionary<string, string> ValuesOf(ICluster cluster, long throttle, string? clusterId)
     {
