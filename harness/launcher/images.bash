@@ -4,6 +4,7 @@
 
 start_default_images() {
   command -v docker >/dev/null || return 0
+  rm -f "$state"/log/*-image.notice 2>/dev/null || true
   in_background kafka-image get_image kafka apache/kafka
   in_background zookeeper-image get_image zookeeper zookeeper
 }
@@ -13,6 +14,15 @@ await_default_images() {
   printf 'kafkachaos: looking for the images of Kafka and ZooKeeper ... ' >&2
   await_background_jobs
   echo "$((SECONDS - start)) s" >&2
+  tell_failed_pulls
+}
+
+# The tool will find the built image, and so it will try no pull whose failure it could explain.
+tell_failed_pulls() {
+  local notice
+  for notice in "$state"/log/*-image.notice; do
+    if [ -f "$notice" ]; then say "$(cat "$notice")" && rm -f "$notice"; fi
+  done
 }
 
 # get_image <kafka or zookeeper> <official repository>: it follows the tool's own order, see ImageSource.
@@ -26,12 +36,18 @@ get_image() {
   fi
 
   # A pull that is slower is left to the tool, which shows its progress and notices a registry that hangs.
-  local code=0
-  within 180 docker pull "$official" || code=$?
+  local code=0 output
+  output=$(within 180 docker pull "$official" 2>&1) || code=$?
+  echo "$output"
   [ $code = 1 ] || return 0
 
-  # Without a distribution, every way that the tool has left needs the base.
-  "$KAFKACHAOS_HOME/offline/images/build" "$kind" "$version" || "$KAFKACHAOS_HOME/offline/images/build" base
+  if "$KAFKACHAOS_HOME/offline/images/build" "$kind" "$version"; then
+    echo "image $official cannot be pulled (${output##*$'\n'}): built kafkachaos/$kind:$version in its place" \
+      >"$state/log/$kind-image.notice"
+  else
+    # Without a distribution, every way that the tool has left needs the base.
+    "$KAFKACHAOS_HOME/offline/images/build" base
+  fi
 }
 
 default_version() {

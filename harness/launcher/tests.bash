@@ -54,6 +54,7 @@ run_tests() {
   rm -rf "$results"
   build $solution
   await_background_jobs
+  tell_failed_pulls
   mkdir -p "$results"
   say "testing; the whole output goes to $results/*.log"
   run_project KafkaChaos.StandInTests "$@"
@@ -109,9 +110,10 @@ install_second_tier_tools() {
   local packages=() command
   { [ "$(id -u)" = 0 ] && is_debian; } || return 0
   has_browser || packages+=(chromium)
-  for command in clang mmdebstrap patchelf shellcheck; do
+  for command in bzip2 clang gcc make mmdebstrap patchelf shellcheck; do
     command -v $command >/dev/null || packages+=("$command")
   done
+  command -v musl-gcc >/dev/null || packages+=(musl-tools linux-libc-dev)
   command -v ip >/dev/null || packages+=(iproute2)
   command -v java >/dev/null || packages+=(default-jre-headless)
   [ -d /usr/lib/python3/dist-packages/kafka ] || packages+=(python3-kafka)

@@ -62,6 +62,11 @@ public sealed class ImageSourceTests
         Assert.That(refused.Remedy, Does.Not.Contain("zookeeper-only"));
     }
 
+    [TestCase("kafkachaos/kafka:3.9.2"), TestCase("docker.io/kafkachaos/kafka-python:2.0.2")]
+    public void Pull_OfANameThatOnlyOurBuildsHave_IsRefusedWithoutAskingDocker(string image) => Assert.That(
+        () => new ImagePull(null!, _ => { }).PullAsync(image, CancellationToken.None),
+        Throws.TypeOf<EnvironmentException>().With.Message.Contain("publishes no image"));
+
     private Task<NodeImage> Get(string version, bool standIn, bool debian = true, List<string>? said = null) => new ImageSource(null!, null, line => said?.Add(line))
     {
         StandIn = standIn,

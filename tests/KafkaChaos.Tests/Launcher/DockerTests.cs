@@ -253,6 +253,20 @@ internal sealed class DockerTests
         Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "3.9.2\n")), ended.Errors);
     }
 
+    [Test]
+    public async Task FirstRun_WhosePullFails_SaysWhyItHasABuiltImage()
+    {
+        _machine.HasDocker("no engine");
+        _machine.MakesImages("");
+        await File.WriteAllTextAsync(_machine.At("engine"), "");
+
+        var ended = await _machine.RunAsync("run");
+
+        Assert.That(
+            ended.Errors.Split('\n'),
+            Has.One.StartsWith("kafkachaos: image apache/kafka:3.9.2 cannot be pulled (Error: bad certificate)"));
+    }
+
     [TestCase("images")]
     [TestCase("registry", "docker pull apache/kafka:3.9.2", "docker pull zookeeper:3.9.4")]
     public async Task FirstRun_WithImagesOrARegistry_BuildsNoImage(string available, params string[] pulls)
@@ -262,11 +276,12 @@ internal sealed class DockerTests
         await File.WriteAllTextAsync(_machine.At("engine"), "");
         await File.WriteAllTextAsync(_machine.At(available), "");
 
-        await _machine.RunAsync("run");
+        var ended = await _machine.RunAsync("run");
 
         var pulled = _machine.Calls.Where(call => call.StartsWith("docker pull", StringComparison.Ordinal));
         Assert.That(pulled, Is.EquivalentTo(pulls));
         Assert.That(_machine.Calls, Has.None.StartsWith("build "));
+        Assert.That(ended.Errors, Does.Not.Contain("cannot be pulled"));
     }
 
     [Test]

@@ -110,7 +110,7 @@ internal sealed class PlayedMachine : IDisposable
         if [ ! -e "$machine/engine" ]; then echo '{otherwise}' >&2; exit 1; fi
         case $1 in
           image) [ -e "$machine/images" ] ;;
-          pull) [ -e "$machine/registry" ] ;;
+          pull) [ -e "$machine/registry" ] || ! printf 'Pulling\nError: bad certificate\n' >&2 ;;
           *) echo 20.10.24 ;;
         esac
         """);

@@ -16,6 +16,8 @@ internal sealed class ImagePull(DockerEngine engine, Action<string> say)
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
+    private static readonly string[] BuiltPrefixes = ["kafkachaos/", "docker.io/kafkachaos/"];
+
     /// <summary>How long the registry may take for its first answer.</summary>
     public TimeSpan AnswerTimeout { get; init; } = TimeSpan.FromMinutes(1);
 
@@ -30,8 +32,19 @@ internal sealed class ImagePull(DockerEngine engine, Action<string> say)
     /// <param name="reference">Name, with a tag or a digest.</param>
     /// <param name="token">Ends the pull.</param>
     /// <returns>Why it could not be pulled; null where it was.</returns>
+    /// <exception cref="EnvironmentException">Only an image that was built here may have that name.</exception>
     public async Task<PullFailure?> PullAsync(string reference, CancellationToken token)
     {
+        if (BuiltPrefixes.Any(prefix => reference.StartsWith(prefix, StringComparison.Ordinal)))
+        {
+            throw new EnvironmentException(
+                $"Docker doesn't have the image {reference}, and it is not pulled.",
+                "Docker Hub",
+                "KafkaChaos publishes no image, so one of that name would be somebody else's",
+                "an image that KafkaChaos has built on this machine",
+                "name another image, such as apache/kafka");
+        }
+
         var (login, problem) = await Logins.FindAsync(reference, token);
         var how = login is not null ? " with Docker's credentials" : problem is not null ? $" without a login, because {problem}" : "";
         say($"image {reference}: pulling{how}");

@@ -105,8 +105,13 @@ public sealed class ImageSource(DockerEngine engine, string? home, Action<string
 
             if (here is not null)
             {
-                say($"image {official.Reference} cannot be pulled ({failure}): running {here.Reference}, which was built here, in its place");
+                say(failure.Notice(official.Reference, $"running {here.Reference}, which was built here,"));
                 return here;
+            }
+
+            if (built is not null)
+            {
+                say(failure.Notice(official.Reference, "trying to build one"));
             }
         }
 

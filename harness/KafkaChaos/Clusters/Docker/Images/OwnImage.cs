@@ -77,6 +77,11 @@ internal sealed class OwnImage(DockerEngine engine, string? home, Action<string>
                 return null;
             }
 
+            if (refusal is not null && recipe.OnOffline is not null)
+            {
+                say(refusal.Notice(pulled, $"using {recipe.Offline.Reference}"));
+            }
+
             refusals.Add(refusal is null ? $"build on {pulled}: {failure}" : $"pull of {pulled}: {refusal}\nTo get it, {refusal.Remedy(pulled)}.");
         }
 

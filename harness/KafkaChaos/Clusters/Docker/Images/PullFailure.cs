@@ -65,6 +65,12 @@ internal sealed record PullFailure(PullFailureKind Kind, string Seen)
         };
     }
 
+    /// <summary>One line that tells the user why they get another image.</summary>
+    /// <param name="reference">Of the image that was wanted.</param>
+    /// <param name="instead">What is done now, such as <c>building one</c>.</param>
+    public string Notice(string reference, string instead) =>
+        $"image {reference} cannot be pulled ({Seen.Trim().ReplaceLineEndings(" ")}): {instead} in its place";
+
     public override string ToString() => Seen;
 
     private static Regex Names => field ??= new(@"\S*/\S*|(?<=\bfor )\S+", Words);
