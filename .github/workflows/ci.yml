@@ -27,3 +27,20 @@ jobs:
           name: test-results
           path: /opt/kafkachaos/.kafkachaos/test-results
           include-hidden-files: true
+  # As users run it: by a member of the group docker, and on the images that Docker Hub has.
+  official-images:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+      - run: .ci/official-images "$RUNNER_TEMP/official-images"
+      - uses: actions/upload-artifact@v6
+        if: failure()
+        with:
+          name: official-images
+          path: ${{ runner.temp }}/official-images

@@ -48,10 +48,9 @@ public sealed class ArchiveImageTests : ClusterTest
     // As Apache lays it out, of the Java archives that its other publications have, too.
     private async Task PublishAsync(ApacheServer apache)
     {
-        var jars = Distributions.Of(ToolProcess.Home).Find(Release.Kind, Release.Version);
-        Assume.That(jars, Is.Not.Null, $"this test packs {Distributions.FolderOf(Release.Kind, Release.Version)}");
+        var jars = await ReleaseJars.FindAsync(Release.Kind, Release.Version);
         var (archive, path) = (new ReleaseArchive(Release), Path.Combine(Runs, "packed"));
-        var (code, output) = await Command.TryAsync("", jars!, "tar", "--create", "--gzip", "--file", path, "--transform", "s|^[.]|apache-zookeeper-3.6.4-bin/lib|", ".");
+        var (code, output) = await Command.TryAsync("", jars, "tar", "--create", "--gzip", "--file", path, "--transform", "s|^[.]|apache-zookeeper-3.6.4-bin/lib|", ".");
         Assert.That(code, Is.Zero, output);
         apache.Files[archive.Path] = await File.ReadAllBytesAsync(path);
         apache.Files[archive.Path + ReleaseArchive.SumEnding] = Encoding.ASCII.GetBytes(Convert.ToHexString(SHA512.HashData(apache.Files[archive.Path])));

@@ -9,9 +9,10 @@ using NUnit.Framework;
 namespace KafkaChaos.ClusterTests;
 
 /// <summary>The shortest real rehearsal of an upgrade and comparison of layouts. Their long forms need --all.</summary>
+/// <remarks>They run on the look-alike of Apache's image, which is what users pull.</remarks>
 internal sealed class MainUseTests : ClusterTest
 {
-    private const string Kafka = "kafka: { version: 3.9.2, metadata: kraft }";
+    private const string Kafka = "kafka: { version: 3.9.2, metadata: kraft, image: official }";
 
     [Test]
     public async Task RunUpgrade_ToKafka4_TakesEveryNodeThereAndLosesNothing()
@@ -46,8 +47,8 @@ internal sealed class MainUseTests : ClusterTest
             topics: { ledger: { partitions: 1, replication: 1, min.insync.replicas: 1 } }
             """);
 
-        var (code, output) = await ToolProcess.RunAsync(
-            "run", "upgrade", "--topology", layout, "--to", "4.3.1", "--only", "whole-way", "--runs", Runs);
+        var (code, output) = await RunOnLookAlikesAsync(
+            "upgrade", "--topology", layout, "--to", "4.3.1", "--only", "whole-way", "--runs", Runs);
 
         var judgement = (await RecordedRun.ReadAsync(RunFolder, CancellationToken.None)).Judge();
         Assert.That(BatchOutcomes.Of(judgement), Is.EqualTo(BatchOutcome.Damaged), output);
@@ -94,6 +95,12 @@ internal sealed class MainUseTests : ClusterTest
         topics: { payments: { partitions: 2, replication: 2, min.insync.replicas: 2 } }
         """;
 
+    private static async Task<(int Code, string Output)> RunOnLookAlikesAsync(params string[] arguments)
+    {
+        using var tool = ToolProcess.Start(await TestImages.AsOfficialKafkaAsync("3.9.2", "4.3.1"), ["run", .. arguments]);
+        return (await tool.ExitAsync(), tool.Output);
+    }
+
     private string Write(string name, string text)
     {
         var path = Path.Combine(Runs, name);
@@ -104,7 +111,7 @@ internal sealed class MainUseTests : ClusterTest
     private async Task<RecordedRun[]> RunAsync(params string[] arguments)
     {
         var (code, output) = await OnceMore.IfInDoubtAsync(
-            () => ToolProcess.RunAsync(["run", .. arguments, "--runs", Results]),
+            () => RunOnLookAlikesAsync([.. arguments, "--runs", Results]),
             clear: () => Directory.Move(Results, Path.Combine(Runs, $"repeated-{Guid.NewGuid():N}")));
         Assert.That(code, Is.EqualTo(ExitCode.Passed), output);
 

@@ -46,7 +46,8 @@ internal sealed class NightlyTemplateTests : ClusterTest
             actionlint
             shellcheck --shell bash - <<<"$steps"
             cd "$home"
-            shellcheck --external-sources --check-sourced kafkachaos .ci/run .ci/nightly .ci/release .ci/get-release
+            shellcheck --external-sources --check-sourced kafkachaos .ci/run .ci/nightly .ci/release .ci/get-release \
+              .ci/official-images tests/KafkaChaos.ClusterTests/{Images/alpine-java,Runbooks/sample-node}
             """,
             ("PATH", await CondaPrograms.FindAsync("actionlint", ["actionlint"], ["actionlint=1.7"])),
             ("home", ToolProcess.Home),

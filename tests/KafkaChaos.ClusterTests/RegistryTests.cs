@@ -21,7 +21,7 @@ public sealed class RegistryTests : ClusterTest
         try
         {
             _registry = await LoopbackRegistry.StartAsync();
-            await OfficialImages.PushAsync(Engine, _registry, TestContext.Out.WriteLine);
+            await OfficialImages.PushAsync(_registry);
         }
         finally
         {

@@ -31,9 +31,7 @@ internal sealed class ReleaseArchiveTests : ClusterTest
     {
         await SourceSnapshot.CreateAsync(Path.Combine(Built, "origin"));
         await Bash.RunAsync(Built, BuildRelease);
-        var endpoint = Engine.Endpoint;
-        var (done, output) = await ImageScript.RunAsync(endpoint, ToolProcess.Home, () => { }, ["base"], CancellationToken.None);
-        Assert.That(done, output);
+        await TestImages.DebianAsync();
     }
 
     [OneTimeTearDown]

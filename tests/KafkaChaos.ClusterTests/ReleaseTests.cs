@@ -129,44 +129,30 @@ public sealed class ReleaseTests : ClusterTest
     /// <summary>Builds an image of a real release that calls itself another, in its jar's name and in its log.</summary>
     private static async Task<string> RelabelAsync(string real, string label)
     {
-        var source = await new ImageSource(Engine, ToolProcess.Home, TestContext.Out.WriteLine)
-            .GetAsync(NodeKind.Kafka, real, ImageFlavour.Built, CancellationToken.None);
-        var context = Directory.CreateTempSubdirectory("kafkachaos-relabel-").FullName;
-        var container = (await Command.DockerAsync("", "create", source.Reference, "true")).Trim();
-        try
+        var name = $"kafkachaos-test/later:{Guid.NewGuid():N}";
+        await TestImages.BuildAsync(name, $"FROM {await TestImages.AlpineAsync()}\nCOPY libs /opt/kafka/libs\n", async context =>
         {
-            await Command.DockerAsync("", "cp", $"{container}:/opt/kafka/libs", context);
-            foreach (var jar in Directory.GetFiles(Path.Combine(context, "libs"), "kafka*.jar"))
-            {
-                await WriteVersionAsync(jar, label);
-            }
-
-            await File.WriteAllTextAsync(Path.Combine(context, "Dockerfile"), $"""
-                FROM {OwnImage.Offline}
-                COPY libs /opt/kafka/libs
-                RUN cd /opt/kafka/libs && mv kafka_2.13-{real}.jar kafka_2.13-{label}.jar
-                """);
-            var name = $"kafkachaos-test/later:{Guid.NewGuid():N}";
-            await Command.DockerAsync("", "build", "--quiet", "--network", "none", "--tag", name, context);
-            return name;
-        }
-        finally
-        {
-            await Command.DockerAsync("", "rm", container);
-            Directory.Delete(context, recursive: true);
-        }
+            var libs = Path.Combine(context, "libs");
+            await ReleaseJars.CopyAsync(NodeKind.Kafka, real, libs);
+            await WriteVersionAsync(libs, label);
+            File.Move(Path.Combine(libs, $"kafka_2.13-{real}.jar"), Path.Combine(libs, $"kafka_2.13-{label}.jar"));
+        });
+        return name;
     }
 
     // Several jars have this file, and Kafka logs whichever comes first on the class path.
-    internal static async Task WriteVersionAsync(string jar, string version)
+    internal static async Task WriteVersionAsync(string folder, string version)
     {
         const string file = "kafka/kafka-version.properties";
-        await using var archive = await ZipFile.OpenAsync(jar, ZipArchiveMode.Update);
-        if (archive.GetEntry(file) is { } old)
+        foreach (var jar in Directory.GetFiles(folder, "kafka*.jar"))
         {
-            old.Delete();
-            await using var writer = new StreamWriter(await archive.CreateEntry(file).OpenAsync());
-            await writer.WriteAsync($"version={version}\ncommitId=0\n");
+            await using var archive = await ZipFile.OpenAsync(jar, ZipArchiveMode.Update);
+            if (archive.GetEntry(file) is { } old)
+            {
+                old.Delete();
+                await using var writer = new StreamWriter(await archive.CreateEntry(file).OpenAsync());
+                await writer.WriteAsync($"version={version}\ncommitId=0\n");
+            }
         }
     }
 }

@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Runtime.Versioning;
 using KafkaChaos.Tests;
 using NUnit.Framework;
+using YamlDotNet.RepresentationModel;
 
 namespace KafkaChaos.ClusterTests;
 
@@ -41,7 +42,26 @@ internal sealed class StrangerTests : ClusterTest
         await TypeTheReadmeAsync(engine, wholeTier: false);
     }
 
-    private async Task TypeTheReadmeAsync(OwnEngine engine, bool wholeTier)
+    [Test, OnlyWithAll]
+    public async Task JobForOfficialImages_AsAnOrdinaryUserWhoPullsTheLookAlikes_Passes()
+    {
+        var workflow = new YamlStream();
+        workflow.Load(new StringReader(await File.ReadAllTextAsync(Path.Combine(ToolProcess.Home, ".github/workflows/ci.yml"))));
+        var job = workflow.Documents[0].RootNode["jobs"]["official-images"]["steps"][2]["run"];
+        await using var engine = await OwnEngine.StartAsync(null, Mirror);
+
+        await AsStrangerAsync(engine, ["4.3.1"], async stranger =>
+        {
+            var output = await SucceedsAsync(stranger, $"RUNNER_TEMP=$(mktemp -d -p ..); {job}");
+            await TestContext.Out.WriteLineAsync(output);
+            Assert.That(output, Does.Contain("The nodes ran on: apache/kafka:3.9.2 apache/kafka:4.3.1 zookeeper:3.9.4"));
+        });
+    }
+
+    private Task TypeTheReadmeAsync(OwnEngine engine, bool wholeTier) =>
+        AsStrangerAsync(engine, [], stranger => TypeTheReadmeAsync(stranger, wholeTier));
+
+    private async Task AsStrangerAsync(OwnEngine engine, string[] laterKafka, Func<StrangersMachine, Task> act)
     {
         await using var registry = await LoopbackRegistry.StartAsync();
         var socket = new Uri(engine.Address);
@@ -49,12 +69,16 @@ internal sealed class StrangerTests : ClusterTest
         var stranger = new StrangersMachine(Path.Combine(Runs, "home"), engine, user);
         await Task.WhenAll(
             stranger.PrepareAsync(),
-            OfficialImages.PushAsync(Engine, registry, TestContext.Out.WriteLine, "library/"),
+            OfficialImages.PushAsync(registry, "library/", laterKafka),
             OfficialImages.PushDebianAsync(registry));
         var openEngine = $"chmod 711 . && {string.Join(' ', engine.Inside)} ip link set lo up";
         await Bash.RunAsync(Path.GetDirectoryName(socket.AbsolutePath)!, openEngine);
         await registry.ServeWithinAsync(engine.Inside, Hub);
+        await act(stranger);
+    }
 
+    private static async Task TypeTheReadmeAsync(StrangersMachine stranger, bool wholeTier)
+    {
         var run = await SucceedsAsync(stranger, "./kafkachaos run");
         Assert.That(run, Does.Contain("PASSED  lose-one-zone-of-three").And.Not.Contain("no agent"));
 

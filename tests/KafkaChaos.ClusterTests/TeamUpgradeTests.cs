@@ -160,16 +160,15 @@ public sealed class TeamUpgradeTests : ClusterTest
     private async Task BuildImagesAsync(string image, params string[] releases)
     {
         var context = Directory.CreateDirectory(Path.Combine(Runs, "image")).FullName;
-        var jars = Distributions.Of(ToolProcess.Home).Find(NodeKind.Kafka, releases[0]);
+        var jars = await ReleaseJars.FindAsync(NodeKind.Kafka, releases[0]);
         await File.WriteAllTextAsync(Path.Combine(context, "Reporter.java"), ReporterSource);
         await Tests.Bash.RunAsync(
-            context, "javac --release 11 -cp \"$JARS/*\" -d . Reporter.java; jar cf reporter.jar com", ("JARS", jars!));
+            context, "javac --release 11 -cp \"$JARS/*\" -d . Reporter.java; jar cf reporter.jar com", ("JARS", jars));
         foreach (var release in releases)
         {
-            var built = await new ImageSource(Engine, ToolProcess.Home, TestContext.Out.WriteLine)
-                .GetAsync(NodeKind.Kafka, release, ImageFlavour.Built, CancellationToken.None);
+            var lookAlike = await TestImages.LookAlikeAsync(NodeKind.Kafka, release);
             await File.WriteAllTextAsync(
-                Path.Combine(context, "Dockerfile"), $"FROM {built.Reference}\nCOPY reporter.jar /opt/kafka/libs/\n");
+                Path.Combine(context, "Dockerfile"), $"FROM {lookAlike}\nCOPY reporter.jar /opt/kafka/libs/\n");
             await Command.DockerAsync("", "build", "--quiet", "--network", "none", "--tag", $"{image}:{release}", context);
         }
     }

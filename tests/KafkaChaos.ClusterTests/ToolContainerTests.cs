@@ -13,8 +13,7 @@ namespace KafkaChaos.ClusterTests;
 public sealed class ToolContainerTests : ClusterTest
 {
     // What Microsoft's image has: Debian with a runtime, here of this machine.
-    private const string Runtime = $"""
-        FROM {OwnImage.Offline}
+    private const string Runtime = """
         COPY . /usr/share/dotnet
         ENV PATH=/usr/share/dotnet:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 
@@ -102,15 +101,14 @@ public sealed class ToolContainerTests : ClusterTest
             (cd dist && sha512sum "$archive" >"$archive.sha512")
             docker save "$base" | docker --host "$engine" load
             """;
-        var jars = Distributions.Of(ToolProcess.Home).Find(NodeKind.ZooKeeper, "3.9.4");
-        Assume.That(jars, Is.Not.Null, $"This test needs the jars of ZooKeeper 3.9.4 in {Distributions.Variable}.");
+        var jars = await ReleaseJars.FindAsync(NodeKind.ZooKeeper, "3.9.4");
         await using var registry = await LoopbackRegistry.StartAsync();
         var runtime = $"{registry.Address}/dotnet/runtime:10.0";
         await PushRuntimeAsync(runtime);
         await using var engine = await OwnEngine.StartWithoutFilesAsync(Runs, ToolProcess.Home);
         var archive = new ReleaseArchive(new(NodeKind.ZooKeeper, "3.9.4")).Name;
         await Bash.RunAsync(
-            Runs, PackZooKeeper, ("archive", archive), ("jars", jars!), ("base", OwnImage.Offline), ("engine", engine.Address));
+            Runs, PackZooKeeper, ("archive", archive), ("jars", jars), ("base", OwnImage.Offline), ("engine", engine.Address));
         var socket = File.CreateSymbolicLink(Path.Combine(Runs, "docker.sock"), new Uri(engine.Address).AbsolutePath);
         var summary = Path.Combine(Runs, "summary.md");
         var variables = new Dictionary<string, string>
@@ -279,7 +277,7 @@ public sealed class ToolContainerTests : ClusterTest
     private async Task PushRuntimeAsync(string name)
     {
         var dotnet = Path.GetFullPath(Path.Combine(typeof(object).Assembly.Location, "..", "..", "..", ".."));
-        await File.WriteAllTextAsync(Path.Combine(Runs, "Dockerfile"), Runtime);
+        await File.WriteAllTextAsync(Path.Combine(Runs, "Dockerfile"), $"FROM {await TestImages.DebianAsync()}\n{Runtime}");
         var (code, output) = await Command.TryAsync("", Runs, "sh", "-c", "tar --create Dockerfile --directory \"$1\" dotnet host shared/Microsoft.NETCore.App | docker build --quiet --tag \"$2\" -", "sh", dotnet, name);
         Assert.That(code, Is.Zero, output);
         await Command.DockerAsync("", "push", "--quiet", name);

@@ -1,4 +1,3 @@
-using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using NUnit.Framework;
 
@@ -10,7 +9,7 @@ public sealed class VendorImageTests : ClusterTest
 {
     // Confluent's build calls itself by the platform's version, in its jar's name and in its log.
     private const string Confluent = """
-        COPY libs /usr/share/java/kafka
+        COPY kafka /usr/share/java/kafka
         RUN cd /usr/share/java/kafka && mv kafka_2.13-3.9.2.jar kafka_2.13-7.9.2-ccs.jar \
             && ln -s kafka_2.13-7.9.2-ccs.jar kafka.jar && rm -f /usr/bin/find
         VOLUME ["/var/lib/kafka/data", "/etc/kafka/secrets"]
@@ -19,8 +18,8 @@ public sealed class VendorImageTests : ClusterTest
         """;
 
     private const string Bitnami = """
-        COPY --from=kafkachaos/kafka:3.9.2 /opt/kafka/libs /opt/bitnami/kafka/libs
-        COPY --from=kafkachaos/zookeeper:3.9.4 /opt/zookeeper/lib /opt/bitnami/zookeeper/lib
+        COPY kafka /opt/bitnami/kafka/libs
+        COPY zookeeper /opt/bitnami/zookeeper/lib
         RUN ln -s "$(dirname "$(dirname "$(readlink -f "$(command -v java)")")")" /opt/bitnami/java \
             && rm -f /usr/bin/java
         ENV JAVA_HOME=/opt/bitnami/java PATH=/usr/sbin:/usr/bin:/sbin:/bin
@@ -30,20 +29,15 @@ public sealed class VendorImageTests : ClusterTest
         """;
 
     private const string Strimzi = """
-        COPY --from=kafkachaos/kafka:3.9.2 /opt/kafka/libs /opt/kafka/libs
+        COPY kafka /opt/kafka/libs
         ENV KAFKA_HOME=/opt/kafka
         WORKDIR /opt/kafka
         HEALTHCHECK --interval=1s CMD false
         USER 1001
         """;
 
-    private const string Apache = """
-        COPY --from=kafkachaos/kafka:3.9.2 /opt/kafka/libs /opt/kafka/libs
-        COPY --from=kafkachaos/zookeeper:3.9.4 /opt/zookeeper/lib /apache-zookeeper-3.9.4-bin/lib
-        VOLUME ["/etc/kafka/secrets", "/var/lib/kafka/data", "/mnt/shared/config"]
-        USER 1000
-        CMD ["/etc/kafka/docker/run"]
-        """;
+    // The look-alike of Apache's image has the rest.
+    private const string Apache = "COPY zookeeper /apache-zookeeper-3.9.4-bin/lib";
 
     private static readonly Dictionary<string, string> Dockerfiles = new()
     {
@@ -124,21 +118,14 @@ public sealed class VendorImageTests : ClusterTest
         Assert.That(output, Does.Contain("with Docker's credentials").And.Not.Contain(LoopbackRegistry.Password));
     }
 
-    private static async Task WriteConfluentsJarsAsync(string folder)
+    private static async Task WriteJarsAsync(string vendor, string context)
     {
-        var container = (await Command.DockerAsync("", "create", "kafkachaos/kafka:3.9.2", "true")).Trim();
-        try
+        var kafka = Path.Combine(context, "kafka");
+        await ReleaseJars.CopyAsync(NodeKind.Kafka, "3.9.2", kafka);
+        await ReleaseJars.CopyAsync(NodeKind.ZooKeeper, "3.9.4", Path.Combine(context, "zookeeper"));
+        if (vendor == "confluent")
         {
-            await Command.DockerAsync("", "cp", $"{container}:/opt/kafka/libs", folder);
-        }
-        finally
-        {
-            await Command.DockerAsync("", "rm", container);
-        }
-
-        foreach (var jar in Directory.GetFiles(Path.Combine(folder, "libs"), "kafka*.jar"))
-        {
-            await ReleaseTests.WriteVersionAsync(jar, "7.9.2-ccs");
+            await ReleaseTests.WriteVersionAsync(kafka, "7.9.2-ccs");
         }
     }
 
@@ -151,26 +138,9 @@ public sealed class VendorImageTests : ClusterTest
 
     private async Task<string> BuildAsync(string vendor, string name)
     {
-        var source = new ImageSource(Engine, ToolProcess.Home, TestContext.Out.WriteLine);
-        await source.GetAsync(NodeKind.Kafka, "3.9.2", ImageFlavour.Built, CancellationToken.None);
-        await source.GetAsync(NodeKind.ZooKeeper, "3.9.4", ImageFlavour.Built, CancellationToken.None);
-        var context = Directory.CreateTempSubdirectory("kafkachaos-vendor-");
-        try
-        {
-            if (vendor == "confluent")
-            {
-                await WriteConfluentsJarsAsync(context.FullName);
-            }
-
-            var dockerfile = $"FROM {OwnImage.Offline}\n{Dockerfiles[vendor]}\n";
-            await File.WriteAllTextAsync(Path.Combine(context.FullName, "Dockerfile"), dockerfile);
-            await Command.DockerAsync("", "build", "--quiet", "--network", "none", "--tag", name, context.FullName);
-            _images.Add(name);
-            return name;
-        }
-        finally
-        {
-            context.Delete(recursive: true);
-        }
+        var basis = await (vendor == "apache" ? TestImages.LookAlikeAsync(NodeKind.Kafka, "3.9.2") : TestImages.DebianAsync());
+        await TestImages.BuildAsync(name, $"FROM {basis}\n{Dockerfiles[vendor]}\n", context => WriteJarsAsync(vendor, context));
+        _images.Add(name);
+        return name;
     }
 }

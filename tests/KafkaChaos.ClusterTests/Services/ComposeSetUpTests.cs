@@ -1,5 +1,6 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
@@ -13,6 +14,8 @@ internal sealed class ComposeSetUpTests : ClusterTest
     [OnlyWithAll]
     public async Task Job_WrittenForOneBroker_CreatesItsTopicsWithAllReplicas()
     {
+        await TestImages.LookAlikeAsync(NodeKind.Kafka, "3.9.2");
+
         await AssertLosesAsync("job.yml", "--output", "shipped");
 
         var log = await File.ReadAllTextAsync(Path.Combine(KillRun, "logs/services/shipping.log"));

@@ -61,9 +61,7 @@ internal sealed class PlantedService(string runs)
 
     private static async Task<Dictionary<string, string>> InstallAsync()
     {
-        var (code, output) =
-            await Command.TryAsync("", "/", Path.Combine(ToolProcess.Home, "offline/images/build"), "services");
-        Assert.That(code, Is.Zero, output);
+        await TestImages.MakeOfflineAsync("services");
         var variables = new Dictionary<string, string> { ["PYTHON_IMAGE"] = Image, ["POSTGRES_IMAGE"] = Image };
         if ((await Command.TryAsync("", "/", "docker", "compose", "version")).Code != 0)
         {

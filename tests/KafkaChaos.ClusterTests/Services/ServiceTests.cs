@@ -1,5 +1,6 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
+using KafkaChaos.Model;
 using KafkaChaos.Reports;
 using NUnit.Framework;
 
@@ -115,6 +116,7 @@ internal sealed class ServiceTests : ClusterTest
     [Test]
     public async Task Service_BesideNeighborsWhoseGroupsStandStill_Passes()
     {
+        await TestImages.LookAlikeAsync(NodeKind.Kafka, "3.9.2");
         string[] neighbors = [PlantedService.PathOf("endless-job.yml"), .. PlantedService.Neighbor];
 
         var judgement = await Service.JudgeAsync("coordinator-dies", 0, $"{Records} --env COMMIT_SECONDS=5", neighbors);

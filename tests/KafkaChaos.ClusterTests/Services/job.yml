@@ -6,7 +6,7 @@ services:
       KAFKA_ADVERTISED_LISTENERS: INTERNAL://queue:19092
 
   topics:
-    image: kafkachaos/kafka:3.9.2
+    image: localhost:1/look-alike/apache/kafka:3.9.2
     command: sh /topics.sh
     volumes: ["./topics.sh:/topics.sh", "./kafka-topics.sh:/opt/kafka/bin/kafka-topics.sh:ro"]
 

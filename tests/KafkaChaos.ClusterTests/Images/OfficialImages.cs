@@ -1,7 +1,6 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Tests;
-using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
 
@@ -11,39 +10,17 @@ internal static class OfficialImages
     /// <summary>Tells these images, and the containers that run from them, from every other; its value is the registry's address.</summary>
     public const string Label = "kafkachaos.test.registry";
 
-    // Of an image of offline/images: jars where the official image has them, its volumes, its user and an entry point that the
-    // harness must replace. Only these jars have to go through the registry: the layer below is in the engine already.
-    private const string ZooKeeper = """
-        FROM kafkachaos/base:bookworm
-        COPY --from=kafkachaos/zookeeper:3.9.4 /opt/zookeeper/lib /apache-zookeeper-3.9.4-bin/lib
-        VOLUME ["/data", "/datalog", "/logs"]
-        WORKDIR /apache-zookeeper-3.9.4-bin
-        EXPOSE 2181 2888 3888 8080
-        ENTRYPOINT ["/docker-entrypoint.sh"]
-        CMD ["zkServer.sh", "start-foreground"]
-        """;
-
-    private const string Kafka = """
-        FROM kafkachaos/base:bookworm
-        COPY --from=kafkachaos/kafka:3.9.2 /opt/kafka/libs /opt/kafka/libs
-        VOLUME ["/etc/kafka/secrets", "/var/lib/kafka/data", "/mnt/shared/config"]
-        USER 1000
-        EXPOSE 9092
-        ENTRYPOINT ["/__cacert_entrypoint.sh"]
-        CMD ["/etc/kafka/docker/run"]
-        """;
-
-    /// <summary>Makes both from images that can be had, official or of offline/images, pushes them, and removes them from the engine.</summary>
-    /// <param name="engine">Builds them.</param>
+    /// <summary>Pushes the look-alikes of these releases under their official names.</summary>
     /// <param name="registry">Gets them.</param>
-    /// <param name="say">Told what takes time.</param>
     /// <param name="library">Stands before names without an owner; Docker Hub itself has <c>library/</c> there.</param>
-    public static async Task PushAsync(
-        DockerEngine engine, LoopbackRegistry registry, Action<string> say, string library = "")
+    /// <param name="kafka">Releases of Kafka beside that of the default scenario.</param>
+    public static async Task PushAsync(LoopbackRegistry registry, string library = "", params string[] kafka)
     {
-        var source = new ImageSource(engine, ToolProcess.Home, say) { Mirror = ImageMirror.Public };
-        await PushAsync(source, NodeKind.ZooKeeper, "3.9.4", $"{registry.Address}/{library}zookeeper:3.9.4", ZooKeeper, registry);
-        await PushAsync(source, NodeKind.Kafka, "3.9.2", $"{registry.Address}/apache/kafka:3.9.2", Kafka, registry);
+        await PushAsync(registry, NodeKind.ZooKeeper, "3.9.4", library);
+        foreach (var version in kafka.Prepend("3.9.2"))
+        {
+            await PushAsync(registry, NodeKind.Kafka, version, "");
+        }
     }
 
     /// <summary>Pushes a minimal Debian for the agent. It carries its own package mirror, to work without a network.</summary>
@@ -86,12 +63,12 @@ internal static class OfficialImages
         }
     }
 
-    private static async Task PushAsync(ImageSource source, NodeKind kind, string version, string name, string content, LoopbackRegistry registry)
+    // The label makes it another image than the one that stays in the engine.
+    private static async Task PushAsync(LoopbackRegistry registry, NodeKind kind, string version, string library)
     {
-        var image = await source.GetAsync(kind, version, ImageFlavour.Any, CancellationToken.None);
-        content = image.Reference == NodeImage.Built(kind, version).Reference ? content : $"FROM {image.Reference}\n";
-        Assert.That(image.Software, Is.EqualTo(NodeImage.Official(kind, version).Software), "another version cannot pass for this one; set KAFKACHAOS_DIST, or make a registry of images reachable");
-        await Command.DockerAsync(content, "build", "--quiet", "--label", $"{Label}={registry.Address}", "--tag", name, "-");
+        var name = $"{registry.Address}/{library}{NodeImage.Official(kind, version).Reference}";
+        var lookAlike = await TestImages.LookAlikeAsync(kind, version);
+        await TestImages.BuildAsync(name, $"FROM {lookAlike}\nLABEL {Label}={registry.Address}\n");
         await Command.DockerAsync("", "push", "--quiet", name);
         await RemoveAsync(registry);
     }
