@@ -5,4 +5,4 @@ topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 load: { rate: 60/s }
 steps:
   - { after: 5s, as: full, fill-disk: { leader-of: orders/0 } }
-  - { when: writes-succeed, within: 60s, empty: { same-as: full } }
+  - { when: writes-as-predicted, within: 60s, empty: { same-as: full } }

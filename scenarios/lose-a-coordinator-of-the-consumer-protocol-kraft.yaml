@@ -14,4 +14,4 @@ load:
 steps:
   # By then two heartbeats have given the second member its partitions.
   - { after: 11s, as: outage, kill: { group-coordinator: billing } }
-  - { when: writes-succeed, within: 60s, start: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }

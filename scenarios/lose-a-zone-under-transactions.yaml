@@ -9,4 +9,4 @@ load:
     billing: { topic: orders, group: billing, members: 2 }
 steps:
   - { after: 5s, as: outage, kill: { zone-of: { leader-of: orders/0 } } }
-  - { when: writes-succeed, within: 60s, start: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }

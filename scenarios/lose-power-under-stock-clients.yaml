@@ -12,4 +12,4 @@ load:
     java-readers: { client: java, topic: orders }
 steps:
   - { after: 5s, as: outage, power-off: { zone-of: { leader-of: orders/0 } } }
-  - { when: writes-succeed, within: 150s, power-on: { same-as: outage } }
+  - { when: writes-as-predicted, within: 150s, power-on: { same-as: outage } }

@@ -9,4 +9,4 @@ load:
     billing: { topic: orders, group: billing, members: 2 }
 steps:
   - { after: 3s, as: outage, kill: { group-coordinator: billing } }
-  - { when: writes-succeed, within: 60s, start: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }

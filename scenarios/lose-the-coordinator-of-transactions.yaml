@@ -9,4 +9,4 @@ load:
     audit: { topic: orders }
 steps:
   - { after: 3s, as: outage, kill: { transaction-coordinator: bank } }
-  - { when: writes-succeed, within: 60s, start: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }

@@ -10,4 +10,4 @@ topology:
   zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
 steps:
   - { after: 3s, as: outage, kill: { zone: far } }
-  - { when: writes-succeed, within: 60s, start: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }

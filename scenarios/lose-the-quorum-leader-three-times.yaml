@@ -7,4 +7,4 @@ steps:
   - repeat: 3
     steps:
       - { when: full-in-sync, within: 60s, as: crash, kill: { role: quorum-leader } }
-      - { when: writes-succeed, within: 60s, start: { same-as: crash } }
+      - { when: writes-as-predicted, within: 60s, start: { same-as: crash } }

@@ -10,6 +10,6 @@ load:
     billing: { topic: orders, group: billing }
 steps:
   - { after: 5s, as: crash, kill: { leader-of: orders/0 } }
-  - { when: writes-succeed, within: 60s, start: { same-as: crash } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: crash } }
   # Only a replica that is in sync can lead again.
   - { when: full-in-sync, within: 60s, elect-leaders: {} }

@@ -5,4 +5,4 @@ topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 load: { rate: 60/s }
 steps:
   - { after: 5s, as: maintenance, stop: { zone-of: { role: controller } } }
-  - { when: writes-succeed, within: 60s, start: { same-as: maintenance } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: maintenance } }

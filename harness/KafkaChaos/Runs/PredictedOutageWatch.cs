@@ -49,9 +49,14 @@ internal sealed class PredictedOutageWatch(Scenario scenario, Recorder recorder)
 
         var byIsRuledOut = ProducerPauses.Of(soFar, out _)
             .Where(pauses => !pauses.Writer.WasAbsent(soFar, since, at))
-            .ToLookup(pauses => now.RulesOut(pauses.Writer));
+            .ToLookup(pauses => IsRuledOut(pauses.Writer));
         return byIsRuledOut[true].Any()
             && byIsRuledOut[false].All(pauses => now.Of(pauses) == WriteFate.CarriedOn)
             && (soFar.Scenario.Topology.HidesVoters || now.OfQuorum() == WriteFate.CarriedOn);
+
+        // A transaction also needs its coordinator, and its other partitions.
+        bool IsRuledOut(PartitionWriter writer) =>
+            new RequestPath(soFar, Stall.Of(soFar, writer.Load, writer.Partition, new(since, at))).Partitions
+                .Any(needed => now.RulesOut(needed, writer.Load.Acks));
     }
 }

@@ -66,6 +66,8 @@ internal sealed class PlacesInTurnTests
     [TestCase(OnlyOneSite, 5, false), TestCase(OnlyOneSite, 40, true)]
     // Two partitions can't be written, and the others carry on.
     [TestCase("cut-clients-off-from-a-leader", 5, false), TestCase("cut-clients-off-from-a-leader", 50, true)]
+    // Transactions have lost their coordinator, although their own partitions could be written.
+    [TestCase("replays/payouts-on-two-brokers", 27, true)]
     // Nothing is ruled out: one cluster survives, and the other stops although its nodes are up.
     [TestCase("coordinator-loses-power", 13, false), TestCase("broker-with-a-stalled-disk", 29, false)]
     public async Task Outage_SecondsAfterTheFault_IsMeasuredOnlyIfPredictedAndLongerThanAFailover(

@@ -45,16 +45,16 @@ internal sealed class Continuity(Trial trial, TimeSpan at)
 
     public bool CanLead(PartitionName partition) => PartitionPath.At(trial, partition, at)?.LacksNodes(Acks.Leader) != true;
 
-    /// <summary>Whether the plan says that only an undo lets this producer write to its partition again.</summary>
-    public bool RulesOut(PartitionWriter writer) => PartitionPath.At(trial, writer.Partition, at) is { } path
-        && (path.LacksNodes(writer.Load.Acks) || path.HasUnreachableLeader);
+    /// <summary>Whether the plan says that only an undo lets this partition be written again.</summary>
+    public bool RulesOut(PartitionName partition, Acks acks) =>
+        PartitionPath.At(trial, partition, at) is { } path && (path.LacksNodes(acks) || path.HasUnreachableLeader);
 
     public WriteFate Of(ProducerPauses pauses)
     {
         var (partition, producer) = (pauses.Writer.Partition, pauses.Writer.Load);
         var client = ClientTimeouts.Of(producer, trial.Scenario.Topology);
         var last = pauses.Acknowledgements.LastOrDefault(acknowledged => acknowledged <= at, pauses.From);
-        var needsUndo = RulesOut(pauses.Writer);
+        var needsUndo = RulesOut(partition, producer.Acks);
         var reacted = Reacted(Bounds.Failover(Topology, trial.Settings), fault => Dropped(partition, fault));
         return Decide(last, client.Interval, reacted, needsUndo || at - last > client.OrdinaryFailover(trial, at));
     }

@@ -42,5 +42,6 @@ internal sealed class PhoneWidthTests
 
         await page.PictureAsync($"cause-{Width}");
         Assert.That(await page.AskAsync<double[]>(Tops), Is.Ordered);
+        Assert.That(await page.ProblemsAsync(), Is.Empty);
     }
 }
