@@ -30,7 +30,7 @@ public sealed class CompanyNetworkTests : ClusterTest
         await AssertEndsAsync(3, "the route to 10.0.0.0/8 in table 52", ["run", scenario]);
 
         await engine.ConfigureAsync("rule add pref 5000 to 198.19.7.0/24 lookup main");
-        await AssertEndsAsync(0, "198.19.7.0/24", ["doctor", scenario], named: "198.19.7.0/24");
+        await AssertEndsAsync(0, "198.19.7.0/24", ["doctor", scenario, "-v"], named: "198.19.7.0/24");
         Assert.That(await Command.DockerAsync("", "--host", engine.Address, "network", "ls"), Does.Not.Contain("kafkachaos"));
 
         async Task AssertEndsAsync(int expected, string text, string[] arguments, string named = "")

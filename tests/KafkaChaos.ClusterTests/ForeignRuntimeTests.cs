@@ -35,7 +35,7 @@ internal sealed class ForeignRuntimeTests : ClusterTest
               - { after: 16s, power-on: { zone: a } }
             """);
 
-        var (code, output) = await ToolProcess.RunWithinAsync(OnThatRuntime, "doctor", scenario, "--runs", Runs);
+        var (code, output) = await ToolProcess.RunWithinAsync(OnThatRuntime, "doctor", scenario, "-v", "--runs", Runs);
         Assert.That(code, Is.Zero, output);
         var image = output.Split().First(word => word.StartsWith("kafkachaos/agent:", StringComparison.Ordinal));
         try

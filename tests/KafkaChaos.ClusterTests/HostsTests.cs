@@ -138,9 +138,9 @@ public sealed class HostsTests : ClusterTest
     // A firewall that drops packets says nothing.
     private static async Task PortsAreTestedAsync(OwnEngine east, OwnEngine west, string scenario)
     {
-        Assert.That((await RunAsync(east, "doctor", scenario)).Output, Does.Match("good +east: ports").And.Match("good +west: ports"));
+        Assert.That((await RunAsync(east, "doctor", scenario, "-v")).Output, Does.Match("good +east: ports").And.Match("good +west: ports"));
         await Command.TryAsync("", "/", "env", [.. west.Inside, "iptables", "-I", "INPUT", "-p", "udp", "--dport", "4789", "-j", "DROP"]);
-        Assert.That((await RunAsync(east, "doctor", scenario)).Output, Does.Match("good +east: ports").And.Match("MISSING +west: ports"));
+        Assert.That((await RunAsync(east, "doctor", scenario, "-v")).Output, Does.Match("good +east: ports").And.Match("MISSING +west: ports"));
     }
 
     /// <summary>Takes and gives the power of a host whenever a file asks for it, as a server's management board does.</summary>

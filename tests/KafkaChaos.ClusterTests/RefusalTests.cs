@@ -65,7 +65,7 @@ public sealed class RefusalTests : ClusterTest
     public async Task DoctorLooksForEveryVersionThatAScenarioEverRuns()
     {
         var text = Topologies.TwoBrokers + "steps: [ { after: 1s, upgrade: { zone: b, only: kafka, to: 3.9.97 } } ]\n";
-        var (_, output) = await ToolProcess.RunAsync("doctor", Scenario(text), "--runs", Runs);
+        var (_, output) = await ToolProcess.RunAsync("doctor", Scenario(text), "-v", "--runs", Runs);
         Assert.That(output, Does.Contain("Kafka 3.9.2").And.Contain("Kafka 3.9.97"));
     }
 

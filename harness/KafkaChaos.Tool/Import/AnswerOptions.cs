@@ -93,7 +93,7 @@ internal sealed class AnswerOptions
         ImportSnapshot.Warn(file);
         if (result is not null)
         {
-            Show(result, shows);
+            Show(parsed, result, shows);
         }
 
         return (file, result);
@@ -143,7 +143,7 @@ internal sealed class AnswerOptions
             var layout = Layout.Read(file, out var problems) ?? throw new ScenarioException(problems);
             if (result is not null)
             {
-                Show(result, _ => true);
+                Show(parsed, result, _ => true);
             }
 
             layouts.Add(result is null ? layout : layout with { Name = NameOf(file.Path), Answers = [.. Arguments(parsed)] });
@@ -155,15 +155,19 @@ internal sealed class AnswerOptions
     /// <summary>What results call the layout of a file or a folder.</summary>
     public static string NameOf(string path) => Path.GetFileNameWithoutExtension(Sources.NameOf(path)) is { Length: > 0 } name ? name : "layout";
 
-    public static void Show(ImportResult result, Func<Remark, bool> shows)
+    /// <summary>Prints the warnings of an import. Those that need no action take <c>--verbose</c>.</summary>
+    public static void Show(ParseResult parsed, ImportResult result, Func<Remark, bool> shows)
     {
         foreach (var problem in result.Problems)
         {
             Prompt.Tell($"{problem}");
         }
 
-        var remarks = result.SkippedFiles is { } skipped ? result.Remarks.Prepend(new(Part.Whole, skipped)) : result.Remarks;
-        foreach (var remark in remarks.Where(shows).OrderBy(remark => (remark.IsUnconfirmed, remark.Part)))
+        var remarks = result.SkippedFiles is { } skipped
+            ? result.Remarks.Prepend(new(Part.Whole, skipped) { IsDetail = true })
+            : result.Remarks;
+        var shown = remarks.Where(remark => shows(remark) && (!remark.IsDetail || Details.AreWanted(parsed)));
+        foreach (var remark in shown.OrderBy(remark => (remark.IsUnconfirmed, remark.Part)))
         {
             Prompt.Tell($"- {(remark.IsUnconfirmed ? "Unconfirmed: " : "")}{remark.Text}");
         }

@@ -24,7 +24,7 @@ internal static class ImportVerb
             "Make a topology from your cluster's files, or from the cluster.",
             "import docker-compose.yml > my-cluster.yaml",
             "import kafka.yaml topics.yaml --zones a,b,c --same-site a,b",
-            "import --bootstrap kafka-1:9092 --client client.properties") { files, bootstrap, client };
+            "import --bootstrap kafka-1:9092 --client client.properties") { files, bootstrap, client, Details.Option() };
         var options = new AnswerOptions();
         options.All.ToList().ForEach(verb.Add);
         verb.Validators.Add(given =>
@@ -50,7 +50,7 @@ internal static class ImportVerb
             heartbeat.Activity = null;
 
             // The same words stand in the result, where they stay.
-            AnswerOptions.Show(result, _ => true);
+            AnswerOptions.Show(parsed, result, _ => true);
             Console.Out.Write(result.Text);
             return ExitCode.Passed;
         });

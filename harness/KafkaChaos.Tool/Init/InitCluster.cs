@@ -8,6 +8,10 @@ internal sealed class InitCluster
 {
     private const int MostListed = 10;
 
+    private const string Purpose =
+        "# A snapshot of your cluster's files. The suite reads those files, and the gate compares them with this one.\n"
+        + $"# Commit it. To write it again, run init {InitVerb.Accept}.\n\n";
+
     private readonly AnswerOptions _answers = new();
 
     private readonly Argument<string[]> _files = new("files")
@@ -19,6 +23,7 @@ internal sealed class InitCluster
     public InitCluster(Verb verb)
     {
         verb.Add(_files);
+        verb.Add(Details.Option());
         _answers.AddTo(verb);
     }
 
@@ -37,7 +42,7 @@ internal sealed class InitCluster
         if (Path.Exists(draft.TopologyPath))
         {
             var kept = OpenSnapshot(draft);
-            ImportSnapshot.Warn(kept);
+            ImportSnapshot.Warnings(kept).ToList().ForEach(warning => Prompt.Tell($"{warning}"));
             draft.Source = ImportSnapshot.Of(kept)?.Source;
             draft.Notes.Add($"{kept.Path} exists already, and stays as it is. To import again, add {InitVerb.Accept}.");
             return Read(kept);
@@ -89,7 +94,7 @@ internal sealed class InitCluster
     private static SourceFile Snapshot(InitDraft draft, OwnFiles source, ImportResult imported)
     {
         draft.Source = source;
-        return new(draft.TopologyPath, ImportSnapshot.Write(imported, draft.Root, draft.TopologyPath, source));
+        return new(draft.TopologyPath, Purpose + ImportSnapshot.Write(imported, draft.Root, draft.TopologyPath, source));
     }
 
     // CI reads only the suite, which stays as it is. So an option that it lacks would be lost in silence.
@@ -183,7 +188,7 @@ internal sealed class InitCluster
         var paths = Assignment.Places(files.Select(file => Path.GetRelativePath(".", file.Path)), mostNamed: 2);
         Prompt.Tell($"Using the cluster in {paths} ({Plurals.Count(chosen.Brokers, "broker")}).");
         var result = Import.Of(search, answers);
-        AnswerOptions.Show(result, _ => true);
+        AnswerOptions.Show(parsed, result, _ => true);
         return Follow(parsed, repository.Paths, result, draft);
     }
 
@@ -196,7 +201,7 @@ internal sealed class InitCluster
             return;
         }
 
-        Prompt.Ask(new(Askable.Cluster, "Which cluster do you want to test?")
+        Prompt.Ask(new(Askable.ClusterName, "Which cluster do you want to test?")
         {
             Choices = rivals.ConvertAll(choice => (choice.Name, choice.Description)),
         });

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using KafkaChaos.Clusters;
+using Spectre.Console;
 
 namespace KafkaChaos.Tool;
 
@@ -19,7 +20,7 @@ internal static class DoctorVerb
             "doctor",
             "Check that this machine can run a scenario.",
             "doctor",
-            "doctor lose-power-of-each-zone-in-turn") { scenario, runs };
+            "doctor lose-power-of-each-zone-in-turn") { scenario, runs, Details.Option("Also show what is good.") };
         verb.SetAction(async (parsed, token) =>
         {
             var read = ScenarioReader.Read(BuiltIns.Find(parsed.GetValue(scenario)!));
@@ -31,7 +32,7 @@ internal static class DoctorVerb
                 facts = [.. facts, speed];
             }
 
-            DoctorConsole.Write(facts, whose.Name);
+            Show(StandardOutput.Console(), facts, whose.Name, Details.AreWanted(parsed));
             foreach (var advice in HardwareAdvice.Of(whose.Topology))
             {
                 StandardOutput.Line(StandardOutput.Console(), $"Advice for your servers: {Printable.Line(advice)}");
@@ -40,5 +41,24 @@ internal static class DoctorVerb
             return MachineReport.CanRun(facts) ? ExitCode.Passed : ExitCode.Environment;
         });
         return verb;
+    }
+
+    /// <summary>Shows what needs an action, and counts the rest.</summary>
+    public static void Show(IAnsiConsole console, IReadOnlyList<MachineFact> facts, string scenario, bool isVerbose)
+    {
+        var shown = facts.Where(fact => isVerbose || fact.State != FactState.Good).ToList();
+        if (shown.Count < facts.Count)
+        {
+            var good = $"{facts.Count - shown.Count} of {facts.Count} checks found nothing to do. --verbose shows them.";
+            StandardOutput.Line(console, good);
+        }
+
+        if (shown.Count == 0)
+        {
+            StandardOutput.Line(console, $"This machine can run {Printable.Line(scenario)}.");
+            return;
+        }
+
+        DoctorConsole.Write(console, shown, scenario);
     }
 }

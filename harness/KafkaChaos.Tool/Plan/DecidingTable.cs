@@ -17,6 +17,9 @@ internal sealed class DecidingTable(Topology topology, IReadOnlyDictionary<Decid
            select (named.Name, value, SourceOf(named.Value)),
     ];
 
+    /// <summary>The nodes whose zones are assumed, if those of the others are known.</summary>
+    public IReadOnlyList<string> WithoutZone => origins.GetValueOrDefault(Deciding.Zones)?.OpenFor ?? [];
+
     /// <summary>The rows with their columns aligned. They are never wrapped, so that a path can be copied.</summary>
     public IEnumerable<string> Lines()
     {
@@ -40,7 +43,12 @@ internal sealed class DecidingTable(Topology topology, IReadOnlyDictionary<Decid
             return origin?.Source ?? "assumed";
         }
 
-        return origin is { IsStated: true } ? $"unknown; see {origin.Source}" : "unknown";
+        return origin switch
+        {
+            { OpenFor: [_, ..] nodes } => $"unknown for {List(nodes)}",
+            { IsStated: true } => $"unknown; see {origin.Source}",
+            _ => "unknown",
+        };
     }
 
     // A value without a row doesn't matter for this cluster.

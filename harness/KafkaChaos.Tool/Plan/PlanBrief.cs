@@ -20,7 +20,7 @@ internal static class PlanBrief
         var more = notes.Count > MostNotes ? $"{Plurals.Count(notes.Count - MostNotes, "more warning")}, " : "";
         string?[] lines =
         [
-            .. plan.Headline,
+            .. PlanAnswer.Headline(topology, [.. plan.Rows.Where(row => row.Kind == LossKind.Single)], values.WithoutZone),
             "",
             .. values.Lines(),
             "",

@@ -72,7 +72,7 @@ internal static class PlanVerb
             var ((path, text), imported) = answers.OpenQuietly(parsed, paths, isOfLosses);
             if (imported is not null && !isOfLosses && !upgrade.Asks(parsed))
             {
-                AnswerOptions.Show(imported, _ => true);
+                AnswerOptions.Show(parsed, imported, _ => true);
             }
 
             var read = ScenarioReader.ReadTopologyText(text, path);
@@ -98,7 +98,7 @@ internal static class PlanVerb
                 var code = upgrade.Show(parsed, name, topology, parsed.GetValue(format), parsed.GetValue(reasons));
                 if (imported is not null)
                 {
-                    AnswerOptions.Show(imported, _ => parsed.GetValue(reasons));
+                    AnswerOptions.Show(parsed, imported, _ => parsed.GetValue(reasons));
                 }
 
                 return code;
@@ -126,7 +126,7 @@ internal static class PlanVerb
             var wanted = demand?.Unknown ?? ~Deciding.None;
             var next = demand?.Next
                 ?? imported?.Steps.For(wanted, answers.ForRendered(parsed, acks, survive), answers.OfSuite?.Place);
-            Show(new(plan, topology, imported, demand?.Answer, next), parsed.GetValue(format), parsed.GetValue(reasons));
+            Show(parsed, new(plan, topology, imported, demand?.Answer, next), parsed.GetValue(format), parsed.GetValue(reasons));
             return demand?.Answer switch
             {
                 null or Answer.Yes => ExitCode.Passed,
@@ -152,7 +152,7 @@ internal static class PlanVerb
         }
     }
 
-    private static void Show(Planned planned, ReportFormat format, bool isVerbose)
+    private static void Show(ParseResult parsed, Planned planned, ReportFormat format, bool isVerbose)
     {
         var (plan, topology, imported, verdict, next) = planned;
         var values = imported is null ? null : new DecidingTable(topology, imported.Origins);
@@ -178,7 +178,7 @@ internal static class PlanVerb
         if (imported is not null)
         {
             var showsAll = isVerbose || format != ReportFormat.Table;
-            AnswerOptions.Show(imported, remark => showsAll ? !remark.IsUnconfirmed : IsContradiction(remark));
+            AnswerOptions.Show(parsed, imported, remark => showsAll ? !remark.IsUnconfirmed : IsContradiction(remark));
         }
 
         bool IsContradiction(Remark remark) => imported.Contradictions.Any(found => found.Text == remark.Text);

@@ -176,20 +176,20 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         return input with { Problems = [.. input.Problems, .. ScenarioWarnings.Of(files)] };
     }
 
-    private static IReadOnlyList<BatchItem> ItemsOf(BatchInput input)
+    private IReadOnlyList<BatchItem> ItemsOf(BatchInput input)
     {
         Report(input.Problems, input.HasErrors);
         return input.Items;
     }
 
-    private static void Report(IReadOnlyList<Problem> problems, bool hasErrors)
+    private void Report(IReadOnlyList<Problem> problems, bool hasErrors)
     {
         if (hasErrors)
         {
             throw new ScenarioException(problems);
         }
 
-        foreach (var warning in problems)
+        foreach (var warning in Details.Shown(parsed, problems))
         {
             Console.Error.WriteLine(warning);
         }

@@ -24,21 +24,25 @@ internal static class ValidateVerb
             "validate",
             "Find the errors in scenario files, without running them.",
             "validate my-scenario.yaml",
-            "validate scenarios --topology my-cluster.yaml") { paths, here, format };
+            "validate scenarios --topology my-cluster.yaml") { paths, here, format, Details.Option() };
         var options = new BatchOptions();
         options.AddChoiceTo(verb);
         verb.SetAction(async (parsed, token) =>
         {
             var given = parsed.GetValue(paths)!;
-            var report = await ValidateAsync(given, parsed.GetValue(here), files => Forecast(files, given, options, parsed), token);
-            report.Write(parsed.GetValue(format)!);
+            var report = await ValidateAsync(
+                parsed, given, parsed.GetValue(here), files => Forecast(files, given, options, parsed), token);
+            var isForProgram = parsed.GetValue(format) == FormatOption.Json;
+            var shown = isForProgram ? report : report with { Problems = [.. Details.Shown(parsed, report.Problems)] };
+            shown.Write(parsed.GetValue(format)!);
             return report.IsValid ? ExitCode.Passed : ExitCode.BadInput;
         });
         return verb;
     }
 
     private static async Task<ValidationReport> ValidateAsync(
-        IReadOnlyList<string> given, bool here, Func<IReadOnlyList<ScenarioFile>, List<RunForecast>> forecast, CancellationToken token)
+        ParseResult parsed, IReadOnlyList<string> given, bool here,
+        Func<IReadOnlyList<ScenarioFile>, List<RunForecast>> forecast, CancellationToken token)
     {
         var read = ScenarioFiles.Read(given.Select(BuiltIns.Look).OfType<string>());
         read = read with { Files = [.. read.Files.Select(AsWatchFile)] };
@@ -54,7 +58,7 @@ internal static class ValidateVerb
         scenarios = [.. scenarios.Where(result => result.Running is null)];
         problems.AddRange(read.Files.SelectMany(RefusedSettingsOf).DistinctBy(problem => problem.ToString()));
         problems.AddRange(await ProjectProblemsAsync(read.Files, token));
-        Show(problems);
+        Show(Details.Shown(parsed, problems));
 
         try
         {

@@ -26,6 +26,9 @@ internal sealed record Remark(Part Part, string Text)
     /// <summary>Whether a gate that passes must say it, too.</summary>
     public bool IsCaveat { get; init; }
 
+    /// <summary>Whether it needs no action, and can't make a result look better. Only <c>--verbose</c> prints it.</summary>
+    public bool IsDetail { get; init; }
+
     /// <summary>The settings, variables or roles that it is about.</summary>
     public IReadOnlyList<string> Names { get; init; } = [];
 
@@ -283,6 +286,9 @@ internal sealed class FoundCluster(string name)
     }
 
     public void Say(Part part, string text) => Add(new Remark(part, text));
+
+    /// <summary>Notes what needs no action.</summary>
+    public void Explain(Part part, string text) => Add(new Remark(part, text) { IsDetail = true });
 
     /// <summary>Notes an assumption, or something unread, that could change what survives.</summary>
     public void Doubt(Part part, string text, Deciding about = Deciding.None, string? option = null) =>

@@ -212,7 +212,7 @@ internal static class Import
         SharedMachines.Place(draft, answers);
         ZoneAnswers.Settle(draft, answers);
         SharedMachines.Settle(draft, answers);
-        VersionAnswers.Settle(draft, answers);
+        VersionAnswers.Settle(draft, answers, audit?.Context);
         TopicAnswers.Settle(draft, answers);
         SiteAnswers.Settle(draft, answers);
         draft.Original = draft.KafkaVersion is null ? null : found.Of(draft, withTopics: !answers.IsOnlyForLosses);

@@ -2,10 +2,10 @@ using System.Text.Json;
 
 namespace KafkaChaos.Importing;
 
-/// <summary>All that a command asks on a terminal. Each member has the name of the option that answers it.</summary>
+/// <summary>All that a command asks on a terminal. Each member is named after the option that answers it.</summary>
 internal enum Askable
 {
-    Cluster,
+    ClusterName,
     Brokers,
     Zookeepers,
     Controllers,
@@ -41,5 +41,6 @@ internal sealed record OpenQuestion(Askable Subject, string Text)
     /// <summary>Whether it is asked although the option is given, because the answer adds to its values.</summary>
     public bool AddsToOption { get; init; }
 
-    public static string OptionOf(Askable subject) => $"--{JsonNamingPolicy.KebabCaseLower.ConvertName($"{subject}")}";
+    public static string OptionOf(Askable subject) =>
+        subject == Askable.ClusterName ? "--cluster" : $"--{JsonNamingPolicy.KebabCaseLower.ConvertName($"{subject}")}";
 }

@@ -11,6 +11,8 @@ internal static class SettingRules
 
     private const string BesideUpgrades = " (upgrades go by original-settings)";
     private const string OfRuns = "runs have their own";
+    private const string Slowing = "a quota would slow a run's load";
+    private const string Refusing = "a run needs more connections from one address";
     private const string Invalid = "their values are expressions, or not valid in every release";
 
     // Whether a plan finds a loss harmless depends on these.
@@ -22,7 +24,10 @@ internal static class SettingRules
 
     public static Remark PrivateLeftOut { get; } = new(
         Part.Whole,
-        "Logins, ACLs and plug-ins apply only in run upgrade. Other runs take anybody, unless you add the key security.");
+        "Logins, ACLs and plug-ins apply only in run upgrade. Other runs take anybody, unless you add the key security.")
+    {
+        IsDetail = true,
+    };
 
     public static void Apply(FoundCluster cluster)
     {
@@ -45,7 +50,7 @@ internal static class SettingRules
             settings.Remove(name);
             if (Private.IsMatch(name))
             {
-                cluster.Add(PrivateLeftOut);
+                cluster.Add(IsPlainListener(name, value) ? [] : [PrivateLeftOut]);
             }
             else if (!OfNodes.IsMatch(name) && name != "reconfigEnabled")
             {
@@ -59,17 +64,22 @@ internal static class SettingRules
         foreach (var group in leftOut.GroupBy(setting => setting.Why, setting => setting.Name))
         {
             var (why, scope) = (group.Key, part == Part.Topics ? "" : BesideUpgrades);
-            cluster.Add(why == Invalid ? Unread(part, why, group, scope) : LeftOut(part, why, group, scope));
+            cluster.Add(why switch
+            {
+                Invalid => Unread(part, why, group, scope),
+                OfRuns or Deleting or Slowing or Refusing => Irrelevant(part, why, group, scope),
+                _ => LeftOut(part, why, group, scope),
+            });
         }
     }
 
     /// <summary>Removes the settings that a condition holds for, and says why.</summary>
-    public static void Remove(FoundCluster cluster, Part part, string why, Func<string, bool> condition)
+    public static void Remove(FoundCluster cluster, Part part, string why, Func<string, bool> condition, bool isDetail = false)
     {
         var settings = part == Part.Kafka ? cluster.KafkaSettings : cluster.ZooKeeperSettings;
         var names = settings.Keys.Where(condition).ToList();
         names.ForEach(name => settings.Remove(name));
-        cluster.Add(LeftOut(part, why, names, BesideUpgrades));
+        cluster.Add(LeftOut(part, why, names, BesideUpgrades).Select(remark => remark with { IsDetail = isDetail }));
     }
 
     /// <summary>Whether a topology can have the setting.</summary>
@@ -87,11 +97,22 @@ internal static class SettingRules
             ? [new Remark(part, $"Left out{scope}, because {why}: {list}.")]
             : [];
 
+    /// <summary>The same of what has no bearing on any failure, so that nobody must do anything about it.</summary>
+    public static IEnumerable<Remark> Irrelevant(Part part, string why, IEnumerable<string> names, string scope = "") =>
+        LeftOut(part, why, names, scope).Select(remark => remark with { IsDetail = true });
+
     /// <summary>The same of settings that may be in effect on the nodes. Those that decide anything are unconfirmed.</summary>
     public static IEnumerable<Remark> Unread(Part part, string why, IEnumerable<string> names, string scope = "") =>
         from alike in names.GroupBy(Decides)
         from remark in LeftOut(part, why, alike, scope)
         select remark with { IsUnconfirmed = alike.Key, Names = [.. alike] };
+
+    private static bool IsPlainListener(string name, string value) =>
+        name is "listeners" or "advertised.listeners" or "listener.security.protocol.map" or "controller.listener.names"
+            or "inter.broker.listener.name" or "security.inter.broker.protocol"
+        && !Expressions.Is(value)
+        && !value.Contains("SSL", StringComparison.OrdinalIgnoreCase)
+        && !value.Contains("SASL", StringComparison.OrdinalIgnoreCase);
 
     private static string? Objection(Part part, string name, string value)
     {
@@ -130,10 +151,10 @@ internal static class SettingRules
 
         if (RunLimits.LimitsThroughput(name))
         {
-            return "a quota would slow a run's load";
+            return Slowing;
         }
 
-        return RunLimits.LimitsConnections(name, value) ? "a run needs more connections from one address" : null;
+        return RunLimits.LimitsConnections(name, value) ? Refusing : null;
     }
 
     private static KnownSetting? Find(Part part, string name) => part switch

@@ -21,7 +21,10 @@ internal static class TopologyText
     {
         var cluster = draft.Cluster;
         var text = new StringBuilder();
-        Comment(text, $"The cluster {cluster.Name}, from {string.Join(", ", files)}.");
+
+        // A cluster without a name of its own is known by that of a node.
+        var name = draft.Nodes.Exists(node => node.Name == cluster.Name) ? $"with the node {cluster.Name}" : cluster.Name;
+        Comment(text, $"The cluster {name}, from {string.Join(", ", files)}.");
         Remarks(text, cluster, Part.Whole);
         Domains(text.Append('\n'), draft);
         Remarks(text, cluster, Part.Zones);

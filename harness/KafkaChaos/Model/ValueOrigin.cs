@@ -7,4 +7,7 @@ internal sealed record ValueOrigin(string Source, bool IsStated = false)
 {
     /// <summary>What to show in place of the value, if the topology can't tell it; null otherwise.</summary>
     public string? Note { get; init; }
+
+    /// <summary>The nodes for which the value is unknown, if it is known for the others.</summary>
+    public IReadOnlyList<string> OpenFor { get; init; } = [];
 }

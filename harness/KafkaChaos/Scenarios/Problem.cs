@@ -41,6 +41,9 @@ public sealed record Problem(
     /// <summary>Given where the right values are too many to be listed.</summary>
     internal string? Meant { get; init; }
 
+    /// <summary>Whether it is a warning that needs no action, and so is shown only on request.</summary>
+    internal bool IsDetail { get; init; }
+
     /// <summary>An error of a whole file, a command or an option.</summary>
     internal static Problem Of(string where, string message) => new(where, 0, 0, "", message, null, []);
 

@@ -69,7 +69,7 @@ public sealed record SourceFile(string Path, string Text)
         }
         catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
         {
-            problems.Error(asked, key, "there is no such file", path);
+            problems.Misspelled(asked, key, "there is no such file", path, NeighborLike(path));
         }
         catch (Exception refused) when (refused is IOException or InvalidDataException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
         {
@@ -77,6 +77,22 @@ public sealed record SourceFile(string Path, string Text)
         }
 
         return null;
+    }
+
+    // Such as nightly.yaml for nightly.yml.
+    private static string? NeighborLike(string path)
+    {
+        var folder = System.IO.Path.GetDirectoryName(path) ?? "";
+        try
+        {
+            var names = new DirectoryInfo(folder.Length == 0 ? "." : folder).EnumerateFiles().Select(file => file.Name);
+            var meant = NearMiss.Of(System.IO.Path.GetFileName(path), [.. names.Order(StringComparer.Ordinal)]);
+            return meant is null ? null : System.IO.Path.Combine(folder, meant);
+        }
+        catch (Exception unlisted) when (unlisted is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
     }
 
     // A pipe or a packed file doesn't tell its length, so the buffer grows.

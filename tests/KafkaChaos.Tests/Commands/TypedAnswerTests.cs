@@ -51,10 +51,10 @@ public sealed class TypedAnswerTests
             new(Askable.Controllers, "How many controllers", "5"),
             new(Askable.Zones, "In which zones", "x y z", "x,y,z")),
         ["cluster of init"] = new(
-            $"{Init} {Places} --ci none", TwoClusters, new Reply(Askable.Cluster, "Type a number", "2", "west")),
+            $"{Init} {Places} --ci none", TwoClusters, new Reply(Askable.ClusterName, "Type a number", "2", "west")),
         ["cluster of import"] = new(
             $"kafkachaos import . {Places} > my-cluster.txt", TwoClusters,
-            new Reply(Askable.Cluster, "Which one?", "west")),
+            new Reply(Askable.ClusterName, "Which one?", "west")),
         ["service and workflow"] = new(
             Init, [("one/compose.yaml", Services), ("two/compose.yaml", Services)],
             new(Askable.Service, "Which service", "2", "mailer"),

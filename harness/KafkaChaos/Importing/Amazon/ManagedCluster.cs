@@ -60,7 +60,7 @@ internal sealed record ManagedCluster(string Name, string? Version, int? Brokers
 
         if (subnets.Contains(null))
         {
-            cluster.Say(Part.Zones, $"The names of the zones are known only to the Amazon account. {string.Join(", ", zones)} stand for them.");
+            cluster.Explain(Part.Zones, $"The names of the zones are known only to the Amazon account. {string.Join(", ", zones)} stand for them.");
         }
 
         return cluster;

@@ -148,7 +148,7 @@ internal static class TerraformReader
         var types = values.Of(Resource).Select(block => block.Words.ElementAtOrDefault(1) ?? "")
             .Where(type => type.Contains("msk", StringComparison.Ordinal) || type.Contains("kafka", StringComparison.Ordinal)).Except(read)
             .ToLookup(type => type.EndsWith("_topic", StringComparison.Ordinal));
-        context.Remarks.AddRange(SettingRules.LeftOut(Part.Whole, "they describe no provisioned cluster of Amazon MSK", types[false]));
+        context.Remarks.AddRange(SettingRules.Irrelevant(Part.Whole, "they describe no provisioned cluster of Amazon MSK", types[false]));
         context.Remarks.AddRange(types[true].Select(type => Remark.Unconfirmed(Part.Topics, $"Resources of type {type} were not read. Give your topics with --topics.")));
     }
 

@@ -63,7 +63,7 @@ internal sealed record ClusterChoice(string Name, FoundCluster Found, ClusterFil
 
         var listed = string.Join(", ", rivals.Take(MostListed).Select(choice => choice.Description));
         var all = $"The files describe {rivals.Count} clusters: {listed}{(rivals.Count > MostListed ? " and more" : "")}.";
-        answers.Ask?.Invoke(new(Askable.Cluster, $"{all} Which one?") { Assumed = first.Name });
+        answers.Ask?.Invoke(new(Askable.ClusterName, $"{all} Which one?") { Assumed = first.Name });
         if (rivals.Count > MostListed)
         {
             first.Found.Say(Part.Whole, $"Further clusters: {Remark.List(rivals.Skip(MostListed).Select(choice => choice.Name))}.");

@@ -19,6 +19,12 @@ internal sealed class Draft(FoundCluster cluster)
     /// <summary>Whether somebody must still say in which zones nodes are.</summary>
     public bool HasAssumedZones { get; set; }
 
+    /// <summary>The nodes whose zones are assumed, if those of the others are known.</summary>
+    public IReadOnlyList<string> WithoutZone { get; set; } = [];
+
+    /// <summary>What speaks against the assumed release of Kafka, or for it; null if nothing does.</summary>
+    public ReleaseHint? KafkaHint { get; set; }
+
     /// <summary>Whether the files keep all nodes in one zone, whichever that is.</summary>
     public bool IsForcedIntoOneZone { get; set; }
 

@@ -59,7 +59,7 @@ internal static class ObserverPlacement
                 + "when replicas fail, and writes may resume. The plan doesn't count that.");
         }
 
-        draft.Cluster.Say(Part.Topics, $"Placement constraints put the replicas of {topic.Name} on {string.Join(", ", replicas[0])}{(observers[0].Count > 0 ? $", and its observers on {string.Join(", ", observers[0])}" : "")}.");
+        draft.Cluster.Explain(Part.Topics, $"Placement constraints put the replicas of {topic.Name} on {string.Join(", ", replicas[0])}{(observers[0].Count > 0 ? $", and its observers on {string.Join(", ", observers[0])}" : "")}.");
         return topic with { Placement = replicas, Observers = observers[0].Count > 0 ? observers : [] };
     }
 

@@ -93,7 +93,7 @@ internal static class TopicAnswers
         var isUsable = cluster.Topics.ToLookup(topic =>
             Words.IsTopicName(topic.Name) || (topic.Exists && Words.IsOwnTopic(topic.Name)));
         var unusable = isUsable[false].Select(topic => topic.Name).ToLookup(name => name.StartsWith("__", StringComparison.Ordinal));
-        cluster.Add(SettingRules.LeftOut(Part.Topics, "names that begin with __ are for Kafka itself", unusable[true]));
+        cluster.Add(SettingRules.Irrelevant(Part.Topics, "names that begin with __ are for Kafka itself", unusable[true]));
         Doubt("These topics are left out, because their names are expressions or not valid", unusable[false],
             Deciding.FurtherTopics);
         Doubt(

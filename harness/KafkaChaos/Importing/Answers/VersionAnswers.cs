@@ -13,13 +13,15 @@ internal static class VersionAnswers
     // Brokers refuse to start with a later one than their own.
     private static readonly string[] Levels = ["inter.broker.protocol.version", "log.message.format.version"];
 
-    public static void Settle(Draft draft, ImportAnswers answers)
+    public static void Settle(Draft draft, ImportAnswers answers, ImportContext? context)
     {
         var cluster = draft.Cluster;
         if (cluster.Nodes.Exists(node => RoleWords.KindOf(node.Role) == NodeKind.Kafka))
         {
-            SettingRules.Remove(cluster, Part.Kafka, "nothing reads them on KRaft", name => cluster.IsKRaft && name.StartsWith("zookeeper.", StringComparison.Ordinal));
-            draft.KafkaVersion = Kafka(draft, answers);
+            SettingRules.Remove(
+                cluster, Part.Kafka, "nothing reads them on KRaft",
+                name => cluster.IsKRaft && name.StartsWith("zookeeper.", StringComparison.Ordinal), isDetail: true);
+            draft.KafkaVersion = Kafka(draft, answers, context);
             DropLaterLevels(cluster, draft.KafkaVersion);
             SettleMinimum(draft, draft.KafkaVersion);
             DoubtAssumedRelease(draft);
@@ -28,18 +30,18 @@ internal static class VersionAnswers
 
         if (cluster.Nodes.Exists(node => RoleWords.KindOf(node.Role) == NodeKind.ZooKeeper))
         {
-            draft.ZooKeeperVersion = ZooKeeper(draft, answers, draft.KafkaVersion);
+            draft.ZooKeeperVersion = ZooKeeper(draft, answers, context);
             SettingRules.Remove(cluster, Part.ZooKeeper, $"ZooKeeper {draft.ZooKeeperVersion} has no such setting", name => !KnownSettings.ZooKeeper.IsIn(name, draft.ZooKeeperVersion));
         }
     }
 
-    private static string Kafka(Draft draft, ImportAnswers answers)
+    private static string Kafka(Draft draft, ImportAnswers answers, ImportContext? context)
     {
         var cluster = draft.Cluster;
         var assumed = Usual.FirstOrDefault(version => cluster.KafkaSettings.Keys.All(name => KnownSettings.Kafka.IsIn(name, version))) ?? Usual[0];
         var found = cluster.Kafka?.In(cluster.IsKRaft);
         var given = UnlessOutdated(cluster, answers.Version, answers.Stored?.Version, found, Read);
-        var version = Given(draft, Part.Kafka, given, answers, found, assumed, Read);
+        var version = Stated(draft, Part.Kafka, given, found, Read) ?? Assume(draft, Part.Kafka, assumed, answers, context);
         if (found?.Version is { } own && Line(own) != Line(version))
         {
             draft.Contradict("--version", $"Kafka {own}", stated => stated with { Version = null });
@@ -97,13 +99,13 @@ internal static class VersionAnswers
 
     private static bool IsAssumed(Draft draft) => draft.Origins.GetValueOrDefault("--version") == Draft.Assumed;
 
-    private static string ZooKeeper(Draft draft, ImportAnswers answers, string? kafka)
+    private static string ZooKeeper(Draft draft, ImportAnswers answers, ImportContext? context)
     {
         var cluster = draft.Cluster;
-        var assumed = kafka is null ? "3.9.4" : ProjectVersion.ZooKeeperWith(kafka);
+        var assumed = draft.KafkaVersion is { } kafka ? ProjectVersion.ZooKeeperWith(kafka) : "3.9.4";
         var found = cluster.ZooKeeper;
         var given = UnlessOutdated(cluster, answers.ZooKeeperVersion, answers.Stored?.ZooKeeperVersion, found, Read);
-        return Given(draft, Part.ZooKeeper, given, answers, found, assumed, Read);
+        return Stated(draft, Part.ZooKeeper, given, found, Read) ?? Assume(draft, Part.ZooKeeper, assumed, answers, context);
 
         static FoundRelease? Read(string text) => ReleaseNames.ZooKeeper(text);
     }
@@ -127,32 +129,42 @@ internal static class VersionAnswers
         return null;
     }
 
-    private static string Given(
-        Draft draft, Part software, string? given, ImportAnswers answers, FoundRelease? found, string assumed,
-        Func<string, FoundRelease?> read)
+    private static Askable SubjectOf(Part software) => software == Part.Kafka ? Askable.Version : Askable.ZookeeperVersion;
+
+    private static string? Stated(
+        Draft draft, Part software, string? given, FoundRelease? found, Func<string, FoundRelease?> read)
     {
-        var subject = software == Part.Kafka ? Askable.Version : Askable.ZookeeperVersion;
-        var option = OpenQuestion.OptionOf(subject);
         if (given is not null)
         {
+            var option = OpenQuestion.OptionOf(SubjectOf(software));
             draft.Origins[option] = option;
             return read(given)?.Version ?? throw Refusal.Of(option, "no version; give one such as 3.9.2", given);
         }
 
-        if (found is not null)
+        if (found?.Remark is { } remark)
         {
-            if (found.Remark is { } remark)
-            {
-                draft.Cluster.Say(software, remark);
-            }
-
-            return found.Version;
+            draft.Cluster.Say(software, remark);
         }
 
-        answers.Ask?.Invoke(new(subject, $"Which release of {software} is it?") { Assumed = assumed });
-        draft.Cluster.Say(
-            software, $"Nothing names the release of {software}. {assumed} is assumed. Give the real one with {option}.");
-        draft.Origins[option] = Draft.Assumed;
+        return found?.Version;
+    }
+
+    private static string Assume(Draft draft, Part software, string assumed, ImportAnswers answers, ImportContext? context)
+    {
+        var hint = ReleaseHint.Of(software, draft.Cluster, context);
+        var question = new OpenQuestion(SubjectOf(software), $"Which release of {software} is it?")
+        {
+            Assumed = assumed,
+            Default = hint?.Version,
+        };
+        answers.Ask?.Invoke(hint is null ? question : question with { Text = $"{hint.Text}. {question.Text}" });
+
+        var text = hint is null
+            ? $"Nothing names the release of {software}. {assumed} is assumed. Give the real one"
+            : $"{software} {assumed} is assumed; {hint.Text}. Give the real release";
+        draft.Cluster.Say(software, $"{text} with {question.Option}.");
+        draft.Origins[question.Option] = Draft.Assumed;
+        draft.KafkaHint ??= software == Part.Kafka ? hint : null;
         return assumed;
     }
 

@@ -59,6 +59,7 @@ internal static class ZoneAnswers
             + $"or a zone for each node, such as {open[0].Name}=a.";
         answers.Ask?.Invoke(new(Askable.Zones, question) { Assumed = "a guess", AddsToOption = true });
         draft.HasAssumedZones = true;
+        draft.WithoutZone = open.Count < draft.Nodes.Count ? [.. open.Select(node => node.Name).Distinct()] : [];
         var known = Known(draft);
         var unsaid = $"Nothing says where {List(open)} {(open.Select(node => node.Name).Distinct().Count() == 1 ? "is" : "are")}.";
         if (ZoneNames.Guess(open, known, cluster.Groups) is { } guessed)
@@ -102,7 +103,7 @@ internal static class ZoneAnswers
 
         var known = Known(draft);
         Deal(draft, [.. known, .. Enumerable.Range(1, needed).Skip(known.Count).Select(number => $"zone-{number}")]);
-        draft.Cluster.Say(Part.Zones, $"Their rules spread the pods evenly over zones. Name the zones with {Option}.");
+        draft.Cluster.Explain(Part.Zones, $"Their rules spread the pods evenly over zones. Name the zones with {Option}.");
         return true;
     }
 
@@ -161,13 +162,13 @@ internal static class ZoneAnswers
             if (draft.Nodes.Find(other => other.Zone is not null && MustShareZone(other, node)) is { } neighbor)
             {
                 draft.Nodes[draft.Nodes.IndexOf(node)] = node with { Zone = neighbor.Zone };
-                draft.Cluster.Say(Part.Zones, "Voters have the zone of the broker on the same machine.");
+                draft.Cluster.Explain(Part.Zones, "Voters have the zone of the broker on the same machine.");
             }
         }
 
         if (draft.Nodes.Exists(node => draft.Nodes.Exists(other => other.Votes != node.Votes && IsWith(other, node))))
         {
-            draft.Cluster.Say(Part.Zones, "Some machines have a broker and a voter. Losing such a machine takes both.");
+            draft.Cluster.Explain(Part.Zones, "Some machines have a broker and a voter. Losing such a machine takes both.");
         }
     }
 

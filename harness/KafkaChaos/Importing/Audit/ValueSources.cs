@@ -92,11 +92,11 @@ internal sealed class ValueSources(Draft draft, TextAudit? audit, string whole, 
             [Deciding.Brokers] = OriginOf(roles.Where(role => role is NodeRole.Broker or NodeRole.Combined).Select(OfNodes)),
             [Deciding.Voters] = OriginOf(roles.Where(role => role is not (NodeRole.Broker or NodeRole.Observer)).Select(OfNodes)),
             [Deciding.Machines] = OriginOf([Machines()]) with { Note = draft.UnknownMachines },
-            [Deciding.Zones] = OriginOf([Zones()]) with { Note = forced },
+            [Deciding.Zones] = OriginOf([Zones()]) with { Note = forced, OpenFor = draft.WithoutZone },
             [Deciding.Sites] = new("--same-site"),
             [Deciding.Racks] = OriginOf([Racks]),
             [Deciding.Topics] = OriginOf([List(topics) ?? whole]),
-            [Deciding.Release] = OriginOf([Release]),
+            [Deciding.Release] = OriginOf([draft.KafkaHint is { } hint ? $"{Release}; {hint.Text}" : Release]),
         };
         foreach (var name in Deciding.Settings.Names())
         {

@@ -66,7 +66,7 @@ internal sealed class ContainerServers(ImportContext context)
     /// <summary>Gives the servers the topics that containers create, and names the containers that are no nodes.</summary>
     public IReadOnlyList<Server> Finish(List<Server> servers)
     {
-        context.Remarks.AddRange(SettingRules.LeftOut(Part.Whole, "they are no brokers, controllers or ZooKeepers", _others));
+        context.Remarks.AddRange(SettingRules.Irrelevant(Part.Whole, "they are no brokers, controllers or ZooKeepers", _others));
         foreach (var container in _all)
         {
             foreach (var command in TopicCommands.Read(container))

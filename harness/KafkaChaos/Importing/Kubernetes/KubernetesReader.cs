@@ -79,7 +79,7 @@ internal static class KubernetesReader
     {
         var related = unused.Where(resource => Related.IsMatch($"{resource.Group} {resource.Kind}") || IsIndirect(resource) || HasServers(resource))
             .ToLookup(resource => Decisive.IsMatch(resource.Kind) || IsIndirect(resource) || HasServers(resource));
-        context.Remarks.AddRange(SettingRules.LeftOut(Part.Whole, "they describe no nodes or topics", related[false].Select(resource => resource.Kind)));
+        context.Remarks.AddRange(SettingRules.Irrelevant(Part.Whole, "they describe no nodes or topics", related[false].Select(resource => resource.Kind)));
         foreach (var kind in related[true].GroupBy(resource => (resource.Kind, resource.Group)))
         {
             var (part, advice) = kind.Key.Kind switch

@@ -133,10 +133,11 @@ internal static class StrimziReader
     {
         if (kafka.TextAt("rack", "topologyKey") is { } key)
         {
-            cluster.Say(Part.Kafka, PodZones.IsZone(key)
-                ? "Each broker has the zone of its machine as its rack."
-                : $"Racks are not zones here but {key}. Replicas are spread over these, and may still be in one zone.");
             cluster.HasRacks = PodZones.IsZone(key);
+            var text = cluster.HasRacks
+                ? "Each broker has the zone of its machine as its rack."
+                : $"Racks are not zones here but {key}. Replicas are spread over these, and may still be in one zone.";
+            cluster.Add(new Remark(Part.Kafka, text) { IsDetail = cluster.HasRacks });
         }
     }
 }

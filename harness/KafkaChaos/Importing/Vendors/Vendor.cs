@@ -77,6 +77,7 @@ internal sealed record Vendor(string Name, string Source, Part Part, params (str
         {
             Names = added.ConvertAll(setting => setting.Name),
             Supplier = Name,
+            IsDetail = !added.Exists(setting => SettingRules.Decides(setting.Name)),
         };
         return added.Count == 0 ? [] : [remark];
     }

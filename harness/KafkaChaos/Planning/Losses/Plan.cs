@@ -97,9 +97,6 @@ public sealed record Plan(
 
     internal TopicAcks TopicAcks { get; init; } = Acks;
 
-    /// <summary>The answer for single losses in at most three lines, with the condition on which it holds.</summary>
-    internal IReadOnlyList<string> Headline { get; init; } = [];
-
     /// <summary>What to change; null if nothing does harm, or nothing is known to help.</summary>
     internal string? Advice { get; init; }
 

@@ -35,8 +35,12 @@ internal static class PlanAnswer
         ];
     }
 
-    /// <inheritdoc cref="Plan.Headline"/>
-    public static IReadOnlyList<string> Headline(Topology topology, IReadOnlyList<PlanRow> rows)
+    /// <summary>The answer in at most three lines, and what it rests on.</summary>
+    /// <param name="topology">What is planned.</param>
+    /// <param name="rows">Its single losses.</param>
+    /// <param name="withoutZone">The nodes whose zones are assumed, if those of the others are known.</param>
+    public static IReadOnlyList<string> Headline(
+        Topology topology, IReadOnlyList<PlanRow> rows, IReadOnlyList<string> withoutZone)
     {
         var names = new LossNames(rows, []);
         var running = rows.Where(row => LossEffect.Stops(row) is null).ToList();
@@ -45,7 +49,10 @@ internal static class PlanAnswer
         var isOpen = !hasZones && rows.Count > 0 && rows.Except(running).All(row => row.Unit is Unit.Zone or Unit.Domain);
         if (isOpen)
         {
-            lines.Add("Can't tell what the loss of a zone does: nothing shows that the nodes are spread over zones.");
+            var reason = withoutZone.Count == 0
+                ? "nothing shows that the nodes are spread over zones"
+                : $"nothing says where {Names.Some(withoutZone)} {Plurals.Agree(withoutZone.Count, "is", "are")}";
+            lines.Add($"Can't tell what the loss of a zone does: {reason}.");
         }
         else if (hasZones && running.Count > 0)
         {

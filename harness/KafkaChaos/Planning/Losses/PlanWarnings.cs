@@ -40,7 +40,8 @@ internal static class PlanWarnings
         {
             yield return "With forceSync=no, ZooKeeper acknowledges writes before they are on disk, so a power loss can take acknowledged znodes.";
         }
-        else if (KnownBug.Of(BugHarm.LostZnodes, software.Version) is [_, ..] bugs)
+        else if (!EnsembleSettings.Of(topology).HasAssumedRelease
+            && KnownBug.Of(BugHarm.LostZnodes, software.Version) is [_, ..] bugs)
         {
             yield return $"{ProjectVersion.Name(NodeKind.ZooKeeper, software.Version)} can lose acknowledged znodes: "
                 + $"{Names.And(bugs.Select(bug => bug.Id))}. {KnownBug.FixOf(bugs)} fixes that.";

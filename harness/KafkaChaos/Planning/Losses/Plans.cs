@@ -61,7 +61,6 @@ public static class Plans
         {
             TopicAcks = acks,
             Answer = answer,
-            Headline = PlanAnswer.Headline(topology, single),
             Advice = PlanAnswer.AdviceOf(single, advice.All),
             Partitions = PartitionLoss.Of(topology, single),
             Links = LinkLoss.All(topology, acks, table, looked),
@@ -176,6 +175,10 @@ public static class Plans
     private static string? ShortNameOfSite(Topology topology, string node)
     {
         var site = topology.DomainOf(topology.NodeNamed(node));
-        return topology.Zones.All(zone => zone.Domain != site || zone.Name == site) ? $"site {site}" : null;
+        var zones = topology.Zones.Where(zone => zone.Domain == site).Select(zone => zone.Name).ToList();
+
+        // An import names a site by joining its zones, which then needn't be listed again.
+        var namesItsZones = site.Split('-').Order().SequenceEqual(zones.SelectMany(zone => zone.Split('-')).Order());
+        return namesItsZones ? $"site {site}" : null;
     }
 }

@@ -33,7 +33,10 @@ internal sealed record OwnFiles(IReadOnlyList<string> Paths, string Name, Import
         result.Problems.ToList().ForEach(problems.Add);
         foreach (var remark in result.Remarks.OrderBy(remark => remark.Part))
         {
-            problems.Warning(at, BatchFileReader.TopologiesKey, remark.Text);
+            problems.Add(new(at.File, at.Line, at.Column, BatchFileReader.TopologiesKey, remark.Text, null, [], Severity.Warning)
+            {
+                IsDetail = remark.IsDetail,
+            });
         }
 
         return new Layout(Name, null, (YamlMap)YamlDocument.Parse(result.Text, Name, problems)!);

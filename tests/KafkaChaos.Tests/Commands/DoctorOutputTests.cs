@@ -1,0 +1,37 @@
+using KafkaChaos.Model;
+using KafkaChaos.Tool;
+using NUnit.Framework;
+using Spectre.Console;
+
+namespace KafkaChaos.Tests.Commands;
+
+/// <summary><c>doctor</c> shows what needs an action.</summary>
+public sealed class DoctorOutputTests
+{
+    private static readonly MachineFact Good = new("memory", FactState.Good, "8 GB", "4 GB", null);
+
+    [TestCase(FactState.Limited, "This machine can run sample, with limits: disk.")]
+    [TestCase(FactState.Missing, "This machine can't run sample: disk.")]
+    public void Show_WithAFinding_HasItsRemedyAndNoGoodRow(FactState state, string verdict) =>
+        Assert.That(
+            Shown(isVerbose: false, Good, new("disk", state, "1 GB", "2 GB", "free some")),
+            Does.StartWith("1 of 2 checks").And.Contain("do: free some").And.Not.Contain("memory").And.EndWith(verdict));
+
+    [Test]
+    public void Show_AllGood_HasRowsOnlyWithVerbose([Values] bool isVerbose)
+    {
+        var shown = Shown(isVerbose, Good);
+
+        Assert.That(shown.Contains("memory", StringComparison.Ordinal), Is.EqualTo(isVerbose));
+        Assert.That(shown, Does.EndWith("This machine can run sample."));
+    }
+
+    private static string Shown(bool isVerbose, params MachineFact[] facts)
+    {
+        using var text = new StringWriter();
+        var console = AnsiConsole.Create(new() { Out = new AnsiConsoleOutput(text), Ansi = AnsiSupport.No });
+        console.Profile.Width = 120;
+        DoctorVerb.Show(console, facts, "sample", isVerbose);
+        return text.ToString().Trim();
+    }
+}
