@@ -53,6 +53,9 @@ internal sealed class AnswerOptions
     /// <summary>What the suite that was opened last imports; null if it was no such suite.</summary>
     public OwnFiles? OfSuite { get; private set; }
 
+    /// <summary>The harms that the suite which was opened last accepts.</summary>
+    public IReadOnlyList<AcceptedHarm> Accepted { get; private set; } = [];
+
     /// <summary>The command's own option for acks, if it has one.</summary>
     public Option? Acks { get; init; }
 
@@ -204,6 +207,7 @@ internal sealed class AnswerOptions
         }
 
         (var ofLayout, OfSuite) = BatchFile.OnlyLayout(file, BuiltIns.Named);
+        Accepted = BatchFile.AcceptedIn(file);
         var all = OfSuite is null ? answers : answers.Or(OfSuite.Answers.AsStored()) with { Ask = null };
         var (opened, imported) = Import.OpenOrRead(ofLayout, all, Environment.GetEnvironmentVariable);
         return (imported is null ? opened : opened with { Path = file.Path }, imported);

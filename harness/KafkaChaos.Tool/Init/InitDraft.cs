@@ -21,6 +21,12 @@ internal sealed class InitDraft(string folder)
     /// <summary>What the cluster must be able to lose, <c>zone</c> or <c>site</c>; null if the team has none.</summary>
     public string? MustSurvive { get; set; }
 
+    /// <summary>What a new suite accepts.</summary>
+    public IReadOnlyList<AcceptedHarm> Accepted { get; set; } = [];
+
+    /// <summary>The text of the existing suite with the harms that the user has now accepted; null if it stays.</summary>
+    public string? AmendedSuite { get; set; }
+
     /// <summary>What the user must know or do.</summary>
     public List<string> Notes { get; } = [];
 
@@ -60,11 +66,18 @@ internal sealed class InitDraft(string folder)
     public static bool IsKeptWithout(string path, string text) =>
         File.Exists(path) && !File.ReadAllText(path).Contains(text, StringComparison.Ordinal);
 
-    /// <summary>Writes the files that don't exist yet.</summary>
+    /// <summary>Writes the files that don't exist yet, and adds to a suite what the user has accepted.</summary>
     public void Save(Action<string> say)
     {
         foreach (var (path, text) in _files)
         {
+            if (AmendedSuite is not null && path == Path.GetRelativePath(".", SuitePath))
+            {
+                WholeFile.Write(path, AmendedSuite);
+                say($"Added the accepted harm to {path}");
+                continue;
+            }
+
             if (Path.Exists(path))
             {
                 say($"Kept  {path}, which exists already");

@@ -24,7 +24,7 @@ internal static class InitSuite
             # The nightly suite. Add your own scenario files, or more names from kafkachaos list.
             {topologies}{ScenarioReader.BatchKey}:
             {string.Join('\n', lines)}
-            {ofCluster}
+            {ofCluster}{AcceptedLines.Text(draft.Accepted)}
             """);
         var needed = draft.Source is null ? BatchFileReader.TopologiesKey : "import:";
         if (layout is not null && InitDraft.IsKeptWithout(draft.SuitePath, needed))
@@ -46,11 +46,9 @@ internal static class InitSuite
 
     private static List<SuiteEntry> ClusterScenarios(InitDraft draft, Layout layout)
     {
-        var topology = layout.Read();
-        var (unit, place) = topology.Unknown.Contains(Unit.Domain) ? (Unit.Zone, "zone") : (Unit.Domain, "site");
-        draft.MustSurvive = place;
-        Forewarn(draft, topology, unit);
+        WarnOfGuessedZones(draft, layout.Read());
 
+        var place = draft.MustSurvive;
         string[] names =
             ["lose-the-controller", $"lose-power-of-each-{place}-in-turn", "isolate-the-controllers-zone", "restart-one-node-at-a-time"];
         var items = OnLayout(names);
@@ -68,22 +66,8 @@ internal static class InitSuite
         ? new(name, BuiltInScenarios.Read(name)!.Required.Question, PauseLimits.Suggest(item.Read.Required))
         : null;
 
-    private static void Forewarn(InitDraft draft, Topology topology, Unit unit)
+    private static void WarnOfGuessedZones(InitDraft draft, Topology topology)
     {
-        var place = draft.MustSurvive!;
-        var plan = Plans.Of(draft.TopologyPath, topology, Acks.All, new PlanScope(Pairs: false, Transient: false));
-        var warning = SurvivalDemand.Of(topology, plan, unit).Answer switch
-        {
-            Answer.Yes => null,
-            Answer.No => $"The suite may fail, and the gate will, because this cluster can't lose every {place}.",
-            _ => $"The gate for pull requests will fail, because your files don't tell whether you can lose a {place}.",
-        };
-        if (warning is not null)
-        {
-            var command = InitDraft.CommandLine("plan", draft.SuitePath, "--must-survive", place);
-            draft.Notes.Add($"{warning} To see why:\n  {command}");
-        }
-
         if (topology.Unknown.Contains(Unit.Zone))
         {
             var remedy = draft.Source is null ? $"Correct them in {draft.TopologyPath}" : "State them in your files";

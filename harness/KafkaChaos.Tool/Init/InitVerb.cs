@@ -1,4 +1,5 @@
 using System.CommandLine;
+using KafkaChaos.Importing;
 
 namespace KafkaChaos.Tool;
 
@@ -22,18 +23,21 @@ internal static class InitVerb
         };
         var verb = new Verb(
             "init",
-            "Set up a nightly test in your repository. Overwrites nothing, except with --accept.",
+            "Set up a nightly test in your repository. Changes no file, except with --accept or --accept-harm.",
             "init",
             "init deploy/kafka.yaml --zones a,b,c --same-site none --ci gitlab",
             "init --service billing --input orders --output invoices") { folder, accept };
         var (cluster, service, workflow) = (new InitCluster(verb), new InitService(verb), new InitWorkflow(verb));
+        var harm = new InitHarm(verb);
         verb.SetAction(async (parsed, token) =>
         {
             // Nothing is written before the last answer is known to be right.
             var draft = new InitDraft(parsed.GetValue(folder)!);
             if (parsed.GetValue(accept))
             {
-                Say(cluster.Accept(parsed, draft));
+                Say(harm.IsGiven(parsed)
+                    ? throw Refusal.Of(InitHarm.Accept, $"not with {Accept}, which only writes the snapshot; run one after the other")
+                    : cluster.Accept(parsed, draft));
                 return ExitCode.Passed;
             }
 
@@ -43,6 +47,11 @@ internal static class InitVerb
                 heartbeat.Activity = "preparing the suite";
                 var chosen = service.Choose(parsed, repository, draft);
                 var layout = cluster.Add(parsed, repository, draft, isOptional: chosen is not null);
+                if (layout is not null)
+                {
+                    harm.Add(parsed, draft, layout);
+                }
+
                 InitSuite.Add(draft, layout, chosen);
                 await workflow.AddAsync(parsed, draft, token);
             }

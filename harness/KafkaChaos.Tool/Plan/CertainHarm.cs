@@ -6,8 +6,9 @@ namespace KafkaChaos.Tool;
 /// <remarks>
 /// An unknown setting gets its most favorable value, and min.insync.replicas, which has none, gets each in turn.
 /// Harm that depends on an unknown number of nodes, an unknown place or an unknown topic doesn't count.
+/// Nor does harm that the team accepts.
 /// </remarks>
-internal sealed class CertainHarm(Topology topology, Plan plan)
+internal sealed class CertainHarm(Topology topology, Plan plan, IReadOnlyList<AcceptedHarm> accepted)
 {
     private const Deciding Places = Deciding.Machines | Deciding.Zones | Deciding.Sites;
 
@@ -25,12 +26,13 @@ internal sealed class CertainHarm(Topology topology, Plan plan)
 
         var unit = LargestKnown(asked);
         var names = new LossNames(plan.Rows, plan.Counts);
-        var rows = plan.Rows.Where(row => IsOf(row, unit)).ToList();
+        var harms = new PlaceHarms(topology, accepted);
+        var rows = plan.Rows.Where(row => IsOf(row, unit) || NeedsOwnAnswer(row, unit)).Select(harms.Unaccepted).ToList();
         var ignored =
             Places | Deciding.Other | Deciding.FurtherTopics | (topology.HidesVoters ? Deciding.Voters : Deciding.None);
-        if (!_unknown.HasAny(~ignored))
+        if (!_unknown.HasAny(~ignored) || (accepted.Count > 0 && SurvivalDemand.UnknownFor(topology, asked) == Deciding.None))
         {
-            var partitions = plan.Partitions.Where(loss => loss.Unit == unit).Select(loss => loss.Sentence);
+            var partitions = harms.UnacceptedPartitions(plan, unit).Select(loss => loss.Sentence);
             return [.. partitions, .. Sentences(names, rows)];
         }
 
@@ -76,6 +78,10 @@ internal sealed class CertainHarm(Topology topology, Plan plan)
                 + $"To end the risk, {Names.And(fixes.OfType<string>())}.";
     }
 
+    // A harmless site has only harmless zones and nodes, but an accepted one would hide theirs.
+    private bool NeedsOwnAnswer(PlanRow row, Unit unit) =>
+        accepted.Count > 0 && row.Kind == LossKind.Single && row.Unit.Size() < unit.Size();
+
     // Whoever can't lose a machine can't lose the zone around it, wherever that is.
     private Unit LargestKnown(Unit asked)
     {
@@ -91,7 +97,7 @@ internal sealed class CertainHarm(Topology topology, Plan plan)
     {
         // Only the loss of a single broker does the same wherever the replicas are.
         var unit = _unknown.HasAny(Deciding.Brokers | Deciding.Racks | Deciding.Placement) ? Unit.Node : place;
-        var cases = Minimums().Select(BestCase).Select(best => Plans.SingleLosses(best, new LossTable(best, plan.TopicAcks))).ToList();
+        var cases = Minimums().Select(BestCase).Select(UnacceptedLosses).ToList();
         var losses = cases.ConvertAll(rows => rows.FindAll(row => IsOf(row, unit)));
         var groupsStop = losses.TrueForAll(rows => rows.Exists(StopsGroups))
             && !DependsOnBrokers(TopicClass.Offsets(topology, ClusterSettings.Of(BestCase(1))).Replication);
@@ -113,6 +119,9 @@ internal sealed class CertainHarm(Topology topology, Plan plan)
         });
         return Sentences(new LossNames(cases[0], []), certain);
     }
+
+    private List<PlanRow> UnacceptedLosses(Topology best) =>
+        Plans.SingleLosses(best, new LossTable(best, plan.TopicAcks)).ConvertAll(new PlaceHarms(best, accepted).Unaccepted);
 
     private bool IsKnown(TopicLayout topic) => !_unknown.HasAny(Deciding.Topics)
         && !DependsOnBrokers(topic.Replication)

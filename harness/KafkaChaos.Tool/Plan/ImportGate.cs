@@ -5,7 +5,8 @@ namespace KafkaChaos.Tool;
 /// <summary>Decides <c>--must-survive</c> for a team's files, which may say more than the topology that was imported.</summary>
 /// <param name="unit">What may be lost.</param>
 /// <param name="acks">Of the producers.</param>
-internal sealed class ImportGate(Unit unit, TopicAcks acks)
+/// <param name="accepted">The harms that don't count.</param>
+internal sealed class ImportGate(Unit unit, TopicAcks acks, params IReadOnlyList<AcceptedHarm> accepted)
 {
     private const int MostClustersNamed = 3;
 
@@ -39,8 +40,11 @@ internal sealed class ImportGate(Unit unit, TopicAcks acks)
             : demand;
     }
 
-    public SurvivalDemand DemandOf(Topology topology) =>
-        SurvivalDemand.Of(topology, Plans.Of("imported", topology, acks, new PlanScope(Pairs: false, Transient: false)), unit);
+    public SurvivalDemand DemandOf(Topology topology)
+    {
+        var plan = Plans.Of("imported", topology, acks, new PlanScope(Pairs: false, Transient: false));
+        return SurvivalDemand.Of(topology, plan, unit, accepted);
+    }
 
     // Options that fit one reading of the files may be refused for another.
     private static ImportResult? TryImport(Func<ImportResult> import)

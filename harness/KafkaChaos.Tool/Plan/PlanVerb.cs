@@ -87,7 +87,7 @@ internal static class PlanVerb
             }
 
             heartbeat.Activity = "planning";
-            var name = read.Scenario?.Name ?? AnswerOptions.NameOf(path);
+            var name = read.Scenario?.Name ?? answers.OfSuite?.Name ?? AnswerOptions.NameOf(path);
             if (move.Asks(parsed))
             {
                 return move.Show(parsed, name, topology, parsed.GetValue(format));
@@ -116,10 +116,12 @@ internal static class PlanVerb
             }
 
             var snapshot = place is null ? null : SnapshotOf(new(path, text), answers);
-            var demand = place is null ? null : Demand(topology, plan, imported, snapshot, UnitOf(place));
+            var demand = place is null ? null : Demand(topology, plan, imported, snapshot, UnitOf(place), answers.Accepted);
             if (demand is not null)
             {
                 Tell(SafeText.Line(demand.Verdict(plan.Name, UnitOf(place!))), parsed.GetValue(format));
+                SuiteAcceptance.Describe(answers.Accepted, [topology], plan.TopicAcks)
+                    .ForEach(sentence => Tell(SafeText.Line(sentence), parsed.GetValue(format)));
                 warnings.ForEach(Console.Error.WriteLine);
             }
 
@@ -216,11 +218,12 @@ internal static class PlanVerb
         answers.OfSuite is { } files ? ImportSnapshot.Beside(planned.Path, files) : ImportSnapshot.Of(planned);
 
     private static SurvivalDemand Demand(
-        Topology topology, Plan plan, ImportResult? imported, ImportSnapshot? snapshot, Unit unit)
+        Topology topology, Plan plan, ImportResult? imported, ImportSnapshot? snapshot, Unit unit,
+        IReadOnlyList<AcceptedHarm> accepted)
     {
-        var demand = SurvivalDemand.Of(topology, plan, unit);
-        demand = imported is null ? demand : new ImportGate(unit, plan.TopicAcks).Decide(demand, imported);
-        return snapshot is null ? demand : new SnapshotGate(snapshot, unit, plan.TopicAcks).Decide(demand, imported);
+        var demand = SurvivalDemand.Of(topology, plan, unit, accepted);
+        demand = imported is null ? demand : new ImportGate(unit, plan.TopicAcks, accepted).Decide(demand, imported);
+        return snapshot is null ? demand : new SnapshotGate(snapshot, unit, plan.TopicAcks, accepted).Decide(demand, imported);
     }
 
     // The verdict comes before all else. JSON is for a program, and Markdown for a file, so the log gets it, too.

@@ -6,7 +6,8 @@ namespace KafkaChaos.Tool;
 /// <param name="snapshot">As <c>init</c> wrote it.</param>
 /// <param name="unit">What may be lost.</param>
 /// <param name="acks">Of the producers.</param>
-internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks acks)
+/// <param name="accepted">The harms that don't count.</param>
+internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks acks, IReadOnlyList<AcceptedHarm> accepted)
 {
     private const string Minimum = "min.insync.replicas";
     private const string Replication = "default.replication.factor";
@@ -46,7 +47,8 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
         return InitDraft.CommandLine(["init", InitVerb.Accept, .. place]);
     }
 
-    private bool Survives(Topology topology) => new ImportGate(unit, acks).DemandOf(topology).Answer == Answer.Yes;
+    private bool Survives(Topology topology) =>
+        new ImportGate(unit, acks, accepted).DemandOf(topology).Answer == Answer.Yes;
 
     private IEnumerable<string> OfSnapshotItself()
     {

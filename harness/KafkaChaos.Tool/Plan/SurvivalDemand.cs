@@ -13,20 +13,24 @@ internal sealed record SurvivalDemand(Answer Answer, IReadOnlyList<string> Reaso
     /// <summary>What a yes takes on trust, one sentence each.</summary>
     public IReadOnlyList<string> Caveats { get; init; } = [];
 
+    /// <summary>Whether a yes holds only apart from harm that the team accepts.</summary>
+    public bool HasExceptions { get; init; }
+
     /// <summary>What to do about it; null if the import knows best.</summary>
     public string? Next { get; init; }
 
     /// <param name="topology">What is planned.</param>
     /// <param name="plan">Its plan.</param>
     /// <param name="unit">What may be lost.</param>
-    public static SurvivalDemand Of(Topology topology, Plan plan, Unit unit)
+    /// <param name="accepted">The harms that don't count.</param>
+    public static SurvivalDemand Of(Topology topology, Plan plan, Unit unit, params IReadOnlyList<AcceptedHarm> accepted)
     {
         if (plan.Rows.Count == 0)
         {
             return new(Answer.Conditional, ["The zones hold no node, so there is nothing to lose."]);
         }
 
-        if (new CertainHarm(topology, plan).Of(unit) is { Count: > 0 } harm)
+        if (new CertainHarm(topology, plan, accepted).Of(unit) is { Count: > 0 } harm)
         {
             return new(Answer.No, harm);
         }
@@ -38,6 +42,7 @@ internal sealed record SurvivalDemand(Answer Answer, IReadOnlyList<string> Reaso
         return new(reasons.Count == 0 ? Answer.Yes : Answer.Conditional, reasons)
         {
             Unknown = unknown,
+            HasExceptions = accepted.Any(line => PlaceHarms.Predicts(line, topology, plan.TopicAcks)),
             Caveats = isTrusted ? ["Amazon runs the voters, and is trusted to keep their quorum."] : [],
         };
     }
@@ -48,6 +53,7 @@ internal sealed record SurvivalDemand(Answer Answer, IReadOnlyList<string> Reaso
         var loss = $"the loss of any one {unit.Noun()}";
         string[] sentences = Answer switch
         {
+            Answer.Yes when HasExceptions => [$"Apart from what is accepted, {name} survives {loss}.", .. Caveats],
             Answer.Yes => [$"{name} survives {loss}.", .. Caveats],
             Answer.No => [$"{name} must survive {loss}, and doesn't.", .. Reasons],
             _ => [$"{name} must survive {loss}, and its file doesn't tell.", .. Reasons],

@@ -152,6 +152,9 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
         return new BatchResult(plan.Name, _started, time.GetUtcNow() - _started, [.. plan.Items.Select(item => new BatchEntry(item.Name, item.Skipped is { } why
             ? [new BatchRun(1, BatchOutcome.Skipped, new RunSummary(why, null, null), TimeSpan.Zero, null)]
             : [.. runs[item.Name]]))], cancelled)
-        { Runs = (_order.Count, _done.DistinctBy(one => (one.Name, one.Run.Round)).Count()) };
+        {
+            Runs = (_order.Count, _done.DistinctBy(one => (one.Name, one.Run.Round)).Count()),
+            Accepted = plan.Accepted,
+        };
     }
 }

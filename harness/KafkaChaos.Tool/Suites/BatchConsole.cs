@@ -45,6 +45,11 @@ internal static class BatchConsole
 
         console.Write(grid);
         console.WriteLine();
+        foreach (var sentence in batch.Accepted)
+        {
+            console.Write(new Text($"{Printable.Line(sentence)}\n\n"));
+        }
+
         foreach (var sentence in batch.NotChecked)
         {
             console.Write(new Text($"Not checked: {Printable.Line(sentence)}\n\n", Faint));

@@ -152,8 +152,10 @@ internal sealed class BatchOptions
         var due = shard is null ? variants : [.. variants.Where(shard.Includes)];
         var small = hasLayouts || isLaidOut ? SmallerCopies.Of(due, Platforms.HasRoomFor, parsed.GetValue(_keepPartitions)) : due;
         var fitting = hasLayouts ? BatchVariants.WithLeadingBrokers(small) : small;
-        return new(name, fitting)
+        var accepted = file?.Accepted ?? [];
+        return new(name, [.. fitting.Select(item => SuiteAcceptance.Apply(item, accepted))])
         {
+            Accepted = accepted.Count == 0 ? [] : SuiteAcceptance.Describe(accepted, TestedBy(parsed, file!, variants), Acks.All),
             Shard = shard,
             // Runs beside each other would blur the times that a comparison shows.
             AtOnce = parsed.GetValue(_atOnce) ?? (isSpread ? 1 : Platforms.RunsAtOnce([.. fitting.Where(item => item.Skipped is null).Select(item => item.Read.Required.Topology)], isObserved)),
@@ -216,6 +218,12 @@ internal sealed class BatchOptions
     public IEnumerable<Release> Releases(ParseResult parsed) => Split(parsed.GetValue(_versions)).Select(VersionWord.Read);
 
     public bool KeepsPartitions(ParseResult parsed) => parsed.GetValue(_keepPartitions);
+
+    // A suite's own layouts count even if none of tonight's scenarios runs on them.
+    private List<Topology> TestedBy(ParseResult parsed, BatchFile file, IReadOnlyList<BatchItem> items) =>
+        file.Layouts.Count > 0 && parsed.GetResult(Topologies) is null
+            ? [.. file.Layouts.Select(layout => layout.Read())]
+            : [.. items.Where(SuiteAcceptance.IsOfLayout).Select(item => item.Read.Required.Topology)];
 
     private Shard? ShardOf(ParseResult parsed, IReadOnlyList<BatchItem> suite, bool isComparison)
     {

@@ -23,6 +23,9 @@ internal sealed record ShardFile(
 {
     public const string Pattern = "shard-*-of-*.json";
 
+    /// <inheritdoc cref="BatchResult.Accepted"/>
+    public IReadOnlyList<string> Accepted { get; init; } = [];
+
     public static string? CurrentPipeline =>
         Environment.GetEnvironmentVariable("KAFKACHAOS_PIPELINE") is { Length: > 0 } id ? id : null;
 
@@ -34,7 +37,7 @@ internal sealed record ShardFile(
     public static ShardFile Of(Shard shard, int rounds, BatchResult result)
     {
         var runs = result.Entries.SelectMany(entry => entry.Runs.Select(run => ShardRun.Of(entry.Name, run)));
-        return new(result.Name, CurrentPipeline, shard, rounds, result.Started, result.Took, [.. runs]);
+        return new(result.Name, CurrentPipeline, shard, rounds, result.Started, result.Took, [.. runs]) { Accepted = result.Accepted };
     }
 
     /// <exception cref="HistoryFormatException">The file is damaged, or something else.</exception>
@@ -64,7 +67,8 @@ internal sealed record ShardFile(
         Rounds is >= 1 and <= BatchFileReader.MostRounds
         && Shard.IsValid(Shard.Number, Shard.Count)
         && Shard.Assignments.All(assigned => assigned is not null && Shard.IsValid(assigned.Shard, Shard.Count))
-        && Runs.All(run => run is not null);
+        && Runs.All(run => run is not null)
+        && Accepted.All(sentence => sentence is not null);
 }
 
 /// <summary>A <see cref="BatchRun"/> as it is stored. Its folder lies beside the file, wherever both are copied.</summary>

@@ -28,7 +28,10 @@ internal static class ShardMerge
 
         var started = files.Min(file => file.Started);
         var ended = files.Max(file => file.Started + file.Took);
-        return new(files[0].Suite, started, ended - started, [.. entries, .. missingAndEmpty], IsCancelled: false);
+        return new(files[0].Suite, started, ended - started, [.. entries, .. missingAndEmpty], IsCancelled: false)
+        {
+            Accepted = [.. files.SelectMany(file => file.Accepted).Distinct()],
+        };
     }
 
     private static Dictionary<int, Found> FindLatest(IReadOnlyList<string> folders, string? pipeline)

@@ -35,6 +35,7 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
             ["changes"] = Paragraphs(NightNews.Of(nights)),
             ["headline"] = Html.Text(headline),
             ["unknown"] = Paragraphs(UnknownPlaces.Among(Last.NotChecked)),
+            ["accepted"] = Paragraphs(Last.Accepted),
             ["news"] = string.Concat(rows.Where(row => row.Outcome >= BatchOutcome.Damaged).Select(News)),
             ["nights"] = marked.Count == 1 ? "The first night" : $"The last {marked.Count} nights",
             ["count"] = Number(marked.Count),

@@ -19,6 +19,7 @@ internal enum Askable
     Output,
     Ci,
     ToolRepository,
+    AcceptHarm,
 }
 
 /// <summary>A question whose answer is the value of an option.</summary>

@@ -29,6 +29,9 @@ public sealed record Expectations(
     /// <summary>Whether the quorum and all writes must return before the undo, even where the planner predicts that they can't.</summary>
     public bool RecoversByItself { get; init; }
 
+    /// <summary>The places whose loss may stop the cluster until they are back, whatever else is demanded.</summary>
+    internal IReadOnlyList<AcceptedHarm> Accepted { get; init; } = [];
+
     /// <summary>Whether nobody may have to wait for a broker that a step restarts.</summary>
     public bool RestartsAreHarmless { get; init; }
 

@@ -24,7 +24,8 @@ internal static class StricterExpectation
         var standstills = Standstills.Of(trial);
         if (standstills.QuorumLosses.Count > 0 || standstills.All.Any(standstill => standstill.IsLasting))
         {
-            return "recovers-by-itself: true";
+            // A scenario that has this key, and passes, accepts the outage.
+            return trial.Scenario.Expect.Accepted.Count > 0 ? null : "recovers-by-itself: true";
         }
 
         return DamagingStalls.Of(trial).All.Select(LimitOf).FirstOrDefault(limit => limit is not null);

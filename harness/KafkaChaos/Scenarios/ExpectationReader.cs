@@ -46,10 +46,13 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
         Words.Choice(("enough", false), ("exceeded", true)),
         "With exceeded, a node must run out of its stated cpu, memory or heap, as in a negative control.");
 
+    private static readonly Field<IReadOnlyList<Placed<AcceptedHarm>>> Accepted = new(
+        AcceptedHarmsReader.Key, new AcceptedHarmsReader(), "Places whose loss may cause the outage that the plan predicts.");
+
     internal override IReadOnlyList<Field> Fields { get; } =
     [
         Quorum, Leaders, Producer, Consumer, Clients, Recovered, ByItself, Restarts, Replicas, FalseHealth, StaleLeader,
-        Elections, SplitBrain, Capacity, MayStop, Alerts,
+        Elections, SplitBrain, Capacity, MayStop, Accepted, Alerts,
     ];
 
     protected override Expectations Build(Section section)
@@ -76,7 +79,7 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
         }
 
         var isRunning = section.Reading is { Running: not null } or { StartsNothing: true, OnlyPlanned: false };
-        Field[] needLaunch = [Replicas, FalseHealth, StaleLeader, Elections, SplitBrain, Capacity];
+        Field[] needLaunch = [Replicas, FalseHealth, StaleLeader, Elections, SplitBrain, Capacity, Accepted];
         foreach (var field in needLaunch.Where(field => isRunning && section.Has(field)))
         {
             section.Error(field, "only with a cluster that KafkaChaos launches; leave it out");
@@ -111,6 +114,7 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
             ConsumerUnavailableAtMost = consumer?.UnavailableAtMost,
             ReadAgain = consumer?.ReadAgain,
             RecoversByItself = byItself?.Value ?? false,
+            Accepted = AcceptedOutages(section),
             RestartsAreHarmless = restarts?.Value ?? false,
             ReplicasAgree = section.Get(Replicas)?.Value ?? false,
             FalseHealthAtMost = falseHealth,
@@ -122,5 +126,24 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
             MayStop = (mayStop?.Value ?? []).Select(topic => topic.Value).ToArray(),
             Alerts = (alerts?.Value ?? []).Where(alert => alert.Value is not null).ToImmutableDictionary(alert => alert.Name.Value, alert => alert.Value!.Value),
         };
+    }
+
+    private static AcceptedHarm[] AcceptedOutages(Section section)
+    {
+        var (lines, key, problems) = (section.Get(Accepted)?.Value ?? [], section.KeyOf(Accepted), section.Reading.Problems);
+        foreach (var (line, node) in lines)
+        {
+            if (line.Harm != PlaceHarm.Outage)
+            {
+                problems.Error(node.At, key, "a run can accept only an outage; to allow lost records, give producer.lost");
+            }
+            else if (section.Reading.Launched is { } topology && !line.IsIn(topology))
+            {
+                var known = AcceptedHarm.PlacesIn(topology, line.Unit);
+                problems.Error(node.At, key, $"the topology has no such {line.Unit.Noun()}", line.Place, known);
+            }
+        }
+
+        return [.. lines.Select(line => line.Value)];
     }
 }

@@ -45,7 +45,7 @@ public sealed class PropertyTests
         var requested = Property.All.SelectMany(check => check.Requests, (_, request) => request.Key).OfType<string>().ToList();
 
         // The checks of the first two prove their tests by themselves, and may-stop only allows an outage.
-        Assert.That(keys.Except(requested), Is.EquivalentTo((string[])["alerts", "capacity", "may-stop"]));
+        Assert.That(keys.Except(requested), Is.EquivalentTo((string[])["accepted", "alerts", "capacity", "may-stop"]));
         Assert.That(requested.Except(keys), Is.EqualTo((string[])["quorum.elected-within"]), "quorum may be a word or a map");
     }
 

@@ -55,6 +55,9 @@ public sealed class TypedAnswerTests
         ["cluster of import"] = new(
             $"kafkachaos import . {Places} > my-cluster.txt", TwoClusters,
             new Reply(Askable.ClusterName, "Which one?", "west")),
+        ["harm"] = new(
+            $"{Init} --ci none {TwoBuildingTeam.Options}", TwoBuildingTeam.Files,
+            new Reply(Askable.AcceptHarm, "Accept that for now?", "yes", "")),
         ["service and workflow"] = new(
             Init, [("one/compose.yaml", Services), ("two/compose.yaml", Services)],
             new(Askable.Service, "Which service", "2", "mailer"),

@@ -33,10 +33,17 @@ internal sealed record Night(string Suite, DateTimeOffset Started, IReadOnlyList
     /// <summary>What its verdicts say nothing about, a sentence each.</summary>
     public IReadOnlyList<string> NotChecked { get; init; } = [];
 
+    /// <inheritdoc cref="BatchResult.Accepted"/>
+    public IReadOnlyList<string> Accepted { get; init; } = [];
+
     /// <param name="batch">As it ended, or stands.</param>
     /// <param name="folder">That of the runs.</param>
     public static Night Of(BatchResult batch, string folder) =>
-        new(batch.Name, batch.Started, [.. batch.Entries.Select(entry => RunOf(entry, folder))]) { NotChecked = batch.NotChecked };
+        new(batch.Name, batch.Started, [.. batch.Entries.Select(entry => RunOf(entry, folder))])
+        {
+            NotChecked = batch.NotChecked,
+            Accepted = batch.Accepted,
+        };
 
     private static NightRun RunOf(BatchEntry entry, string folder)
     {

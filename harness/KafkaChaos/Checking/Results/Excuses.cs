@@ -1,3 +1,4 @@
+using KafkaChaos.Model;
 using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
@@ -19,6 +20,9 @@ internal enum ExcusedBy
 
     /// <summary>The plan predicts that harm for a twin, to which nobody asked KafkaChaos to write.</summary>
     Twin = 8,
+
+    /// <summary>The scenario accepts the outage of the place that was lost then.</summary>
+    Accepted = 16,
 }
 
 /// <summary>The one place that excuses what checks object to, and that has the words for it.</summary>
@@ -30,7 +34,13 @@ internal sealed class Excuses(Trial trial, ExcusedBy allowed)
     public Finding Apply<TFact>(TFact fact, Func<TFact, Finding> describe)
         where TFact : Fact
     {
-        var byIsPredicted = fact.Objections.ToLookup(IsPredicted);
+        var accepted = fact.Objections.Select(objection => AcceptedOutageOf(objection, fact)).ToList();
+        if (accepted.Count > 0 && !accepted.Contains(null))
+        {
+            return AsAccepted(describe(fact), fact, accepted.OfType<AcceptedHarm>());
+        }
+
+        var byIsPredicted = fact.Objections.Where((_, index) => accepted[index] is null).ToLookup(IsPredicted);
         var weighed = (
             from objection in byIsPredicted[false]
             let doubt = OfHostExit(objection) ?? OfProof(objection) ?? OfBusyMachine(objection)
@@ -54,6 +64,28 @@ internal sealed class Excuses(Trial trial, ExcusedBy allowed)
             Statement = $"{finding.Statement} The verdict leaves out the predicted damage of {Names.Some(twins)}.",
             Measured = null,
         };
+    }
+
+    // The finding still says what happened, but has no limit that it broke, and no remedy.
+    private static Finding AsAccepted(Finding told, Fact fact, IEnumerable<AcceptedHarm> lines)
+    {
+        var statement = $"{told.Statement} That is accepted: {Names.And(lines.Select(line => $"{line}").Distinct())}.";
+        return new(told.Property, Verdict.Passed, statement, told.Figures, told.Evidence)
+        {
+            Fact = fact with { Verdict = Verdict.Passed, Objections = [] },
+        };
+    }
+
+    // A derived limit has room for the predicted outage already, so only a stated one needs the excuse.
+    private AcceptedHarm? AcceptedOutageOf(Objection objection, Fact fact)
+    {
+        if (!allowed.HasFlag(ExcusedBy.Accepted) || trial.Scenario.Expect.Accepted.Count == 0)
+        {
+            return null;
+        }
+
+        var isStated = (fact with { Objections = [objection] }).IsLimitStated;
+        return isStated ? AcceptedOutages.Of(trial).Covering(objection) : null;
     }
 
     private bool IsPredicted(Objection objection) =>

@@ -60,6 +60,9 @@ internal sealed record BatchResult(string Name, DateTimeOffset Started, TimeSpan
     /// <summary>What is new tonight; empty until it is kept beside the earlier nights.</summary>
     public IReadOnlyList<string> News { get; init; } = [];
 
+    /// <summary>What the batch file accepts, and which of those lines can go, a sentence each.</summary>
+    public IReadOnlyList<string> Accepted { get; init; } = [];
+
     /// <summary>What its verdicts say nothing about, a sentence each.</summary>
     public IReadOnlyList<string> NotChecked => [.. Entries.SelectMany(entry => entry.Runs).SelectMany(run => run.Judgement?.NotChecked ?? []).Distinct()];
 

@@ -15,6 +15,11 @@ internal static class BatchMarkdown
             text.Append($"\n{Markdown.Text(why)}\n");
         }
 
+        foreach (var sentence in batch.Accepted)
+        {
+            text.Append($"\n{Markdown.Text(sentence)}\n");
+        }
+
         if (batch.Entries.Count > 0)
         {
             text.Append("\n| Scenario | Result | Time | Reason |\n|---|---|---|---|\n");

@@ -1,3 +1,4 @@
+using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
@@ -21,6 +22,9 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
 
     /// <summary>How many scenarios of the <see cref="Rotation"/> each night has.</summary>
     public int Rotating { get; init; }
+
+    /// <summary>What its layouts can't survive today. The gate and the night read the same lines.</summary>
+    public IReadOnlyList<AcceptedHarm> Accepted { get; init; } = [];
 
     /// <summary>For editors.</summary>
     public static SourceFile Schema { get; } = Schemas.Write("batch.schema.json", "A KafkaChaos batch", new BatchFileReader().WrittenOut);
@@ -73,6 +77,13 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
         return ([path ?? throw new ScenarioException(reading.Problems.InOrder())], null);
     }
 
+    /// <summary>Its accepted harms; none if it has an error.</summary>
+    public static IReadOnlyList<AcceptedHarm> AcceptedIn(SourceFile file)
+    {
+        var reading = new Reading(file.Path);
+        return Parse(file, reading) is { } batch && !reading.Problems.HasErrors ? batch.Accepted : [];
+    }
+
     /// <returns>Null unless its only layout is imported.</returns>
     public static OwnFiles? ImportOf(SourceFile file) =>
         Parse(file, new Reading(file.Path)) is { Topologies: [{ Value.Files: { } own } only] } ? Placed(own, only.At) : null;
@@ -115,8 +126,19 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
             return found;
         }
 
-        problems.Error(at, key, $"there is no such file or folder in {(folder.Length == 0 ? "the current folder" : folder)}, and no built-in one has that name", given);
+        var where = folder.Length == 0 ? "the current folder" : folder;
+        var message = $"there is no such file or folder in {where}, and no built-in one has that name";
+        var builtIns = key == ScenarioReader.BatchKey ? BuiltInScenarios.Names : BuiltInScenarios.TopologyNames;
+        problems.Misspelled(at, key, message, given, NearMiss.Of(given, [.. builtIns, .. Beside(given, path)]));
         return null;
+    }
+
+    // What stands in the folder where a file was looked for, as the batch file would name it.
+    private static IEnumerable<string> Beside(string given, string path)
+    {
+        var parent = Path.GetDirectoryName(path) is { Length: > 0 } named ? named : ".";
+        var entries = Directory.Exists(parent) ? Directory.EnumerateFileSystemEntries(parent, "*", new EnumerationOptions()) : [];
+        return entries.Select(entry => Path.Combine(Path.GetDirectoryName(given) ?? "", Path.GetFileName(entry)));
     }
 
     private static bool IsOneLossOfASite(IReadOnlyList<BatchItem> items) =>

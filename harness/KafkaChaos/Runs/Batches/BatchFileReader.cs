@@ -1,5 +1,6 @@
 using System.Globalization;
 using KafkaChaos.Checking;
+using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
@@ -40,8 +41,13 @@ internal sealed class BatchFileReader : SectionReader<BatchFile>
     private static readonly Field<int> Rotating = new(
         Rotation.Key, Units.Count(0, 100), "How many further built-in scenarios each night runs, in turn.");
 
+    private static readonly Field<IReadOnlyList<Placed<AcceptedHarm>>> Accepted = new(
+        AcceptedHarmsReader.Key,
+        new AcceptedHarmsReader(),
+        "What the layout can't survive today. The batch, and plan --must-survive, fail only for harm that is not listed.");
+
     internal override IReadOnlyList<Field> Fields { get; } =
-        [Scenarios, Topologies, Versions, Repeat, Limits, Rotating, Known, Spread];
+        [Scenarios, Topologies, Versions, Repeat, Limits, Rotating, Accepted, Known, Spread];
 
     protected override BatchFile? Build(Section section)
     {
@@ -56,7 +62,13 @@ internal sealed class BatchFileReader : SectionReader<BatchFile>
             IsSpread = section.Get(Spread)?.Value ?? false,
             Limits = section.Get(Limits)?.Value ?? [],
             Rotating = section.Get(Rotating)?.Value ?? 0,
+            Accepted = [.. (section.Get(Accepted)?.Value ?? []).Select(line => line.Value)],
         };
+        if (batch is { IsSpread: true, Accepted.Count: > 0 })
+        {
+            section.Error(Accepted, $"not with {SpreadKey}, which compares layouts and demands nothing; leave it out");
+        }
+
         if (batch is { IsSpread: true, Rotating: > 0 })
         {
             section.Error(Rotating, $"not with {SpreadKey}, which has one scenario; leave it out");

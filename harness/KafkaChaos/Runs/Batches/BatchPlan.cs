@@ -63,6 +63,9 @@ internal sealed record BatchPlan(string Name, IReadOnlyList<BatchItem> Items)
     /// <summary>What the user's producers write, in bytes a second: a comparison of layouts computes with it.</summary>
     public long Throughput { get; init; } = UsualThroughput;
 
+    /// <summary>What the batch file accepts, and which of those lines can go, a sentence each.</summary>
+    public IReadOnlyList<string> Accepted { get; init; } = [];
+
     /// <summary>The part of a suite that the items are; null if they are all of it.</summary>
     public Shard? Shard { get; init; }
 

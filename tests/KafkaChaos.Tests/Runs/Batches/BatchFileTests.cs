@@ -51,7 +51,7 @@ public sealed class BatchFileTests
               - { scenario: one, checks: los, reason: OPS-1., until: 31.1.2027 }
             """);
         Assert.That(input.HasErrors);
-        Assert.That(input.Problems.Select(problem => $"{problem.Line}:{problem.Column} {problem.Key}{(problem.DidYouMean is { } meant ? $" {meant}" : "")}"), Is.EqualTo((string[])["1:23 scenarios", "2:9 repeat", "4:30 known-failures[0].checks lost", "4:58 known-failures[0].until"]));
+        Assert.That(input.Problems.Select(problem => $"{problem.Line}:{problem.Column} {problem.Key}{(problem.DidYouMean is { } meant ? $" {meant}" : "")}"), Is.EqualTo((string[])["1:23 scenarios one.yaml", "2:9 repeat", "4:30 known-failures[0].checks lost", "4:58 known-failures[0].until"]));
     }
 
     [Test]

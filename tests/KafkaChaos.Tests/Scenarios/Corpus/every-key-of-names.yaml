@@ -8,3 +8,5 @@ steps:
   - { after: 5s, new-address: { zone: [a, b], rolling: zone } }
   - { after: 5s, as: no-name, hide-name: { zone: c } }
   - { after: 5s, restore-name: { same-as: no-name } }
+expect:
+  accepted: [{ zone: c, harm: outage, reason: Its name is hidden. }]

@@ -1,3 +1,5 @@
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Checking;
 
 /// <summary>The planner's predictions for one fault, and what the run showed of them.</summary>
@@ -12,6 +14,9 @@ internal sealed record PredictionsFact(NodeLoss Loss, Span Window, IReadOnlyList
 
     /// <summary>The predictions that were wrong, the certain ones first.</summary>
     public required IReadOnlyList<SurvivalCell> Refuted { get; init; }
+
+    /// <summary>The line that lets this fault cause an outage; null if there is none.</summary>
+    public AcceptedHarm? Accepted { get; init; }
 }
 
 /// <summary>Producers, consumers or the quorum waited for an undo, although no prediction covers that.</summary>
@@ -42,7 +47,9 @@ internal static class Survival
         if (mustRecover && !facts.Exists(fact => fact.Objections.Any(IsInexcusable)))
         {
             // A failover that an undo has cut short is no outage, but a longer wait would test it. A restart has no wait.
-            var waits = Standstills.Of(trial).All.Where(wait => wait.IsOutage || wait.Undo.Within is null);
+            var waits = Standstills.Of(trial).All
+                .Where(wait => wait.IsOutage || wait.Undo.Within is null)
+                .Where(wait => !AcceptedOutages.Of(trial).Covers(wait));
             facts.AddRange(waits.GroupBy(wait => wait.Stall.Kind).Select(OfStandstills));
         }
 
@@ -61,7 +68,9 @@ internal static class Survival
             cells.RemoveAll(cell => cell.Predicted || cell.Survived == true);
         }
 
-        var damage = trial.Scenario.Expect.RecoversByItself ? cells.FindAll(NeedsUndo) : [];
+        // An accepted outage must still go as predicted.
+        var accepted = AcceptedOutages.Of(trial).Covering(loss);
+        var damage = trial.Scenario.Expect.RecoversByItself && accepted is null ? cells.FindAll(NeedsUndo) : [];
         if (damage.Count == 0 && cells.TrueForAll(cell => cell.Survived is null))
         {
             return null;
@@ -72,6 +81,7 @@ internal static class Survival
         {
             Damage = damage,
             Refuted = refuted,
+            Accepted = accepted,
             IsLimitStated = damage.Count > 0,
             Objections = (damage.Count > 0 ? damage : refuted).ConvertAll(cell => ObjectTo(cell, measured.Window.To)),
         };

@@ -36,6 +36,11 @@ internal static class Quorum
     /// <returns>Null if neither the planner nor the scenario says, so that either outcome is right.</returns>
     private static bool? MustSurvive(Trial trial, QuorumOutcome outcome, bool anyTookMajority)
     {
+        if (!outcome.LeftMajority && AcceptedOutages.Of(trial).Covering(outcome.Loss) is not null)
+        {
+            return false;
+        }
+
         if (outcome.Loss.IsOpen && trial.Scenario.Expect.QuorumSurvives is null)
         {
             return null;

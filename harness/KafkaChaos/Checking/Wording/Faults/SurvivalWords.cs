@@ -1,3 +1,4 @@
+using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using static KafkaChaos.Checking.SurvivalCellWords;
 using static KafkaChaos.Model.Durations;
@@ -12,7 +13,10 @@ internal static class SurvivalWords
     {
         PredictionsFact { Damage.Count: > 0 } predictions => OfDamage(predictions, trial),
         PredictionsFact { Refuted.Count: > 0 } predictions => OfRefuted(predictions, new(trial, predictions.Window)),
-        PredictionsFact predictions => fact.Say(AsPredicted(predictions), Figures(predictions)),
+        PredictionsFact predictions => fact.Say(AsPredicted(predictions), Figures(predictions)) with
+        {
+            Note = predictions.Accepted is { } line ? $"The outage of {line.Unit.Noun()} {line.Place} is accepted" : null,
+        },
         UndoNeededFact standstill => OfStandstill(standstill, trial),
         _ => fact.Say("No client of KafkaChaos had to wait for an undo."),
     };

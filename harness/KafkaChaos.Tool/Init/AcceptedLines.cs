@@ -1,0 +1,44 @@
+using System.Text.RegularExpressions;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>Writes accepted harms into the text of a suite, and leaves the rest of it as it is.</summary>
+internal static class AcceptedLines
+{
+    private const string Comment =
+        "# What the cluster can't survive today. The gate and the night fail only for other harm, and for a measured loss.";
+
+    /// <summary>The key and its lines.</summary>
+    public static IEnumerable<string> Section(IEnumerable<AcceptedHarm> harms) =>
+        Items(harms, indent: "  ").Prepend($"{AcceptedHarmsReader.Key}:");
+
+    /// <summary>The same as a part of a file; empty without a harm.</summary>
+    public static string Text(IReadOnlyList<AcceptedHarm> harms) =>
+        harms.Count == 0 ? "" : $"{Comment}\n{string.Join('\n', Section(harms))}\n";
+
+    /// <returns>The new text of the suite; null if it would not be read with its old harms and these.</returns>
+    public static string? AddTo(SourceFile suite, IReadOnlyList<AcceptedHarm> harms)
+    {
+        var old = suite.Text.Replace("\r\n", "\n", StringComparison.Ordinal);
+        old += old.EndsWith('\n') ? "" : "\n";
+        var text = KeyLine.IsMatch(old) ? KeyLine.Replace(old, WithItems, count: 1) : old + Text(harms);
+        text = suite.Text.Contains("\r\n", StringComparison.Ordinal) ? text.Replace("\n", "\r\n", StringComparison.Ordinal) : text;
+
+        var wanted = BatchFile.AcceptedIn(suite).Concat(harms).Select(harm => $"{harm}").ToHashSet();
+        return wanted.SetEquals(BatchFile.AcceptedIn(suite with { Text = text }).Select(harm => $"{harm}")) ? text : null;
+
+        string WithItems(Match key)
+        {
+            var items = Items(harms, key.Groups["indent"] is { Success: true } indent ? indent.Value : "  ");
+            return $"{AcceptedHarmsReader.Key}:{key.Groups["comment"].Value}\n{string.Join('\n', items)}\n";
+        }
+    }
+
+    private static IEnumerable<string> Items(IEnumerable<AcceptedHarm> harms, string indent) =>
+        AcceptedHarmsReader.Write(harms).Select(line => $"{indent}- {line}");
+
+    // The key with nothing or an empty list beside it. New items must be indented like those that follow.
+    private static Regex KeyLine => field ??= new(
+        $@"^{AcceptedHarmsReader.Key}:(?: *\[ *\])?(?<comment> *(?:#.*)?)\n(?=(?:(?: *(?:#.*)?\n)*(?<indent> *)- )?)",
+        RegexOptions.Multiline);
+}

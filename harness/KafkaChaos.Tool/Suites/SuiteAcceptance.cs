@@ -1,0 +1,84 @@
+namespace KafkaChaos.Tool;
+
+/// <summary>Hands a suite's accepted harms to its scenarios, and words them for the night and the gate.</summary>
+internal static class SuiteAcceptance
+{
+    private enum LineState
+    {
+        Needed,
+        Needless,
+        WithoutPlace,
+    }
+
+    /// <summary>Writes the accepted outages into an item's scenario, so that the stored run is judged by them, too.</summary>
+    public static BatchItem Apply(BatchItem item, IReadOnlyList<AcceptedHarm> accepted)
+    {
+        if (!IsOfLayout(item))
+        {
+            return item;
+        }
+
+        var scenario = item.Read.Required;
+        var outages = accepted.Where(line => line.Harm == PlaceHarm.Outage && line.IsIn(scenario.Topology)).ToList();
+        if (outages.Count == 0)
+        {
+            return item;
+        }
+
+        var all = scenario.Expect.Accepted.Concat(outages).DistinctBy(line => (line.Unit, line.Place));
+        var lines = YamlDocument.Parse(YamlText.List(AcceptedHarmsReader.Write(all)), item.Name, new Problems())!;
+        var places = Names.Some(outages.ConvertAll(line => $"{line.Unit.Noun()} {line.Place}"));
+        var read = ScenarioVariant.Read(item.Read, $"the suite accepts an outage of {places}", root =>
+            YamlEdit.Put(YamlEdit.Map(root), lines, "expect", AcceptedHarmsReader.Key));
+        return read.Scenario is null ? throw new ScenarioException(read.Problems) : item with { Read = read, Arguments = [] };
+    }
+
+    /// <summary>A test of a release has a topology of its own, whose places are not the team's.</summary>
+    public static bool IsOfLayout(BatchItem item) => item is { Skipped: null, Read.Required.TestsRelease: false };
+
+    /// <summary>For each line, what it accepts, or else why it can go.</summary>
+    /// <param name="accepted">The suite's lines.</param>
+    /// <param name="topologies">A line is needed if one of them needs it.</param>
+    /// <param name="acks">Of the producers.</param>
+    public static List<string> Describe(IReadOnlyList<AcceptedHarm> accepted, IReadOnlyList<Topology> topologies, TopicAcks acks) =>
+    [
+        .. from line in accepted
+           group line by (Line: line with { Place = "" }, State: StateOf(line, topologies, acks)) into alike
+           let places = Names.Or(alike.Select(line => line.Place))
+           select SentenceOf(alike.Key.Line, places, alike.Key.State, topologies),
+    ];
+
+    private static LineState StateOf(AcceptedHarm line, IReadOnlyList<Topology> topologies, TopicAcks acks)
+    {
+        var having = topologies.Where(line.IsIn).ToList();
+        if (having.Count == 0)
+        {
+            return topologies.Count == 0 ? LineState.Needed : LineState.WithoutPlace;
+        }
+
+        // A plan that rests on an unknown value doesn't show that a harm is gone.
+        var mayBeNeeded = having.Exists(topology =>
+            SurvivalDemand.UnknownFor(topology, line.Unit) != Deciding.None || PlaceHarms.Predicts(line, topology, acks));
+        return mayBeNeeded ? LineState.Needed : LineState.Needless;
+    }
+
+    private static string SentenceOf(AcceptedHarm line, string places, LineState state, IReadOnlyList<Topology> topologies)
+    {
+        var harm = $"{line.Describe(places)} ({line.Source})";
+        if (state == LineState.Needed)
+        {
+            var limit = line.Harm == PlaceHarm.PossibleLoss ? "A measured loss still fails the night." : null;
+            return Checking.FactText.Sentences($"Accepted: {harm}.", limit, line.Reason is { } why ? $"Reason: {why}" : null);
+        }
+
+        if (state == LineState.Needless)
+        {
+            return $"No longer needed: {harm}. The plan shows no such harm, so remove it.";
+        }
+
+        var noun = line.Unit.Noun();
+        var known = topologies.SelectMany(topology => AcceptedHarm.PlacesIn(topology, line.Unit)).Distinct().ToList();
+        var present = known.Count == 0 ? $"The {noun}s are unknown" : $"There is no such {noun}, only {Names.Some(known)}";
+        return $"No longer needed, or misnamed: {harm}. {present}, so it accepts nothing. Remove or correct it.";
+    }
+}

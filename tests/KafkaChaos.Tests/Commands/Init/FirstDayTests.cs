@@ -1,0 +1,78 @@
+using NUnit.Framework;
+using static KafkaChaos.Tests.Commands.TwoBuildingTeam;
+
+namespace KafkaChaos.Tests.Commands;
+
+/// <summary>The first day of a team in two buildings. <c>FirstNightTests</c> has the part with containers.</summary>
+public sealed class FirstDayTests
+{
+    private const string Suite = "resilience/nightly.yaml";
+    private const string Outage = $"an outage when site {Building} is lost";
+    private const string PossibleLoss = $"a possible loss of records when site {Building} is lost";
+
+    [Test]
+    public async Task Day_OnATerminal_HasAGateThatIsRedOnlyForNewHarm()
+    {
+        using var repository = new TeamRepository().With(Files);
+
+        var (_, plan) = await repository.AnswerAsync("kafkachaos plan", Dialog[..^1]);
+        Assert.That(plan, Does.Contain($"can't lose site {Building}"));
+
+        var (code, screen) = await repository.AnswerAsync(Init, Dialog);
+        Assert.That(code, Is.Zero, screen);
+        Assert.That(screen, Does.Match($"(?s)can't lose site {Building}.*To survive more, .*Accept that for now.*Wrote "));
+        Assert.That(repository.TextOf(Suite), Does.Contain("3.6.0").And.Contain("3.8.6").And.EndWith($$"""
+            accepted:
+              - { site: {{Building}}, harm: outage }
+              - { site: {{Building}}, harm: possible-loss }
+
+            """));
+
+        var green = await repository.TypeAsync(TeamRepository.Gate);
+        Assert.That(green, Does.StartWith("Apart from what is accepted, my-cluster survives the loss of any one site."));
+        Assert.That(green, Does.Contain($"Accepted: {Outage} ({Suite}:").And.Contain($"Accepted: {PossibleLoss}"));
+
+        var red = await repository.TryAsync($"cp topics.txt .before; {HarmfulEdit}; {TeamRepository.Gate}");
+        Assert.That(red.Code, Is.EqualTo(1), red.Output);
+        Assert.That(red.Output, Does.Match("can't lose .*site depot").And.Contain($"Accepted: {Outage}"));
+
+        var thirdSite = await repository.TypeAsync(
+            $"mv .before topics.txt; sed -i 's/same-site: [^]]*]*]/same-site: [none]/' {Suite}; {TeamRepository.Gate}");
+        Assert.That(thirdSite, Does.StartWith("my-cluster survives").And.Not.Contain("Accepted:"));
+        Assert.That(thirdSite, Does.Match($"No longer needed.*{Outage}").And.Match($"No longer needed.*{PossibleLoss}"));
+    }
+
+    [Test]
+    [SecondTier]
+    public async Task Init_WithoutATerminal_AcceptsNothingAndPrintsTheCommandThatDoes()
+    {
+        using var repository = new TeamRepository().With(Files);
+        using var atOnce = new TeamRepository().With(Files);
+
+        var output = await repository.TypeAsync($"{Init} {Options}; kafkachaos init --accept");
+        Assert.That(repository.TextOf(Suite), Does.Not.Contain("accepted"));
+        Assert.That((await repository.TryAsync(TeamRepository.Gate)).Code, Is.EqualTo(1));
+
+        var command = CommandIn(output);
+        await repository.TypeAsync($"{command}; {command}; {TeamRepository.Gate}");
+        await atOnce.TypeAsync($"{Init} {Options} --accept-harm");
+        Assert.That(repository.TextOf(Suite), Is.EqualTo(atOnce.TextOf(Suite)));
+    }
+
+    // The files force the pods apart, so the suite may store other names for the zones than those that were given.
+    [Test]
+    [SecondTier]
+    public async Task Init_CommandForComposeWithOneReplica_AcceptsEveryPlaceByTheSuitesNames()
+    {
+        using var repository = new TeamRepository()
+            .With(("compose.yaml", TeamRepository.Combined().Replace("REPLICAS: 2", "REPLICAS: 3", StringComparison.Ordinal)));
+
+        var output = await repository.TypeAsync($"{Init} {TeamRepository.Places} --topics events:3:3:3 --folder ci");
+        var gate = await repository.TypeAsync($"{CommandIn(output)}; kafkachaos plan ci/nightly.yaml --must-survive site");
+
+        Assert.That(gate, Does.Contain("Apart from what is accepted").And.Not.Contain("No longer needed"));
+    }
+
+    private static string CommandIn(string output) =>
+        output.Split('\n').Single(line => line.Contains("init --accept-harm", StringComparison.Ordinal));
+}

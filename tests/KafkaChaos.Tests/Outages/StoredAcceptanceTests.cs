@@ -1,0 +1,125 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Reports;
+using KafkaChaos.Runs;
+using KafkaChaos.Tests.Commands;
+using KafkaChaos.Tool;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Outages;
+
+/// <summary>Real runs, judged as a suite with accepted outages would have them judged.</summary>
+internal sealed class StoredAcceptanceTests
+{
+    private const string WithGroup = "others/site-with-two-brokers";
+
+    // Writing stopped for 46 s without main, and for an ordinary failover without annex.
+    [TestCase(Unit.Domain, "main", 25, "")]
+    [TestCase(Unit.Domain, "main", 5, "availability")]
+    [TestCase(Unit.Domain, "annex", 25, "availability survival")]
+    [TestCase(Unit.Zone, "az-a", 25, "availability survival")]
+    public async Task EachSiteInTurn_FailsOnlyForWhatIsNotAccepted(Unit unit, string place, int seconds, string failed)
+    {
+        var run = await BothSitesAsync();
+        var limit = TimeSpan.FromSeconds(seconds);
+        var limits = run.Scenario.Expect with { UnavailableAtMost = limit, QuorumElectedWithin = TimeSpan.FromSeconds(20) };
+
+        var judgement = Accepting(run, limits, new AcceptedHarm(unit, place, PlaceHarm.Outage)).Judge();
+
+        var ofClients = Failed(judgement).Where(check => place == "main" || !check.StartsWith("quorum", StringComparison.Ordinal));
+        Assert.That(ofClients, Is.EquivalentTo(failed.Split(' ', StringSplitOptions.RemoveEmptyEntries)), $"{judgement}");
+        Assert.That(BatchOutcomes.Of(judgement), Is.EqualTo(failed == "" ? BatchOutcome.Damaged : BatchOutcome.Failed));
+    }
+
+    [Test]
+    public async Task AcceptedOutage_BeforeAClusterThatRecoversTooSlowly_Fails()
+    {
+        var run = await BothSitesAsync();
+
+        var judgement = Accepting(run, run.Scenario.Expect with { RecoveredWithin = TimeSpan.FromSeconds(2) }, OfMain).Judge();
+
+        Assert.That(Failed(judgement), Is.EqualTo(["recovery"]), $"{judgement}");
+    }
+
+    [Test]
+    public async Task AcceptedOutage_InASuite_IsToldAndFailsNoTestCase()
+    {
+        var run = await BothSitesAsync();
+        var limits = run.Scenario.Expect with { UnavailableAtMost = TimeSpan.FromSeconds(25) };
+
+        var night = await NightOfAsync(Accepting(run, limits, OfMain).Judge());
+
+        Assert.That(ExitCode.Of(night), Is.EqualTo(ExitCode.Passed));
+        Assert.That(BatchMarkdown.Of(night), Does.Contain("outage of site main is accepted").And.Not.Contain("To fail on this"));
+        Assert.That(JUnitReport.Of(night), Does.Not.Contain("<failure").And.Not.Contain("<error").And.Contain("main is accepted"));
+    }
+
+    [Test]
+    public async Task AcceptedOutage_AfterWhichStepsWereLeftOut_DoesNotPassAndNamesThem()
+    {
+        var run = await StoredOutages.ReadAsync("others/second-site-left-out");
+
+        var night = await NightOfAsync(Accepting(run, run.Scenario.Expect, OfMain).Judge());
+
+        await using var terminal = new StringWriter();
+        BatchConsole.Write(StandardOutput.Plain(terminal), night, "suite.html");
+        Assert.That(ExitCode.Of(night), Is.EqualTo(ExitCode.Inconclusive));
+        Assert.That(new[] { $"{terminal}", BatchMarkdown.Of(night) }, Is.All.Match(@"left\s+out:\s+power-off\s+site\s+annex"));
+    }
+
+    [TestCase("cellar", "lost consumed-lost")]
+    [TestCase("roof", "lost consumed-lost survival availability")]
+    public async Task Outage_OfWritesAndAGroup_IsExcusedByItsOwnSitesLineButItsLossIsNot(string site, string failed)
+    {
+        var run = await StoredOutages.ReadAsync(WithGroup);
+        var limits = run.Scenario.Expect with { UnavailableAtMost = TimeSpan.FromSeconds(25) };
+
+        var judgement = Accepting(run, limits, new AcceptedHarm(Unit.Domain, site, PlaceHarm.Outage)).Judge();
+
+        Assert.That(Failed(judgement), Is.EquivalentTo(failed.Split(' ')), $"{judgement}");
+    }
+
+    [Test, BothTiers]
+    public async Task EveryRun_WithEveryPlaceAccepted_KeepsItsLossesAndItsFailedRecovery()
+    {
+        string[] excusable =
+        [
+            "survival", "quorum", "quorum-windows", "controller", "leaders", "availability", "consumer-delay",
+            "consumer-availability",
+        ];
+        using var scope = Assert.EnterMultipleScope();
+        foreach (var name in EveryStoredRunTests.SampledHistories)
+        {
+            var run = await StoredOutages.ReadFileAsync(Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", name));
+            var everywhere =
+                from unit in Enum.GetValues<Unit>()
+                from place in AcceptedHarm.PlacesIn(run.Scenario.Topology, unit)
+                select new AcceptedHarm(unit, place, PlaceHarm.Outage);
+
+            var (before, after) = (run.Judge(), Accepting(run, run.Scenario.Expect, [.. everywhere]).Judge());
+
+            Assert.That(Failed(after), Is.SupersetOf(Failed(before).Except(excusable)), name);
+            Assert.That(after.Findings.Select(finding => finding.ReasonCode), Has.No.Member("checker-error"), name);
+            Assert.That(before.Verdict != Verdict.Passed || after.Verdict == Verdict.Passed, $"{name}: {after}");
+        }
+    }
+
+    private static AcceptedHarm OfMain => new(Unit.Domain, "main", PlaceHarm.Outage);
+
+    // The machine was busy in that run, which would leave every broken limit in doubt.
+    private static async Task<RecordedRun> BothSitesAsync()
+    {
+        var run = await StoredOutages.ReadAsync("others/each-site-of-two-buildings");
+        return PlantedHarm.WithEvents(run, run.History.Events.Where(recorded => recorded is not MachinePressure));
+    }
+
+    private static Task<BatchResult> NightOfAsync(Judgement judgement) =>
+        new FakeRuns().With("sites", () => FakeRuns.Result(judgement)).RunAsync(new("nightly", [FakeRuns.Item("sites")]));
+
+    private static RecordedRun Accepting(RecordedRun run, Expectations expect, params AcceptedHarm[] lines) =>
+        run with { Scenario = run.Scenario with { Expect = expect with { Accepted = lines } } };
+
+    private static HashSet<string> Failed(Judgement judgement) =>
+        [.. judgement.Findings.Where(finding => finding.Verdict == Verdict.Failed).Select(finding => finding.Property)];
+}
