@@ -6,8 +6,10 @@ tags: [site, power]
 topology: { zookeeper: a-replica-in-each-site, kraft: a-replica-in-each-site-kraft }
 
 # Not idempotent, as in lose-power-of-two-zones-of-one-site.
-load: { rate: 40/s, acks: all, idempotence: false, record: 100B }
+load: { rate: 80/s, acks: all, idempotence: false, record: 100B }
 
 steps:
-  - { after: 20s, as: outage, power-off: { site: east } }
+  # Only what was acknowledged before the failure is at risk. The kernel has written none of it back yet.
+  - { after: 5s, as: outage, power-off: { site: east } }
+  # The outage outlasts an election and a broker's session.
   - { after: 20s, power-on: { same-as: outage } }

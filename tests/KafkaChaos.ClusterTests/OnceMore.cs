@@ -55,7 +55,7 @@ internal static partial class OnceMore
         return [.. verdicts.SelectMany(verdict => verdict.Findings).Where(finding => finding.Verdict != Verdict.Passed)];
     }
 
-    // The folder of a run, or that of a suite.
-    [GeneratedRegex(@"/\S*/\d{8}T\d{6}Z-[^\s/]+|/\S+(?=/(suite|spread)\.html)")]
+    // The folder of a run, or that of a batch.
+    [GeneratedRegex(@"/\S*/\d{8}T\d{6}Z-[^\s/]+|/\S+(?=/(suite|spread|upgrade|move)\.html)")]
     private static partial Regex ResultFolder();
 }

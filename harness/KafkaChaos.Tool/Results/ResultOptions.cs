@@ -22,6 +22,8 @@ internal sealed class ResultOptions(params string[] ownFormats)
     /// <summary>Whether people get the usual summary.</summary>
     public bool AreBrief(ParseResult parsed) => AreForPeople(parsed) && !parsed.GetValue(_verbose);
 
+    public bool AreVerbose(ParseResult parsed) => parsed.GetValue(_verbose);
+
     public void AddTo(Command verb)
     {
         foreach (var option in new Option[] { Format, _verbose, _quiet, _json })

@@ -93,7 +93,11 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
 
         // Two such runs would need the same ports of localhost.
         var usesHost = scenarios.Exists(scenario => scenario?.Service?.UsesHost == true);
-        return await BatchRunner.RunAsync(usesHost ? plan with { AtOnce = 1 } : plan, Options, parsed.CommandResult.Command, token);
+        plan = usesHost ? plan with { AtOnce = 1 } : plan;
+        var spread = plan.IsSpread
+            ? new SpreadProgress(plan, Options.Runs, Console.Error) { IsVerbose = shared.Result.AreVerbose(parsed) }
+            : null;
+        return await BatchRunner.RunAsync(plan, Options, parsed.CommandResult.Command, spread, token);
     }
 
     public async Task<int> ShowAsync(BatchPlan plan, BatchResult result)
@@ -108,8 +112,8 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         else if (plan.IsSpread)
         {
             var columns = await Spread.ReadAsync(plan, result, CancellationToken.None, BuiltIns.Layouts);
-            WholeFile.Write(Folder.Spread, SpreadPage.Of(columns, Options.Runs, plan.Throughput));
-            shared.Result.Write(parsed, result, columns, Folder.Spread, plan.Throughput);
+            var page = Spread.WritePage(columns, Options.Runs, plan.Throughput);
+            shared.Result.Write(parsed, result, columns, page, plan.Throughput);
         }
         else
         {

@@ -10,6 +10,9 @@ internal sealed record SiteTraffic(double Copies, double Clients)
 
     private const double SecondsOfADay = 86_400;
 
+    /// <summary>The longest round trip between a leader and its followers; null if the layout doesn't state one of them.</summary>
+    public TimeSpan? RoundTrip { get; private init; }
+
     /// <summary>A share in gigabytes a day.</summary>
     public static double PerDay(double share, long bytesPerSecond) => share * bytesPerSecond * SecondsOfADay / 1e9;
 
@@ -25,9 +28,26 @@ internal sealed record SiteTraffic(double Copies, double Clients)
         }
 
         var together = brokers.GroupBy(topology.DomainOf).Sum(site => Math.Pow((double)site.Count() / brokers.Count, 2));
-        return new SiteTraffic(topology.Topics.Sum(topic => topic.Partitions / partitions * Rows(topic, topology, brokers).Average(Elsewhere)), 2 * (1 - together));
+        var copies = topology.Topics.Sum(topic => topic.Partitions / partitions * Rows(topic, topology, brokers).Average(Elsewhere));
+        return new SiteTraffic(copies, 2 * (1 - together)) { RoundTrip = LongestRoundTrip(topology, brokers) };
 
         double Elsewhere(IReadOnlyList<Node> row) => row.Count(follower => topology.DomainOf(follower) != topology.DomainOf(row[0]));
+    }
+
+    private static TimeSpan? LongestRoundTrip(Topology topology, IReadOnlyList<Node> brokers)
+    {
+        var links =
+            from topic in topology.Topics
+            from row in Rows(topic, topology, brokers)
+            from follower in row
+            select (Leader: topology.DomainOf(row[0]), Follower: topology.DomainOf(follower));
+        var roundTrips = links.Distinct().Select(link => Between(link.Leader, link.Follower)).ToList();
+        return roundTrips.Contains(null) ? null : roundTrips.Max();
+
+        TimeSpan? Between(string one, string other) => one == other
+            ? TimeSpan.Zero
+            : topology.Distances.FirstOrDefault(distance =>
+                (distance.One, distance.Other) == (one, other) || (distance.One, distance.Other) == (other, one))?.RoundTrip;
     }
 
     private static IEnumerable<IReadOnlyList<Node>> Rows(TopicLayout topic, Topology topology, IReadOnlyList<Node> brokers) => topic.Placement is { } rows

@@ -5,6 +5,8 @@ namespace KafkaChaos.Tool;
 /// <summary>A batch that compares layouts by the loss of each of their sites. Each run passes if what is predicted for its layout comes true.</summary>
 internal static class Spread
 {
+    private static readonly TimeSpan SlowFailover = TimeSpan.FromSeconds(60);
+
     /// <param name="items">The accident: a scenario whose steps name one site.</param>
     /// <param name="layouts">What it happens to.</param>
     /// <exception cref="ScenarioException">Nobody knows the sites of a layout.</exception>
@@ -19,7 +21,8 @@ internal static class Spread
     public static async Task<IReadOnlyList<SpreadColumn>> ReadAsync(
         BatchPlan plan, BatchResult result, CancellationToken token, params IReadOnlyList<string> builtIn)
     {
-        var layouts = plan.Items.Zip(result.Entries, (item, entry) => (Item: item, Entry: entry))
+        var layouts = plan.Items
+            .Join(result.Entries, item => item.Name, entry => entry.Name, (item, entry) => (Item: item, Entry: entry))
             .Where(run => run.Item.Skipped is null)
             .GroupBy(run => (run.Item.Layout!, NameOf(run.Item.Layout!, run.Item.Read.Required.Topology)));
         var columns = new List<SpreadColumn>();
@@ -32,12 +35,24 @@ internal static class Spread
             }
 
             var (file, name) = layout.Key;
-            var argument = file.Path is { } path && !builtIn.Contains(Path.GetFullPath(path)) ? path : file.Name;
+            var isBuiltIn = file.Path is { } path && builtIn.Contains(Path.GetFullPath(path));
             var topology = layout.First().Item.Read.Required.Topology;
-            columns.Add(new SpreadColumn(name, topology, PlanOf(name, topology), sites) { Argument = argument });
+            columns.Add(new SpreadColumn(name, topology, PlanOf(name, topology), sites)
+            {
+                Argument = isBuiltIn ? file.Name : file.Path ?? file.Name,
+                IsBuiltIn = isBuiltIn,
+            });
         }
 
         return columns;
+    }
+
+    /// <summary>Replaces the page in the folder of the runs, and returns its path.</summary>
+    public static string WritePage(IReadOnlyList<SpreadColumn> columns, string runs, long throughput)
+    {
+        var page = new BatchFolder(runs, _ => { }).Spread;
+        WholeFile.Write(page, SpreadPage.Of(columns, runs, throughput));
+        return page;
     }
 
     // A layout that runs with other releases than its own gets a column for each.
@@ -56,7 +71,10 @@ internal static class Spread
 
         var hasPassed = entry.Outcome is BatchOutcome.Passed or BatchOutcome.Damaged;
         var trouble = string.Join(' ', [$"Site {site}: {BatchOutcomes.Word(entry.Outcome)}.", .. entry.Reasons]);
-        return new(site, runs) { Trouble = hasPassed ? null : trouble, Report = entry.Report };
+        var earlyUndo = runs.Exists(run => run.IsInconclusive)
+            ? $"Site {site} was back before the failover had ended. Let the scenario wait longer before its undo."
+            : null;
+        return new(site, runs) { Trouble = hasPassed ? earlyUndo : trouble, Report = entry.Report };
     }
 
     private static IEnumerable<BatchItem> On(BatchItem item, Layout layout)
@@ -73,8 +91,11 @@ internal static class Spread
             where loss is { Kind: LossKind.Single, Unit: Unit.Domain, Nodes.Count: > 0 }
             let site = topology.DomainOf(topology.NodeNamed(loss.Nodes[0]))
             let losesRecords = loss.Topics.Any(topic => topic.LostByPowerLoss.Answer == Answer.Yes)
+            let keepsWriting = loss.Quorum is null or { Answer: Answer.Yes }
+                && loss.Topics.All(topic => topic.Writable.Answer == Answer.Yes)
+            let failover = keepsWriting ? waits.Limit(SlowFailover) : (TimeSpan?)null
             let named = item with { Name = $"{layout.Name} without {site}", Layout = layout, Arguments = [] }
-            select BatchVariants.Fit(named, SiteLoss.On(item.Read, layout, site, losesRecords, waits.Outage));
+            select BatchVariants.Fit(named, SiteLoss.On(item.Read, layout, site, losesRecords, waits.Outage, failover));
     }
 
     private static Plan PlanOf(string name, Topology topology) => Plans.Of(name, topology, Acks.All, new PlanScope(Pairs: false, Transient: false));

@@ -2,6 +2,18 @@ using KafkaChaos.Checking;
 
 namespace KafkaChaos.Tool;
 
+/// <summary>The worst that the loss of a site was seen to do to a layout.</summary>
+internal enum SpreadResult
+{
+    LostRecords,
+    StoppedWriting,
+    LostQuorum,
+
+    /// <summary>It was seen to keep its records and to write without each of its sites.</summary>
+    KeptWriting,
+    NotProved,
+}
+
 /// <summary>One layout of a spread, which is judged by its worst site.</summary>
 /// <param name="Name">Of its file.</param>
 /// <param name="Topology">Where its nodes are.</param>
@@ -9,11 +21,15 @@ namespace KafkaChaos.Tool;
 /// <param name="Sites">What the loss of each did; at least one.</param>
 internal sealed record SpreadColumn(string Name, Topology Topology, Plan Plan, IReadOnlyList<SpreadSite> Sites)
 {
+    private const int RunsForARange = 3;
+
     /// <summary>What names its layout on a command line: a built-in name, or a file.</summary>
     public string Argument { get; init; } = Name;
 
+    public bool IsBuiltIn { get; init; }
+
     public SpreadSite Worst => Sites.MaxBy(site =>
-        (site.Lost, site.Waits, !site.KeepsQuorum, site.Runs.Count == 0, site.Pauses.DefaultIfEmpty().Max()))!;
+        (site.Lost, site.HasProvedStop, site.HasProvedQuorumLoss, site.Waits, !site.KeepsQuorum, site.Runs.Count == 0, site.Pauses.DefaultIfEmpty().Max()))!;
 
     /// <summary>Why runs did not go as planned; null if all did.</summary>
     public string? Trouble => Sites.Any(site => site.Trouble is not null)
@@ -26,27 +42,34 @@ internal sealed record SpreadColumn(string Name, Topology Topology, Plan Plan, I
     /// <summary>The nodes that were lost; empty where no run got so far.</summary>
     public IReadOnlyList<string> Down => Runs.Count == 0 ? [] : Runs[0].Down;
 
-    /// <summary>How long half of all writes took in each run without a fault, the shortest first.</summary>
-    public IReadOnlyList<TimeSpan> Writes => [.. AllRuns.Select(run => run.Write).Order()];
+    /// <summary>How long half of all writes took without a fault in each conclusive run, the shortest first.</summary>
+    /// <remarks>One run's time is mostly that of the machine, so this is empty unless each site has several.</remarks>
+    public IReadOnlyList<TimeSpan> Writes => Sites.All(site => site.Conclusive.Count() >= RunsForARange)
+        ? [.. Sites.SelectMany(site => site.Conclusive).Select(run => run.Write).Order()]
+        : [];
 
-    /// <summary>How long 99% of them took at most.</summary>
-    public IReadOnlyList<TimeSpan> SlowWrites => [.. AllRuns.Select(run => run.SlowWrite).Order()];
+    /// <summary>Whether each site was lost in a run that went as planned.</summary>
+    public bool IsComplete => Trouble is null && HasEverySite && Sites.All(site => site.Runs.Count > 0);
 
-    /// <summary>Lost records are red. Green is a layout that was seen to keep writing without each of its sites.</summary>
-    public Verdict Tone => Worst switch
+    public SpreadResult Result => Worst switch
     {
-        { Lost: > 0 } => Verdict.Failed,
-        { Waits: false, KeepsQuorum: true, Runs.Count: > 0 } when Trouble is null && HasEverySite => Verdict.Passed,
-        _ => Verdict.Inconclusive,
+        { Lost: > 0 } => SpreadResult.LostRecords,
+        { HasProvedStop: true } => SpreadResult.StoppedWriting,
+        { HasProvedQuorumLoss: true } => SpreadResult.LostQuorum,
+        { Waits: false, KeepsQuorum: true } when IsComplete => SpreadResult.KeptWriting,
+        _ => SpreadResult.NotProved,
     };
 
-    /// <summary>Whether its runs showed either harm, or that it keeps writing.</summary>
-    public bool IsProved => Tone != Verdict.Inconclusive || Worst.Waits || !Worst.KeepsQuorum;
+    /// <summary>Lost records are red, and only a layout that kept writing is green.</summary>
+    public Verdict Tone => Result switch
+    {
+        SpreadResult.LostRecords => Verdict.Failed,
+        SpreadResult.KeptWriting => Verdict.Passed,
+        _ => Verdict.Inconclusive,
+    };
 
     /// <summary>The sites that lost nodes.</summary>
     public IReadOnlyList<string> Struck => [.. Topology.Nodes.Where(node => Down.Contains(node.Name)).Select(Topology.DomainOf).Distinct()];
 
     private bool HasEverySite => !Topology.Nodes.Select(Topology.DomainOf).Except(Sites.Select(site => site.Name)).Any();
-
-    private IEnumerable<SpreadRun> AllRuns => Sites.SelectMany(site => site.Runs);
 }

@@ -6,9 +6,8 @@ namespace KafkaChaos.Tool;
 /// <summary>A spread for a terminal: a line for each site of each layout, the worst first.</summary>
 internal static class SpreadConsole
 {
-    private static readonly string[] Titles = ["Layout", "Site lost", "Records lost", "Writing stopped", "Quorum"];
-    private static readonly string[] Prices =
-        ["Without a fault", "Servers", "A write takes", "99% take up to", "Between sites"];
+    private static readonly string[] Titles = ["Layout", "Site lost", "Records lost", "At risk", "Writing stopped", "Quorum"];
+    private static readonly string[] Prices = ["Without a fault", "Servers", "Other sites add to a write", "Between sites"];
 
     /// <param name="console">Where.</param>
     /// <param name="columns">In their order.</param>
@@ -17,11 +16,14 @@ internal static class SpreadConsole
     public static void Write(IAnsiConsole console, IReadOnlyList<SpreadColumn> columns, string page, long throughput)
     {
         console.WriteLine();
-        console.Write(new Text($"{SpreadWords.Headline(columns)}\n\n"));
+        var headline = SpreadHeadline.Of(columns).Select(sentence => $"  {Printable.Line(sentence)}\n");
+        console.Write(new Text($"{SpreadWords.Occasion}\n{string.Concat(headline)}\n"));
         console.Write(Table(Titles, columns, column => column.Sites.OrderBy(site => site != column.Worst).Select(Loss)));
         console.WriteLine();
-        console.Write(Table(Prices, columns, column => [Price(column, throughput)]));
-        console.Write(new Text($"\n{SpreadWords.Timeouts(columns)}\n"));
+        var measured = columns.Any(column => column.Writes.Count > 0) ? "A typical write took" : "";
+        console.Write(Table([.. Prices, measured], columns, column => [Price(column, throughput)]));
+        console.Write(new Text("\nAt risk are the records that were acknowledged before the failure, of all in the run.\n"));
+        console.Write(new Text($"{SpreadWords.Timeouts(columns)}\n"));
         foreach (var risk in columns.GroupBy(SpreadWords.Risk, column => column.Name).Where(risk => risk.Key.Length > 0))
         {
             var layouts = Printable.Line(Planning.Names.And(risk));
@@ -39,18 +41,18 @@ internal static class SpreadConsole
 
     private static string[] Loss(SpreadSite site)
     {
-        var lost = $"{Plurals.Count(site.Lost)} of {Plurals.Count(site.Acknowledged)}";
+        var atRisk = $"{(site.AtRisk is { } before ? Plurals.Count(before) : "?")} of {Plurals.Count(site.Acknowledged)}";
         return site.Runs.Count == 0
-            ? [site.Name, "no result", "", ""]
-            : [site.Name, lost, SpreadWords.Pause(site), site.KeepsQuorum ? "kept" : "lost"];
+            ? [site.Name, "no result", "", "", ""]
+            : [site.Name, Plurals.Count(site.Lost), atRisk, SpreadWords.Pause(site), site.KeepsQuorum ? "kept" : "lost"];
     }
 
     private static string[] Price(SpreadColumn column, long throughput) =>
     [
         Plurals.Count(column.Topology.Nodes.Count),
-        SpreadWords.Median(column.Writes),
-        SpreadWords.Median(column.SlowWrites),
+        SpreadWords.Wait(column.Topology),
         SpreadWords.Traffic(column.Topology, throughput),
+        SpreadWords.Writes(column),
     ];
 
     private static Grid Table(

@@ -10,17 +10,17 @@ internal static class SpreadPage
     /// <param name="throughput">What the user's producers write, in bytes a second.</param>
     public static string Of(IReadOnlyList<SpreadColumn> columns, string folder, long throughput)
     {
-        var headline = SpreadWords.Headline(columns);
+        var headline = SpreadHeadline.Of(columns);
         var width = columns.Max(column => SpreadPicture.WidthOf(column.Topology));
         return PageTemplate.Fill(typeof(SpreadPage), "spread", new Dictionary<string, string>
         {
-            ["title"] = Html.Text(headline),
-            ["headline"] = Html.Text(headline),
+            ["title"] = Html.Text(string.Join(' ', headline)),
+            ["headline"] = string.Join(' ', headline.Select(sentence => $"<span>{Html.Text(sentence)}</span>")),
             ["unknown"] = string.Concat(columns.SelectMany(column => UnknownPlaces.Of(column.Topology).Select(sentence => $"<p>{Html.Text(column.Name)}: {Html.Text(sentence)}</p>"))),
             ["columns"] = string.Concat(columns.Select(column => Column(column, width, folder, throughput))),
             ["move"] = Move(columns),
             ["count"] = Plurals.Count(Math.Min(columns.Count, 5)),
-            ["footer"] = Html.Text($"{Names.And(columns.SelectMany(column => column.Topology.Releases).Distinct().Select(release => $"{release.Kind} {release.Version}"))}. {Runs(columns)} Traffic is computed for producers that write {SpreadWords.Rate(throughput)}, with clients spread over the sites as the brokers are, and each record read once. How long writes take, and servers to start, is this machine's own. {SpreadWords.Timeouts(columns)}"),
+            ["footer"] = Html.Text($"{Names.And(columns.SelectMany(column => column.Topology.Releases).Distinct().Select(release => $"{release.Kind} {release.Version}"))}. {Runs(columns)} Traffic is computed for producers that write {SpreadWords.Rate(throughput)}, with clients spread over the sites as the brokers are, and each record read once. How long servers take to start is this machine's own. {SpreadWords.Timeouts(columns)}"),
         });
     }
 
@@ -36,7 +36,6 @@ internal static class SpreadPage
         var title = $"{Html.Text(SpreadWords.Title(topology))}"
             + $"<small>{topology.Nodes.Count} servers in {Html.Text(SpreadWords.Where(topology))}</small>";
         var wentOn = worst.Waits || worst.Runs.Count == 0 ? "" : $"Then the rest went on without the site.{Range(worst)}";
-        var write = column.Writes.Count == 0 ? "" : SpreadWords.Write(column);
         var traffic = SpreadWords.Traffic(topology, throughput);
         var links = string.Concat(column.Sites.Select(site => Link(site, folder)));
         var trouble = column.Trouble is { } text ? $"""<p class="trouble">{Html.Text(text)}</p>""" : "";
@@ -49,7 +48,7 @@ internal static class SpreadPage
             Quorum(column),
             Text("If the site never comes back", SpreadWords.Never(column)),
             Text("When another site failed", SpreadWords.OtherSites(column)),
-            Figure("A write takes", null, SpreadWords.Median(column.Writes), write, "price"),
+            Figure("Other sites add to a write", null, SpreadWords.Wait(topology), SpreadWords.WaitSource(column), "price"),
             Figure("Between sites", null, traffic, SpreadWords.TrafficParts(topology, throughput), "price"),
             $"""<footer class="small">{Html.Text(column.Name)}{links}{trouble}</footer>""",
         ];
@@ -60,7 +59,8 @@ internal static class SpreadPage
     {
         const string Title = "Records lost";
         var worst = column.Worst;
-        var text = $"of {Plurals.Count(worst.Acknowledged)} that Kafka had confirmed{SpreadWords.Repeated(column)}. "
+        var atRisk = worst.AtRisk is { } before ? $"{Plurals.Count(before)} before the failure, of " : "";
+        var text = $"Kafka had confirmed {atRisk}{Plurals.Count(worst.Acknowledged)}{SpreadWords.Repeated(column)}. "
             + SpreadWords.Risk(column);
         return worst.Runs.Count == 0
             ? Figure(Title, null, "?", "")

@@ -18,10 +18,13 @@ internal sealed record SpreadRun(IReadOnlyList<string> Down, long Acknowledged, 
     /// <summary>How long half of all writes took in the last seconds before the accident.</summary>
     public TimeSpan Write { get; init; }
 
-    /// <summary>How long 99% of them took at most.</summary>
-    public TimeSpan SlowWrite { get; init; }
+    /// <summary>The records that were acknowledged before the power failed; null after another kind of fault.</summary>
+    public long? AtRisk { get; init; }
 
-    /// <returns>Null unless a site was lost and came back, and the run came to its end.</returns>
+    /// <summary>Whether its verdict is inconclusive, or the site was back before an ordinary failover had ended.</summary>
+    public bool IsInconclusive { get; init; }
+
+    /// <returns>Null unless a site was lost and came back, and the run came to its end with a count of the lost records.</returns>
     public static SpreadRun? Of(RecordedRun run)
     {
         // A run that is cut off undoes its faults early, and reads no record back.
@@ -30,8 +33,10 @@ internal sealed record SpreadRun(IReadOnlyList<string> Down, long Acknowledged, 
             return null;
         }
 
-        var trial = run.Judge().Trial!;
-        if (trial.Faults.Actions is not [{ Request: var loss, Undone: { } undone }, ..])
+        var judgement = run.Judge();
+        var trial = judgement.Trial!;
+        if (trial.Faults.Actions is not [{ Request: var loss, Undone: { } undone }, ..]
+            || judgement.Impact is not { LostRecords: { } lost } impact)
         {
             return null;
         }
@@ -41,26 +46,30 @@ internal sealed record SpreadRun(IReadOnlyList<string> Down, long Acknowledged, 
             .Where(stall => stall.Span.Contains(undone))
             .Select(stall => stall.Kind)
             .ToList();
-        var before = Writes(trial.History, loss.At);
+        var (waits, keepsQuorum) = (atUndo.Contains(StallKind.Write), !atUndo.Contains(StallKind.Quorum));
+        var wasUndoneEarly = (waits || !keepsQuorum) && BatchOutcomes.Of(judgement) == BatchOutcome.Passed;
         return new SpreadRun(
             loss.Nodes,
-            Ledger.Of(run.History).Acknowledged,
-            LossReasons.OfAll(trial).Records,
+            impact.AcknowledgedRecords,
+            lost,
             pauses.Select(pause => pause.Length).DefaultIfEmpty().Max(),
-            Waits: atUndo.Contains(StallKind.Write),
-            KeepsQuorum: !atUndo.Contains(StallKind.Quorum))
+            waits,
+            keepsQuorum)
         {
-            Write = before.PerMille(500),
-            SlowWrite = before.PerMille(990),
+            Write = Writes(trial.History, loss.At).PerMille(500),
+            AtRisk = impact.AcknowledgedBeforePowerFailure,
+            IsInconclusive = judgement.Verdict == Verdict.Inconclusive || wasUndoneEarly,
         };
     }
 
     private static Histogram Writes(History history, TimeSpan accident)
     {
         var (writes, sends) = (new Histogram(), history.Sends());
+        var loadBegan = history.Began(Phase.Load) ?? TimeSpan.Zero;
+        var from = loadBegan > accident - Settled ? loadBegan : accident - Settled;
         while (sends.Next(out var send))
         {
-            if (send.Outcome == Outcome.Ok && send.Scheduled >= accident - Settled && send.At <= accident)
+            if (send.Outcome == Outcome.Ok && send.Scheduled >= from && send.At <= accident)
             {
                 writes.Add(send.At - send.Scheduled);
             }

@@ -5,31 +5,13 @@ namespace KafkaChaos.Tool;
 /// <summary>What a spread says of a layout, for people who have never seen ZooKeeper.</summary>
 internal static class SpreadWords
 {
+    /// <summary>What the sentences of the headline go on from.</summary>
+    public const string Occasion = "When a site lost power:";
+
     // A chance that is higher would show itself in 95 of 100 such series of runs.
     private const double Doubt = 0.05;
 
     private static readonly string[] Numbers = ["No", "One", "Two", "Three", "Four", "Five"];
-
-    public static string Headline(IReadOnlyList<SpreadColumn> columns)
-    {
-        var proved = columns.Where(column => column.IsProved).ToList();
-        if (proved.Count == 0)
-        {
-            return "This doesn't tell which layouts keep writing when a site fails.";
-        }
-
-        var kept = proved.Count(column => column.Tone == Checking.Verdict.Passed);
-        var losers = proved.Count(column => column.Worst.Lost > 0);
-        var open = columns.Count - proved.Count;
-        var keepers = kept == 0 && open == 0 ? "None" : Plurals.Count(kept);
-        string?[] sentences =
-        [
-            $"{keepers} of {Plurals.Count(proved.Count, "layout")} kept writing whichever site failed.",
-            losers == 0 ? null : $"{Plurals.Count(losers)} lost records.",
-            open == 0 ? null : $"{Plurals.Count(open)} more {Plurals.Agree(open, "is", "are")} not proved.",
-        ];
-        return string.Join(' ', sentences.OfType<string>());
-    }
 
     /// <summary>How many places a layout has, such as <c>Two sites and a tiebreaker</c>.</summary>
     public static string Title(Topology topology)
@@ -53,30 +35,50 @@ internal static class SpreadWords
         static string Said(IEnumerable<IReadOnlyList<string>> of) => of.SelectMany(names => names).ToList() is { Count: > 0 } names ? $"{(names.Count == 1 ? "zone" : "zones")} {Names.Some(names)}" : "";
     }
 
-    public static string Outcome(SpreadColumn column) => column switch
+    public static string Outcome(SpreadColumn column) => column.Result switch
     {
-        { Worst.Lost: > 0 } => "Records are lost",
-        { Worst.Waits: true } => "Writing stops",
-        { Worst.KeepsQuorum: false } => "The quorum is lost",
-        { Tone: Checking.Verdict.Passed } => "Writing goes on",
+        SpreadResult.LostRecords => "Records are lost",
+        SpreadResult.StoppedWriting => "Writing stops",
+        SpreadResult.LostQuorum => "The quorum is lost",
+        SpreadResult.KeptWriting => "Writing goes on",
         _ => "Not proved",
     };
 
     /// <summary>For how long writing stopped, such as <c>13 s</c> or <c>until the site is back</c>: how long that takes, no test can tell.</summary>
-    public static string Pause(SpreadSite site) =>
-        site.Waits ? "until the site is back" : site.Pauses is [] ? "" : Durations.WholeSeconds(site.Pauses[site.Pauses.Count / 2]);
-
-    /// <summary>The median of several runs.</summary>
-    public static string Median(IReadOnlyList<TimeSpan> times) => times.Count == 0 ? "?" : Durations.Milliseconds(times[times.Count / 2]);
-
-    /// <summary>What a write takes, but for the median.</summary>
-    public static string Write(SpreadColumn column)
+    public static string Pause(SpreadSite site) => site switch
     {
-        var distances = column.Topology.Distances.Where(distance => column.Topology.Nodes.Select(column.Topology.DomainOf).Distinct().Count(site => site == distance.One || site == distance.Other) == 2).ToList();
-        var apart = distances.Count == 0 ? "" : $" Its sites are {Names.And(distances.Select(distance => Durations.Milliseconds(distance.RoundTrip)).Distinct())} apart.";
-        var range = column.Writes is [var least, .., var most] ? $" The median was {Durations.Milliseconds(least)} to {Durations.Milliseconds(most)} in {column.Writes.Count} runs." : "";
-        return $"99% take up to {Median(column.SlowWrites)}.{apart}{range}";
+        { HasProvedStop: true } => "until the site is back",
+        { Waits: true } => "for an unknown time",
+        { Pauses: [] } => "",
+        _ => Durations.WholeSeconds(site.Pauses[site.Pauses.Count / 2]),
+    };
+
+    /// <summary>What the other sites add to a write, by the layout's distances and not by this machine's noise.</summary>
+    public static string Wait(Topology topology) => SiteTraffic.Of(topology)?.RoundTrip switch
+    {
+        null => "not known",
+        { Ticks: 0 } => "nothing",
+        { } roundTrip => Durations.Milliseconds(roundTrip),
+    };
+
+    /// <summary>Where that comes from, and what was measured.</summary>
+    public static string WaitSource(SpreadColumn column)
+    {
+        var source = SiteTraffic.Of(column.Topology) switch
+        {
+            null => "",
+            { Copies: 0 } => "No copy is in another site.",
+            { RoundTrip: null } => "The layout doesn't say how far its sites are apart.",
+            _ => "The round trip to the farthest copy, as the layout states it.",
+        };
+        var measured = $" A typical write took {Writes(column)} in {column.Writes.Count} runs on this machine.";
+        return column.Writes.Count == 0 ? source : $"{source}{measured}";
     }
+
+    /// <summary>The range of the runs' medians; empty if there are too few runs to show how much they vary.</summary>
+    public static string Writes(SpreadColumn column) => column.Writes is [var least, .., var most]
+        ? $"{Durations.Milliseconds(least)} to {Durations.Milliseconds(most)}"
+        : "";
 
     /// <summary>What goes between the sites in a day, such as <c>173 GB a day</c>.</summary>
     /// <param name="topology">Of a layout.</param>
@@ -108,7 +110,7 @@ internal static class SpreadWords
     /// <summary>What remains after a fire.</summary>
     public static string Never(SpreadColumn column) => column switch
     {
-        { Runs.Count: 0 } => "",
+        { Runs.Count: 0 } or { Result: SpreadResult.NotProved } => "",
         _ when column.Topology.Brokers.All(broker => column.Down.Contains(broker.Name)) => "Nothing is left.",
         { Worst.KeepsQuorum: false } => "The copies in the other places are still there. Nothing can be written until somebody rebuilds the quorum by hand.",
         { Worst.Waits: true } => "The copies in the other places are still there. To write, add a broker or lower min.insync.replicas.",
@@ -147,11 +149,12 @@ internal static class SpreadWords
         return $"Pauses depend on {string.Join(", or ", timeouts.Distinct())}, and on the client's timeouts.";
     }
 
+    /// <summary>Such as <c>Two sites</c>.</summary>
+    public static string Number(int number, string one) =>
+        $"{(number < Numbers.Length ? Numbers[number] : Plurals.Count(number))} {Plurals.Noun(number, one)}";
+
     private static IReadOnlyList<Site> Sites(Topology topology) =>
         [.. topology.Nodes.GroupBy(topology.DomainOf).Select(site => new Site([.. site.Select(node => node.Zone).Distinct()], site.Any(node => node.IsBroker)))];
-
-    private static string Number(int number, string one) =>
-        $"{(number < Numbers.Length ? Numbers[number] : Plurals.Count(number))} {Plurals.Noun(number, one)}";
 
     private sealed record Site(IReadOnlyList<string> Zones, bool HasBroker);
 }

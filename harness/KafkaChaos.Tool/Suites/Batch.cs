@@ -26,6 +26,9 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
     /// <summary>Told after each run: its name, its number, what it came to, and the batch so far.</summary>
     public Action<string, int, BatchRun, BatchResult>? Ended { get; init; }
 
+    /// <summary>Given the batch so far after a run and its repeats. The run that takes its place waits for it.</summary>
+    public Func<BatchResult, Task>? BeforeNext { get; init; }
+
     /// <summary>Ends where the user cancels, too: with what ran.</summary>
     public async Task<BatchResult> RunAsync(CancellationToken token)
     {
@@ -44,6 +47,18 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
                     _failed = true;
                 }
             }
+            else if (BeforeNext is { } tell && !token.IsCancellationRequested)
+            {
+                await tell(Snapshot());
+            }
+        }
+    }
+
+    private BatchResult Snapshot()
+    {
+        lock (_shared)
+        {
+            return SoFar(cancelled: false);
         }
     }
 

@@ -9,9 +9,11 @@ internal static class BatchRunner
     /// <param name="plan">What is run.</param>
     /// <param name="options">Of each run.</param>
     /// <param name="verb">For messages.</param>
+    /// <param name="spread">Null unless the batch compares layouts.</param>
     /// <param name="token">Ends the batch with what ran.</param>
     /// <exception cref="EnvironmentException">There is no engine that a run could use, so that none would start.</exception>
-    public static async Task<BatchResult> RunAsync(BatchPlan plan, RunOptions options, Command verb, CancellationToken token)
+    public static async Task<BatchResult> RunAsync(
+        BatchPlan plan, RunOptions options, Command verb, SpreadProgress? spread, CancellationToken token)
     {
         if (plan.Shard is not null)
         {
@@ -20,10 +22,14 @@ internal static class BatchRunner
         }
 
         await Platforms.RequireAsync(options, token);
+        spread?.Begin();
         var kept = (IReadOnlyList<NextStep>)[];
         var (isAlone, error) = (plan.AtOnce == 1, Console.Error);
         var runOne = Runner(options, verb, number =>
-            isAlone ? ProgressView.Create() : new PlainProgress(error) { Label = LabelOf(number) });
+        {
+            var view = isAlone ? ProgressView.Create() : new PlainProgress(error) { Label = LabelOf(number) };
+            return spread?.Shorten(view) ?? view;
+        });
         var batch = new Batch(plan, async (item, number, stop) =>
         {
             var ended = await runOne(item, number, stop);
@@ -37,6 +43,7 @@ internal static class BatchRunner
                 error.WriteLine($"{(isAlone ? "" : LabelOf(number))}{BatchConsole.Line(name, run)}");
                 Save(plan, soFar, options.Runs);
             },
+            BeforeNext = spread is null ? null : spread.AfterRunAsync,
         };
         var result = Save(plan, await batch.RunAsync(token), options.Runs);
         NextStepsConsole.Write(kept);

@@ -15,8 +15,9 @@ internal static class SiteLoss
     /// <param name="site">Takes the place of that site.</param>
     /// <param name="losesRecords">Whether the layout is predicted to lose records: then a run without a loss fails.</param>
     /// <param name="outageLength">Gives the wait before an undo on that layout.</param>
+    /// <param name="failover">How much longer the undo may wait for writes; null unless they are predicted to go on.</param>
     public static ReadResult On(
-        ReadResult read, Layout layout, string site, bool losesRecords, Func<TimeSpan, TimeSpan> outageLength)
+        ReadResult read, Layout layout, string site, bool losesRecords, Func<TimeSpan, TimeSpan> outageLength, TimeSpan? failover)
     {
         var name = $"{read.Required.Name}.yaml";
         var root = (YamlMap)YamlDocument.Parse(read.Text, name, new Problems())!;
@@ -24,11 +25,31 @@ internal static class SiteLoss
         {
             "question" => entry with { Value = YamlScalar.Of($"What becomes of {layout.Name} when site {site} is lost?") },
             "topology" => entry with { Value = layout.Topology },
-            "steps" => entry with { Value = StepWaits.Change(Aim(entry.Value, site), outageLength, limit => limit) },
+            "steps" => entry with { Value = Fit(entry.Value) },
             _ => entry,
         });
         IEnumerable<YamlEntry> expected = losesRecords ? ((YamlMap)YamlDocument.Parse(Loss, name, new Problems())!).Entries : [];
         return ScenarioReader.ReadParts(root with { Entries = [.. entries, .. expected] }, name);
+
+        YamlNode Fit(YamlNode steps)
+        {
+            var aimed = StepWaits.Change(Aim(steps, site), outageLength, limit => limit);
+            return failover is { } within && aimed is YamlList list
+                ? YamlEdit.List(list.Items.Select(step => AfterFailover(YamlEdit.Map(step), within)))
+                : aimed;
+        }
+    }
+
+    // A site that is back before a slow failover has ended would look like one without which nothing can be written.
+    private static YamlMap AfterFailover(YamlMap step, TimeSpan within)
+    {
+        if (!step.Entries.Any(StepWaits.IsUndo) || YamlEdit.ValueOf(step, "when") is not null)
+        {
+            return step;
+        }
+
+        var waiting = YamlEdit.Set(step, "when", _ => YamlScalar.Of("writes-succeed"));
+        return YamlEdit.Set(waiting, "within", _ => StepWaits.Text(within));
     }
 
     private static YamlNode Aim(YamlNode node, string site) => node switch

@@ -31,7 +31,7 @@ internal static class StepWaits
     public static YamlScalar Text(TimeSpan time) =>
         YamlScalar.Of($"{(long)Math.Min(Math.Ceiling(time.TotalSeconds), TimeSpan.SecondsPerHour)}s");
 
-    private static bool IsUndo(YamlEntry entry) => FaultKind.Undos.Any(kind => kind.Key == entry.Key.Value);
+    public static bool IsUndo(YamlEntry entry) => FaultKind.Undos.Any(kind => kind.Key == entry.Key.Value);
 
     private static YamlNode Change(YamlNode written, Func<TimeSpan, TimeSpan> change)
     {

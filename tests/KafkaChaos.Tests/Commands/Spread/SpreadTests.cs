@@ -38,6 +38,59 @@ public sealed class SpreadTests
     public void ItNeedsLayoutsAndOneAccidentOfASite(string text) =>
         Assert.That(Read($"{text}\nspread: true\n").Input.Problems.Select(problem => problem.Message), Has.One.EqualTo("needs topologies, and one scenario whose steps name one site"));
 
+    [Test]
+    public void Undo_OnlyWhereWritingIsPredictedToGoOn_AlsoWaitsForIt()
+    {
+        var undos = Spread.On(Accident(), BuiltIn().Layouts)
+            .Select(item => ScenarioReader.ReadText(item.Read.Text, "kept.yaml").Required.Steps[^1])
+            .ToList();
+
+        Assert.That(undos[..3].Select(step => step.When), Has.All.Null);
+        Assert.That(undos[3..].Select(step => step.When?.Condition), Has.Exactly(6).InstanceOf<Condition.WritesSucceed>());
+        Assert.That(undos.Select(step => step.When?.Delay ?? step.After), Has.All.EqualTo(TimeSpan.FromSeconds(20)));
+    }
+
+    [Test]
+    public async Task FirstAnswer_OfTheBuiltInLayouts_ComesOnceBetweenTheThirdRunAndTheFourth()
+    {
+        var runs = Directory.CreateTempSubdirectory("kafkachaos-spread-").FullName;
+        try
+        {
+            await using var told = new StringWriter();
+            var plan = new BatchPlan("spread", Spread.On(Accident(), BuiltIn().Layouts)) { IsSpread = true };
+            var progress = new SpreadProgress(plan, runs, told);
+            var batch = new Batch(plan, (_, _, _) => throw new IOException("no run starts"), TimeProvider.System)
+            {
+                Starting = (_, number, _) => told.WriteLine($"Run {number}"),
+                BeforeNext = progress.AfterRunAsync,
+            };
+
+            progress.Begin();
+            await batch.RunAsync(CancellationToken.None);
+
+            Assert.That(told.ToString(), Does.Match(@"^9 runs will take about \d minutes. The first answer comes after about \d"));
+            Assert.That(told.ToString(), Does.Match(@"Run 3\s+First answer.*\s+This doesn't tell.*\n.*\n6 more runs.*\nRun 4"));
+            Assert.That(told.ToString().Split('\n'), Has.One.StartsWith("First answer"));
+            var page = await File.ReadAllTextAsync(Path.Combine(runs, "spread.html"));
+            Assert.That(page, Does.Contain("six-servers-in-a-and-c").And.Not.Contain("seven-servers"));
+        }
+        finally
+        {
+            Directory.Delete(runs, recursive: true);
+        }
+    }
+
+    [Test]
+    public void Estimate_OfOnlyTwoLayouts_PromisesNoEarlierAnswer()
+    {
+        using var told = new StringWriter();
+        var plan = new BatchPlan("spread", Spread.On(Accident(), [.. BuiltIn().Layouts.Take(2)]));
+
+        new SpreadProgress(plan, "runs", told).Begin();
+
+        Assert.That(told.ToString().TrimEnd(), Does.Match(@"^3 runs will take about \d minutes.$"));
+    }
+
     private static IReadOnlyList<BatchItem> Accident() => BatchInput.Read([Path.Combine(Folder, "lose-power-of-one-of-two-sites.yaml")]).Items;
 
     private static BatchFile BuiltIn()
