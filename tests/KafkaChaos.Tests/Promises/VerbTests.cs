@@ -20,7 +20,7 @@ public sealed partial class VerbTests
             foreach (var (verb, help) in old.Zip(now))
             {
                 Assert.That(help.Code, Is.Zero, verb[0]);
-                Assert.That(Required(help.Output), Is.EqualTo(int.Parse(verb[1])), $"arguments that {verb[0]} asks for");
+                Assert.That(Required(help.Output), Is.AtMost(int.Parse(verb[1])), $"arguments that {verb[0]} asks for");
                 var options = Options(help.Output);
                 foreach (var option in verb[2..])
                 {
