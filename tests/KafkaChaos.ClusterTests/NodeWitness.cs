@@ -25,8 +25,13 @@ internal sealed class NodeWitness(string run, string node)
             ? TimeSpan.FromMicroseconds(microseconds)
             : null;
 
-    public async Task<bool> IsRateLimitedAsync() =>
-        (await InSandboxAsync(node, "tc", "class", "show", "dev", "eth0")).Contains("rate 10Mbit", StringComparison.Ordinal);
+    // The official images have no tc, so this machine's enters the node's network.
+    public async Task<bool> IsRateLimitedAsync()
+    {
+        var sandbox = await Command.DockerAsync("", "inspect", "--format", "{{.State.Pid}}", await SandboxOfAsync(node));
+        var classes = await Tests.Bash.RunAsync("/", $"nsenter --target {sandbox.Trim()} --net tc class show dev eth0");
+        return classes.Contains("rate 10Mbit", StringComparison.Ordinal);
+    }
 
     /// <summary>What the node's name resolves to on another node; empty for nothing.</summary>
     public async Task<string> AddressOnAsync(string other) => (await InSandboxAsync(other, "getent", "ahostsv4", node)).Split(' ')[0];
@@ -116,10 +121,15 @@ internal sealed class NodeWitness(string run, string node)
         (await Command.DockerAsync("", ["ps", "--quiet", "--filter", $"name=kafkachaos-{run}-{node}(-[0-9]+)?$", .. options]))
         .Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
-    private async Task<string> InSandboxAsync(string of, params string[] command)
+    private async Task<string> SandboxOfAsync(string of)
     {
         var network = await Command.DockerAsync("", "inspect", "--format", "{{.HostConfig.NetworkMode}}", $"kafkachaos-{run}-{of}");
-        var (code, output) = await Command.TryAsync("", "/", "docker", ["exec", network.Trim()["container:".Length..], .. command]);
+        return network.Trim()["container:".Length..];
+    }
+
+    private async Task<string> InSandboxAsync(string of, params string[] command)
+    {
+        var (code, output) = await Command.TryAsync("", "/", "docker", ["exec", await SandboxOfAsync(of), .. command]);
 
         // A lookup that finds nothing ends with 2.
         return code is 0 or 2 ? output.Trim() : throw new InvalidOperationException($"{command[0]} failed on {of}: {output}");
