@@ -129,7 +129,7 @@ internal sealed class InitCluster
     }
 
     /// <summary>Lets the suite import these files each night, with the answers that they leave open.</summary>
-    private SourceFile Follow(ParseResult parsed, IReadOnlyList<string> paths, ImportResult imported, InitDraft draft)
+    private static SourceFile Follow(ParseResult parsed, IReadOnlyList<string> paths, ImportResult imported, InitDraft draft)
     {
         if (!draft.CanFollow(paths))
         {
