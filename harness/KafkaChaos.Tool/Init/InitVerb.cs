@@ -23,7 +23,7 @@ internal static class InitVerb
         };
         var verb = new Verb(
             "init",
-            "Set up a nightly test in your repository. Changes no file, except with --accept or --accept-harm.",
+            "Set up a nightly test in your repository. Only its --accept options change files.",
             "init",
             "init deploy/kafka.yaml --zones a,b,c --same-site none --ci gitlab",
             "init --service billing --input orders --output invoices") { folder, accept };
