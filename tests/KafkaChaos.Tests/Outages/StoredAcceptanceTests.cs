@@ -29,7 +29,7 @@ internal sealed class StoredAcceptanceTests
 
         var ofClients = Failed(judgement).Where(check => place == "main" || !check.StartsWith("quorum", StringComparison.Ordinal));
         Assert.That(ofClients, Is.EquivalentTo(failed.Split(' ', StringSplitOptions.RemoveEmptyEntries)), $"{judgement}");
-        Assert.That(BatchOutcomes.Of(judgement), Is.EqualTo(failed == "" ? BatchOutcome.Damaged : BatchOutcome.Failed));
+        Assert.That(BatchOutcomes.Of(judgement), Is.EqualTo(failed.Length == 0 ? BatchOutcome.Damaged : BatchOutcome.Failed));
     }
 
     [Test]
@@ -78,6 +78,38 @@ internal sealed class StoredAcceptanceTests
         var judgement = Accepting(run, limits, new AcceptedHarm(Unit.Domain, site, PlaceHarm.Outage)).Judge();
 
         Assert.That(Failed(judgement), Is.EquivalentTo(failed.Split(' ')), $"{judgement}");
+    }
+
+    [TestCase("only-broker-restarts")]
+    [TestCase("two-voters-restart")]
+    [TestCase("others/restart-stops-transactions")]
+    [TestCase("offsets-with-one-replica")]
+    public async Task Outage_OfARestartOrOfOnlyGroupsOrTransactions_PassesWithItsNodesLinesOnly(string name)
+    {
+        var run = await StoredOutages.ReadAsync(name);
+        var nodes = run.Scenario.Topology.Nodes;
+        var demands = new Expectations(QuorumSurvives: true) { RecoversByItself = true };
+        var lost = run.History.Faults.Actions.SelectMany(action => action.Nodes).ToHashSet();
+        var byWasLost = nodes.Select(node => new AcceptedHarm(Unit.Node, node.Name, PlaceHarm.Outage))
+            .ToLookup(line => lost.Contains(line.Place));
+
+        var (with, without) =
+            (Accepting(run, demands, [.. byWasLost[true]]).Judge(), Accepting(run, demands, [.. byWasLost[false]]).Judge());
+
+        Assert.That(BatchOutcomes.Of(with), Is.EqualTo(BatchOutcome.Damaged), $"{with}");
+        Assert.That(without.Verdict, Is.EqualTo(Verdict.Failed), $"{without}");
+    }
+
+    // Each broker is killed in turn, and only one has the group's offsets.
+    [Test]
+    public async Task Group_StopsAtOnePlace_FailsAlthoughTheOtherPlacesAreAccepted()
+    {
+        var run = await StoredOutages.ReadAsync("offsets-with-one-replica");
+        var lines = run.Scenario.Topology.Brokers.Select(broker => new AcceptedHarm(Unit.Node, broker.Name, PlaceHarm.Outage)).ToList();
+
+        var verdicts = lines.Select(left => Accepting(run, new() { RecoversByItself = true }, [.. lines.Except([left])]).Judge().Verdict);
+
+        Assert.That(verdicts, Is.EquivalentTo([Verdict.Passed, Verdict.Passed, Verdict.Failed]));
     }
 
     [Test, BothTiers]
