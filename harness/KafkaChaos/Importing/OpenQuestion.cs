@@ -12,6 +12,7 @@ internal enum Askable
     Zones,
     Version,
     ZookeeperVersion,
+    Topics,
     SameSite,
     Service,
     Compose,

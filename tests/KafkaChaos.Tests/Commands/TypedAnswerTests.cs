@@ -44,6 +44,7 @@ public sealed class TypedAnswerTests
             new(Askable.Zones, "In which zones", "north, south,west,east", "north,south,west,east"),
             new(Askable.Version, "release of Kafka", "3.6.0"),
             new(Askable.ZookeeperVersion, "release of ZooKeeper", "3.8.6"),
+            new(Askable.Topics, "describes a topic", "parcels:6:3:2 labels:2:4:3", "parcels:6:3:2 --topics labels:2:4:3"),
             new(Askable.SameSite, "share a site", "north, south west,east", "north,south --same-site west,east")),
         ["controllers and further zones"] = new(
             $"{Init} server.properties --ci none --version 4.0.0 --brokers 3 --same-site none --zones broker-2=y",
@@ -119,6 +120,7 @@ public sealed class TypedAnswerTests
             ("How many brokers", "many"),
             ("How many brokers", "4"),
             ("release of Kafka", ""),
+            ("describes a topic", ""),
             ("share a site", "x,w"),
             ("share a site", "x,y"));
 

@@ -9,6 +9,9 @@ internal static class TopicAnswers
     private const string Option = "--topics";
     private const string StandIn = "stand-in";
 
+    private const string Question = "No file describes a topic. Which do you have? Write one of each kind as "
+        + "NAME:PARTITIONS:REPLICAS:MIN_INSYNC, such as orders:12:3:2, and a blank between topics.";
+
     public static void Settle(Draft draft, ImportAnswers answers)
     {
         var cluster = draft.Cluster;
@@ -25,6 +28,7 @@ internal static class TopicAnswers
 
         if (!topics.Exists(topic => !Words.IsOwnTopic(topic.Name)))
         {
+            answers.Ask?.Invoke(new(Askable.Topics, Question) { Assumed = "unknown" });
             draft.HasStandInTopic = true;
             draft.Origins[$"topic {StandIn}"] = "made up";
             topics.Add(MakeStandIn(cluster));
