@@ -53,6 +53,9 @@ internal sealed class AnswerOptions
     /// <summary>What the suite that was opened last imports; null if it was no such suite.</summary>
     public OwnFiles? OfSuite { get; private set; }
 
+    /// <summary>Whether a suite was opened in place of a layout.</summary>
+    public bool IsSuite { get; private set; }
+
     /// <summary>The harms that the suite which was opened last accepts.</summary>
     public IReadOnlyList<AcceptedHarm> Accepted { get; private set; } = [];
 
@@ -207,10 +210,17 @@ internal sealed class AnswerOptions
         }
 
         (var ofLayout, OfSuite) = BatchFile.OnlyLayout(file, BuiltIns.Named);
-        Accepted = BatchFile.AcceptedIn(file);
+        (IsSuite, Accepted) = (true, BatchFile.AcceptedIn(file));
         var all = OfSuite is null ? answers : answers.Or(OfSuite.Answers.AsStored()) with { Ask = null };
-        var (opened, imported) = Import.OpenOrRead(ofLayout, all, Environment.GetEnvironmentVariable);
-        return (imported is null ? opened : opened with { Path = file.Path }, imported);
+        try
+        {
+            var (opened, imported) = Import.OpenOrRead(ofLayout, all, Environment.GetEnvironmentVariable);
+            return (imported is null ? opened : opened with { Path = file.Path }, imported);
+        }
+        catch (ScenarioException refused) when (OfSuite is { } stored)
+        {
+            throw new ScenarioException([.. refused.Problems.Select(problem => stored.Locate(problem, typed: answers))]);
+        }
     }
 
     private IEnumerable<string> Arguments(ParseResult parsed, IEnumerable<Option>? options = null) =>

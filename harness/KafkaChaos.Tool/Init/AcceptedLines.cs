@@ -22,7 +22,6 @@ internal static class AcceptedLines
         var old = suite.Text.Replace("\r\n", "\n", StringComparison.Ordinal);
         old += old.EndsWith('\n') ? "" : "\n";
         var text = KeyLine.IsMatch(old) ? KeyLine.Replace(old, WithItems, count: 1) : old + Text(harms);
-        text = suite.Text.Contains("\r\n", StringComparison.Ordinal) ? text.Replace("\n", "\r\n", StringComparison.Ordinal) : text;
 
         var wanted = BatchFile.AcceptedIn(suite).Concat(harms).Select(harm => $"{harm}").ToHashSet();
         return wanted.SetEquals(BatchFile.AcceptedIn(suite with { Text = text }).Select(harm => $"{harm}")) ? text : null;

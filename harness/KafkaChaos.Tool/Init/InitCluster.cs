@@ -116,8 +116,8 @@ internal sealed class InitCluster
 
         bool HasSameEffect()
         {
-            var (stored, asked) = (Require(own, draft), (own with { Answers = given }).Import(draft.Folder, new()));
-            return asked is not null && asked.Files[0].FullPath == stored.Files[0].FullPath
+            var (stored, asked) = (own.Import(draft.Folder, new()), (own with { Answers = given }).Import(draft.Folder, new()));
+            return stored is not null && asked is not null && asked.Files[0].FullPath == stored.Files[0].FullPath
                 && OpenAnswers.OutlineOf(asked, given) == OpenAnswers.OutlineOf(stored, own.Answers);
         }
     }

@@ -73,7 +73,7 @@ internal sealed class InitDraft(string folder)
         {
             if (AmendedSuite is not null && path == Path.GetRelativePath(".", SuitePath))
             {
-                WholeFile.Write(path, AmendedSuite);
+                WholeFile.Rewrite(path, AmendedSuite);
                 say($"Added the accepted harm to {path}");
                 continue;
             }

@@ -28,6 +28,13 @@ internal sealed class InitHarm
         var topology = (batch?.Layouts is [var own] ? own : layout).Read();
         var unit = topology.Unknown.Contains(Unit.Domain) ? Unit.Zone : Unit.Domain;
         draft.MustSurvive = unit.Noun();
+        var gate = "the gate";
+        if (SurvivalDemand.HasSharedSite(topology))
+        {
+            var ofGates = ZoneOnlyFiles.OfGates(draft);
+            draft.Notes.AddRange([.. ofGates, .. ZoneOnlyFiles.OfSuite(draft, batch)]);
+            gate = ofGates.Count > 0 ? "a gate for sites" : gate;
+        }
 
         var plan = Plans.Of(layout.Name, topology, Acks.All, new PlanScope(Pairs: false, Transient: false));
         var accepted = batch?.Accepted ?? [];
@@ -35,7 +42,7 @@ internal sealed class InitHarm
         var missing = demand.Answer == Answer.No ? new PlaceHarms(topology, accepted).Missing(plan, unit) : [];
         if (missing.Count == 0)
         {
-            Forewarn(draft, demand.Answer);
+            Forewarn(draft, gate, demand.Answer);
             draft.Notes.AddRange(IsGiven(parsed) ? [$"The plan shows no further harm, so {Accept} adds nothing."] : []);
             return;
         }
@@ -45,12 +52,12 @@ internal sealed class InitHarm
         if (IsGiven(parsed))
         {
             Record(draft, suite, missing);
-            Forewarn(draft, SurvivalDemand.Of(topology, plan, unit, [.. accepted, .. missing]).Answer);
+            Forewarn(draft, gate, SurvivalDemand.Of(topology, plan, unit, [.. accepted, .. missing]).Answer);
             return;
         }
 
         var command = InitDraft.CommandLine(["init", Accept, .. parsed.Tokens.Skip(1).Select(token => token.Value)]);
-        draft.Notes.Add($"The suite may fail, and the gate will, because this cluster can't lose every {unit.Noun()}. "
+        draft.Notes.Add($"The suite may fail, and {gate} will, because this cluster can't lose every {unit.Noun()}. "
             + $"To accept that for now:\n  {command}");
     }
 
@@ -85,14 +92,14 @@ internal sealed class InitHarm
         draft.Notes.Add($"The suite accepts {harms}. A measured loss of records still fails the night.");
     }
 
-    private static void Forewarn(InitDraft draft, Answer answer)
+    private static void Forewarn(InitDraft draft, string gate, Answer answer)
     {
         var place = draft.MustSurvive!;
         var warning = answer switch
         {
             Answer.Yes => null,
-            Answer.No => $"The suite may fail, and the gate will, because this cluster can't lose every {place}.",
-            _ => $"The gate for pull requests will fail, because your files don't tell whether you can lose a {place}.",
+            Answer.No => $"The suite may fail, and {gate} will, because this cluster can't lose every {place}.",
+            _ => $"Your files don't tell whether you can lose a {place}, so {gate} will fail.",
         };
         if (warning is not null)
         {

@@ -43,6 +43,9 @@ internal sealed class InitWorkflow
         verb.Add(_revision);
     }
 
+    /// <summary>The workflows that may have the gate, from the repository's top folder.</summary>
+    public static IReadOnlyList<string> Gates { get; } = [GitHubGate, GitLabGate];
+
     private static string? OfThisBuild(string key) =>
         typeof(InitWorkflow).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
             .FirstOrDefault(metadata => metadata.Key == key)?.Value;

@@ -120,8 +120,13 @@ internal static class PlanVerb
             if (demand is not null)
             {
                 Tell(SafeText.Line(demand.Verdict(plan.Name, UnitOf(place!))), parsed.GetValue(format));
-                SuiteAcceptance.Describe(answers.Accepted, [topology], plan.TopicAcks)
-                    .ForEach(sentence => Tell(SafeText.Line(sentence), parsed.GetValue(format)));
+                var asksZonesOfSuite = answers.IsSuite && UnitOf(place!) == Unit.Zone;
+                string?[] notes =
+                [
+                    asksZonesOfSuite ? SurvivalDemand.BeyondZones(topology, plan, answers.Accepted) : null,
+                    .. SuiteAcceptance.Describe(answers.Accepted, [topology], plan.TopicAcks),
+                ];
+                notes.OfType<string>().ToList().ForEach(note => Tell(SafeText.Line(note), parsed.GetValue(format)));
                 warnings.ForEach(Console.Error.WriteLine);
             }
 

@@ -61,6 +61,29 @@ internal sealed record SurvivalDemand(Answer Answer, IReadOnlyList<string> Reaso
         return string.Join(' ', sentences);
     }
 
+    /// <summary>Whether some zones are known to share a site, so that an answer for zones says too little.</summary>
+    public static bool HasSharedSite(Topology topology) =>
+        AcceptedHarm.PlacesIn(topology, Unit.Domain).Count is > 0 and var sites
+        && sites < AcceptedHarm.PlacesIn(topology, Unit.Zone).Count;
+
+    /// <summary>What a suite's gate for zones doesn't ask; null if a gate for sites would ask the same.</summary>
+    public static string? BeyondZones(Topology topology, Plan plan, IReadOnlyList<AcceptedHarm> accepted)
+    {
+        if (!HasSharedSite(topology))
+        {
+            return null;
+        }
+
+        var ofSites = Of(topology, plan, Unit.Domain, accepted);
+        string[] sentences =
+        [
+            "This gate asks only about zones, but some of yours share a site.",
+            .. ofSites.Answer == Answer.No ? ofSites.Reasons : [],
+            "To ask about sites, change zone to site after must-survive or KAFKACHAOS_MUST_SURVIVE in your workflow.",
+        ];
+        return string.Join(' ', sentences);
+    }
+
     // In two places, not even a provider can keep a majority through the loss of either.
     private static bool TrustsQuorum(Topology topology, Unit unit)
     {

@@ -8,6 +8,7 @@ internal static class SuiteAcceptance
         Needed,
         Needless,
         WithoutPlace,
+        PlaceUnknown,
     }
 
     /// <summary>Writes the accepted outages into an item's scenario, so that the stored run is judged by them, too.</summary>
@@ -53,13 +54,23 @@ internal static class SuiteAcceptance
         var having = topologies.Where(line.IsIn).ToList();
         if (having.Count == 0)
         {
-            return topologies.Count == 0 ? LineState.Needed : LineState.WithoutPlace;
+            return topologies.Count == 0 ? LineState.Needed
+                : topologies.Any(topology => MayHave(topology, line.Unit)) ? LineState.PlaceUnknown
+                : LineState.WithoutPlace;
         }
 
         // A plan that rests on an unknown value doesn't show that a harm is gone.
         var mayBeNeeded = having.Exists(topology =>
             SurvivalDemand.UnknownFor(topology, line.Unit) != Deciding.None || PlaceHarms.Predicts(line, topology, acks));
         return mayBeNeeded ? LineState.Needed : LineState.Needless;
+    }
+
+    // The names of nodes follow from their zones, so those are unknown with them.
+    private static bool MayHave(Topology topology, Unit unit)
+    {
+        var own = unit switch { Unit.Domain => Deciding.Sites, Unit.Machine => Deciding.Machines, _ => Deciding.None };
+        return topology.UnknownValues.HasAny(own | Deciding.Zones | Deciding.Brokers | Deciding.Cluster)
+            || AcceptedHarm.PlacesIn(topology, unit).Count == 0;
     }
 
     private static string SentenceOf(AcceptedHarm line, string places, LineState state, IReadOnlyList<Topology> topologies)
@@ -77,8 +88,13 @@ internal static class SuiteAcceptance
         }
 
         var noun = line.Unit.Noun();
+        if (state == LineState.PlaceUnknown)
+        {
+            return $"Accepted, but without effect until the {noun}s are known: {harm}.";
+        }
+
         var known = topologies.SelectMany(topology => AcceptedHarm.PlacesIn(topology, line.Unit)).Distinct().ToList();
-        var present = known.Count == 0 ? $"The {noun}s are unknown" : $"There is no such {noun}, only {Names.Some(known)}";
-        return $"No longer needed, or misnamed: {harm}. {present}, so it accepts nothing. Remove or correct it.";
+        return $"No longer needed, or misnamed: {harm}. "
+            + $"There is no such {noun}, only {Names.Some(known)}, so it accepts nothing. Remove or correct it.";
     }
 }

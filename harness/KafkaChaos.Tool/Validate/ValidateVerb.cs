@@ -46,8 +46,12 @@ internal static class ValidateVerb
     {
         var read = ScenarioFiles.Read(given.Select(BuiltIns.Look).OfType<string>());
         read = read with { Files = [.. read.Files.Select(AsWatchFile)] };
+        var ofFiles = read.Files
+            .SelectMany(file => file.Batch is { } batch ? BatchFile.Read(batch, BuiltIns.Named).Input.Problems : file.Problems,
+                (file, problem) => (file.Path, Problem: problem))
+            .ToList();
         var problems = given.Where(path => BuiltIns.Look(path) is null).Select(BuiltIns.Unknown).Concat(read.Problems)
-            .Concat(read.Files.SelectMany(file => file.Batch is { } batch ? BatchFile.Read(batch, BuiltIns.Named).Input.Problems : file.Problems))
+            .Concat(ofFiles.Select(found => found.Problem))
             .Concat(read.Files.Select(file => file.TopologyFile).Distinct().SelectMany(ImportSnapshot.Warnings))
             .DistinctBy(problem => problem.ToString())
             .ToList();
@@ -76,7 +80,8 @@ internal static class ValidateVerb
         var files =
             from file in read.Files
             group file by file.Path into modes
-            let hasErrors = HaveErrors(problems.Where(problem => problem.File == modes.Key))
+            let ofListed = ofFiles.Where(found => found.Path == modes.Key).Select(found => found.Problem)
+            let hasErrors = HaveErrors(problems.Where(problem => problem.File == modes.Key).Concat(ofListed))
             select (modes.Key, modes.All(mode => mode.IsRight) && !hasErrors);
         var notes = scenarios.SelectMany(result => NotYet.Of(result.Scenario!))
             .Select(problem => $"can be read and planned, but not yet run: {problem}");

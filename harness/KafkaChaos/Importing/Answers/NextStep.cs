@@ -77,7 +77,7 @@ internal sealed class NextStep
     // Such as "zones: [a,b,c]" for "--zones a,b,c".
     private static string AsKeys(string step) => string.Join(" or ", step.Split(" or --").Select(AsKey));
 
-    private static string AsKey(string option) => option.TrimStart('-').Split(' ', 2) switch
+    internal static string AsKey(string option) => option.TrimStart('-').Split(' ', 2) switch
     {
         [var key and ("zones" or "machines" or "same-site" or "topics"), var list] => $"{key}: [{list}]",
         var words => string.Join(": ", words).Replace(@"'\''", "''", StringComparison.Ordinal),

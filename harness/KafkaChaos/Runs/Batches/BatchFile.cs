@@ -70,7 +70,7 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
 
         if (only.Value.Files is { } own)
         {
-            return (own.PathsFrom(folder), Placed(own, only.At));
+            return (own.PathsFrom(folder), own with { At = only.At });
         }
 
         var path = Find(only.Value.Topology!, only.At, BatchFileReader.TopologiesKey, folder, builtIn, reading.Problems);
@@ -86,9 +86,7 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
 
     /// <returns>Null unless its only layout is imported.</returns>
     public static OwnFiles? ImportOf(SourceFile file) =>
-        Parse(file, new Reading(file.Path)) is { Topologies: [{ Value.Files: { } own } only] } ? Placed(own, only.At) : null;
-
-    private static OwnFiles Placed(OwnFiles files, Position at) => files with { Place = $"{at.File}:{at.Line}" };
+        Parse(file, new Reading(file.Path)) is { Topologies: [{ Value.Files: { } own } only] } ? own with { At = only.At } : null;
 
     private static BatchFile? Parse(SourceFile file, Reading reading) =>
         YamlDocument.Parse(file.Text, file.Path, reading.Problems) is { } root

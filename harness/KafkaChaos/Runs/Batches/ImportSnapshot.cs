@@ -77,8 +77,14 @@ internal sealed class ImportSnapshot
     public static ImportSnapshot? Of(SourceFile? file) =>
         file is not null && OriginOf(file) is { } origin && origin.At("of") is { } written
         && new OwnFilesReader().Read(written, "", new Reading(file.Path))?.Value is { } source
-            ? new(file, origin, source)
+            ? new(file, origin, source with { At = PositionOfOrigin(file) })
             : null;
+
+    private static Position PositionOfOrigin(SourceFile file)
+    {
+        var index = Array.FindLastIndex(file.Text.Split('\n'), line => line.StartsWith("# snapshot:", StringComparison.Ordinal));
+        return new(file.Path, index + 1, 1);
+    }
 
     /// <summary>That of a suite's files, which has their name; null if there is none.</summary>
     public static ImportSnapshot? Beside(string suite, OwnFiles files)

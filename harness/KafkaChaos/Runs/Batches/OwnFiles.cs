@@ -9,8 +9,11 @@ namespace KafkaChaos.Runs;
 /// <param name="Answers">As for <c>import</c>.</param>
 internal sealed record OwnFiles(IReadOnlyList<string> Paths, string Name, ImportAnswers Answers)
 {
-    /// <summary>The file and the line that have them; null until they are written.</summary>
-    public string? Place { get; init; }
+    /// <summary>Where they are written; null until they are.</summary>
+    public Position? At { get; init; }
+
+    /// <summary>The file and the line of that.</summary>
+    public string? Place => At is { } at ? $"{at.File}:{at.Line}" : null;
 
     /// <summary>The paths without the detour through the batch file's folder, whose name says nothing of them.</summary>
     public List<string> PathsFrom(string folder) =>
@@ -25,7 +28,7 @@ internal sealed record OwnFiles(IReadOnlyList<string> Paths, string Name, Import
     /// <returns>Null where there is an error.</returns>
     public Layout? Read(Position at, string folder, Problems problems)
     {
-        if (Import(folder, problems) is not { } result)
+        if ((this with { At = at }).Import(folder, problems) is not { } result)
         {
             return null;
         }
@@ -33,7 +36,8 @@ internal sealed record OwnFiles(IReadOnlyList<string> Paths, string Name, Import
         result.Problems.ToList().ForEach(problems.Add);
         foreach (var remark in result.Remarks.OrderBy(remark => remark.Part))
         {
-            problems.Add(new(at.File, at.Line, at.Column, BatchFileReader.TopologiesKey, remark.Text, null, [], Severity.Warning)
+            var text = OwnFilesReader.WithKeys(remark.Text);
+            problems.Add(new(at.File, at.Line, at.Column, BatchFileReader.TopologiesKey, text, null, [], Severity.Warning)
             {
                 IsDetail = remark.IsDetail,
             });
@@ -53,9 +57,24 @@ internal sealed record OwnFiles(IReadOnlyList<string> Paths, string Name, Import
         }
         catch (ScenarioException refused)
         {
-            refused.Problems.ToList().ForEach(problems.Add);
+            refused.Problems.Select(problem => Locate(problem, typed: new())).ToList().ForEach(problems.Add);
             return null;
         }
+    }
+
+    /// <summary>Moves an import's problem with an option to the line that stores that answer, or should.</summary>
+    /// <param name="problem">It stays as it is if it is about a file.</param>
+    /// <param name="typed">The options of the command line, whose problems are their own.</param>
+    public Problem Locate(Problem problem, ImportAnswers typed)
+    {
+        if (At is not { } at || OwnFilesReader.KeyOf(problem.File) is not { } key || OwnFilesReader.Has(typed, key))
+        {
+            return problem;
+        }
+
+        var remedy = OwnFilesReader.Has(Answers, key) ? "this stored answer doesn't fit your files, so edit it" : "add this key";
+        var message = $"{OwnFilesReader.WithKeys(problem.Message)}; {remedy} in this line";
+        return problem with { File = at.File, Line = at.Line, Column = at.Column, Key = key, Message = message };
     }
 }
 

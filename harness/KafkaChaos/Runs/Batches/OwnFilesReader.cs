@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using KafkaChaos.Importing;
 using KafkaChaos.Scenarios;
 
@@ -42,6 +43,21 @@ internal sealed class OwnFilesReader : SectionReader<OwnFiles>
     [
         .. EntriesOf(new([], "", answers)).Except(EntriesOf(new([], "", others))).Select(entry => $"{entry.Key}: {entry.Value}"),
     ];
+
+    /// <summary>The key for an option, such as <c>--same-site</c>; null if it has none.</summary>
+    public static string? KeyOf(string option) => AnswerKeys.FirstOrDefault(key => option == $"--{key}");
+
+    public static bool Has(ImportAnswers answers, string key) => EntriesOf(new([], "", answers)).Any(entry => entry.Key == key);
+
+    /// <summary>An import's advice for the line of a suite, whose commands refuse the options that it names.</summary>
+    public static string WithKeys(string advice) => OptionInText.Replace(advice, option =>
+        option.Groups["value"].Success ? $"{NextStep.AsKey(option.Value)} in this line" : $"the key {option.Value[2..]} in this line");
+
+    private static IEnumerable<string> AnswerKeys => new OwnFilesReader().Fields.Except([Files, Name]).Select(known => known.Name);
+
+    // A value is one of two words, or else no word of the sentence: it has a digit, a capital, or a sign inside.
+    private static Regex OptionInText => field ??= new(
+        $@"--(?:{string.Join('|', AnswerKeys)})(?![\w-])(?: (?<value>(?:none|separate|\S*(?:[0-9A-Z]|[=,:]\w)\S*?))(?=[.;,]?(?:\s|$)))?");
 
     private static IEnumerable<(string Key, string Value)> EntriesOf(OwnFiles files)
     {

@@ -1,3 +1,4 @@
+using System.Text;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Commands.TwoBuildingTeam;
 
@@ -71,6 +72,59 @@ public sealed class FirstDayTests
         var gate = await repository.TypeAsync($"{CommandIn(output)}; kafkachaos plan ci/nightly.yaml --must-survive site");
 
         Assert.That(gate, Does.Contain("Apart from what is accepted").And.Not.Contain("No longer needed"));
+    }
+
+    [Test]
+    [SecondTier]
+    public async Task Sites_GivenAfterInit_AreNamedByTheGateForZonesAndByInit()
+    {
+        const string Workflow = ".github/workflows/kafkachaos-gate.yml";
+        using var repository = new TeamRepository().With(Files);
+        await repository.TypeAsync($"kafkachaos init --ci github {Options.Split(" --same-site")[0]}");
+        await repository.TypeAsync($"sed -i 's/name: my-cluster/&, same-site: [hall-1, hall-2]/' {Suite}");
+
+        var gate = await repository.TypeAsync($"kafkachaos plan {Suite} --must-survive zone");
+        var init = await repository.TypeAsync("kafkachaos init");
+
+        var line = Array.FindIndex(repository.TextOf(Workflow).Split('\n'), text => text.Contains(": zone", StringComparison.Ordinal));
+        Assert.That(gate, Does.Match($"asks only about zones.*can't lose site {Building}.*change zone to site"));
+        Assert.That(init, Does.Contain($"Change zone to site in {Workflow}:{line + 1}.").And.Not.Contain("the gate will"));
+        Assert.That(init, Does.Contain("change each lose-power-of-each-zone-in-turn to lose-power-of-each-site-in-turn"));
+    }
+
+    [Test]
+    [SecondTier]
+    public async Task StoredAnswer_NoLongerFits_IsRefusedWithItsLineUntilThatIsEdited()
+    {
+        const string Error = $"{Suite}:3:5: same-site: no node is in such a zone; this stored answer doesn't fit your files";
+        using var repository = new TeamRepository().With(Files);
+        await repository.TypeAsync($"{Init} {Options} --accept-harm");
+        await repository.TypeAsync($"sed -i s/=hall-2/=barn/ hosts/bus2/*; sed -i '3s/zones: [^]]*]/zones: [hall-1, barn, depot]/' {Suite}");
+
+        var (gate, accept) = (await repository.TryAsync(TeamRepository.Gate), await repository.TryAsync("kafkachaos init --accept"));
+        var (_, validate) = await repository.TryAsync($"kafkachaos validate {Suite}");
+        var (_, withOption) = await repository.TryAsync("kafkachaos init --accept --same-site none");
+
+        Assert.That(new[] { gate.Output, accept.Output, validate }, Is.All.Contain(Error));
+        Assert.That(validate, Does.Contain("0 of 1 files are valid"));
+        Assert.That(withOption, Does.Contain($"{Suite}:3").And.Contain("into its line: same-site: [none]"));
+        await repository.TypeAsync($"sed -i 's/same-site: [^]]*]/same-site: [none]/' {Suite}; kafkachaos init --accept; {TeamRepository.Gate}");
+    }
+
+    [Test]
+    [SecondTier]
+    public async Task Lines_AddedToASuiteFromWindows_KeepItsLineEndsAndItsMark()
+    {
+        using var repository = new TeamRepository().With(Files);
+        var path = Path.Combine(repository.Folder, Suite);
+        await repository.TypeAsync($"{Init} {Options}");
+        await File.WriteAllTextAsync(path, repository.TextOf(Suite).ReplaceLineEndings("\r\n"), Encoding.UTF8);
+        var before = await File.ReadAllBytesAsync(path);
+
+        await repository.TypeAsync($"{Init} --accept-harm");
+
+        Assert.That((await File.ReadAllBytesAsync(path))[..before.Length], Is.EqualTo(before));
+        Assert.That(repository.TextOf(Suite), Does.EndWith("harm: possible-loss }\r\n"));
     }
 
     private static string CommandIn(string output) =>

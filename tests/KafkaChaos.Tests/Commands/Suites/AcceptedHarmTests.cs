@@ -81,7 +81,9 @@ public sealed class AcceptedHarmTests
     [TestCase("{ site: annex, harm: possible-loss }", "", "No longer needed: a possible loss of records when site annex is lost")]
     [TestCase("{ site: annex, harm: outage }", OpenMinimum, "Accepted: an outage when site annex")]
     [TestCase("{ site: mian, harm: outage }", "", "There is no such site, only main and annex, so it accepts nothing.")]
-    [TestCase("{ zone: x, harm: outage }", "unknown: [zones]", "The zones are unknown, so it accepts nothing.")]
+    [TestCase("{ zone: x, harm: outage }", "unknown: [zones]", "Accepted, but without effect until the zones are known")]
+    [TestCase("{ site: main, harm: outage }", "unknown: [zones]", "Accepted, but without effect until the sites are known")]
+    [TestCase("{ node: kafka-w-1, harm: outage }", "unknown: [zones]", "Accepted, but without effect until the nodes are known")]
     public void Line_IsNamedWithWhatThePlanSaysOfIt(string line, string more, string sentence) =>
         Assert.That(SuiteAcceptance.Describe(Lines(line), [Read(TwoBuildings + more)], Acks.All).Single(), Does.Contain(sentence));
 
@@ -109,7 +111,7 @@ public sealed class AcceptedHarmTests
     }
 
     [TestCase("scenarios: x", "scenarios: x\n# What")]
-    [TestCase("scenarios: x\r\n", "accepted:\r\n  - { zone: \"$1: #\", harm: outage }\r\n")]
+    [TestCase("scenarios: x\r\n", "accepted:\n  - { zone: \"$1: #\", harm: outage }\n")]
     [TestCase("accepted:\nscenarios: x\n", "accepted:\n  - { zone")]
     [TestCase("accepted: [] # none\nscenarios: x\n", "accepted: # none\n  - { zone")]
     [TestCase("scenarios: x\naccepted:\n# ours\n- { site: main, harm: outage }\n", "outage }\n# ours\n- { site: main")]
@@ -121,6 +123,15 @@ public sealed class AcceptedHarmTests
 
         Assert.That(text, part is null ? Is.Null : Does.Contain(part));
     }
+
+    [TestCase("If each has its own, say --machines separate.", "If each has its own, say machines: [separate] in this line.")]
+    [TestCase("Give your topics with --topics.", "Give your topics with the key topics in this line.")]
+    [TestCase("Use --same-site a,b. Or --same-site none.", "Use same-site: [a,b] in this line. Or same-site: [none] in this line.")]
+    [TestCase("say --zones NODE=ZONE for it", "say zones: [NODE=ZONE] in this line for it")]
+    [TestCase("Give --zookeeper-version if you know it", "Give the key zookeeper-version in this line if you know it")]
+    [TestCase("Give what kafka-topics --describe prints.", "Give what kafka-topics --describe prints.")]
+    public void AdviceOfAnImport_InASuite_NamesKeysForOptions(string advice, string expected) =>
+        Assert.That(OwnFilesReader.WithKeys(advice), Is.EqualTo(expected));
 
     [Test]
     public void Suite_HandsOnlyItsOutagesToTheScenariosOfItsLayout()

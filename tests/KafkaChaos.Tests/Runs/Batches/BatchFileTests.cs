@@ -71,7 +71,7 @@ public sealed class BatchFileTests
     }
 
     [TestCase("{ import: gone.yaml }", "gone.yaml")]
-    [TestCase("{ import: compose.yaml, same-site: [a, x] }", "--same-site: no node is in such a zone; given x")]
+    [TestCase("{ import: compose.yaml, same-site: [a, x] }", ": same-site: no node is in such a zone; this stored answer doesn't fit your files, so edit it in this line; given x")]
     [TestCase("{ import: compose.yaml, site: a }", "nightly.yaml:2:37: topologies.site: unknown key")]
     [TestCase("{ same-site: none }", "missing")]
     public void WhatCannotBeImportedIsAMistakeOfTheBatch(string layout, string problem)
