@@ -45,7 +45,7 @@ public sealed class ImportTests
 
         var found = Imported.Of(new ImportAnswers { Ask = question => asked.Add(question.Option) }, ("compose.yaml", withoutRelease));
 
-        Assert.That(asked, Is.EqualTo(["--zones", "--version", "--same-site"]));
+        Assert.That(asked, Is.EqualTo(["--zones", "--version", "--topics", "--same-site"]));
         Assert.That(found.Topology.Unknown, Is.Not.Empty);
     }
 
