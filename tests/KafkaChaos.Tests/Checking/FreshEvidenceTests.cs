@@ -49,6 +49,21 @@ internal sealed class FreshEvidenceTests
         Assert.That(story.Find("software").Note, Is.EqualTo("The nodes ran ZooKeeper 3.9.4, Kafka 3.9.2"));
     }
 
+    [Test]
+    public void Software_FromATeamsImageBeforeAnUpgrade_IsNamedAsTheFirst()
+    {
+        var story = new Story().LogVersions();
+        var topology = story.Scenario.Topology;
+        var kafka = topology.Kafka! with { TeamImage = new TeamImage("team/kafka:{version}") };
+        var upgrade = new Step(null, TimeSpan.FromSeconds(5), Fault.Upgrade, new Target.Nodes(["kafka-a-1"]))
+        {
+            Options = new FaultOptions.Replacement(Rolling.NodeByNode, true, new Release(NodeKind.Kafka, "3.9.1")),
+        };
+        story.Scenario = story.Scenario with { Topology = topology with { Kafka = kafka }, Steps = [upgrade] };
+
+        Assert.That(story.Find("software").Note, Does.StartWith("The nodes began with ZooKeeper 3.9.4, Kafka 3.9.2"));
+    }
+
     [TestCase("3.9.2", null)]
     [TestCase("3.7.2", "Kafka 3.7.2 is expected to work with KafkaChaos, but not tested")]
     [TestCase("4.90.0", "Kafka 4.90.0 is newer than any release that KafkaChaos is tested with")]

@@ -116,7 +116,7 @@ internal sealed class RunbookShell(ICluster cluster, long throttle, string? clus
         string.Join("; ", instruction.Lines),
         $"It said \"{error}\"",
         "bash, GNU's coreutils, and a grep and a sed such as BusyBox's",
-        "use an image that has that program with that option. If this is Apache's own image, report a bug of KafkaChaos");
+        "use an image whose programs can run it. A rehearsal needs bash, coreutils, grep and sed");
 
     private static Dictionary<string, string> ValuesOf(ICluster cluster, long throttle, string? clusterId)
     {

@@ -11,7 +11,7 @@ internal static class SoftwareWords
     {
         SoftwareOutcome.Undescribed => fact.Say("The history does not say which versions the nodes ran.")
             .For(RunCauses.Of(trial.History) ?? new("The history has no cluster event.", "Record that event.")),
-        SoftwareOutcome.AsRequested => WithCaveats(AsRequested(fact, trial.Scenario.Topology), trial.Scenario),
+        SoftwareOutcome.AsRequested => WithCaveats(AsRequested(fact, trial.Scenario), trial.Scenario),
         SoftwareOutcome.Unconfirmed => WithCaveats(Unconfirmed(fact, trial.History), trial.Scenario),
         _ => OfOtherVersions(fact, trial.History.Of<ClusterDescribed>().Last()),
     };
@@ -22,17 +22,19 @@ internal static class SoftwareWords
         .Select(node => $"{node.Asked}, because {node.Ran} ran in its place.")
         .Distinct();
 
-    private static Finding AsRequested(SoftwareFact fact, Topology topology)
+    private static Finding AsRequested(SoftwareFact fact, Scenario scenario)
     {
+        var topology = scenario.Topology;
         var releases = List(fact.Nodes.GroupBy(node => node.Asked).Select(Named));
         var logged = fact.Nodes.Count(node => node.Logged is not null);
         var who = logged == fact.Nodes.Count ? "Every node ran" : $"{logged} of {fact.Nodes.Count} nodes logged";
 
         // The name of a team's image needn't tell what is in it.
         var hasTeamImage = topology.Releases.Any(release => TeamImage.Of(topology, release) is not null);
+        var ran = scenario.NodeReleases.Except(topology.Releases).Any() ? "began with" : "ran";
         return fact.Say($"{who} the requested version: {releases}.", Figures(fact)) with
         {
-            Note = hasTeamImage ? $"The nodes ran {releases}" : null,
+            Note = hasTeamImage ? $"The nodes {ran} {releases}" : null,
         };
     }
 
