@@ -121,10 +121,11 @@ internal static class PlanVerb
             {
                 Tell(SafeText.Line(demand.Verdict(plan.Name, UnitOf(place!))), parsed.GetValue(format));
                 var asksZonesOfSuite = answers.IsSuite && UnitOf(place!) == Unit.Zone;
+                var isInDoubt = demand.Answer == Answer.Conditional;
                 string?[] notes =
                 [
                     asksZonesOfSuite ? SurvivalDemand.BeyondZones(topology, plan, answers.Accepted) : null,
-                    .. SuiteAcceptance.Describe(answers.Accepted, [topology], plan.TopicAcks),
+                    .. SuiteAcceptance.Describe(answers.Accepted, [topology], plan.TopicAcks, isInDoubt),
                 ];
                 notes.OfType<string>().ToList().ForEach(note => Tell(SafeText.Line(note), parsed.GetValue(format)));
                 warnings.ForEach(Console.Error.WriteLine);

@@ -81,7 +81,7 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
         if (changes.Count > 0 && !Survives(topology with { Topics = [.. followers] }))
         {
             yield return $"{LayoutFacts.Tell(changes)} Your stored topics still have the old value, which holds only if "
-                + "it is their own. Otherwise, correct them.";
+                + "it is their own. Otherwise, correct them under topics in the suite, or in the saved description.";
         }
 
         TopicLayout Following(TopicLayout topic)
@@ -136,7 +136,7 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
         if (unit == Unit.Domain && added.Count > 0 && answers.SameSite.Count > 0)
         {
             var zones = $"{Plurals.Noun(added.Count, "zone")} {Names.And(added)}";
-            yield return $"The answer about sites may not fit the new {zones} ({today.Origins[Deciding.Zones].Source}).";
+            yield return $"The stored answer same-site may not fit the new {zones}.";
         }
     }
 

@@ -41,26 +41,28 @@ internal static class SuiteAcceptance
     /// <param name="accepted">The suite's lines.</param>
     /// <param name="topologies">A line is needed if one of them needs it.</param>
     /// <param name="acks">Of the producers.</param>
-    public static List<string> Describe(IReadOnlyList<AcceptedHarm> accepted, IReadOnlyList<Topology> topologies, TopicAcks acks) =>
+    /// <param name="isInDoubt">Whether the topologies may be outdated, so that they show of no line that it can go.</param>
+    public static List<string> Describe(
+        IReadOnlyList<AcceptedHarm> accepted, IReadOnlyList<Topology> topologies, TopicAcks acks, bool isInDoubt = false) =>
     [
         .. from line in accepted
-           group line by (Line: line with { Place = "" }, State: StateOf(line, topologies, acks)) into alike
+           group line by (Line: line with { Place = "" }, State: StateOf(line, topologies, acks, isInDoubt)) into alike
            let places = Names.Or(alike.Select(line => line.Place))
            select SentenceOf(alike.Key.Line, places, alike.Key.State, topologies),
     ];
 
-    private static LineState StateOf(AcceptedHarm line, IReadOnlyList<Topology> topologies, TopicAcks acks)
+    private static LineState StateOf(AcceptedHarm line, IReadOnlyList<Topology> topologies, TopicAcks acks, bool isInDoubt)
     {
         var having = topologies.Where(line.IsIn).ToList();
         if (having.Count == 0)
         {
             return topologies.Count == 0 ? LineState.Needed
-                : topologies.Any(topology => MayHave(topology, line.Unit)) ? LineState.PlaceUnknown
+                : isInDoubt || topologies.Any(topology => MayHave(topology, line.Unit)) ? LineState.PlaceUnknown
                 : LineState.WithoutPlace;
         }
 
         // A plan that rests on an unknown value doesn't show that a harm is gone.
-        var mayBeNeeded = having.Exists(topology =>
+        var mayBeNeeded = isInDoubt || having.Exists(topology =>
             SurvivalDemand.UnknownFor(topology, line.Unit) != Deciding.None || PlaceHarms.Predicts(line, topology, acks));
         return mayBeNeeded ? LineState.Needed : LineState.Needless;
     }

@@ -22,11 +22,14 @@ internal sealed class NextStep
     public NextStep(Draft draft, MissingRules rules, string? render)
     {
         var forTopics = draft.Origins.ContainsValue("--topics") ? render : Topics;
+
+        // Other names than those of the given sites would be refused.
+        var zones = draft.Sites?.Any(site => site.Count > 1) == true ? $"--zones {string.Join(',', draft.Zones)}" : Zones;
         _doubts =
         [
             .. draft.Cluster.Remarks.Where(remark => remark.IsUnconfirmed)
                 .Select(doubt => (doubt.Option ?? (doubt.Part == Part.Topics ? forTopics : render), doubt.About)),
-            (rules.ForZones(render) ?? OfRacks(draft) ?? Zones, draft.HasAssumedZones ? Deciding.Zones : Deciding.None),
+            (rules.ForZones(render) ?? OfRacks(draft) ?? zones, draft.HasAssumedZones ? Deciding.Zones : Deciding.None),
             (Topics, draft.HasStandInTopic ? Deciding.Topics : Deciding.None),
         ];
         _places =
@@ -41,7 +44,7 @@ internal sealed class NextStep
             draft.Cluster.Remarks.Exists(doubt => doubt.IsUnconfirmed && doubt is { Part: Part.Topics } or { Option: Topics });
         _inFiles = new()
         {
-            [Zones] = racksWouldDo ? "each broker's zone as its broker.rack" : null,
+            [zones] = racksWouldDo ? "each broker's zone as its broker.rack" : null,
             [Topics] = hasUnreadTopics ? null : topics,
         };
     }

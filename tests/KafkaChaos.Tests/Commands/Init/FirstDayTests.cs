@@ -113,6 +113,32 @@ public sealed class FirstDayTests
 
     [Test]
     [SecondTier]
+    public async Task Gate_InDoubtAboutANewZone_CallsNoLineNeedlessAndNamesTheAnswer()
+    {
+        using var repository = new TeamRepository().With(Files);
+        await repository.TypeAsync($"{Init} {Options} --accept-harm");
+        await repository.TypeAsync("sed -i s/=hall-2/=quay/ hosts/bus2/*; sed -i s/=hall-1/=barn/ hosts/bus1/*");
+
+        var (code, gate) = await repository.TryAsync(TeamRepository.Gate);
+
+        Assert.That(code, Is.EqualTo(2), gate);
+        Assert.That(gate, Does.Contain("same-site may not fit the new zones barn and quay").And.Not.Contain("No longer needed"));
+    }
+
+    [Test]
+    [SecondTier]
+    public async Task Gate_AfterTheRacksAreGone_AsksForTheZonesByTheTeamsNames()
+    {
+        using var repository = new TeamRepository().With(Files);
+        await repository.TypeAsync($"{Init} {Options} --accept-harm; sed -i /broker.rack/d hosts/bus*/*");
+
+        var (_, gate) = await repository.TryAsync(TeamRepository.Gate);
+
+        Assert.That(gate, Does.Contain("zones: [hall-1,hall-2,depot]"));
+    }
+
+    [Test]
+    [SecondTier]
     public async Task Lines_AddedToASuiteFromWindows_KeepItsLineEndsAndItsMark()
     {
         using var repository = new TeamRepository().With(Files);
