@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace KafkaChaos.Histories;
 
 /// <summary>What a client of a run is.</summary>
@@ -23,6 +25,10 @@ public sealed record ClientStarted(string Client, ClientKind Kind, IReadOnlyDict
 
     /// <summary>Null if it is outside of all zones.</summary>
     public string? Zone { get; init; }
+
+    /// <summary>How often it commits new offsets; null unless each answer is a <see cref="GroupCommit"/>.</summary>
+    [JsonInclude]
+    internal TimeSpan? CommitInterval { get; init; }
 }
 
 /// <summary>Why a producer's client writes no more.</summary>

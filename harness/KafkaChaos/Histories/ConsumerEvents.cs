@@ -7,6 +7,20 @@ namespace KafkaChaos.Histories;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ConsumedRecord(string Consumer, string Topic, int Partition, long Offset, string? Producer, long? Sequence) : HistoryEvent;
 
+/// <summary>A consumer's client told how a commit ended. It commits new offsets, and all when it gives partitions back.</summary>
+/// <remarks>While a client looks for its coordinator, it holds its commits back and tells nothing.</remarks>
+/// <param name="Consumer">Its client.</param>
+/// <param name="Group">Its group.</param>
+/// <param name="Outcome">Unknown after an error, because clients repeat a commit and tell only of the last try.</param>
+internal sealed record GroupCommit(string Consumer, string Group, Outcome Outcome) : HistoryEvent
+{
+    /// <summary>The client's error code, unless the outcome is <see cref="Outcome.Ok"/>.</summary>
+    public string? Error { get; init; }
+
+    public static GroupCommit Of(string consumer, string group, string? error, TimeSpan at) =>
+        new(consumer, group, error is null ? Outcome.Ok : Outcome.Unknown) { At = at, Error = error };
+}
+
 /// <summary>What became of a consumer's partitions.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum AssignmentChange

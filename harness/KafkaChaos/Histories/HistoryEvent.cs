@@ -18,6 +18,7 @@ namespace KafkaChaos.Histories;
 [JsonDerivedType(typeof(ProducerFailed), "producer-failed")]
 [JsonDerivedType(typeof(AssignmentChanged), "assignment")]
 [JsonDerivedType(typeof(ConsumedRecord), "consumed")]
+[JsonDerivedType(typeof(GroupCommit), "group-commit")]
 [JsonDerivedType(typeof(ConsumerFailed), "consumer-failed")]
 [JsonDerivedType(typeof(ReadRecord), "read")]
 [JsonDerivedType(typeof(ReadEnded), "read-ended")]

@@ -13,6 +13,8 @@ internal static class ClientDefaults
 
     private const string Linger = "linger.ms";
 
+    private static readonly SettingDefault AutoCommit = new("auto.commit.interval.ms", "1000", "5000");
+
     public static IReadOnlyList<SettingDefault> Common { get; } =
     [
         new("socket.timeout.ms", "10000", "60000"),
@@ -38,7 +40,7 @@ internal static class ClientDefaults
         new("session.timeout.ms", "10000", "45000"),
         new("heartbeat.interval.ms", "3000"),
         new("max.poll.interval.ms", "300000"),
-        new("auto.commit.interval.ms", "1000", "5000"),
+        AutoCommit,
         new("fetch.wait.max.ms", "100", "500"),
     ];
 
@@ -73,6 +75,15 @@ internal static class ClientDefaults
     {
         var refused = GroupProtocol.IsConsumer(load.Settings) ? GroupProtocol.Replaced.Keys : [];
         return With(Ours(Consumers.ExceptBy(refused, setting => setting.Name)), load.Settings);
+    }
+
+    /// <summary>How often a consumer on librdkafka commits; null without a group, or if it only does when it leaves.</summary>
+    public static TimeSpan? CommitInterval(ConsumerLoad load)
+    {
+        var text = load.Settings.GetValueOrDefault(AutoCommit.Name, load.Program is null ? AutoCommit.Ours : AutoCommit.Theirs);
+        return load.Group is not null && int.TryParse(text, CultureInfo.InvariantCulture, out var interval) && interval > 0
+            ? TimeSpan.FromMilliseconds(interval)
+            : null;
     }
 
     /// <summary>The producers' settings that limit an outage, the largest of each; empty without a producer.</summary>

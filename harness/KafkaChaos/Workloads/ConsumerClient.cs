@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Workloads;
 
-/// <summary>One consumer: reads from its partitions' beginnings, and records what it is handed and which partitions it has.</summary>
+/// <summary>One consumer: reads from its partitions' beginnings, and records its records, partitions and commits.</summary>
 internal sealed class ConsumerClient : IDisposable
 {
     private readonly string _name;
@@ -22,12 +22,18 @@ internal sealed class ConsumerClient : IDisposable
     {
         (_name, _recorder, _reached) = (name, recorder, reached);
         var config = ConsumerSettings.Of(load, access, name);
-        recorder.Record(new ClientStarted(name, ClientKind.Consumer, ClientSettings.Described(config)) { At = recorder.Now, Group = load.Group });
+        recorder.Record(new ClientStarted(name, ClientKind.Consumer, ClientSettings.Described(config))
+        {
+            At = recorder.Now,
+            Group = load.Group,
+            CommitInterval = ClientDefaults.CommitInterval(load),
+        });
         var sources = new FetchSourceWatch(name, recorder);
         _consumer = new ConsumerBuilder<Ignore, byte[]>(config)
             .SetLogHandler((_, _) => { })
             .SetErrorHandler((_, _) => { })
             .SetStatisticsHandler((_, statistics) => sources.Add(statistics))
+            .SetOffsetsCommittedHandler((_, answer) => RecordCommit(config.GroupId, answer))
             .SetPartitionsAssignedHandler((_, partitions) => Changed(AssignmentChange.Assigned, partitions))
             .SetPartitionsRevokedHandler((_, partitions) => Changed(AssignmentChange.Revoked, partitions.Select(one => one.TopicPartition)))
             .SetPartitionsLostHandler((_, partitions) => Changed(AssignmentChange.Lost, partitions.Select(one => one.TopicPartition)))
@@ -103,6 +109,18 @@ internal sealed class ConsumerClient : IDisposable
         var value = RecordValue.Read(found.Message.Value, _recorder.NumberedProducers);
         _recorder.Record(new ConsumedRecord(_name, found.Topic, found.Partition.Value, found.Offset.Value, value?.Producer, value?.Sequence) { At = _recorder.Now });
         _reached(found.TopicPartition, found.Offset.Value + 1);
+    }
+
+    private void RecordCommit(string group, CommittedOffsets answer)
+    {
+        if (answer.Error.Code == ErrorCode.Local_NoOffset)
+        {
+            return;
+        }
+
+        // The commit as a whole has an error only if all of its partitions have one.
+        var error = answer.Offsets.Select(offset => offset.Error).Prepend(answer.Error).FirstOrDefault(error => error.IsError);
+        _recorder.Record(GroupCommit.Of(_name, group, error?.Code.ToString(), _recorder.Now));
     }
 
     private void Changed(AssignmentChange change, IEnumerable<TopicPartition> partitions) =>

@@ -146,6 +146,29 @@ public sealed class ContainerClientTests
         Assert.That(history.Of<ConsumerFailed>(), Is.Empty);
     }
 
+    [TestCase(true)]
+    [TestCase(false)]
+    public async Task Consumer_OnlyOfLibrdkafka_HasItsCommitsInTheHistory(bool isLibrdkafka)
+    {
+        var clients = new FakeClients(_ =>
+        [
+            Line("offsets_committed", new { success = true }),
+            Line("offsets_committed", new { success = false, error = "WAIT_COORD" }),
+        ]);
+        await using var recorder = new Recorder(Path.Combine(_folder, "history.jsonl"));
+        var program = isLibrdkafka ? new ClientProgram(ClientLibrary.Librdkafka) : Java;
+        var load = new ConsumerLoad("billing", [], "bills", 1, Committed: false) { Program = program };
+        using var consumer = new ContainerConsumer(new(clients, "127.0.0.1:1", Zones, recorder, _folder), load);
+
+        await consumer.RunAsync(new CancellationToken(canceled: true));
+
+        var history = recorder.Snapshot();
+        var commits = history.Of<GroupCommit>().Select(commit => $"{commit.Consumer} {commit.Group} {commit.Outcome} {commit.Error}");
+        string[] expected = isLibrdkafka ? ["billing.1 bills Ok ", "billing.1 bills Unknown WAIT_COORD"] : [];
+        Assert.That(commits, Is.EqualTo(expected));
+        Assert.That(history.Of<ClientStarted>().Single().CommitInterval?.TotalSeconds, Is.EqualTo(isLibrdkafka ? 5 : null));
+    }
+
     [TestCase("2.4.1", "--broker-list", "--session-timeout 10000")]
     [TestCase("2.3.1", "--broker-list", "--group-instance-id None")]
     [TestCase("2.5.1", "--bootstrap-server", "--session-timeout 10000")]

@@ -49,5 +49,5 @@ internal static class HistoryDoubts
 
     private static bool IsOfClients(HistoryEvent happened) =>
         happened is RunStarted or PhaseBegan or RunEnded or Contents or ClientStarted or ReadEnded or TransactionEnded
-            or ProducerFailed or ConsumerFailed or AssignmentChanged;
+            or ProducerFailed or ConsumerFailed or AssignmentChanged or GroupCommit;
 }

@@ -41,6 +41,7 @@ internal static class HistoryRules
         _ when IsByWallClock(one) => null,
         { At: var at } when at < TimeSpan.Zero => Negative("at", at),
         ClusterDescribed described => OfSettings(described.ZooKeeper) ?? OfSettings(described.Kafka) ?? OfSettings(described.Producer),
+        ClientStarted { CommitInterval: { } interval } => Negative("commitInterval", interval),
         SendOperation send => OfSend(send),
         TransactionEnded ended => Negative("transaction", ended.Transaction) ?? Order(("invoked", ended.Invoked), ("at", ended.At)),
         ReadRecord read => OfRecord(read.Partition, read.Offset, read.Producer, read.Sequence),

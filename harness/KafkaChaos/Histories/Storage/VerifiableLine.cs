@@ -6,7 +6,7 @@ namespace KafkaChaos.Histories;
 /// <summary>What a line of a verifiable producer or consumer reports.</summary>
 internal enum VerifiableKind
 {
-    /// <summary>Anything that no check needs, such as committed offsets.</summary>
+    /// <summary>Anything that no check needs.</summary>
     Other,
     Started,
     Acknowledged,
@@ -16,6 +16,7 @@ internal enum VerifiableKind
     Polled,
     Assigned,
     Revoked,
+    Committed,
 }
 
 /// <summary>A line in the format of Kafka's VerifiableProducer and VerifiableConsumer. What it leaves out is null.</summary>
@@ -31,7 +32,7 @@ internal sealed record VerifiableLine(VerifiableKind Kind, long? Timestamp)
 
     public string? Value { get; private init; }
 
-    /// <summary>The exception of a failed send, without its package.</summary>
+    /// <summary>The exception of a failed send, without its package, or the error of a commit.</summary>
     public string? Error { get; private init; }
 
     /// <summary>How many records a producer sent in all, or a consumer got in one poll.</summary>
@@ -83,7 +84,7 @@ internal sealed record VerifiableLine(VerifiableKind Kind, long? Timestamp)
             Partition = PartitionOf(json),
             Offset = Number(json, "offset"),
             Value = Text(json, "value"),
-            Error = Text(json, "exception")?.Split('.')[^1],
+            Error = kind == VerifiableKind.Committed ? Text(json, "error") : Text(json, "exception")?.Split('.')[^1],
             Count = kind == VerifiableKind.Polled
                 ? partitions.Sum(partition => Math.Clamp(Number(partition, "count") ?? 0, 0, int.MaxValue))
                 : Number(json, "sent"),
@@ -101,6 +102,7 @@ internal sealed record VerifiableLine(VerifiableKind Kind, long? Timestamp)
         "records_consumed" => VerifiableKind.Polled,
         "partitions_assigned" => VerifiableKind.Assigned,
         "partitions_revoked" => VerifiableKind.Revoked,
+        "offsets_committed" => VerifiableKind.Committed,
         _ => VerifiableKind.Other,
     };
 

@@ -31,6 +31,10 @@ internal sealed record ClientTask(
     /// <summary>A producer's records per second. Kafka's own tool takes only whole numbers.</summary>
     public long Rate => (long)Math.Ceiling(Producer?.Rate ?? 0);
 
+    /// <summary>Null unless it reports its commits. The other libraries keep failed automatic commits to themselves.</summary>
+    public TimeSpan? CommitInterval =>
+        Consumer is not null && Program.Library == ClientLibrary.Librdkafka ? ClientDefaults.CommitInterval(Consumer) : null;
+
     /// <summary>As Kafka's protocol has it.</summary>
     public int Acks => Producer?.Acks switch { Model.Acks.None => 0, Model.Acks.Leader => 1, _ => -1 };
 
@@ -67,6 +71,7 @@ internal sealed record ClientTask(
             Group = Consumer?.Group,
             Software = Program.Image ?? $"{Program.Behavior.Name} {version}",
             Zone = Program.Zone,
+            CommitInterval = CommitInterval,
         };
     }
 }

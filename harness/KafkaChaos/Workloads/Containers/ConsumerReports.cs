@@ -18,6 +18,7 @@ internal sealed class ConsumerReports : IClientReports
     private const int MaxIdentityLength = 64;
 
     private readonly string _member;
+    private readonly ClientTask _task;
     private readonly Recorder _recorder;
     private readonly TopicLayout _topic;
     private readonly double _rate;
@@ -37,9 +38,9 @@ internal sealed class ConsumerReports : IClientReports
         _topic = stage.Scenario.Topology.Topics.Single(topic => load.Reads(topic.Name));
         _rate = stage.Scenario.Load!.Producers.Sum(producer => producer.Writes(_topic.Name) ? Math.Ceiling(producer.Rate) : 0)
             + stage.Scenario.Steps.Sum(step => (step.Options as FaultOptions.NewRate)?.Rate ?? 0);
-        var task = ClientTask.Of(stage.Access, load, _topic, member);
-        Launch = ClientLaunches.Of(task);
-        _recorder.Record(task.Started(member, _recorder.Now));
+        _task = ClientTask.Of(stage.Access, load, _topic, member);
+        Launch = ClientLaunches.Of(_task);
+        _recorder.Record(_task.Started(member, _recorder.Now));
     }
 
     public ClientLaunch Launch { get; }
@@ -52,7 +53,8 @@ internal sealed class ConsumerReports : IClientReports
         VerifiableKind.Assigned => Change(AssignmentChange.Assigned, line.Partitions),
         VerifiableKind.Revoked => Change(AssignmentChange.Revoked, line.Partitions),
         VerifiableKind.Polled => ++_polls <= _received + 1 ? ReportUse.Routine : ReportUse.Noted,
-        VerifiableKind.Started or VerifiableKind.Other => ReportUse.Noted,
+        VerifiableKind.Committed when _task.CommitInterval is not null => Commit(line),
+        VerifiableKind.Started or VerifiableKind.Committed or VerifiableKind.Other => ReportUse.Noted,
         _ => ReportUse.Foreign,
     };
 
@@ -87,6 +89,12 @@ internal sealed class ConsumerReports : IClientReports
             At = _recorder.Now,
         });
         _reached(partition, offset + 1);
+        return ReportUse.Recorded;
+    }
+
+    private ReportUse Commit(VerifiableLine line)
+    {
+        _recorder.Record(GroupCommit.Of(_member, _task.Consumer!.Group!, line.Error, _recorder.Now));
         return ReportUse.Recorded;
     }
 

@@ -11,6 +11,7 @@ PRODUCER, CONSUMER = 0, 1
 COPY_PAYLOAD = 2
 ANY_PARTITION = -1
 ASSIGN_PARTITIONS = -175
+NO_OFFSET = -168
 FATAL = -150
 
 
@@ -50,13 +51,14 @@ def error_name(code):
     return call("err2name", code, returns=c_char_p).decode().lstrip("_")
 
 
-def connect(kind, own, callback_name, callback):
+def connect(kind, own, **callbacks):
     configuration = handle("conf_new")
     common = {"bootstrap.servers": task["bootstrap"], "client.id": task["name"]}
     for name, value in {**common, **own, **task["security"], **task["settings"]}.items():
         if call("conf_set", configuration, name.encode(), str(value).encode(), reason, c_size_t(len(reason))):
             sys.exit(reason.value.decode())
-    call(f"conf_set_{callback_name}", configuration, callback, returns=None)
+    for name, callback in callbacks.items():
+        call(f"conf_set_{name}", configuration, callback, returns=None)
     return handle("new", kind, configuration, reason, c_size_t(len(reason))) or sys.exit(reason.value.decode())
 
 
@@ -86,9 +88,17 @@ def on_rebalance(address, change, partitions, _opaque):
         call("assign", client, partitions if is_assigned else None)
 
 
+@CFUNCTYPE(None, c_void_p, c_int, POINTER(Partitions), c_void_p)
+def on_commit(_client, error, partitions, _opaque):
+    if error != NO_OFFSET:
+        items = partitions.contents.items[:partitions.contents.count] if partitions else []
+        error = error or next((item.error for item in items if item.error), 0)
+        reports.report("offsets_committed", success=not error, error=error_name(error) if error else None)
+
+
 def produce():
     own = {"acks": task["acks"], "enable.idempotence": str(task["idempotence"]).lower()}
-    client = connect(PRODUCER, own, "dr_msg_cb", on_delivery)
+    client = connect(PRODUCER, own, dr_msg_cb=on_delivery)
     topic = handle("topic_new", client, task["topic"].encode(), None)
 
     def send(value, partition):
@@ -103,7 +113,7 @@ def produce():
 def consume():
     isolation = "read_committed" if task["committed"] else "read_uncommitted"
     own = {"group.id": task["group"], "auto.offset.reset": "earliest", "isolation.level": isolation}
-    client = connect(CONSUMER, own, "rebalance_cb", on_rebalance)
+    client = connect(CONSUMER, own, rebalance_cb=on_rebalance, offset_commit_cb=on_commit)
     call("poll_set_consumer", client)
     topics = handle("topic_partition_list_new", 1)
     handle("topic_partition_list_add", topics, task["topic"].encode(), ANY_PARTITION)
