@@ -63,7 +63,7 @@ internal sealed class SpreadProgress(BatchPlan plan, string runs, TextWriter wri
 
     // What a step waits for beyond its time has usually happened by then.
     private static TimeSpan EstimateOf(BatchItem item) =>
-        item.Read.Required.Steps.Aggregate(Overhead, (sum, step) => sum + (step.When?.Delay ?? step.After));
+        item.Read.Required.Steps.Aggregate(Overhead, (sum, step) => sum + step.Delay);
 
     // How much slower this machine was than the estimate. The median leaves out a run that had to get the images.
     private double PaceOf(BatchResult soFar)

@@ -58,8 +58,11 @@ public sealed record Step(string? Name, TimeSpan After, Fault Fault, Target Targ
     /// <summary>Most that may lie between the first and the last process to stop; null for no limit.</summary>
     public TimeSpan? SkewBudget { get; init; }
 
+    /// <summary>The time that it always waits, before any condition.</summary>
+    internal TimeSpan Delay => When?.Delay ?? After;
+
     /// <summary>The longest that it may wait before it is taken.</summary>
-    internal TimeSpan LongestWait => When is null ? After : When.Delay + When.Within;
+    internal TimeSpan LongestWait => Delay + (When?.Within ?? TimeSpan.Zero);
 
     /// <summary>Whether it only delays packets by as little as the zones of one region are apart without any fault.</summary>
     internal bool IsTinyDelay => Options is FaultOptions.Slowness { Loss: null, BytesPerSecond: null } slowness

@@ -14,4 +14,8 @@ internal interface IStepHooks
 }
 
 /// <summary>A step of an extension. Its wait is a part of the wait before the scenario's next step.</summary>
-internal sealed record InsertedStep(string Name, Await? When, TimeSpan After, Func<CancellationToken, Task> TakeAsync);
+internal sealed record InsertedStep(string Name, Await? When, TimeSpan After, Func<CancellationToken, Task> TakeAsync)
+{
+    /// <inheritdoc cref="Step.Delay"/>
+    public TimeSpan Delay => When?.Delay ?? After;
+}

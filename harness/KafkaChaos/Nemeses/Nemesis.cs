@@ -116,7 +116,8 @@ public sealed class Nemesis(
         {
             await WaitForWritesAfterAsync(steps.ElementAtOrDefault(index - 1), index, token);
             var waited = await TakeInsertedStepsAsync(index, token);
-            var due = await WaitUntilDueAsync(index, step, step.After - waited, token);
+            var delay = step.When is null ? step.Delay - waited : step.Delay;
+            var due = await WaitUntilDueAsync(index, step, delay, token);
             Func<TimeSpan, Task> take = step.Fault.HasNodes()
                 ? delay => TakeAsync(index, step, due + delay, token)
                 : _ => TakeWithoutNodesAsync(index, step, isLast: index == steps.Count - 1, token);
@@ -296,7 +297,7 @@ public sealed class Nemesis(
     // The undo may have come during an outage, which must not run into that of the next fault.
     private Task WaitForWritesAfterAsync(Step? previous, int index, CancellationToken token) =>
         previous is { When: { Condition: Condition.WritesAsPredicted } writes } && previous.Fault.IsUndo()
-            ? WaitAsync(writes with { Delay = TimeSpan.Zero }, TimeSpan.Zero, $"step {index + 1}", token)
+            ? WaitAsync(writes, TimeSpan.Zero, $"step {index + 1}", token)
             : Task.CompletedTask;
 
     /// <returns>How much of the wait before the scenario's step was theirs.</returns>
@@ -305,7 +306,7 @@ public sealed class Nemesis(
         var waited = TimeSpan.Zero;
         foreach (var step in Extensions.SelectMany(extension => extension.StepsBefore(before)))
         {
-            await WaitAsync(step.When, step.After, step.Name, token);
+            await WaitAsync(step.When, step.Delay, step.Name, token);
             await step.TakeAsync(token);
             waited += step.After;
         }
@@ -326,7 +327,7 @@ public sealed class Nemesis(
 
     private async Task WaitAsync(Await? when, TimeSpan delay, string step, CancellationToken token)
     {
-        await DelayAsync(when?.Delay ?? delay, token);
+        await DelayAsync(delay, token);
         if (when is var (awaited, within))
         {
             await Wait.UntilAsync($"{Describe(awaited)}, before {step}", within, timeout => PollAsync(awaited, timeout), token);

@@ -12,10 +12,9 @@ internal static class StepText
         var reader = FaultReader.Of(kind);
         var target = reader.ExactlyOneOf.Count > 0 ? Where(step.Target) : [];
         var options = step.Options is null ? [] : reader.Write(step.Options);
-        var delay = step.When?.Delay ?? step.After;
         (string Key, string? Value)[] entries =
         [
-            ("after", step.When is null || delay > TimeSpan.Zero ? Duration(delay) : null),
+            ("after", step.When is null || step.Delay > TimeSpan.Zero ? Duration(step.Delay) : null),
             ("when", step.When is null ? null : Word(step.When.Condition)),
             ("within", step.When is null ? null : Duration(step.When.Within)),
             ("as", step.Name is null ? null : YamlText.Word(step.Name)),

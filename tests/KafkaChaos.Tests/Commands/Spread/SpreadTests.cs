@@ -47,7 +47,7 @@ public sealed class SpreadTests
 
         Assert.That(undos[..3].Select(step => step.When), Has.All.Null);
         Assert.That(undos[3..].Select(step => step.When?.Condition), Has.Exactly(6).InstanceOf<Condition.WritesSucceed>());
-        Assert.That(undos.Select(step => step.When?.Delay ?? step.After), Has.All.EqualTo(TimeSpan.FromSeconds(20)));
+        Assert.That(undos.Select(step => step.Delay), Has.All.EqualTo(TimeSpan.FromSeconds(20)));
     }
 
     [Test]
