@@ -98,5 +98,5 @@ internal sealed record ClientTable(TimeSpan? Failover, IReadOnlyList<LibraryRows
     }.OfType<string>();
 
     /// <summary>A dash if it wasn't measured.</summary>
-    public static string Seconds(TimeSpan? time) => UpgradeConsole.Told(time);
+    public static string Seconds(TimeSpan? time) => UpgradeRow.Told(time);
 }

@@ -135,6 +135,19 @@ internal sealed class StoredMoveTests
         Assert.That(Find(unmeasured, "distance").Verdict, Is.EqualTo(Verdict.Inconclusive), "its sites stayed");
     }
 
+    [Test]
+    public async Task Stage_AfterWhoseLastStepTheRunIsAborted_ShowsNoTimes()
+    {
+        var whole = await ReadAsync(WholeWay);
+        var end = whole.History.Of<FaultRequested>().First(request => request.Step == 11).At;
+        var events = whole.History.Events.Where(seen => seen.At < end).Append(new RunEnded(RunEnd.Aborted, "waited") { At = end });
+        var runs = new RehearsedRuns(new Dictionary<string, RecordedRun> { [WholeWay] = whole with { History = new(events) } });
+
+        var row = new UpgradeRow("stage", null, runs.TimesOf(WholeWay, 9, 10), runs.TimesOf(WholeWay, 11, 12));
+
+        Assert.That(row.TimeCells, Is.EqualTo((string[])["aborted", "-", "-"]));
+    }
+
     // The step at index 8 removes the last old voter. Right after it, a site loses power, and later another.
     [TestCase(8, 8, 0.1)]
     [TestCase(9, 10, 8.3)]

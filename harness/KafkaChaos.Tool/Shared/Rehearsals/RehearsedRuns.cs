@@ -37,16 +37,22 @@ internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> run
     public StageTimes? TimesOf(string name, int firstStep, int lastStep)
     {
         if (runs.GetValueOrDefault(name) is not { } run
-            || run.History.Of<StartRefused>().Any(refused => refused.Step <= lastStep)
-            || run.History.Of<FaultRequested>().FirstOrDefault(request => request.Step == firstStep)?.At is not { } began
-            || run.History.Of<FaultApplied>().LastOrDefault(applied => applied.Step == lastStep)?.At is not { } to)
+            || run.History.Of<FaultRequested>().FirstOrDefault(request => request.Step == firstStep)?.At is not { } began)
         {
             return null;
         }
 
+        // A stage is only over when the wait after its last step is, so the run must have gone on or been completed.
+        var next = run.History.Of<FaultRequested>().FirstOrDefault(request => request.Step > lastStep)?.At;
+        if ((next is null && run.History.Of<RunEnded>().FirstOrDefault()?.How != RunEnd.Completed)
+            || run.History.Of<StartRefused>().Any(refused => refused.Step <= lastStep)
+            || run.History.Of<FaultApplied>().LastOrDefault(applied => applied.Step == lastStep)?.At is not { } to)
+        {
+            return StageTimes.Aborted;
+        }
+
         // A pause belongs to the stage in which it began. It is counted from the last acknowledgment, a little earlier.
         var lead = (2 * run.Scenario.Load?.IntervalOn(run.Scenario.Topology)) ?? TimeSpan.FromSeconds(2.0 / IQuorumProbe.Rate);
-        var next = run.History.Of<FaultRequested>().FirstOrDefault(request => request.Step > lastStep)?.At;
         var pauses = from pause in PausesOf(run)
                      let since = pause.From + lead
                      where since >= began && !(since >= next)

@@ -21,7 +21,7 @@ internal static class UpgradeConsole
         foreach (var row in table.Rows)
         {
             var others = table.Columns.Select(column => column.Cell(row));
-            string[] cells = [row.Stage, Told(row.Alone?.Took), Told(row.Alone?.Pause), Told(row.WithLoss?.Pause), .. others];
+            string[] cells = [row.Stage, .. row.TimeCells, .. others];
             grid.AddRow([.. cells.Select(cell => new Text(Printable.Line(cell)))]);
         }
 
@@ -33,7 +33,4 @@ internal static class UpgradeConsole
         BatchConsole.WriteEntries(console, runs);
         StandardOutput.Line(console, $"Report: {Printable.Line(page)}");
     }
-
-    /// <summary>Such as <c>2.4 s</c>; a dash where it was not seen.</summary>
-    public static string Told(TimeSpan? time) => time is { } known ? Durations.Seconds(TimeSpan.FromSeconds(Math.Round(known.TotalSeconds, 1))) : "-";
 }

@@ -44,8 +44,7 @@ internal static class UpgradePage
 
     private static string Row(UpgradeRow row, IReadOnlyList<RehearsalColumn> columns)
     {
-        TimeSpan?[] times = [row.Alone?.Took, row.Alone?.Pause, row.WithLoss?.Pause];
-        var cells = TimeTitles.Zip(times, (title, time) => Cell(title, UpgradeConsole.Told(time), "time"))
+        var cells = TimeTitles.Zip(row.TimeCells, (title, time) => Cell(title, time, "time"))
             .Concat(columns.Select(column => Cell(column.PageTitle, column.PageCell(row), "back")));
         return $"<tr><th scope=\"row\">{Html.Text(row.Stage)}</th>{string.Concat(cells)}</tr>\n";
     }

@@ -9,6 +9,8 @@ namespace KafkaChaos.Tool;
 /// <param name="WithLoss">While a zone was lost; null if the stage loses none, or the run did not come so far.</param>
 internal sealed record UpgradeRow(string Stage, string? Back, StageTimes? Alone, StageTimes? WithLoss)
 {
+    private const string AbortedWord = "aborted";
+
     /// <summary>Of a move: the zone that was lost in the stage; null if none could be.</summary>
     public string? LostZone { get; init; }
 
@@ -18,6 +20,14 @@ internal sealed record UpgradeRow(string Stage, string? Back, StageTimes? Alone,
     /// <summary>Of the run that tried the rollback; null if none did.</summary>
     public BatchOutcome? BackOutcome { get; init; }
 
+    /// <summary>What the stage took, and its pauses without and with a lost zone.</summary>
+    public IEnumerable<string> TimeCells =>
+    [
+        Alone == StageTimes.Aborted ? AbortedWord : Told(Alone?.Took),
+        Told(Alone?.Pause),
+        WithLoss == StageTimes.Aborted ? AbortedWord : Told(WithLoss?.Pause),
+    ];
+
     /// <summary>Whether the stage can be rolled back, in a word or two. Only a run that passed makes it a yes.</summary>
     public string BackVerdict => Back is null ? "none" : BackOutcome switch
     {
@@ -25,12 +35,20 @@ internal sealed record UpgradeRow(string Stage, string? Back, StageTimes? Alone,
         null or BatchOutcome.Skipped or BatchOutcome.NotRun => "not tried",
         { } outcome => BatchOutcomes.Word(outcome),
     };
+
+    /// <summary>Such as <c>2.4 s</c>; a dash where it was not seen.</summary>
+    public static string Told(TimeSpan? time) =>
+        time is { } known ? Durations.Seconds(TimeSpan.FromSeconds(Math.Round(known.TotalSeconds, 1))) : "-";
 }
 
 /// <summary>What a stage took.</summary>
 /// <param name="Took">From its first step until its last took effect.</param>
 /// <param name="Pause">The longest time for which a partition took no record; null if that says nothing.</param>
-internal sealed record StageTimes(TimeSpan Took, TimeSpan? Pause);
+internal sealed record StageTimes(TimeSpan? Took, TimeSpan? Pause)
+{
+    /// <summary>Of a stage that began and did not end. Its times so far would look like a result.</summary>
+    public static StageTimes Aborted { get; } = new(Took: null, Pause: null);
+}
 
 /// <summary>A run of a rehearsal in one line.</summary>
 /// <param name="Name">Of the run.</param>

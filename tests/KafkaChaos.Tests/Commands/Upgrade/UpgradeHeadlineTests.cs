@@ -36,7 +36,7 @@ internal sealed class UpgradeHeadlineTests
         var stored = await ReadAsync("small-segments");
         var runs = new RehearsedRuns(new Dictionary<string, RecordedRun> { ["whole-way"] = stored });
 
-        Assert.That(runs.TimesOf("whole-way", 0, 0), Is.Null);
+        Assert.That(runs.TimesOf("whole-way", 0, 0), Is.EqualTo(StageTimes.Aborted));
     }
 
     [Test]
