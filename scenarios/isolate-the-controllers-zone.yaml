@@ -5,7 +5,9 @@ tags: [zone, network]
 
 topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 
-load: { rate: 60/s, acks: all, idempotence: true, record: 100B }
+load:
+  producers: { producer: { rate: 60/s, acks: all, idempotence: true, record: 100B } }
+  consumers: { consumer: { group: readers } }
 
 steps:
   - { after: 5s, as: cut, isolate: { zone-of: { role: controller }, from: all } }

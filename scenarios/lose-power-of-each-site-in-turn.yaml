@@ -3,7 +3,9 @@
 question: Does every acknowledged record survive when each site in turn loses power?
 tags: [site, power]
 topology: { zookeeper: two-sites-and-a-witness, kraft: two-sites-and-a-witness-kraft }
-load: { rate: 60/s }
+load:
+  producers: { producer: { rate: 60/s } }
+  consumers: { consumer: { group: readers } }
 steps:
   - repeat: each-site
     steps:

@@ -2,7 +2,9 @@
 question: Does every acknowledged record survive when each zone in turn loses power?
 tags: [zone, power]
 topology: { zookeeper: three-zones, kraft: three-zones-kraft }
-load: { rate: 60/s }
+load:
+  producers: { producer: { rate: 60/s } }
+  consumers: { consumer: { group: readers } }
 steps:
   - repeat: each-zone
     steps:

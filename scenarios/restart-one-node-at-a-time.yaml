@@ -2,7 +2,9 @@
 question: Can every node be restarted while clients write?
 tags: [restart]
 topology: { zookeeper: three-zones, kraft: three-zones-kraft }
-load: { rate: 60/s }
+load:
+  producers: { producer: { rate: 60/s } }
+  consumers: { consumer: { group: readers } }
 steps:
   - repeat: each-node
     steps:

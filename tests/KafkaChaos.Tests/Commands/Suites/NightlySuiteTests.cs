@@ -32,6 +32,20 @@ internal sealed class NightlySuiteTests
         Assert.That(PauseLimits.Suggest(item.Read.Required), Is.EqualTo(seconds));
     }
 
+    [TestCase("lose-the-controller")]
+    [TestCase("isolate-the-controllers-zone")]
+    [TestCase("lose-power-of-each-site-in-turn")]
+    [TestCase("lose-power-of-each-zone-in-turn")]
+    [TestCase("restart-one-node-at-a-time")]
+    public void Outage_OfANewSuite_HasAGroupThatReadsEveryTopic(string scenario)
+    {
+        var item = Variants($"scenarios: {scenario}\ntopologies: a-replica-in-each-site").Single();
+
+        var groups = item.Read.Required.Load!.Consumers.Where(consumer => consumer is { Group: not null, Topics: [] });
+
+        Assert.That((item.Skipped, groups.Count()), Is.EqualTo(((string?)null, 1)));
+    }
+
     [TestCase("4s", Verdict.Failed)]
     [TestCase("15s", Verdict.Passed)]
     public async Task Limit_OfARunThatPausedFor7Seconds_DecidesItsVerdict(string limit, Verdict expected)
