@@ -209,8 +209,8 @@ internal sealed class AnswerOptions
             return (file, result);
         }
 
-        (var ofLayout, OfSuite) = BatchFile.OnlyLayout(file, BuiltIns.Named);
-        (IsSuite, Accepted) = (true, BatchFile.AcceptedIn(file));
+        (var ofLayout, OfSuite, Accepted) = BatchFile.OnlyLayout(file, BuiltIns.Named);
+        IsSuite = true;
         var all = OfSuite is null ? answers : answers.Or(OfSuite.Answers.AsStored()) with { Ask = null };
         try
         {

@@ -19,7 +19,7 @@ internal static class InitSuite
         }
 
         var lines = entries.SelectMany(entry => new[] { $"  # {entry.Question}", $"  - {YamlText.Word(entry.Name)}" });
-        var (topologies, ofCluster) = layout is null ? ("", "") : (TopologiesOf(draft), LimitsOf(entries) + RotationText);
+        var (topologies, ofCluster) = layout is null ? ("", "") : (TopologiesOf(draft), LimitsOf(entries, layout.Read()) + RotationText);
         draft.Add(draft.SuitePath, $"""
             # The nightly suite. Add your own scenario files, or more names from kafkachaos list.
             {topologies}{ScenarioReader.BatchKey}:
@@ -37,11 +37,22 @@ internal static class InitSuite
         ? $"{BatchFileReader.TopologiesKey}:\n  - {OwnFilesReader.Write(source)}\n"
         : $"{BatchFileReader.TopologiesKey}: {Path.GetFileName(draft.TopologyPath)}\n";
 
-    private static string LimitsOf(List<SuiteEntry> entries)
+    private static string LimitsOf(List<SuiteEntry> entries, Topology topology)
     {
-        const string Comment = "# A longer pause of writing fails the night. These are about twice the usual pause.";
-        var lines = entries.Where(entry => entry.LimitSeconds > 0).Select(entry => $"  {entry.Name}: {entry.LimitSeconds}s\n");
-        return string.Concat(lines) is [_, ..] limits ? $"{Comment}\n{PauseLimits.Key}:\n{limits}" : "";
+        var lines = from entry in entries
+                    where entry.Scenario is not null && PauseLimits.Suggest(entry.Scenario) is not null
+                    let usual = Durations.ExactSeconds(UsualPause.Of(entry.Scenario!))
+                    select $"  {entry.Name}: {PauseLimits.Suggest(entry.Scenario!)}s  # usually {usual}\n";
+        var comment = "# A longer pause of writing fails the night. Each limit is twice the usual pause after that "
+            + $"scenario's fault, and at least {PauseLimits.FewestSeconds} s.\n";
+        var (own, ofNight) = (ClusterSettings.Of(topology).Tick, ClusterSettings.Of(topology with { Exists = false }).Tick);
+        if (topology.Ensemble.Any() && own != ofNight)
+        {
+            comment += $"# Your files show no tickTime. The night has {Durations.ExactSeconds(ofNight)}, and plan assumes "
+                + $"ZooKeeper's {Durations.ExactSeconds(own)}, so its usual pause is longer.\n";
+        }
+
+        return string.Concat(lines) is [_, ..] limits ? $"{comment}{PauseLimits.Key}:\n{limits}" : "";
     }
 
     private static List<SuiteEntry> ClusterScenarios(InitDraft draft, Layout layout)
@@ -63,7 +74,7 @@ internal static class InitSuite
     }
 
     private static SuiteEntry? EntryOf(string name, BatchItem item) => item.Skipped is null
-        ? new(name, BuiltInScenarios.Read(name)!.Required.Question, PauseLimits.Suggest(item.Read.Required))
+        ? new(name, BuiltInScenarios.Read(name)!.Required.Question, item.Read.Required)
         : null;
 
     private static void WarnOfGuessedZones(InitDraft draft, Topology topology)
@@ -102,8 +113,8 @@ internal static class InitSuite
             draft.Notes.Add($"To test {name} every night, add this line to the scenarios in {draft.SuitePath}:\n  - {name}");
         }
 
-        return new(name, $"Does {name} pass on every input when Kafka fails?", LimitSeconds: null);
+        return new(name, $"Does {name} pass on every input when Kafka fails?", Scenario: null);
     }
 
-    private sealed record SuiteEntry(string Name, string Question, int? LimitSeconds);
+    private sealed record SuiteEntry(string Name, string Question, Scenario? Scenario);
 }

@@ -116,7 +116,7 @@ internal static class PlanVerb
             }
 
             var snapshot = place is null ? null : SnapshotOf(new(path, text), answers);
-            var demand = place is null ? null : Demand(topology, plan, imported, snapshot, UnitOf(place), answers.Accepted);
+            var demand = place is null ? null : Demand(topology, plan, imported, snapshot, UnitOf(place), answers);
             if (demand is not null)
             {
                 Tell(SafeText.Line(demand.Verdict(plan.Name, UnitOf(place!))), parsed.GetValue(format));
@@ -224,12 +224,14 @@ internal static class PlanVerb
         answers.OfSuite is { } files ? ImportSnapshot.Beside(planned.Path, files) : ImportSnapshot.Of(planned);
 
     private static SurvivalDemand Demand(
-        Topology topology, Plan plan, ImportResult? imported, ImportSnapshot? snapshot, Unit unit,
-        IReadOnlyList<AcceptedHarm> accepted)
+        Topology topology, Plan plan, ImportResult? imported, ImportSnapshot? snapshot, Unit unit, AnswerOptions answers)
     {
+        var accepted = answers.Accepted;
         var demand = SurvivalDemand.Of(topology, plan, unit, accepted);
         demand = imported is null ? demand : new ImportGate(unit, plan.TopicAcks, accepted).Decide(demand, imported);
-        return snapshot is null ? demand : new SnapshotGate(snapshot, unit, plan.TopicAcks, accepted).Decide(demand, imported);
+        return snapshot is null
+            ? demand
+            : new SnapshotGate(snapshot, unit, plan.TopicAcks, accepted) { Suite = answers.OfSuite?.Place }.Decide(demand, imported);
     }
 
     // The verdict comes before all else. JSON is for a program, and Markdown for a file, so the log gets it, too.

@@ -13,18 +13,22 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
     private const string Replication = "default.replication.factor";
     private const string Unclean = "unclean.leader.election.enable";
 
+    /// <summary>The file and the line of the stored answers; null if no suite was planned.</summary>
+    public string? Suite { get; init; }
+
     /// <param name="demand">For today's files with the stored answers, or for the snapshot itself.</param>
     /// <param name="today">Null if the snapshot itself was planned.</param>
     public SurvivalDemand Decide(SurvivalDemand demand, ImportResult? today)
     {
+        List<string> moved = today is null ? [] : [.. OfMovedNodes(today)];
         if (demand.Answer != Answer.Yes)
         {
-            return demand;
+            return demand with { Reasons = [.. demand.Reasons, .. moved] };
         }
 
-        List<string> hidden = [.. today is null ? OfSnapshotItself() : OfFiles(today)];
+        List<string> hidden = [.. today is null ? OfSnapshotItself() : OfFiles(today), .. moved];
         return hidden.Count == 0
-            ? demand
+            ? demand with { Caveats = [.. demand.Caveats, .. today is null ? [] : OfOwnSettings(today)] }
             : new(Answer.Conditional, hidden) { Next = $"Next, check that, and accept it with {Command()}" };
     }
 
@@ -92,12 +96,59 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
             {
                 Replication = replicas,
                 Placement = replicas == topic.Replication ? topic.Placement : null,
-                MinInsyncReplicas = Math.Min(NewNumber(Minimum, topic.MinInsyncReplicas), replicas),
+                MinInsyncReplicas = Math.Min(NewMinimum(topic.MinInsyncReplicas), replicas),
                 Settings = topic.Settings.Except([inherited]).ToDictionary(),
             };
         }
 
         int NewNumber(string name, int own) => $"{own}" == before[name] && int.TryParse(now[name], out var value) ? value : own;
+
+        // After a change that was accepted, a topic that inherits no longer has the snapshot's value.
+        int NewMinimum(int own) => Numbers.Count(now[Minimum]) is { } lower && lower < Numbers.Count(before[Minimum])
+            ? Math.Min(lower, own)
+            : NewNumber(Minimum, own);
+    }
+
+    // An accepted change leaves the stored topics as they are, so each yes says what it takes from them on trust.
+    private IEnumerable<string> OfOwnSettings(ImportResult today)
+    {
+        var topology = today.Topology;
+        var defaults = DefaultsOf(topology);
+        var lowest = Numbers.Count(defaults[Minimum]) ?? 1;
+        (string Setting, Func<TopicLayout, TopicLayout> Inherit)[] settings =
+        [
+            (Minimum, topic => topic.MinInsyncReplicas > lowest ? topic with { MinInsyncReplicas = lowest } : topic),
+            (Unclean, topic => defaults[Unclean] == "true" && topic.Settings.ContainsKey(Unclean)
+                ? topic with { Settings = topic.Settings.Where(own => own.Key != Unclean).ToDictionary() }
+                : topic),
+        ];
+        foreach (var (setting, inherit) in settings)
+        {
+            var topics = topology.Topics.Select(topic => today.CopiedTopics.Contains(topic.Name) ? inherit(topic) : topic).ToList();
+            var names = topics.Except(topology.Topics).Select(topic => topic.Name).ToList();
+            if (names.Count > 0 && !Survives(topology with { Topics = topics }))
+            {
+                var source = today.Origins[DecidingNames.OfSetting(setting)].Source;
+                yield return $"That holds only if {Names.Some(names)} {Plurals.Agree(names.Count, "has", "have")} "
+                    + $"{setting} as a topic setting, which the gate takes from your stored topics. "
+                    + $"The brokers have {defaults[setting]} ({source}).";
+            }
+        }
+    }
+
+    // An answer that was edited after the snapshot was given for today's files.
+    private IEnumerable<string> OfMovedNodes(ImportResult today)
+    {
+        var moves = snapshot.ZonesOfFiles
+            .Select(node => (Name: node.Key, From: node.Value, To: today.ZonesOfFiles.GetValueOrDefault(node.Key, node.Value)))
+            .Where(node => node.From != node.To)
+            .Select(node => $"{node.Name} went from zone {node.From} to {node.To ?? "none"}")
+            .ToList();
+        if (moves.Count > 0 && unit != Unit.Machine && today.Answers.Zones.SequenceEqual(snapshot.Source.Answers.Zones))
+        {
+            yield return $"In your files, {Names.Some(moves)}. The stored answer zones in {Suite} did not change, "
+                + "so edit it if it no longer says where the nodes are.";
+        }
     }
 
     private IEnumerable<string> OfNewQuestions(ImportResult today)

@@ -51,6 +51,14 @@ internal static class SuiteAcceptance
            select SentenceOf(alike.Key.Line, places, alike.Key.State, topologies),
     ];
 
+    /// <summary>A warning for each line that accepts nothing.</summary>
+    public static IEnumerable<Problem> Warnings(string suite, IReadOnlyList<AcceptedHarm> accepted, IReadOnlyList<Topology> topologies)
+    {
+        var idle = accepted.Where(line => StateOf(line, topologies, Acks.All, isInDoubt: false) != LineState.Needed);
+        return Describe([.. idle], topologies, Acks.All)
+            .Select(sentence => Problem.Of(suite, sentence) with { Key = AcceptedHarmsReader.Key, Severity = Severity.Warning });
+    }
+
     private static LineState StateOf(AcceptedHarm line, IReadOnlyList<Topology> topologies, TopicAcks acks, bool isInDoubt)
     {
         var having = topologies.Where(line.IsIn).ToList();

@@ -47,7 +47,7 @@ internal static class ValidateVerb
         var read = ScenarioFiles.Read(given.Select(BuiltIns.Look).OfType<string>());
         read = read with { Files = [.. read.Files.Select(AsWatchFile)] };
         var ofFiles = read.Files
-            .SelectMany(file => file.Batch is { } batch ? BatchFile.Read(batch, BuiltIns.Named).Input.Problems : file.Problems,
+            .SelectMany(file => file.Batch is { } batch ? ProblemsOf(batch) : file.Problems,
                 (file, problem) => (file.Path, Problem: problem))
             .ToList();
         var problems = given.Where(path => BuiltIns.Look(path) is null).Select(BuiltIns.Unknown).Concat(read.Problems)
@@ -86,6 +86,20 @@ internal static class ValidateVerb
         var notes = scenarios.SelectMany(result => NotYet.Of(result.Scenario!))
             .Select(problem => $"can be read and planned, but not yet run: {problem}");
         return new([.. files], problems, [.. notes], HaveErrors(problems) ? [] : forecast(read.Files));
+    }
+
+    private static IReadOnlyList<Problem> ProblemsOf(SourceFile suite)
+    {
+        var (input, batch) = BatchFile.Read(suite, BuiltIns.Named);
+        if (batch is not { Accepted.Count: > 0 } || input.HasErrors)
+        {
+            return input.Problems;
+        }
+
+        var topologies = batch.Layouts.Count > 0
+            ? batch.Layouts.Select(layout => layout.Read())
+            : input.Items.Where(SuiteAcceptance.IsOfLayout).Select(item => item.Read.Required.Topology);
+        return [.. input.Problems, .. SuiteAcceptance.Warnings(suite.Path, batch.Accepted, [.. topologies])];
     }
 
     private static ScenarioFile AsWatchFile(ScenarioFile file) =>

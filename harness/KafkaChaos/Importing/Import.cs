@@ -33,6 +33,9 @@ internal sealed record ImportResult(string Text, IReadOnlyList<Remark> Remarks, 
     /// <summary>The topics that an answer or a saved description gives, and so don't follow the brokers' settings.</summary>
     public IReadOnlySet<string> CopiedTopics { get; init; } = new HashSet<string>();
 
+    /// <inheritdoc cref="Draft.ZonesOfFiles"/>
+    public required IReadOnlyDictionary<string, string?> ZonesOfFiles { get; init; }
+
     /// <summary>Those that describe the cluster.</summary>
     public IReadOnlyList<Source> Files { get; init; } = [];
 
@@ -257,11 +260,12 @@ internal static class Import
         return new ImportResult(text, cluster.Remarks, problems)
         {
             Origins = table.OfDecidingValues(),
-            Steps = new NextStep(draft, rules, render),
+            Steps = new NextStep(draft, answers, rules, render),
             LoosePods = rules.Caveat,
             LooseSets = rules.LooseSets,
             Contradictions = draft.Contradictions,
             Answers = answers,
+            ZonesOfFiles = draft.ZonesOfFiles,
             CopiedTopics = TopicAnswers.Copied(cluster, answers),
         };
     }

@@ -34,6 +34,8 @@ internal sealed class HostVariables
         }
     }
 
+    public IReadOnlyDictionary<string, YamlNode> All => _all;
+
     /// <summary>Keys of maps that a map nearer to the host replaces: they have no effect on it.</summary>
     public List<(string Variable, string Key)> Replaced { get; } = [];
 
@@ -104,6 +106,9 @@ internal sealed class HostVariables
 
     public string? Text(string name) => _all.GetValueOrDefault(name).Text() is { } text ? Fill(text) : null;
 
+    /// <summary>Puts the values of other variables into a text, as far as they are known.</summary>
+    public string Fill(string text) => _jinja.Fill(text);
+
     /// <summary>One value of a variable that is a map.</summary>
     public string? Entry(string name, string key) => _all.GetValueOrDefault(name).TextAt(key) is { } text ? Fill(text) : null;
 
@@ -150,8 +155,6 @@ internal sealed class HostVariables
 
     private string? First(Regex name) =>
         _all.Where(one => name.IsMatch(Synonyms.Plain(one.Key))).Select(one => one.Value.Text()).FirstOrDefault(text => text is { Length: > 0 }) is { } place ? Fill(place) : null;
-
-    private string Fill(string text) => _jinja.Fill(text);
 
     private static Regex OfVoters => field ??= new(
         "(quorum|controller|kraft|kafka)voters$", RegexOptions.CultureInvariant);

@@ -59,21 +59,41 @@ internal sealed class Inventory
     private IEnumerable<string> VariableNames =>
         Groups.Values.Select(group => group.Variables).Concat(_ofHosts.Values).SelectMany(variables => variables.Keys);
 
+    private List<string> Hosts => field ??= [.. Groups.Values.SelectMany(group => group.Hosts).Distinct()];
+
+    private Dictionary<string, string> Addresses => field ??= Hosts.ToDictionary(host => host, AddressOf);
+
     public HostVariables VariablesOf(string host) => new(LayersOf(host), mergesMaps: IsOfConfluent);
 
     /// <summary>Names the machine of a host. Several hosts with one address and port are one machine.</summary>
-    public string MachineOf(string host) =>
-        AddressOf(host) is { } address ? _ofHosts.Keys.First(other => AddressOf(other) == address) : host;
+    public string MachineOf(string host) => Hosts.First(other => Addresses[other] == Addresses[host]);
 
-    private string? AddressOf(string host)
+    // Ansible connects to a host's name unless it has an address, which may in turn be the name of another host.
+    private string AddressOf(string host)
     {
-        return Expressions.Literal(Connection("host")) is { Length: > 0 } address
-            ? $"{address}:{Connection("port")}"
-            : null;
+        List<string> names = [host];
+        while (Hosts.Contains(names[^1]) && Connection(names[^1], "host") is { } address)
+        {
+            var name = Hosts.FirstOrDefault(
+                other => other.Equals(address, StringComparison.OrdinalIgnoreCase), address.ToLowerInvariant());
+            if (names.Contains(name))
+            {
+                // Hosts that name each other must come to the same one.
+                names.Add(names.Skip(names.IndexOf(name)).Min(StringComparer.Ordinal)!);
+                break;
+            }
 
-        string? Connection(string part) =>
-            (Host(host).GetValueOrDefault($"ansible_{part}")
-                ?? Host(host).GetValueOrDefault($"ansible_ssh_{part}")).Text();
+            names.Add(name);
+        }
+
+        return $"{names[^1]}:{Connection(host, "port") ?? "22"}";
+    }
+
+    private string? Connection(string host, string part)
+    {
+        var variables = VariablesOf(host);
+        var text = variables.Text($"ansible_{part}") ?? variables.Text($"ansible_ssh_{part}");
+        return Expressions.Literal(text) is { Length: > 0 } plain ? plain : null;
     }
 
     private IEnumerable<string> Below(string group, int depth) =>

@@ -37,9 +37,12 @@ internal static class InventoryReader
         context.Remarks.AddRange([.. roles.Guesses, .. MergedFiles(inventories), .. OtherEnsemble(inventory, roles)]);
         context.Override(
             roles.Brokers.Concat(roles.Controllers).SelectMany(host => inventory.VariablesOf(host).Overridden));
-        return ServerClusters.Of(
-            [.. ZooKeepers(inventory, roles.ZooKeepers),
-                .. Kafkas(inventory, roles.Brokers, roles.Controllers, roles.ZooKeepers)]);
+        var zooKeepers = ZooKeepers(inventory, roles.ZooKeepers).ToList();
+
+        // A host's own server line by itself says whether it votes, and not how many members there are.
+        context.Ineffective.Add(mention => mention.Kind == Decider.Ensemble && zooKeepers.Exists(server =>
+            mention.At.Name == $"server.{server.Id}" && mention.At.Value == server.Setting(mention.At.Name)));
+        return ServerClusters.Of([.. zooKeepers, .. Kafkas(inventory, roles.Brokers, roles.Controllers, roles.ZooKeepers)]);
     }
 
     private static Inventory Parse(params IEnumerable<Source> files)
@@ -213,8 +216,14 @@ internal static class InventoryReader
             var line = node.Variables.ZooKeeperSettings().GetValueOrDefault($"server.{id}", "");
             return new Member(id, node.Host, Observes: line.Contains(":observer", StringComparison.OrdinalIgnoreCase));
         }).ToList();
-        foreach (var ((host, variables), member) in all.Zip(members))
+        var doubts = members.ConvertAll(member => InventoryObservers.Doubt(inventory, member.Host, member.Id));
+        var guessed = members.Zip(doubts, (member, doubt) => doubt is null ? member : member with { Observes = true }).ToList();
+
+        // A sign that all hosts have doesn't tell which of them are meant.
+        members = guessed.TrueForAll(member => member.Observes) ? members : guessed;
+        foreach (var ((host, variables), member, doubt) in all.Zip(members, doubts))
         {
+            Remark[] ofVote = doubt is null ? [] : [doubt];
             var settings = variables.ZooKeeperSettings();
             var defaults = inventory.IsOfConfluent ? Vendor.ConfluentPlaybooks.Fill(settings) : [];
             yield return new Server(host, NodeRole.Voter)
@@ -229,7 +238,7 @@ internal static class InventoryReader
                 Resources = ZooKeeperResources.OfInventory(variables),
                 Start = variables.ZooKeeperStart,
                 Members = hosts.Count == 1 ? [] : members,
-                Remarks = [.. Lost(variables, "zookeeper"), .. defaults, .. variables.Unread()],
+                Remarks = [.. Lost(variables, "zookeeper"), .. defaults, .. ofVote, .. variables.Unread()],
             };
         }
     }

@@ -31,6 +31,12 @@ internal sealed class Draft(FoundCluster cluster)
     /// <summary>Why nodes may share machines that nobody has named; null if they can't.</summary>
     public string? UnknownMachines { get; set; }
 
+    /// <summary>Names the nodes of a machine that is in several zones; null if there is none.</summary>
+    public string? SplitMachine { get; set; }
+
+    /// <summary>The zones that the files themselves give, by the names of their nodes; null if they give none.</summary>
+    public IReadOnlyDictionary<string, string?> ZonesOfFiles { get; set; } = new Dictionary<string, string?>();
+
     /// <summary>The controllers' <c>min.insync.replicas</c> if it is not the brokers'; null otherwise.</summary>
     public int? ControllerMinimum { get; set; }
 
@@ -77,11 +83,18 @@ internal sealed class Draft(FoundCluster cluster)
     }
 
     /// <summary>Changes the nodes that an option names. A host may have both a broker and a voter.</summary>
-    public void Change(string option, string name, Func<FoundNode, FoundNode> change)
+    /// <param name="option">Its name.</param>
+    /// <param name="words">All of its values, such as <c>kafka-1=a</c>.</param>
+    /// <param name="name">Of the nodes.</param>
+    /// <param name="change">Makes the new node.</param>
+    public void Change(string option, IReadOnlyList<string> words, string name, Func<FoundNode, FoundNode> change)
     {
         if (!Nodes.Exists(node => node.Name == name))
         {
-            throw Refusal.Of(option, "the cluster has no such node", name, [.. Nodes.Select(node => node.Name).Distinct()]);
+            // A node that has a value already was not meant, and one that lacks a zone most likely was.
+            var others = Nodes.OrderBy(node => node.Zone is not null).Select(node => node.Name)
+                .Except(words.Select(word => word.Split('=')[0].Trim()));
+            throw Refusal.Of(option, "the cluster has no such node", name, [.. others]);
         }
 
         Nodes = Nodes.ConvertAll(node => node.Name == name ? change(node) : node);

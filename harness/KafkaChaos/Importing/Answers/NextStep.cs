@@ -17,19 +17,21 @@ internal sealed class NextStep
     private readonly Dictionary<string, string?> _inFiles;
 
     /// <param name="draft">With all its doubts.</param>
+    /// <param name="answers">Those that the user has given.</param>
     /// <param name="rules">Of its pods.</param>
     /// <param name="render">The command that plans the rendered files; null if they are rendered already.</param>
-    public NextStep(Draft draft, MissingRules rules, string? render)
+    public NextStep(Draft draft, ImportAnswers answers, MissingRules rules, string? render)
     {
         var forTopics = draft.Origins.ContainsValue("--topics") ? render : Topics;
 
         // Other names than those of the given sites would be refused.
         var zones = draft.Sites?.Any(site => site.Count > 1) == true ? $"--zones {string.Join(',', draft.Zones)}" : Zones;
+        var forZones = rules.ForZones(render) ?? OfSingleNodes(draft, answers) ?? OfRacks(draft) ?? zones;
         _doubts =
         [
             .. draft.Cluster.Remarks.Where(remark => remark.IsUnconfirmed)
                 .Select(doubt => (doubt.Option ?? (doubt.Part == Part.Topics ? forTopics : render), doubt.About)),
-            (rules.ForZones(render) ?? OfRacks(draft) ?? zones, draft.HasAssumedZones ? Deciding.Zones : Deciding.None),
+            (forZones, draft.HasAssumedZones ? Deciding.Zones : Deciding.None),
             (Topics, draft.HasStandInTopic ? Deciding.Topics : Deciding.None),
         ];
         _places =
@@ -69,6 +71,15 @@ internal sealed class NextStep
         return best.Concat(places.Select(place => Sentence([place.Step], place.Values, options, suite))).FirstOrDefault();
     }
 
+    // A list of zones would deal a broker into those of the others, and would replace what the user said of single nodes.
+    private static string? OfSingleNodes(Draft draft, ImportAnswers answers)
+    {
+        var isOpen = draft.Brokers.Select(broker => draft.WithoutZone.Contains(broker.Name)).ToList();
+        var hasBrokersOfBothKinds = isOpen.Contains(true) && isOpen.Contains(false);
+        var words = answers.Zones.Concat(draft.WithoutZone.Select(node => $"{node}=ZONE"));
+        return hasBrokersOfBothKinds || answers.Zones.Count > 0 ? $"--zones {string.Join(',', words)}" : null;
+    }
+
     // Other names would give the nodes without a rack zones of their own.
     private static string? OfRacks(Draft draft)
     {
@@ -90,7 +101,11 @@ internal sealed class NextStep
     {
         if (steps.Count == 0)
         {
-            return "Next, settle what is unconfirmed by asking the running cluster: import --bootstrap HOST:PORT";
+            // The gate of a suite judges a change that no running cluster has yet.
+            const string InFiles = "Next, settle what is unconfirmed with plain values in the files, or else";
+            return suite is null
+                ? $"{InFiles} by asking the running cluster: import --bootstrap HOST:PORT"
+                : $"{InFiles} commit the rendered files, and name those under import in {suite}";
         }
 
         var names = (values == Deciding.FurtherTopics ? Deciding.Topics : values).Names().ToList();

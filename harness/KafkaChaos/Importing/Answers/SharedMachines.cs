@@ -1,4 +1,5 @@
 using System.Globalization;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Importing;
 
@@ -24,24 +25,29 @@ internal static class SharedMachines
                 draft.Contradict($"{Option} {word}", $"it on {own}", stated => stated with { Machines = [Separate] });
             }
 
-            draft.Change(Option, name, node => node with { Machine = machine });
+            draft.Change(Option, answers.Machines, name, node => node with { Machine = machine });
         }
     }
 
     /// <summary>Finds out whether two brokers, or two voters, may share a machine although the topology doesn't say so.</summary>
     public static void Settle(Draft draft, ImportAnswers answers)
     {
+        var split = draft.Nodes.Where(node => node.Machine is not null).GroupBy(node => node.Machine)
+            .FirstOrDefault(machine => machine.DistinctBy(node => node.Zone).Count() > 1);
         if (answers.Machines.Count > 0)
         {
             draft.Origins[Option] = Option;
-            var split = draft.Nodes.Where(node => node.Machine is not null).GroupBy(node => node.Machine)
-                .FirstOrDefault(machine => machine.DistinctBy(node => node.Zone).Count() > 1);
             if (split is not null)
             {
                 throw Refusal.Of(Option, "a machine is in one zone, and its nodes are in several; give --zones NODE=ZONE", split.Key);
             }
 
             return;
+        }
+
+        if (split is not null)
+        {
+            DoubtSplit(draft, [.. split]);
         }
 
         draft.UnknownMachines = draft.BrokersAndVoters.SelectMany(alike => WhyShared(alike, new(draft))).FirstOrDefault();
@@ -70,6 +76,18 @@ internal static class SharedMachines
         var names = draft.Nodes.Select(draft.NameOf).ToHashSet();
         return draft.Nodes.Where(node => node.Machine is not null).GroupBy(node => (node.Machine, node.Zone)).Where(machine => machine.Count() > 1)
             .Select((machine, place) => (machine.Key.Machine!.Length <= LongestName && !names.Contains(machine.Key.Machine) ? machine.Key.Machine : string.Create(CultureInfo.InvariantCulture, $"machine-{place + 1}"), (IReadOnlyList<string>)[.. machine.Select(draft.NameOf)]));
+    }
+
+    // A topology can't have such a machine, so its plan would lose these nodes only one at a time.
+    private static void DoubtSplit(Draft draft, List<FoundNode> nodes)
+    {
+        draft.SplitMachine = $"{Remark.List(nodes.Select(node => node.Name))} share a machine";
+        var zones = Remark.List(nodes.Select(node => node.Zone!));
+        draft.Cluster.Doubt(
+            Part.Zones,
+            $"{draft.SplitMachine}, but are in the zones {zones}.",
+            Deciding.Zones | Deciding.Machines,
+            "one zone for all nodes of a machine, or a machine for each");
     }
 
     private static IEnumerable<string> WhyShared(List<FoundNode> alike, PodSpread spread) =>

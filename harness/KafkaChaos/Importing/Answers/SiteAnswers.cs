@@ -42,7 +42,8 @@ internal static class SiteAnswers
                 var hint = draft.Nodes.Find(node => node.IsDown) is { } down
                     ? $"; broker {down.Id} is down and can't tell its rack, so start it, or add --zones {down.Name}={zone} if it is there"
                     : "";
-                throw Refusal.Of(Option, $"no node is in such a zone{hint}", zone, zones);
+                var others = zones.Except(sites.SelectMany(site => site));
+                throw Refusal.Of(Option, $"no node is in such a zone{hint}", zone, [.. others]);
             }
 
             if (sites.Count(site => site.Contains(zone)) > 1)

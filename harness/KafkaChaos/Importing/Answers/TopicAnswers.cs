@@ -136,7 +136,7 @@ internal static class TopicAnswers
     private static int? Setting(FoundCluster cluster, string name) =>
         Numbers.Count(cluster.KafkaSettings.GetValueOrDefault(name)) is > 0 and var value ? value : null;
 
-    private static FoundTopic Parse(string given)
+    internal static FoundTopic Parse(string given)
     {
         var parts = given.Split(':', StringSplitOptions.TrimEntries);
         var counts = parts.Skip(1).Select(Numbers.Count).ToList();

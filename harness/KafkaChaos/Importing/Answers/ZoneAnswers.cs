@@ -22,6 +22,8 @@ internal static class ZoneAnswers
         }
 
         draft.Nodes = [.. draft.Nodes.Select(node => node with { Zone = Clean(Expressions.Literal(node.Zone)), Rack = Expressions.Literal(node.Rack) })];
+        draft.ZonesOfFiles = draft.Nodes.GroupBy(node => node.Name, node => node.Zone)
+            .ToDictionary(zones => zones.Key, zones => zones.FirstOrDefault(zone => zone is not null));
         var names = Place(draft, answers.Zones);
         ByMachines(draft);
         var open = Open(draft);
@@ -123,7 +125,7 @@ internal static class ZoneAnswers
 
     /// <summary>Puts single nodes where the user says.</summary>
     /// <returns>The zones that were given without a node.</returns>
-    private static List<string> Place(Draft draft, IEnumerable<string> given)
+    private static List<string> Place(Draft draft, IReadOnlyList<string> given)
     {
         var names = new List<string>();
         foreach (var word in given)
@@ -143,7 +145,8 @@ internal static class ZoneAnswers
                 });
             }
 
-            draft.Change(Option, name.Trim(), node => node with { Zone = Clean(zone), Limits = node.Limits with { IsPinned = true } });
+            draft.Change(Option, given, name.Trim(), node =>
+                node with { Zone = Clean(zone), Limits = node.Limits with { IsPinned = true } });
             draft.Origins[Option] = Option;
         }
 

@@ -37,7 +37,7 @@ internal sealed class UnreadTopics(TextAudit audit, Draft draft, ImportAnswers a
         ? "a YAML file of its own for each KafkaTopic, with plain values"
         : "a plain number for the replication factor of each topic";
 
-    private static List<string> NamesIn(TopicDeclaration topic) =>
+    internal static List<string> NamesIn(TopicDeclaration topic) =>
         [.. TopicName.Matches(topic.Passage.Text).Select(name => name.Groups["name"].Value)];
 
     private string? RenderCommand(string path) => ChartTemplates.RenderCommand(path, _context.ClusterPath);
@@ -87,7 +87,7 @@ internal sealed class UnreadTopics(TextAudit audit, Draft draft, ImportAnswers a
 
     private List<Mention> NumbersIn(TopicDeclaration topic) =>
     [
-        .. Enumerable.Range(topic.Passage.Line, topic.Passage.Text.AsSpan().Count('\n') + 1)
+        .. topic.Passage.Lines
             .SelectMany(line => Lines[(topic.Passage.File.FullPath, line)])
             .Select(Mention.Of).OfType<Mention>()
             .Where(mention => mention.Kind == Decider.Replication || mention.IsOfTopic),

@@ -1,4 +1,5 @@
 using KafkaChaos.Model;
+using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;
 
@@ -62,13 +63,33 @@ internal sealed class UnusedValues(TextAudit audit, Draft draft, ImportAnswers a
         Decider.Brokers => given with { Brokers = number },
         Decider.Controllers => given with { Controllers = number },
         Decider.ZooKeepers or Decider.Ensemble => given with { ZooKeepers = number },
-        Decider.Replication => WithTopic(given, "replication", number, Math.Min(2, number)),
-        Decider.Setting when draft.Topics is [var first, ..] => WithTopic(given, "minimum", first.Replication, number),
+        Decider.Replication => WithTopic(given, mention, replicas: number),
+        Decider.Setting when draft.Topics.Count > 0 => WithTopic(given, mention, minimum: number),
         _ => given,
     };
 
-    private static ImportAnswers WithTopic(ImportAnswers given, string value, int replicas, int minimum) =>
-        given with { Topics = [.. given.Topics.Union([$"topic-with-that-{value}:1:{replicas}:{minimum}"])] };
+    // The number of the files replaces that of a given topic with the same name, which keeps its other number.
+    private ImportAnswers WithTopic(ImportAnswers given, Mention mention, int? replicas = null, int? minimum = null)
+    {
+        var name = TopicOf(mention.At);
+        var isSame = given.Topics.ToLookup(word => word.Split(':')[0].Trim() == name);
+        var known = isSame[true].Select(TopicAnswers.Parse).FirstOrDefault();
+        replicas ??= known?.Replication ?? draft.Topics[0].Replication;
+        minimum ??= known?.MinInsyncReplicas ?? Math.Min(2, replicas.Value);
+        return given with { Topics = [.. isSame[false], $"{name}:{known?.Partitions ?? 1}:{replicas}:{minimum}"] };
+    }
+
+    private string TopicOf(Assignment at)
+    {
+        var names = audit.Context.Topics.Select(topic => topic.Declared)
+            .Where(topic => topic.Passage.File.FullPath == at.FullPath && topic.Passage.Lines.Contains(at.Line))
+            .SelectMany(UnreadTopics.NamesIn)
+            .Distinct();
+        var file = Path.GetFileName(at.File);
+        return names.ToList() is [var only] && Words.IsTopicName(only) ? only
+            : Words.IsTopicName(file) ? $"topic-in-{file}-line-{at.Line}"
+            : $"topic-in-line-{at.Line}";
+    }
 
     // The replicas of a set of pods count whatever nodes that set has.
     private Mention WithRole(Mention mention)

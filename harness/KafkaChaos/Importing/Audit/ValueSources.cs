@@ -91,7 +91,7 @@ internal sealed class ValueSources(Draft draft, TextAudit? audit, string whole, 
         {
             [Deciding.Brokers] = OriginOf(roles.Where(role => role is NodeRole.Broker or NodeRole.Combined).Select(OfNodes)),
             [Deciding.Voters] = OriginOf(roles.Where(role => role is not (NodeRole.Broker or NodeRole.Observer)).Select(OfNodes)),
-            [Deciding.Machines] = OriginOf([Machines()]) with { Note = draft.UnknownMachines },
+            [Deciding.Machines] = OriginOf([Machines()]) with { Note = draft.SplitMachine ?? draft.UnknownMachines },
             [Deciding.Zones] = OriginOf([Zones()]) with { Note = forced, OpenFor = draft.WithoutZone },
             [Deciding.Sites] = new("--same-site"),
             [Deciding.Racks] = OriginOf([Racks]),

@@ -11,6 +11,9 @@ internal sealed record Passage(Source File, int Line, string Text)
     /// <summary>Of the resource of Kubernetes that it is a part of; empty if there is none.</summary>
     public string Kind { get; init; } = "";
 
+    /// <summary>The numbers of its lines.</summary>
+    public IEnumerable<int> Lines => Enumerable.Range(Line, Text.AsSpan().Count('\n') + 1);
+
     /// <summary>Whether it is in a resource that applies or changes others, as those of Flux, Argo CD and Kyverno do.</summary>
     public bool IsOfDeployer => Kind is "Kustomization" or "Application" or "ApplicationSet" or "Policy" or "ClusterPolicy";
 

@@ -11,8 +11,8 @@ internal static class EnsembleVotes
         var mistaken = ensemble.Servers.Where(server => server.Setting("peerType") == "observer").Select(server => server.Name);
         foreach (var name in mistaken.Intersect(voters))
         {
-            cluster.Add(new Remark(
-                Part.ZooKeeper, $"{name} votes despite peerType=observer, because its server line lacks :observer."));
+            var text = $"{name} votes despite peerType=observer, because its server line lacks :observer.";
+            cluster.Add(new Remark(Part.ZooKeeper, text) { IsCaveat = true });
         }
 
         var server = ensemble.Servers.MaxBy(server => VotesOf(server).Count)!;

@@ -59,10 +59,11 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
 
     /// <summary>The files of its only layout with their answers, so that a plan is of the cluster that the suite tests.</summary>
     /// <exception cref="ScenarioException">It is wrong, or hasn't exactly one layout.</exception>
-    public static (IReadOnlyList<string> Paths, OwnFiles? Files) OnlyLayout(SourceFile file, Func<string, string?> builtIn)
+    public static (IReadOnlyList<string> Paths, OwnFiles? Files, IReadOnlyList<AcceptedHarm> Accepted) OnlyLayout(
+        SourceFile file, Func<string, string?> builtIn)
     {
         var (reading, folder) = (new Reading(file.Path), Path.GetDirectoryName(file.Path) ?? "");
-        if (Parse(file, reading) is not { Topologies: [var only] } || reading.Problems.HasErrors)
+        if (Parse(file, reading) is not { Topologies: [var only] } batch || reading.Problems.HasErrors)
         {
             const string Message = $"a batch file needs exactly one entry in {BatchFileReader.TopologiesKey} here; give a topology";
             throw new ScenarioException(reading.Problems.HasErrors ? reading.Problems.InOrder() : [Problem.Of(file.Path, Message)]);
@@ -70,11 +71,11 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
 
         if (only.Value.Files is { } own)
         {
-            return (own.PathsFrom(folder), own with { At = only.At });
+            return (own.PathsFrom(folder), own with { At = only.At }, batch.Accepted);
         }
 
         var path = Find(only.Value.Topology!, only.At, BatchFileReader.TopologiesKey, folder, builtIn, reading.Problems);
-        return ([path ?? throw new ScenarioException(reading.Problems.InOrder())], null);
+        return ([path ?? throw new ScenarioException(reading.Problems.InOrder())], null, batch.Accepted);
     }
 
     /// <summary>Its accepted harms; none if it has an error.</summary>

@@ -16,6 +16,7 @@ internal sealed class ImportSnapshot
     private const string OpenKey = "open";
     private const string LooseKey = "not-spread";
     private const string PlacesKey = "settled-at";
+    private const string ZonesKey = "zones-of-files";
     private const string InputsKey = "rendered-from";
     private const string ZonesFact = "The nodes' zones";
     private const string UnconfirmedFact = "Unconfirmed values";
@@ -40,6 +41,9 @@ internal sealed class ImportSnapshot
     /// <summary>The sets of pods that no rule spread over zones.</summary>
     public IEnumerable<string> LooseSets => _origin.At(LooseKey).Items().Select(name => name.Text()).OfType<string>();
 
+    /// <summary>The zones that the files gave to nodes. It has them only beside a stored answer about zones.</summary>
+    public IReadOnlyDictionary<string, string> ZonesOfFiles => _origin.At(ZonesKey).Values();
+
     private string Root => Path.GetFullPath(File.Path)[..^_origin.TextAt("path")!.Length];
 
     private string Folder => Path.GetDirectoryName(File.Path) ?? "";
@@ -59,6 +63,8 @@ internal sealed class ImportSnapshot
         var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
         var inputs = RenderedCopy.InputsOf(imported.Files, root)
             .Select(input => (YamlText.Word(Path.GetRelativePath(folder, input.Key)), YamlText.InQuotes(input.Value))).ToList();
+        var zones = imported.ZonesOfFiles.Where(node => node.Value is not null && source.Answers.Zones.Count > 0)
+            .Select(node => (YamlText.Word(node.Key), YamlText.Word(node.Value!))).ToList();
         (string, string)[] entries =
         [
             ("path", YamlText.Word(Path.GetRelativePath(root, path))),
@@ -66,6 +72,7 @@ internal sealed class ImportSnapshot
             ("of", OwnFilesReader.Write(source)),
             (OpenKey, YamlText.List(open.Names())),
             (PlacesKey, YamlText.Map(places)),
+            .. zones.Count == 0 ? [] : new[] { (ZonesKey, YamlText.Map(zones)) },
             .. imported.LooseSets.Count == 0 ? [] : new[] { (LooseKey, YamlText.List(imported.LooseSets)) },
             .. inputs.Count == 0 ? [] : new[] { (InputsKey, YamlText.Map(inputs)) },
         ];

@@ -10,7 +10,7 @@ internal static class PauseLimits
     public const string Key = "unavailable-at-most";
 
     // A restart usually pauses writing for a second, but it can meet an election.
-    private const int FewestSeconds = 10;
+    public const int FewestSeconds = 10;
 
     /// <summary>Twice the usual pause, in whole seconds; null if nobody waits, or if they stop on purpose.</summary>
     public static int? Suggest(Scenario scenario) =>

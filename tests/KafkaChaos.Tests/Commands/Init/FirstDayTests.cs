@@ -134,7 +134,7 @@ public sealed class FirstDayTests
 
         var (_, gate) = await repository.TryAsync(TeamRepository.Gate);
 
-        Assert.That(gate, Does.Contain("zones: [hall-1,hall-2,depot]"));
+        Assert.That(gate, Does.Contain("zones: [coord1=hall-1,coord2=hall-2,coord3=depot,bus1"));
     }
 
     [Test]
