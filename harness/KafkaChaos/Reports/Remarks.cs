@@ -63,7 +63,7 @@ internal static class Remarks
     /// <summary>The notes, and the titles of the untested checks, for one line of a batch; null if there are neither.</summary>
     public static string? Line(Judgement judgement)
     {
-        var sentences = Notes(judgement).ToList();
+        var sentences = Notes(judgement).Prepend(judgement.Summary?.Refusals).OfType<string>().ToList();
 
         // A run that only feeds a service never meant to test the cluster.
         var isOfService = judgement.Impact is { Service: not null, AcknowledgedRecords: 0 };

@@ -34,10 +34,17 @@ internal sealed class ResultLayout(Judgement judgement, string report)
     public IReadOnlyList<ResultLine> Lines(int width)
     {
         // The names of many failed checks leave less room for the sentences.
-        var chosen = new Choice([], [.. Remarks.Essential(judgement)], HasGaps: false, SentenceWords: MaxWords);
+        var chosen = new Choice(_summary.Why, [], [.. Remarks.Essential(judgement)], HasGaps: false, SentenceWords: MaxWords);
         while (!Fits(chosen, width) && chosen.SentenceWords > MinSentenceWords)
         {
             chosen = chosen with { SentenceWords = Math.Min(chosen.SentenceWords, MaxWords / 3) - 1 };
+        }
+
+        // A step that is cited matters more than the further sentences of the why.
+        foreach (var add in Ranked(0, 1))
+        {
+            var ways = ShorterAndShorter(chosen.Why).Select(why => add(chosen) with { Why = why });
+            chosen = ways.FirstOrDefault(way => Fits(way, width)) ?? chosen;
         }
 
         foreach (var addition in Additions())
@@ -47,6 +54,11 @@ internal sealed class ResultLayout(Judgement judgement, string report)
 
         return Lay(chosen, width);
     }
+
+    private static IEnumerable<string?> ShorterAndShorter(string? text) =>
+        text is not null && Brevity.Shorten(text, Brevity.WordsIn(text) - 1) is var shorter && shorter != text
+            ? [text, .. ShorterAndShorter(shorter)]
+            : [text];
 
     private bool Fits(Choice choice, int width)
     {
@@ -62,7 +74,7 @@ internal sealed class ResultLayout(Judgement judgement, string report)
         var early = judgement.Verdict == Verdict.Passed ? EventsBeforeNotesOfPass : EventsBeforeNotes;
         return
         [
-            .. Ranked(0, early),
+            .. Ranked(1, early),
             .. Notes.Except(Remarks.Essential(judgement)).Select(Adding),
             .. Ranked(early, EventsBeforeNotes),
             choice => choice with { HasGaps = true },
@@ -85,7 +97,7 @@ internal sealed class ResultLayout(Judgement judgement, string report)
         var verdict = judgement.Verdict.ToString().ToUpperInvariant() + VerdictWords.Qualifier(judgement);
         List<ResultLine> story =
         [
-            .. Wrap(Label("why"), Cut(_summary.Why), width),
+            .. Wrap(Label("why"), Cut(choice.Why), width),
             .. Events(choice.Events, width),
             .. Wrap(Label("do"), Cut(_summary.Remedy), width),
             .. Wrap(Label("note"), choice.Notes.Count == 0 ? null : string.Join(' ', choice.Notes), width),
@@ -145,5 +157,6 @@ internal sealed class ResultLayout(Judgement judgement, string report)
     }
 
     /// <summary>The optional parts that a result shows, and how long each of its three texts may be.</summary>
-    private sealed record Choice(IReadOnlyList<TimelineEntry> Events, IReadOnlyList<string> Notes, bool HasGaps, int SentenceWords);
+    private sealed record Choice(
+        string? Why, IReadOnlyList<TimelineEntry> Events, IReadOnlyList<string> Notes, bool HasGaps, int SentenceWords);
 }

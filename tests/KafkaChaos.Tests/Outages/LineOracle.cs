@@ -26,7 +26,7 @@ internal sealed class LineOracle(RawRun run, TimeSpan at, string text, TimeSpan 
         (new(@"^[Ss]tep \d+ moved "), (line, _) =>
             line.Run.All<LeadersElected>().Any(election => line.IsNow(election.Sent))),
         (new(@"election moved (.+) back to (.+)$"), (line, part) => line.Leads(part[2], part[1])),
-        (new(@"^(\S+) (?:became the quorum's leader|leads the quorum)$"), (line, part) => line.LeadsQuorum(part[1])),
+        (new(@"^(\S+) (?:became the quorum's leader(?: again)?|leads the quorum)$"), (line, part) => line.LeadsQuorum(part[1])),
         (new(@"^(\S+) is the controller$"), (line, part) =>
             line.Saw<ControllerSeen>(seen => line.Run.NameOf(seen.Broker ?? -1) == part[1])),
         (new(@"^(.+?) (?:exited|refused to start(?: on the damaged files)?)(?: (\d+) times)?(?: by (\S+) s)?"), (line, part) =>

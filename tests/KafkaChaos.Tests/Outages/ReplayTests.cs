@@ -53,7 +53,7 @@ internal sealed class ReplayTests
     [TestCase("payouts-on-two-brokers", "3 brokers.*transaction.state.log.replication.factor to 3")]
     [TestCase("session-stream", "3 brokers.*offsets.topic.replication.factor to 3")]
     [TestCase("hall-comes-back", "kafka-row.-1 and kafka-row.-1 .*safe only if")]
-    [TestCase("stock-parcels", "explain` can try .*replication 3")]
+    [TestCase("stock-parcels", "`plan` advises .*replication 3.*explain` can try")]
     public async Task Do_NamesAChange(string run, string pattern) =>
         Assert.That((await JudgeAsync(run)).Summary!.Remedy, Does.Match(pattern));
 

@@ -101,6 +101,45 @@ internal sealed record AdviceCase(string Name, string Check, string Advice, stri
             """,
             MayLoseRecords),
         new(
+            "WipedReplicaIsElected",
+            "lost",
+            "Set unclean.leader.election.enable to false. Then a partition stays offline until an in-sync replica is back.",
+            Kafka(TwoBrokers, replicas: 2, minInSync: 2, ", unclean.leader.election.enable: true") + """
+            load: { rate: 20/s, idempotence: false }
+            steps:
+              - { after: 3s, as: dead, stop: { node: kafka-b-1 } }
+              - { after: 2s, as: crash, kill: { node: kafka-a-1 } }
+              - { after: 7s, wipe: { same-as: dead } }
+              - { after: 2s, start: { same-as: crash } }
+            """),
+        new(
+            "OnlyCopyOfTheOffsetsIsWiped",
+            "read-again",
+            "Set offsets.topic.replication.factor to 3. In a running cluster, also reassign __consumer_offsets.",
+            Kafka(ThreeBrokers, replicas: 3, minInSync: 2, ", offsets.topic.replication.factor: 1, offsets.topic.num.partitions: 1") + """
+            load:
+              producers: { writer: { rate: 20/s } }
+              consumers: { readers: { group: readers } }
+            steps:
+              - { after: 12s, wipe: { group-coordinator: readers } }
+              - { after: 10s, elect-leaders: {} }
+            expect: { consumer: { read-again: { at-most: 120 } } }
+            """),
+        new(
+            "CarefulRollStopsAStrictTopic",
+            "survival",
+            "Spread 3 brokers over 3 sites, and set replication to 3.",
+            """
+            topology:
+              zones: { a: { controllers: 1, kafka: 1 }, b: { controllers: 1, kafka: 1 }, c: { controllers: 1 } }
+              kafka: { version: 3.9.2, metadata: kraft, settings: { offsets.topic.num.partitions: 1 } }
+              topics: { orders: { partitions: 2, replication: 2, min.insync.replicas: 2 } }
+            load: { rate: 20/s }
+            steps: [ { after: 2s, restart: { zone: [a, b], only: kafka } } ]
+            expect: { recovers-by-itself: true }
+            """,
+            StopsWrites),
+        new(
             "KillIsExpectedToLoseRecords",
             "lost",
             "Use power-off in place of that step.",

@@ -35,6 +35,9 @@ internal sealed record Blocker(BlockerKind Kind, string Text, params IReadOnlyLi
     /// <summary>The setting by which a client waited, such as <c>request.timeout.ms=30000</c>; otherwise null.</summary>
     public string? Setting { get; init; }
 
+    /// <inheritdoc cref="CauseTrail.Settings"/>
+    public IReadOnlyList<Change> Settings { get; init; } = [];
+
     /// <summary>Whether more time would not have helped.</summary>
     public bool IsLasting { get; init; } = Kind == BlockerKind.Broken;
 
@@ -78,7 +81,10 @@ internal sealed record Blocker(BlockerKind Kind, string Text, params IReadOnlyLi
     public CauseTrail Trail => new(
         [.. Faults.Select(fault => fault.Step).Union(Return?.Election is { } election ? [election.Step] : [])],
         [.. Troubles.Select(trouble => trouble.Node).Concat(Traps.Select(fault => fault.Node)).Distinct()],
-        Partition?.ToString());
+        Partition?.ToString())
+    {
+        Settings = Settings,
+    };
 
     public Reason Reason => new(Text, Code: Code) { Change = Remedy(), Gist = Gist, Trail = Trail };
 
@@ -142,6 +148,7 @@ internal sealed record Blocker(BlockerKind Kind, string Text, params IReadOnlyLi
                 : [.. Briefs, .. deeper.Briefs],
             Preface = Preface,
             Traps = [.. Traps, .. deeper.Traps],
+            Settings = [.. Settings, .. deeper.Settings],
             Return = Return ?? deeper.Return,
             Partition = Partition ?? deeper.Partition,
         };
@@ -157,6 +164,9 @@ internal sealed record Blocker(BlockerKind Kind, string Text, params IReadOnlyLi
         Text = $"{Text} {sentence}",
         Briefs = [.. Briefs.SkipLast(1), Brevity.Fit(Brevity.GistWords, Briefs[^1], brief ?? sentence)],
     };
+
+    /// <summary>Adds the change of a setting that the text names; null if that can't be changed.</summary>
+    public Blocker Naming(Change? setting) => setting is null ? this : this with { Settings = [.. Settings, setting] };
 
     /// <summary>Whether both are of one kind, and have the same troubles.</summary>
     public bool IsSameAs(Blocker? other) => other is not null

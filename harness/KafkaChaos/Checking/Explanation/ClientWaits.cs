@@ -179,6 +179,7 @@ internal sealed class ClientWaits(Trial trial, Stall stall, RequestPath path)
     private Blocker Waits(ClientTimeouts client, ClientTimeout setting, string words, params IReadOnlyList<Trouble> troubles)
     {
         var described = client.Describe(setting);
-        return new(BlockerKind.Client, $"{Subject} {words}, with {described}.", troubles) { Setting = described };
+        var wait = new Blocker(BlockerKind.Client, $"{Subject} {words}, with {described}.", troubles);
+        return (wait with { Setting = described }).Naming(ClientChanges.Shorter(setting, client.Settings, stall.Producer));
     }
 }

@@ -37,6 +37,7 @@ internal sealed class LossCauses
     // A broker hears of a new leader later than a poll does, and after a heal only once it has reconnected.
     private static readonly TimeSpan NewsTravels = TimeSpan.FromSeconds(3);
 
+    private readonly History _history;
     private readonly Timeline _timeline;
     private readonly NodeFaults _faults;
     private readonly LeaderReturns _returns;
@@ -45,11 +46,12 @@ internal sealed class LossCauses
     private readonly List<FaultApplied> _dataLosses;
     private readonly HashSet<string> _flushedTopics;
     private readonly Dictionary<string, TimeSpan> _prefilledAt;
-    private readonly Dictionary<(string Partition, bool ByAll, bool OnDisk, int States, int Losses, int Holders), LossCause?> _known = [];
+    private readonly Dictionary<(PartitionName Partition, bool ByAll, bool OnDisk, int States, int Losses, int Holders), LossCause?> _known = [];
 
     public LossCauses(Trial trial, Timeline timeline)
     {
         (_timeline, _faults, _returns) = (timeline, NodeFaults.Of(trial), LeaderReturns.Of(trial));
+        _history = trial.History;
         _spans = FaultSpan.All(trial.History).ToDictionary(span => span.Step);
         _ids = trial.Scenario.Topology.Brokers.ToDictionary(broker => broker.Name, broker => broker.Id);
         _prefilledAt = trial.History.Of<TopicPrefilled>().ToDictionary(fill => fill.Topic, fill => fill.At);
@@ -69,9 +71,12 @@ internal sealed class LossCauses
     /// <param name="at">When it was acknowledged.</param>
     /// <param name="byAll">By every in-sync replica, and not by the leader alone.</param>
     /// <returns>Null if no fault explains it.</returns>
-    public LossCause? Of(PartitionLog log, TimeSpan at, bool byAll)
+    public LossCause? Of(PartitionLog log, TimeSpan at, bool byAll) =>
+        Of(_timeline.Partitions.FirstOrDefault(name => name.Topic == log.Topic && name.Partition == log.Partition), at, byAll);
+
+    /// <summary>The same for any partition, also one of Kafka's own topics.</summary>
+    public LossCause? Of(PartitionName? partition, TimeSpan at, bool byAll)
     {
-        var partition = _timeline.Partitions.FirstOrDefault(name => name.Topic == log.Topic && name.Partition == log.Partition);
         if (partition is null || _timeline.StateAt(partition, at) is not { } state)
         {
             return null;
@@ -79,13 +84,14 @@ internal sealed class LossCauses
 
         // A poll sees a change only after it has happened, so the record may belong to the next state.
         var next = _timeline.StatesAfter(partition, at).FirstOrDefault();
-        var inNext = next?.Since <= at ? In(next, partition, log, next.At, byAll) : null;
-        return inNext is { IsOfDeposedLeader: true } ? inNext : In(state, partition, log, at, byAll) ?? inNext;
+        var inNext = next?.Since <= at ? In(next, partition, next.At, byAll) : null;
+        return inNext is { IsOfDeposedLeader: true } ? inNext : In(state, partition, at, byAll) ?? inNext;
     }
 
-    private LossCause? In(PartitionState state, PartitionName partition, PartitionLog log, TimeSpan at, bool byAll)
+    private LossCause? In(PartitionState state, PartitionName partition, TimeSpan at, bool byAll)
     {
-        var isOnDisk = _flushedTopics.Contains(log.Topic) || at <= _prefilledAt.GetValueOrDefault(log.Topic, TimeSpan.MinValue);
+        var isOnDisk = _flushedTopics.Contains(partition.Topic)
+            || at <= _prefilledAt.GetValueOrDefault(partition.Topic, TimeSpan.MinValue);
 
         // An answer may be under way when its broker falls.
         var losses = _dataLosses.FindAll(loss => loss.Effect > at - Timeline.ClockTolerance && (loss.Fault.Harm() != DataHarm.Unsynced || !isOnDisk));
@@ -108,7 +114,7 @@ internal sealed class LossCauses
         LossCause? Follow(bool inSync)
         {
             var holders = inSync ? Acknowledging(partition, state, at) : [state.Leader];
-            var key = (log.Name, inSync, isOnDisk, later.Count, losses.Count, holders.Count);
+            var key = (partition, inSync, isOnDisk, later.Count, losses.Count, holders.Count);
             if (!_known.TryGetValue(key, out var cause))
             {
                 cause = Find(partition, state.Leader, holders, later, losses);
@@ -171,7 +177,7 @@ internal sealed class LossCauses
     {
         var (holders, everHad) = (first.ToHashSet(), first.ToHashSet());
         var taken = new List<FaultApplied>();
-        var changes = losses.Select(loss => (At: loss.Effect, Change: (HistoryEvent)loss))
+        var changes = losses.Select(loss => (At: DataGoneAt(loss), Change: (HistoryEvent)loss))
             .Concat(later.Select(state => (state.At, Change: (HistoryEvent)state)));
         foreach (var (at, change) in changes.OrderBy(change => change.At))
         {
@@ -180,7 +186,7 @@ internal sealed class LossCauses
                 taken.Add(loss);
                 if (holders.Count == 0)
                 {
-                    return ByStep(loss.Step, at, null);
+                    return ByStep(loss.Step, loss.Effect, null);
                 }
             }
             else if (change is PartitionState { Leader: >= 0 } state && !IsOutdated(state))
@@ -205,6 +211,10 @@ internal sealed class LossCauses
         LossCause? ByStep(int? step, TimeSpan at, int? successor) =>
             step is { } index && _spans.TryGetValue(index, out var fault) ? Cause(fault, at, successor) : null;
     }
+
+    // A wipe is proved only when its broker is ready again, and that one may lead by then.
+    private TimeSpan DataGoneAt(FaultApplied loss) =>
+        loss.Fault == Fault.Wipe ? FaultOutcome.EffectOn(_history, _history.Faults.EntryOf(loss))!.Value : loss.Effect;
 
     // A change of the ISR may still name a leader that is down, and so may a rebuilt quorum. Neither is an election.
     private bool IsOutdated(PartitionState state) => !_timeline.IsUp(state.Leader, state.At)

@@ -221,16 +221,27 @@ internal sealed class LossReasons(Trial trial, Timeline timeline)
         return new([.. steps.Union(traps).Except([FaultSpan.NoStep])], [.. nodes], causes.FirstOrDefault()?.Partition.ToString())
         {
             LostAt = causes.Count == 0 ? null : new Span(causes.Min(cause => cause.At), causes.Max(cause => cause.At)),
+            Settings = [.. _groups.Values.Where(NamesSetting).Select(FixFor).OfType<Change>()],
         };
     }
 
-    private static Way WayOf(LossCause cause) => cause switch
+    private static bool NamesSetting(Group group) =>
+        group.Way is Way.Unreplicated or Way.DeposedLeader or Way.LeaderOutOfSync;
+
+    private Way WayOf(LossCause cause) => cause switch
     {
         { IsOfDeposedLeader: true } => Way.DeposedLeader,
         { IsUnreplicated: true } => Way.Unreplicated,
-        { Successor: { } leader } => cause.Holders.Contains(leader) ? Way.LeaderForgot : Way.LeaderOutOfSync,
+        { Successor: { } leader } when cause.Holders.Contains(leader) && !IsUnclean(cause) => Way.LeaderForgot,
+        { Successor: not null } => Way.LeaderOutOfSync,
         _ => cause.Holders.Count >= ReplicasOf(cause) ? Way.AllCopiesLost : Way.InSyncCopiesLost,
     };
+
+    // A replica that had left the ISR would not have led with clean elections, whatever had become of its disk.
+    private bool IsUnclean(LossCause cause) => _fixes.AllowUncleanElections([cause])
+        && timeline.StatesAfter(cause.Partition, TimeSpan.MinValue)
+            .LastOrDefault(state => state.At < cause.At && state.InSync.Count > 0)
+            ?.InSync.Contains(cause.Successor!.Value) == false;
 
     private Change? FindFix()
     {

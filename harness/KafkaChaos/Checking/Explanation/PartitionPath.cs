@@ -151,7 +151,7 @@ internal sealed class PartitionPath
         var outages = down.ConvertAll(node => _nodes.Outage(node, _at));
         var replicas = new Blocker(BlockerKind.Broken, text, outages) { Briefs = [brief] };
         var blocker = WithCopiers(_quorum.MajorityDown()?.Because(replicas) ?? replicas);
-        return blocker with { Remedy = () => MoreReplicas(acks, down.Count) };
+        return blocker.Naming(LowerMinimum(live)) with { Remedy = () => MoreReplicas(acks, down) };
     }
 
     private Blocker WithCopiers(Blocker shortage)
@@ -178,14 +178,21 @@ internal sealed class PartitionPath
 
     private Trouble OutOfSync(int id, string words) => Origins.Of(_trial).OutOfSync(_partition, id, _at, words);
 
-    private Change? MoreReplicas(Acks acks, int down)
+    private Change? MoreReplicas(Acks acks, List<string> absent)
     {
         // A fix must serve the producers, even if this request only needed a leader. A reader may need more than they do.
         var ofLoad = TopicAcks.Of(_trial.Scenario.Load);
-        var search = _advice.Search(acks > ofLoad.StrictestOf(_partition.Topic) ? acks : ofLoad);
+        var search = _advice.Search(acks > ofLoad.StrictestOf(_partition.Topic) ? acks : ofLoad, absent);
         var planned = _partition.Topic == TopicClass.OffsetsName ? search.OfGroups() : search.OfWrites();
-        return planned ?? (down == 1 ? search.MoreInternalReplicas(_partition.Topic, _replicas.Count) : null);
+        return planned ?? (absent.Count == 1 ? search.MoreInternalReplicas(_partition.Topic, _replicas.Count) : null);
     }
+
+    private Change? LowerMinimum(int left) => left switch
+    {
+        0 => null,
+        _ when TopicClass.IsInternal(_partition.Topic) => BrokerSetting.Of(MinimumSetting, left),
+        _ => new ReplicaCount(null, left) { MayLower = true },
+    };
 
     private Blocker? NoLeader()
     {
@@ -197,8 +204,9 @@ internal sealed class PartitionPath
         {
             var lost = past.FindLast(state => state.Leader >= 0) is { } led ? _nodes.OfBroker(led.Leader, _at) : null;
             var back = eligible.Select(id => _nodes.After(_timeline.NameOf(id), _at, "was not elected yet"));
-            return Blocker.Of($"{_partition} needed a leader", lost is null ? back : [lost])
-                ?.Because(_quorum.OfMetadataChange(null));
+            var change = _quorum.OfMetadataChange(null);
+            return (change is null ? PassedOver(eligible) : null)
+                ?? Blocker.Of($"{_partition} needed a leader", lost is null ? back : [lost])?.Because(change);
         }
 
         var kind = _state.Eligible is null ? "in-sync" : "eligible leader";
@@ -209,6 +217,28 @@ internal sealed class PartitionPath
         var blocker = WithOutOfSync(Blocker.Of(need, troubles)!, eligible);
         var areAllDown = blocker.Troubles.All(trouble => trouble.Kind == TroubleKind.Down);
         return areAllDown ? blocker with { Kind = BlockerKind.Broken, IsLasting = true } : blocker;
+    }
+
+    // KRaft elects a broker when it returns, but only for replicas in a log directory that it still has. If the broker
+    // reports its new directory only after that, no election follows.
+    private Blocker? PassedOver(IEnumerable<int> eligible)
+    {
+        var wiped = eligible.Where(id => _nodes.OfBroker(id, _at) is null)
+            .Select(id => _nodes.After(_timeline.NameOf(id), _at, "had come back with a new disk"))
+            .FirstOrDefault(trouble => trouble.Faults is [{ OfStep.Fault: Fault.Wipe }]);
+        var isElectedSoon = _timeline.StateAt(_partition, _at + Timeline.ClockTolerance)!.Leader >= 0;
+        if (wiped is null || isElectedSoon || _timeline.Modes.At(_at) != MetadataMode.KRaft)
+        {
+            return null;
+        }
+
+        var restart = Change.InWords($"{Remedies.RestartBroker(wiped.Node)} {Remedies.LastingDisks}");
+        var need = Blocker.Of($"{_partition} needed a leader", [wiped])!;
+        var blocker = need with { Kind = BlockerKind.Broken, Remedy = () => restart };
+        return _trial.Settings.RebalancesLeaders
+            ? blocker.Noting("KRaft then elects nobody until its next preferred election.")
+            : blocker.Noting($"KRaft then elects nobody by itself while {Defaults.AutoRebalance} is off.")
+                .Naming(BrokerSetting.Rebalance) with { IsLasting = true };
     }
 
     private Blocker? NotReplaced(Trouble outage) => _state.InSync.Any(id => _timeline.IsUp(id, _at))
@@ -238,7 +268,7 @@ internal sealed class PartitionPath
         if (working < Needed(Acks.All))
         {
             var left = $"That left {working} of {_replicas.Count}, and {Rule(Acks.All)}.";
-            return WithOutOfSync(blocker.Noting(left), _state.InSync);
+            return WithOutOfSync(blocker.Noting(left).Naming(LowerMinimum(working)), _state.InSync);
         }
 
         var lag = _trial.Settings.ReplicaLagMost;
@@ -277,9 +307,14 @@ internal sealed class PartitionPath
 
         var inSync = Names.And(_state.InSync.Select(_timeline.NameOf));
         var were = _state.InSync.Count == 1 ? "was the only in-sync replica" : "were the only in-sync replicas";
-        var missing = _replicas.Except(_state.InSync).Select(id => OutOfSync(id, "had not rejoined it"));
-        var shortage = new Blocker(BlockerKind.Broken, $"{inSync} {were} of {_partition}, and {Rule(acks)}.", [.. missing]);
-        return WithCopiers(shortage.Because(OfMissingReplicas() ?? Blocker.Of("The ISR had to grow", shortage.Troubles)));
+        var missing = _replicas.Except(_state.InSync).Select(id => OutOfSync(id, "had not rejoined it")).ToList();
+        var shortage = new Blocker(BlockerKind.Broken, $"{inSync} {were} of {_partition}, and {Rule(acks)}.", missing);
+        var blocker = WithCopiers(shortage.Because(OfMissingReplicas() ?? Blocker.Of("The ISR had to grow", missing)))
+            .Naming(LowerMinimum(_state.InSync.Count));
+
+        // A broker that shuts down or catches up is as little use as one that is down.
+        var absent = missing.ConvertAll(trouble => trouble.Node);
+        return blocker with { Remedy = () => blocker.Remedy() ?? MoreReplicas(acks, absent) };
     }
 
     // A replica that doesn't hear the controller goes on by the roles that it knew.

@@ -31,7 +31,10 @@ internal sealed class RemedyFinder(Trial trial, TimeSpan at)
         blocker.Troubles.Select(Against).Prepend(InTurn(blocker)).OfType<Change>();
 
     /// <summary>The fixes for the loss of the nodes that were down. They also survive the run's other faults.</summary>
-    public ChangeSearch Search(TopicAcks acks) => Search(acks, NodeHealth.Of(trial).Down(at), at);
+    /// <param name="acks">The producers'.</param>
+    /// <param name="absent">Further nodes that were of no use then, such as one that was shutting down.</param>
+    public ChangeSearch Search(TopicAcks acks, params IEnumerable<string> absent) =>
+        Search(acks, [.. NodeHealth.Of(trial).Down(at).Union(absent)], at);
 
     /// <summary>The fixes for the loss of these nodes.</summary>
     public ChangeSearch Search(Topology topology, Acks acks, IReadOnlyCollection<string> lost) =>

@@ -18,6 +18,11 @@ internal static class Rewinds
 
         var rewind = new Span(Span.Earlier(first.Sent!.Value.At, first.Handed.At), first.Handed.At);
         var resumed = $"{most.Name} resumed from older offsets at {Durations.Seconds(rewind.To)}.";
+        if (OfWipedOffsets(trial, most.Name, rewind, resumed) is { } wiped)
+        {
+            return wiped;
+        }
+
         if (OfCommits(trial, most.Name, rewind) is not { } blocker)
         {
             return new(resumed, Remedies.IgnoreRepeats);
@@ -31,6 +36,32 @@ internal static class Rewinds
         };
     }
 
+    // Only a wipe is certain to take offsets. After a power loss, the older ones may be on the disk.
+    private static Reason? OfWipedOffsets(Trial trial, string group, Span rewind, string resumed)
+    {
+        var causes = new LossCauses(trial, Timeline.Of(trial));
+        var moments = MomentsIn(rewind).Select(at => causes.Of(Coordinators.OfGroup(trial, group), at, byAll: true));
+        if (moments.FirstOrDefault(IsByWipes) is not { } loss)
+        {
+            return null;
+        }
+
+        var wiped = loss.DataLosses.Select(wipe => wipe.Node).Distinct().ToList();
+        var disks = Plurals.Agree(wiped.Count, "its disk", "their disks");
+        return new($"{resumed} Its offsets in {loss.Partition} were gone, because {Names.Some(wiped)} had lost {disks}.")
+        {
+            Change = new RemedyFinder(trial, loss.At).Search(trial.Scenario.Topology, Acks.All, wiped).OfGroups(),
+            Trail = new([.. loss.DataLosses.Select(wipe => wipe.Step).Distinct()], wiped, $"{loss.Partition}"),
+        };
+
+        bool IsByWipes(LossCause? cause) => cause is { Successor: null }
+            && cause.At <= rewind.To
+            && cause.DataLosses.All(fault => fault.Fault == Fault.Wipe);
+    }
+
+    private static IEnumerable<TimeSpan> MomentsIn(Span rewind) =>
+        Enumerable.Range(0, Samples + 1).Select(sample => rewind.From + (rewind.Length * sample / Samples));
+
     // Since the first of those records was written, no commit has held. What broke first in that time is the root.
     private static Blocker? OfCommits(Trial trial, string group, Span rewind)
     {
@@ -39,8 +70,7 @@ internal static class Rewinds
             return null;
         }
 
-        var moments = Enumerable.Range(0, Samples + 1).Select(sample => rewind.From + (rewind.Length * sample / Samples));
-        return moments.Select(at => PartitionPath.At(trial, offsets, at)?.OfRequest(Acks.All))
+        return MomentsIn(rewind).Select(at => PartitionPath.At(trial, offsets, at)?.OfRequest(Acks.All))
             .OfType<Blocker>()
             .MinBy(blocker => blocker.Troubles.All(trouble => trouble.Kind is TroubleKind.Passing or TroubleKind.Possible));
     }

@@ -64,6 +64,7 @@ internal sealed class StallGist
                 .SelectMany(blocker => blocker.Trail.Steps)
                 .Distinct(),
         ],
+        Settings = [.. Blocker.Settings, .. Longest(BlockerKind.Client)?.Blocker.Settings ?? []],
     };
 
     private string? OfAnotherStep()

@@ -28,8 +28,8 @@ internal sealed record FaultOutcome(IReadOnlyList<string> Nodes, TimeSpan At)
     public static TimeSpan TimeOf(History history, FaultApplied effect) =>
         Of(history, history.Faults.EntryOf(effect).Action)?.At ?? effect.Effect;
 
-    // The proofs of these faults come only when their nodes are ready again, which may be much later, or never.
-    private static TimeSpan? EffectOn(History history, FaultEntry entry)
+    /// <remarks>Some proofs come only when the node is ready again, which may be much later, or never.</remarks>
+    public static TimeSpan? EffectOn(History history, FaultEntry entry)
     {
         var beforeProof = entry.Fault switch
         {

@@ -17,6 +17,15 @@ internal static class ClientChanges
         return retries is null ? Change.InWords(lower) : retries with { Remedy = $"{lower} {retries.Remedy}" };
     }
 
+    /// <summary>A third of a timeout; null unless it is that of a producer which KafkaChaos runs itself.</summary>
+    public static ProducerSetting? Shorter(
+        ClientTimeout timeout, IReadOnlyDictionary<string, string> settings, ProducerLoad? producer)
+    {
+        var value = BrokerSetting.Shorter(timeout.In(settings)) ?? (long)timeout.In(settings).TotalMilliseconds / 3;
+        var remedy = $"Set {timeout.Name} to {value} in the producers.";
+        return producer is { Program: null } ? new(timeout.Name, value, remedy) : null;
+    }
+
     /// <returns>Null unless the producer sends no record again.</returns>
     private static Change? Retries(ProducerLoad? producer)
     {

@@ -10,6 +10,9 @@ internal sealed record BrokerSetting(string Name, string Value, string Remedy) :
         Cost = "Each record then waits for a disk sync.",
     };
 
+    public static BrokerSetting Rebalance { get; } =
+        new(Defaults.AutoRebalance, "true", $"Set {Defaults.AutoRebalance} to true.");
+
     public static BrokerSetting OffsetReplicas(int replicas) =>
         new("offsets.topic.replication.factor", $"{replicas}", Remedies.ReplicateOffsets(replicas));
 

@@ -29,8 +29,12 @@ internal sealed class AdviceChooser(Trial trial)
         var steps = new StepAdvice(trial, trail);
         if (suggested is null || suggested == LimitCauses.KeepLimit)
         {
-            return steps.Wait() ?? steps.DiskSpace() ?? steps.LastStoppedFirst() ?? steps.Speed()
+            var ofSteps = steps.Wait() ?? steps.DiskSpace() ?? steps.LastStoppedFirst() ?? steps.Speed()
                 ?? steps.SeparateStorage() ?? steps.LastingDisks() ?? steps.PathOfClients() ?? suggested;
+
+            // A setting that took records has to change, even if that alone would not have kept them all.
+            var isBySetting = trail is { LostAt: not null, Settings.Count: > 0 };
+            return isBySetting ? Both(Change.Merged(trail.Settings), ofSteps) : ofSteps;
         }
 
         // Patience and resources cost less than more nodes. But records must also be safe from an operator in a hurry.
@@ -39,9 +43,23 @@ internal sealed class AdviceChooser(Trial trial)
             return suggested;
         }
 
-        var wait = steps.HasSeveralSteps ? steps.Wait() : null;
+        var isUnusual = suggested.Parts.Any(part => part is ReplicaCount { IsUnusual: true });
+        var wait = steps.HasSeveralSteps || isUnusual ? steps.Wait() : null;
         var repair = suggested.IsPlacement ? steps.Speed() ?? steps.SeparateStorage() : null;
         return wait ?? steps.DiskSpace() ?? repair ?? OfWorstDamage(suggested);
+    }
+
+    /// <summary>The first change, and the second as well if it adds something and there is room for it.</summary>
+    public Change? Both(Change? first, Change? second)
+    {
+        // Two layouts would contradict each other.
+        if (first is null || second is null || (first.IsLayout && second.IsLayout) || first.Includes(second, trial.Scenario.Topology))
+        {
+            return first;
+        }
+
+        var advice = Brevity.Fit(Brevity.RemedyWords, first.Advice, second.Advice);
+        return advice == first.Advice ? first : Change.Of(first, second) with { Remedy = advice };
     }
 
     // The checks of one outage give one answer, and not each the part of it that would be enough for itself.
@@ -59,11 +77,16 @@ internal sealed class AdviceChooser(Trial trial)
         }
 
         // Only a run on containers can be repeated with a change.
-        var fixes = trial.History.IsWatched ? [] : new FixCandidates(trial, judgement, trail).All();
+        var fixes = trial.History.IsWatched ? [] : new FixCandidates(trial, judgement, trail).Promising();
         if (fixes.FirstOrDefault() is { } fix)
         {
             var risk = new FixCosts(trial.Scenario, fix).RisksLoss ? ", which risks a loss of records" : "";
-            return $"No change is sure to help. `{ToolName.Here} explain` can try {fix.Label}{risk}.";
+            var (topology, explain) = (trial.Scenario.Topology, $"`{ToolName.Here} explain`");
+            var plan = Change.Of(PlanChanges.Followed(topology.AtLaunch, TopicAcks.Of(trial.Scenario.Load)));
+            var known = plan.Parts.Count == 0 ? "No change is sure to help." : $"`plan` advises {plan.Label}.";
+            return plan.Includes(fix, topology)
+                ? $"`plan` advises {fix.Label}. {explain} can try whether that is enough for these faults."
+                : $"{known} {explain} can try {fix.Label}{risk}.";
         }
 
         if (judgement.Findings.FirstOrDefault(finding => finding is { Verdict: Verdict.Failed, Change.Parts.Count: > 0 }) is { } other)

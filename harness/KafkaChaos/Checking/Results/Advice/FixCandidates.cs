@@ -31,6 +31,13 @@ internal sealed class FixCandidates(Trial trial, Judgement judgement, CauseTrail
     /// <summary>The best first. Those that give up safety come last.</summary>
     public IEnumerable<Change> All()
     {
+        var named = (trail?.Settings ?? []).OrderBy(setting => new FixCosts(trial.Scenario, setting).RisksLoss);
+        return Promising().Concat(named).DistinctBy(fix => fix.Label);
+    }
+
+    /// <summary>The same without the settings for which nothing speaks but that the why names them.</summary>
+    public IEnumerable<Change> Promising()
+    {
         if (!_damage.CanBeExplained(trial.Scenario.Expect))
         {
             return [];

@@ -84,14 +84,20 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
 
     private IEnumerable<Happening> OfQuorum()
     {
-        var relevance = focus.IsPass || focus.Stall?.Kind == StallKind.Quorum ? Relevance.Effect : Relevance.Detail;
+        var isOfQuorum = focus.Stall?.Kind == StallKind.Quorum && !focus.IsPass;
+        var relevance = focus.IsPass || isOfQuorum ? Relevance.Effect : Relevance.Detail;
         var known = _timeline.LeaderAt(Window.From)
             ?? _timeline.Roles.LastOrDefault(role => role.Mode == MemberMode.Leader && role.At <= Window.From);
-        foreach (var role in _timeline.Roles.Where(role => role.Mode == MemberMode.Leader && Window.Contains(role.At)))
+
+        // In a story of the quorum, each election counts: also a later one, and one that the same voter wins.
+        var window = isOfQuorum ? Window with { To = _timeline.Ended } : Window;
+        foreach (var role in _timeline.Roles.Where(role => role.Mode == MemberMode.Leader && window.Contains(role.At)))
         {
-            if (role.Node != known?.Node && role.Epoch > known?.Epoch)
+            var isNews = role.Node != known?.Node && Window.Contains(role.At);
+            if (role.Epoch > known?.Epoch && (isNews || isOfQuorum))
             {
-                yield return new(role.At, $"{role.Node} became the quorum's leader", relevance);
+                var text = $"{role.Node} became the quorum's leader{(role.Node == known.Node ? " again" : "")}";
+                yield return new(role.At, text, isNews ? relevance : Relevance.Detail);
             }
 
             known = role.Epoch >= known?.Epoch ? role : known;

@@ -15,11 +15,12 @@ internal sealed class FurtherCauses(Trial trial)
             && ofLoss.Partition == ofOther.Partition
             && ofOther.Steps.All(ofLoss.Steps.Contains);
         var why = isExplained ? loss.Gist ?? loss.Cause : Join(loss.Gist ?? loss.Cause, other.Gist ?? other.Cause);
+        var chooser = new AdviceChooser(trial);
         return Brevity.WordsIn(why) > Brevity.WhyWords ? null : loss with
         {
             Gist = why,
-            Change = Both(new AdviceChooser(trial).Choose(loss.Trail, loss.Change), other.Change),
-            Trail = loss.Trail is { } trail ? trail with { Steps = [.. trail.Steps.Union(other.Trail?.Steps ?? [])] } : null,
+            Change = chooser.Both(chooser.Choose(loss.Trail, loss.Change), other.Change),
+            Trail = loss.Trail?.With(other.Trail),
         };
     }
 
@@ -74,17 +75,5 @@ internal sealed class FurtherCauses(Trial trial)
         var mustStay = LossReasons.OfAll(trial).Unexplained > 0;
         var first = mustStay ? ofLoss : Brevity.Shorten(ofLoss, Brevity.WhyWords - Brevity.WordsIn(second));
         return $"{first} {second}";
-    }
-
-    private Change? Both(Change? first, Change? second)
-    {
-        // Two layouts would contradict each other.
-        if (first is null || second is null || (first.IsLayout && second.IsLayout) || first.Includes(second, trial.Scenario.Topology))
-        {
-            return first;
-        }
-
-        var advice = Brevity.Fit(Brevity.RemedyWords, first.Advice, second.Advice);
-        return advice == first.Advice ? first : Change.Of(first, second) with { Remedy = advice };
     }
 }

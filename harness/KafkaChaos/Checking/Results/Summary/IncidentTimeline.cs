@@ -3,7 +3,7 @@ namespace KafkaChaos.Checking;
 /// <summary>How much an event helps to understand the damage.</summary>
 internal enum Relevance
 {
-    /// <summary>A part of the rebuild of a quorum. It can't be undone, so it shares the first rank.</summary>
+    /// <summary>A part of the rebuild of a quorum. It can't be undone, so it follows the cited steps.</summary>
     Rebuild,
 
     /// <summary>A fault that the why rests on, or what a node on the way did or logged.</summary>
@@ -28,6 +28,9 @@ internal sealed record Happening(TimeSpan At, string Text, Relevance Relevance)
 {
     /// <summary>When it was set off. The effect of a step ranks with the step's beginning.</summary>
     public TimeSpan Began { get; } = At;
+
+    /// <inheritdoc cref="TimelineEntry.Step"/>
+    public int? Step { get; init; }
 }
 
 /// <summary>Chooses the few events of a history that tell how its damage came about.</summary>
@@ -37,14 +40,17 @@ internal static class IncidentTimeline
 
     private const int MaxEntriesOfPass = 5;
 
+    // So many cited steps have rank 0, for which a terminal makes room.
+    private const int MaxAlwaysShown = 3;
+
     // The faults of a long series must leave room for what they led to.
     private const int MaxOfOneRelevance = 4;
 
-    public static IReadOnlyList<TimelineEntry> Of(Trial trial, RunImpact impact, Focus focus)
+    public static IReadOnlyList<TimelineEntry> Of(Trial trial, Judgement judgement, Focus focus)
     {
         IEnumerable<Happening> all =
         [
-            .. new StepHappenings(trial, focus).All(impact),
+            .. new StepHappenings(trial, focus).All(judgement.Impact!),
             .. new NodeHappenings(trial, focus).All(),
             .. new ClusterHappenings(trial, focus).All(),
         ];
@@ -52,17 +58,45 @@ internal static class IncidentTimeline
         // What happens where the damage begins says most about it.
         var ranked =
             from alike in all.GroupBy(happening => happening.Relevance)
-            from placed in alike.OrderBy(happening => (happening.Began - focus.Span.From).Duration()).Index()
+            from placed in alike.OrderBy(happening => Distance(happening, focus)).Index()
             let isSurplus = placed.Index >= MaxOfOneRelevance && alike.Key < Relevance.Ending
             orderby isSurplus ? Relevance.Detail : alike.Key, placed.Index
             select placed.Item;
-        var ofRebuild = Math.Min(all.Count(happening => happening.Relevance == Relevance.Rebuild), MaxOfOneRelevance);
+        var cited = CitedLines(all, CitedSteps(trial, judgement, focus), focus);
+        var ofRebuild = ranked.Where(happening => happening.Relevance == Relevance.Rebuild).Take(MaxOfOneRelevance).ToList();
+        var rest = ranked.Where((happening, rank) => happening.Relevance < Relevance.Background || rank < MaxOfOneRelevance);
         return
         [
-            .. ranked.Where((happening, rank) => happening.Relevance < Relevance.Background || rank < MaxOfOneRelevance)
+            .. cited.Union(rest)
                 .Take(focus.IsPass ? MaxEntriesOfPass : MaxEntries)
-                .Select((told, rank) => new TimelineEntry(told.At, told.Text, rank > ofRebuild ? rank : 0))
+                .Select((told, place) => new TimelineEntry(told.At, told.Text, RankOf(told, place)) { Step = told.Step })
                 .OrderBy(entry => entry.At),
         ];
+
+        int RankOf(Happening told, int place) => told switch
+        {
+            _ when place < Math.Min(cited.Count, MaxAlwaysShown) => 0,
+            _ when ofRebuild.Contains(told) => 1,
+            _ => place,
+        };
     }
+
+    /// <summary>The undo that the sentence names, and the steps that the cause rests on.</summary>
+    private static IEnumerable<int> CitedSteps(Trial trial, Judgement judgement, Focus focus)
+    {
+        var lead = LeadFinding.Of(judgement);
+        var told = lead is null ? null : LeadFinding.LimitBeside(lead, judgement) ?? lead;
+        var outage = told?.Fact?.Deciding<Standstill>().FirstOrDefault(stopped => !stopped.Stall.IsOpen);
+        return outage is null ? focus.Trail.Steps : [StandstillText.LastUndoIn(trial, outage).Step, .. focus.Trail.Steps];
+    }
+
+    // Of a step with several lines, such as a rolling restart, the one at the onset of the damage counts.
+    private static List<Happening> CitedLines(IEnumerable<Happening> all, IEnumerable<int> steps, Focus focus) =>
+    [
+        .. steps.Distinct()
+            .Select(step => all.Where(line => line.Step == step).MinBy(line => Distance(line, focus)))
+            .OfType<Happening>(),
+    ];
+
+    private static TimeSpan Distance(Happening line, Focus focus) => (line.Began - focus.Span.From).Duration();
 }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 
@@ -20,6 +21,11 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
 
     private List<NodeProcess> OwnExits => field ??=
         [.. _timeline.Exits.Where(exit => exit.At >= _timeline.Warming && !UnplannedExits.WasEndedByStep(trial, _timeline, exit))];
+
+    private PartitionName? Partition =>
+        _timeline.AllPartitions.FirstOrDefault(known => $"{known}" == focus.Trail.Partition);
+
+    private static Regex LoggedPartition => field ??= new(@"[Pp]artition (?<topic>[\w.-]+)-(?<number>\d+)\b");
 
     public IEnumerable<Happening> All() =>
         [.. Exits(), .. focus.IsPass ? [] : Errors(OwnExits.ConvertAll(exit => exit.Node)), .. HeldStarts()];
@@ -114,16 +120,12 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
     // What a node logs around its exit follows from the error that its exit is told with.
     private IEnumerable<Happening> Errors(List<string> exited)
     {
-        // A partition's leader has no fault of its own, but may say why it refuses requests.
-        var partition = _timeline.AllPartitions.FirstOrDefault(known => $"{known}" == focus.Trail.Partition);
-        var leader = partition is null ? null : _timeline.LeaderOf(partition, focus.Span.Middle);
         var onTheWay =
             from error in trial.History.Of<RepeatedError>()
-            where error.At <= focus.Span.To && error.Until >= focus.Span.From && !exited.Contains(error.Node)
-            where focus.Trail.Nodes.Contains(error.Node) || (error.Node == leader && error.Name is not null)
+            where !exited.Contains(error.Node) && IsInFocus(error)
 
             // A long message that names no error is not worth its room.
-            where error.Name is not null || Brevity.WordsIn(error.Text) <= MaxWordsWithoutName
+            where error.Name is not null || (Brevity.WordsIn(error.Text) <= MaxWordsWithoutName && !IsOfOtherPartition(error))
             group error by error.Name ?? error.Text into alike
             orderby alike.First().Name is not null descending, alike.Sum(error => error.Count) descending
             select alike.ToList();
@@ -131,14 +133,34 @@ internal sealed class NodeHappenings(Trial trial, Focus focus)
             OfErrors(alike, place == 0 && alike.Sum(error => error.Count) >= Insistent ? Relevance.Context : Relevance.Detail));
     }
 
+    private bool IsInFocus(RepeatedError error)
+    {
+        var logged = new Span(error.At, error.Until);
+        var shared = Span.Earlier(logged.To, focus.Span.To) - Span.Later(logged.From, focus.Span.From);
+        var topic = LoggedPartition.Match(error.Text) is { Success: true } named ? named.Groups["topic"].Value : null;
+        var isInTime = 2 * shared >= Span.Earlier(logged.Length, focus.Span.Length);
+        if (!isInTime || (topic is not null && topic != Partition?.Topic))
+        {
+            return false;
+        }
+
+        // A sound leader may say why it refuses requests. Its brief complaints are only about a failover.
+        var isOfLeader = Partition is not null && error.Node == _timeline.LeaderOf(Partition, focus.Span.Middle);
+        var isTelling = error.Name is not null && (topic is not null || 2 * shared >= focus.Span.Length);
+        return focus.Trail.Nodes.Contains(error.Node) || (isOfLeader && isTelling);
+    }
+
+    private bool IsOfOtherPartition(RepeatedError error) => LoggedPartition.Match(error.Text) is { Success: true } named
+        && named.Result("${topic}/${number}") != focus.Trail.Partition;
+
     private Happening OfErrors(List<RepeatedError> errors, Relevance relevance)
     {
         var nodes = NodeNames.Of(trial.Scenario.Topology, errors.Select(error => error.Node));
         var loudest = errors.MaxBy(error => error.Count)!;
 
-        // The count is that of the error's name, which may stand in several messages.
+        // The count is that of the error's name, which may stand in several messages, and for several partitions.
         var isAmidText = loudest.Name is { } name && !loudest.Text.StartsWith(name, StringComparison.Ordinal);
-        var quote = ErrorQuote.Of(isAmidText ? loudest.Name! : loudest.Text);
+        var quote = ErrorQuote.Of(isAmidText || IsOfOtherPartition(loudest) ? loudest.Name! : loudest.Text);
         var (first, last) = (errors.Min(error => error.At), errors.Max(error => error.Until));
         return new(first, $"{nodes} logged {quote}{Times(errors.Sum(error => error.Count))}{By(first, last)}", relevance);
     }

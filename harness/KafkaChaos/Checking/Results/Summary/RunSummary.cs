@@ -28,6 +28,9 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
     /// <summary>What the why rests on; null if it was read from a file.</summary>
     internal CauseTrail? Trail { get; init; }
 
+    /// <summary>Says that brokers refused writes in a plain pass; otherwise null. No file keeps it.</summary>
+    internal string? Refusals { get; init; }
+
     /// <summary>A verdict file of a format before 12 has no summary, so one is made of its findings.</summary>
     public static RunSummary Of(Judgement judgement) => judgement.Summary ?? new SummaryWriter(judgement).Write();
 
@@ -51,5 +54,8 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
 /// <param name="Rank">A report with little room leaves out the highest first.</param>
 internal sealed record TimelineEntry(TimeSpan At, string Text, int Rank)
 {
+    /// <summary>The index of the step that it tells; null for other events, and if it was read from a file.</summary>
+    internal int? Step { get; init; }
+
     public override string ToString() => $"{Model.Durations.Tenths(At)}  {Text}";
 }

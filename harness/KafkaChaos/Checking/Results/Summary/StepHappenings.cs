@@ -73,7 +73,8 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
             where part.Fault.TakesDown() && part.Nodes.Count < whole.Nodes.Count && part.Nodes.Any(focus.Trail.Nodes.Contains)
             where part.At <= focus.Span.To && focus.Trail.Steps.Contains(part.Step)
             select new Happening(part.At, $"step {part.Step + 1} {Deed(part)}", Relevance.Context);
-        return BeginningAndEffect(whole, NodesOf(first.Request)).Concat(turns);
+        var lines = BeginningAndEffect(whole, NodesOf(first.Request)).Concat(turns);
+        return lines.Select(line => line with { Step = whole.Step });
     }
 
     private List<Happening> BeginningAndEffect(FaultAction action, string firstNodes)
@@ -191,7 +192,10 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
     private Happening OfRate(RateChanged change) => new(
         change.At,
         FormattableString.Invariant($"step {change.Step + 1} set {change.Producer} to {change.Rate:0.#} records/s"),
-        change.At <= focus.Span.To ? Relevance.Context : Relevance.Detail);
+        change.At <= focus.Span.To ? Relevance.Context : Relevance.Detail)
+    {
+        Step = change.Step,
+    };
 
     private Happening OfService(ServiceFault fault)
     {

@@ -141,7 +141,8 @@ internal sealed class SummaryWriter(Judgement judgement)
 
         return new(sentence, null, null)
         {
-            Timeline = _trial is null ? [] : IncidentTimeline.Of(_trial, judgement.Impact!, Focus.OfPass(_trial)),
+            Timeline = _trial is null ? [] : IncidentTimeline.Of(_trial, judgement, Focus.OfPass(_trial)),
+            Refusals = _trial is null ? null : SurvivalText.OfRefusals(_trial),
         };
     }
 
@@ -160,7 +161,7 @@ internal sealed class SummaryWriter(Judgement judgement)
         return new(Brevity.Cut(sentence, SentenceWords), why, Brevity.Cut(remedy, Brevity.RemedyWords))
         {
             Steps = [.. (focus?.Trail.Steps ?? []).Select(step => step + 1).Order()],
-            Timeline = focus is null ? [] : IncidentTimeline.Of(_trial!, judgement.Impact!, focus),
+            Timeline = focus is null ? [] : IncidentTimeline.Of(_trial!, judgement, focus),
             LacksAnswer = reason is null || change is null,
             Change = change,
             Trail = focus?.Trail,

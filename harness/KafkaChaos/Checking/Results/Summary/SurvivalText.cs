@@ -7,9 +7,28 @@ namespace KafkaChaos.Checking;
 internal static class SurvivalText
 {
     /// <returns>A sentence each, or null for what the run didn't see.</returns>
-    public static string?[] Of(Trial trial, Judgement judgement) => trial.Scenario.TestsRelease
-        ? [$"{trial.Scenario.TestedRelease} kept every guarantee that was tested."]
-        : [OfSpared(trial), OfQuorum(trial), OfProducers(trial, judgement.Impact!)];
+    public static string?[] Of(Trial trial, Judgement judgement)
+    {
+        if (trial.Scenario.TestsRelease)
+        {
+            return [$"{trial.Scenario.TestedRelease} kept every guarantee that was tested."];
+        }
+
+        // Most layouts are made to fall to their minimum, so only a fall below it comes first.
+        var (below, atMinimum) = OfIsr(trial);
+        var producers = OfProducers(trial, judgement.Impact!);
+        return [OfSpared(trial), below, OfRefusals(trial), OfQuorum(trial), producers, atMinimum];
+    }
+
+    /// <remarks>A history has only the errors that a broker logged repeatedly.</remarks>
+    public static string? OfRefusals(Trial trial)
+    {
+        var refusals = trial.History.Of<RepeatedError>().Where(error => error.Name == "NotEnoughReplicasException");
+        var count = refusals.Sum(error => error.Count);
+        return count == 0 || trial.Scenario.TestsRelease
+            ? null
+            : $"Brokers refused writes at least {Plurals.Count(count, "time")}.";
+    }
 
     /// <summary>The longest stall of a producer, if its own timeout outlasted the failover or the fault.</summary>
     public static (ExplainedStall Stall, Reason Reason)? SlowClient(Trial trial)
@@ -29,6 +48,29 @@ internal static class SurvivalText
         ? $"With a later undo, writing to {LimitText.NamedOrCounted(partitions.Select(name => $"{name}"), "partition")} "
             + "would have stopped."
         : null;
+
+    private static (string? Below, string? AtMinimum) OfIsr(Trial trial)
+    {
+        var timeline = Timeline.Of(trial);
+        var falls =
+            from topic in trial.Scenario.Topology.Topics
+            join partition in timeline.Partitions on topic.Name equals partition.Topic
+            let states = timeline.StatesAfter(partition, TimeSpan.MinValue)
+            from change in states.Zip(states.Skip(1))
+            let size = change.Second.InSync.Count
+            where change.Second.At >= timeline.FirstFault
+            where size < change.First.InSync.Count && size <= topic.MinimumThatCounts
+            group $"{partition}" by (Missing: topic.MinimumThatCounts - size, Size: size);
+        if (falls.MaxBy(fall => fall.Key) is not { } worst)
+        {
+            return (null, null);
+        }
+
+        var partitions = LimitText.NamedOrCounted(worst, "partition");
+        return worst.Key.Missing > 0
+            ? ($"The ISR of {partitions} fell to {worst.Key.Size}, below its minimum.", null)
+            : (null, $"The ISR fell to its minimum of {worst.Key.Size}.");
+    }
 
     private static string? OfQuorum(Trial trial)
     {

@@ -63,7 +63,7 @@ internal static class StandstillText
         return $"{writing} stopped until {end}";
     }
 
-    private static FaultAction LastUndoIn(Trial trial, Standstill stopped) =>
+    public static FaultAction LastUndoIn(Trial trial, Standstill stopped) =>
         Disruptions.Undos(trial).Last(action => action.Requested <= Span.Later(stopped.Pause.To, stopped.Undo.Requested));
 
     // A zone that is in no site has one of its own name.
