@@ -30,6 +30,25 @@ public sealed class PartitionLossTests
         Assert.That(plan.Partitions[0].Topics, Is.EqualTo(new[] { new TopicLoss("payments", 2, 2, 0), new TopicLoss("orders", 3, 1, 1) }));
     }
 
+    [TestCase(Acks.All, 1)]
+    [TestCase(Acks.Leader, 0)]
+    public void Partition_BelowItsMinimum_IsUnwritableOnlyWithAcksAll(Acks acks, int unwritable)
+    {
+        var plan = Plans.Of("x", Layout, acks, new PlanScope(false, false));
+
+        Assert.That((plan.Partitions[0].Gone, plan.Partitions[0].Unwritable), Is.EqualTo((3, unwritable)));
+    }
+
+    [Test]
+    public void OffsetsPartition_BelowItsMinimum_IsUnwritableWhateverTheAcks()
+    {
+        var layout = Layout with { Topics = [], OwnTopics = [Layout.Topics[0] with { Name = TopicClass.OffsetsName }] };
+
+        var plan = Plans.Of("x", layout, Acks.Leader, new PlanScope(false, false));
+
+        Assert.That(plan.Partitions[0].Unwritable, Is.EqualTo(1));
+    }
+
     [Test]
     public void TheManualShowsItAsItIs()
     {

@@ -7,7 +7,7 @@ namespace KafkaChaos.Planning;
 /// <param name="Topic">Its name.</param>
 /// <param name="Partitions">All of them.</param>
 /// <param name="Gone">Those that lose every copy.</param>
-/// <param name="Unwritable">Those that keep a copy, and fewer than <c>min.insync.replicas</c>.</param>
+/// <param name="Unwritable">Those that keep a copy, but fewer than their acks need.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TopicLoss(string Topic, int Partitions, int Gone, int Unwritable);
 
@@ -22,7 +22,7 @@ public sealed record PartitionLoss(Unit Unit, string Name, int Partitions, IRead
     /// <summary>Those that lose every copy.</summary>
     public int Gone { get; } = Topics.Sum(topic => topic.Gone);
 
-    /// <summary>Those that keep a copy, and fewer than <c>min.insync.replicas</c>.</summary>
+    /// <summary>Those that keep a copy, but fewer than their acks need.</summary>
     public int Unwritable { get; } = Topics.Sum(topic => topic.Unwritable);
 
     /// <summary>Whether a larger place is no more than this one, such as a site with one zone.</summary>
@@ -36,14 +36,17 @@ public sealed record PartitionLoss(Unit Unit, string Name, int Partitions, IRead
 
     /// <param name="topology">With the placement of its topics.</param>
     /// <param name="rows">Of a plan: one loss each.</param>
+    /// <param name="acks">With which the topics are written.</param>
     /// <returns>The losses that take any: the largest places first, and of those the worst.</returns>
-    internal static IReadOnlyList<PartitionLoss> Of(Topology topology, IReadOnlyList<PlanRow> rows)
+    internal static IReadOnlyList<PartitionLoss> Of(Topology topology, IReadOnlyList<PlanRow> rows, TopicAcks acks)
     {
         var placed = topology.Topics.Concat(topology.OwnTopics).Where(topic => topic.Placement is not null).ToList();
         var all = placed.Sum(topic => topic.Partitions);
 
         var lossesOf = rows.Index().SelectMany(loss => loss.Item.Nodes.Select(node => (Node: node, loss.Index))).ToLookup(one => one.Node, one => one.Index);
-        var hit = placed.SelectMany(topic => In(topic, lossesOf)).ToLookup(one => one.Loss, one => one.Topic);
+        var hit = placed
+            .SelectMany(topic => In(topic, topology.OwnTopics.Contains(topic) ? Acks.All : acks.StrictestOf(topic.Name), lossesOf))
+            .ToLookup(one => one.Loss, one => one.Topic);
         return [.. rows.Index().Where(loss => hit.Contains(loss.Index))
             .Select(loss => new PartitionLoss(loss.Item.Unit, LossNames.NameOf(loss.Item), all, [.. hit[loss.Index].OrderByDescending(topic => topic.Gone).ThenByDescending(topic => topic.Unwritable).ThenBy(topic => topic.Topic, StringComparer.Ordinal)])
             {
@@ -52,11 +55,11 @@ public sealed record PartitionLoss(Unit Unit, string Name, int Partitions, IRead
             .OrderByDescending(loss => loss.Unit.Size()).ThenByDescending(loss => loss.Gone).ThenByDescending(loss => loss.Unwritable)];
     }
 
-    private static IEnumerable<(int Loss, TopicLoss Topic)> In(TopicLayout topic, ILookup<string, int> lossesOf) =>
+    private static IEnumerable<(int Loss, TopicLoss Topic)> In(TopicLayout topic, Acks acks, ILookup<string, int> lossesOf) =>
         from replicas in topic.Placement!
         from lost in replicas.SelectMany(broker => lossesOf[broker]).CountBy(loss => loss)
         let left = topic.Replication - lost.Value
-        where left < topic.MinimumThatCounts
+        where left < Planner.Needed(topic, acks)
         group left by lost.Key into alike
         select (alike.Key, new TopicLoss(topic.Name, topic.Partitions, alike.Count(left => left == 0), alike.Count(left => left > 0)));
 

@@ -21,7 +21,7 @@ internal sealed class PlaceHarms(Topology topology, IReadOnlyList<AcceptedHarm> 
             ? LossEffect.LosesRecords(row, byKill: false)
             : LossEffect.Stops(row) is not null
                 || row.Transactions is { Answer: not Answer.Yes }
-                || PartitionLoss.Of(launched, [row]).Count > 0;
+                || PartitionLoss.Of(launched, [row], acks).Count > 0;
     }
 
     /// <summary>A loss as it would be without its accepted harm.</summary>

@@ -62,7 +62,7 @@ public static class Plans
             TopicAcks = acks,
             Answer = answer,
             Advice = PlanAnswer.AdviceOf(single, advice.All),
-            Partitions = PartitionLoss.Of(topology, single),
+            Partitions = PartitionLoss.Of(topology, single, acks),
             Links = LinkLoss.All(topology, acks, table, looked),
             Warnings = warnings,
             LoadNotes = ofLoad,
