@@ -119,6 +119,15 @@ internal sealed class CutOffNodeGuardTests
         Assert.That(ProbeCuts.HoldAt(story.Isolate(20, Peers.Clients, closed).Trial, S(25)), Is.EqualTo(isCutOff));
     }
 
+    [TestCase(false, "was cut off from the quorum")]
+    [TestCase(true, "was unresponsive")]
+    public void Broker_WithoutZooKeeper_StillAnswersUnlessItIsPaused(bool isPaused, string brief)
+    {
+        var story = Zk().Isolate(20, Peers.ZooKeeper, BrokerA).Step(22, Fault.Pause, isPaused ? BrokerA : VoterC);
+
+        Assert.That(NodeHealth.Of(story.Trial).Outage(BrokerA, S(25)).Brief, Is.EqualTo(brief));
+    }
+
     private static StateStory Zk() => new();
 
     private static StateStory Cut(StateStory story, string node, params string[] others) => story.Step(

@@ -102,6 +102,15 @@ public sealed class QuorumTests
     }
 
     [Test]
+    public void ZnodeLoss_WritesWithoutVersions_ProveNothing()
+    {
+        var story = new Story();
+        story.Change<QuorumWrite>(_ => true, write => write with { Version = null });
+
+        Assert.That(story.Find("znode-loss").Verdict, Is.EqualTo(Verdict.Inconclusive));
+    }
+
+    [Test]
     public void AWindowInTheMiddleOrAtTheEndIsNotOverlooked()
     {
         foreach (var from in new[] { 30.0, 40.0 })

@@ -148,6 +148,27 @@ public sealed class PlannerTests
     }
 
     [Test]
+    public void Derivations_WhenTheScenarioAllowsALoss_DoNotForbidIt()
+    {
+        var scenario = Scenario with { Load = new Load(Scenario.Load!.Producers[0] with { Acks = Acks.Leader }) };
+
+        var (_, derivations) = Planner.Fill(new Expectations(Lost: Limit.AtMost(5L)), scenario, Settings, [], []);
+
+        Assert.That(derivations, Has.None.Contains("no acknowledged record may be lost"));
+    }
+
+    [TestCase(false)]
+    [TestCase(true)]
+    public void Quorum_WithoutAllKnownVoters_SurvivesOnlyIfOthersMayExist(bool hasUnknownVoters)
+    {
+        var topology = Scenario.Topology with { Exists = true, HasUnknownVoters = hasUnknownVoters };
+
+        var survives = Quorum.Survives(topology, [.. topology.Members.Select(member => member.Name)]);
+
+        Assert.That(survives, Is.EqualTo(hasUnknownVoters));
+    }
+
+    [Test]
     public void WithoutAnyOutageNothingIsNull()
     {
         var (expect, _) = Fill(new Expectations());
