@@ -11,6 +11,9 @@ internal sealed class LossForesight(Scenario scenario)
     private readonly bool _crashesOnce =
         scenario.Steps.Count(step => step.Fault.TakesData() || step.Fault == Fault.Kill) == 1;
 
+    // The nodes that are down, with a number that is higher for those that a later step took.
+    private readonly Dictionary<string, int> _downSince = [];
+
     private LossTable Table => field ??= new(scenario.Topology, _acks);
 
     /// <param name="step">What is done.</param>
@@ -19,16 +22,16 @@ internal sealed class LossForesight(Scenario scenario)
     /// <returns>Null where no loss is certain, or where the scenario allows one.</returns>
     public string? Of(Step step, IReadOnlyList<Node> nodes, IReadOnlyList<string> down)
     {
+        NoteOrder(down);
         var hit = nodes.Where(node => node.IsBroker).Select(node => node.Name).ToList();
         if (hit.Count == 0 || scenario.Load is null || scenario.Topology.Topics.Count == 0)
         {
             return null;
         }
 
-        var lost = down.Union(hit).ToList();
         if (step.Fault == Fault.Wipe)
         {
-            return Wiped(hit, lost);
+            return Wiped(hit);
         }
 
         var kind = FaultKind.Of(step.Fault);
@@ -44,7 +47,7 @@ internal sealed class LossForesight(Scenario scenario)
         }
 
         var warnings =
-            from alike in Table.Row(LossKind.Single, Unit.Node, "", lost, 1).Topics
+            from alike in Table.Row(LossKind.Single, Unit.Node, "", [.. down.Union(hit)], 1).Topics
             let loss = kind.TakesData ? alike.LostByPowerLoss : alike.LostByKill
             where loss.Answer == Answer.Yes
             orderby _acks.WeakestOf(alike.Topics[0])
@@ -53,11 +56,35 @@ internal sealed class LossForesight(Scenario scenario)
         return warnings.FirstOrDefault();
     }
 
-    // Those that are down have fallen behind, so that the wiped ones are the whole in-sync set.
-    private string? Wiped(List<string> hit, List<string> lost)
+    private void NoteOrder(IReadOnlyList<string> down)
+    {
+        foreach (var returned in _downSince.Keys.Except(down).ToList())
+        {
+            _downSince.Remove(returned);
+        }
+
+        var next = _downSince.Values.DefaultIfEmpty().Max() + 1;
+        foreach (var node in down)
+        {
+            _downSince.TryAdd(node, next);
+        }
+    }
+
+    // A replica that went down before another has left the ISR, so the last ones are the whole ISR.
+    private bool TakesIsr(TopicClass topic, List<string> wiped) => wiped.Select(DownSince).Distinct().Any(since =>
+    {
+        var last = wiped.FindAll(node => DownSince(node) >= since);
+        var behind = _downSince.Keys.Where(node => DownSince(node) < since);
+        return _spread.Hit(topic, _spread.Dead(last)).Least > 0
+            && _spread.Hit(topic, _spread.Dead([.. last, .. behind])).Least >= topic.Replication;
+    });
+
+    private int DownSince(string node) => _downSince.GetValueOrDefault(node, int.MaxValue);
+
+    private string? Wiped(List<string> hit)
     {
         var gone = TopicClass.Of(scenario.Topology.Topics)
-            .Where(topic => _spread.Hit(topic, _spread.Dead(hit)).Least > 0 && _spread.Hit(topic, _spread.Dead(lost)).Least >= topic.Replication)
+            .Where(topic => TakesIsr(topic, hit))
             .ToList();
         if (gone.Count == 0)
         {
