@@ -54,7 +54,10 @@ internal sealed class SettingsReader(string file, IReadOnlyDictionary<string, st
                     continue;
                 }
 
-                reading.Problems.Error(name.At, path, $"the harness sets this itself: {reason}; leave it out", (value as YamlScalar)?.Value);
+                var problem = reason == NodeSettings.Common
+                    ? $"{reason}; {NodeSettings.Instead(file)}"
+                    : $"the harness sets this itself: {reason}; leave it out";
+                reading.Problems.Error(name.At, path, problem, (value as YamlScalar)?.Value);
             }
             else if (!SettingName.IsMatch(name.Value))
             {

@@ -5,7 +5,7 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Reads settings of single nodes, which lie over those that all of their kind share.</summary>
 internal static class NodeSettings
 {
-    internal const string Common = "bounds and predictions hold for the whole cluster; give it in the settings of its software";
+    internal const string Common = "limits and predictions rest on it, so it must be the same on all nodes for the whole run";
 
     private static readonly SettingsReader ForZooKeeper = new("zoo.cfg", With(OwnedSettings.ZooKeeper, ZooKeeperReader.Counted), [], []);
     private static readonly SettingsReader ForKafka = new("server.properties", With(OwnedSettings.Kafka, [.. KafkaReader.Counted, .. KafkaReader.Flags]), [], []);
@@ -26,6 +26,10 @@ internal static class NodeSettings
 
         return own?.Value;
     }
+
+    /// <summary>What to do in place of giving a <see cref="Common"/> setting to some nodes, or in a step.</summary>
+    internal static string Instead(string file) =>
+        $"set it in topology.{(file == "zoo.cfg" ? "zookeeper" : "kafka")}.settings, and run the scenario once with each value";
 
     private static Dictionary<string, string> With(IReadOnlyDictionary<string, string> owned, IEnumerable<string> common) =>
         new(owned.Concat(common.Select(name => KeyValuePair.Create(name, Common))));
