@@ -51,6 +51,36 @@ public sealed class NetworkFaultTests : ClusterTest
         Assert.That(commands, Has.Some.Contains("-A kc-cut11-out -d ").And.None.Contains("-A kc-cut11-in"));
     }
 
+    [TestCase("zookeeper", "zookeeper")]
+    [TestCase("kraft", "controllers")]
+    public async Task Broker_BehindAFirewall_KeepsItsSessionAndDropsItsFollowers(string metadata, string voters)
+    {
+        await PassesAsync(Scenario($$"""
+            question: A test's own.
+            topology:
+              zones:
+                a: { {{voters}}: 1, kafka: 1 }
+                b: { kafka: 1 }
+              {{(metadata == "zookeeper" ? "zookeeper: { version: 3.9.4 }" : "")}}
+              kafka: { version: 3.9.2, metadata: {{metadata}}, settings: { replica.lag.time.max.ms: 6000 } }
+              topics: { orders: { min.insync.replicas: 1, placement: [kafka-a-1 kafka-b-1, kafka-b-1 kafka-a-1] } }
+            load: { rate: 20/s }
+            steps:
+              - { after: 2s, as: firewall, isolate: { node: kafka-a-1, direction: connections-in } }
+              - { after: 22s, heal: { same-as: firewall } }
+            """));
+
+        // The firewall stands for longer than a session of either kind.
+        var history = await HistoryAsync();
+        var healed = history.Of<FaultRequested>().Single(request => request.Fault == Fault.Heal).At;
+        var isrs = history.Of<PartitionState>().Where(state => state.Topic == "orders" && state.At < healed)
+            .GroupBy(state => state.Partition, (_, states) => states.Last())
+            .Select(state => $"{state.Partition} led by {state.Leader}: {string.Join(' ', state.InSync.Order())}");
+        Assert.That(isrs, Is.EquivalentTo((string[])["0 led by 1: 1", "1 led by 2: 1 2"]));
+        Assert.That(history.Of<BrokerRegistration>().Where(seen => seen.At > history.Began(Phase.Load)), Is.Empty);
+        IsSilentToClients(history, cut: 0, broker: 1);
+    }
+
     // Nodes of one target are not slow toward each other: the client's packet on its way in is late, and the answer's acknowledgement.
     private static void IsFeltByWriters(History history, int slow)
     {

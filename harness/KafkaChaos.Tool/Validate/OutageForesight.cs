@@ -109,7 +109,7 @@ internal sealed class OutageForesight(Scenario scenario, IReadOnlyList<IReadOnly
     /// <summary>Whether a step is a network partition that takes the node out of the cluster.</summary>
     public bool CutsOff(Step step, Node node) =>
         step.Options is FaultOptions.Isolation isolation
-        && FaultOptions.Isolation.Loses(node.Kind, isolation.Each, scenario.Topology.IsKRaft);
+        && isolation.Loses(node.Kind, scenario.Topology.IsKRaft);
 
     /// <summary>The index of the step that chose the nodes of a step.</summary>
     private int ChoiceOf(int index) => scenario.Steps[index].Target is Target.SameAs same

@@ -22,8 +22,8 @@ public sealed record NetworkRuleSet(int Step, FaultOptions How)
     /// <summary>Whether it is of the packets between its nodes and some others alone, who need not talk.</summary>
     public bool Toward => How.OtherEnd is not null;
 
-    /// <summary>Whether it cuts off only clients, who don't talk to a broker that leads nothing.</summary>
-    internal bool IsOfClients => How is FaultOptions.Isolation { From: Peers.Clients };
+    /// <summary>Whether it blocks only those who call a node. Nobody needs to call one that leads nothing.</summary>
+    internal bool IsOfCallers => How is FaultOptions.Isolation { From: Peers.Clients } or FaultOptions.Isolation { IsFirewall: true };
 
     private FaultOptions.Slowness? Slow => How as FaultOptions.Slowness;
 

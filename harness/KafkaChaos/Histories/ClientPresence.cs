@@ -56,7 +56,7 @@ internal sealed class ClientPresence(Scenario scenario, ClientProgram program)
     // The kills and stops within a restart have the restart's step.
     private bool TakesZoneAway(FaultAction action) =>
         scenario.Steps.ElementAtOrDefault(action.Step) is { } step
-        && (step.Fault.TakesDown() || step.Options is FaultOptions.Isolation { From: Peers.All })
+        && (step.Fault.TakesDown() || step.Options is FaultOptions.Isolation { From: Peers.All, IsFirewall: false })
         && ZoneTargets.Covers(scenario, step.Target, action.Nodes, program.Zone);
 
     private bool IsZoneBack(FaultAction action) => action.Entries

@@ -23,6 +23,12 @@ public sealed record FaultRequested(int Step, Fault Fault, IReadOnlyList<string>
     /// <summary>Whether no packet passes between its nodes and some others.</summary>
     internal bool CutsLinks => Fault == Fault.Isolate || Others is not null;
 
+    /// <summary>Whether it blocks only the connections that others open to its nodes.</summary>
+    internal bool IsFirewall => Direction == Model.Direction.ConnectionsIn;
+
+    /// <summary>Whether it cuts some connections between nodes, so that what they lose depends on who leads.</summary>
+    internal bool IsPartial => Others is not null || (IsFirewall && From is not [Peers.Clients]);
+
     /// <summary>Of an isolation: which packets are dropped, as seen from the nodes; else null.</summary>
     public Direction? Direction { get; init; }
 

@@ -12,6 +12,9 @@ internal sealed record CutOff(IReadOnlySet<string> Incoming, IReadOnlySet<string
     private const string Clients = "the clients";
     private const string Anybody = "anybody else";
 
+    /// <summary>Whether answers on the node's own connections still arrive.</summary>
+    private bool IsFirewall { get; init; }
+
     /// <param name="all">Every node.</param>
     /// <param name="node">Who is isolated.</param>
     /// <param name="together">The nodes of the same target.</param>
@@ -30,12 +33,24 @@ internal sealed record CutOff(IReadOnlySet<string> Incoming, IReadOnlySet<string
             .. IsolatedPeers.Of(all, node, together, isolation.From).Select(other => other.Name),
             .. isolation.From == Peers.All ? [Clients, Anybody] : isolation.From.HasFlag(Peers.Clients) ? [Clients] : Array.Empty<string>(),
         ];
-        return new(isolation.Direction == Direction.Out ? [] : others, isolation.Direction == Direction.In ? [] : others);
+        var dropsOutgoing = isolation.Direction is Direction.Both or Direction.Out;
+        return new(isolation.Direction == Direction.Out ? [] : others, dropsOutgoing ? others : [])
+        {
+            IsFirewall = isolation.IsFirewall,
+        };
     }
 
     /// <summary>Why this would change nothing where others hold; null where it would.</summary>
-    public string? Objection(IReadOnlyCollection<CutOff> others) =>
-        Incoming.Count + Outgoing.Count == 0 ? "there is nobody that it could be cut from"
-        : Incoming.All(address => others.Any(other => other.Incoming.Contains(address))) && Outgoing.All(address => others.Any(other => other.Outgoing.Contains(address))) ? "it is isolated at least so already"
-        : null;
+    public string? Objection(IReadOnlyCollection<CutOff> others)
+    {
+        if (Incoming.Count + Outgoing.Count == 0)
+        {
+            return "there is nobody that it could be cut from";
+        }
+
+        var asStrict = others.Where(other => IsFirewall || !other.IsFirewall).ToList();
+        var isCovered = Incoming.All(address => asStrict.Exists(other => other.Incoming.Contains(address)))
+            && Outgoing.All(address => asStrict.Exists(other => other.Outgoing.Contains(address)));
+        return isCovered ? "it is isolated at least so already" : null;
+    }
 }

@@ -183,7 +183,7 @@ public sealed partial class Faults
         foreach (var node in nodes)
         {
             var isCutOff = options is FaultOptions.Isolation isolation
-                && FaultOptions.Isolation.Loses(node.Node.Kind, isolation.Each, _cluster.Metadata == MetadataMode.KRaft);
+                && isolation.Loses(node.Node.Kind, _cluster.Metadata == MetadataMode.KRaft);
             _states.TakeWithoutParts(fault, node.Name, isCutOff);
         }
     }

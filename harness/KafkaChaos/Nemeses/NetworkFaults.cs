@@ -138,7 +138,7 @@ internal sealed class NetworkFaults(ICluster cluster, NodeStarter starter, NodeS
                 }
 
                 var without = running.Where(node => !rules.Bit([met[node]])).ToList();
-                var needNotTalk = rules.IsOfClients
+                var needNotTalk = rules.IsOfCallers
                     || (rules.Toward && rules.Bit(met.Values))
                     || without.TrueForAll(node => MayBeSilent(node, fault));
                 return new Look(

@@ -92,6 +92,7 @@ internal sealed class StateStory
             At = S(at),
             From = others is null ? isolation?.Each : null,
             Others = others,
+            Direction = isolation?.Direction,
         };
         var step = new Step(null, S(1), fault, Target.Node(nodes)) { Options = options };
         return With(scenario => scenario with { Steps = [.. scenario.Steps, step] }).Add(request);

@@ -17,6 +17,7 @@ public sealed class CutOffTests
     [TestCase(Peers.All, Direction.Both, Peers.Clients, Direction.In)]
     [TestCase(Peers.All, Direction.Both, Peers.All, Direction.Out)]
     [TestCase(Peers.Nodes | Peers.Clients, Direction.Out, Peers.Nodes, Direction.Out)]
+    [TestCase(Peers.All, Direction.In, Peers.All, Direction.ConnectionsIn)]
     public void WhatIsWithinAnEarlierOneChangesNothing(Peers earlier, Direction earlierWay, Peers from, Direction direction) =>
         Assert.That(Cut(from, direction).Objection([Cut(earlier, earlierWay)]), Is.EqualTo("it is isolated at least so already"));
 
@@ -24,6 +25,7 @@ public sealed class CutOffTests
     [TestCase(Peers.Nodes, Direction.Both, Peers.Nodes | Peers.Clients, Direction.Both)]
     [TestCase(Peers.Nodes | Peers.ZooKeeper | Peers.Clients, Direction.In, Peers.All, Direction.Both)]
     [TestCase(Peers.All, Direction.In, Peers.All, Direction.Out)]
+    [TestCase(Peers.All, Direction.ConnectionsIn, Peers.All, Direction.In)]
     public void WhatGoesBeyondAnEarlierOneIsDone(Peers earlier, Direction earlierWay, Peers from, Direction direction) =>
         Assert.That(Cut(from, direction).Objection([Cut(earlier, earlierWay)]), Is.Null);
 

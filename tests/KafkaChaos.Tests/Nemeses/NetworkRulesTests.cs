@@ -46,6 +46,18 @@ public sealed class NetworkRulesTests
     }
 
     [Test]
+    public void Firewall_DropsOnlyWhatComesToTheNodesOwnPorts()
+    {
+        var isolation = new FaultOptions.Isolation(Peers.Nodes, Direction.ConnectionsIn);
+
+        var rules = ClientRules.OfNode(Rules(Broker, [Broker], isolation.From, isolation.Direction), isolation, [], []);
+
+        string[] incoming = ["! -p tcp -j RETURN", "-p tcp --dport 32768:65535 -j RETURN", "-s 10.1.1.13 -j DROP"];
+        Assert.That(rules.Incoming, Is.EqualTo(incoming));
+        Assert.That(rules.Outgoing, Is.Empty);
+    }
+
+    [Test]
     public void SlowIsLossThenDelayOfWhatComesInFromOthers()
     {
         var slow = new FaultOptions.Slowness(null, TimeSpan.FromMilliseconds(50), null, 0.015, null);

@@ -52,7 +52,7 @@ internal sealed class StepPredictor(Scenario scenario)
 
     /// <summary>Whether <c>plan</c> says nothing of a fault.</summary>
     public static bool IsLeftOut(FaultRequested request) => request.Fault == Fault.Isolate
-        ? request.Others is not null || request.From?.Count != FaultOptions.Isolation.Every.Count
+        ? request.IsPartial || request.From?.Count != FaultOptions.Isolation.Every.Count
         : !FaultKind.Of(request.Fault).LosesNodes;
 
     private static LiveWords OfWriting(Planning.Cell cell, Bound? failover) => cell switch

@@ -5,7 +5,7 @@ using KafkaChaos.Planning;
 namespace KafkaChaos.Checking;
 
 /// <summary>Who is cut off by the isolations in effect. Nodes of one target go on hearing each other, so that a group that holds a quorum keeps it, and those outside are cut off.</summary>
-/// <remarks>One direction is as good as both: without answers no connection stands.</remarks>
+/// <remarks>One direction is as good as both: without answers no connection stands. Only a firewall leaves a node its own.</remarks>
 internal sealed class Isolations(Topology topology)
 {
     private readonly List<(FaultRequested Request, HashSet<string> Active)> _all = [];
@@ -14,10 +14,13 @@ internal sealed class Isolations(Topology topology)
     public Topology Topology { get; set; } = topology;
 
     /// <summary>Whether a partition in effect leaves some nodes that reach both of its sides.</summary>
-    private bool IsPartial => _all.Exists(one => one.Request.Others is not null);
+    private bool IsPartial => _all.Exists(one => one.Request.IsPartial);
 
     /// <summary>Whether a node has rules that drop packets.</summary>
     public bool Hits(string node) => _all.Exists(one => one.Active.Contains(node));
+
+    /// <summary>Whether a broker is behind a firewall. It then keeps partitions that others can't reach.</summary>
+    public bool HidesBroker => Topology.Brokers.Any(broker => Firewalls(broker).Any());
 
     /// <param name="down">Nodes that are down for another reason.</param>
     public CutNetwork NetworkWithout(IReadOnlyCollection<string> down) => new(Topology, Apart, down);
@@ -49,7 +52,8 @@ internal sealed class Isolations(Topology topology)
         if (IsPartial)
         {
             // Who leads is not known, so a voter that clients can't reach may be the one that they need.
-            return NetworkWithout(down).PossibleLeaders.Count > 0 && !live.TrueForAll(IsOpenToClients);
+            var mayBeNeeded = live.Exists(voter => !IsOpenToClients(voter) || IsClosedToVoters(voter, live));
+            return NetworkWithout(down).PossibleLeaders.Count > 0 && mayBeNeeded;
         }
 
         return Serving(down) is null && live.Exists(member => Holds([.. live.Where(other => other == member || !Apart(member, other))]) && live.Exists(other => (other == member || !Apart(member, other)) && IsOpenToClients(other)));
@@ -91,13 +95,22 @@ internal sealed class Isolations(Topology topology)
     private bool IsOpenToClients(Node node) =>
         !_all.Exists(one => one.Active.Contains(node.Name) && one.Request.From?.Contains(Peers.Clients) == true);
 
-    /// <summary>Whether no packet passes between a node and a member.</summary>
+    private bool IsClosedToVoters(Node voter, List<Node> voters) =>
+        Firewalls(voter).Any(firewall => voters.Exists(other => Drops(firewall, voter, other)));
+
+    private IEnumerable<FaultRequested> Firewalls(Node node) =>
+        _all.Where(one => one.Request.IsFirewall && one.Active.Contains(node.Name)).Select(one => one.Request);
+
+    /// <summary>Whether a node and a member surely have no connection.</summary>
     private bool Apart(Node node, Node member) => _all.Exists(one => Drops(one, node, member) || Drops(one, member, node));
 
-    private static bool Drops((FaultRequested Request, HashSet<string> Active) one, Node at, Node other) =>
-        one.Active.Contains(at.Name) && Drops(one.Request, at, other);
+    // A broker always calls the members. Of two members, or of two brokers, the follower calls the leader.
+    private bool Drops((FaultRequested Request, HashSet<string> Active) one, Node at, Node other) =>
+        one.Active.Contains(at.Name)
+        && Drops(one.Request, at, other)
+        && (!one.Request.IsFirewall || (Topology.Members.Contains(at) && !Topology.Members.Contains(other)));
 
-    /// <summary>Whether the rules that a request sets on a node drop its traffic with another.</summary>
+    /// <summary>Whether the rules that a request sets on a node keep another from calling it.</summary>
     public static bool Drops(FaultRequested request, Node at, Node other)
     {
         if (at.Name == other.Name)

@@ -42,7 +42,7 @@ internal sealed class LinkHealth(Trial trial, TimeSpan wait)
             return [];
         }
 
-        if ((CutOn(caller, callee, at) ?? CutOn(callee, caller, at)) is { } cut)
+        if (CutOf(caller, callee, at) is { } cut)
         {
             return [Trouble.By(cut, TroubleKind.Blocked, caller, $"could not reach {callee}")];
         }
@@ -58,7 +58,7 @@ internal sealed class LinkHealth(Trial trial, TimeSpan wait)
     public IEnumerable<Trouble> ToClient(string node, string? zone, TimeSpan at)
     {
         var neighbors = trial.Scenario.Topology.Nodes.Where(other => other.Zone == zone).Select(other => other.Name).ToList();
-        var cuts = neighbors.ConvertAll(other => CutOn(node, other, at) ?? CutOn(other, node, at));
+        var cuts = neighbors.ConvertAll(other => CutOf(other, node, at));
         var cut = _faults.On(node, at).FirstOrDefault(fault => fault.Request.From?.Contains(Peers.Clients) == true)
             ?? (cuts.TrueForAll(fault => fault?.Request.Others is not null) ? cuts.FirstOrDefault() : null);
         return cut is not null
@@ -113,10 +113,14 @@ internal sealed class LinkHealth(Trial trial, TimeSpan wait)
         return Trouble.By(fault, TroubleKind.Slow, shared) with { NeededRate = rate + limit, Faults = [fault, behind] };
     }
 
-    private NodeFault? CutOn(string node, string other, TimeSpan at)
+    private NodeFault? CutOf(string caller, string callee, TimeSpan at) =>
+        CutsOn(caller, callee, at).FirstOrDefault(fault => !fault.Request.IsFirewall)
+        ?? CutsOn(callee, caller, at).FirstOrDefault();
+
+    private IEnumerable<NodeFault> CutsOn(string node, string other, TimeSpan at)
     {
         var nodes = trial.Scenario.Topology.Nodes;
-        return _faults.On(node, at).FirstOrDefault(fault => fault.Request.CutsLinks
+        return _faults.On(node, at).Where(fault => fault.Request.CutsLinks
             && nodes.FirstOrDefault(known => known.Name == other) is { } peer
             && Isolations.Drops(fault.Request, trial.Scenario.Topology.NodeNamed(node), peer));
     }

@@ -37,7 +37,7 @@ internal sealed class LossTracker(MetadataModes modes)
     {
         var (topology, down) = (_isolations.Topology, _states.In(Stands));
         var writes = new CutWrites(topology, Acks.All, new LossTable(topology, Acks.All));
-        return writes.Of(_isolations.NetworkWithout(down), down).Answer == Answer.Yes;
+        return !_isolations.HidesBroker && writes.Of(_isolations.NetworkWithout(down), down).Answer == Answer.Yes;
     }
 
     /// <summary>Takes requests in turn, and returns itself.</summary>
@@ -76,7 +76,8 @@ internal sealed class LossTracker(MetadataModes modes)
     }
 
     /// <summary>Whether an isolation takes a node of that kind from the cluster, where it is not among those that keep the quorum.</summary>
-    public static bool Cuts(FaultRequested request, NodeKind kind, bool kraft) => FaultOptions.Isolation.Loses(kind, request.From ?? [], kraft);
+    public static bool Cuts(FaultRequested request, NodeKind kind, bool kraft) =>
+        !request.IsFirewall && FaultOptions.Isolation.Loses(kind, request.From ?? [], kraft);
 
     /// <summary>Whether it leaves leaders where they are and keeps others from reaching them, so that nothing is written there until the undo.</summary>
     /// <param name="request">What was requested.</param>

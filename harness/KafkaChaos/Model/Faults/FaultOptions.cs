@@ -28,6 +28,9 @@ public enum Direction
 
     /// <summary>What it sends.</summary>
     Out,
+
+    /// <summary>Only what it receives on connections that others open to it, as behind a firewall.</summary>
+    ConnectionsIn,
 }
 
 /// <summary>How many nodes are restarted or replaced at a time.</summary>
@@ -67,6 +70,12 @@ public abstract record FaultOptions
 
         /// <summary>Each of <see cref="From"/> by itself.</summary>
         public IReadOnlyList<Peers> Each => [.. Every.Where(one => From.HasFlag(one))];
+
+        /// <summary>Whether the node keeps the connections that it opens itself, and so its session.</summary>
+        internal bool IsFirewall => Direction == Direction.ConnectionsIn;
+
+        /// <summary>Whether the cluster loses a node of that kind by it.</summary>
+        internal bool Loses(NodeKind kind, bool kraft) => !IsFirewall && Loses(kind, Each, kraft);
     }
 
     /// <summary>Of <see cref="Fault.Slow"/>. At least one of the four is given.</summary>

@@ -18,7 +18,7 @@ public enum NodeState
     /// <summary>Packets between it and others are dropped.</summary>
     Isolated = 8,
 
-    /// <summary>Isolated from what keeps it in the cluster: see <see cref="FaultOptions.Isolation.Loses"/>.</summary>
+    /// <summary>Isolated from what keeps it in the cluster: see <see cref="FaultOptions.Isolation.Loses(NodeKind, bool)"/>.</summary>
     Cut = 16,
 
     Slow = 32,

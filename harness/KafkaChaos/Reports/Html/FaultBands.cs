@@ -96,6 +96,7 @@ internal static class FaultBands
     /// <summary>Such as <c> from clients</c>; empty unless the request isolates nodes from only some others.</summary>
     public static string OtherEnd(Topology topology, FaultRequested request) => request switch
     {
+        { IsFirewall: true } => $" (incoming connections{OtherEnd(topology, request with { Direction = null })})",
         { Others: { } others } when PlaceOf(topology, others) is { } place => $" from {char.ToLowerInvariant(place[0])}{place[1..]}",
         { Others: { } others } => $" from {FindingText.List(others)}",
         { From: { } peers } when !peers.Contains(Peers.All) && peers.Distinct().Count() < FaultOptions.Isolation.Every.Count =>

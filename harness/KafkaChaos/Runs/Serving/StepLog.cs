@@ -12,7 +12,7 @@ namespace KafkaChaos.Runs;
 /// <param name="Nodes">Those that still have the fault.</param>
 internal sealed record OpenStep(int Index, Fault Fault, string? Name, IReadOnlyList<string> Nodes)
 {
-    /// <summary>From whom it isolates its nodes; empty for any other fault.</summary>
+    /// <summary>From whom it isolates its nodes; empty for a firewall, and for any other fault.</summary>
     public IReadOnlyList<Peers> From { get; init; } = [];
 
     /// <summary>By node, when an undo was requested that is not proved yet.</summary>
@@ -165,7 +165,7 @@ internal sealed class StepLog(ScenarioDraft draft)
     private OpenStep Describe(FaultAction step, IEnumerable<FaultEntry> open) =>
         new(step.Step, step.Fault, _givenNames[step.Step], [.. open.Select(fault => fault.Node)])
         {
-            From = step.Request.From ?? [],
+            From = step.Request.IsFirewall ? [] : step.Request.From ?? [],
             Undone = open.ToDictionary(fault => fault.Node, fault => fault.Undone),
         };
 

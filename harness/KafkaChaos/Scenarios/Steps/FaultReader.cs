@@ -95,10 +95,14 @@ internal sealed class IsolateReader() : FaultReader(From, DirectionField)
     private static readonly Field<FaultOptions.Isolation> From = new(
         "from", new IsolatedFromReader(Where), "Whom the target no longer reaches: kinds of peers, or another target; all where left out.");
 
+    private static readonly (string Word, Direction Value)[] Directions =
+        [("both", Direction.Both), ("in", Direction.In), ("out", Direction.Out), ("connections-in", Direction.ConnectionsIn)];
+
     private static readonly Field<Direction> DirectionField = new(
         "direction",
-        Words.Choice(("both", Direction.Both), ("in", Direction.In), ("out", Direction.Out)),
-        "Which packets are dropped, as seen from the target; both where left out.");
+        Words.Choice(Directions),
+        "Which packets are dropped, as seen from the target; both where left out. "
+            + "connections-in blocks only connections that others open to it, as a firewall does.");
 
     protected override FaultOptions Options(Section section, Target? target)
     {
@@ -116,7 +120,14 @@ internal sealed class IsolateReader() : FaultReader(From, DirectionField)
                 + "use dedicated controllers to keep it the leader");
         }
 
-        return isolation with { Direction = section.Get(DirectionField)?.Value ?? Direction.Both };
+        isolation = isolation with { Direction = section.Get(DirectionField)?.Value ?? Direction.Both };
+        if (isolation is { IsFirewall: true, From: Peers.ZooKeeper })
+        {
+            section.Error(DirectionField, "ZooKeeper opens no connection to a broker; "
+                + "leave direction out, or write from: peers for the connections between ZooKeeper's nodes");
+        }
+
+        return isolation;
     }
 
     internal override IEnumerable<(string Key, string Value)> Write(FaultOptions options)
@@ -128,7 +139,7 @@ internal sealed class IsolateReader() : FaultReader(From, DirectionField)
             { From: Peers.All } => "all",
             _ => YamlText.List(isolation.Each.Select(Word)),
         });
-        yield return (DirectionField.Name, isolation.Direction.ToString().ToLowerInvariant());
+        yield return (DirectionField.Name, Directions.Single(known => known.Value == isolation.Direction).Word);
     }
 
     private static bool MayBeController(Target target, Reading reading) =>

@@ -37,6 +37,19 @@ public sealed class ForesightTests
     [TestCase("{ after: 5s, as: x, kill: { role: controllers } }, { after: 0s, start: { same-as: x } }", "")]
     public void AStepThatProvesNothingOrFailsForCertainIsTold(string steps, string told) => Assert.That(Told(Of(steps)), told.Length == 0 ? Is.Empty : Does.StartWith(told));
 
+    [TestCase("kafka-a-1", false)]
+    [TestCase("kafka-b-1", false)]
+    [TestCase("kafka-c-1", true)]
+    [TestCase("[kafka-a-1, kafka-c-1]", true)]
+    public void Wipe_AfterBrokersDiedInTurn_TakesTheIsrOnlyWithTheLast(string wiped, bool takesIsr)
+    {
+        var kills = string.Concat("abc".Select(zone => $"{{ after: 20s, kill: {{ node: kafka-{zone}-1 }} }}, "));
+
+        var told = Told(Of($"{kills}{{ after: 20s, wipe: {{ node: {wiped} }} }}"));
+
+        Assert.That(told.Contains("3: the wipe takes every in-sync replica", StringComparison.Ordinal), Is.EqualTo(takesIsr));
+    }
+
     [TestCase("{ zone: a }")]
     [TestCase("{ role: controller }")]
     public void Outage_PausedNodeIsKilled_HasOneWarning(string target)
@@ -55,6 +68,7 @@ public sealed class ForesightTests
     [TestCase("isolate: A", "kill: X", "start: X", 2, "heal: X", "5 s")]
     [TestCase("kill: A", "hide-name: X", "start: X", 30, "restore-name: X", null)]
     [TestCase("kill: A", "isolate: { random: zone }", "start: X", 30, "kill: X", null)]
+    [TestCase("kill: A", "isolate: { zone: a, direction: connections-in }", "start: X", 30, "heal: X", "3 s")]
     [TestCase("kill: A", "isolate: { zone: a, from: clients }", "start: X", 30, "heal: X", "3 s")]
     [TestCase("kill: A", "isolate: { node: controller-a-1 }", "start: X", 30, "heal: { node: controller-a-1 }", "3 s")]
     [TestCase("kill: A", "damage: { same-as: x, how: changed }", "start: X", 30, "repair: X", null)]

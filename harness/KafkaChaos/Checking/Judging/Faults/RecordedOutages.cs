@@ -25,8 +25,8 @@ internal sealed class RecordedOutages(Scenario scenario, MetadataModes modes, Hi
     private IEnumerable<Outage> Take(FaultRequested request)
     {
         var lost = _losses.Take(request);
-        var isPartial = request.Others is not null;
-        var cutsKafka = isPartial && request.Nodes.Concat(request.Others!).Any(IsKafka);
+        var isPartial = request.IsPartial;
+        var cutsKafka = isPartial && request.Nodes.Concat(request.Others ?? []).Any(IsKafka);
 
         // A client in a zone may lose leaders that the cluster has no reason to replace.
         var muted = cutsKafka ? HasClientsInZones(scenario.Load) || !_losses.WritesDespiteCuts() : _losses.Mutes(request, lost);

@@ -127,6 +127,7 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
 
     private string Details(FaultRequested request) => (request, OptionsOf(request)) switch
     {
+        ({ IsFirewall: true }, _) => " from incoming connections",
         ({ Others: { } others }, var options) =>
             $" from {SitesOf((options as FaultOptions.Isolation)?.Others, others) ?? NodeNames.Of(Topology, others)}",
         ({ From: [Peers.Clients] }, _) => " from clients",

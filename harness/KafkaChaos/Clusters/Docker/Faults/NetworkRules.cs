@@ -9,6 +9,10 @@ internal static class NetworkRules
 {
     public const string Drop = "-j DROP";
 
+    // Linux gives a connection that a node opens one of these ports, and no node listens on any of them.
+    // Connection tracking would not do: it can't tell who opened a connection that is older than the rules.
+    private static readonly string[] SparedByFirewall = ["! -p tcp -j RETURN", "-p tcp --dport 32768:65535 -j RETURN"];
+
     /// <param name="cluster">Where the others are.</param>
     /// <param name="node">Whose rules they are.</param>
     /// <param name="together">The nodes of the same target, which go on hearing each other.</param>
@@ -35,7 +39,13 @@ internal static class NetworkRules
 
     /// <summary>Keeps the rules for the direction that an isolation blocks.</summary>
     public static SandboxRules Directed(string sandbox, Direction direction, IReadOnlyList<string> incoming, IReadOnlyList<string> outgoing) =>
-        new(sandbox, direction == Direction.Out ? [] : incoming, direction == Direction.In ? [] : outgoing);
+        direction switch
+        {
+            Direction.In => new(sandbox, incoming, []),
+            Direction.Out => new(sandbox, [], outgoing),
+            Direction.ConnectionsIn => new(sandbox, [.. SparedByFirewall.Union(incoming)], []),
+            _ => new(sandbox, incoming, outgoing),
+        };
 
     /// <param name="node">Whose rules they are.</param>
     /// <param name="toward">The other end; null for everybody.</param>
