@@ -66,19 +66,20 @@ public sealed class NetworkFaultTests : ClusterTest
               topics: { orders: { min.insync.replicas: 1, placement: [kafka-a-1 kafka-b-1, kafka-b-1 kafka-a-1] } }
             load: { rate: 20/s }
             steps:
-              - { after: 2s, as: firewall, isolate: { node: kafka-a-1, direction: connections-in } }
+              - { after: 2s, as: firewall, isolate: { node: kafka-a-1, from: peers, direction: connections-in } }
+              - { after: 15s, isolate: { same-as: firewall, direction: connections-in } }
               - { after: 22s, heal: { same-as: firewall } }
             """));
 
-        // The firewall stands for longer than a session of either kind.
+        // A leader drops only followers that lack a record, so clients are kept out later, for longer than a session.
         var history = await HistoryAsync();
         var healed = history.Of<FaultRequested>().Single(request => request.Fault == Fault.Heal).At;
         var isrs = history.Of<PartitionState>().Where(state => state.Topic == "orders" && state.At < healed)
             .GroupBy(state => state.Partition, (_, states) => states.Last())
-            .Select(state => $"{state.Partition} led by {state.Leader}: {string.Join(' ', state.InSync.Order())}");
-        Assert.That(isrs, Is.EquivalentTo((string[])["0 led by 1: 1", "1 led by 2: 1 2"]));
+            .Select(state => (state.Partition, Leads: state.Leader == 1, state.InSync.Count));
+        Assert.That(isrs, Is.EquivalentTo(new[] { (0, true, 1), (1, false, 2) }));
         Assert.That(history.Of<BrokerRegistration>().Where(seen => seen.At > history.Began(Phase.Load)), Is.Empty);
-        IsSilentToClients(history, cut: 0, broker: 1);
+        IsSilentToClients(history, cut: 1, broker: 1);
     }
 
     // Nodes of one target are not slow toward each other: the client's packet on its way in is late, and the answer's acknowledgement.

@@ -21,7 +21,7 @@ internal sealed class ElectLeadersTests
     [TestCase("restart: { zone: a }", "set-rate: { rate: 5/s }", "a run begins with the preferred leaders")]
     [TestCase("replication: 3", "replication: 1", "no topic has two replicas")]
     [TestCase("num.io.threads: 4", "auto.leader.rebalance.enable: sometimes", "give one word")]
-    [TestCase("{ zone: a }", "{ zone: a, settings: { auto.leader.rebalance.enable: true } }", "for the whole cluster")]
+    [TestCase("{ zone: a }", "{ zone: a, settings: { auto.leader.rebalance.enable: true } }", "must be the same on all nodes")]
     public void Scenario_ThatCannotWork_IsToldWhy(string part, string replacement, string message) =>
         Assert.That(With(part, replacement).Problems.Select(problem => problem.Message), Has.Some.Contains(message));
 
