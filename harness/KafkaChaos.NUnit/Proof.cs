@@ -49,7 +49,7 @@ internal sealed record Proof(bool Holds, string Seen)
     public static Proof OfProducers(Judgement run, TimeSpan? limit)
     {
         var producer = run.Producer;
-        var stalls = DamagingStalls.Of(run.Trial!).All.Select(explained => explained.Stall)
+        var stalls = Outcomes.Of(run.Trial!).Outages.Select(explained => explained.Stall)
             .Where(stall => stall.Kind is StallKind.Write or StallKind.SlowWrite)
             .ToList();
         var isInTime = limit is null ? stalls.Count == 0 : producer.LongestPause <= limit;
@@ -72,7 +72,7 @@ internal sealed record Proof(bool Holds, string Seen)
     {
         var loss = run.Impact is { LostRecords: > 0 } impact ? $"{impact}" : null;
         var failure = run.Verdict == Verdict.Failed ? $"{run.Verdict}" : null;
-        if ((run.ExpectedDamage ?? loss ?? run.Outage ?? failure) is { } damage)
+        if ((run.ExpectedDamage ?? loss ?? run.Outage ?? failure ?? OtherOutage(run)) is { } damage)
         {
             return new(false, damage);
         }
@@ -84,6 +84,18 @@ internal sealed record Proof(bool Holds, string Seen)
     }
 
     public Proof Negate() => this with { Holds = !Holds };
+
+    // An outage that a scenario makes on purpose is no damage to a layout, but this claim is that there was none.
+    private static string? OtherOutage(Judgement run)
+    {
+        if (run.Trial is not { } trial)
+        {
+            return null;
+        }
+
+        var stall = Outcomes.Of(trial).Outages is [var longest, ..] ? $"a stall of {Model.Durations.Seconds(longest.Length)}" : null;
+        return QuorumResult.DidNotSurvive(new(trial, run)) ? "the quorum did not survive" : stall;
+    }
 
     // An outage makes values readable that a run leaves in doubt. Good news still needs all of its evidence.
     private static Proof Conclusive(Judgement run, Proof proof, params string[] checks)

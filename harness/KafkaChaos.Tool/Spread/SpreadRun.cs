@@ -35,19 +35,18 @@ internal sealed record SpreadRun(IReadOnlyList<string> Down, long Acknowledged, 
 
         var judgement = run.Judge();
         var trial = judgement.Trial!;
-        if (trial.Faults.Actions is not [{ Request: var loss, Undone: { } undone }, ..]
+        if (trial.Faults.Actions is not [{ Request: var loss, Undone: not null }, ..]
             || judgement.Impact is not { LostRecords: { } lost } impact)
         {
             return null;
         }
 
-        var pauses = ProducerPauses.Of(trial, out _).SelectMany(writer => writer.All).Where(pause => pause.To > loss.At);
-        var atUndo = ClientImpact.Of(trial).Stalls
-            .Where(stall => stall.Span.Contains(undone))
-            .Select(stall => stall.Kind)
-            .ToList();
-        var (waits, keepsQuorum) = (atUndo.Contains(StallKind.Write), !atUndo.Contains(StallKind.Quorum));
-        var wasUndoneEarly = (waits || !keepsQuorum) && BatchOutcomes.Of(judgement) == BatchOutcome.Passed;
+        var pauses = ProducerPauses.Of(trial, out _).SelectMany(writer => writer.Gaps).Where(pause => pause.To > loss.At);
+        var atUndo = Standstills.Of(trial).All.Where(wait => wait.Stall.Kind is StallKind.Write or StallKind.Quorum).ToList();
+        var waits = atUndo.Exists(wait => wait.Stall.Kind == StallKind.Write);
+        var keepsQuorum = Outcomes.Of(trial).QuorumLostAt.Count == 0;
+        var hasFailover = QuorumOutcome.All(trial).Any(quorum => quorum.Survived is null);
+        var wasUndoneEarly = hasFailover || (atUndo.Count > 0 && !atUndo.Exists(wait => wait.IsOutage));
         return new SpreadRun(
             loss.Nodes,
             impact.AcknowledgedRecords,

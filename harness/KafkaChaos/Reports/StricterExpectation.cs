@@ -21,14 +21,14 @@ internal static class StricterExpectation
 
     private static string? KeyOf(Trial trial)
     {
-        var standstills = Standstills.Of(trial);
-        if (standstills.QuorumLosses.Count > 0 || standstills.All.Any(standstill => standstill.IsLasting))
+        var outcomes = Outcomes.Of(trial);
+        if (outcomes.QuorumLosses.Count > 0 || Standstills.Of(trial).All.Any(standstill => standstill.IsLasting))
         {
             // A scenario that has this key, and passes, accepts the outage.
             return trial.Scenario.Expect.Accepted.Count > 0 ? null : "recovers-by-itself: true";
         }
 
-        return DamagingStalls.Of(trial).All.Select(LimitOf).FirstOrDefault(limit => limit is not null);
+        return outcomes.Damage.Select(LimitOf).FirstOrDefault(limit => limit is not null);
     }
 
     // Half of the stall is clearly below it, even in a quicker run or after a busy machine's share.

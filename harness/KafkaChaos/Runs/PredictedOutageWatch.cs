@@ -49,14 +49,10 @@ internal sealed class PredictedOutageWatch(Scenario scenario, Recorder recorder)
 
         var byIsRuledOut = ProducerPauses.Of(soFar, out _)
             .Where(pauses => !pauses.Writer.WasAbsent(soFar, since, at))
-            .ToLookup(pauses => IsRuledOut(pauses.Writer));
+            .Select(now.Of)
+            .ToLookup(outcome => outcome.IsRuledOut);
         return byIsRuledOut[true].Any()
-            && byIsRuledOut[false].All(pauses => now.Of(pauses) == WriteFate.CarriedOn)
-            && (soFar.Scenario.Topology.HidesVoters || now.OfQuorum() == WriteFate.CarriedOn);
-
-        // A transaction also needs its coordinator, and its other partitions.
-        bool IsRuledOut(PartitionWriter writer) =>
-            new RequestPath(soFar, Stall.Of(soFar, writer.Load, writer.Partition, new(since, at))).Partitions
-                .Any(needed => now.RulesOut(needed, writer.Load.Acks));
+            && byIsRuledOut[false].All(outcome => outcome.Fate == WriteFate.CarriedOn)
+            && (soFar.Scenario.Topology.HidesVoters || now.Of(QuorumSeries.Of(soFar)).Fate == WriteFate.CarriedOn);
     }
 }

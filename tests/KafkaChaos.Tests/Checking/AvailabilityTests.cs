@@ -65,7 +65,7 @@ public sealed class AvailabilityTests
         one.Change<TransactionEnded>(end => end.Transaction is >= 7 and < 10, end => end with { End = TransactionEnd.Abort });
         one.Remove<ReadRecord>(read => read.Sequence is >= 35 and < 50);
         one.Passes();
-        Assert.That(one.Find("availability").Figures, Has.One.EqualTo(new Figure("orders/0 unavailable", 9.905, "s")));
+        Assert.That(one.Find("availability").Figures, Has.One.EqualTo(new Figure("orders/0 unavailable", 7.51, "s")));
     }
 
     [Test]
@@ -85,7 +85,7 @@ public sealed class AvailabilityTests
     {
         var story = Stalled(S(28), S(43));
         var finding = story.OnlyObjects("availability", Verdict.Inconclusive);
-        Assert.That(finding.Statement, Does.Contain("orders/2 paused for 15 s").And.Contain("KafkaChaos had sent nothing"));
+        Assert.That(finding.Statement, Does.Contain("orders/2 paused for 14.5 s").And.Contain("KafkaChaos had sent nothing"));
 
         // Given when they were due, the cluster had them all that time.
         story.Change<SendOperation>(send => send.Partition == 2 && send.Scheduled > S(28), send => send with { Invoked = send.Scheduled });

@@ -9,9 +9,9 @@ namespace KafkaChaos.Tests.Checking;
 /// <summary>What a summary says of the checks of clients and records. In the story, zone b is lost at 20 s.</summary>
 public sealed class ClientBriefTests
 {
-    [TestCase(3, "Writing to 3 partitions stopped for up to 13.5 s. You allow 8 s.")]
-    [TestCase(30, "Writing to 30 partitions stopped for up to 13.5 s. You allow 8 s.")]
-    [TestCase(2, "Writing to orders/0 and orders/1 stopped for up to 13.5 s. You allow 8 s.")]
+    [TestCase(3, "Writing to 3 partitions stopped for up to 13 s. You allow 8 s.")]
+    [TestCase(30, "Writing to 30 partitions stopped for up to 13 s. You allow 8 s.")]
+    [TestCase(2, "Writing to orders/0 and orders/1 stopped for up to 13 s. You allow 8 s.")]
     public void Availability_OverAStatedLimit_NamesAtMostTwoPartitions(int partitions, string brief)
     {
         var story = Expecting(new Story(partitions), new(UnavailableAtMost: S(8)));

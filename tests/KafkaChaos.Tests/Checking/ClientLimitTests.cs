@@ -18,8 +18,8 @@ public sealed class ClientLimitTests
 
         var result = story.Judge().Producers[Story.Producer];
 
-        Assert.That(result.LongestPause.TotalSeconds, Is.EqualTo(13.5).Within(0.01));
-        Assert.That(result.ClusterFailover!.Value.TotalSeconds, Is.EqualTo(7.4).Within(0.01));
+        Assert.That(result.LongestPause.TotalSeconds, Is.EqualTo(13).Within(0.01));
+        Assert.That(result.ClusterFailover!.Value.TotalSeconds, Is.EqualTo(6.9).Within(0.01));
         Assert.That(result.ExtraWait!.Value.TotalSeconds, Is.EqualTo(6.1).Within(0.01));
         Assert.That(result.Setting, Is.Null, "a killed broker refuses connections, so no timeout explains the wait");
     }
@@ -57,15 +57,15 @@ public sealed class ClientLimitTests
     }
 
     [TestCase(14, Verdict.Passed)]
-    [TestCase(13, Verdict.Failed)]
+    [TestCase(12, Verdict.Failed)]
     public void Availability_WithALimitForOneClient_HoldsItToThat(int seconds, Verdict verdict)
     {
         var finding = Limited(Waiting(Java, until: 33), new(S(seconds), null, null)).Find("availability");
 
         Assert.That((finding.Verdict, finding.Measured!.Limit), Is.EqualTo((verdict, (double)seconds)));
         Assert.That($"{finding.Statement} {finding.Cause}", Does.Contain(verdict == Verdict.Passed
-            ? "failover took 7.4 s of that, and the client waited 6.1 s more"
-            : "This explains 7.4 s of the 13.5 s. Unexplained: 6.1 s"));
+            ? "failover took 6.9 s of that, and the client waited 6.1 s more"
+            : "This explains 6.9 s of the 13 s. Unexplained: 6.1 s"));
     }
 
     [Test]
@@ -75,7 +75,7 @@ public sealed class ClientLimitTests
         story.Change<SendOperation>(send => send.Scheduled > S(19.9), send => send with { Outcome = Outcome.Unknown, Offset = null, Error = "x", At = S(49.9) });
 
         Assert.That(story.Find("availability").Verdict, Is.EqualTo(Verdict.Failed));
-        Assert.That(ClientTally.Of(story.Trial)[Story.Producer].Pause.TotalSeconds, Is.EqualTo(30.4).Within(0.01));
+        Assert.That(ClientTally.Of(story.Trial)[Story.Producer].Pause.TotalSeconds, Is.EqualTo(29.9).Within(0.01));
     }
 
     [TestCase("b", Verdict.Passed)]

@@ -53,17 +53,18 @@ internal sealed class ClientStallMeasureTests
         Assert.That(ClientImpact.Of(Reading(story, "readers").Trial).Starved, Is.Null);
     }
 
-    // The producer has a record for the partition every 5 s.
-    [TestCase(5.5, 0.5)]
-    [TestCase(8, 8)]
-    public void Pause_OfASlowProducer_CountsInFullOnlyIfItIsNotable(double pause, double wait)
+    [Test]
+    public void Pause_OfASlowProducer_IsTheWaitOfItsRecord([Values(0.5, 3, 8)] double wait)
     {
-        var trial = new Story(interval: 5).Trial;
-        var writer = ProducerPauses.Of(trial, out _)[0].Writer;
+        var story = new Story(interval: 5);
+        var due = story.Of<SendOperation>().First(send => send.Partition == 0 && send.Invoked > S(30)).Invoked;
+        story.Change<SendOperation>(
+            send => send.Partition == 0 && send.Invoked >= due && send.Invoked < due + S(wait),
+            send => send with { At = due + S(wait) });
 
-        var measured = ClientImpact.WaitIn(trial, writer, new(S(30), S(30 + pause), IsOpen: false));
+        var pause = ProducerPauses.Of(story.Trial, out _)[0].Gaps.Single(gap => gap.Span.Contains(due));
 
-        Assert.That(measured, Is.EqualTo(S(wait)).Within(Tolerance));
+        Assert.That(pause.Length, Is.EqualTo(S(wait)).Within(Tolerance));
     }
 
     [Test]

@@ -95,8 +95,8 @@ public sealed class ClusterTests
         var story = new Story();
         story.Change<SendOperation>(one => one.Partition == 1 && one.At > S(27) && one.At < S(28), one => one with { At = S(28) });
         var figures = story.Find("availability").Figures.ToDictionary(figure => figure.Name, figure => figure.Value);
-        Assert.That(figures["longest of those that lost their leader"], Is.EqualTo(8.495).Within(0.1));
-        Assert.That(figures["longest of those that lost a follower"], Is.EqualTo(7.5).Within(0.1));
+        Assert.That(figures["longest of those that lost their leader"], Is.EqualTo(7.999).Within(0.1));
+        Assert.That(figures["longest of those that lost a follower"], Is.EqualTo(7).Within(0.1));
     }
 
     [Test]
@@ -105,7 +105,7 @@ public sealed class ClusterTests
         var story = new Story();
         story.Change<SendOperation>(one => one.Partition == 2 && one.Scheduled >= S(45), one => one with { Outcome = Outcome.Unknown, Offset = null });
         var finding = story.Find("availability");
-        Assert.That(finding.Figures, Has.One.EqualTo(new Figure("orders/2 until the first", 0.005, "s")).And.One.EqualTo(new Figure("orders/2 after the last", 2, "s")));
+        Assert.That(finding.Figures, Has.One.EqualTo(new Figure("orders/2 until the first", 0.005, "s")).And.One.EqualTo(new Figure("orders/2 after the last", 1.504, "s")));
         Assert.That(finding.Evidence.Select(one => one.Text), Has.One.StartsWith("orders/1, which lost its leader, had no acknowledgement for").And.One.StartsWith("orders/2, which lost a follower,"));
         Assert.That(finding.Evidence, Has.All.Property(nameof(Evidence.Fault)).StartsWith("during step 1"));
     }

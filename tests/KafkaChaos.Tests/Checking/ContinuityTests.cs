@@ -28,7 +28,7 @@ internal sealed class ContinuityTests
         story.Remove<SendOperation>(send => send.At > S(12.1) && send.At < S(14));
 
         Assert.That(StoppedPartitions(story), Is.EqualTo(6));
-        Assert.That(new DamageText(story.Trial).Outage, Does.Contain("(7.5 s)"));
+        Assert.That(new DamageText(story.Trial).Outage, Does.Contain("(7 s)"));
     }
 
     [TestCase(20), TestCase(24)]

@@ -45,7 +45,7 @@ internal sealed class DiskVerdictTests
         var story = new Story().StallDisk("zookeeper-a-1", from: 12, until: 18);
         story.Scenario = story.Scenario with { Expect = story.Scenario.Expect with { QuorumSurvives = false } };
 
-        var finding = HeldQuorumWords.Describe(HeldQuorum.Of(story.Trial).Facts().Single(), story.Trial);
+        var finding = Checks.Run(Quorum.Property, story.Trial).First();
 
         Assert.That(finding.Verdict, Is.EqualTo(Verdict.Failed));
         Assert.That(finding.Statement, Does.StartWith("The quorum should have been lost"));

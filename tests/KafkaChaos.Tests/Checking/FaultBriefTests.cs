@@ -78,7 +78,7 @@ public sealed class FaultBriefTests
 
         var finding = story.Find("restarts");
 
-        Assert.That(finding.Brief, Is.EqualTo("Writing to 3 partitions stopped for up to 7.5 s while brokers restarted."));
+        Assert.That(finding.Brief, Is.EqualTo("Writing to 3 partitions stopped for up to 7 s while brokers restarted."));
         Assert.That(finding.Fact!.When!.Value.Contains(S(21)), Is.True);
     }
 

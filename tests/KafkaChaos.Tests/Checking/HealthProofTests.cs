@@ -82,7 +82,7 @@ internal sealed class HealthProofTests
     }
 
     // The undo comes at 40 s. Without it, a time within the limit might have gone on.
-    [TestCase(33, 34.7, 1.6, ExpectedResult = Verdict.Failed)]
+    [TestCase(33, 35.2, 1.6, ExpectedResult = Verdict.Failed)]
     [TestCase(30, 34, 5, ExpectedResult = Verdict.Passed)]
     [TestCase(30, 36, 5, ExpectedResult = Verdict.Failed)]
     [TestCase(30, 45, 20, ExpectedResult = Verdict.Inconclusive)]

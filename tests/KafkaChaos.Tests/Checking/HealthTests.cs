@@ -46,7 +46,7 @@ public sealed class HealthTests
         var finding = story.Find("false-health");
         Assert.That(finding.Verdict, Is.EqualTo(verdict));
         Assert.That(finding.Statement,
-            Is.EqualTo($"orders/0 looked healthy for 6.5 s (limit {limit} s) while producer got no acknowledgement."));
+            Is.EqualTo($"orders/0 looked healthy for 6 s (limit {limit} s) while producer got no acknowledgement."));
     }
 
     [Test]

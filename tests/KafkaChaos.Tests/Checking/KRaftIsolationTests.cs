@@ -41,7 +41,7 @@ public sealed class KRaftIsolationTests
 
         story.Change<MemberRole>(_ => true, role => role with { Mode = role.Node == "kafka-c-1" ? MemberMode.Leader : MemberMode.Follower });
         story.Change<ControllerSeen>(_ => true, seen => seen with { Broker = 3 });
-        Assert.That(NodeLoss.All(story.History, new MetadataModes(story.Scenario.Topology, story.History), S(50)).Single().Lost, Is.EqualTo(["kafka-c-1"]));
+        Assert.That(Timeline.Of(story.Trial).Strikes.Single().Lost, Is.EqualTo(["kafka-c-1"]));
         foreach (var property in (string[])["leaders", "controller", "recovery"])
         {
             Assert.That(story.Find(property).Verdict, Is.EqualTo(Verdict.Passed), story.Find(property).Statement);

@@ -42,7 +42,7 @@ internal sealed class LeaderReturnTests
 
     [Test]
     public void LongestStall_OfAProducerThatRarelyWrites_LeavesOutItsInterval() =>
-        Assert.That(ClientImpact.Of(WithRareRecords().Trial).LongestWriteStall, Is.EqualTo(TimeSpan.Zero));
+        Assert.That(ClientImpact.Of(WithRareRecords().Trial).LongestWriteStall, Is.EqualTo(S(7.004)), "the wait in the failover");
 
     [Test]
     public void Bite_KafkaWasFasterThanTheStep_PassesAndSaysSo()

@@ -70,18 +70,13 @@ internal sealed class LossAndUndoTimeTests
         Assert.That(new Aftermath(trial, Timeline.Of(trial).Strikes[0]).CanTakeOver(broker, S(at)), Is.EqualTo(can));
     }
 
-    [TestCase(27, false)]
-    [TestCase(28, true)]
-    [TestCase(31, false)]
-    public void Quorum_FailsAgainForLongerThanAnElectionBeforeTheUndo_Relapsed(double failed, bool relapsed)
+    [TestCase(26, false)]
+    [TestCase(22, true)]
+    public void Quorum_FailsAgainForLongerThanAnElectionBeforeTheUndo_Relapsed(double failing, bool relapsed)
     {
-        var trial = new StateStory().Kill(20, VoterB).Start(30, VoterB, 32).Trial;
-        QuorumWrite accepted = new(0, S(21.9), Outcome.Ok, 1, null) { At = S(22) };
-        QuorumWrite refused = new(1, S(failed), Outcome.Unknown, null, "CONNECTIONLOSS") { At = S(failed + 0.1) };
+        var trial = new StepStory().Take(20, Fault.Kill, VoterB).Take(30, Fault.Start, VoterB).StopQuorum(failing, 30).Trial;
 
-        var last = new Aftermath(trial, Timeline.Of(trial).Strikes[0]).LastBeforeRelapse([accepted, refused], S(5));
-
-        Assert.That(last, Is.EqualTo(relapsed ? accepted : null));
+        Assert.That(QuorumOutcome.All(trial).Single().LastBeforeRelapse is not null, Is.EqualTo(relapsed));
     }
 
     [TestCase(new[] { VoterA }, 22, 22.9)]

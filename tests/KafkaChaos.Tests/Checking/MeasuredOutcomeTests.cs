@@ -19,7 +19,7 @@ internal sealed class MeasuredOutcomeTests
 
         Assert.That((quorum.Survived, quorum.NeededUndo), Is.EqualTo((true, false)));
         Assert.That((quorum.LeaderBefore!.Node, quorum.LeaderAfter!.Node), Is.EqualTo(("zookeeper-b-1", "zookeeper-c-1")));
-        Assert.That(quorum.Writes.Took, Is.EqualTo(S(0.59)).Within(S(0.001)));
+        Assert.That(quorum.Took, Is.EqualTo(S(0.59)).Within(S(0.001)));
     }
 
     [Test]
@@ -38,7 +38,7 @@ internal sealed class MeasuredOutcomeTests
 
         var quorum = QuorumOutcome.All(story.Trial).Single();
 
-        Assert.That(new object?[] { quorum.Survived, quorum.Writes.Took, quorum.LeaderAfter }, Is.All.Null);
+        Assert.That(new object?[] { quorum.Survived, quorum.Took, quorum.LeaderAfter }, Is.All.Null);
         Assert.That(quorum.WhyUnknown, Is.EqualTo(QuorumUnknown.NoWriteTried));
     }
 
@@ -89,7 +89,7 @@ internal sealed class MeasuredOutcomeTests
 
         var pauses = ProducerPauses.Of(story.Trial, out _)[0];
 
-        Assert.That(pauses.Longest, Is.EqualTo(new ProducerPause(S(19.505), S(needsUndo ? 46.1 : 27.005), IsOpen: false)));
+        Assert.That(pauses.Longest, Is.EqualTo(new WriteGap(S(20.001), S(needsUndo ? 46.1 : 27.005), IsOpen: false) { Idle = S(0.496) }));
         Assert.That(Standstills.Of(story.Trial).Includes(pauses.Writer, pauses.Longest), Is.EqualTo(needsUndo));
     }
 
@@ -100,7 +100,7 @@ internal sealed class MeasuredOutcomeTests
 
         var longest = ProducerPauses.Of(story.Trial, out _)[0].Longest;
 
-        Assert.That(longest, Is.EqualTo(new ProducerPause(S(19.505), S(46.505), IsOpen: true)));
+        Assert.That(longest, Is.EqualTo(new WriteGap(S(20.001), S(46.505), IsOpen: true) { Idle = S(0.496) }));
     }
 
     [Test]

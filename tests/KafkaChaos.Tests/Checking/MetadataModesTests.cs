@@ -68,7 +68,7 @@ public sealed class MetadataModesTests
 
     [Test]
     public void AFaultCostsTheQuorumOfItsMoment() =>
-        Assert.That(NodeLoss.All(Migrated, new MetadataModes(Topology, Migrated), S(50)).Select(kill => HitsMembers(kill)), Is.EqualTo((bool[])[false, true]));
+        Assert.That(Timeline.Of(new(new("migrated", "", Topology, null, [], new()), Migrated, new())).Strikes.Select(kill => HitsMembers(kill)), Is.EqualTo((bool[])[false, true]));
 
     [Test]
     public void TheObserversOfEachModeMustHaveLookedWhileItHeld()

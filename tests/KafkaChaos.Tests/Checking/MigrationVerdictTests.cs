@@ -175,7 +175,7 @@ internal sealed class MigrationVerdictTests
     {
         History history = new([.. StopAt(10), .. StopAt(30)]);
 
-        var losses = NodeLoss.All(history, new MetadataModes(new Story().Scenario.Topology, history), S(60));
+        var losses = Timeline.Of(new(new Story().Scenario, history, new())).Strikes;
 
         Assert.That(losses.Select(loss => (loss.First, loss.Last)), Is.EqualTo(new[] { (S(11), S(11)), (S(31), S(31)) }));
 

@@ -206,7 +206,7 @@ internal sealed class OutageCauseTests
         var story = Quiet(Acks.Leader).Slow(B, delay: 2);
         story.Change<SendOperation>(send => send.Partition == 0 && send.At > S(27) && send.At < S(28), send => send with { At = S(28) });
 
-        Assert.That(Checks.Run("availability", story.Trial).Single().Cause, Does.StartWith("Unexplained: all 8.5 s."));
+        Assert.That(Checks.Run("availability", story.Trial).Single().Cause, Does.StartWith("Unexplained: all 8 s."));
         Assert.That(
             StallExplainer.Of(story.Trial).All.Select(stall => stall.Why),
             Has.One.StartsWith("kafka-b-1 led orders/1"));

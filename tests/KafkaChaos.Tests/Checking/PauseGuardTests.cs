@@ -67,7 +67,7 @@ internal sealed class PauseGuardTests
         story.Remove<SendOperation>(send => send.Scheduled > S(20));
         story.Change<SendOperation>(send => send.At > S(20), send => TimedOut(send, 20.1));
 
-        var last = ProducerPauses.Of(story.Trial, out _)[0].All.Last();
+        var last = ProducerPauses.Of(story.Trial, out _)[0].Gaps.Last();
 
         Assert.That((last.To, last.IsOpen), Is.EqualTo((S(20), false)));
     }

@@ -68,7 +68,7 @@ internal sealed class PauseProblemTests
 
     // However long the limit is, a complete run must see writing resume. The other partitions wait for 7.6 s.
     [TestCase(20, Verdict.Failed, null)]
-    [TestCase(45, Verdict.Inconclusive, 7.6)]
+    [TestCase(45, Verdict.Inconclusive, 7.1)]
     public void Partition_SilentFromTheFaultOn_FailsOnlyIfNeverIdle(int firstSent, Verdict verdict, double? inFlight)
     {
         Expect(new(UnavailableAtMost: S(60)));

@@ -118,7 +118,7 @@ public sealed class PowerAndNetworkFaultTests
     public void AnIsolationFromClientsAloneTakesNobodyFromTheCluster()
     {
         var story = Isolated(Peers.Clients);
-        Assert.That(NodeLoss.All(story.History, new MetadataModes(story.Scenario.Topology, story.History), S(50)), Is.Empty);
+        Assert.That(Timeline.Of(story.Trial).Strikes, Is.Empty);
         // Nobody else may be written to in its place: the bound lasts until the undo.
         Assert.That(story.Trial.Expect.UnavailableAtMost, Is.GreaterThan(S(20)));
     }

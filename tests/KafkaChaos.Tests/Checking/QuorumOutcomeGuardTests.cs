@@ -103,15 +103,17 @@ internal sealed class QuorumOutcomeGuardTests
 
         var outcome = QuorumOutcome.All(story.NoWrites(20, 29).Trial).Single();
 
-        Assert.That((outcome.Writes.Undone, outcome.Survived), Is.EqualTo((S(undone), survived)));
+        Assert.That((outcome.Undone, outcome.Survived), Is.EqualTo((S(undone), survived)));
     }
 
     [Test]
     public void AcceptedWrites_AreCountedOnlyUntilTheUndo()
     {
-        var outcome = QuorumOutcome.All(Leader(until: 22).Do(25, Fault.Start, V1).Trial).Single();
+        var trial = Leader(until: 22).Do(25, Fault.Start, V1).Trial;
 
-        Assert.That(outcome.Writes.CountAcceptedBeforeUndo(), Is.EqualTo(6));
+        var outcome = QuorumOutcome.All(trial).Single();
+
+        Assert.That(QuorumSeries.Of(trial).CountAccepted(new(outcome.From, outcome.Undone!.Value)), Is.EqualTo(6));
     }
 
     // The voters are started at 25 s, 30 s and 32 s, and a write is accepted at 35 s.

@@ -61,11 +61,18 @@ public sealed class QuorumReferenceTests
     {
         var done = writes.Where(write => write.Outcome == Outcome.Ok).Select(write => write.At.TotalSeconds).ToList();
         var end = writes.Select(write => write.At.TotalSeconds).DefaultIfEmpty().Max();
-        return done.Count == 0 ? null
-            : (from first in Enumerable.Range(0, (int)end)
-               from last in Enumerable.Range(first, (int)end - first + 1)
-               where !done.Exists(at => first < at && at < last)
-               select (double)(last - first)).Max();
+        var stretches =
+            from first in Enumerable.Range(0, (int)end)
+            from last in Enumerable.Range(first, (int)end - first + 1)
+            let within = done.FindAll(at => first < at && at < last)
+            where within.Count == 0 || (within is [var stray] && last - first >= 10 && DividesTwoStalls(first, stray, last))
+            select (double)(last - first);
+        return done.Count == 0 ? null : stretches.Max();
+
+        // Both parts are stalls, and no third one lies next to them.
+        bool DividesTwoStalls(int first, double stray, int last) => stray - first > 1 && last - stray > 1
+            && (first == 0 || first == 1 && done.Contains(1) || done.Contains(first) && done.Count(at => at >= first - 1 && at <= first) > 1)
+            && (last == end || done.Contains(last) && (last == end - 1 || done.Count(at => at >= last && at <= last + 1) > 1));
     }
 
     private static IReadOnlyList<Finding> Judged(List<QuorumWrite> writes, QuorumRead? read)

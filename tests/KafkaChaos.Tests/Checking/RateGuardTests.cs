@@ -104,7 +104,7 @@ internal sealed class RateGuardTests
 
     // The producer has no reserve, so it never clears the backlog. Each hold-up leaves it 2.5 s further behind.
     [TestCase(new[] { 31.0 }, 7)]
-    [TestCase(new[] { 31.0, 36 }, 4)]
+    [TestCase(new[] { 31.0, 36 }, 5)]
     [TestCase(new[] { 39.0 }, 9)]
     [TestCase(new[] { 43.0 }, 10)]
     public void Rate_KeptBetweenHoldUps_Counts(double[] starts, int freeSeconds)
@@ -115,13 +115,13 @@ internal sealed class RateGuardTests
         Assert.That(fact.Pace.Time.TotalSeconds, Is.EqualTo(freeSeconds).Within(0.75));
     }
 
-    // The hold-up begins with a partition's last acknowledgement, which is one interval of 0.5 s before the stop.
+    // The hold-up begins with the first record that has to wait.
     [Test]
     public void FreeTime_OfASpanThatEndsInAHoldUp_EndsWhereThatBegins()
     {
         var free = new HoldUps(HeldUpAt(31).Trial, "producer").FreeIn(new Span(S(25), S(32)));
 
-        Assert.That(free.Single().Length.TotalSeconds, Is.EqualTo(5.5).Within(0.1));
+        Assert.That(free.Single().Length.TotalSeconds, Is.EqualTo(6).Within(0.1));
     }
 
     // It sends 3 records at each full second. Those from 30 s to 38 s count, and those at the step's very end.
@@ -133,8 +133,8 @@ internal sealed class RateGuardTests
 
         var finding = BiteWords.Describe(fact, story.Trial);
 
-        Assert.That(finding.Statement, Does.Contain("30 records").And.Contain("of 48").And.Contain("for 2 s"));
-        Assert.That(finding.Brief, Does.Contain("30 records").And.Contain("of 48"));
+        Assert.That(finding.Statement, Does.Contain("30 records").And.Contain("of 51").And.Contain("for 1.5 s"));
+        Assert.That(finding.Brief, Does.Contain("30 records").And.Contain("of 51"));
     }
 
     [Test]

@@ -15,7 +15,7 @@ public sealed class RestartTests
         var judgement = WatchedStory.Of().Judge();
         Assert.That(judgement.Verdict, Is.EqualTo(Verdict.Passed), judgement.ToString());
         var restarts = judgement.Findings.Single(finding => finding.Property == "restarts");
-        Assert.That(restarts.Statement, Does.Contain("1 restart: kafka-b-1 (away for 24 s from 20 s)").And.Contain("7.5 s at 19.5 s, came with the restart of kafka-b-1"));
+        Assert.That(restarts.Statement, Does.Contain("1 restart: kafka-b-1 (away for 24 s from 20 s)").And.Contain("7 s at 20 s, came with the restart of kafka-b-1"));
         Assert.That(judgement.Findings.Select(finding => finding.Property), Is.SupersetOf((string[])["lost", "availability", "recovery", "leaders-at-end"])
             .And.Not.Contain("quorum").And.Not.Contain("leaders").And.Not.Contain("unexpected-exits").And.Not.Contain("software"), "what nobody saw isn't judged");
     }
@@ -72,7 +72,7 @@ public sealed class RestartTests
     public void AScenarioCanAskForHarmlessRestarts()
     {
         var patient = Restarting(("kafka-b-1", 20, 44)).Find("restarts");
-        Assert.That((patient.Verdict, patient.Statement), Is.EqualTo((Verdict.Passed, "1 restart: kafka-b-1 (away for 24 s from 20 s). Nobody had to wait for one to come back. The longest pause in writing, 7.5 s at 19.5 s, came with the restart of kafka-b-1.")));
+        Assert.That((patient.Verdict, patient.Statement), Is.EqualTo((Verdict.Passed, "1 restart: kafka-b-1 (away for 24 s from 20 s). Nobody had to wait for one to come back. The longest pause in writing, 7 s at 20 s, came with the restart of kafka-b-1.")));
 
         var hasty = Restarting(("kafka-b-1", 20, 44), ("kafka-c-1", 20.2, 27));
         Assert.That(hasty.Find("restarts").Verdict, Is.EqualTo(Verdict.Failed));

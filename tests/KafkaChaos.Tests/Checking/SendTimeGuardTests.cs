@@ -11,12 +11,12 @@ namespace KafkaChaos.Tests.Checking;
 /// <summary>When a producer's records were with the cluster, and what a run cost it.</summary>
 internal sealed class SendTimeGuardTests
 {
-    [TestCase("10-10.5 11-11.5", "10-11.5", "")]
+    [TestCase("10-10.5 10.7-11.5", "10-11.5", "")]
     [TestCase("10-10.5 12-12.5", "10-10.5 12-12.5", "")]
     [TestCase("12-12.5 10-10.5", "10-10.5 12-12.5", "")]
     [TestCase("12-12.5 10-13", "10-13", "10-13")]
     [TestCase("10-13 11-11.5", "10-13", "10-13")]
-    public void SendTimes_PauseOfAtMostASecond_JoinsTwoSends(string sends, string all, string longOnes)
+    public void SendTimes_PauseTooShortToMeasure_JoinsTwoSends(string sends, string all, string longOnes)
     {
         var times = new SendTimes();
 
@@ -85,8 +85,8 @@ internal sealed class SendTimeGuardTests
 
         var tally = ClientTally.Of(story.Trial).Values.Single();
 
-        Assert.That(tally.Pause.TotalSeconds, Is.EqualTo(10.495).Within(0.001));
-        Assert.That(tally.OtherPause?.TotalSeconds, Is.EqualTo(8.495).Within(0.001));
+        Assert.That(tally.Pause.TotalSeconds, Is.EqualTo(9.999).Within(0.001));
+        Assert.That(tally.OtherPause?.TotalSeconds, Is.EqualTo(7.999).Within(0.001));
         Assert.That((tally.Failed, tally.Duplicated), Is.EqualTo((1L, 0L)));
     }
 

@@ -82,8 +82,8 @@ internal sealed class StallTests
     {
         var impact = Judge.Of(Quiet().Trial).Impact!;
 
-        Assert.That(impact.UnexplainedTime, Is.EqualTo(impact.StalledTime).And.GreaterThan(S(22)));
-        Assert.That(impact.Stalls[0].Why, Does.StartWith("Unexplained: all 7.5 s."));
+        Assert.That(impact.UnexplainedTime, Is.EqualTo(impact.StalledTime).And.GreaterThan(S(21)));
+        Assert.That(impact.Stalls[0].Why, Does.StartWith("Unexplained: all 7 s."));
     }
 
     [TestCase(30, false)]
@@ -102,7 +102,7 @@ internal sealed class StallTests
         Assert.That(BatchOutcomes.Of(judgement), Is.EqualTo(isDamage ? BatchOutcome.Damaged : BatchOutcome.Passed));
         Assert.That(
             ResultAudit.Of(judgement, "run")!.Gap,
-            isDamage ? Does.StartWith("12.6 s of a stall of 20 s are unexplained") : Is.Null);
+            isDamage ? Does.StartWith("12.6 s of a stall of 19.5 s are unexplained") : Is.Null);
     }
 
     [Test]
@@ -113,7 +113,7 @@ internal sealed class StallTests
 
         Assert.That(
             Judge.Of(story.Trial).Impact!.ToString(),
-            Is.EqualTo("Records lost: unknown. 60 of 60 were not read back. Longest stall: writing at least 6.4 s, reading not measured."));
+            Is.EqualTo("Records lost: unknown. 60 of 60 were not read back. Longest stall: writing at least 5.9 s, reading not measured."));
     }
 
     [Test]
@@ -134,14 +134,14 @@ internal sealed class StallTests
 
         var pause = new RehearsedRuns(new Dictionary<string, RecordedRun> { ["stage"] = run }).TimesOf("stage", 0, 1)!.Pause;
 
-        Assert.That(pause!.Value.TotalSeconds, Is.EqualTo(8).Within(0.01));
+        Assert.That(pause!.Value.TotalSeconds, Is.EqualTo(7).Within(0.01));
         Assert.That(SpreadRun.Of(run)!.Pause, Is.EqualTo(pause));
     }
 
     [Test]
     public void ThreeNumbers_InEveryReport_AreTheSame()
     {
-        const string Numbers = "Records lost: 0 of 222. Longest stall: writing 7.5 s, reading not measured.";
+        const string Numbers = "Records lost: 0 of 222. Longest stall: writing 7 s, reading not measured.";
         var story = new Story();
         var run = new RecordedRun(story.Scenario, story.History, new Dictionary<string, string>());
         var judgement = run.Judge();
@@ -160,7 +160,7 @@ internal sealed class StallTests
             SuitePage.Of([Night.Of(batch, ".")], _ => false),
         ];
         Assert.That(reports, Has.All.Contains(Numbers));
-        Assert.That(JUnitReport.Of(batch), Does.Contain("""name="longest-write-stall-seconds" value="7.5" """));
+        Assert.That(JUnitReport.Of(batch), Does.Contain("""name="longest-write-stall-seconds" value="7.004" """));
         Assert.That(judgement.Producer.LongestPause, Is.EqualTo(judgement.Impact!.LongestWriteStall));
     }
 

@@ -37,11 +37,18 @@ internal sealed class SurvivalCellGuardTests
         Assert.That(Cell<QuorumCell>(story).Survived, Is.Null);
     }
 
-    [TestCase(null, ExpectedResult = true)]
-    [TestCase(false, ExpectedResult = true)]
-    [TestCase(true, ExpectedResult = false)]
-    public bool Quorum_AcceptsAFewWritesWithoutAMajority_RefutesThePlanUnlessThatIsExpected(bool? survives) =>
-        Cell<QuorumCell>(Killed(40, VoterA, VoterB).StopQuorum(22, 40).Expect(new(survives))).IsRefuted;
+    // If it had to be lost, those writes are the failure. If it had to survive, their end is.
+    [Test]
+    public void Quorum_AcceptsAFewWritesWithoutAMajority_StoppedAndFailsItsOwnCheck([Values(null, false, true)] bool? survives)
+    {
+        var story = Killed(40, VoterA, VoterB).StopQuorum(22, 40).Expect(new(survives));
+
+        Assert.That((Cell<QuorumCell>(story).Survived, Quorum.Check(story.Trial).Single().Verdict), Is.EqualTo((false, Verdict.Failed)));
+    }
+
+    [Test]
+    public void Quorum_KeepsAcceptingWritesWithoutAMajority_RefutesThePlan() =>
+        Assert.That(Cell<QuorumCell>(Killed(40, VoterA, VoterB)).IsRefuted, Is.True);
 
     [TestCase(30, VoterB, ExpectedResult = 0)]
     [TestCase(15, VoterB, ExpectedResult = 1)]

@@ -45,7 +45,7 @@ internal sealed class WatchedRestartGuardTests
 
         var fact = Decide(story);
 
-        Assert.That((fact.LongestPause?.From, fact.AtLongestPause?.Node), Is.EqualTo((S(19.505), B)));
+        Assert.That((fact.LongestPause?.From, fact.AtLongestPause?.Node), Is.EqualTo((S(20.001), B)));
         return fact.Verdict;
     }
 

@@ -16,7 +16,7 @@ internal sealed class WriteWindowGuardTests
         Case("at the limit", new MetadataStory().NoWrites(20, 30.5), Passed, null),
         Case("too long", Gap(), Failed, HarmKind.Delay),
         Case("until the end", new MetadataStory().NoWrites(40), Failed, HarmKind.Outage),
-        Case("around the only write", new MetadataStory().NoWrites(0, 35).NoWrites(35.5), Failed, HarmKind.Delay),
+        Case("around the only write", new MetadataStory().NoWrites(0, 35).NoWrites(35.5), Failed, HarmKind.Outage),
         Case("beside a slow controller", Gap(isKRaft: true).Do(20, Fault.Slow, V2), Inconclusive, HarmKind.Outage),
         Case("beside a dead controller", Gap(isKRaft: true).Do(20, Fault.Kill, V2), Failed, HarmKind.Delay),
         Case("beside a slow ZooKeeper", Gap().Do(20, Fault.Slow, V2), Failed, HarmKind.Delay),
@@ -31,7 +31,7 @@ internal sealed class WriteWindowGuardTests
         var fact = (QuorumWindowsFact)QuorumWindows.Check(story.Trial).Single();
 
         var worst = fact.Objections.Select(objection => (HarmKind?)objection.Harm).FirstOrDefault();
-        Assert.That((fact.Verdict, worst, fact.SessionStall), Is.EqualTo((verdict, harm, (WriteWindow?)null)));
+        Assert.That((fact.Verdict, worst, fact.SessionStall), Is.EqualTo((verdict, harm, (WriteGap?)null)));
     }
 
     [Test]
@@ -61,7 +61,7 @@ internal sealed class WriteWindowGuardTests
 
         var fact = (QuorumWindowsFact)QuorumWindows.Check(story.Trial).Single();
 
-        Assert.That(fact.OfAllSessions.Limit, Is.EqualTo(S(11)));
+        Assert.That(fact.Limit, Is.EqualTo(S(11)));
     }
 
     private static MetadataStory Gap(bool isKRaft = false) => new MetadataStory(isKRaft).NoWrites(20, 31);

@@ -119,7 +119,7 @@ internal sealed class PictureTests
     {
         var outcome = QuorumOutcome.All((await StoredOutages.JudgeAsync(outage)).Trial!)[^1];
 
-        Assert.That(outcome.UndoBehind(outcome.Writes.FirstAccepted!.At).TotalSeconds, Is.EqualTo(expected).Within(0.1));
+        Assert.That(outcome.UndoBehind(outcome.FirstAccepted!.At).TotalSeconds, Is.EqualTo(expected).Within(0.1));
     }
 
     private static Story SecondStart()

@@ -46,14 +46,13 @@ internal static class PlantedHarm
     public static RecordedRun With(RecordedRun run, ExcusedBy excuse)
     {
         var (events, topology) = (run.History.Events, run.Scenario.Topology);
-        var node = topology.Nodes.Select(any => any.Name).First();
         var began = run.History.Began(Phase.Load) ?? TimeSpan.Zero;
         var seconds = Enumerable.Range(1, (int)run.History.Latest.TotalSeconds).Select(at => TimeSpan.FromSeconds(at));
         return excuse switch
         {
             ExcusedBy.HostExit => Replace(
-                recorded => recorded is NodeProcess process && process.Node == node && process.At > began,
-                Checking.CasualtyTests.OomKill(node, began.TotalSeconds)),
+                recorded => recorded is NodeProcess process && process.At > began,
+                topology.Nodes.Select(node => Checking.CasualtyTests.OomKill(node.Name, began.TotalSeconds))),
             ExcusedBy.BusyMachine => Replace(
                 recorded => recorded is MachinePressure,
                 seconds.Select(at => new MachinePressure(at, at) { At = at })),
@@ -75,9 +74,50 @@ internal static class PlantedHarm
             _ => true,
         }));
 
+    /// <summary>The host ends a node, which runs again a second later.</summary>
+    public static RecordedRun WithExit(RecordedRun run, string node, TimeSpan at)
+    {
+        var started = new NodeProcess(node, ProcessChange.Started, "") { At = at + TimeSpan.FromSeconds(1) };
+        return WithAdded(run, run.History.Events, Checking.CasualtyTests.OomKill(node, at.TotalSeconds), started);
+    }
+
+    /// <returns>Null unless three voters followed one leader, and no step touched any of them.</returns>
+    public static RecordedRun? WithExitOfIdleFollower(RecordedRun run, TimeSpan at)
+    {
+        var timeline = Timeline.Of(run.Judge().Trial!);
+        var voters = run.Scenario.Topology.Members.ToList();
+        var touched = run.History.Faults.Actions.SelectMany(action => action.Nodes.Concat(action.Request.Others ?? []))
+            .Concat(timeline.Exits.Select(exit => exit.Node));
+        var follower = voters.Find(voter => !voter.IsBroker && timeline.RoleAt(voter.Name, at)?.Mode == MemberMode.Follower);
+        var isQuiet = voters.Count >= 3 && !touched.Intersect(voters.Select(voter => voter.Name)).Any();
+        return follower is not null && isQuiet && !run.Scenario.Topology.StatesLimits ? WithExit(run, follower.Name, at) : null;
+    }
+
+    /// <summary>Lets one write succeed within a stall.</summary>
+    /// <returns>Null for a stall of another kind, and if no record was waiting then.</returns>
+    public static RecordedRun? WithOneMoreWrite(RecordedRun run, StallResult stall, TimeSpan at)
+    {
+        var events = run.History.Events.ToList();
+        if (stall.Kind == StallKind.Quorum)
+        {
+            var before = events.OfType<QuorumWrite>().Last(write => write.Outcome == Outcome.Ok && write.At <= at);
+            return WithAdded(run, events, before with { Session = "another", Invoked = at - Timeline.ClockTolerance, At = at });
+        }
+
+        var waiting = events.OfType<SendOperation>().FirstOrDefault(send =>
+            $"{send.Topic}/{send.Partition}" == stall.Partition && send.Producer == stall.Client
+            && send is { Outcome: Outcome.Ok, Transaction: null } && send.Invoked < at && at < send.At);
+        return stall.Kind == StallKind.Write && waiting is not null
+            ? WithAdded(run, events.Where(seen => !ReferenceEquals(seen, waiting)), waiting with { At = at })
+            : null;
+    }
+
     /// <summary>The lines that count the other lines are written anew.</summary>
     public static RecordedRun WithEvents(RecordedRun run, IEnumerable<HistoryEvent> events) =>
         run with { History = new History([]).EndedBy(events.Where(recorded => recorded is not Contents)) };
+
+    private static RecordedRun WithAdded(RecordedRun run, IEnumerable<HistoryEvent> events, params HistoryEvent[] added) =>
+        WithEvents(run, events.Concat(added).OrderBy(recorded => recorded.At));
 
     // KafkaChaos writes to twins with acks=all.
     private static Scenario WithOnlyTwins(Scenario scenario)

@@ -40,9 +40,18 @@ internal sealed class SecondOpinion
             .Where(end => end.Topic == fill.Topic && end.StartOffset == 0)
             .Sum(end => (fill.Records - (end.Prefilled ?? 0)) ?? 0));
 
-    public long? WriteStall => _lines["send"].Where(send => _began is not null && AsksForAnswers(send.Producer))
-        .GroupBy(send => (send.Producer!.Split('.')[0], send.Topic, send.Partition))
-        .Max(sends => (long?)LongestGap([.. sends]));
+    /// <summary>The longest time between two confirmations, and the longest part of one in which something waited.</summary>
+    public (long? Gap, long? Wait) WriteStall
+    {
+        get
+        {
+            var writers = _lines["send"].Where(send => _began is not null && AsksForAnswers(send.Producer))
+                .GroupBy(send => (send.Producer!.Split('.')[0], send.Topic, send.Partition))
+                .Select(sends => LongestGap([.. sends]))
+                .ToList();
+            return (writers.Max(writer => (long?)writer.Gap), writers.Max(writer => (long?)writer.Wait));
+        }
+    }
 
     public long? ReadStall => _lines["consumed"].Where(_ => _began is not null)
         .GroupBy(line => ClientNamed(line.Consumer)?.Group ?? line.Consumer)
@@ -65,13 +74,15 @@ internal sealed class SecondOpinion
             lost,
             isReadInFull || Missing == 0 ? Is.EqualTo(Missing) : Is.Null.Or.InRange(1, Missing),
             "lost records");
-        Agree("longestWriteStall", WriteStall);
-        Agree("longestReadStall", ReadStall);
+        var (gap, wait) = WriteStall;
+        Agree("longestWriteStall", wait, gap);
+        Agree("longestReadStall", ReadStall, ReadStall);
 
-        void Agree(string name, long? own)
+        // The product keeps the idle time that the load's schedule doesn't explain. With a fast load, the bounds are equal.
+        void Agree(string name, long? least, long? most)
         {
-            var (theirs, most) = ((long?)impact[name] ?? 0, (own ?? 0) + Millisecond);
-            Assert.That(theirs, Is.InRange(HasAbsentClients ? 0 : most - (2 * Millisecond), most), name);
+            var lowest = HasAbsentClients ? 0 : (least ?? 0) - Millisecond;
+            Assert.That((long?)impact[name] ?? 0, Is.InRange(lowest, (most ?? 0) + Millisecond), name);
         }
     }
 
@@ -103,7 +114,7 @@ internal sealed class SecondOpinion
         : send.Transaction is null ? send.At
         : _commits.TryGetValue((send.Producer, send.Transaction), out var commit) ? Math.Max(commit, send.At) : null;
 
-    private long LongestGap(List<Line> sends)
+    private (long Gap, long Wait) LongestGap(List<Line> sends)
     {
         var transactions = sends.Select(send => (send.Producer, send.Transaction)).ToHashSet();
         var outcomes =
@@ -115,7 +126,22 @@ internal sealed class SecondOpinion
 
         List<long> marks =
             [_began!.Value, .. sends.Select(ConfirmedAt).OfType<long>().Where(at => at >= _began && at <= _ended).Order(), until];
-        return marks.Zip(marks.Skip(1), (before, after) => after - before).Append(0).Max();
+        var gaps = marks.Zip(marks.Skip(1), (before, after) => (From: before, To: after)).ToList();
+
+        // One confirmation alone doesn't divide a stall of 10 s.
+        var bridged = gaps.Zip(gaps.Skip(1))
+            .Where(pair => Math.Min(pair.First.To - pair.First.From, pair.Second.To - pair.Second.From) > 1000 * Millisecond)
+            .Select(pair => pair.Second.To - pair.First.From)
+            .Where(length => length >= 10_000 * Millisecond);
+        var attempts = outcomes.Where(line => line.Transaction is null || line.Type == "transaction-ended").ToList();
+        return (gaps.Select(gap => gap.To - gap.From).Concat(bridged).Append(0).Max(), gaps.Select(WaitIn).Append(0).Max());
+
+        long WaitIn((long From, long To) gap)
+        {
+            var isLong = gap.To - gap.From > 200 * Millisecond;
+            var due = isLong ? attempts.Where(line => line.At > gap.From).Min(line => line.Invoked) ?? gap.To : gap.From;
+            return gap.To - (due - gap.From > 200 * Millisecond ? Math.Min(due, gap.To) : gap.From);
+        }
     }
 
     private long LongestWait(List<Line> received)

@@ -54,7 +54,7 @@ internal sealed class StoredExcuseTests
     }
 
     [Test, BothTiers]
-    public async Task Limits_BrokenWhileTheHostHasANodeDown_AreInconclusive()
+    public async Task Limits_BrokenWhileTheHostHasAllNodesDown_AreInconclusive()
     {
         string[] timed =
         [

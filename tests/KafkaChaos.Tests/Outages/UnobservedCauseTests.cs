@@ -7,7 +7,7 @@ namespace KafkaChaos.Tests.Outages;
 /// <summary>Runs of format 8 lack coordinators and the nodes' errors. They get the right numbers, and no invented cause.</summary>
 internal sealed class UnobservedCauseTests
 {
-    [TestCase("pods-replaced-without-waiting", "0 of 693", "32 s", "enricher got nothing for 31.7 s")]
+    [TestCase("pods-replaced-without-waiting", "0 of 693", "31.9 s", "enricher got nothing for 31.7 s")]
     [TestCase("host-returns-under-another-id", "unknown. 4,742 of 4,742 were not read back", "6.7 s", "reading at least 144.7 s")]
     [TestCase("shared-storage-stalls", "unknown. 189 of 189 were not read back", "at least 150.4 s", "stage got nothing for 161.8 s")]
     [TestCase("brokers-destroyed-in-three-zones", "65 of 504", "10.2 s", "store got nothing for 8.2 s")]

@@ -30,8 +30,8 @@ internal sealed class MeasurementsTests
         Assert.That(Moves(run.Controller.Changes), Is.EqualTo([$"controller: kafka-b-1 to {run.Controller.After}"]));
         Assert.That(Moves(run.Partitions.LeaderChanges), Is.EqualTo(["orders/1: kafka-b-1 to kafka-c-1"]));
         Assert.That(run.Partitions.LeftWithoutLeader, Is.Empty);
-        Assert.That((run.Producer.LongestPause, run.Producer.StoppedUntilUndo), Is.EqualTo((S(7.5), false)));
-        Assert.That(run.Step("outage").Producer.LongestPause, Is.EqualTo(S(7.5)));
+        Assert.That((run.Producer.LongestPause, run.Producer.StoppedUntilUndo), Is.EqualTo((S(7.004), false)));
+        Assert.That(run.Step("outage").Producer.LongestPause, Is.EqualTo(S(7.004)));
         Assert.That((run.Records.Acknowledged, run.Records.Lost, run.Records.Duplicated), Is.EqualTo((222L, 0L, 0L)));
     }
 

@@ -140,8 +140,8 @@ internal sealed class ProofGuardTests
         AssertAnswer(Proves.PartitionLeadersElected, story, No);
     }
 
-    [TestCase(7.5, Yes)]
-    [TestCase(7.499, No)]
+    [TestCase(7.004, Yes)]
+    [TestCase(7.003, No)]
     public void ProducersContinuedWithin_PauseIsAsLongAsTheLimit_Holds(double limit, string answer)
     {
         var story = Healthy().KillBroker(12, 24, 1).HoldRecords(12, 19.005);
@@ -165,10 +165,10 @@ internal sealed class ProofGuardTests
         AssertAnswer(Proves.ProducersContinuedWithin(S(60)), story, No);
     }
 
-    // The pause of 5.5 s ends with the fault. A longer fault would have made it longer, but a failover would have ended it.
+    // The pause of 5 s ends with the fault. A longer fault would have made it longer, but a failover would have ended it.
     [TestCase(null, Yes)]
     [TestCase(10, NotProved)]
-    [TestCase(5, No)]
+    [TestCase(4, No)]
     public void ProducersContinued_UndoComesDuringTheFailover_ProvesNoLimit(int? limit, string answer)
     {
         var claim = limit is { } seconds ? Proves.ProducersContinuedWithin(S(seconds)) : Proves.ProducersContinued;
@@ -177,7 +177,7 @@ internal sealed class ProofGuardTests
     }
 
     [TestCase(0.6, NotProved)]
-    [TestCase(0.4, No)]
+    [TestCase(0.004, No)]
     public void ProducersContinuedWithin_FaultEndsBetweenTwoRecords_CanOnlyBeRefuted(double limit, string answer) =>
         AssertAnswer(Proves.ProducersContinuedWithin(S(limit)), Healthy().Freeze(20.1, 20.4, A), answer);
 

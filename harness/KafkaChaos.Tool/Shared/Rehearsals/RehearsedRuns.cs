@@ -54,7 +54,7 @@ internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> run
         // A pause belongs to the stage in which it began. It is counted from the last acknowledgment, a little earlier.
         var lead = (2 * run.Scenario.Load?.IntervalOn(run.Scenario.Topology)) ?? TimeSpan.FromSeconds(2.0 / IQuorumProbe.Rate);
         var pauses = from pause in PausesOf(run)
-                     let since = pause.From + lead
+                     let since = pause.After + lead
                      where since >= began && !(since >= next)
                      select pause.Length;
         return new StageTimes(to - began, pauses.DefaultIfEmpty().Max());
@@ -65,18 +65,12 @@ internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> run
         runs.GetValueOrDefault(name) is { } run ? WritesOf(run.History) : null;
 
     // An ensemble without brokers has no producers. There, the writes are those of the session that may use any server.
-    private static IEnumerable<(TimeSpan From, TimeSpan Length)> PausesOf(RecordedRun run)
+    private static IEnumerable<WriteGap> PausesOf(RecordedRun run)
     {
-        if (run.Scenario.Load is not null)
-        {
-            var pauses = ProducerPauses.Of(run.Judge().Trial!, out _).SelectMany(writer => writer.All);
-            return pauses.Select(pause => (pause.From, pause.Length));
-        }
-
-        var writes = run.History.Of<QuorumWrite>().Where(write => write.Session is null).ToList();
-        var ends = writes.Where(write => write.Outcome == Outcome.Ok).Concat(writes.TakeLast(1))
-            .Select(write => write.At).ToList();
-        return ends.Zip(ends.Skip(1), (before, after) => (before, after - before));
+        var trial = run.Judge().Trial!;
+        return run.Scenario.Load is null
+            ? QuorumSeries.Of(trial).Through(session: null).Gaps
+            : ProducerPauses.Of(trial, out _).SelectMany(writer => writer.Gaps);
     }
 
     private static long? LostIn(BatchEntry entry) => (entry.Runs is [.., { Judgement: { } judgement }] ? judgement.Findings : [])

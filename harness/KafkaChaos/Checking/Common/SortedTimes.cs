@@ -25,6 +25,13 @@ internal sealed class SortedTimes
         }
     }
 
+    public static SortedTimes Of(IEnumerable<TimeSpan> moments)
+    {
+        var sorted = new SortedTimes();
+        moments.ToList().ForEach(sorted.Add);
+        return sorted;
+    }
+
     public void Add(TimeSpan at)
     {
         _isInOrder &= _all.Count == 0 || at >= _all[^1];

@@ -137,7 +137,8 @@ internal sealed class ClientWaits(Trial trial, Stall stall, RequestPath path)
         var partition = new PartitionReference(stall.Partition!.Topic, stall.Partition.Partition);
         var assigned = trial.History.Of<AssignmentChanged>().LastOrDefault(change =>
             change.Change == AssignmentChange.Assigned && stall.Span.Contains(change.At) && change.At > wait.From
-            && trial.Scenario.Load!.IsOf(consumer, change.Consumer) && change.Partitions.Contains(partition));
+            && trial.Scenario.Load!.IsOf(consumer, change.Consumer)
+            && (stall.Kind == StallKind.Commit || change.Partitions.Contains(partition)));
 
         // The coordinator waits a session for members that it still counts on.
         var allowed = client.Library.Session.In(client.Settings) + client.Request.In(client.Settings) + Settling;

@@ -1,26 +1,9 @@
-using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>What the history shows of the writes to a partition or the quorum, under the faults of one moment.</summary>
-internal enum WriteFate
-{
-    /// <summary>The timeouts still run, and the plan says that writing resumes.</summary>
-    FailingOver,
-
-    /// <summary>Writes succeed, although the lost nodes were dropped or their timeouts have passed.</summary>
-    CarriedOn,
-
-    /// <summary>The plan says that writing needs an undo, but the last write is still recent.</summary>
-    Stopping,
-
-    /// <summary>Writes have stalled, and the plan or the time that has passed rules a failover out.</summary>
-    Stopped,
-}
-
-/// <summary>Decides whether writing carried on. Results ask about the moment of an undo, and a test about now.</summary>
+/// <summary>Decides whether a subject's writes carried on. Results ask about the end of a period, and a test about now.</summary>
 internal sealed class Continuity(Trial trial, TimeSpan at)
 {
     // An earlier answer may be to an older request, or come from a broker that has not heard of the change.
@@ -36,8 +19,11 @@ internal sealed class Continuity(Trial trial, TimeSpan at)
     private Topology Topology => field ??= _timeline.Modes.TopologyAt(at);
 
     // The cluster has nothing to react to in a tiny delay.
-    private IEnumerable<NodeFault> Faults => Topology.Nodes.SelectMany(node => NodeFaults.Of(trial).On(node.Name, at))
-        .Where(fault => Disruptions.Of(trial).Exists(action => action.Step == fault.Step));
+    private List<NodeFault> Faults => field ??=
+    [
+        .. Topology.Nodes.SelectMany(node => NodeFaults.Of(trial).On(node.Name, at))
+            .Where(fault => Disruptions.Of(trial).Exists(action => action.Step == fault.Step)),
+    ];
 
     /// <summary>At the last moment before any of the lost nodes was asked to come back.</summary>
     public static Continuity During(Trial trial, NodeLoss loss) =>
@@ -45,54 +31,65 @@ internal sealed class Continuity(Trial trial, TimeSpan at)
 
     public bool CanLead(PartitionName partition) => PartitionPath.At(trial, partition, at)?.LacksNodes(Acks.Leader) != true;
 
-    /// <summary>Whether the plan says that only an undo lets this partition be written again.</summary>
-    public bool RulesOut(PartitionName partition, Acks acks) =>
-        PartitionPath.At(trial, partition, at) is { } path && (path.LacksNodes(acks) || path.HasUnreachableLeader);
+    public WriteOutcome Of(WriteSeries subject) => Of(subject, at);
 
-    public WriteFate Of(ProducerPauses pauses)
+    /// <param name="subject">Who writes.</param>
+    /// <param name="until">A little after that moment, if a success until then still owes nothing to the next step.</param>
+    public WriteOutcome Of(WriteSeries subject, TimeSpan until)
     {
-        var (partition, producer) = (pauses.Writer.Partition, pauses.Writer.Load);
-        var client = ClientTimeouts.Of(producer, trial.Scenario.Topology);
-        var last = pauses.Acknowledgements.LastOrDefault(acknowledged => acknowledged <= at, pauses.From);
-        var needsUndo = RulesOut(partition, producer.Acks);
-        var reacted = Reacted(Bounds.Failover(Topology, trial.Settings), fault => Dropped(partition, fault));
-        return Decide(last, client.Interval, reacted, needsUndo || at - last > client.OrdinaryFailover(trial, at));
-    }
+        var wait = subject.StallOf(subject.WaitWithoutStrayAt(until));
+        var needs = new RequestPath(trial, wait).Needs;
+        var isRuledOut = subject is QuorumSeries ? LacksVoters() : needs.Any(RulesOut);
+        var needsUndo = isRuledOut || wait.Span.Length > (wait.Timeouts?.OrdinaryFailover(trial, at) ?? Election());
 
-    public WriteFate OfQuorum()
-    {
-        var election = Bounds.Election(Topology, trial.Settings, silent: true);
-        var last = trial.History.Of<QuorumWrite>().LastOrDefault(write => write.Outcome == Outcome.Ok && write.At <= at);
-        var written = last?.At ?? TimeSpan.Zero;
-
-        // A lost voter has no part in any later write.
-        var reacted = Reacted(election, fault => fault.Span.From);
-        return Decide(written, interval: TimeSpan.Zero, reacted, !HasMajority || at - written > election);
-    }
-
-    private WriteFate Decide(TimeSpan lastWrite, TimeSpan interval, TimeSpan reacted, bool needsUndo)
-    {
-        var isStalled = at - lastWrite > interval + Standstills.MinWait;
-        return (isStalled, needsUndo) switch
+        // One success alone can end a failover that is in time, but no outage.
+        var gap = needsUndo ? wait.Gap!.Value : subject.GapAt(until);
+        var isStalled = gap.Length > (subject.StallOf(gap).Timeouts?.Interval ?? TimeSpan.Zero) + Standstills.MinWait;
+        var fate = (isStalled, needsUndo) switch
         {
-            (false, _) when lastWrite > reacted + AnswerDelay => WriteFate.CarriedOn,
+            (false, _) when gap.After > Reacted(needs) + AnswerDelay => WriteFate.CarriedOn,
             (_, false) => WriteFate.FailingOver,
             (false, true) => WriteFate.Stopping,
             (true, true) => WriteFate.Stopped,
         };
+        return new(fate, isRuledOut, isStalled, gap.After);
     }
 
-    // A fault that leaves its node in the cluster can still cost a session until the timeouts have passed, unless it
-    // only keeps clients away.
-    private TimeSpan Reacted(TimeSpan timeouts, Func<NodeFault, TimeSpan> dropped) => Faults
-        .Select(fault => fault switch
+    private bool RulesOut(RequestPath.Need need) =>
+        PartitionPath.At(trial, need.Partition, at) is { } path && (path.LacksNodes(need.Acks) || path.HasUnreachableLeader);
+
+    private bool LacksVoters()
+    {
+        var down = Topology.Members.Select(voter => voter.Name).Where(voter => !_timeline.IsUp(voter, at));
+        var blocked = Faults.Where(fault => fault.Kind.Blocks).Select(fault => fault.Node).ToList();
+        return !HasMajority || (blocked.Count > 0 && !Planning.Quorum.Survives(Topology, [.. down, .. blocked]));
+    }
+
+    // Voters notice at once that a process has ended, because its connections close.
+    private TimeSpan Election()
+    {
+        var hasEnded = Faults.MaxBy(fault => fault.Request.At)?.Kind is { LosesNodes: true, IsSilent: false };
+        return Bounds.Election(Topology, trial.Settings, silent: !hasEnded);
+    }
+
+    /// <summary>From when a success shows how the cluster fares under the faults.</summary>
+    /// <param name="needs">Empty for the quorum, in whose later writes a lost voter has no part.</param>
+    private TimeSpan Reacted(IReadOnlyList<RequestPath.Need> needs)
+    {
+        var timeouts = needs.Count == 0
+            ? Bounds.Election(Topology, trial.Settings, silent: true)
+            : Bounds.Failover(Topology, trial.Settings);
+
+        // A fault that leaves its node in the cluster can still cost a session until the timeouts have passed, unless it
+        // only keeps clients away.
+        var reactions = Faults.Select(fault => fault switch
         {
             { Request.From: [Peers.Clients] } => fault.Span.From,
             _ when _timeline.IsUp(fault.Node, at) => fault.Span.From + timeouts,
-            _ => Span.Earlier(dropped(fault), fault.Span.From + timeouts),
-        })
-        .DefaultIfEmpty()
-        .Max();
+            _ => Span.Earlier(needs.Select(need => Dropped(need.Partition, fault)).Append(fault.Span.From).Max(), fault.Span.From + timeouts),
+        });
+        return reactions.DefaultIfEmpty().Max();
+    }
 
     // Without a quorum, nobody can change the ISR, so there is no reaction to wait for.
     private TimeSpan Dropped(PartitionName partition, NodeFault fault)

@@ -6,7 +6,7 @@ internal sealed class HoldUps(Trial trial, string producer)
     private readonly List<StallPiece> _pieces =
     [
         .. from explained in StallExplainer.Of(trial).All
-           where explained.Stall.Producer?.Name == producer && !explained.Stall.MayBeLinger
+           where explained.Stall.Producer?.Name == producer
            from piece in explained.Pieces
            where piece.IsExplained
            orderby piece.Span.From

@@ -56,6 +56,16 @@ internal sealed class PartitionPath
         return TooFewAlive(acks) is not null || (needsChange && _quorum.MajorityDown() is not null);
     }
 
+    /// <summary>The brokers with replicas that were away or out of sync; none if a request had enough without them.</summary>
+    public List<string> Lacking(Acks acks)
+    {
+        var missing = _replicas
+            .Where(id => !_state.InSync.Contains(id) || _nodes.OfBroker(id, _at)?.Kind is TroubleKind.Down or TroubleKind.Passing)
+            .Order()
+            .ToList();
+        return _replicas.Count - missing.Count < Needed(acks) ? missing.ConvertAll(_timeline.NameOf) : [];
+    }
+
     /// <summary>What kept records from getting to a follower, and from there to a consumer.</summary>
     public Blocker? OfFetchFrom(int follower, bool isObserved, string? clientZone)
     {

@@ -10,7 +10,7 @@ internal sealed record PauseShares(TimeSpan Failover, TimeSpan ExtraWait, string
     public static readonly TimeSpan Notable = TimeSpan.FromSeconds(2);
 
     /// <returns>Null if nothing explains any part of the pause, or if the cluster was only seen from outside.</returns>
-    public static PauseShares? Of(Trial trial, PartitionWriter writer, ProducerPause pause)
+    public static PauseShares? Of(Trial trial, PartitionWriter writer, WriteGap pause)
     {
         if (trial.History.IsWatched)
         {

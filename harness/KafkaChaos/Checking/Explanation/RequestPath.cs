@@ -15,13 +15,20 @@ internal sealed class RequestPath
     public RequestPath(Trial trial, Stall stall)
     {
         (_trial, _stall) = (trial, stall);
-        _needs = stall.Producer is { } producer ? [new(stall.Partition!, producer.Acks), .. OfTransactions(producer)]
-            : stall.Consumer is { } consumer ? [.. OfReader(consumer, stall.Partition!)]
-            : stall.Kind == StallKind.Service ? [.. OfService(trial.Scenario.Service!)]
-            : [];
+        _needs = stall switch
+        {
+            _ when stall.Producer is { } producer => [new(stall.Partition!, producer.Acks), .. OfTransactions(producer)],
+            { Kind: StallKind.Commit } => [OfCoordinator(stall.Client, stall.Partition!)],
+            { Consumer: { } consumer } => [.. OfReader(consumer, stall.Partition!)],
+            { Kind: StallKind.Service } => [.. OfService(trial.Scenario.Service!)],
+            _ => [],
+        };
     }
 
     public Stall Stall => _stall;
+
+    /// <summary>Empty for the quorum.</summary>
+    public IReadOnlyList<Need> Needs => _needs;
 
     public IEnumerable<PartitionName> Partitions => _needs.Select(need => need.Partition).Distinct();
 
@@ -52,7 +59,7 @@ internal sealed class RequestPath
         $"Group {group} needed its coordinator.");
 
     private Blocker? OfFollower(TimeSpan at) =>
-        _stall.Consumer is { } consumer && FetchSources.At(_trial, consumer, _stall.Partition!, at) is { } source
+        _stall is { Kind: StallKind.Read, Consumer: { } consumer } && FetchSources.At(_trial, consumer, _stall.Partition!, at) is { } source
             ? PartitionPath.At(_trial, _stall.Partition!, at, _stall.Span.Length)
                 ?.OfFetchFrom(source.Broker, source.IsObserved, consumer.Program?.Zone)
             : null;
@@ -160,5 +167,5 @@ internal sealed class RequestPath
     /// <param name="Acks">Whether that needs its followers.</param>
     /// <param name="Why">Why the client needs it; null for its own partition.</param>
     /// <param name="BriefWhy">The same for a summary; null if that can do without it.</param>
-    private sealed record Need(PartitionName Partition, Acks Acks, string? Why = null, string? BriefWhy = null);
+    internal sealed record Need(PartitionName Partition, Acks Acks, string? Why = null, string? BriefWhy = null);
 }

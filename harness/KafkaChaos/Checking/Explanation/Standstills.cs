@@ -1,4 +1,3 @@
-using KafkaChaos.Histories;
 using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
@@ -28,16 +27,16 @@ internal sealed class Standstills(Trial trial)
     public static readonly TimeSpan MinWait = TimeSpan.FromSeconds(2);
 
     private readonly Timeline _timeline = Timeline.Of(trial);
+    private readonly Outcomes _outcomes = Outcomes.Of(trial);
     private readonly IReadOnlyList<Undoing> _undos = trial.IsChangedByOthers ? [] : Undoing.All(trial);
-
-    public IReadOnlyList<NodeLoss> QuorumLosses => field ??= [.. _timeline.Strikes.Where(LostQuorum)];
 
     /// <summary>Of all clients and the quorum, with those that are no outage.</summary>
     public IReadOnlyList<Standstill> All => field ??=
     [
         .. Writers.SelectMany(OfWriter)
             .Concat(Stalls(StallKind.Read).Select(OfReader))
-            .Concat(QuorumLosses.Select(OfLostQuorum))
+            .Concat(CommitSeries.Of(trial).SelectMany(OfGroup))
+            .Concat(_outcomes.QuorumLosses.Select(OfLostQuorum))
             .Concat(Stalls(StallKind.Quorum).Select(OfHinderedQuorum))
             .OfType<Standstill>()
             .DistinctBy(standstill => standstill.Stall),
@@ -52,7 +51,7 @@ internal sealed class Standstills(Trial trial)
     [
         .. from pauses in Writers
            where !Producers.Any(stopped => stopped.IsOf(pauses.Writer))
-           where _undos.Any(undo => new Continuity(trial, undo.JustBefore).Of(pauses) == WriteFate.Stopping)
+           where _undos.Any(undo => _outcomes.Before(undo.Requested, pauses).Fate == WriteFate.Stopping)
            select pauses.Writer.Partition,
     ];
 
@@ -73,7 +72,7 @@ internal sealed class Standstills(Trial trial)
             || Outages(StallKind.Quorum).Exists(outage => outage.Pause.Overlap(vacancy) > TimeSpan.Zero));
 
     /// <summary>Whether a producer's pause lasted until an undo could have helped, and then ended.</summary>
-    public bool Includes(PartitionWriter writer, ProducerPause pause) =>
+    public bool Includes(PartitionWriter writer, WriteGap pause) =>
         !pause.IsOpen && All.Any(standstill => standstill.IsOf(writer) && standstill.Pause.From == pause.From);
 
     private IEnumerable<Stall> Stalls(StallKind kind) => ClientImpact.Of(trial).Stalls.Where(stall => stall.Kind == kind);
@@ -81,60 +80,61 @@ internal sealed class Standstills(Trial trial)
     private IEnumerable<Undoing> UndosIn(Span pause) =>
         _undos.Where(undo => pause.From < undo.Done && pause.To > undo.Requested && pause.To > undo.Helps);
 
-    private bool LostQuorum(NodeLoss loss)
-    {
-        if (loss.Applied.Count == 0 || loss.FoundNoQuorum || Planning.Quorum.Survives(loss.Topology, loss.Down))
-        {
-            return false;
-        }
-
-        var (lost, undone) = (loss.QuorumLost(), loss.QuorumUndone ?? _timeline.Ended);
-        return !trial.History.Of<QuorumWrite>()
-            .Any(write => write.Outcome == Outcome.Ok && write.Invoked >= lost && write.At < undone);
-    }
-
     private IEnumerable<Standstill?> OfWriter(ProducerPauses pauses)
     {
         // A slow load, or one with long transactions, pauses without any fault.
         var interval = ClientTimeouts.Of(pauses.Writer.Load, trial.Scenario.Topology).Interval;
-        var sinceFirst = pauses.All.Skip(1);
+        var sinceFirst = pauses.Gaps.Skip(1);
         var healthy = sinceFirst.TakeWhile(pause => pause.To < _timeline.FirstFault);
         var usual = healthy.Select(pause => pause.Length).DefaultIfEmpty(interval).Max();
-        return sinceFirst.Where(pause => pause.Length > interval + Timeline.ClockTolerance)
-            .Select(pause => Find(Stall.Of(trial, pauses.Writer, pause), MinWait + usual, then => then.Of(pauses)))
+        return sinceFirst.Where(pause => pause.To - pause.After > interval + Timeline.ClockTolerance)
+            .Select(pause => Find(pauses.StallOf(pause), MinWait + usual, pauses))
             .GroupBy(found => found?.Undo, (_, alike) => alike.MaxBy(found => (found?.IsOutage, found?.Pause.Length)));
     }
+
+    // An undo may come while a group still looks for its new coordinator, which is no reason to wait longer.
+    private IEnumerable<Standstill?> OfGroup(CommitSeries commits) => ClientImpact.Of(trial).StallsOf(commits)
+        .Select(stall => Find(stall, MinWait, commits))
+        .Where(found => found is not null
+            && (found.IsLasting || _outcomes.Before(found.Undo.Requested, commits).Fate == WriteFate.Stopped));
 
     // A group may still be rebalancing when an early undo comes. So it counts only with a cause, or after a long wait.
     private Standstill? OfReader(Stall stall)
     {
-        var found = Find(stall, MinWait, _ => WriteFate.FailingOver);
+        var found = Find(stall, MinWait, subject: null);
         var rebalance = 2 * Bounds.Expiry(trial.Scenario.Topology, trial.Settings, elected: true);
         return found is { IsLasting: true } || found?.Undo.Requested - stall.Span.From > rebalance ? found : null;
     }
 
     private Standstill? OfLostQuorum(NodeLoss loss)
     {
-        var (lost, undo) = (loss.QuorumLost(), _undos.FirstOrDefault(undo => undo.Requested >= loss.QuorumUndone));
-        var stall = Stalls(StallKind.Quorum).FirstOrDefault(stall => stall.Span.Contains(lost + Timeline.ClockTolerance));
-        return undo is null ? null : new(stall ?? Stall.OfQuorum(new(lost, undo.Done)), undo, IsLasting: true);
+        var (lost, undo) = (_outcomes.WithoutMajority(loss), _undos.FirstOrDefault(undo => undo.Requested >= loss.QuorumUndone));
+        var stall = ClientImpact.Of(trial).QuorumStallIn(lost with { To = Span.Later(lost.To, lost.From + Timeline.ClockTolerance) });
+        return undo is null ? null : new(stall ?? Stall.OfQuorum(new(lost.From, undo.Done)), undo, IsLasting: true);
     }
 
     // The probe's own way to the voters says nothing against the quorum.
     private Standstill? OfHinderedQuorum(Stall stall)
     {
         var election = IMetadataTimes.Of(_timeline.Modes.TopologyAt(stall.Span.From), trial.Settings).Election(silent: true);
-        var found = Find(stall, election.Total, then => then.OfQuorum());
+        var found = Find(stall, election.Total, QuorumSeries.Of(trial));
         var blocker = found is null ? null : new QuorumPath(trial, found.Undo.JustBefore).OfWrite();
         return blocker is { IsLasting: true } ? found : null;
     }
 
-    private Standstill? Find(Stall stall, TimeSpan minWait, Func<Continuity, WriteFate> fateOf) => UndosIn(stall.Span)
-        .Select(undo => Decide(stall, undo, minWait, fateOf(new(trial, undo.JustBefore))))
+    /// <param name="stall">The wait.</param>
+    /// <param name="minWait">How long it must have lasted before an undo, unless the plan rules writing out.</param>
+    /// <param name="subject">Null for a reader, which writes nothing.</param>
+    private Standstill? Find(Stall stall, TimeSpan minWait, WriteSeries? subject) => UndosIn(WithLead(stall))
+        .Select(undo => Decide(stall, undo, minWait, subject is null ? null : _outcomes.Before(undo.Requested, subject).Fate))
         .OfType<Standstill>()
         .MaxBy(found => (found.IsOutage, found.IsLasting));
 
-    private Standstill? Decide(Stall stall, Undoing undo, TimeSpan minWait, WriteFate fate)
+    // A node may be back a moment before the next record is due, although its absence has already cost that record.
+    private static Span WithLead(Stall stall) =>
+        stall.Span with { From = stall.Span.From - Span.Earlier(stall.Gap?.Idle ?? TimeSpan.Zero, LongWaits.Notable) };
+
+    private Standstill? Decide(Stall stall, Undoing undo, TimeSpan minWait, WriteFate? fate)
     {
         if (fate == WriteFate.CarriedOn || IsUnrelated(undo, stall))
         {
@@ -142,7 +142,7 @@ internal sealed class Standstills(Trial trial)
         }
 
         var pieces = StallExplainer.Of(trial).Explain(stall).Pieces.Where(piece => piece.Span.To > undo.JustBefore).ToList();
-        var hadBegun = fate == WriteFate.Stopping && stall.Span.From < undo.Requested;
+        var hadBegun = fate == WriteFate.Stopping && WithLead(stall).From < undo.Requested;
         var lacksNode = pieces.Exists(piece => LacksNodeOf(undo, piece.Blocker) && !ComesOfLaterFault(stall, undo, piece.Blocker));
         if (hadBegun || lacksNode)
         {

@@ -1,4 +1,3 @@
-using KafkaChaos.Histories;
 using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
@@ -7,6 +6,7 @@ namespace KafkaChaos.Checking;
 internal sealed class ClientImpact
 {
     private readonly Trial _trial;
+    private readonly ILookup<WriteSeries, Stall> _bySubject;
 
     private ClientImpact(Trial trial)
     {
@@ -15,11 +15,19 @@ internal sealed class ClientImpact
         var hasLoad = trial.Scenario.Load is not null && Timeline.Of(trial).Began is not null;
         var readers = hasLoad ? Consumption.Of(trial).Delays : [];
 
-        LongestWriteStall = writers.Max(pauses => (TimeSpan?)WaitIn(trial, pauses.Writer, pauses.Longest));
+        LongestWriteStall = writers.Max(pauses => (TimeSpan?)pauses.Longest.Length);
         LongestReadStall = readers.Max(delays => (TimeSpan?)delays.Longest);
         Intakes = hasLoad ? Consumption.Of(trial).Intakes : [];
-        QuorumStalls = [.. OfQuorum()];
-        Stalls = [.. writers.SelectMany(OfWriter), .. readers.SelectMany(OfReader), .. QuorumStalls, .. OfService()];
+        var (quorum, groups) = (QuorumSeries.Of(trial), CommitSeries.Of(trial));
+        WriteSeries[] subjects = [.. writers, quorum, .. groups];
+        _bySubject = subjects.SelectMany(subject => subject.Stalls, (subject, stall) => (subject, stall))
+            .ToLookup(found => found.subject, found => found.stall);
+        QuorumStalls = [.. StallsOf(quorum)];
+        Stalls =
+        [
+            .. writers.SelectMany(OfWriter), .. readers.SelectMany(OfReader), .. QuorumStalls, .. OfService(),
+            .. groups.SelectMany(StallsOf),
+        ];
     }
 
     /// <summary>Null if no producer asked for an acknowledgement.</summary>
@@ -52,15 +60,9 @@ internal sealed class ClientImpact
     public Stall? QuorumStallIn(Span time) =>
         QuorumStalls.Where(stall => stall.Span.Overlap(time) > TimeSpan.Zero).MaxBy(stall => stall.Span.Overlap(time));
 
-    public static ClientImpact Of(Trial trial) => RunAnalysis.PartOf(trial, run => new ClientImpact(run));
+    public IEnumerable<Stall> StallsOf(WriteSeries subject) => _bySubject[subject];
 
-    /// <summary>The length of a pause, unless it is mostly the time in which a slow producer had nothing to send.</summary>
-    public static TimeSpan WaitIn(Trial trial, PartitionWriter writer, ProducerPause pause)
-    {
-        var usual = ClientTimeouts.Of(writer.Load, trial.Scenario.Topology).Interval;
-        var isIdleTime = usual > LongWaits.Notable && pause.Length <= usual + LongWaits.Notable;
-        return isIdleTime ? Span.Later(pause.Length - usual, TimeSpan.Zero) : pause.Length;
-    }
+    public static ClientImpact Of(Trial trial) => RunAnalysis.PartOf(trial, run => new ClientImpact(run));
 
     // The probe's own timeouts are left out. They belong to the limit of a check, and not to an election.
     private bool OutlastsElection(Stall stall)
@@ -71,18 +73,14 @@ internal sealed class ClientImpact
 
     private List<Stall> OfWriter(ProducerPauses pauses)
     {
-        var writer = pauses.Writer;
-        var usual = ClientTimeouts.Of(writer.Load, _trial.Scenario.Topology).Interval;
-        var stalls = pauses.All.Where(pause => pause.Length > usual + LongWaits.Notable)
-            .Select(pause => Stall.Of(_trial, writer, pause))
-            .ToList();
+        var (writer, stalls) = (pauses.Writer, StallsOf(pauses).ToList());
 
         // A producer that writes as fast as it can always has a full queue.
         var slow =
             from session in double.IsFinite(writer.Load.Rate) ? writer.Sessions : []
             from wait in session.SlowSends.All
             let stalled = stalls.Select(stall => stall.Span.Overlap(wait)).DefaultIfEmpty().Max()
-            where wait.From >= pauses.From && wait.Length - stalled > usual + LongWaits.Notable
+            where wait.From >= pauses.From && wait.Length - stalled > pauses.UsualGap + LongWaits.Notable
             where !writer.WasAbsent(_trial, wait.From, wait.To)
             select Stall.Of(_trial, writer.Load, writer.Partition, wait) with { Kind = StallKind.SlowWrite };
         return [.. stalls, .. slow];
@@ -102,25 +100,5 @@ internal sealed class ClientImpact
         }
 
         return longest.All.Select(span => Stall.Of(_trial.Scenario.Service!, span) with { IsOpen = open.Contains(span) });
-    }
-
-    // A write through any session proves a quorum.
-    private IEnumerable<Stall> OfQuorum()
-    {
-        var began = Timeline.Of(_trial).Began;
-        var writes = _trial.History.Of<QuorumWrite>().Where(write => write.At > began).OrderBy(write => write.At).ToList();
-        if (writes.FindLast(write => write.Session is null) is not { } last)
-        {
-            return [];
-        }
-
-        var usual = TimeSpan.FromSeconds(1 / _trial.Scenario.Load?.ProbeRate ?? 0);
-        var accepted = writes.Where(write => write.Outcome == Outcome.Ok).Select(write => write.At).ToList();
-        var cuts = ProbeCuts.Of(_trial);
-        return
-            from gap in accepted.Prepend(began!.Value).Zip(accepted.Append(last.At), (start, end) => new Span(start, end))
-            where gap.Length > usual + LongWaits.Notable
-            where !gap.IsExplainedBy(cuts, _trial.Expect.QuorumElectedWithin ?? default)
-            select Stall.OfQuorum(gap) with { IsOpen = gap.To == last.At && last.Outcome != Outcome.Ok };
     }
 }

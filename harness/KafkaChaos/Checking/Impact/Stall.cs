@@ -19,12 +19,15 @@ public enum StallKind
 
     /// <summary>An input of the team's own service had not reached its output.</summary>
     Service = 4,
+
+    /// <summary>A consumer group could not commit its offsets.</summary>
+    Commit = 5,
 }
 
 /// <summary>A time in which a client waited. It says nothing of faults or limits.</summary>
 /// <param name="Kind">For what.</param>
 /// <param name="Client">A producer, a group, a consumer without one, or the quorum probe.</param>
-/// <param name="Partition">Null for the quorum, and for a service.</param>
+/// <param name="Partition">Null for the quorum, and for a service. For commits, that of the group's offsets.</param>
 /// <param name="Span">From when to when.</param>
 /// <param name="Timeouts">The client's; null for the quorum probe.</param>
 internal sealed record Stall(StallKind Kind, string Client, PartitionName? Partition, Span Span, ClientTimeouts? Timeouts)
@@ -32,15 +35,26 @@ internal sealed record Stall(StallKind Kind, string Client, PartitionName? Parti
     /// <summary>Whether it lasted to the end of the load, so that its length is only a lower bound.</summary>
     public bool IsOpen { get; init; }
 
+    /// <summary>Null unless it is a gap of a <see cref="WriteSeries"/>.</summary>
+    public WriteGap? Gap { get; private init; }
+
     /// <summary>Null unless a producer waited.</summary>
     public ProducerLoad? Producer { get; init; }
 
-    /// <summary>Null unless a reader waited.</summary>
+    /// <summary>Null unless a reader waited, or a group that commits.</summary>
     public ConsumerLoad? Consumer { get; init; }
 
-    /// <summary>Whether a producer's own <c>linger.ms</c> may be all that makes the wait notable.</summary>
-    public bool MayBeLinger =>
-        Producer is not null && Span.Length <= Timeouts!.Interval + Timeouts.Linger + LongWaits.Notable;
+    /// <summary>Orders stalls for a summary, which tells the first. Readers and the probe wait in the wake of writers.</summary>
+    public (int Kind, TimeSpan Brevity) Urgency => (RankOfKind, -Span.Length);
+
+    private int RankOfKind => Kind switch
+    {
+        StallKind.Service or StallKind.Write => IsOpen ? 0 : 2,
+        StallKind.Read => IsOpen ? 1 : 3,
+        StallKind.Commit => 4,
+        StallKind.Quorum => 5,
+        _ => 6,
+    };
 
     public static Stall Of(Trial trial, ProducerLoad producer, PartitionName partition, Span span) =>
         new(StallKind.Write, producer.Name, partition, span, ClientTimeouts.Of(producer, trial.Scenario.Topology))
@@ -48,8 +62,8 @@ internal sealed record Stall(StallKind Kind, string Client, PartitionName? Parti
             Producer = producer,
         };
 
-    public static Stall Of(Trial trial, PartitionWriter writer, ProducerPause pause) =>
-        Of(trial, writer.Load, writer.Partition, new Span(pause.From, pause.To)) with { IsOpen = pause.IsOpen };
+    public static Stall Of(Trial trial, PartitionWriter writer, WriteGap pause) =>
+        Of(trial, writer.Load, writer.Partition, pause.Span).In(pause);
 
     public static Stall Of(Trial trial, Delays delays, Span span)
     {
@@ -74,4 +88,13 @@ internal sealed record Stall(StallKind Kind, string Client, PartitionName? Parti
     }
 
     public static Stall OfQuorum(Span span) => new(StallKind.Quorum, "quorum probe", null, span, null);
+
+    /// <summary>The same client's stall in a gap. What the gap leaves out of the load's interval is not allowed twice.</summary>
+    public Stall In(WriteGap gap) => this with
+    {
+        Span = gap.Span,
+        IsOpen = gap.IsOpen,
+        Gap = gap,
+        Timeouts = Timeouts is null ? null : Timeouts with { Interval = Span.Later(Timeouts.Interval - gap.Idle, TimeSpan.Zero) },
+    };
 }

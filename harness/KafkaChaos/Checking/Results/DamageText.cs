@@ -7,7 +7,7 @@ namespace KafkaChaos.Checking;
 /// <summary>Puts into words what clients suffered, why, and what would have avoided it.</summary>
 internal sealed class DamageText(Trial trial)
 {
-    private readonly DamagingStalls _damage = DamagingStalls.Of(trial);
+    private readonly Outcomes _outcomes = Outcomes.Of(trial);
 
     /// <summary>Damage that is worse than any stall; null if there was none.</summary>
     public string? Headline => SplitBrainWords.Headline(trial) ?? CapacityWords.Headline(trial) ?? PrefillWords.Headline(trial);
@@ -17,7 +17,7 @@ internal sealed class DamageText(Trial trial)
     {
         get
         {
-            if (trial.Scenario.TestsRelease)
+            if (_outcomes.AreIntended)
             {
                 return null;
             }
@@ -28,13 +28,15 @@ internal sealed class DamageText(Trial trial)
                 SplitBrainWords.Headline(trial),
                 CapacityWords.Headline(trial),
                 PrefillWords.Headline(trial),
-                QuorumLostAt is { } at ? $"The quorum was lost at {Seconds(at)}." : OfLong(StallKind.Quorum),
+                OfLostQuorum() ?? OfLong(StallKind.Quorum),
                 StandstillText.OfProducers(trial),
                 OfLong(StallKind.Write) ?? OfLong(StallKind.SlowWrite),
+                StandstillText.Repeats(trial, StallKind.Write),
                 twins.Stall,
                 twins.Loss,
                 StandstillText.OfConsumers(trial),
                 OfLong(StallKind.Read),
+                StandstillText.OfCommits(trial) ?? OfLong(StallKind.Commit),
                 OfLong(StallKind.Service),
                 TopicText.Outages(TopicOutage.All(trial.History)),
             ];
@@ -42,11 +44,11 @@ internal sealed class DamageText(Trial trial)
         }
     }
 
-    /// <summary>Why a client waited longest, or else the quorum; null if neither did.</summary>
-    public Reason? OutageReason => field ??= SplitBrainWords.ReasonOf(trial)
+    /// <summary>The reason of the worst damage; null if there was none.</summary>
+    public Reason? OutageReason => _outcomes.AreIntended ? null : field ??= SplitBrainWords.ReasonOf(trial)
         ?? CapacityWords.ReasonOf(trial)
-        ?? _damage.All.MinBy(explained => explained.Stall.Kind is StallKind.Quorum or StallKind.SlowWrite)?.Reason
-        ?? (QuorumLostAt is { } at ? new QuorumPath(trial, at + Timeline.ClockTolerance).OfWrite()?.Reason : null)
+        ?? _outcomes.Worst?.Reason
+        ?? (_outcomes.QuorumLostAt is [var at, ..] ? new QuorumPath(trial, at + Timeline.ClockTolerance).OfWrite()?.Reason : null)
         ?? (TopicOutage.All(trial.History) is [_, ..] topics ? TopicAvailabilityWords.Explain(trial, topics) : null);
 
     public RunImpact Impact
@@ -60,9 +62,9 @@ internal sealed class DamageText(Trial trial)
                 + prefilled.Where(partition => partition.Log is null).Sum(partition => partition.Fill.Records);
 
             // However many there are, the longest of each kind is among those that are kept.
-            var told = stalls.Union(_damage.All).ToList();
+            var told = stalls.Union(_outcomes.Outages).ToList();
             var kept = told.DistinctBy(explained => explained.Stall.Kind).Union(told).Take(RunImpact.MostStalls);
-            var reason = losses.Reason ?? (trial.Scenario.TestsRelease ? null : OutageReason);
+            var reason = losses.Reason ?? OutageReason;
             var change = new AdviceChooser(trial).Choose(reason?.Trail, reason?.Change);
             return new RunImpact
             {
@@ -87,19 +89,22 @@ internal sealed class DamageText(Trial trial)
                 Faults = new FaultText(trial).All(),
                 Interventions = new Interventions(trial).All,
                 Service = ServiceResult.Of(trial),
-                AreStallsIntended = trial.Scenario.TestsRelease,
+                AreStallsIntended = _outcomes.AreIntended,
                 IsQuorumOnly = !trial.Scenario.Topology.Brokers.Any(),
             };
         }
     }
 
-    public TimeSpan? QuorumLostAt => Standstills.Of(trial).QuorumLosses is [var first, ..]
-        ? first.QuorumLost()
-        : HeldQuorum.Of(trial).LostAt ?? Standstills.Of(trial).Outages(StallKind.Quorum).FirstOrDefault()?.Pause.From;
+    private string? OfLostQuorum() => _outcomes.QuorumLostAt switch
+    {
+        [] => null,
+        [var only] => $"The quorum was lost at {Seconds(only)}.",
+        var all => $"The quorum was lost {all.Count} times, first at {Seconds(all[0])}.",
+    };
 
     private PartitionGap? LongestPartitionGap()
     {
-        var outages = _damage.All.Select(explained => explained.Stall)
+        var outages = _outcomes.Outages.Select(explained => explained.Stall)
             .Where(stall => stall.Kind == StallKind.Write)
             .ToLookup(stall => $"{stall.Partition}", stall => stall.Span);
         var gaps =
@@ -123,11 +128,13 @@ internal sealed class DamageText(Trial trial)
     {
         var stall = explained.Stall;
         var causes = explained.Parts.Where(part => part.Blocker.Kind != BlockerKind.Unexplained);
-        return new(stall.Kind, stall.Client, stall.Partition?.ToString(), stall.Span.From, explained.Length, explained.Why)
+        var stray = stall.Gap?.StraySuccess is { } at ? $"One write succeeded meanwhile, at {Seconds(at)}." : null;
+        var why = FactText.Sentences(explained.Why, stray);
+        return new(stall.Kind, stall.Client, stall.Partition?.ToString(), stall.Span.From, explained.Length, why)
         {
             IsOpen = stall.IsOpen,
             OrdinaryFailover = explained.Ordinary,
-            IsDamage = !trial.Scenario.TestsRelease && _damage.IsDamage(explained),
+            IsDamage = _outcomes.IsDamage(explained),
             Unexplained = explained.Unexplained,
             Causes = [.. causes.Select(part => new StallCause(part.Length, part.Blocker.Text))],
         };
@@ -136,7 +143,7 @@ internal sealed class DamageText(Trial trial)
     // What needed an undo has a sentence of its own.
     private string? OfLong(StallKind kind)
     {
-        var all = _damage.All.Where(wait => wait.Stall.Kind == kind && _damage.UndoOf(wait.Stall) is null).ToList();
+        var all = _outcomes.Outages.Where(wait => wait.Stall.Kind == kind && _outcomes.UndoOf(wait.Stall) is null).ToList();
         return all is [var longest, ..] ? WorstDamage.Describe(trial, longest, all) : null;
     }
 }

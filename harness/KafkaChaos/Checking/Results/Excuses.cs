@@ -9,7 +9,7 @@ internal enum ExcusedBy
 {
     Nothing = 0,
 
-    /// <summary>The host had ended a node.</summary>
+    /// <summary>The host had ended a node that was needed.</summary>
     HostExit = 1,
 
     BusyMachine = 2,
@@ -23,6 +23,10 @@ internal enum ExcusedBy
 
     /// <summary>The scenario accepts the outage of the place that was lost then.</summary>
     Accepted = 16,
+
+    /// <summary>The check needs every node, even a voter that the quorum does not miss.</summary>
+    AnyHostExit = 32 | HostExit,
+    AnyHost = AnyHostExit | BusyMachine,
 }
 
 /// <summary>The one place that excuses what checks object to, and that has the words for it.</summary>
@@ -102,7 +106,9 @@ internal sealed class Excuses(Trial trial, ExcusedBy allowed)
         }
 
         // An exit explains nothing if the limit had been broken before it.
-        var exit = Casualties.Of(trial).Of(from, Span.Earlier(to, (from + objection.Limit) ?? to));
+        var until = Span.Earlier(to, (from + objection.Limit) ?? to);
+        var relevance = allowed.HasFlag(ExcusedBy.AnyHostExit) ? null : new ExitRelevance(trial, (objection as StallObjection)?.Stall);
+        var exit = Casualties.Of(trial).Of(from, until, relevance is null ? null : relevance.Needed);
         return exit is null ? null : new(exit.Cause.TrimEnd('.'), exit);
     }
 

@@ -49,7 +49,7 @@ internal sealed class FaultText(Trial trial)
         ];
 
         var name = trial.Scenario.Steps.ElementAtOrDefault(fault.Step)?.Name is { } given ? $" ({given})" : "";
-        var causedDamage = lost > 0 || _stalls[fault.Step].Any(DamagingStalls.Of(trial).IsDamage);
+        var causedDamage = lost > 0 || _stalls[fault.Step].Any(Outcomes.Of(trial).IsDamage);
         return new(fault.Step + 1, fault.What + name, string.Join(' ', sentences.OfType<string>()), causedDamage)
         {
             AcknowledgedBefore = atRisk,
@@ -79,6 +79,7 @@ internal sealed class FaultText(Trial trial)
         StallKind.Read => $"a record's wait of {Seconds(explained.Length)} for its consumer",
         StallKind.SlowWrite => $"a write that took {Seconds(explained.Length)}",
         StallKind.Service => $"a wait of {Seconds(explained.Length)} for {explained.Stall.Client}",
+        StallKind.Commit => $"{Seconds(explained.Length)} without a commit of {explained.Stall.Client}",
         _ => $"{Seconds(explained.Length)} without a quorum",
     };
 

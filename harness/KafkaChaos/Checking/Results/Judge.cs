@@ -64,7 +64,7 @@ public static class Judge
             return judgement with
             {
                 Outage = damage.Outage,
-                OutageCause = trial.Scenario.TestsRelease ? null : damage.OutageReason?.Cause,
+                OutageCause = damage.OutageReason?.Cause,
                 Impact = WithBrokenGuarantee(damage.Impact, judgement),
                 Workaround = new Interventions(trial).Workaround,
             };

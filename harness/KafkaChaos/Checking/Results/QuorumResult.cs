@@ -11,21 +11,21 @@ public sealed class QuorumResult
     private readonly ResultScope _scope;
     private readonly List<QuorumOutcome> _outcomes;
 
-    // If no node was lost, the writes during each other fault on a voter.
-    private readonly List<ProbeWrites> _hindered;
+    // If there is no such outcome, the time of each other fault on a voter.
+    private readonly List<Span> _hindered;
 
     internal QuorumResult(ResultScope scope)
     {
         _scope = scope;
-        _outcomes = [.. QuorumOutcome.All(scope.Trial).Where(outcome => scope.Includes(outcome.Loss))];
+        _outcomes = [.. OutcomesIn(scope)];
         _hindered =
         [
             .. from fault in _outcomes.Count == 0 ? Exposure.Of(scope.Trial).VoterFaults : []
                where scope.Step is null || scope.Step == fault.Request.Step
                let undone = scope.Trial.Faults.Step(fault.Request.Step)!.Undone
-               select new ProbeWrites(scope.Trial.History, fault.Span.From, undone, fault.Span.To),
+               select new Span(fault.Span.From, undone ?? fault.Span.To),
         ];
-        if (HasStopped)
+        if (HasStopped(scope))
         {
             return;
         }
@@ -43,7 +43,7 @@ public sealed class QuorumResult
     {
         get
         {
-            if (HasStopped || _outcomes.Exists(outcome => outcome.Survived == false))
+            if (DidNotSurvive(_scope))
             {
                 return false;
             }
@@ -53,7 +53,7 @@ public sealed class QuorumResult
                 throw _scope.NotMeasured(Subject, QuorumReasons.WhyUnknown(unknown));
             }
 
-            if (!_hindered.TrueForAll(writes => writes.AcceptedBeforeUndo))
+            if (!_hindered.TrueForAll(fault => Writes.CountAccepted(fault) > 0))
             {
                 throw _scope.NotMeasured(Subject, "A fault on a voter was undone before the next write succeeded.");
             }
@@ -65,8 +65,16 @@ public sealed class QuorumResult
     }
 
     /// <summary>How many of KafkaChaos's test writes it accepted between the faults and their undos.</summary>
-    public int WritesDuringFault => _outcomes.Select(outcome => outcome.Writes).Concat(_hindered).Sum(writes =>
-        writes.Tried.Count > 0 ? writes.CountAcceptedBeforeUndo() : throw _scope.NotMeasured(Subject, "No write was tried."));
+    public int WritesDuringFault
+    {
+        get
+        {
+            var wasTried = _outcomes.TrueForAll(outcome => outcome.Tried.Count > 0)
+                && _hindered.TrueForAll(fault => Writes.BegunIn(fault).Count > 0);
+            var faults = _outcomes.Select(outcome => new Span(outcome.From, Span.Earlier(outcome.Undone ?? TimeSpan.MaxValue, outcome.Loss.Until)));
+            return wasTried ? faults.Concat(_hindered).Sum(Writes.CountAccepted) : throw _scope.NotMeasured(Subject, "No write was tried.");
+        }
+    }
 
     /// <summary>The node that led before the first fault.</summary>
     public string LeaderBefore => (_outcomes is [var first, ..] ? first.LeaderBefore?.Node : LeaderAt(_scope.Window.From))
@@ -93,13 +101,25 @@ public sealed class QuorumResult
         (nameof(LeaderAfter), () => LeaderAfter),
         (nameof(Elections), () => Elections.Count));
 
-    private bool HasStopped => _outcomes.Exists(outcome => outcome.WasLost)
-        || (_scope.Step is null && new DamageText(_scope.Trial).QuorumLostAt is not null)
-        || _scope.Damage(StallKind.Quorum).Any(stall => IsHeldAgainst(stall.Faults.MaxBy(fault => fault.Step)));
+    private QuorumSeries Writes => QuorumSeries.Of(_scope.Trial);
 
-    // Of overlapping faults, the last one has stopped the quorum. One that cuts only the probe off has not.
-    private bool IsHeldAgainst(NodeFault? last) =>
-        last?.Request.From is not [Peers.Clients] && (_scope.Step is null || last?.Step == _scope.Step);
+    /// <summary>Whether <see cref="Survived"/> is false. That needs no conclusive run.</summary>
+    internal static bool DidNotSurvive(ResultScope scope) =>
+        HasStopped(scope) || OutcomesIn(scope).Any(outcome => outcome.Survived == false);
+
+    private static IEnumerable<QuorumOutcome> OutcomesIn(ResultScope scope) =>
+        QuorumOutcome.All(scope.Trial).Where(outcome => scope.Includes(outcome.Loss));
+
+    private static bool HasStopped(ResultScope scope)
+    {
+        return OutcomesIn(scope).Any(outcome => outcome.WasLost)
+            || (scope.Step is null && Outcomes.Of(scope.Trial).QuorumLostAt.Count > 0)
+            || scope.Damage(StallKind.Quorum).Any(stall => IsHeldAgainst(stall.Faults.MaxBy(fault => fault.Step)));
+
+        // Of overlapping faults, the last one has stopped the quorum. One that cuts only the probe off has not.
+        bool IsHeldAgainst(NodeFault? last) =>
+            last?.Request.From is not [Peers.Clients] && (scope.Step is null || last?.Step == scope.Step);
+    }
 
     private string? LeaderAt(TimeSpan at) => _scope.Timeline.LeaderAt(at)?.Node;
 

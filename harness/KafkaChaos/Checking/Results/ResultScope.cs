@@ -67,7 +67,7 @@ internal sealed class ResultScope
     public TimeSpan LengthOf(Span pause) => pause.To > Window.From && pause.From < Window.To ? OwnLengthOf(pause) : TimeSpan.Zero;
 
     /// <summary>The stalls that are damage, and that reach into the window.</summary>
-    public IEnumerable<ExplainedStall> Damage(params StallKind[] kinds) => DamagingStalls.Of(Trial).All
+    public IEnumerable<ExplainedStall> Damage(params StallKind[] kinds) => Outcomes.Of(Trial).Outages
         .Where(explained => kinds.Contains(explained.Stall.Kind) && LengthOf(explained.Stall.Span) == explained.Length);
 
     public bool WasChecked(string check) => _judgement.Findings.Any(finding => finding.Property == check);

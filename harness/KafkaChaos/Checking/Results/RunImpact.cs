@@ -115,12 +115,14 @@ public sealed record RunImpact
     {
         var writing = Describe(LongestWriteStall, StallKind.Write);
         var quorum = QuorumOutage is null ? "" : $", quorum {Describe(QuorumOutage, StallKind.Quorum)}";
+        var commits = Stalls.FirstOrDefault(stall => stall is { Kind: StallKind.Commit, IsDamage: true });
+        var committing = commits is null ? "" : $", committing {Describe(commits.Length, StallKind.Commit)}";
         var gap = GapInPlaceOfReadStall();
         var reading = gap is null ? $", reading {Describe(LongestReadStall, StallKind.Read)}" : "";
         return FactText.Sentences(
             $"Records lost: {DescribeLoss()}.",
             RecordsReadAgain == 0 ? null : $"Read again: {Plurals.Count(RecordsReadAgain)}.",
-            $"Longest stall: writing {writing}{reading}{quorum}.",
+            $"Longest stall: writing {writing}{reading}{committing}{quorum}.",
             gap,
             FailedClients.Count == 0 ? null : $"A client of {Names.Some(FailedClients)} failed for good.");
     }
@@ -208,6 +210,7 @@ public sealed record StallResult(StallKind Kind, string Client, string? Partitio
         StallKind.Read => $"reading of {Partition} by {Client}",
         StallKind.SlowWrite => $"a slow write to {Partition} by {Client}",
         StallKind.Service => $"an input of {Client}",
+        StallKind.Commit => $"a commit of {Client}",
         _ => "writing to the quorum",
     };
 }

@@ -1,5 +1,3 @@
-using KafkaChaos.Histories;
-
 namespace KafkaChaos.Checking;
 
 /// <summary>The time after a loss of nodes in which nothing else happens to the cluster.</summary>
@@ -47,14 +45,5 @@ internal sealed class Aftermath
 
         var isForGood = (_isLast || vacantSince < Until) && _timeline.End - vacantSince >= MinLapse;
         return isForGood ? vacantSince!.Value : last;
-    }
-
-    /// <summary>The last accepted quorum write, if the writes after it failed for longer than an election may take.</summary>
-    /// <returns>Null if the quorum accepted writes to the end of this time, or never did.</returns>
-    public QuorumWrite? LastBeforeRelapse(IEnumerable<QuorumWrite> tried, TimeSpan electionTime)
-    {
-        var writes = tried.Where(write => write.Invoked < Until).ToList();
-        var accepted = writes.Where(write => write.Outcome == Outcome.Ok).MaxBy(write => write.At);
-        return accepted is not null && writes.Exists(write => write.Invoked - accepted.At > electionTime) ? accepted : null;
     }
 }

@@ -27,16 +27,25 @@ internal sealed class Casualties
     public static Casualties Of(Trial trial) => RunAnalysis.PartOf(trial, judged => new Casualties(judged));
 
     /// <summary>Names the first such node that was down between two moments; null if none was.</summary>
-    public Reason? Of(TimeSpan from, TimeSpan to) =>
-        Find(from, to) is { } downtime ? new Reason($"{Describe(downtime)}.", Remedy(downtime)) : OfDefaultHeap(from, to);
+    /// <param name="from">The first moment.</param>
+    /// <param name="to">The second one.</param>
+    /// <param name="wasNeeded">Asked about a node and its time down, up to the second moment; null if any node counts.</param>
+    public Reason? Of(TimeSpan from, TimeSpan to, Func<string, Span, bool>? wasNeeded = null)
+    {
+        if (_byHost.Find(down => Counts(down.Exit.Node, down.Exit.At, down.Until)) is { } downtime)
+        {
+            return new($"{Describe(downtime)}.", Remedy(downtime));
+        }
 
-    /// <summary>Null unless a node was hampered by a heap that KafkaChaos chose for it.</summary>
-    private Reason? OfDefaultHeap(TimeSpan from, TimeSpan to) =>
-        _fullHeaps.Find(full => full.Error.At < to && full.Restarted > from).Error is { } error
+        return _fullHeaps.Find(full => Counts(full.Error.Node, full.Error.At, full.Restarted)).Error is { } error
             ? new(
                 $"{error.Node} ran out of KafkaChaos's small default heap at {Durations.Seconds(error.At)}.",
                 "State the heap that your nodes have in the topology.")
             : null;
+
+        bool Counts(string node, TimeSpan since, TimeSpan until) =>
+            since < to && until > from && wasNeeded?.Invoke(node, new(since, Span.Earlier(until, to))) != false;
+    }
 
     private static IEnumerable<Downtime> Measure(Trial trial) =>
         from exit in UnplannedExits.All(trial, Timeline.Of(trial))
@@ -57,9 +66,6 @@ internal sealed class Casualties
         trial.History.StartsOf(node).Select(start => start.At).Where(at => at > after).Append(TimeSpan.MaxValue).Min();
 
     private static bool IsCausedByHost(Downtime downtime) => downtime.Cause is not (ExitCause.OwnError or ExitCause.Fault);
-
-    private Downtime? Find(TimeSpan from, TimeSpan to) =>
-        _byHost.Find(downtime => downtime.Exit.At < to && downtime.Until > from);
 
     private static string Describe(Downtime downtime)
     {

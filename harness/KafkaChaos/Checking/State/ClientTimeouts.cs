@@ -16,8 +16,11 @@ internal sealed record ClientTimeouts(
     TimeSpan Interval,
     ClientProgram? Program)
 {
+    /// <summary>Whether its group may have to rebalance before it goes on, for which a coordinator waits one session.</summary>
+    public bool AwaitsRebalance { get; init; }
+
     /// <summary>What it may add to a failover.</summary>
-    public TimeSpan OwnWait => Request.In(Settings) + Interval;
+    public TimeSpan OwnWait => Request.In(Settings) + Interval + (AwaitsRebalance ? Library.Session.In(Settings) : TimeSpan.Zero);
 
     /// <summary>How long a producer may keep a record to fill its batch.</summary>
     public TimeSpan Linger => Library.Linger?.In(Settings) ?? TimeSpan.Zero;

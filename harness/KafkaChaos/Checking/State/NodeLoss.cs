@@ -1,9 +1,11 @@
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
 /// <summary>One fault that took nodes down, as requested and as it took effect.</summary>
+/// <remarks>For the quorum, a fault on the disks of voters is one, too. Those voters are lost, but not down.</remarks>
 /// <param name="Action">The fault.</param>
 /// <param name="Lost">The nodes that the cluster lost by it, as <see cref="LossTracker"/> says: of a group that was isolated and keeps the quorum, those outside.</param>
 /// <param name="Down">Nodes that are down once it took effect, those of earlier ones included.</param>
@@ -20,6 +22,17 @@ internal sealed record NodeLoss(
 
     /// <summary>With the metadata where it was then.</summary>
     public required Topology Topology { get; init; }
+
+    /// <inheritdoc cref="FaultPeriod.Blocked"/>
+    public IReadOnlyList<string> Blocked { get; init; } = [];
+
+    public bool HoldsDisks => Action.Kind.HoldsDisks;
+
+    /// <inheritdoc cref="FaultPeriod.HasMajority"/>
+    public bool LeavesMajority => Planning.Quorum.Survives(Topology, [.. Down, .. Blocked]);
+
+    /// <summary>Whether a majority runs, and only too few of them can write.</summary>
+    public bool LacksOnlyDisks => !LeavesMajority && Planning.Quorum.Survives(Topology, Down);
 
     /// <summary>Whether it cannot be said if the ensemble has a quorum once it took effect.</summary>
     public bool IsOpen { get; init; }
@@ -56,20 +69,22 @@ internal sealed record NodeLoss(
             return Requested.At;
         }
 
-        var down = Down.Except(Lost).ToList();
-        foreach (var one in Applied.OrderBy(Gone))
+        var down = Down.Union(Blocked).Except(Lost).ToList();
+        foreach (var effect in LeavesMajority ? [] : Applied.OrderBy(Gone).ToList())
         {
-            down.Add(one.Node);
+            down.Add(effect.Node);
             if (!Planning.Quorum.Survives(Topology, down))
             {
-                return Gone(one);
+                return Gone(effect);
             }
         }
 
         return Last;
 
-        // A member still writes what a full disk has room for, until its log tells of the error.
-        static TimeSpan Gone(FaultApplied one) => one.Fault.MayExit() ? one.Seen : one.Effect;
+        // A voter still writes what a full disk has room for, until its log tells of the error. A disk that stalls may
+        // still finish a write.
+        TimeSpan Gone(FaultApplied effect) =>
+            effect.Fault.MayExit() ? effect.Seen : effect.Effect + (HoldsDisks ? Timeline.ClockTolerance : TimeSpan.Zero);
     }
 
     /// <summary>In words, such as <c>pause of kafka-a-1 at 20 s</c>.</summary>
@@ -81,46 +96,45 @@ internal sealed record NodeLoss(
     /// <summary>What brought a lost node back; null if nothing was seen to.</summary>
     public FaultApplied? ReturnOf(string node) => FaultsBehind(node).MinBy(fault => fault.ReadyAgain)?.Undo?.Applied;
 
-    public static IReadOnlyList<NodeLoss> All(History history, MetadataModes modes, TimeSpan end)
+    /// <summary>All, each until the next step. <see cref="InTurn"/> gives them their ends.</summary>
+    public static List<NodeLoss> All(IReadOnlyList<FaultPeriod> periods, MetadataModes modes)
     {
-        var actions = history.Faults.Actions;
-        var hasQuorumAfter = Quorums(history.Faults, modes);
         var (tracker, losses) = (new LossTracker(modes), new List<NodeLoss>());
-        foreach (var (place, action) in actions.Index())
+        foreach (var (place, period) in periods.Index())
         {
-            var before = tracker.Down;
-            if (tracker.Take(action.Request) is not { Count: > 0 } lost)
+            var (action, before) = (period.Cause, tracker.Down);
+            var taken = tracker.Take(action.Request);
+            var lost = action.Kind.HoldsDisks ? HeldVoters(period) : taken;
+            if (lost.Count == 0)
             {
                 continue;
             }
 
-            var loss = new NodeLoss(action, lost, tracker.Down, end)
+            var loss = new NodeLoss(action, lost, tracker.Down, period.Span.To)
             {
-                Topology = modes.TopologyAt(action.Requested),
+                Topology = period.Topology,
+                Blocked = period.Blocked,
                 IsOpen = tracker.IsOpen,
                 IsRepeated = lost.All(before.Contains),
-                FoundNoQuorum = place > 0 && !hasQuorumAfter[place - 1],
+                FoundNoQuorum = place > 0 && !periods[place - 1].HasMajority,
             };
-            var restoring = actions.ElementAtOrDefault(hasQuorumAfter.IndexOf(true, place));
-            losses.Add(loss with { QuorumUndone = hasQuorumAfter[place] ? loss.Undone : restoring?.Requested });
+            var restoring = periods.Skip(place).FirstOrDefault(later => later.HasMajority);
+            losses.Add(loss with { QuorumUndone = period.HasMajority ? loss.Undone : restoring?.Span.From });
         }
 
+        return losses;
+    }
+
+    /// <summary>Lets each last until the next of these, and the last one until the end of the load.</summary>
+    public static IReadOnlyList<NodeLoss> InTurn(IReadOnlyList<NodeLoss> losses, TimeSpan end)
+    {
         var ends = losses.Skip(1).Select(next => next.Requested.At).Append(end);
         return [.. losses.Zip(ends, (loss, until) => loss with { Until = until })];
     }
 
+    private static List<string> HeldVoters(FaultPeriod period) =>
+        [.. period.Cause.Effects.Select(effect => effect.Node).Intersect(QuorumRules.VotersOf(period.Topology).Select(voter => voter.Name))];
+
     // A node outside of an isolated group has no fault of its own, and is back with the heal of that group.
     private List<FaultEntry> FaultsBehind(string node) => Action.On(node) is { } own ? [own] : Action.Entries;
-
-    /// <summary>Whether a quorum can be had after each of the actions.</summary>
-    private static List<bool> Quorums(FaultLedger faults, MetadataModes modes)
-    {
-        var tracker = new LossTracker(modes);
-        return [.. faults.Actions.Select(action =>
-        {
-            tracker.Take(action.Request);
-            var down = tracker.Down.Union(faults.LeftDownAt(action.Requested)).ToList();
-            return Planning.Quorum.Survives(modes.TopologyAt(action.Requested), down);
-        })];
-    }
 }

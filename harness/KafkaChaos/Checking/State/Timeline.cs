@@ -43,7 +43,10 @@ internal sealed class Timeline
         SeenThrough = history.Of<RunEnded>().LastOrDefault() is { How: RunEnd.Completed } && _seenUntil == End;
         Recovering = history.Began(Phase.Recovering) ?? Ended;
         Starvation = new Starvation(history, Undoing.All(trial));
-        Strikes = NodeLoss.All(history, Modes, Ended);
+        Periods = FaultPeriod.All(trial, Modes, Ended);
+        var losses = NodeLoss.All(Periods, Modes);
+        Strikes = NodeLoss.InTurn(losses.FindAll(loss => !loss.HoldsDisks), Ended);
+        QuorumFaults = NodeLoss.InTurn(losses, Ended);
         FirstFault = Disruptions.Of(trial).Find(action => !action.Kind.IsUndo)?.Requested;
         Replicas = new ReplicaHistory(history);
         Partitions = [.. trial.Scenario.Topology.Topics.SelectMany(topic => Enumerable.Range(0, topic.Partitions).Select(partition =>
@@ -95,6 +98,12 @@ internal sealed class Timeline
 
     /// <summary>Faults that cost the cluster nodes.</summary>
     public IReadOnlyList<NodeLoss> Strikes { get; }
+
+    /// <summary>The same with the faults that made voters wait for their disks.</summary>
+    public IReadOnlyList<NodeLoss> QuorumFaults { get; }
+
+    /// <summary>The run from its first fault on, cut at each fault and undo.</summary>
+    public IReadOnlyList<FaultPeriod> Periods { get; }
 
     /// <summary>When the first fault was requested, whether it cost the cluster nodes or not; null where none was.</summary>
     public TimeSpan? FirstFault { get; }

@@ -31,10 +31,9 @@ internal sealed record Undoing(TimeSpan Requested, TimeSpan Helps, TimeSpan Done
         var helps = nodes.Select(node => Booted(history, undo, node) ?? undo.Requested).DefaultIfEmpty(undo.Requested).Min();
         var done = nodes.Select(node => undo.On(node.Name)!.Applied?.Seen ?? helps).Append(helps).Max();
         var waits = nodes.Where(node => node.IsBroker).Select(broker => OldSessionWait(history, undo, broker));
-        var lastEffect = undo.Entries.SelectMany(entry => entry.Ended).Max(fault => fault.TookEffect);
         return new(undo.Requested, helps, done)
         {
-            JustBefore = Span.Later(undo.Requested - Timeline.ClockTolerance, lastEffect ?? TimeSpan.Zero),
+            JustBefore = FaultPeriod.JustBefore(undo),
             Within = undo.Parent?.Kind,
             Request = undo.Request,
             AwaitedOldSession = waits.FirstOrDefault(wait => wait is not null),

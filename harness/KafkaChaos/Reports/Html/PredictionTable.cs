@@ -17,7 +17,7 @@ internal static class PredictionTable
         [
             new("The quorum has a leader again", Checking.Quorum.Property, expect.QuorumElectedWithin, FigureIds.QuorumElectionTime)
             {
-                NeededUndo = standstills.QuorumLosses.Count > 0,
+                NeededUndo = Outcomes.Of(trial).QuorumLosses.Count > 0,
             },
             new("Every partition has a leader again", Leaders.Property, expect.LeadersElectedWithin, FigureIds.SlowestLeaderElection)
             {

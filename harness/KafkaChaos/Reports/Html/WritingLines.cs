@@ -62,7 +62,7 @@ internal static class WritingLines
     private static List<Stretch> Pauses(Trial trial) =>
     [
         .. from writer in ProducerPauses.Of(trial, out _)
-           from pause in writer.All
+           from pause in writer.Gaps
            where pause.Length.TotalMilliseconds > LeastOutage
            select new Stretch(FaultBands.Milliseconds(pause.From), FaultBands.Milliseconds(pause.To)) { IsOpen = pause.IsOpen },
     ];

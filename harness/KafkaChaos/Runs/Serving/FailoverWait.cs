@@ -71,8 +71,8 @@ internal sealed class FailoverWait
         // While the probe is cut off, no time would show what the quorum does.
         var seesQuorum = !ProbeCuts.HoldAt(soFar, soFar.History.Latest);
         var writes = ProducerPauses.Of(soFar, out _)
-            .Select(pauses => (pauses.Writer.Name, Fate: now.Of(pauses)))
-            .Concat(seesQuorum ? [(Name: "the quorum", Fate: now.OfQuorum())] : [])
+            .Select(pauses => (pauses.Writer.Name, now.Of(pauses).Fate))
+            .Concat(seesQuorum ? [(Name: "the quorum", now.Of(QuorumSeries.Of(soFar)).Fate)] : [])
             .Where(subject => subject.Fate is WriteFate.FailingOver or WriteFate.Stopping)
             .Select(subject => $"{subject.Name} has neither carried on nor stopped");
         return awaitsElections && seesQuorum && now.HasMajority ? writes.Concat(DueElections(soFar, now)) : writes;

@@ -87,7 +87,7 @@ public sealed class ClientComparisonTests
         var table = comparison.TableOf(story.Trial, story.Judge())!;
 
         Assert.That(table.Libraries.Single().Lines, Is.EqualTo(lines));
-        Assert.That(table.Libraries.Single().Rows.Select(row => row.Pause), Is.EqualTo((string[])["16.5 s", "7.5 s"]));
+        Assert.That(table.Libraries.Single().Rows.Select(row => row.Pause), Is.EqualTo((string[])["16 s", "7 s"]));
         Assert.That(ClientsPage.Of(table, "."), Does.Contain("new leaders after 6.8 s").And.Contain(lines ?? "Nothing is recommended"));
     }
 

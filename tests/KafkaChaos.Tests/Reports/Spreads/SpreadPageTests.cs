@@ -138,17 +138,26 @@ public sealed class SpreadPageTests
     }
 
     [Test]
-    public void Run_WhoseSiteWasBackWithinAnOrdinaryFailover_ProvesNoStop()
+    public async Task Run_WhoseSiteWasBackWithinAnOrdinaryFailover_ProvesNoStop()
+    {
+        var recorded = await Outages.StoredOutages.ReadAsync("failover-called-until-undo");
+
+        var run = SpreadRun.Of(recorded)!;
+
+        Assert.That(recorded.Judge().Verdict, Is.EqualTo(Verdict.Passed));
+        Assert.That((run.Waits, run.IsInconclusive), Is.EqualTo((true, true)));
+    }
+
+    [Test]
+    public void Run_WhoseWritesResumedBeforeTheSiteCouldHelp_DoesNotWait()
     {
         var story = new Story();
         story.Change<FaultRequested>(request => request.Step == 1, request => request with { At = Moment.S(25) });
         story.Scenario = story.Scenario with { Expect = new(RecoveredWithin: Moment.S(60)) };
-        var recorded = new RecordedRun(story.Scenario, story.History, new Dictionary<string, string>());
 
-        var run = SpreadRun.Of(recorded)!;
+        var run = SpreadRun.Of(new(story.Scenario, story.History, new Dictionary<string, string>()))!;
 
-        Assert.That(recorded.Judge().Findings.Where(finding => finding.Verdict != Verdict.Passed), Is.Empty);
-        Assert.That((run.Waits, run.IsInconclusive), Is.EqualTo((true, true)));
+        Assert.That((run.Waits, run.IsInconclusive), Is.EqualTo((false, false)));
     }
 
     [Test]

@@ -141,7 +141,7 @@ internal sealed class Consumption
             var limit = WaitLimits.OfConsumers(_trial, consumer?.Name, log.Topic);
             var during = new Span(Timeline.Of(_trial).Began ?? TimeSpan.Zero, Timeline.Of(_trial).Ended);
             var absences = ClientPresence.Absences(_trial.Scenario, consumer?.Program, _trial.History);
-            _intakes.TryAdd(reader.Name, new(reader.Name, during, absences));
+            _intakes.TryAdd(reader.Name, new(reader.Name, during, absences) { Reads = new() });
             known = new Delays(reader, log, limit, during.From, _steps)
             {
                 Load = consumer,

@@ -6,6 +6,9 @@ namespace KafkaChaos.Checking;
 /// <param name="absences">When it had not started, or was lost with its zone.</param>
 internal sealed class Intake(string reader, Span load, List<(TimeSpan From, TimeSpan To)> absences)
 {
+    // A fast load has millions of records.
+    private static readonly TimeSpan ReadResolution = TimeSpan.FromMilliseconds(20);
+
     private TimeSpan _last = load.From;
     private Delivery? _latest;
 
@@ -13,6 +16,9 @@ internal sealed class Intake(string reader, Span load, List<(TimeSpan From, Time
 
     /// <summary>The longest time in which it got no record at all.</summary>
     public Span LongestGap { get; private set; }
+
+    /// <summary>When it got records, to within a few milliseconds; null if that is not kept.</summary>
+    public SortedTimes? Reads { get; init; }
 
     /// <summary>All such times that are long.</summary>
     public LongWaits Gaps { get; } = new();
@@ -29,6 +35,11 @@ internal sealed class Intake(string reader, Span load, List<(TimeSpan From, Time
     public void Add(Delivery delivery, bool isReadAgain)
     {
         _latest = delivery;
+        if (Reads is not null && !(delivery.Handed.At - Reads.Last < ReadResolution))
+        {
+            Reads.Add(delivery.Handed.At);
+        }
+
         EndGap(Span.Earlier(delivery.Handed.At, load.To));
         if (isReadAgain)
         {

@@ -115,9 +115,7 @@ internal static class AlertTruths
         return times.DefaultIfEmpty().Max();
     }
 
-    // A write through any session proves a quorum. A session that loses its connection alone shows no outage.
-    private static TimeSpan OfQuorum(Trial trial, Span window) =>
-        WriteWindows.Between(trial.History.Of<QuorumWrite>(), window).Max(between => between.Length);
+    private static TimeSpan OfQuorum(Trial trial, Span window) => QuorumSeries.Of(trial).During(window).Longest.Length;
 
     /// <summary>The longest time at a stretch in which something held, by its changes in their order.</summary>
     private static TimeSpan Longest(IEnumerable<(TimeSpan At, bool Holds)> changes, Span window)

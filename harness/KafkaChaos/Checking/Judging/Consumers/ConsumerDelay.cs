@@ -39,7 +39,7 @@ internal static class ConsumerDelay
             .. from delay in all.SelectMany(delays => delays.Overdue)
                orderby delay.Beyond descending
                let own = stated.Clients.GetValueOrDefault(delay.Of.Load?.Name ?? "")
-               select new Objection(HarmKind.Delay, delay.Wait, delay.Allowed)
+               select new StallObjection(HarmKind.Delay, Stall.Of(trial, delay.Of, delay.Wait), delay.Wait, delay.Allowed)
                {
                    Subject = delay,
                    IsLimitStated = (own?.DeliveredWithin ?? stated.DeliveredWithin) is not null,

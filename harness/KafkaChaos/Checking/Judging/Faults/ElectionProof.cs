@@ -80,9 +80,9 @@ internal static class ElectionProof
             from measured in ProducerPauses.Of(trial, out _)
             from move in moves
             where move.IsOf(measured.Writer.Partition)
-            from pause in measured.All
-            where pause.To > move.State.Since && pause.From < move.State.At + NewsTravels
-            select (TimeSpan?)ClientImpact.WaitIn(trial, measured.Writer, pause);
+            from pause in measured.Gaps
+            where pause.To > move.State.Since && pause.After < move.State.At + NewsTravels
+            select (TimeSpan?)pause.Length;
         return pauses.Max();
     }
 }

@@ -15,8 +15,8 @@ internal sealed record RestartsFact(Verdict Verdict) : Fact(Restarts.Property, V
     /// <summary>The same without the brokers that left for good.</summary>
     public required IReadOnlyList<Absence> Restarted { get; init; }
 
-    /// <summary>The pauses in which a producer had to wait for a broker, the longest first.</summary>
-    public IReadOnlyList<Shortage> Waits => [.. Deciding<Shortage>()];
+    /// <summary>The stalls in which a partition had too few replicas, with the brokers that it lacked, the longest first.</summary>
+    public IReadOnlyList<(Stall Stall, List<string> Lacking)> Waits => [.. Deciding<(Stall, List<string>)>()];
 
     /// <summary>The longest time between two acknowledgements, whatever its cause; null if there were fewer.</summary>
     public required Span? LongestPause { get; init; }
@@ -71,33 +71,52 @@ internal static class Restarts
     {
         var (timeline, measured) = (Timeline.Of(trial), ProducerPauses.Of(trial, out _));
         var writers = measured.Select(pauses => pauses.Writer).ToList();
-        var shortages = writers.SelectMany(writer => Shortage.Of(trial, absences, writer))
-            .Select(wait => (wait.Pause, Subject: (object)wait));
+        var shortages =
+            from explained in StallExplainer.Of(trial).All
+            where explained.Stall.Kind == StallKind.Write
+            let lacking = LackingIn(trial, explained)
+            where lacking.Count > 0
+            select (explained.Stall, Subject: (object)(explained.Stall, lacking));
 
         // A producer also needs the coordinator of its transactions, and a quorum to elect its leader.
         var outages = Standstills.Of(trial).Producers
-            .Where(stopped => stopped is { IsLasting: true, Undo.Within.IsRolling: true })
-            .Select(stopped => (stopped.Pause, Subject: (object)stopped));
-        var waits = shortages.Concat(outages.Where(outage => outage.Pause.Length >= Shortage.Shortest))
-            .Where(wait => !(wait.Pause.Length <= trial.Scenario.Expect.UnavailableAtMost))
-            .Where(wait => steps is null || IsDueToRestart(timeline, wait.Pause, absences, steps))
-            .OrderByDescending(wait => wait.Pause.Length);
+            .Where(stopped => stopped is { IsLasting: true, Undo.Within.IsRolling: true } && stopped.Pause.Length >= LongWaits.Notable)
+            .Select(stopped => (stopped.Stall, Subject: (object)stopped));
+        var waits = shortages.Concat(outages)
+            .Where(wait => !(wait.Stall.Span.Length <= trial.Scenario.Expect.UnavailableAtMost))
+            .Where(wait => steps is null || IsDueToRestart(timeline, wait.Stall.Span, absences, steps))
+            .OrderByDescending(wait => wait.Stall.Span.Length)
+            .Select(wait => new StallObjection(HarmKind.Outage, wait.Stall, wait.Stall.Span) { Subject = wait.Subject });
         var restarted = absences.FindAll(absence => absence.Until is not null || !timeline.IsRetired(absence.Node, timeline.End));
-        var longest = measured.Select(pauses => pauses.Acknowledgements)
-            .SelectMany(times => times.Zip(times.Skip(1), (from, to) => (Span?)new Span(from, to)))
+        var longest = measured.SelectMany(pauses => pauses.Gaps.Skip(1))
+            .Where(gap => !gap.IsOpen)
+            .Select(gap => (Span?)gap.Span)
             .MaxBy(pause => pause!.Value.Length);
         var (lastPoll, lastReturn) = (timeline.ObserverGaps.StaleMetadata, absences.Max(absence => absence.Until ?? timeline.Ended));
         return new(Verdict.Inconclusive)
         {
             Absences = absences,
             Restarted = restarted,
-            Objections = [.. waits.Select(wait => new Objection(HarmKind.Outage, wait.Pause) { Subject = wait.Subject })],
+            Objections = [.. waits],
             LongestPause = longest,
             AtLongestPause = longest is { } pause ? Nearest(restarted, pause) : null,
             Unassigned = writers.Find(writer => writer.Partition.Replicas is null)?.Partition,
             EarlyLastPoll = lastPoll < lastReturn ? lastPoll : null,
             Changes = changes,
         };
+    }
+
+    // Too few replicas for a shorter time may only be a change of the ISR that a poll saw late.
+    private static List<string> LackingIn(Trial trial, ExplainedStall explained)
+    {
+        var stall = explained.Stall;
+        var pieces = (
+            from piece in explained.Pieces
+            let lacking = PartitionPath.At(trial, stall.Partition!, piece.Span.Middle)?.Lacking(stall.Producer!.Acks)
+            where lacking is [_, ..] && stall.Partition!.Replicas is not null
+            select (piece.Span.Length, Lacking: lacking)).ToList();
+        var isCertain = Span.Total(pieces.Select(piece => piece.Length)) >= LongWaits.Notable;
+        return isCertain ? [.. pieces.SelectMany(piece => piece.Lacking).Distinct()] : [];
     }
 
     // A pause counts as a wait for a broker only if the replicas and the ISR of that time show it.

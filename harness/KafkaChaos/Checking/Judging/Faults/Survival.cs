@@ -1,4 +1,5 @@
 using KafkaChaos.Model;
+using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
@@ -17,6 +18,19 @@ internal sealed record PredictionsFact(NodeLoss Loss, Span Window, IReadOnlyList
 
     /// <summary>The line that lets this fault cause an outage; null if there is none.</summary>
     public AcceptedHarm? Accepted { get; init; }
+
+    /// <summary>The plan's answers for this fault of which the run showed nothing.</summary>
+    public required IReadOnlyList<(PlanColumn Column, Answer Answer)> Untested { get; init; }
+}
+
+/// <summary>The questions of the plan's table that <see cref="Survival"/> answers. Other checks have the controller and lost records.</summary>
+internal enum PlanColumn
+{
+    Quorum,
+    Groups,
+    Transactions,
+    Readable,
+    Writable,
 }
 
 /// <summary>Producers, consumers or the quorum waited for an undo, although no prediction covers that.</summary>
@@ -43,7 +57,7 @@ internal static class Survival
 
         List<Fact> facts = [.. timeline.Strikes.Select(loss => Measure(trial, loss)).OfType<PredictionsFact>()];
 
-        // Predictions cover neither consumers, nor restarts, nor faults that leave every node in the cluster.
+        // Predictions cover neither reading, nor restarts, nor faults that leave every node in the cluster.
         if (mustRecover && !facts.Exists(fact => fact.Objections.Any(IsInexcusable)))
         {
             // A failover that an undo has cut short is no outage, but a longer wait would test it. A restart has no wait.
@@ -83,16 +97,40 @@ internal static class Survival
             Refuted = refuted,
             Accepted = accepted,
             IsLimitStated = damage.Count > 0,
-            Objections = (damage.Count > 0 ? damage : refuted).ConvertAll(cell => ObjectTo(cell, measured.Window.To)),
+            Untested = UntestedColumns(trial, loss, cells.FindAll(cell => cell.Survived is not null)),
+            Objections = [.. (damage.Count > 0 ? damage : refuted).OrderBy(UrgencyOf).Select(cell => ObjectTo(cell, measured.Window.To))],
         };
+    }
+
+    private static (int Kind, TimeSpan Brevity) UrgencyOf(SurvivalCell cell) =>
+        cell.Stall is { } stall ? stall.Urgency : (int.MaxValue, TimeSpan.Zero);
+
+    private static List<(PlanColumn, Answer)> UntestedColumns(Trial trial, NodeLoss loss, List<SurvivalCell> tried)
+    {
+        var table = new LossTable(loss.Topology, TopicAcks.Of(trial.Scenario.Load));
+        var row = table.Row(LossKind.Single, Unit.Node, "", [.. loss.Down], alike: 1);
+
+        // The plan answers for the group that is hit hardest. One that survived says nothing of that.
+        var coordinated = tried.OfType<CoordinatorCell>()
+            .Where(cell => !cell.Predicted || (cell.IsOfGroup ? row.Groups : row.Transactions)?.Answer == Answer.Yes)
+            .ToList();
+        (PlanColumn Column, Answer? Answer, bool IsTested)[] columns =
+        [
+            (PlanColumn.Quorum, row.Quorum?.Answer, tried.Exists(cell => cell is QuorumCell)),
+            (PlanColumn.Groups, row.Groups?.Answer, coordinated.Exists(cell => cell.IsOfGroup)),
+            (PlanColumn.Transactions, row.Transactions?.Answer, coordinated.Exists(cell => !cell.IsOfGroup)),
+            (PlanColumn.Readable, row.Topics.Max(topic => (Answer?)topic.Readable.Answer), tried.Exists(cell => cell is LeaderCell)),
+            (PlanColumn.Writable, row.Topics.Max(topic => (Answer?)topic.Writable.Answer), tried.Exists(cell => cell is WriterCell)),
+        ];
+        return [.. from column in columns where column is { Answer: not null, IsTested: false } select (column.Column, column.Answer!.Value)];
     }
 
     // What can't survive by the plan needs the undo, whether the outage was long enough to show it or not.
     private static bool NeedsUndo(SurvivalCell cell) => !(cell.Survived ?? cell.Predicted);
 
     // What can't survive by the plan could not on any host.
-    private static Objection ObjectTo(SurvivalCell cell, TimeSpan until) =>
-        new(cell.Predicted ? HarmKind.Delay : HarmKind.Violation, new(cell.Due.From, until), cell.Due.Limit)
+    private static StallObjection ObjectTo(SurvivalCell cell, TimeSpan until) =>
+        new(cell.Predicted ? HarmKind.Delay : HarmKind.Violation, cell.Stall, new(cell.Due.From, until), cell.Due.Limit)
         {
             Verdict = cell.IsThin ? Verdict.Inconclusive : Verdict.Failed,
             Subject = cell,
@@ -103,7 +141,8 @@ internal static class Survival
 
     private static UndoNeededFact OfStandstills(IEnumerable<Standstill> stopped)
     {
-        var waits = stopped.Select(standstill => new Objection(HarmKind.Outage, standstill.Pause)
+        var longestFirst = stopped.OrderBy(standstill => standstill.Stall.Urgency);
+        var waits = longestFirst.Select(standstill => new StallObjection(HarmKind.Outage, standstill.Stall, standstill.Pause)
         {
             Verdict = standstill.IsLasting ? Verdict.Failed : Verdict.Inconclusive,
             Subject = standstill,

@@ -1,4 +1,5 @@
 using KafkaChaos.Histories;
+using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
@@ -15,6 +16,9 @@ internal abstract record SurvivalCell(bool Predicted, bool? Survived)
 
     /// <summary>Whether it was seen too seldom to be sure of.</summary>
     public bool IsThin { get; init; }
+
+    /// <summary>The longest wait of its subject during the fault; null if there was none, or if it has no subject.</summary>
+    public Stall? Stall { get; init; }
 
     public bool IsRefuted => Survived is { } survived && survived != Predicted && !IsContraryExpected;
 }
@@ -53,4 +57,15 @@ internal sealed record WriterCell(bool Predicted, bool? Survived, PartitionWrite
     public required TimeSpan Since { get; init; }
 
     public required IReadOnlyList<TimeSpan> Acknowledged { get; init; }
+}
+
+/// <summary>Whether a group can commit its offsets, or a producer its transactions. Each needs its coordinator.</summary>
+/// <param name="Predicted">Whether it must survive.</param>
+/// <param name="Survived">Null if the run did not show it.</param>
+/// <param name="Client">The group or the producer.</param>
+/// <param name="Partition">That of the internal topic whose leader is the coordinator.</param>
+internal sealed record CoordinatorCell(bool Predicted, bool? Survived, string Client, PartitionName Partition)
+    : SurvivalCell(Predicted, Survived)
+{
+    public bool IsOfGroup => Partition.Topic == TopicClass.OffsetsName;
 }

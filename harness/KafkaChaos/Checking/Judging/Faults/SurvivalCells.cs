@@ -4,7 +4,7 @@ using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>Measures the cells of one fault, from its effect to its undo or the next fault.</summary>
+/// <summary>Holds the outcomes of one fault against the plan, from its effect to its undo or the next fault.</summary>
 internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
 {
     // No error about the moment of a fault explains this many acknowledgements.
@@ -59,53 +59,97 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
         _timeline.Exits.Any(exit => exit.At >= loss.First && exit.At <= _to && !loss.Down.Contains(exit.Node))
         || _topology.Nodes.Any(node => !loss.Down.Contains(node.Name) && !_timeline.IsUp(node.Name, _from));
 
+    // The plan knows nothing of disks that hang.
     private bool HasQuorumPrediction() =>
-        !loss.IsOpen && !_timeline.IsWatched && _topology.Members.Any() && !HeldQuorum.Of(trial).Judges(loss);
+        !loss.IsOpen && !_timeline.IsWatched && _topology.Members.Any() && !loss.LacksOnlyDisks;
 
     private QuorumCell OfQuorum()
     {
-        var predicted = Planning.Quorum.Survives(_topology, loss.Down);
-        var tried = trial.History.Of<QuorumWrite>().Where(write => write.Invoked >= _from && write.At < _to).ToList();
-        var election = Bounds.Election(_topology, _settings, loss.Requested.Fault.IsSilent());
-
-        // One write refutes a predicted loss, but a quorum survives only if it keeps accepting them.
-        var lastBeforeRelapse = predicted ? new Aftermath(trial, loss).LastBeforeRelapse(tried, election) : null;
-        var accepted = lastBeforeRelapse is null ? tried.Find(write => write.Outcome == Outcome.Ok) : null;
-        var firstFailed = tried.Find(write => !(write.Invoked <= lastBeforeRelapse?.At));
-        var hadItsChance = (firstFailed is not null && Lasted > election) || Standstills.Of(trial).QuorumLosses.Contains(loss);
-        return new(predicted, Survived(worked: accepted is not null, hadItsChance))
+        var outcome = QuorumOutcome.All(trial).First(known => known.Loss.Action == loss.Action);
+        var (predicted, last) = (outcome.LeftMajority, outcome.LastBeforeRelapse);
+        var firstFailed = outcome.Tried.FirstOrDefault(write => write.Outcome != Outcome.Ok && !(write.Invoked <= last?.At));
+        var survived = Survived(worked: !outcome.HasStopped && outcome.Writes.SurvivedSince(_from) == true, outcome.HasStopped);
+        return new(predicted, survived)
         {
-            Accepted = accepted,
-            FailingSince = lastBeforeRelapse?.At ?? _from,
+            Accepted = survived == true ? outcome.FirstAccepted : null,
+            FailingSince = last?.At ?? _from,
             FirstFailed = firstFailed,
             IsContraryExpected = Stated.QuorumSurvives is { } stated && stated != predicted,
-            Due = (lastBeforeRelapse?.At ?? loss.Last, election),
+            Due = (last?.At ?? loss.Last, outcome.ElectionTime),
+            Stall = ClientImpact.Of(trial).QuorumStallIn(new(last?.At ?? _from, _to)),
         };
     }
 
     private IEnumerable<SurvivalCell> OfPartitions(bool hasOtherOutage)
     {
         // A node that is only cut off may go on by itself, and one that is slow or hidden from clients is not lost.
-        var earlier = Disruptions.Of(trial).Where(action => action.Requested < _to);
-        var states = new LossTracker(_timeline.Modes).After(earlier.Select(action => action.Request));
+        var (states, isHindered) = (new LossTracker(_timeline.Modes), false);
+        foreach (var period in _timeline.Periods.TakeWhile(period => period.Span.From < _to))
+        {
+            states.Take(period.Cause.Request);
+            isHindered |= period.Span.To > _from && _topology.Nodes.Any(node =>
+                (states[node.Name] & (NodeState.Isolated | FaultKind.Degraded)) != 0 && !loss.Down.Contains(node.Name));
+        }
+
         var mayGoOn = states.CutOff.Any(node => loss.Down.Contains(node) && (states[node] & NodeState.Down & ~NodeState.Cut) == 0);
-        var isHindered = _topology.Nodes.Any(node =>
-            (states[node.Name] & (NodeState.Isolated | FaultKind.Degraded)) != 0 && !loss.Down.Contains(node.Name));
         var canElect = !isHindered && !hasOtherOutage && !loss.IsOpen && Planning.Quorum.Survives(_topology, loss.Down);
 
         var dead = _topology.Brokers.Where(broker => loss.Down.Contains(broker.Name)).Select(broker => broker.Id).ToHashSet();
-        var hit = _timeline.Partitions.Where(partition => ReplicasOf(partition)?.Any(dead.Contains) == true)
-            .Select(partition => (Partition: partition, Writers: WritersOf(partition)))
-            .ToList();
-        var inFlight = LongestInFlight(hit.SelectMany(affected => affected.Writers));
+        var hit = _timeline.AllPartitions.Where(partition => ReplicasOf(partition)?.Any(dead.Contains) == true).ToHashSet();
+        var writers = ProducerPauses.Of(trial, out _).Where(pauses => !pauses.Writer.WasAbsent(trial, _from, _to)).ToList();
+        writers.RemoveAll(pauses => pauses.Writer.Load.TransactionRecords == 0 && !hit.Contains(pauses.Writer.Partition));
+        var byPartition = writers.ToLookup(pauses => pauses.Writer.Partition);
+        var inFlight = LongestInFlight(writers);
+        var ofTopics =
+            from partition in _timeline.Partitions.Where(hit.Contains)
+            let live = ReplicasOf(partition)!.Count(broker => !dead.Contains(broker))
+            let ofWriters = byPartition[partition].Select(pauses => OfWriter(pauses, live, inFlight[pauses.Writer]))
+            from cell in ofWriters.OfType<SurvivalCell>().Prepend(OfLeader(partition, live))
+            select (Cell: cell, Partition: partition);
+        var ofCoordinators = OfGroups().Concat(OfTransactions(writers, inFlight))
+            .Where(cell => hit.Contains(cell.Partition))
+            .Select(cell => (Cell: (SurvivalCell)cell, cell.Partition));
         return
-            from affected in hit
-            let live = ReplicasOf(affected.Partition)!.Count(broker => !dead.Contains(broker))
-            let mustSurviveAsPredicted = canElect && WasFullyInSync(affected.Partition)
-            let writers = affected.Writers.Select(writer => OfWriter(writer, live, inFlight.GetValueOrDefault(writer)))
-            from cell in writers.Prepend<SurvivalCell>(OfLeader(affected.Partition, live))
-            where cell.Predicted ? mustSurviveAsPredicted : !mayGoOn
-            select cell;
+            from found in ofTopics.Concat(ofCoordinators)
+            where found.Cell.Predicted ? canElect && WasFullyInSync(found.Partition) : !mayGoOn
+            select found.Cell;
+    }
+
+    private IEnumerable<CoordinatorCell> OfGroups() =>
+        from commits in CommitSeries.Of(trial)
+        where commits.WasBusy(Window)
+        let cell = OfCoordinated(commits, commits.Group, commits.Offsets)
+        select cell with
+        {
+            IsContraryExpected = cell.Predicted && (Stated.DeliveredWithin >= Lasted || Stated.ConsumerUnavailableAtMost >= Lasted),
+        };
+
+    // All partitions of a transaction commit together, so the one that fared best speaks for the producer.
+    private IEnumerable<CoordinatorCell> OfTransactions(List<ProducerPauses> writers, Dictionary<PartitionWriter, TimeSpan> inFlight) =>
+        from producer in writers.GroupBy(pauses => pauses.Writer.Load)
+        let state = Coordinators.OfTransactions(trial, producer.Key.Name)
+        where state is not null
+        let pauses = producer.MaxBy(own => OutcomeOf(own).LastWrite)!
+        let cell = OfCoordinated(pauses, producer.Key.Name, state)
+        select cell with
+        {
+            Survived = cell.Predicted ? KeptWriting(pauses, inFlight[pauses.Writer]) : cell.Survived,
+            IsContraryExpected = IsContraryExpectedOfWriter(cell.Predicted),
+            Due = (loss.Last, trial.Expect.UnavailableAtMost!.Value),
+        };
+
+    private CoordinatorCell OfCoordinated(WriteSeries subject, string client, PartitionName coordinator)
+    {
+        // Until the cluster has noticed the loss, a success refutes nothing.
+        var outcome = OutcomeOf(subject);
+        var survived = outcome.SurvivedSince(outcome.IsRuledOut ? Noticed() : _from);
+        var ordinary = subject.StallOf(subject.GapAt(_to)).Timeouts!.OrdinaryFailover(trial, _to);
+        return new(!outcome.IsRuledOut, survived, client, coordinator)
+        {
+            IsContraryExpected = false,
+            Due = (loss.Last, ordinary),
+            Stall = LongestStallOf(subject),
+        };
     }
 
     private LeaderCell OfLeader(PartitionName partition, int live)
@@ -123,15 +167,22 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
         };
     }
 
-    private WriterCell OfWriter(PartitionWriter writer, int live, TimeSpan inFlight)
+    /// <returns>Null if its partition can be written, but the plan rules out the transaction that it is a part of.</returns>
+    private WriterCell? OfWriter(ProducerPauses pauses, int live, TimeSpan inFlight)
     {
+        var writer = pauses.Writer;
         var topic = _topology.Topics.First(layout => layout.Name == writer.Partition.Topic);
         var prediction = Planner.PredictTopic(topic, writer.Load.Acks, live);
         var predicted = prediction.Writable;
+        if (predicted && writer.Load.TransactionRecords > 0 && OutcomeOf(pauses).IsRuledOut)
+        {
+            return null;
+        }
+
         var since = predicted ? _from : Noticed();
         var times = since < _to ? writer.Acknowledged(since, _to) : [];
         var survived = predicted
-            ? KeptWriting(writer, times, inFlight)
+            ? KeptWriting(pauses, inFlight)
             : Survived(worked: times.Count > 0, hadItsChance: since < _to && inFlight > TimeSpan.Zero);
         return new(predicted, survived, writer)
         {
@@ -140,12 +191,21 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
             Since = since,
             Acknowledged = times,
             IsThin = survived == true && times.Count < EnoughAcknowledgements,
-            IsContraryExpected = predicted
-                ? Stated.UnavailableAtMost >= Lasted || Stated.UnavailableAtLeast > TimeSpan.Zero
-                : Stated.UnavailableAtMost < Lasted,
+            IsContraryExpected = IsContraryExpectedOfWriter(predicted),
             Due = (loss.Last, trial.Expect.UnavailableAtMost!.Value),
+            Stall = LongestStallOf(pauses),
         };
     }
+
+    private bool IsContraryExpectedOfWriter(bool predicted) => predicted
+        ? Stated.UnavailableAtMost >= Lasted || Stated.UnavailableAtLeast > TimeSpan.Zero
+        : Stated.UnavailableAtMost < Lasted;
+
+    private WriteOutcome OutcomeOf(WriteSeries subject) => Outcomes.Of(trial).Before(_to, subject);
+
+    private Stall? LongestStallOf(WriteSeries subject) => ClientImpact.Of(trial).StallsOf(subject)
+        .Where(stall => stall.Span.Overlap(Window) > TimeSpan.Zero)
+        .MaxBy(stall => stall.Span.Overlap(Window));
 
     // Until the cluster notices a dead broker, it may still answer what that held, or count it as in sync.
     private TimeSpan Noticed()
@@ -155,15 +215,15 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
         return loss.Last + Bounds.Expiry(_topology, _settings, needsElection) + syncLimit;
     }
 
-    // Acknowledgements right after the fault show nothing if writing then stops until the undo.
-    private bool? KeptWriting(PartitionWriter writer, List<TimeSpan> acknowledged, TimeSpan inFlight)
+    // The plan is wrong only if the cluster had a request for longer than the producer's limit allows.
+    private bool? KeptWriting(ProducerPauses pauses, TimeSpan inFlight)
     {
-        var stoppedUntilUndo = Standstills.Of(trial).All.Any(wait => wait.IsOf(writer) && wait.Undo.Requested == _to);
-        if (acknowledged.Count > 0 && !stoppedUntilUndo)
+        if (OutcomeOf(pauses).SurvivedSince(_from) == true)
         {
             return true;
         }
 
+        var writer = pauses.Writer;
         var wroteBefore = writer.Acknowledged(TimeSpan.Zero, loss.First).Count > 0;
         return inFlight > WaitLimits.AtMost(trial, writer.Load) && wroteBefore ? false : null;
     }
@@ -172,15 +232,11 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
     private static bool? Survived(bool worked, bool hadItsChance) => worked || hadItsChance ? worked : null;
 
     /// <summary>For how long each writer had a request with the cluster at a stretch, after its last acknowledgement.</summary>
-    private Dictionary<PartitionWriter, TimeSpan> LongestInFlight(IEnumerable<PartitionWriter> writers)
+    private Dictionary<PartitionWriter, TimeSpan> LongestInFlight(List<ProducerPauses> writers)
     {
-        var silences = writers.Select(writer => new Silence(writer, writer.Acknowledged(_from, _to).LastOrDefault(loss.Last), _to));
+        var silences = writers.Select(pauses => new Silence(pauses.Writer, Span.Later(pauses.GapAt(_to).From, loss.Last), _to));
         return InFlight.Of(trial, [.. silences]).ToDictionary(silence => silence.Key.Writer, silence => silence.Value.Longest);
     }
-
-    private List<PartitionWriter> WritersOf(PartitionName partition) => trial.Scenario.Load is { } load
-        ? [.. PartitionWriter.Of(partition, load, Ledger.Of(trial.History)).Where(writer => !writer.WasAbsent(trial, _from, _to))]
-        : [];
 
     private IReadOnlyList<int>? ReplicasOf(PartitionName partition) => _timeline.ReplicasAt(partition, loss.Requested.At);
 

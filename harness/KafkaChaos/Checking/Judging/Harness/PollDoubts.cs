@@ -21,7 +21,7 @@ internal static class PollDoubts
             or RecoveryFact { Case: RecoveryCase.MetadataStale } => PollReasons.WhyStale(trial),
 
         // A fault that hinders the whole probe does so in every run. One session that is slow may not be again.
-        QuorumWindowsFact { OfAllSessions.TooLong: [] } => PollReasons.SlowSession,
+        QuorumWindowsFact { Objections: [] } => PollReasons.SlowSession,
         ExpectedAlertFact { Doubt: SilenceDoubt.EvaluationsPaused } => PollReasons.AlertsPaused(Evaluations(trial)),
         ExpectedAlertFact { Doubt: SilenceDoubt.EvaluatedInPart } => PollReasons.AlertsInPart(Evaluations(trial)),
         AvailabilityFact { Objections: [PauseObjection worst, ..] } => OfPause(worst, trial),

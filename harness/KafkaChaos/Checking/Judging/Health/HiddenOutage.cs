@@ -36,11 +36,10 @@ internal sealed record HiddenOutage(Span Span, IReadOnlyList<string> Nodes, Hist
         var health = new PartitionHealth(trial);
         return
             from pauses in ProducerPauses.Of(trial, out _)
-            where pauses.Longest.Length > shortest
-            from pause in pauses.All
-            where pause.Length > shortest
-            from healthy in health.Within(pauses.Writer.Partition, new Span(pause.From, pause.To))
-            where healthy.Span.Length > shortest
+            from pause in pauses.Gaps
+            where pause.Idle + pause.Length > shortest
+            from healthy in health.Within(pauses.Writer.Partition, pause.Span)
+            where pause.Idle + healthy.Span.Length > shortest
             select new HiddenOutage(
                 healthy.Span, [.. healthy.State.InSync.Select(Timeline.Of(trial).NameOf)], healthy.State, pauses.Writer);
     }

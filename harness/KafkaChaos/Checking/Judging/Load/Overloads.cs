@@ -40,8 +40,7 @@ internal static class Overloads
         var ready = timeline.RegistrationsAfter(node.Id, start).FirstOrDefault(seen => node.IsBroker && seen.Registered)?.At;
         var span = reached.Span with { From = new[] { reached.Span.From, ready, timeline.Began }.Max()!.Value };
         var afterBurst = span with { From = span.From + Burst };
-        var longest = StallExplainer.Of(trial).All
-            .FirstOrDefault(explained => !explained.Stall.MayBeLinger && explained.Pieces.Any(WaitsForNode));
+        var longest = StallExplainer.Of(trial).All.FirstOrDefault(explained => explained.Pieces.Any(WaitsForNode));
         return longest is null ? null : new(reached with { Span = span }, afterBurst.From) { Backlog = longest };
 
         bool WaitsForNode(StallPiece piece) =>

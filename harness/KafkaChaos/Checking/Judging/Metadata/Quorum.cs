@@ -1,9 +1,10 @@
 using KafkaChaos.Histories;
+using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
 /// <summary>
-/// After each loss of nodes the quorum does what was expected: it accepts writes in time, under a new leader if the
+/// After each loss of nodes, and each fault on a voter's disk, the quorum does what was expected: it accepts writes in time, under a new leader if the
 /// old one was lost, or it accepts none until the undo.
 /// </summary>
 /// <remarks><see cref="QuorumOutcome"/> measures, and <see cref="QuorumDecision"/> decides for one loss.</remarks>
@@ -19,18 +20,20 @@ internal static class Quorum
         }
 
         var outcomes = QuorumOutcome.All(trial);
-        var held = HeldQuorum.Of(trial);
-        var anyTookMajority = held.TookMajority || outcomes.Any(outcome => !outcome.LeftMajority);
+        var anyTookMajority = outcomes.Any(outcome => !outcome.LeftMajority);
         var facts =
             from outcome in outcomes
-            where !held.Judges(outcome.Loss) && !IsOfRebuild(trial, outcome.Loss)
+            where !IsOfRebuild(trial, outcome.Loss)
             let fact = new QuorumDecision(trial, outcome, MustSurvive(trial, outcome, anyTookMajority)).Decide()
 
             // The nodes of a repeated loss were down already, so the loss before it has tested what that costs.
             where !(outcome.Loss.IsRepeated && fact.Verdict == Verdict.Inconclusive)
+
+            // A stall of disks that the next fault cuts short is a part of that fault's finding.
+            where !(outcome.Loss.HoldsDisks && fact.Case == QuorumCase.JudgedWithNext)
             select fact;
         Fact[] untouched = Timeline.Of(trial).FirstFault is null ? [new UntouchedQuorumFact { NotTested = true }] : [];
-        return [.. untouched, .. facts, .. held.Facts()];
+        return [.. untouched, .. facts];
     }
 
     /// <returns>Null if neither the planner nor the scenario says, so that either outcome is right.</returns>
@@ -41,13 +44,27 @@ internal static class Quorum
             return false;
         }
 
-        if (outcome.Loss.IsOpen && trial.Scenario.Expect.QuorumSurvives is null)
+        var (loss, isStated) = (outcome.Loss, trial.Scenario.Expect.QuorumSurvives is not null);
+        if (loss.IsOpen && !isStated)
         {
             return null;
         }
 
+        if (!isStated && (loss.LacksOnlyDisks || (loss.HoldsDisks && outcome.LeftMajority)))
+        {
+            return outcome.LeftMajority || !MayWaitForDisks(trial, outcome) ? true : null;
+        }
+
         // One expectation covers all faults. If one must cost the quorum, those that leave a majority still must not.
         return trial.Expect.QuorumSurvives!.Value || (outcome.LeftMajority && anyTookMajority);
+    }
+
+    // Voters that hang together for longer than an election are a failure, unless the scenario asks for that damage.
+    private static bool MayWaitForDisks(Trial trial, QuorumOutcome outcome)
+    {
+        var lasted = (outcome.Undone ?? Timeline.Of(trial).Ended) - outcome.Decisive.QuorumLost();
+        return lasted <= Bounds.Election(outcome.Loss.Topology, trial.Settings, silent: false)
+            || (trial.Scenario.Expect.AsksForDamage && trial.Expect.QuorumSurvives == false);
     }
 
     // A rebuild restarts the voters of a quorum that is lost already. Its own check judges whether that helped.

@@ -12,10 +12,7 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
     private readonly NodeLoss _loss = outcome.Loss;
     private readonly TimeSpan _limit = trial.Expect.QuorumElectedWithin!.Value;
 
-    // Without a majority, the undo that counts is the one that gives it back, whichever fault it ends.
-    private readonly ProbeWrites _writes = mustSurvive == false ? outcome.SinceMajorityLost : outcome.Writes;
-
-    private Span Wait => new(_writes.From, _writes.From + (_writes.Took ?? _writes.Watched));
+    private Span Wait => new(outcome.From, outcome.From + (outcome.Took ?? outcome.Watched));
 
     public QuorumFact Decide()
     {
@@ -24,11 +21,11 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
             return decided;
         }
 
-        var accepted = outcome.AcceptedUnaided(_writes);
+        var accepted = outcome.AcceptedUnaided;
         if (EndedTooSoon(accepted))
         {
             // Another fault may keep the quorum away after this one is undone.
-            return outcome.LeftMajority && mustSurvive == true && _writes.Took > _limit
+            return outcome.LeftMajority && mustSurvive == true && outcome.Took > _limit
                 ? TooLate()
                 : Found(Verdict.Inconclusive, QuorumCase.UndoneTooSoon) with { NotTested = true, When = Wait };
         }
@@ -44,49 +41,50 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
     /// <returns>Null unless the verdict is the same whatever was expected of the election.</returns>
     private QuorumFact? DecideWithoutElection()
     {
-        // A leader whose disk is stalled may answer no poll. Who it was doesn't matter if the quorum must be lost.
+        // A leader whose disk is stalled may answer no poll. Who it was matters only if it has to be replaced.
         var ledEarlier = _timeline.Roles.Any(role => role.Mode == MemberMode.Leader && role.At < _loss.First);
-        if (outcome.LeaderBefore is null && !(mustSurvive == false && ledEarlier))
+        var isLeaderNeeded = !_loss.HoldsDisks && !_loss.LacksOnlyDisks && mustSurvive != false;
+        if (outcome.LeaderBefore is null && (isLeaderNeeded || !ledEarlier))
         {
             return InDoubt(QuorumCase.LeaderNotSeen);
         }
 
-        if (EmptyEnsemble.Of(trial) is { } empty && empty.At <= _loss.Until && _writes.NoneAcceptedFor(empty.At - _writes.From))
+        if (EmptyEnsemble.Of(trial) is { } empty && empty.At <= _loss.Until && outcome.NoneAcceptedFor(empty.At - outcome.From))
         {
             return Failed(QuorumCase.CameBackEmpty, HarmKind.Violation);
         }
 
         var vanished = RemovedPartitions.Of(trial.History).Vanished;
-        if (_writes.FirstAccepted is null && vanished.Any(gone => gone.At > _loss.First && gone.At <= _loss.Until))
+        if (outcome.FirstAccepted is null && vanished.Any(gone => gone.At > _loss.First && gone.At <= _loss.Until))
         {
             return Failed(QuorumCase.CameBackWithoutTopics, HarmKind.Violation);
         }
 
-        if (outcome.InterruptedBy(_writes) is not null)
+        if (outcome.InterruptedBy is not null)
         {
             return Found(Verdict.Passed, QuorumCase.JudgedWithNext);
         }
 
-        return _writes.Tried.Count == 0 ? InDoubt(QuorumCase.NoWriteTried) : null;
+        return outcome.Tried.Count == 0 ? InDoubt(QuorumCase.NoWriteTried) : null;
     }
 
     // For as long as an election may take, a lost quorum looks like one that still elects.
     private bool EndedTooSoon(bool accepted)
     {
-        if (outcome.WasLost)
+        if (outcome.WasHopeless)
         {
             return false;
         }
 
         // However short the fault was, the quorum had to be back by now.
-        if (_writes.NoneAcceptedFor(_limit) && _writes.NoneAcceptedFor(_writes.FaultLasted + outcome.ElectionTime))
+        if (outcome.NoneAcceptedFor(_limit) && outcome.NoneAcceptedFor(outcome.FaultLasted + outcome.ElectionTime))
         {
             return false;
         }
 
         // If a majority is expected to fail, only a write before the undo refutes that.
-        var isUnrefuted = mustSurvive == false && outcome.LeftMajority && !(_writes.FirstAccepted?.At < _writes.Undone);
-        return (!accepted || isUnrefuted) && _writes.FaultLasted < outcome.ElectionTime && !_loss.FoundNoQuorum;
+        var isUnrefuted = mustSurvive == false && outcome.LeftMajority && !(outcome.FirstAccepted?.At < outcome.Undone);
+        return (!accepted || isUnrefuted) && outcome.FaultLasted < outcome.ElectionTime && !_loss.FoundNoQuorum;
     }
 
     private QuorumFact DecideSurvival()
@@ -97,12 +95,12 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
         }
 
         var fact = outcome.HitLeader ? DecideSuccession() : Found(Verdict.Passed, QuorumCase.LeaderNotHit);
-        if (_writes.Took > _limit && fact.Verdict != Verdict.Failed)
+        if (outcome.Took > _limit && fact.Verdict != Verdict.Failed)
         {
             fact = TooLate();
         }
 
-        return fact with { Took = _writes.Took, Successor = outcome.Successor };
+        return fact with { Took = outcome.Took, Successor = outcome.Successor };
     }
 
     private QuorumFact DecideSuccession() => (outcome.LeaderBefore!.Epoch, outcome.Successor) switch
@@ -121,14 +119,15 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
             return Found(Verdict.Passed, QuorumCase.Relapsed);
         }
 
-        var silence = new Span(last.At, _writes.From + _writes.FaultLasted);
-        return Found(QuorumCase.Relapsed, new(HarmKind.Delay, silence, outcome.ElectionTime));
+        var silence = new Span(last.At, outcome.From + outcome.FaultLasted);
+        var harm = outcome.LeftMajority ? HarmKind.Delay : HarmKind.Outage;
+        return Object(QuorumCase.Relapsed, Verdict.Failed, harm, silence, outcome.ElectionTime);
     }
 
     // The quorum must accept nothing before the undo, and must be back within the limit, counted from the fault.
     private QuorumFact DecideExpectedLoss()
     {
-        var (first, undone) = (_writes.FirstAccepted, _loss.QuorumUndone);
+        var (first, undone) = (outcome.FirstAccepted, _loss.QuorumUndone);
         if (first is not null && !(first.At >= undone))
         {
             return Failed(QuorumCase.WasNotLost, HarmKind.Violation);
@@ -145,39 +144,40 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
             return DecideMissingReturn();
         }
 
-        return _writes.Took > _limit
+        return outcome.Took > _limit
             ? Failed(QuorumCase.DidNotReturn, HarmKind.Delay)
-            : Found(Verdict.Passed, QuorumCase.LostAndReturned) with { Took = _writes.Took };
+            : Found(Verdict.Passed, QuorumCase.LostAndReturned) with { Took = outcome.Took };
     }
 
     private QuorumFact DecideMissingReturn()
     {
-        if (!_timeline.HadTime(_writes.From, _limit))
+        if (!_timeline.HadTime(outcome.From, _limit))
         {
             return InDoubt(QuorumCase.RunEndedBeforeReturn);
         }
 
         // Clients that lost all their servers need some of that time to find them again.
-        return _writes.Watched <= _limit
+        return outcome.Watched <= _limit
             ? InDoubt(QuorumCase.ProbeEndedBeforeReturn)
             : Failed(QuorumCase.DidNotReturn, HarmKind.Outage);
     }
 
-    private QuorumFact TooLate() => Failed(QuorumCase.TooLate, HarmKind.Delay) with { Took = _writes.Took };
+    private QuorumFact TooLate() => Failed(QuorumCase.TooLate, HarmKind.Delay) with { Took = outcome.Took };
 
-    private QuorumFact Failed(QuorumCase found, HarmKind harm) => Found(found, new(harm, Wait, _limit));
+    private QuorumFact Failed(QuorumCase found, HarmKind harm) => Object(found, Verdict.Failed, harm, Wait, _limit);
 
-    private QuorumFact InDoubt(QuorumCase found) =>
-        Found(found, new(HarmKind.Outage, Wait, _limit) { Verdict = Verdict.Inconclusive });
+    private QuorumFact InDoubt(QuorumCase found) => Object(found, Verdict.Inconclusive, HarmKind.Outage, Wait, _limit);
 
-    private QuorumFact Found(QuorumCase found, Objection objection)
+    private QuorumFact Object(QuorumCase found, Verdict verdict, HarmKind harm, Span wait, TimeSpan limit)
     {
         var voters = _loss.Topology.Members.Select(voter => voter.Name);
         var premise = new Premise(_loss.Action, [.. voters.Intersect(_loss.Down)]);
-        return Found(Verdict.Inconclusive, found) with { Objections = [objection with { Premise = premise }] };
+        var stall = ClientImpact.Of(trial).QuorumStallIn(wait);
+        var objection = new StallObjection(harm, stall, wait, limit) { Verdict = verdict, Premise = premise };
+        return Found(Verdict.Inconclusive, found) with { Objections = [objection] };
     }
 
-    private QuorumFact Found(Verdict verdict, QuorumCase found) => new(verdict, found, outcome, _writes)
+    private QuorumFact Found(Verdict verdict, QuorumCase found) => new(verdict, found, outcome)
     {
         IsLimitStated = found is QuorumCase.TooLate or QuorumCase.DidNotReturn
             ? trial.Scenario.Expect.QuorumElectedWithin is not null

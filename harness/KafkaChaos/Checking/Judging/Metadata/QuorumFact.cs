@@ -45,9 +45,7 @@ internal sealed record UntouchedQuorumFact() : Fact(Quorum.Property, Verdict.Inc
 /// <param name="Verdict">How the check stands.</param>
 /// <param name="Case">What decided that.</param>
 /// <param name="Outcome">What was measured.</param>
-/// <param name="Writes">The writes by which it was decided.</param>
-internal sealed record QuorumFact(Verdict Verdict, QuorumCase Case, QuorumOutcome Outcome, ProbeWrites Writes)
-    : Fact(Quorum.Property, Verdict)
+internal sealed record QuorumFact(Verdict Verdict, QuorumCase Case, QuorumOutcome Outcome) : Fact(Quorum.Property, Verdict)
 {
     /// <summary>The time to the first write, if it was held against the limit.</summary>
     public TimeSpan? Took { get; init; }

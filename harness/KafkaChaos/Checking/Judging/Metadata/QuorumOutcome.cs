@@ -25,7 +25,7 @@ internal enum QuorumUnknown
     EndedTooSoon,
 }
 
-/// <summary>Measures what the quorum did after one loss of nodes, whatever was expected of it.</summary>
+/// <summary>Tells what the quorum did after one fault, whatever was expected of it: its writes, its outcome and its leaders.</summary>
 internal sealed class QuorumOutcome
 {
     private readonly Trial _trial;
@@ -37,11 +37,13 @@ internal sealed class QuorumOutcome
         var settings = trial.Settings;
         ElectionTime = Bounds.Election(loss.Topology, settings, loss.Requested.Fault.IsSilent());
         LeaderBefore = LeaderAtRequestOf(loss) is { } role ? new(role, role.Epoch) : null;
-        var effect = LeaderBefore is null ? loss.Last : loss.EffectOn(LeaderBefore.Node);
-        SinceFault = WritesSince(effect);
-        SinceMajorityLost = new ProbeWrites(trial.History, loss.QuorumLost(), loss.QuorumUndone, loss.Until);
+        Effect = HitLeader ? loss.EffectOn(LeaderBefore!.Node) : loss.Last;
+        From = LeftMajority ? Effect : loss.QuorumLost();
+        Tried = QuorumSeries.Of(trial).BegunIn(new(From, loss.Until));
+        FirstAccepted = Tried.Where(write => write.Outcome == Outcome.Ok).MinBy(write => write.At);
+        Undone = LeftMajority ? UndoBeforeFirstWrite() : loss.QuorumUndone;
         Successor = FindSuccessor();
-        LastBeforeRelapse = new Aftermath(trial, loss).LastBeforeRelapse(SinceFault.Tried, ElectionTime);
+        LastBeforeRelapse = FindRelapse();
         (Survived, WhyUnknown) = MeasureSurvival();
     }
 
@@ -61,7 +63,7 @@ internal sealed class QuorumOutcome
     {
         get
         {
-            if (Writes.FirstAccepted is null)
+            if (FirstAccepted is null)
             {
                 return null;
             }
@@ -77,13 +79,43 @@ internal sealed class QuorumOutcome
 
     /// <summary>Whether writes were accepted again for good, but only after the undo.</summary>
     public bool NeededUndo =>
-        Survived == false && Writes.Tried.Any(write => write.Outcome == Outcome.Ok && write.At >= Writes.Undone);
+        Survived == false && Tried.Any(write => write.Outcome == Outcome.Ok && write.At >= Undone);
 
-    /// <summary>The writes since the fault reached the leader, or else its last node.</summary>
-    public ProbeWrites SinceFault { get; }
+    /// <summary>When the fault reached the leader, or else its last node.</summary>
+    public TimeSpan Effect { get; }
 
-    /// <summary>The writes since the last voter that a majority needed was gone. A stop takes its time on each.</summary>
-    public ProbeWrites SinceMajorityLost { get; }
+    /// <summary>The same, or when the last voter that a majority needed was gone. A stop takes its time on each.</summary>
+    public TimeSpan From { get; }
+
+    /// <summary>When the undo was requested that the quorum may have needed, whichever fault it ends; null if none was.</summary>
+    public TimeSpan? Undone { get; }
+
+    /// <summary>The writes that were begun between <see cref="From"/> and the next fault.</summary>
+    public IReadOnlyList<QuorumWrite> Tried { get; }
+
+    public QuorumWrite? FirstAccepted { get; }
+
+    /// <summary>From the fault to the first accepted write; null if there was none.</summary>
+    public TimeSpan? Took => FirstAccepted?.At - From;
+
+    /// <summary>From the fault to its undo, or else to the next fault or the end of the load.</summary>
+    public TimeSpan FaultLasted => (Undone ?? Loss.Until) - From;
+
+    /// <summary>From the fault to the outcome of the last write.</summary>
+    public TimeSpan Watched => Tried.Select(write => write.At - From).DefaultIfEmpty().Max();
+
+    public bool AcceptedBeforeUndo => FirstAccepted is { } first && !(first.At >= Undone);
+
+    /// <summary>Whether a write was accepted that owes nothing to an undo that somebody had to ask for.</summary>
+    public bool AcceptedUnaided =>
+        AcceptedBeforeUndo || (FirstAccepted is not null && !WasLost && (ReturnsByItself(Decisive) || !HitsVoter(Decisive)));
+
+    /// <summary>Their outcome, before any other step on a voter had a part in it.</summary>
+    public WriteOutcome Writes => field ??= AtNextStepOnVoter();
+
+    /// <summary>Whether they stopped by that outcome. A probe that no longer tried shows nothing.</summary>
+    public bool HasStopped => WasLost || (Writes.Fate == WriteFate.Stopped
+        && Tried.Any(write => !(write.Invoked >= Undone) && write.At - Writes.LastWrite > ElectionTime));
 
     /// <summary>The first other leader after the fault; null if the fault missed the leader, or none was seen.</summary>
     public QuorumLeader? Successor { get; }
@@ -94,35 +126,44 @@ internal sealed class QuorumOutcome
     /// <summary>How long an election may take with this cluster's settings.</summary>
     public TimeSpan ElectionTime { get; }
 
-    public bool HitLeader => LeaderBefore is not null && Loss.Hit(LeaderBefore.Node);
+    /// <summary>A leader whose disk hangs may go on leading, because its followers make a majority.</summary>
+    public bool HitLeader => LeaderBefore is not null && Loss.Hit(LeaderBefore.Node) && !Loss.HoldsDisks;
 
-    public bool LeftMajority => Planning.Quorum.Survives(Loss.Topology, Loss.Down);
+    public bool LeftMajority => Loss.LeavesMajority;
 
     /// <summary>The loss that took the majority: an earlier one if this one found no quorum, or else this one.</summary>
-    public NodeLoss Decisive => _timeline.Strikes.TakeWhile(other => other != Loss).Append(Loss)
+    public NodeLoss Decisive => _timeline.QuorumFaults.TakeWhile(other => other != Loss).Append(Loss)
         .LastOrDefault(other => !other.FoundNoQuorum) ?? Loss;
 
     /// <summary>Whether the quorum was really lost, however soon the undo came.</summary>
-    public bool WasLost => !LeftMajority && Standstills.Of(_trial).QuorumLosses.Contains(Decisive);
+    public bool WasLost => !LeftMajority && Outcomes.Of(_trial).QuorumLosses.Contains(Decisive);
+
+    /// <summary>Whether no election could have helped, also if a voter was missing that no step took.</summary>
+    public bool WasHopeless => WasLost || Writes is { IsRuledOut: true, Fate: WriteFate.Stopped };
 
     /// <summary>Whether the step starts its nodes again by itself, as a restart does.</summary>
     public bool IsRestart => ReturnsByItself(Loss);
 
     /// <summary>Until the next fault on a voter. Faults on brokers don't change who leads.</summary>
-    public TimeSpan SuccessionEnds => _timeline.After(Loss).FirstOrDefault(HitsVoter)?.Requested.At ?? _timeline.Ended;
+    public TimeSpan SuccessionEnds =>
+        _timeline.Strikes.FirstOrDefault(next => next.Requested.At > Loss.Requested.At && HitsVoter(next))?.Requested.At ?? _timeline.Ended;
 
-    /// <summary>The writes that show whether it survived.</summary>
-    public ProbeWrites Writes => LeftMajority ? SinceFault : SinceMajorityLost;
+    /// <summary>The next fault, if it came before the first accepted write and before an election had to end.</summary>
+    public NodeLoss? InterruptedBy =>
+        _timeline.QuorumFaults.FirstOrDefault(other => other.Requested.At > Loss.Requested.At) is { } next
+        && FirstAccepted is null && next.Requested.At - From < ElectionTime ? next : null;
 
     /// <summary>When each undo of the run was requested that can have helped the quorum.</summary>
     public IEnumerable<TimeSpan?> UndosOnVoters => Disruptions.Undos(_trial)
-        .Where(undo => Loss.Topology.Members.Any(voter => undo.Nodes.Contains(voter.Name)))
+        .Where(undo => HitsVoter(undo.Nodes))
         .Select(undo => (TimeSpan?)undo.Requested);
 
-    /// <summary>One for each loss of nodes; none if the topology names no voters.</summary>
-    public static IReadOnlyList<QuorumOutcome> All(Trial trial) => trial.Scenario.Topology.Members.Any()
-        ? [.. Timeline.Of(trial).Strikes.Select(loss => new QuorumOutcome(trial, loss))]
-        : [];
+    /// <summary>One for each of the <see cref="Timeline.QuorumFaults"/>; none if the topology names no voters.</summary>
+    public static IReadOnlyList<QuorumOutcome> All(Trial trial) => RunAnalysis.PartOf<Trial, List<QuorumOutcome>>(trial, run =>
+        run.Scenario.Topology.Members.Any() ? [.. Timeline.Of(run).QuorumFaults.Select(loss => new QuorumOutcome(run, loss))] : []);
+
+    /// <summary>Whether writes were tried for longer than this, undo or not, and none was accepted.</summary>
+    public bool NoneAcceptedFor(TimeSpan time) => FirstAccepted is null && Watched > time;
 
     /// <summary>When the undo was requested that freed a majority of the voters which then accepted a write.</summary>
     /// <remarks>With overlapping faults, a voter may need several undos, and the last undo may be of one that was not needed.</remarks>
@@ -142,34 +183,34 @@ internal sealed class QuorumOutcome
             || undos.Exists(undo => undo.Requested > undone && undo.Nodes.Contains(voter))));
     }
 
-    /// <summary>Whether a write was accepted that owes nothing to an undo that somebody had to ask for.</summary>
-    public bool AcceptedUnaided(ProbeWrites writes) =>
-        writes.AcceptedBeforeUndo
-        || (writes.FirstAccepted is not null && !WasLost && (ReturnsByItself(Decisive) || !HitsVoter(Decisive)));
-
     /// <summary>Whether the next fault came too soon to tell, but the quorum then survived both together.</summary>
     /// <param name="all">The outcomes of the run's losses.</param>
     public bool SurvivedWithLaterLoss(IEnumerable<QuorumOutcome> all) =>
         WhyUnknown is QuorumUnknown.Interrupted or QuorumUnknown.NoWriteTried
-        && all.Any(later => later is { Survived: true, Writes.FirstAccepted: { } write }
+        && all.Any(later => later is { Survived: true, FirstAccepted: { } write }
             && later.Loss.Requested.At > Loss.Requested.At
             && Loss.Down.All(later.Loss.Down.Contains)
             && !(Loss.Undone < write.At));
 
-    /// <returns>The next loss, if it came before the first accepted write and before an election had to end.</returns>
-    public NodeLoss? InterruptedBy(ProbeWrites writes)
+    // If another voter's fault is undone before the first accepted write, the quorum may have needed that undo.
+    private TimeSpan? UndoBeforeFirstWrite()
     {
-        var next = _timeline.Strikes.FirstOrDefault(other => other.Requested.At > Loss.Requested.At);
-        return writes.FirstAccepted is null && next?.Requested.At - writes.From < ElectionTime ? next : null;
+        var otherUndo = UndosOnVoters.FirstOrDefault(undone => undone > From && undone < FirstAccepted?.At);
+        return otherUndo is null || otherUndo >= Loss.Undone ? Loss.Undone : otherUndo;
     }
 
-    // If another voter's fault is undone before the first accepted write, the quorum may have needed that undo.
-    private ProbeWrites WritesSince(TimeSpan effect)
+    private WriteOutcome AtNextStepOnVoter()
     {
-        var writes = new ProbeWrites(_trial.History, effect, Loss.Undone, Loss.Until);
-        var otherUndo = UndosOnVoters.FirstOrDefault(undone => undone > effect && undone < writes.FirstAccepted?.At);
-        return otherUndo is null || otherUndo >= Loss.Undone ? writes : new(_trial.History, effect, otherUndo, Loss.Until);
+        var end = _timeline.Periods.Where(period => period.Span.From > Loss.Requested.At && HitsVoter(period.Cause.Nodes))
+            .Select(period => period.Span.From)
+            .Append(Span.Earlier(Undone ?? Loss.Until, Loss.Until))
+            .Min();
+        return Outcomes.Of(_trial).Before(end, QuorumSeries.Of(_trial));
     }
+
+    private QuorumWrite? FindRelapse() => AcceptedBeforeUndo && HasStopped
+        ? Tried.LastOrDefault(write => write.Outcome == Outcome.Ok && write.At <= Writes.LastWrite) ?? FirstAccepted
+        : null;
 
     private (bool? Survived, QuorumUnknown? WhyUnknown) MeasureSurvival()
     {
@@ -178,30 +219,24 @@ internal sealed class QuorumOutcome
             return (null, QuorumUnknown.NoEffect);
         }
 
-        if (Writes.Tried.Count == 0)
+        if (Tried.Count == 0)
         {
             return (null, QuorumUnknown.NoWriteTried);
         }
 
-        if (!LeftMajority)
+        if (!LeftMajority || AcceptedUnaided)
         {
-            return (Writes.AcceptedBeforeUndo, null);
-        }
-
-        if (AcceptedUnaided(Writes))
-        {
-            return (LastBeforeRelapse is null, null);
+            return ((LeftMajority || AcceptedBeforeUndo) && LastBeforeRelapse is null, null);
         }
 
         // For as long as an election may take, a lost quorum looks like one that still elects.
-        if (InterruptedBy(Writes) is not null)
+        if (InterruptedBy is not null)
         {
             return (null, QuorumUnknown.Interrupted);
         }
 
-        return Writes.FaultLasted < ElectionTime && !Writes.NoneAcceptedFor(ElectionTime)
-            ? (null, QuorumUnknown.EndedTooSoon)
-            : (false, null);
+        var isTooSoon = FaultLasted < ElectionTime && !NoneAcceptedFor(ElectionTime) && !WasHopeless;
+        return isTooSoon ? (null, QuorumUnknown.EndedTooSoon) : (false, null);
     }
 
     // Nobody leads during the election that an earlier fault began. Then the leader before that fault counts.
@@ -212,7 +247,7 @@ internal sealed class QuorumOutcome
             return leader;
         }
 
-        if (_timeline.Strikes.LastOrDefault(other => other.Requested.At < loss.Requested.At) is not { } earlier)
+        if (_timeline.QuorumFaults.LastOrDefault(other => other.Requested.At < loss.Requested.At) is not { } earlier)
         {
             return null;
         }
@@ -250,6 +285,8 @@ internal sealed class QuorumOutcome
     private bool ReturnsByItself(NodeLoss loss) => loss.Action.Entries
         .Select(fault => _trial.Scenario.Steps.ElementAtOrDefault(fault.Undo?.Step ?? fault.Step))
         .All(step => step is not null && FaultKind.Of(step.Fault).HasParts);
+
+    private bool HitsVoter(IReadOnlyList<string> nodes) => Loss.Topology.Members.Any(voter => nodes.Contains(voter.Name));
 
     private static bool HitsVoter(NodeLoss loss) => loss.Topology.Members.Any(member => loss.Hit(member.Name));
 }

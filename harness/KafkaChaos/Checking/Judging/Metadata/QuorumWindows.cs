@@ -10,15 +10,16 @@ internal sealed record SilentProbeFact(TimeSpan? StoppedAt) : Fact(QuorumWindows
 /// <summary>The times in which no quorum write succeeded.</summary>
 /// <param name="Verdict">How the check stands.</param>
 /// <param name="OfAllSessions">A write through any session proves a quorum, so these decide.</param>
-/// <param name="OfRoamingSession">Those of the one session that may use any server.</param>
-internal sealed record QuorumWindowsFact(Verdict Verdict, WriteWindows OfAllSessions, WriteWindows OfRoamingSession)
+/// <param name="Usual">The time between two of their writes when nothing is wrong.</param>
+/// <param name="Limit">The longest gap that is allowed.</param>
+internal sealed record QuorumWindowsFact(Verdict Verdict, QuorumSeries OfAllSessions, TimeSpan Usual, TimeSpan Limit)
     : Fact(QuorumWindows.Property, Verdict)
 {
-    /// <summary>The longest window that is held against the quorum; null if there is none.</summary>
-    public WriteWindow? Outage => Deciding<WriteWindow>().FirstOrDefault();
+    /// <summary>The longest gap that is held against the quorum; null if there is none.</summary>
+    public WriteGap? Outage => Deciding<WriteGap>().Cast<WriteGap?>().FirstOrDefault();
 
-    /// <summary>The longest window in which only the roaming session wrote nothing for too long; null if there is none.</summary>
-    public WriteWindow? SessionStall { get; init; }
+    /// <summary>The longest gap in which only the roaming session wrote nothing for too long; null if there is none.</summary>
+    public WriteGap? SessionStall { get; init; }
 }
 
 /// <summary>During the load, and at its end, the quorum never goes without a write for longer than an election may take.</summary>
@@ -36,48 +37,56 @@ internal static class QuorumWindows
         }
 
         var timeline = Timeline.Of(trial);
-        var writes = trial.History.Of<QuorumWrite>().ToList();
-        var roaming = writes.FindAll(write => write.Session is null);
-        if (timeline.Began is not { } began || !roaming.Exists(write => write.Outcome == Outcome.Ok))
+        var quorum = QuorumSeries.Of(trial);
+        if (timeline.Began is null || !quorum.Writes.Any(write => write is { Session: null, Outcome: Outcome.Ok }))
         {
             return [new SilentProbeFact(StoppedAt: null)];
         }
 
         // The probe may rest while the producers are flushed at the end. Before that, its silence hides something.
-        var load = new Span(began, roaming.Max(write => write.At));
-        if (load.To < timeline.Recovering - MaxSilence)
-        {
-            return [new SilentProbeFact(load.To)];
-        }
-
-        var limit = trial.Expect.QuorumElectedWithin!.Value;
-        return [Decide(trial, new(writes, load, limit), new(roaming, load, limit))];
+        return [quorum.Until < timeline.Recovering - MaxSilence ? new SilentProbeFact(quorum.Until) : Decide(trial, quorum)];
     }
 
-    private static QuorumWindowsFact Decide(Trial trial, WriteWindows all, WriteWindows roaming)
+    private static QuorumWindowsFact Decide(Trial trial, QuorumSeries all)
     {
+        var limit = LimitOf(trial, all);
         List<Span> ofAllSessions = [.. ProbeCuts.Of(trial), .. Hindrances(trial, MetadataMode.KRaft)];
-        var outages =
-            from window in all.TooLong.OrderByDescending(window => window.Length)
-            let outage = new Objection(HarmKind.Outage, new(window.From, window.To), all.Limit)
-            select window.IsExplainedBy(ofAllSessions, all.Limit)
-                ? outage with { Verdict = Verdict.Inconclusive }
-                : outage with { Harm = window.Next is null ? HarmKind.Outage : HarmKind.Delay, Subject = window };
-        var stall = all.TooLong.Count == 0 ? LongestStall(trial, roaming) : null;
-        return new(stall is null ? Verdict.Passed : Verdict.Inconclusive, all, roaming)
+        var outages = all.Gaps.Where(gap => gap.Length > limit).OrderByDescending(gap => gap.Length).Select(ObjectTo).ToList();
+        var stall = outages.Count == 0 ? LongestStall(trial, all.Through(session: null)) : null;
+        return new(stall is null ? Verdict.Passed : Verdict.Inconclusive, all, UsualGapOf(all), limit)
         {
-            Objections = [.. outages],
+            Objections = outages,
             SessionStall = stall,
-            When = stall is null ? null : new Span(stall.From, stall.To),
+            When = stall?.Span,
             IsLimitStated = trial.Scenario.Expect.QuorumElectedWithin is not null,
         };
+
+        Objection ObjectTo(WriteGap gap) => gap.Span.IsExplainedBy(ofAllSessions, limit)
+            ? new Objection(HarmKind.Outage, gap.Span, limit) { Verdict = Verdict.Inconclusive }
+            : new StallObjection(gap.IsOpen ? HarmKind.Outage : HarmKind.Delay, all.StallOf(gap), gap.Span, limit) { Subject = gap };
     }
 
     // One session may hang on a ZooKeeper that the scenario cuts off from clients. The others speak for the quorum.
-    private static WriteWindow? LongestStall(Trial trial, WriteWindows roaming)
+    private static WriteGap? LongestStall(Trial trial, QuorumSeries roaming)
     {
-        var cutOff = Hindrances(trial, MetadataMode.ZooKeeper);
-        return roaming.TooLong.Where(window => !window.IsExplainedBy(cutOff, roaming.Limit)).MaxBy(window => window.Length);
+        var (cutOff, limit) = (Hindrances(trial, MetadataMode.ZooKeeper), LimitOf(trial, roaming));
+        var stalls = roaming.Gaps.Where(gap => gap.Length > limit && !gap.Span.IsExplainedBy(cutOff, limit)).ToList();
+        return stalls.Count > 0 ? stalls.MaxBy(gap => gap.Length) : null;
+    }
+
+    // Writes don't come at every instant, so the usual time between two of them is no outage.
+    private static TimeSpan LimitOf(Trial trial, QuorumSeries series) =>
+        trial.Expect.QuorumElectedWithin!.Value + (2 * UsualGapOf(series));
+
+    // If few writes succeeded, the median gap is the outage itself. Then the pace of the attempts is what is usual.
+    private static TimeSpan UsualGapOf(QuorumSeries series)
+    {
+        var between = Median([.. series.Gaps.Select(gap => gap.To - gap.After)]);
+        var starts = series.Writes.Where(write => write.Session is null).Select(write => write.Invoked).Order().ToList();
+        var pace = Median([.. starts.Zip(starts.Skip(1), (start, next) => next - start).DefaultIfEmpty(between)]);
+        return between > 2 * pace ? pace : between;
+
+        static TimeSpan Median(List<TimeSpan> times) => times.Order().ElementAt(times.Count / 2);
     }
 
     /// <summary>When the probe may not reach a voter of a healthy quorum, or on KRaft not be answered in time.</summary>

@@ -152,7 +152,7 @@ internal sealed record PassNeed(NeedKind Kind, Func<Trial, bool> IsMet, string? 
         fault.Kind.Undo is null
         || fault.Span.Length >= Standstills.MinWait
         || ProducerPauses.Of(trial, out _)
-            .GroupBy(pauses => pauses.Writer.Partition, pauses => pauses.Acknowledgements)
+            .GroupBy(pauses => pauses.Writer.Partition, pauses => pauses.Successes)
             .All(writers => writers.Any(acknowledgements => acknowledgements.Any(fault.Span.Contains)));
 
     private static bool HitQuorumLeader(Timeline timeline) =>

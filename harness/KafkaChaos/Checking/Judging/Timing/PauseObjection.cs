@@ -32,12 +32,13 @@ internal enum PauseProblem
 /// <summary>One thing that speaks against a pass of <see cref="Availability"/>.</summary>
 /// <param name="Problem">What it is.</param>
 /// <param name="Writer">Null if it is about no single producer.</param>
-internal sealed record PauseObjection(PauseProblem Problem, PartitionWriter? Writer = null) : Objection(HarmKind.Outage)
+internal sealed record PauseObjection(PauseProblem Problem, PartitionWriter? Writer = null)
+    : StallObjection(HarmKind.Outage, Stall: null)
 {
     /// <summary>Null if it is about all partitions.</summary>
     public PartitionName? Partition { get; init; } = Writer?.Partition;
 
-    public ProducerPause? Pause { get; init; }
+    public WriteGap? Pause { get; init; }
 
     /// <summary>Whether that limit is lower than the producer's longest, because no node was lost at the time.</summary>
     public bool HasHealthyLimit { get; init; }

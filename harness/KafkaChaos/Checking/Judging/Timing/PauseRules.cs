@@ -13,7 +13,7 @@ internal sealed class PauseRules
     private readonly TimeSpan _firstFault;
     private readonly Dictionary<string, StallLimit> _limitsByTopic;
     private readonly Dictionary<string, StallLimit?> _ownLimits;
-    private readonly Dictionary<ProducerPauses, List<ProducerPause>> _notable;
+    private readonly Dictionary<ProducerPauses, List<WriteGap>> _notable;
     private readonly Dictionary<Silence, Tried> _inFlight;
 
     /// <param name="trial">The run.</param>
@@ -27,7 +27,7 @@ internal sealed class PauseRules
             .ToDictionary(topic => topic, topic => WaitLimits.OfProducers(trial, topic));
         _ownLimits = trial.Scenario.Load!.Producers
             .ToDictionary(producer => producer.Name, producer => WaitLimits.OwnOf(trial, producer));
-        _notable = measured.ToDictionary(pauses => pauses, pauses => pauses.All.Where(pause => IsNotable(pauses, pause)).ToList());
+        _notable = measured.ToDictionary(pauses => pauses, pauses => pauses.Gaps.Where(pause => IsNotable(pauses, pause)).ToList());
         var silences = measured.SelectMany(pauses => _notable[pauses], SilenceOf);
         _inFlight = InFlight.Of(trial, [.. silences.Distinct()]);
     }
@@ -51,9 +51,9 @@ internal sealed class PauseRules
     public static bool HaveAllResumed(Trial trial) =>
         ProducerPauses.Of(trial, out _).All(pauses => Unresumed(trial, pauses) is null);
 
-    private static (ProducerPause Pause, Stall Stall)? Unresumed(Trial trial, ProducerPauses pauses)
+    private static (WriteGap Pause, Stall Stall)? Unresumed(Trial trial, ProducerPauses pauses)
     {
-        if (pauses.All.Last() is not { IsOpen: true } last)
+        if (pauses.Gaps.Last() is not { IsOpen: true } last)
         {
             return null;
         }
@@ -62,14 +62,14 @@ internal sealed class PauseRules
         return last.Length > stall.Timeouts!.Interval + Standstills.MinWait ? (last, stall) : null;
     }
 
-    private static PauseObjection Doubt(
-        PauseProblem problem, PartitionWriter? writer = null, ProducerPause? pause = null) =>
+    private PauseObjection Doubt(PauseProblem problem, PartitionWriter? writer = null, WriteGap? pause = null) =>
         new(problem, writer)
         {
             Verdict = Verdict.Inconclusive,
             Topic = writer?.Partition.Topic,
             Pause = pause,
-            When = pause is { } known ? new Span(known.From, known.To) : null,
+            When = pause?.Span,
+            Stall = pause is { } known ? Stall.Of(_trial, writer!, known) : null,
         };
 
     private IEnumerable<PauseObjection?> ObjectionsTo(ProducerPauses pauses) =>
@@ -77,18 +77,18 @@ internal sealed class PauseRules
         RequireFirstWrite(pauses),
         RequireWriteAfterFault(pauses),
         RequireLoadToTheEnd(pauses.Writer),
-        .. pauses.Acknowledgements.Count > 0 ? _notable[pauses].Select(pause => RequireWithinLimit(pauses, pause)) : [],
+        .. pauses.Successes.Count > 0 ? _notable[pauses].Select(pause => RequireWithinLimit(pauses, pause)) : [],
     ];
 
     // Only these can matter: those that reach a limit, and one that lasts from before the first fault to the end.
-    private bool IsNotable(ProducerPauses pauses, ProducerPause pause) =>
+    private bool IsNotable(ProducerPauses pauses, WriteGap pause) =>
         pause.Length >= LimitOf(pauses).Usual
         || (AtLeast > TimeSpan.Zero && pause.Length >= AtLeast)
         || (pause.To == pauses.Until && pause.From <= _firstFault && pause.Length > TimeSpan.Zero);
 
     private PauseObjection? RequireFirstWrite(ProducerPauses pauses)
     {
-        var (writer, acknowledgements) = (pauses.Writer, pauses.Acknowledgements);
+        var (writer, acknowledgements) = (pauses.Writer, pauses.Successes);
         if (writer.Load.Program?.StartsDuring is not null)
         {
             var verdict = _timeline.SeenThrough ? Verdict.Failed : Verdict.Inconclusive;
@@ -102,13 +102,13 @@ internal sealed class PauseRules
 
     private PauseObjection? RequireWriteAfterFault(ProducerPauses pauses)
     {
-        if (pauses.Acknowledgements is not [.., var latest] || latest > _firstFault || _timeline.FirstFault is null)
+        if (pauses.Successes is not [.., var latest] || latest > _firstFault || _timeline.FirstFault is null)
         {
             return null;
         }
 
         var (writer, last) = (pauses.Writer, pauses.Last);
-        var wasDue = writer.LastOutcome > _firstFault;
+        var wasDue = writer.LastOutcome > _firstFault && last.Length > TimeSpan.Zero;
         var wasIdle = _inFlight.TryGetValue(SilenceOf(pauses, last), out var inFlight) && inFlight.Longest != last.Length;
         var isFailure = wasDue && !wasIdle && _timeline.HadTime(_firstFault, AtMost(pauses));
         var problem = wasDue ? PauseProblem.NoneAfterFault : PauseProblem.NothingDueAfterFault;
@@ -130,7 +130,7 @@ internal sealed class PauseRules
             : null;
     }
 
-    private PauseObjection? RequireWithinLimit(ProducerPauses pauses, ProducerPause pause)
+    private PauseObjection? RequireWithinLimit(ProducerPauses pauses, WriteGap pause)
     {
         var inFlight = _inFlight[SilenceOf(pauses, pause)];
         var overrun = WorstOverrun(pauses, inFlight);
@@ -163,7 +163,7 @@ internal sealed class PauseRules
         }
 
         // A client in a container is stopped at the end, even in the middle of an ordinary wait.
-        var isInDoubt = !_timeline.SeenThrough || DamagingStalls.Of(_trial).IsDamage(StallExplainer.Of(_trial).Explain(stall));
+        var isInDoubt = !_timeline.SeenThrough || Outcomes.Of(_trial).IsOutage(StallExplainer.Of(_trial).Explain(stall));
         return isInDoubt ? Doubt(PauseProblem.NeverResumed, pauses.Writer, last) : null;
     }
 
@@ -199,7 +199,7 @@ internal sealed class PauseRules
 
     private TimeSpan AtMost(ProducerPauses pauses) => WaitLimits.AtMost(_trial, pauses.Writer.Load);
 
-    private static Silence SilenceOf(ProducerPauses pauses, ProducerPause pause) => new(pauses.Writer, pause.From, pause.To);
+    private static Silence SilenceOf(ProducerPauses pauses, WriteGap pause) => new(pauses.Writer, pause.From, pause.To);
 
     private sealed record Overrun(Span Part, TimeSpan Allowed);
 }

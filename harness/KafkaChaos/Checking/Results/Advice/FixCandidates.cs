@@ -13,7 +13,7 @@ internal sealed class FixCandidates(Trial trial, Judgement judgement, CauseTrail
 
     private Topology Topology => trial.Scenario.Topology;
 
-    private IReadOnlyList<ExplainedStall> Stalls => field ??= DamagingStalls.Of(trial).All is [_, ..] damaging
+    private IReadOnlyList<ExplainedStall> Stalls => field ??= Outcomes.Of(trial).Outages is [_, ..] damaging
         ? damaging
         : [.. StallExplainer.Of(trial).All.Take(1)];
 

@@ -106,7 +106,7 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
 
     private IEnumerable<Happening> OfQuorumLoss()
     {
-        if (new DamageText(trial).QuorumLostAt is { } lost && lost <= Window.To)
+        if (Outcomes.Of(trial).QuorumLostAt is [var lost, ..] && lost <= Window.To)
         {
             yield return new(lost, "the quorum was lost", Relevance.Detail);
         }
@@ -126,6 +126,8 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
             (StallKind.SlowWrite, _) => $"the slowest write to {stall.Partition} was answered",
             (StallKind.Read, false) => $"{stall.Client} got the delayed records of {stall.Partition}",
             (StallKind.Read, true) => $"{stall.Client} still waited for {stall.Partition} when the load ended",
+            (StallKind.Commit, false) => $"{stall.Client} committed again",
+            (StallKind.Commit, true) => $"{stall.Client} still could not commit when the load ended",
             (StallKind.Service, false) => $"{stall.Client} passed on the delayed input",
             (StallKind.Service, true) => $"inputs still waited for {stall.Client} when the run ended",
             (_, false) => "the quorum took writes again",

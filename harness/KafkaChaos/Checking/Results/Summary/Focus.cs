@@ -11,9 +11,14 @@ internal sealed record Focus(Span Span, CauseTrail Trail, Stall? Stall)
 
     public static Focus Of(Trial trial, Finding finding, CauseTrail? trail)
     {
+        if (finding.Fact?.Objections is [StallObjection { Stall: { } objected }, ..])
+        {
+            return Around(trial, StallExplainer.Of(trial).Explain(objected), trail, when: null);
+        }
+
         var kind = Property.Named(finding.Property)?.Stall;
         var when = finding.Fact?.When;
-        var candidates = when is null && kind is null ? DamagingStalls.Of(trial).All : StallExplainer.Of(trial).All;
+        var candidates = when is null && kind is null ? Outcomes.Of(trial).Outages : StallExplainer.Of(trial).All;
         var stall = candidates
             .Where(explained => when is not { } span || explained.Stall.Span.Overlap(span) > TimeSpan.Zero)
             .Where(explained => !IsUsualWait(explained.Stall))

@@ -50,7 +50,7 @@ internal sealed class FurtherCauses(Trial trial)
         var others = (
             from other in StallExplainer.Of(trial).All
             where other.Stall.Kind == told.Kind && other.Stall.Span.Overlap(told.Span) > TimeSpan.Zero
-            where other.Length > told.Span.Length / 2 || DamagingStalls.Of(trial).IsDamage(other)
+            where other.Length > told.Span.Length / 2 || Outcomes.Of(trial).IsOutage(other)
             let blocker = new StallGist(other).Blocker
             where blocker is { Kind: BlockerKind.Broken, Partition: not null } && $"{blocker.Partition}" != focus.Trail.Partition
             from trouble in blocker.Troubles

@@ -38,24 +38,16 @@ internal sealed record WorstDamage(string Sentence, Reason? Reason, ExplainedSta
     /// <returns>Null if no stall was damage.</returns>
     public static WorstDamage? OfStalls(Trial trial)
     {
-        var stalls = trial.Scenario.TestsRelease ? [] : DamagingStalls.Of(trial).All;
-        if (stalls.MinBy(explained => Urgency(explained.Stall)) is { } worst)
+        var outcomes = Outcomes.Of(trial);
+        if (outcomes.Worst is not { } worst)
         {
-            var lostQuorum = worst.Stall.Kind != StallKind.Quorum && new DamageText(trial).QuorumLostAt is not null;
-            return new(Describe(trial, worst, stalls), worst.Reason, worst) { Besides = lostQuorum ? "The quorum was lost." : null };
+            return null;
         }
 
-        return null;
+        var lostQuorum = worst.Stall.Kind != StallKind.Quorum && outcomes.QuorumLostAt.Count > 0;
+        var besides = FactText.Sentences(StandstillText.Repeats(trial, worst.Stall.Kind), lostQuorum ? "The quorum was lost." : null);
+        return new(Describe(trial, worst, outcomes.Damage), worst.Reason, worst) { Besides = besides.Length > 0 ? besides : null };
     }
-
-    // Readers and the probe wait in the wake of what stops the writers.
-    private static int Urgency(Stall stall) => stall.Kind switch
-    {
-        StallKind.Service or StallKind.Write => stall.IsOpen ? 0 : 2,
-        StallKind.Read => stall.IsOpen ? 1 : 3,
-        StallKind.Quorum => 4,
-        _ => 5,
-    };
 
     public static string Describe(Trial trial, ExplainedStall worst, IReadOnlyList<ExplainedStall> all)
     {
@@ -69,10 +61,11 @@ internal sealed record WorstDamage(string Sentence, Reason? Reason, ExplainedSta
             StallKind.SlowWrite => $"{Writing(trial, together)} was late by up to",
             StallKind.Read => $"{Reading(together)} stopped for",
             StallKind.Service => $"Inputs of {stall.Client} waited for",
-            _ when new DamageText(trial).QuorumLostAt is not null => "The quorum was lost for",
+            StallKind.Commit => $"The commits of {stall.Client} stopped for",
+            _ when Outcomes.Of(trial).QuorumLostAt.Count > 0 => "The quorum was lost for",
             _ => "The quorum accepted no write for",
         };
-        var end = (stall.IsOpen, DamagingStalls.Of(trial).UndoOf(stall)) switch
+        var end = (stall.IsOpen, Outcomes.Of(trial).UndoOf(stall)) switch
         {
             (true, _) => ", and was not back when the run ended.",
             (_, not null) when stall.Kind == StallKind.Quorum => ".",

@@ -14,7 +14,7 @@ internal static class RestartsWords
     {
         NoRestartFact { Changes: { } changes } => fact.Say(FactText.Sentences(NoneRestarted, OtherChanges(changes))),
         NoRestartFact => fact.Say("No broker was restarted, so this run says nothing about restarts.").For(WhyNone(trial)),
-        RestartsFact { Waits.Count: > 0 } restarts => Waited(restarts, Timeline.Of(trial)),
+        RestartsFact { Waits.Count: > 0 } restarts => Waited(restarts, trial),
         RestartsFact { Objections: [{ Subject: Standstill stopped }, ..] } restarts =>
             Say(restarts, StandstillText.Brief(trial, stopped)).For(StallExplainer.Of(trial).Explain(stopped.Stall).Reason),
         RestartsFact { Verdict: Verdict.Inconclusive } restarts => Unproven(restarts, trial),
@@ -32,29 +32,30 @@ internal static class RestartsWords
             "Start to watch before the change, and end after it.")
         : new("No step restarts a broker.", "Add a restart or an upgrade, or leave out expect.restarts."));
 
-    private static Finding Waited(RestartsFact fact, Timeline timeline)
+    private static Finding Waited(RestartsFact fact, Trial trial)
     {
-        var (worst, stopped) = (fact.Waits[0], Stopped(fact));
-        var length = Seconds(worst.Pause.Length);
+        var ((worst, lacking), stopped) = (fact.Waits[0], Stopped(fact));
+        var length = Seconds(worst.Span.Length);
         var statement = $"Writing to {Count(stopped.Count, "partition")} stopped for up to {length}, "
-            + $"from {Seconds(worst.Pause.From)} on, because too few brokers were there.";
-        return Say(fact, statement).For(WhyTooFew(timeline, worst)) with
+            + $"from {Seconds(worst.Span.From)} on, because too few brokers were there.";
+        return Say(fact, statement).For(WhyTooFew(trial, worst, lacking)) with
         {
             Brief = $"Writing to {LimitText.NamedOrCounted(stopped, "partition")} stopped for up to {length} while brokers restarted.",
             Partitions = stopped,
-            Nodes = [.. fact.Waits.SelectMany(wait => wait.Lacking).Distinct().Select(timeline.NameOf)],
+            Nodes = [.. fact.Waits.SelectMany(wait => wait.Lacking).Distinct()],
         };
     }
 
-    private static Reason WhyTooFew(Timeline timeline, Shortage wait)
+    private static Reason WhyTooFew(Trial trial, Stall wait, List<string> names)
     {
-        var replicas = timeline.ReplicasAt(wait.Partition, wait.Pause.From)!.Count;
-        var names = wait.Lacking.Select(timeline.NameOf).ToList();
-        Change spare = new ReplicaCount(wait.Needed + 1, null) { Remedy = Remedies.AddSpareReplica };
-        var (state, change) = replicas - 1 < wait.Needed
+        var partition = wait.Partition!;
+        var replicas = Timeline.Of(trial).ReplicasAt(partition, wait.Span.From)!.Count;
+        var needed = Planner.Needed(trial.Scenario.Topology.Topics.First(topic => topic.Name == partition.Topic), wait.Producer!.Acks);
+        Change spare = new ReplicaCount(needed + 1, null) { Remedy = Remedies.AddSpareReplica };
+        var (state, change) = replicas - 1 < needed
             ? ($"{Agree(names.Count, "was", "were")} away", spare)
             : ("were away or out of sync at the same time", new RestartInTurn());
-        var rule = $"{state}, and acks=all needs {wait.Needed} of the {replicas} replicas of {wait.Partition} (min.insync.replicas).";
+        var rule = $"{state}, and acks=all needs {needed} of the {replicas} replicas of {partition} (min.insync.replicas).";
         return new($"{Names.And(names)} {rule}")
         {
             Change = change,
@@ -101,7 +102,7 @@ internal static class RestartsWords
         ? $"{absence.Node} (away for {Seconds(back - absence.From)} from {Seconds(absence.From)})"
         : $"{absence.Node} (away since {Seconds(absence.From)})";
 
-    private static List<string> Stopped(RestartsFact fact) => [.. fact.Waits.Select(wait => wait.Partition.ToString()).Distinct()];
+    private static List<string> Stopped(RestartsFact fact) => [.. fact.Waits.Select(wait => $"{wait.Stall.Partition}").Distinct()];
 
     private static Finding Say(RestartsFact fact, string statement)
     {

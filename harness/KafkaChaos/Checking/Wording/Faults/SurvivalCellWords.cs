@@ -18,7 +18,7 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
         group parts.Subject by (parts.What, parts.Basis) into alike
         select FactText.Sentences(alike.Key.What, ListFew([.. alike]), alike.Key.Basis));
 
-    /// <summary>Names only what matters most: the quorum, else writing, else leaders.</summary>
+    /// <summary>Names only what matters most: the quorum, else writing, else leaders, else commits.</summary>
     /// <param name="cells">At least one.</param>
     /// <returns>Such as <c>writing to 3 partitions</c>.</returns>
     public static string Foremost(IReadOnlyList<SurvivalCell> cells)
@@ -30,9 +30,12 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
 
         var written = cells.OfType<WriterCell>().Select(cell => cell.Writer.Partition.ToString()).ToList();
         var led = cells.OfType<LeaderCell>().Select(cell => cell.Partition.ToString()).ToList();
-        return written.Count > 0
-            ? $"writing to {LimitText.NamedOrCounted(written, "partition")}"
-            : $"the {Noun(led.Count, "leader")} of {LimitText.NamedOrCounted(led, "partition")}";
+        return (written, led) switch
+        {
+            ([_, ..], _) => $"writing to {LimitText.NamedOrCounted(written, "partition")}",
+            (_, [_, ..]) => $"the {Noun(led.Count, "leader")} of {LimitText.NamedOrCounted(led, "partition")}",
+            _ => $"{PartsOf(cells[0]).What} {PartsOf(cells[0]).Subject}",
+        };
     }
 
     /// <summary>Why the first of them did not survive that the nodes that were down explain; null if they explain none.</summary>
@@ -46,6 +49,8 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
         LeaderCell leader =>
             ("the leader of", $"{leader.Partition}", $"({leader.LiveReplicas} of {leader.AllReplicas} replicas alive)"),
         WriterCell writing => ("writing to", writing.Writer.Name, $"({BasisOf(writing)})"),
+        CoordinatorCell coordinated =>
+            (coordinated.IsOfGroup ? "the commits of" : "the transactions of", coordinated.Client, $"(in {coordinated.Partition})"),
         _ => ("the quorum", "", ""),
     };
 
@@ -55,6 +60,9 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
 
     private Reason? Why(SurvivalCell cell) => cell switch
     {
+        { Stall: { } stall } when StallExplainer.Of(trial).Explain(stall) is { Pieces: var pieces } explained
+            && pieces.Any(piece => piece.IsExplained) => explained.Reason,
+        CoordinatorCell coordinated => PartitionPath.At(trial, coordinated.Partition, window.To)?.OfRequest(Acks.All)?.Reason,
         LeaderCell leader => PartitionPath.At(trial, leader.Partition, window.To)?.OfRequest(Acks.Leader)?.Reason,
         WriterCell { Writer: var writer } => PartitionPath.At(trial, writer.Partition, window.To)?.OfRequest(writer.Load.Acks)?.Reason,
         _ => new QuorumPath(trial, window.To).OfProbe()?.Reason,
@@ -65,8 +73,16 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
         QuorumCell quorum => OfQuorum(quorum),
         LeaderCell leader => OfLeader(leader) with { Until = window.To },
         WriterCell writing => OfWriter(writing),
+        CoordinatorCell coordinated => OfCoordinated(coordinated),
         _ => throw new ArgumentOutOfRangeException(nameof(cell), cell, null),
     };
+
+    private Flaw OfCoordinated(CoordinatorCell cell)
+    {
+        var span = cell.Survived == false ? cell.Stall?.Span ?? window : window;
+        var did = cell.Survived == true ? "went on committing" : "committed nothing";
+        return new(span.From, $"{cell.Client} {did} for {Seconds(span.Length)}") { Until = span.To };
+    }
 
     private Flaw OfQuorum(QuorumCell cell)
     {
@@ -77,8 +93,7 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
         }
 
         EventSubject[] marks = cell.FirstFailed is { } failed ? [MarkOf(failed)] : [];
-        var judged = new Span(cell.FailingSince, window.To);
-        var stall = ClientImpact.Of(trial).QuorumStallIn(judged)?.Span ?? judged;
+        var stall = cell.Stall?.Span ?? new(cell.FailingSince, window.To);
         return new(stall.From, $"no write of the {probe} succeeded for {Seconds(stall.Length)}", marks) { Until = stall.To };
 
         static EventSubject MarkOf(QuorumWrite tried) => EventSubject.QuorumWrite(tried.Session, tried.Sequence);
@@ -105,13 +120,7 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
         }
 
         // The check looks only at a part of the pause. The evidence has all of it, as the rest of the result does.
-        var judged = cell.Since < window.To ? new Span(cell.Since, window.To) : window;
-        var pause = ProducerPauses.Of(trial, out _)
-            .Where(pauses => pauses.Writer.Name == writer.Name)
-            .SelectMany(pauses => pauses.All, (_, found) => new Span(found.From, found.To))
-            .Where(span => span.Overlap(judged) > TimeSpan.Zero)
-            .DefaultIfEmpty(judged)
-            .MaxBy(span => span.Overlap(judged));
+        var pause = cell.Stall?.Span ?? (cell.Since < window.To ? new Span(cell.Since, window.To) : window);
         var none = $"{writer.Name} had no acknowledgement for {Seconds(pause.Length)}";
         return new(pause.From, none, [.. writer.MarksOf(pause.From), .. writer.MarksOf(pause.To)]) { Until = pause.To };
     }

@@ -13,10 +13,8 @@ internal static class SurvivalWords
     {
         PredictionsFact { Damage.Count: > 0 } predictions => OfDamage(predictions, trial),
         PredictionsFact { Refuted.Count: > 0 } predictions => OfRefuted(predictions, new(trial, predictions.Window)),
-        PredictionsFact predictions => fact.Say(AsPredicted(predictions), Figures(predictions)) with
-        {
-            Note = predictions.Accepted is { } line ? $"The outage of {line.Unit.Noun()} {line.Place} is accepted" : null,
-        },
+        PredictionsFact predictions =>
+            fact.Say(AsPredicted(predictions), Figures(predictions)) with { Note = NoteOn(predictions, trial) },
         UndoNeededFact standstill => OfStandstill(standstill, trial),
         _ => fact.Say("No client of KafkaChaos had to wait for an undo."),
     };
@@ -35,24 +33,57 @@ internal static class SurvivalWords
         var brief = stopped.Count > 0
             ? $"{Foremost(stopped)} did not survive, and did not return {until}"
             : $"by the plan, {Foremost(fact.Damage)} can't survive this fault";
+        var repeats = fact.Deciding<SurvivalCell>().First().Stall is { } worst ? StandstillText.Repeats(trial, worst.Kind) : null;
         var finding = fact.Say(statement, Figures(fact), cells.Shown(fact.Damage)) with
         {
-            Brief = UntilUndo(fact, trial) ?? Names.Sentence(brief),
+            Brief = FactText.Sentences(UntilUndo(fact, trial) ?? Names.Sentence(brief), repeats),
         };
-        return finding.WhereFailed(() => cells.Why(fact.Damage));
+
+        // A lost quorum stops every partition, whatever else it lacks.
+        return finding.WhereFailed(() => cells.Why(fact.Deciding<SurvivalCell>().OrderBy(cell => cell is not QuorumCell)));
     }
 
-    /// <returns>Null unless writing stopped, and the undo of this fault brought it back.</returns>
+    /// <returns>Null unless a client stopped, and the undo of this fault brought it back.</returns>
     private static string? UntilUndo(PredictionsFact fact, Trial trial)
     {
-        var outages = Standstills.Of(trial).Producers.Where(outage => outage.Undo.Requested == fact.Loss.Undone).ToList();
+        var worst = fact.Deciding<SurvivalCell>().First().Stall;
+        var outages = Standstills.Of(trial).Outages(worst?.Kind ?? StallKind.Write)
+            .FindAll(outage => outage.Undo.Requested == fact.Loss.Undone && outage.Stall.Kind != StallKind.Quorum);
+        if (outages.Count == 0 || outages.Exists(outage => outage.Stall.IsOpen))
+        {
+            return null;
+        }
+
+        var told = outages.Find(outage => outage.Stall.Span == worst?.Span) ?? outages.MaxBy(outage => outage.Pause.Length)!;
         var lostQuorum = fact.Damage.Any(cell => cell is QuorumCell { Survived: false });
-        return outages.Count == 0 || outages.Exists(outage => outage.Stall.IsOpen)
-            ? null
-            : FactText.Sentences(
-                $"{StandstillText.Until(trial, outages.MaxBy(outage => outage.Pause.Length)!)}.",
-                lostQuorum ? "The quorum was lost." : null);
+        return FactText.Sentences($"{StandstillText.Until(trial, told)}.", lostQuorum ? "The quorum was lost." : null);
     }
+
+    // A pass must not read as an answer to a question that only the plan has answered, and badly.
+    private static string? NoteOn(PredictionsFact fact, Trial trial)
+    {
+        if (fact.Accepted is { } line)
+        {
+            return $"The outage of {line.Unit.Noun()} {line.Place} is accepted";
+        }
+
+        var hasTransactions = trial.Scenario.Load?.Producers.Any(producer => producer.TransactionRecords > 0) == true;
+        var doomed = fact.Untested.Where(untested => untested.Answer != Answer.Yes).Select(untested => untested.Column)
+            .Where(column => column == PlanColumn.Groups || (column == PlanColumn.Transactions && hasTransactions))
+            .ToList();
+        return doomed.Count == 0 || Outcomes.Of(trial).Outages.Count > 0 || fact.Cells.Any(cell => cell.Survived == false)
+            ? null
+            : $"By the plan, {Names.And(doomed.Select(NameOf))} may stop in such a fault, which this run did not test";
+    }
+
+    private static string NameOf(PlanColumn column) => column switch
+    {
+        PlanColumn.Quorum => "the quorum",
+        PlanColumn.Groups => "consumer groups",
+        PlanColumn.Transactions => "transactions",
+        PlanColumn.Readable => "partition leaders",
+        _ => "writing",
+    };
 
     private static Finding OfRefuted(PredictionsFact fact, SurvivalCellWords cells)
     {
@@ -85,7 +116,8 @@ internal static class SurvivalWords
             .Select(alike => $"{(alike.Key ? "Survived" : "Stopped")}: {Listed(alike)}.");
         var differing = tried.Count(cell => cell.Survived != cell.Predicted);
         var expected = differing > 0 ? $"{differing} differed from the prediction, as the scenario expects." : null;
-        return FactText.Sentences([$"The {fact.Loss.Name} went as predicted.", .. outcomes, expected]);
+        var untested = fact.Untested.Count > 0 ? $"Not tested: {Names.And(fact.Untested.Select(left => NameOf(left.Column)))}." : null;
+        return FactText.Sentences([$"The {fact.Loss.Name} went as predicted.", .. outcomes, expected, untested]);
     }
 
     private static Finding OfStandstill(UndoNeededFact fact, Trial trial)
@@ -102,7 +134,7 @@ internal static class SurvivalWords
         var waited = $"{worst.Client} had waited for {awaited} since {Seconds(worst.Pause.From)}";
         return fact.Say(statement!, evidence: [new(undo.At, "nemesis", waited) { On = [undo] }]).For(reason) with
         {
-            Brief = StandstillText.Brief(trial, worst),
+            Brief = FactText.Sentences(StandstillText.Brief(trial, worst), StandstillText.Repeats(trial, worst.Stall.Kind)),
         };
     }
 

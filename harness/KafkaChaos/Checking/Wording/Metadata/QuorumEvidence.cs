@@ -24,7 +24,7 @@ internal sealed class QuorumEvidence
         }
 
         AddLeader(leader, "");
-        AddWrites(fact.Writes);
+        AddWrites();
         if (fact.Successor is { } successor)
         {
             AddSuccessor(successor);
@@ -45,7 +45,7 @@ internal sealed class QuorumEvidence
 
     private void AddSuccessor(QuorumLeader successor)
     {
-        var effect = _outcome.SinceFault.From;
+        var effect = _outcome.Effect;
         var seenAfter = Bracket.From(effect, successor.Seen.Since, successor.Seen.At);
         Figures.Add(FindingText.Figure("leader seen after", seenAfter.Most, FigureIds.QuorumLeaderSeen));
         Figures.Add(FindingText.Figure("leader seen after at least", seenAfter.Least));
@@ -64,21 +64,21 @@ internal sealed class QuorumEvidence
     private void AddLeader(QuorumLeader leader, string note) =>
         Evidence.Add(MetadataText.ShowRole(_trial, leader.Seen, $"leader, {Epoch(leader.Epoch)}{note}"));
 
-    private void AddWrites(ProbeWrites writes)
+    private void AddWrites()
     {
-        if (writes.FirstAccepted is { } accepted)
+        if (_outcome.FirstAccepted is { } accepted)
         {
             var through = accepted.Session is { } member ? $" through {member}" : "";
             var source = _timeline.SourcesAt(accepted.At).Probe + through;
-            Figures.Add(FindingText.Figure("election-time", accepted.At - writes.From, FigureIds.QuorumElectionTime));
+            Figures.Add(FindingText.Figure("election-time", accepted.At - _outcome.From, FigureIds.QuorumElectionTime));
             Evidence.Add(new(accepted.At, source, $"{Describe(accepted)}, succeeded") { On = [accepted] });
         }
-        else if (writes.Tried is [var first, ..])
+        else if (_outcome.Tried is [var first, ..])
         {
-            var text = $"{Describe(first)}, did not succeed; nor did {Count(writes.Tried.Count - 1, "other")} after it";
+            var text = $"{Describe(first)}, did not succeed; nor did {Count(_outcome.Tried.Count - 1, "other")} after it";
             Evidence.Add(new(first.At, _timeline.SourcesAt(first.At).Probe, text)
             {
-                On = [.. writes.Tried.Take(Checking.Evidence.MostLines)],
+                On = [.. _outcome.Tried.Take(Checking.Evidence.MostLines)],
             });
         }
     }

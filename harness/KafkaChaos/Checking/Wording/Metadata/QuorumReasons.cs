@@ -14,7 +14,7 @@ internal sealed class QuorumReasons(Trial trial, QuorumFact fact)
         QuorumUnknown.NoEffect => $"The {outcome.Loss.Name} was not seen to take effect.",
         QuorumUnknown.NoWriteTried => $"No quorum write was tried after the {outcome.Loss.Name}.",
         QuorumUnknown.Interrupted =>
-            $"The {outcome.InterruptedBy(outcome.Writes)!.Name} came before an election after the {outcome.Loss.Name} had to end.",
+            $"The {outcome.InterruptedBy!.Name} came before an election after the {outcome.Loss.Name} had to end.",
         _ => $"The {outcome.Loss.Name} ended before an election had to end.",
     };
 
@@ -53,7 +53,7 @@ internal sealed class QuorumReasons(Trial trial, QuorumFact fact)
             return LimitCauses.Of(trial, stall);
         }
 
-        return new ProbeWrites(trial.History, _loss.Last, _loss.Undone, _loss.Until).Took is { } took
+        return fact.Outcome.Took is { } took
             ? LimitCauses.Of(trial, "expect.quorum.elected-within", expect => expect.QuorumElectedWithin, took)
             : null;
     }

@@ -42,24 +42,23 @@ internal static class QuorumWindowsWords
 
     private static Finding Measured(QuorumWindowsFact fact, Trial trial)
     {
-        var all = fact.OfAllSessions;
-        return fact.Say(FactText.Sentences(Longest(trial, all), Doubt(fact)), Figures(fact, trial), Show(fact, trial))
-            .Against(all.Longest.Length, all.Limit)
-            .WhereFailed(() => WhyFailed(trial, fact.Outage!))
+        return fact.Say(FactText.Sentences(Longest(trial, fact), Doubt(fact)), Figures(fact, trial), Show(fact, trial))
+            .Against(fact.OfAllSessions.Longest.Length, fact.Limit)
+            .WhereFailed(() => WhyFailed(trial, fact.Outage!.Value))
             .WhereInDoubt(WasCutOff(fact, trial) ? CutOff : SlowProbe)
             .InBrief(Brief(fact, trial));
     }
 
     private static bool WasCutOff(QuorumWindowsFact fact, Trial trial) =>
-        fact is { Outage: null, OfAllSessions: { TooLong.Count: > 0 } all }
-        && all.Longest.IsExplainedBy(ProbeCuts.Of(trial), all.Limit);
+        fact is { Outage: null, Objections.Count: > 0 }
+        && fact.OfAllSessions.Longest.Span.IsExplainedBy(ProbeCuts.Of(trial), fact.Limit);
 
-    private static string Longest(Trial trial, WriteWindows windows)
+    private static string Longest(Trial trial, QuorumWindowsFact fact)
     {
-        var (longest, limit) = (windows.Longest, windows.Limit);
+        var (longest, limit) = (fact.OfAllSessions.Longest, fact.Limit);
         var from = Seconds(longest.From);
-        var isTooLong = windows.TooLong.Count > 0;
-        if (longest.Next is not null && Standstills.Of(trial).NeededUndo(longest.From, longest.To))
+        var isTooLong = longest.Length > limit;
+        if (!longest.IsOpen && Standstills.Of(trial).NeededUndo(longest.From, longest.To))
         {
             var over = isTooLong ? $", over the {Seconds(limit)} limit" : "";
             return $"The quorum accepted no write from {from} until the undo ({Seconds(longest.Length)}{over}).";
@@ -92,38 +91,39 @@ internal static class QuorumWindowsWords
         }
 
         var (window, limit) = (fact.Outage ?? fact.OfAllSessions.Longest, trial.Expect.QuorumElectedWithin!.Value);
-        return window.Next is null
+        return window.IsOpen
             ? $"The quorum accepted no write for the last {Seconds(window.Length)} of the load."
             : $"The quorum accepted no write for {Seconds(window.Length)}. {fact.Allowance(limit)}";
     }
 
     private static Figure[] Figures(QuorumWindowsFact fact, Trial trial)
     {
-        var (all, roaming) = (fact.OfAllSessions, fact.OfRoamingSession);
-        var succeeded = roaming.Tried.Count(write => write.Outcome == Outcome.Ok);
+        var (all, roaming) = (fact.OfAllSessions, fact.OfAllSessions.Through(session: null));
+        var succeeded = roaming.Writes.Count(write => write.Outcome == Outcome.Ok);
         return
         [
             Figure("longest", all.Longest.Length, FigureIds.LongestQuorumGap),
-            Figure("trailing", all.All[^1].Length),
-            Figure("usual", all.Usual),
+            Figure("trailing", all.Gaps.Last().Length),
+            Figure("usual", fact.Usual),
             Figure("longest across all members", roaming.Longest.Length),
-            new("windows", all.Notable.Count(), "windows"),
+            new("windows", Notable(fact).Count(), "windows"),
             new("succeeded", succeeded, "writes"),
-            new("not succeeded", roaming.Tried.Count - succeeded, "writes"),
-            .. from session in all.Tried.Where(write => write.Session is not null).GroupBy(write => write.Session)
-               orderby session.Key
-               select Figure($"longest through {session.Key}", WriteWindows.Between(session, all.Load).Max(window => window.Length)),
+            new("not succeeded", roaming.Writes.Count - succeeded, "writes"),
+            .. from session in all.Writes.Select(write => write.Session).OfType<string>().Distinct()
+               orderby session
+               select Figure($"longest through {session}", all.Through(session).Longest.Length),
             new("sessions expired", trial.History.Of<SessionExpired>().Count(), "sessions"),
         ];
     }
 
     private static IEnumerable<Evidence> Show(QuorumWindowsFact fact, Trial trial)
     {
-        var flaws = fact.OfAllSessions.Notable.OrderByDescending(window => window.Length)
-            .Select(window => Show(window, "no write succeeded"));
-        if (fact.SessionStall is not null)
+        var flaws = Notable(fact).OrderByDescending(gap => gap.Length)
+            .Select(gap => Show(fact.OfAllSessions, gap, "no write succeeded"));
+        if (fact.SessionStall is { } stall)
         {
-            flaws = flaws.Prepend(Show(fact.OfRoamingSession.Longest, "no write succeeded through the session across all members"));
+            var roaming = fact.OfAllSessions.Through(session: null);
+            flaws = flaws.Prepend(Show(roaming, stall, "no write succeeded through the session across all members"));
         }
 
         var (timeline, faults) = (Timeline.Of(trial), FaultSpan.All(trial.History));
@@ -135,17 +135,19 @@ internal static class QuorumWindowsWords
         return Examples.Of(trial.History, source, [.. flaws.Take(Finding.MostEvidence)]).Concat(expiries);
     }
 
-    private static Flaw Show(WriteWindow window, string what)
+    private static IEnumerable<WriteGap> Notable(QuorumWindowsFact fact) =>
+        fact.OfAllSessions.Gaps.Where(gap => gap.Length > 3 * fact.Usual && gap.Length > Timeline.ClockTolerance);
+
+    private static Flaw Show(QuorumSeries series, WriteGap gap, string what)
     {
-        var marks = new[] { window.Last, window.Next }.OfType<QuorumWrite>()
+        var marks = new[] { gap.After, gap.To }.Select(series.AcceptedAt).OfType<QuorumWrite>()
             .Select(write => EventSubject.QuorumWrite(write.Session, write.Sequence));
-        return new(window.From, $"{what} for {Seconds(window.Length)}", [.. marks]) { Until = window.To };
+        return new(gap.From, $"{what} for {Seconds(gap.Length)}", [.. marks]) { Until = gap.To };
     }
 
-    private static Reason WhyFailed(Trial trial, WriteWindow outage) =>
-        (outage.Next is null ? WhyNeverAgain(trial, outage) : null)
-        ?? LimitCauses.Of(trial, Stall.OfQuorum(new Span(outage.From, outage.To)));
+    private static Reason WhyFailed(Trial trial, WriteGap outage) =>
+        (outage.IsOpen ? WhyNeverAgain(trial, outage) : null) ?? LimitCauses.Of(trial, Stall.OfQuorum(outage.Span));
 
-    private static Reason? WhyNeverAgain(Trial trial, WriteWindow outage) =>
+    private static Reason? WhyNeverAgain(Trial trial, WriteGap outage) =>
         EmptyEnsemble.Of(trial) is { } empty && empty.At < outage.To ? empty.Reason : RemovedPartitions.Of(trial.History).WhyVanished;
 }

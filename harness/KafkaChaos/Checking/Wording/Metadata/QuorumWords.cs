@@ -12,21 +12,19 @@ internal sealed class QuorumWords(QuorumFact fact, Trial trial)
     private readonly QuorumOutcome _outcome = fact.Outcome;
     private readonly NodeLoss _loss = fact.Outcome.Loss;
     private readonly NodeLoss _decisive = fact.Outcome.Decisive;
-    private readonly ProbeWrites _writes = fact.Writes;
     private readonly TimeSpan _limit = trial.Expect.QuorumElectedWithin!.Value;
 
     private string MayTake => $"An election may take {Seconds(_outcome.ElectionTime)}.";
 
-    private TimeSpan Took => _writes.Took!.Value;
+    private TimeSpan Took => _outcome.Took!.Value;
 
     // The check counts from the fault. A brief stands beside the stall, which counts from the last write, and so tells that.
     private Stall? Outage =>
-        ClientImpact.Of(trial).QuorumStallIn(new Span(_writes.From, _writes.From + (_writes.Took ?? _writes.Watched)));
+        ClientImpact.Of(trial).QuorumStallIn(new Span(_outcome.From, _outcome.From + (_outcome.Took ?? _outcome.Watched)));
 
     public static Finding Describe(Fact fact, Trial trial) => fact switch
     {
         QuorumFact afterLoss => new QuorumWords(afterLoss, trial).ToFinding(),
-        HeldQuorumFact held => HeldQuorumWords.Describe(held, trial),
         _ => fact.Say("Nothing was taken down, so this run did not test the quorum.").For(NoFault(trial)),
     };
 
@@ -55,6 +53,8 @@ internal sealed class QuorumWords(QuorumFact fact, Trial trial)
 
     private (string Statement, string? Brief) OfExpectedSurvival() => fact.Case switch
     {
+        QuorumCase.LeaderNotHit when _loss.HoldsDisks =>
+            ($"The quorum survived and accepted a write {Limited(Took, _limit)} after the {_loss.Name}.", null),
         QuorumCase.LeaderNotHit => (
             $"The quorum survived the {_loss.Name}, which did not hit its leader {_outcome.LeaderBefore!.Node}. "
                 + $"The next write took {Limited(Took, _limit)}.",
@@ -91,7 +91,7 @@ internal sealed class QuorumWords(QuorumFact fact, Trial trial)
                 ($"{lost}, and accepted writes again only after the undo ({Seconds(SinceUndo())} later).", null),
             QuorumCase.RunEndedBeforeReturn => ($"{lost}, but the run ended {due}.", Unseen),
             QuorumCase.ProbeEndedBeforeReturn =>
-                ($"{lost}, but the last write was tried after {Seconds(_writes.Watched)}, {due}.", Unseen),
+                ($"{lost}, but the last write was tried after {Seconds(_outcome.Watched)}, {due}.", Unseen),
             _ => null,
         };
     }
@@ -109,16 +109,16 @@ internal sealed class QuorumWords(QuorumFact fact, Trial trial)
     }
 
     private string JudgedWithNext() =>
-        $"The {_outcome.InterruptedBy(_writes)!.Name} came before an election after the {_loss.Name} "
+        $"The {_outcome.InterruptedBy!.Name} came before an election after the {_loss.Name} "
         + $"had to end ({Seconds(_outcome.ElectionTime)}), so both are judged together.";
 
     private (string Statement, string? Brief) UndoneTooSoon()
     {
         var subject = _outcome.LeftMajority ? "the quorum" : "whether the quorum comes back by itself";
-        var (lasted, untested) = (Seconds(_writes.FaultLasted), $"so this run did not test {subject}.");
+        var (lasted, untested) = (Seconds(_outcome.FaultLasted), $"so this run did not test {subject}.");
         return (Sentence(_loss.Name), Sentence(_loss.OfStep.Noun));
 
-        string Sentence(string fault) => _writes.Undone < (_loss.Undone ?? TimeSpan.MaxValue)
+        string Sentence(string fault) => _outcome.Undone < (_loss.Undone ?? TimeSpan.MaxValue)
             ? $"Another fault was undone {lasted} after the {fault}, {untested}"
             : $"The {fault} was undone after {lasted}, {untested}";
     }
@@ -141,27 +141,29 @@ internal sealed class QuorumWords(QuorumFact fact, Trial trial)
 
     private (string Statement, string? Brief) DidNotSurvive()
     {
-        var (until, lasted) = _writes.FirstAccepted is null
-            ? (_writes.Undone < _loss.Until ? ", not even after the undo" : "", _writes.Watched)
-            : (" until the undo", _writes.FaultLasted);
+        var (until, lasted) = _outcome.FirstAccepted is null
+            ? (_outcome.Undone < _loss.Until ? ", not even after the undo" : "", _outcome.Watched)
+            : (" until the undo", _outcome.FaultLasted);
         var time = Seconds(SinceDecisive(lasted));
-        var outage = LengthOf(Outage) ?? Seconds(SinceDecisive(_writes.Took ?? lasted));
+        var outage = LengthOf(Outage) ?? Seconds(SinceDecisive(_outcome.Took ?? lasted));
         return (
             $"The quorum did not survive the {_decisive.Name}: no write succeeded{until} ({time}). {MayTake}",
-            $"The quorum did not survive the {Briefly(_decisive)}: it accepted no write for {outage}.");
+            _decisive.Blocked.Count > 0
+                ? $"The quorum accepted no write for {outage}."
+                : $"The quorum did not survive the {Briefly(_decisive)}: it accepted no write for {outage}.");
     }
 
     private (string Statement, string? Brief) DidNotReturn() => (
         $"The quorum did not accept writes again within {Seconds(_limit)} of its expected loss in the {_decisive.Name}.",
-        _writes.Took is { } took
+        _outcome.Took is { } took
             ? $"The lost quorum took {OverLimit(SinceDecisive(took))} to accept writes again. {fact.Allowance(_limit)}"
-            : $"The lost quorum still accepted no write after {OverLimit(SinceDecisive(_writes.Watched))}. {fact.Allowance(_limit)}");
+            : $"The lost quorum still accepted no write after {OverLimit(SinceDecisive(_outcome.Watched))}. {fact.Allowance(_limit)}");
 
     private string OverLimit(TimeSpan measured) =>
         Over(Outage is { } stall && stall.Span.Length > _limit ? stall.Span.Length : measured, _limit);
 
     // The writes count from this fault, but an earlier one may have stopped them.
-    private TimeSpan SinceDecisive(TimeSpan time) => _decisive == _loss ? time : _writes.From + time - _decisive.QuorumLost();
+    private TimeSpan SinceDecisive(TimeSpan time) => _decisive == _loss ? time : _outcome.From + time - _decisive.QuorumLost();
 
-    private TimeSpan SinceUndo() => _writes.FirstAccepted!.At - _outcome.UndoBehind(_writes.FirstAccepted.At);
+    private TimeSpan SinceUndo() => _outcome.FirstAccepted!.At - _outcome.UndoBehind(_outcome.FirstAccepted.At);
 }

@@ -65,7 +65,7 @@ internal static class AvailabilityWords
     }
 
     // An unresponsive broker closes no connection, so the client notices only by its own timeouts.
-    private static string? SocketTimeout(Trial trial, PartitionWriter writer, ProducerPause pause)
+    private static string? SocketTimeout(Trial trial, PartitionWriter writer, WriteGap pause)
     {
         const string Timeout = "socket.timeout.ms";
         var wasUnresponsive = Timeline.Of(trial).Strikes.Any(loss =>
@@ -88,7 +88,7 @@ internal static class AvailabilityWords
     private static Figure[] FiguresOf(ProducerPauses pauses) =>
     [
         FindingText.Figure($"{pauses.Writer.Name} unavailable", pauses.Longest.Length, FigureIds.WritePause),
-        FindingText.Figure($"{pauses.Writer.Name} until the first", pauses.All.First().Length),
+        FindingText.Figure($"{pauses.Writer.Name} until the first", pauses.Gaps.First().Length),
         FindingText.Figure($"{pauses.Writer.Name} after the last", pauses.Last.Length),
     ];
 
@@ -117,7 +117,7 @@ internal static class AvailabilityWords
         var toTheEnd = pause.To == pauses.Until ? ", up to the end of the load" : "";
         var text = $"{writer.Name}, {DamageTo(timeline, writer.Partition).OfOne}, "
             + $"had no acknowledgement for {Seconds(pause.Length)}{toTheEnd}";
-        return new Flaw(pause.From, text, [.. writer.MarksOf(pause.From), .. writer.MarksOf(pause.To)]) { Until = pause.To };
+        return new Flaw(pause.From, text, [.. writer.MarksOf(pause.After), .. writer.MarksOf(pause.To)]) { Until = pause.To };
     }
 
     private static Damage DamageTo(Timeline timeline, PartitionName partition)

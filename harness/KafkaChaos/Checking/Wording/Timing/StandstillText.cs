@@ -11,6 +11,13 @@ internal static class StandstillText
 
     public static string? OfConsumers(Trial trial) => Of(trial, Standstills.Of(trial).Consumers);
 
+    public static string? OfCommits(Trial trial) => Of(trial, Standstills.Of(trial).Outages(StallKind.Commit));
+
+    /// <summary>Counts the outages of a kind, of which a summary tells only the worst.</summary>
+    /// <returns>Null unless there were several.</returns>
+    public static string? Repeats(Trial trial, StallKind kind) =>
+        Outcomes.Of(trial).CountOutages(kind) is > 1 and var count ? $"There were {count} such outages." : null;
+
     /// <summary>Tells what never came back, and then the outage that cost the most time. All must be of one kind.</summary>
     public static string? Of(Trial trial, IReadOnlyList<Standstill> all)
     {
@@ -31,26 +38,26 @@ internal static class StandstillText
     public static string Brief(Trial trial, Standstill worst)
     {
         var together = Beside(worst, Standstills.Of(trial).All);
-        var longest = together.MaxBy(other => (other.Stall.IsOpen, other.Pause.Length))!;
-        var undo = LastUndoIn(trial, longest);
+        var undo = LastUndoIn(trial, worst);
         var step = undo.Step < 0 ? "the undo" : $"{(undo.Parent is null ? "" : "the start in ")}step {undo.Step + 1}";
-        var sinceUndo = longest.Pause.To - undo.Requested;
-        var delay = sinceUndo < longest.Pause.Length ? $"{Durations.Seconds(sinceUndo)} " : "";
-        var end = longest.Stall.IsOpen ? "was not back when the run ended" : $"came back only {delay}after {step}";
+        var sinceUndo = worst.Pause.To - undo.Requested;
+        var delay = sinceUndo < worst.Pause.Length ? $"{Durations.Seconds(sinceUndo)} " : "";
+        var end = worst.Stall.IsOpen ? "was not back when the run ended" : $"came back only {delay}after {step}";
         var length = Durations.Longest([.. together.Select(other => other.Pause.Length)]);
         var some = together.TrueForAll(other => LastUndoIn(trial, other) == undo) ? "" : "some of it ";
         return $"{Subject(trial, together)} stopped for {length}, and {some}{end}.";
     }
 
-    /// <summary>Tells an outage of writing by what ended it, without a full stop.</summary>
+    /// <summary>Tells an outage of writing or committing by what ended it, without a full stop.</summary>
     public static string Until(Trial trial, Standstill outage)
     {
-        var together = Beside(outage, Standstills.Of(trial).Producers);
+        var together = Beside(outage, Standstills.Of(trial).All);
         var partitions = LimitText.NamedOrCounted(together.Select(stopped => $"{stopped.Partition}"), "partition");
         var producers = together.Select(stopped => stopped.Client).Distinct().ToList();
         var by = trial.Scenario.Load!.Producers.Count > 1 && producers is [var only] ? $" by {only}" : "";
         var writers = together.DistinctBy(stopped => (stopped.Client, stopped.Partition)).Count();
-        var writing = writers == ProducerPauses.Of(trial, out _).Count ? "All writing" : $"Writing to {partitions}{by}";
+        var isOfSome = outage.Stall.Kind == StallKind.Write && writers < ProducerPauses.Of(trial, out _).Count;
+        var writing = isOfSome ? $"Writing to {partitions}{by}" : Subject(trial, together);
 
         var undo = LastUndoIn(trial, outage);
         var place = PlaceOf(trial.Scenario.Topology, undo.Nodes);
@@ -91,6 +98,7 @@ internal static class StandstillText
         {
             StallKind.Quorum => "The quorum",
             StallKind.Read => $"Reading by {clients}",
+            StallKind.Commit => $"The commits of {clients}",
             _ when writers == ProducerPauses.Of(trial, out _).Count => "All writing",
             _ when trial.Scenario.Load!.Producers.Count > 1 => $"Writing to {partitions} by {clients}",
             _ => $"Writing to {partitions}",

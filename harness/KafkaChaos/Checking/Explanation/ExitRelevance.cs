@@ -1,0 +1,48 @@
+namespace KafkaChaos.Checking;
+
+/// <summary>Tells whether a harm can be owed to a node that the host had ended.</summary>
+/// <param name="trial">The run.</param>
+/// <param name="stall">Null unless the harm is a client's wait.</param>
+internal sealed class ExitRelevance(Trial trial, Stall? stall)
+{
+    private readonly Timeline _timeline = Timeline.Of(trial);
+
+    private IReadOnlyList<StallPiece> Pieces => field ??= stall is null ? [] : StallExplainer.Of(trial).Explain(stall).Pieces;
+
+    /// <param name="node">The one that was down.</param>
+    /// <param name="down">From its exit until it was back, or until the harm was certain.</param>
+    public bool Needed(string node, Span down) =>
+        !WasStoppedAnyway(node, down) && (Pieces.Any(piece => Names(piece, node)) || MayHaveNeeded(node, down));
+
+    private static bool Names(StallPiece piece, string node) => piece.Blocker.Troubles.Any(trouble => trouble.Node == node);
+
+    // More time would not have helped against these faults, and they lasted for as long as the node was missed.
+    private bool WasStoppedAnyway(string node, Span down) => Pieces.Any(piece =>
+        piece.Blocker is { Kind: BlockerKind.Broken, IsLasting: true, Troubles: [_, ..] troubles }
+        && piece.Span.From <= Span.Later(down.From, stall!.Span.From) + LongWaits.Notable
+        && !Names(piece, node)
+        && troubles.All(trouble => trouble.Faults.Any(fault => fault.Span.To >= down.From)));
+
+    private bool MayHaveNeeded(string node, Span down)
+    {
+        var topology = _timeline.Modes.TopologyAt(down.From);
+        var voters = topology.Members.Select(voter => voter.Name).ToList();
+        var broker = topology.Brokers.FirstOrDefault(known => known.Name == node);
+        return (voters.Contains(node) && QuorumMissed(node, voters, down)) || (broker is not null && ClientMissed(broker.Id, down.From));
+    }
+
+    // A quorum misses a follower only if another voter is in trouble, too.
+    private bool QuorumMissed(string voter, List<string> voters, Span down)
+    {
+        var others = voters.FindAll(other => other != voter);
+        return _timeline.LeaderAt(down.From)?.Node is not { } leader || leader == voter
+            || !Planning.Quorum.Survives(_timeline.Modes.TopologyAt(down.From), [voter])
+            || others.Exists(other => NodeFaults.Of(trial).Ever(other).Any(fault => fault.Span.From < down.To))
+            || _timeline.Exits.Any(exit => others.Contains(exit.Node) && exit.At < down.To);
+    }
+
+    private bool ClientMissed(int broker, TimeSpan at) =>
+        stall is null
+        || (stall.Kind != StallKind.Quorum && _timeline.ControllerAt(at)?.Broker == broker)
+        || new RequestPath(trial, stall).Partitions.Any(partition => _timeline.ReplicasAt(partition, at)?.Contains(broker) != false);
+}

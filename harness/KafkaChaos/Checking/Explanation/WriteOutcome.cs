@@ -1,0 +1,33 @@
+namespace KafkaChaos.Checking;
+
+/// <summary>What the history shows of a subject's writes, under the faults of one moment.</summary>
+internal enum WriteFate
+{
+    /// <summary>The timeouts still run, and the plan says that writing resumes.</summary>
+    FailingOver,
+
+    /// <summary>Writes succeed, although the lost nodes were dropped or their timeouts have passed.</summary>
+    CarriedOn,
+
+    /// <summary>The plan says that writing needs an undo, but the last write is still recent.</summary>
+    Stopping,
+
+    /// <summary>Writes have stalled, and the plan or the time that has passed rules a failover out.</summary>
+    Stopped,
+}
+
+/// <summary>What <see cref="Continuity"/> has decided for one subject.</summary>
+/// <param name="Fate">What became of its writes.</param>
+/// <param name="IsRuledOut">Whether the plan says that only an undo lets it write again.</param>
+/// <param name="IsStalled">Whether it has waited for longer than the time between two of its writes can explain.</param>
+/// <param name="LastWrite">Its last success, apart from one that came alone within a stall.</param>
+internal sealed record WriteOutcome(WriteFate Fate, bool IsRuledOut, bool IsStalled, TimeSpan LastWrite)
+{
+    /// <summary>Whether it survived a fault that took effect at this moment; null if the period ended too soon to show that.</summary>
+    public bool? SurvivedSince(TimeSpan effect) => Fate switch
+    {
+        WriteFate.Stopped => false,
+        WriteFate.CarriedOn or WriteFate.FailingOver when !IsStalled && LastWrite > effect => true,
+        _ => null,
+    };
+}

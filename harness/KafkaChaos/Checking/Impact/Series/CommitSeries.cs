@@ -1,0 +1,72 @@
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Checking;
+
+/// <summary>The commits of one consumer group. One is due when a member has read a record, so an idle group never waits.</summary>
+/// <remarks>Failed commits don't show all attempts, because a client tells nothing while it looks for its coordinator.</remarks>
+internal sealed class CommitSeries : WriteSeries
+{
+    private readonly Stall _template;
+    private readonly SortedTimes _reads;
+
+    private CommitSeries(Stall template, Span measured, List<TimeSpan> commits, SortedTimes reads, List<(TimeSpan, TimeSpan)> absences)
+        : base(measured, commits, absences) => (_template, _reads) = (template, reads);
+
+    public string Group => _template.Client;
+
+    /// <summary>The partition of the offsets topic whose leader is its coordinator.</summary>
+    public PartitionName Offsets => _template.Partition!;
+
+    public override TimeSpan UsualGap => _template.Timeouts!.Interval;
+
+    /// <summary>One for each group whose clients all report their commits, and whose coordinator the run has seen.</summary>
+    public static IReadOnlyList<CommitSeries> Of(Trial trial) => RunAnalysis.PartOf(trial, Measure);
+
+    /// <summary>Whether it had something to commit at any moment of this time.</summary>
+    public bool WasBusy(Span time) => _reads.Any(GapAt(time.From).After, time.To);
+
+    public override Stall StallOf(WriteGap gap) => _template.In(gap);
+
+    protected override TimeSpan DueAfter(TimeSpan success) => (_reads.First(success) + UsualGap) ?? TimeSpan.MaxValue;
+
+    protected override bool IsStall(WriteGap gap) => gap.Length > LongWaits.Notable;
+
+    private static List<CommitSeries> Measure(Trial trial)
+    {
+        var (history, load) = (trial.History, trial.Scenario.Load);
+        if (load is null || Timeline.Of(trial).Began is not { } began || !history.Of<GroupCommit>().Any())
+        {
+            return [];
+        }
+
+        var groups =
+            from client in history.Of<ClientStarted>()
+            where client.Group is not null
+            group client by client.Group! into members
+            where members.All(member => member.CommitInterval is not null)
+            let consumer = load.Consumers.FirstOrDefault(known => load.IsOf(known, members.First().Client))
+            let offsets = Coordinators.OfGroup(trial, members.Key)
+            where consumer is not null && offsets is not null
+            select OfGroup(trial, consumer, offsets, [.. members], began);
+        return [.. groups];
+    }
+
+    private static CommitSeries OfGroup(
+        Trial trial, ConsumerLoad consumer, PartitionName offsets, List<ClientStarted> members, TimeSpan began)
+    {
+        var (history, group) = (trial.History, members[0].Group!);
+        var reads = Consumption.Of(trial).Intakes.FirstOrDefault(intake => intake.Name == group)?.Reads ?? new();
+        var answers = history.Of<GroupCommit>().Where(commit => commit.Group == group && commit.At > began).ToList();
+        var commits = answers.Where(commit => commit.Outcome == Outcome.Ok).Select(commit => commit.At).Order().ToList();
+
+        var timeouts = ClientTimeouts.Of(consumer, trial.Scenario.Load!, offsets.Topic).In(trial.Settings) with
+        {
+            Interval = members.Max(member => member.CommitInterval!.Value),
+            AwaitsRebalance = true,
+        };
+        var measured = new Span(began, Span.Later(began, Timeline.Of(trial).Ended));
+        var template = new Stall(StallKind.Commit, group, offsets, measured, timeouts) { Consumer = consumer };
+        return new(template, measured, commits, reads, ClientPresence.Absences(trial.Scenario, consumer.Program, history));
+    }
+}

@@ -1,0 +1,113 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Reports;
+using NUnit.Framework;
+using static KafkaChaos.Tests.Checking.Moment;
+
+namespace KafkaChaos.Tests.Outages;
+
+/// <summary>What real runs show of a consumer group's commits.</summary>
+internal sealed class GroupOutcomeTests
+{
+    private static readonly Expectations Strict = new() { RecoversByItself = true };
+
+    // The coordinator refuses commits in the first, and in the second no client finds one.
+    [TestCase("commits-refused", 48)]
+    [TestCase("coordinator-gone", 55)]
+    public async Task Commits_StopUntilTheUndo_AreAnOutage(string name, double seconds)
+    {
+        var stored = await StoredOutages.ReadAsync(name);
+
+        var (lenient, strict) = (Judge(stored, new()), Judge(stored, Strict));
+
+        Assert.That((BatchOutcomes.Of(lenient), strict.Verdict), Is.EqualTo((BatchOutcome.Damaged, Verdict.Failed)));
+        var stall = lenient.Impact!.Stalls.Single(found => found.Kind == StallKind.Commit);
+        Assert.That((stall.Client, stall.IsDamage), Is.EqualTo(("billing", true)));
+        Assert.That(stall.Length, Is.EqualTo(S(seconds)).Within(S(1)));
+        Assert.That(GroupCells(lenient), Is.EqualTo([(false, (bool?)false)]));
+    }
+
+    [Test]
+    public async Task Summary_OfRefusedCommits_NamesTheGroupAndItsCoordinator()
+    {
+        var summary = RunSummary.Of(await StoredOutages.JudgeAsync("commits-refused"));
+
+        Assert.That(summary.Sentence, Does.StartWith("The commits of billing stopped until"));
+        Assert.That(summary.Trail!.Partition, Does.StartWith("__consumer_offsets/"));
+        Assert.That(summary.Change, Is.Not.Null);
+    }
+
+    [Test]
+    public async Task Commits_GoOnAfterAFailover_Survived()
+    {
+        var run = Judge(await StoredOutages.ReadAsync("coordinator-replaced"), Strict);
+
+        Assert.That(BatchOutcomes.Of(run), Is.EqualTo(BatchOutcome.Passed));
+        Assert.That(GroupCells(run), Is.Not.Empty.And.All.EqualTo((true, (bool?)true)));
+    }
+
+    [Test]
+    public async Task Commits_NeverResumeAlthoughThePlanSaysSo_FailWithoutAnExpectation()
+    {
+        var stored = await StoredOutages.ReadAsync("commits-refused");
+        var lenient = stored.Scenario.Topology with
+        {
+            Kafka = stored.Scenario.Topology.Kafka! with { Settings = new Dictionary<string, string> { ["zookeeper.session.timeout.ms"] = "6000" } },
+            ZooKeeper = stored.Scenario.Topology.ZooKeeper! with { Settings = new Dictionary<string, string> { ["tickTime"] = "500" } },
+        };
+        var run = Without(stored, seen => seen is ClusterDescribed or MachinePressure) with { Scenario = stored.Scenario with { Topology = lenient } };
+
+        var judgement = Judge(run, new());
+
+        Assert.That(GroupCells(judgement), Is.EqualTo([(true, (bool?)false)]));
+        Assert.That(judgement.Findings.Single(finding => finding.Property == "survival").Verdict, Is.EqualTo(Verdict.Failed));
+    }
+
+    [Test]
+    public async Task Group_HasNothingToCommit_HasNoOutage()
+    {
+        var stored = await StoredOutages.ReadAsync("commits-refused");
+        var idle = Without(stored, seen => seen is ConsumedRecord && seen.At > S(18) && seen.At < S(70));
+
+        var run = Judge(idle, Strict);
+
+        Assert.That(run.Impact!.Stalls.Select(stall => stall.Kind), Has.No.Member(StallKind.Commit));
+        Assert.That(GroupCells(run), Is.Empty);
+    }
+
+    [Test]
+    public async Task History_WithoutCommits_SaysThatGroupsWereNotTested()
+    {
+        var run = Judge(Without(await StoredOutages.ReadAsync("commits-refused"), seen => seen is GroupCommit), Strict);
+
+        var survival = run.Findings.Single(finding => finding.Property == "survival");
+        Assert.That(BatchOutcomes.Of(run), Is.EqualTo(BatchOutcome.Passed));
+        Assert.That(survival.Statement, Does.Contain("Not tested: consumer groups"));
+        Assert.That(survival.Note, Does.Contain("consumer groups may stop"));
+    }
+
+    [Test]
+    public async Task Commits_OneSucceedsWithinTheOutage_StillFail([Values(25, 45, 66.5)] double at)
+    {
+        var stored = await StoredOutages.ReadAsync("commits-refused");
+        var member = stored.History.Of<GroupCommit>().First();
+        var events = stored.History.Events.Append(member with { Outcome = Outcome.Ok, At = S(at) }).OrderBy(seen => seen.At);
+
+        Assert.That(Judge(PlantedHarm.WithEvents(stored, events), Strict).Verdict, Is.EqualTo(Verdict.Failed));
+    }
+
+    private static List<(bool Predicted, bool? Survived)> GroupCells(Judgement run) =>
+    [
+        .. from fact in run.Findings.Select(finding => finding.Fact).OfType<PredictionsFact>()
+           from cell in fact.Cells.OfType<CoordinatorCell>()
+           where cell.IsOfGroup
+           select (cell.Predicted, cell.Survived),
+    ];
+
+    private static RecordedRun Without(RecordedRun run, Func<HistoryEvent, bool> isDropped) =>
+        PlantedHarm.WithEvents(run, run.History.Events.Where(seen => !isDropped(seen)));
+
+    private static Judgement Judge(RecordedRun run, Expectations expect) =>
+        (run with { Scenario = run.Scenario with { Expect = expect } }).Judge();
+}
