@@ -28,6 +28,7 @@ internal sealed class ExplainTable
         SymptomKind.Loss => "lost",
         SymptomKind.Writing => "writing stopped",
         SymptomKind.Reading => "reading stopped",
+        SymptomKind.Committing => "commits stopped",
         SymptomKind.Service => "inputs waited",
         SymptomKind.Quorum => "quorum stopped",
         _ => "failed checks",

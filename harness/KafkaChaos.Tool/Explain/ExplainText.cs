@@ -175,6 +175,7 @@ internal static class ExplainText
         {
             SymptomKind.Writing => "writing",
             SymptomKind.Reading => "reading",
+            SymptomKind.Committing => "committing",
             SymptomKind.Service => "the service",
             _ => "the quorum",
         };
@@ -188,6 +189,7 @@ internal static class ExplainText
         SymptomKind.Loss => "the loss",
         SymptomKind.Writing => "the write outage",
         SymptomKind.Reading => "the read outage",
+        SymptomKind.Committing => "the outage of commits",
         SymptomKind.Service => "the service's outage",
         SymptomKind.Quorum => "the quorum's outage",
         _ => $"the failure of {symptom.Check}",

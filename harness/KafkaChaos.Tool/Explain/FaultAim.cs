@@ -135,10 +135,10 @@ internal sealed class FaultAim(ExplainedRun first)
     {
         var timeline = Timeline.Of(trial);
         var at = BeforeFaults(timeline);
-        var isReadingHurt = first.Damage.Symptoms()[0].Kind == SymptomKind.Reading;
+        var isGroupHurt = first.Damage.Symptoms()[0].Kind is SymptomKind.Reading or SymptomKind.Committing;
         List<HeldRole> roles =
         [
-            .. from consumer in isReadingHurt ? first.Scenario.Load?.Consumers ?? [] : []
+            .. from consumer in isGroupHurt ? first.Scenario.Load?.Consumers ?? [] : []
                let offsets = consumer.Group is null ? null : Coordinators.OfGroup(trial, consumer.Group)
                where offsets is not null && timeline.StateAt(offsets, at)?.Leader >= 0
                let coordinator = Target.GroupCoordinator(consumer.Group!)

@@ -46,6 +46,19 @@ internal sealed class AdviceOfCauseTests
         Assert.That((await StoredOutages.JudgeAsync(run)).Summary!.Change?.Label, Is.EqualTo(label));
 
     [Test]
+    public async Task Commits_StoppedUntilAnUndo_AreASymptomWithTheFixOfTheOffsets()
+    {
+        var judgement = await StoredOutages.JudgeAsync("commits-refused");
+        var trial = judgement.Trial!;
+
+        var symptoms = RunDamage.Of(judgement, trial.Scenario.Expect).Symptoms();
+        var fixes = new FixCandidates(trial, judgement, judgement.Summary!.Trail).Promising();
+
+        Assert.That(symptoms, Is.EqualTo([new Symptom(SymptomKind.Committing)]));
+        Assert.That(fixes.Select(fix => fix.Label), Does.Contain("offsets.topic.replication.factor=3"));
+    }
+
+    [Test]
     public async Task Loss_WipedBrokerIsElectedFromOutsideTheIsr_HasOneCause()
     {
         var cause = (await StoredOutages.JudgeAsync("unclean-advice")).Impact!.LossCause;

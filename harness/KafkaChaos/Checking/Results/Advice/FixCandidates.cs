@@ -75,7 +75,7 @@ internal sealed class FixCandidates(Trial trial, Judgement judgement, CauseTrail
             var search = new RemedyFinder(trial, moment).Search(acks);
             yield return hurt is [SymptomKind.Loss] ? null : search.ForWrites() ?? search.ForTopics();
             yield return hurt.Contains(SymptomKind.Quorum) ? search.ForQuorum() : null;
-            yield return hurt.Contains(SymptomKind.Reading) ? search.ForGroups() : null;
+            yield return hurt.Exists(kind => kind is SymptomKind.Reading or SymptomKind.Committing) ? search.ForGroups() : null;
         }
     }
 

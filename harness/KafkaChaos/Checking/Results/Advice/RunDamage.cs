@@ -6,6 +6,7 @@ internal enum SymptomKind
     Loss,
     Writing,
     Reading,
+    Committing,
     Service,
     Quorum,
     Check,
@@ -64,6 +65,7 @@ internal sealed record RunDamage(long? Lost, IReadOnlyDictionary<SymptomKind, Lo
         var stalls = new Dictionary<SymptomKind, LongestStall>();
         Add(SymptomKind.Writing, impact.LongestWriteStall, stated.UnavailableAtMost, StallKind.Write, StallKind.SlowWrite);
         Add(SymptomKind.Reading, impact.LongestReadStall, stated.DeliveredWithin, StallKind.Read);
+        Add(SymptomKind.Committing, TimeSpan.Zero, null, StallKind.Commit);
         Add(SymptomKind.Service, impact.Service?.LongestWait, null, StallKind.Service);
         Add(SymptomKind.Quorum, TimeSpan.Zero, stated.QuorumElectedWithin, StallKind.Quorum);
         var failed = judgement.Findings.Where(finding => finding.Verdict == Verdict.Failed).Select(finding => finding.Property);
