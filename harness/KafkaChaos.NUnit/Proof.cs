@@ -93,8 +93,12 @@ internal sealed record Proof(bool Holds, string Seen)
             return null;
         }
 
-        var stall = Outcomes.Of(trial).Outages is [var longest, ..] ? $"a stall of {Model.Durations.Seconds(longest.Length)}" : null;
-        return QuorumResult.DidNotSurvive(new(trial, run)) ? "the quorum did not survive" : stall;
+        if (QuorumResult.DidNotSurvive(new(trial, run)))
+        {
+            return "the quorum did not survive";
+        }
+
+        return Outcomes.Of(trial).Outages is [var longest, ..] ? $"a stall of {Model.Durations.Seconds(longest.Length)}" : null;
     }
 
     // An outage makes values readable that a run leaves in doubt. Good news still needs all of its evidence.

@@ -109,11 +109,9 @@ internal sealed class QuorumOutcomeGuardTests
     [Test]
     public void AcceptedWrites_AreCountedOnlyUntilTheUndo()
     {
-        var trial = Leader(until: 22).Do(25, Fault.Start, V1).Trial;
+        var outcome = QuorumOutcome.All(Leader(until: 22).Do(25, Fault.Start, V1).Trial).Single();
 
-        var outcome = QuorumOutcome.All(trial).Single();
-
-        Assert.That(QuorumSeries.Of(trial).CountAccepted(new(outcome.From, outcome.Undone!.Value)), Is.EqualTo(6));
+        Assert.That(outcome.CountAcceptedBeforeUndo(), Is.EqualTo(6));
     }
 
     // The voters are started at 25 s, 30 s and 32 s, and a write is accepted at 35 s.

@@ -71,8 +71,10 @@ public sealed class QuorumReferenceTests
 
         // Both parts are stalls, and no third one lies next to them.
         bool DividesTwoStalls(int first, double stray, int last) => stray - first > 1 && last - stray > 1
-            && (first == 0 || first == 1 && done.Contains(1) || done.Contains(first) && done.Count(at => at >= first - 1 && at <= first) > 1)
-            && (last == end || done.Contains(last) && (last == end - 1 || done.Count(at => at >= last && at <= last + 1) > 1));
+            && (first == 0 || (done.Contains(first) && (first == 1 || Within(first - 1, first) > 1)))
+            && (last == end || (done.Contains(last) && (last == end - 1 || Within(last, last + 1) > 1)));
+
+        int Within(int first, int last) => done.Count(at => first <= at && at <= last);
     }
 
     private static IReadOnlyList<Finding> Judged(List<QuorumWrite> writes, QuorumRead? read)

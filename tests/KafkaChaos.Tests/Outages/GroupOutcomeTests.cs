@@ -51,17 +51,34 @@ internal sealed class GroupOutcomeTests
     public async Task Commits_NeverResumeAlthoughThePlanSaysSo_FailWithoutAnExpectation()
     {
         var stored = await StoredOutages.ReadAsync("commits-refused");
-        var lenient = stored.Scenario.Topology with
+        var topology = stored.Scenario.Topology;
+        var (kafka, zooKeeper) = (Setting("zookeeper.session.timeout.ms", "6000"), Setting("tickTime", "500"));
+        var withoutMinimum = topology with
         {
-            Kafka = stored.Scenario.Topology.Kafka! with { Settings = new Dictionary<string, string> { ["zookeeper.session.timeout.ms"] = "6000" } },
-            ZooKeeper = stored.Scenario.Topology.ZooKeeper! with { Settings = new Dictionary<string, string> { ["tickTime"] = "500" } },
+            Kafka = topology.Kafka! with { Settings = kafka },
+            ZooKeeper = topology.ZooKeeper! with { Settings = zooKeeper },
         };
-        var run = Without(stored, seen => seen is ClusterDescribed or MachinePressure) with { Scenario = stored.Scenario with { Topology = lenient } };
+        var run = Without(stored, seen => seen is ClusterDescribed or MachinePressure) with
+        {
+            Scenario = stored.Scenario with { Topology = withoutMinimum },
+        };
 
         var judgement = Judge(run, new());
 
         Assert.That(GroupCells(judgement), Is.EqualTo([(true, (bool?)false)]));
         Assert.That(judgement.Findings.Single(finding => finding.Property == "survival").Verdict, Is.EqualTo(Verdict.Failed));
+    }
+
+    [Test]
+    public async Task Commits_StopBecauseTheHostEndedTheOtherReplicas_AreInconclusive()
+    {
+        var stored = await StoredOutages.ReadAsync("coordinator-replaced");
+        var events = stored.History.Events.Where(seen => seen is not GroupCommit || seen.At < S(24) || seen.At > S(45))
+            .Concat([Checking.CasualtyTests.OomKill("kafka-b-1", 24), Checking.CasualtyTests.OomKill("kafka-c-1", 24)]);
+
+        var run = Judge(PlantedHarm.WithEvents(stored, events.OrderBy(seen => seen.At)), Strict);
+
+        Assert.That(run.Verdict, Is.EqualTo(Verdict.Inconclusive), $"{run}");
     }
 
     [Test]
@@ -104,6 +121,8 @@ internal sealed class GroupOutcomeTests
            where cell.IsOfGroup
            select (cell.Predicted, cell.Survived),
     ];
+
+    private static Dictionary<string, string> Setting(string name, string value) => new() { [name] = value };
 
     private static RecordedRun Without(RecordedRun run, Func<HistoryEvent, bool> isDropped) =>
         PlantedHarm.WithEvents(run, run.History.Events.Where(seen => !isDropped(seen)));

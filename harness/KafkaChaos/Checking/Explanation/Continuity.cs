@@ -3,7 +3,7 @@ using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>Decides whether a subject's writes carried on. Results ask about the end of a period, and a test about now.</summary>
+/// <summary>Decides whether a subject's writes carried on: at the end of a period, or for a test, now.</summary>
 internal sealed class Continuity(Trial trial, TimeSpan at)
 {
     // An earlier answer may be to an older request, or come from a broker that has not heard of the change.
@@ -86,9 +86,12 @@ internal sealed class Continuity(Trial trial, TimeSpan at)
         {
             { Request.From: [Peers.Clients] } => fault.Span.From,
             _ when _timeline.IsUp(fault.Node, at) => fault.Span.From + timeouts,
-            _ => Span.Earlier(needs.Select(need => Dropped(need.Partition, fault)).Append(fault.Span.From).Max(), fault.Span.From + timeouts),
+            _ => Span.Earlier(DroppedByAll(fault), fault.Span.From + timeouts),
         });
         return reactions.DefaultIfEmpty().Max();
+
+        TimeSpan DroppedByAll(NodeFault fault) =>
+            needs.Select(need => Dropped(need.Partition, fault)).Append(fault.Span.From).Max();
     }
 
     // Without a quorum, nobody can change the ISR, so there is no reaction to wait for.

@@ -28,7 +28,8 @@ internal sealed class ExitRelevance(Trial trial, Stall? stall)
         var topology = _timeline.Modes.TopologyAt(down.From);
         var voters = topology.Members.Select(voter => voter.Name).ToList();
         var broker = topology.Brokers.FirstOrDefault(known => known.Name == node);
-        return (voters.Contains(node) && QuorumMissed(node, voters, down)) || (broker is not null && ClientMissed(broker.Id, down.From));
+        return (voters.Contains(node) && QuorumMissed(node, voters, down))
+            || (broker is not null && ClientMissed(broker.Id, down.From));
     }
 
     // A quorum misses a follower only if another voter is in trouble, too.
@@ -44,5 +45,6 @@ internal sealed class ExitRelevance(Trial trial, Stall? stall)
     private bool ClientMissed(int broker, TimeSpan at) =>
         stall is null
         || (stall.Kind != StallKind.Quorum && _timeline.ControllerAt(at)?.Broker == broker)
-        || new RequestPath(trial, stall).Partitions.Any(partition => _timeline.ReplicasAt(partition, at)?.Contains(broker) != false);
+        || new RequestPath(trial, stall).Partitions
+            .Any(partition => _timeline.ReplicasAt(partition, at)?.Contains(broker) != false);
 }

@@ -63,7 +63,8 @@ internal sealed class Outcomes(Trial trial)
         }
 
         var (count, until) = (0, TimeSpan.MinValue);
-        foreach (var stall in Outages.Select(outage => outage.Stall).Where(stall => stall.Kind == kind).OrderBy(stall => stall.Span.From))
+        var stalls = Outages.Select(outage => outage.Stall).Where(stall => stall.Kind == kind);
+        foreach (var stall in stalls.OrderBy(stall => stall.Span.From))
         {
             count += stall.Span.From > until ? 1 : 0;
             until = Span.Later(until, stall.Span.To);
@@ -82,7 +83,8 @@ internal sealed class Outcomes(Trial trial)
         var explainer = StallExplainer.Of(trial);
         var notable = explainer.All.Select(explained => KeyOf(explained.Stall));
         var brief = UntilUndo.SelectMany(alike => alike, (_, stopped) => stopped.Stall).ExceptBy(notable, KeyOf);
-        return [.. explainer.All.Where(IsOutage).Concat(brief.Select(explainer.Explain)).OrderByDescending(outage => outage.Length)];
+        var all = explainer.All.Where(IsOutage).Concat(brief.Select(explainer.Explain));
+        return [.. all.OrderByDescending(outage => outage.Length)];
 
         static (string, PartitionName?, Span) KeyOf(Stall stall) => (stall.Client, stall.Partition, stall.Span);
     }

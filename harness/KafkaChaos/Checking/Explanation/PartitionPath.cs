@@ -60,7 +60,8 @@ internal sealed class PartitionPath
     public List<string> Lacking(Acks acks)
     {
         var missing = _replicas
-            .Where(id => !_state.InSync.Contains(id) || _nodes.OfBroker(id, _at)?.Kind is TroubleKind.Down or TroubleKind.Passing)
+            .Where(id => !_state.InSync.Contains(id)
+                || _nodes.OfBroker(id, _at)?.Kind is TroubleKind.Down or TroubleKind.Passing)
             .Order()
             .ToList();
         return _replicas.Count - missing.Count < Needed(acks) ? missing.ConvertAll(_timeline.NameOf) : [];

@@ -59,7 +59,8 @@ internal sealed class RequestPath
         $"Group {group} needed its coordinator.");
 
     private Blocker? OfFollower(TimeSpan at) =>
-        _stall is { Kind: StallKind.Read, Consumer: { } consumer } && FetchSources.At(_trial, consumer, _stall.Partition!, at) is { } source
+        _stall is { Kind: StallKind.Read, Consumer: { } consumer }
+        && FetchSources.At(_trial, consumer, _stall.Partition!, at) is { } source
             ? PartitionPath.At(_trial, _stall.Partition!, at, _stall.Span.Length)
                 ?.OfFetchFrom(source.Broker, source.IsObserved, consumer.Program?.Zone)
             : null;

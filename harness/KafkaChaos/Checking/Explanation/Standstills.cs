@@ -108,8 +108,10 @@ internal sealed class Standstills(Trial trial)
 
     private Standstill? OfLostQuorum(NodeLoss loss)
     {
-        var (lost, undo) = (_outcomes.WithoutMajority(loss), _undos.FirstOrDefault(undo => undo.Requested >= loss.QuorumUndone));
-        var stall = ClientImpact.Of(trial).QuorumStallIn(lost with { To = Span.Later(lost.To, lost.From + Timeline.ClockTolerance) });
+        var lost = _outcomes.WithoutMajority(loss);
+        var measurable = lost with { To = Span.Later(lost.To, lost.From + Timeline.ClockTolerance) };
+        var stall = ClientImpact.Of(trial).QuorumStallIn(measurable);
+        var undo = _undos.FirstOrDefault(later => later.Requested >= loss.QuorumUndone);
         return undo is null ? null : new(stall ?? Stall.OfQuorum(new(lost.From, undo.Done)), undo, IsLasting: true);
     }
 

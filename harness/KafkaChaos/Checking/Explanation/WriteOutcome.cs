@@ -23,7 +23,7 @@ internal enum WriteFate
 /// <param name="LastWrite">Its last success, apart from one that came alone within a stall.</param>
 internal sealed record WriteOutcome(WriteFate Fate, bool IsRuledOut, bool IsStalled, TimeSpan LastWrite)
 {
-    /// <summary>Whether it survived a fault that took effect at this moment; null if the period ended too soon to show that.</summary>
+    /// <summary>Whether it survived a fault that took effect at this moment; null if it is too soon to tell.</summary>
     public bool? SurvivedSince(TimeSpan effect) => Fate switch
     {
         WriteFate.Stopped => false,

@@ -44,7 +44,7 @@ internal sealed record Stall(StallKind Kind, string Client, PartitionName? Parti
     /// <summary>Null unless a reader waited, or a group that commits.</summary>
     public ConsumerLoad? Consumer { get; init; }
 
-    /// <summary>Orders stalls for a summary, which tells the first. Readers and the probe wait in the wake of writers.</summary>
+    /// <summary>A summary tells the first by this order. Readers and the probe wait in the wake of writers.</summary>
     public (int Kind, TimeSpan Brevity) Urgency => (RankOfKind, -Span.Length);
 
     private int RankOfKind => Kind switch
@@ -89,12 +89,14 @@ internal sealed record Stall(StallKind Kind, string Client, PartitionName? Parti
 
     public static Stall OfQuorum(Span span) => new(StallKind.Quorum, "quorum probe", null, span, null);
 
-    /// <summary>The same client's stall in a gap. What the gap leaves out of the load's interval is not allowed twice.</summary>
+    /// <summary>The same client's stall in a gap. Its idle time is no longer part of the load's interval.</summary>
     public Stall In(WriteGap gap) => this with
     {
         Span = gap.Span,
         IsOpen = gap.IsOpen,
         Gap = gap,
-        Timeouts = Timeouts is null ? null : Timeouts with { Interval = Span.Later(Timeouts.Interval - gap.Idle, TimeSpan.Zero) },
+        Timeouts = Timeouts is null
+            ? null
+            : Timeouts with { Interval = Span.Later(Timeouts.Interval - gap.Idle, TimeSpan.Zero) },
     };
 }

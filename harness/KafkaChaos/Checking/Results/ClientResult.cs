@@ -64,7 +64,7 @@ public sealed class ClientResult
         return writers.GroupBy(writer => writer.Writer.Load.Name).ToDictionary(producer => producer.Key, producer =>
         {
             var (writer, pause, length) = producer
-                .SelectMany(pauses => pauses.Gaps, (pauses, pause) => (pauses.Writer, Pause: pause, Length: scope.LengthOf(new(pause.From, pause.To))))
+                .SelectMany(pauses => pauses.Gaps, (pauses, pause) => (pauses.Writer, Pause: pause, Length: scope.LengthOf(pause.Span)))
                 .MaxBy(measured => measured.Length);
             return new ClientResult(length, HasStopped(scope, standstills, producer.Key), proofOf(producer.Key))
             {

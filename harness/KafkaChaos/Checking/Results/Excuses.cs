@@ -107,8 +107,8 @@ internal sealed class Excuses(Trial trial, ExcusedBy allowed)
 
         // An exit explains nothing if the limit had been broken before it.
         var until = Span.Earlier(to, (from + objection.Limit) ?? to);
-        var relevance = allowed.HasFlag(ExcusedBy.AnyHostExit) ? null : new ExitRelevance(trial, (objection as StallObjection)?.Stall);
-        var exit = Casualties.Of(trial).Of(from, until, relevance is null ? null : relevance.Needed);
+        var relevance = new ExitRelevance(trial, (objection as StallObjection)?.Stall);
+        var exit = Casualties.Of(trial).Of(from, until, allowed.HasFlag(ExcusedBy.AnyHostExit) ? null : relevance.Needed);
         return exit is null ? null : new(exit.Cause.TrimEnd('.'), exit);
     }
 

@@ -69,10 +69,13 @@ public sealed class QuorumResult
     {
         get
         {
-            var wasTried = _outcomes.TrueForAll(outcome => outcome.Tried.Count > 0)
-                && _hindered.TrueForAll(fault => Writes.BegunIn(fault).Count > 0);
-            var faults = _outcomes.Select(outcome => new Span(outcome.From, Span.Earlier(outcome.Undone ?? TimeSpan.MaxValue, outcome.Loss.Until)));
-            return wasTried ? faults.Concat(_hindered).Sum(Writes.CountAccepted) : throw _scope.NotMeasured(Subject, "No write was tried.");
+            if (_outcomes.Exists(outcome => outcome.Tried.Count == 0)
+                || _hindered.Exists(fault => Writes.BegunIn(fault).Count == 0))
+            {
+                throw _scope.NotMeasured(Subject, "No write was tried.");
+            }
+
+            return _outcomes.Sum(outcome => outcome.CountAcceptedBeforeUndo()) + _hindered.Sum(Writes.CountAccepted);
         }
     }
 

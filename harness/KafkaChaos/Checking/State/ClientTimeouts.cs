@@ -20,7 +20,8 @@ internal sealed record ClientTimeouts(
     public bool AwaitsRebalance { get; init; }
 
     /// <summary>What it may add to a failover.</summary>
-    public TimeSpan OwnWait => Request.In(Settings) + Interval + (AwaitsRebalance ? Library.Session.In(Settings) : TimeSpan.Zero);
+    public TimeSpan OwnWait =>
+        Request.In(Settings) + Interval + (AwaitsRebalance ? Library.Session.In(Settings) : TimeSpan.Zero);
 
     /// <summary>How long a producer may keep a record to fill its batch.</summary>
     public TimeSpan Linger => Library.Linger?.In(Settings) ?? TimeSpan.Zero;

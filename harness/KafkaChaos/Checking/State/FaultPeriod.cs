@@ -3,7 +3,7 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>The time from one fault or undo to the next. It knows all faults that are open, whichever step caused them.</summary>
+/// <summary>The time from one fault or undo to the next, with all open faults, whichever step caused them.</summary>
 /// <param name="Cause">The request with which it begins.</param>
 /// <param name="Span">Until the next request, or the end of the load.</param>
 /// <param name="Topology">With the metadata where it was then.</param>

@@ -132,8 +132,11 @@ internal sealed record NodeLoss(
         return [.. losses.Zip(ends, (loss, until) => loss with { Until = until })];
     }
 
-    private static List<string> HeldVoters(FaultPeriod period) =>
-        [.. period.Cause.Effects.Select(effect => effect.Node).Intersect(QuorumRules.VotersOf(period.Topology).Select(voter => voter.Name))];
+    private static List<string> HeldVoters(FaultPeriod period)
+    {
+        var voters = QuorumRules.VotersOf(period.Topology).Select(voter => voter.Name);
+        return [.. period.Cause.Effects.Select(effect => effect.Node).Intersect(voters)];
+    }
 
     // A node outside of an isolated group has no fault of its own, and is back with the heal of that group.
     private List<FaultEntry> FaultsBehind(string node) => Action.On(node) is { } own ? [own] : Action.Entries;

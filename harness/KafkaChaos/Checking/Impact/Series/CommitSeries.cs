@@ -3,14 +3,15 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>The commits of one consumer group. One is due when a member has read a record, so an idle group never waits.</summary>
-/// <remarks>Failed commits don't show all attempts, because a client tells nothing while it looks for its coordinator.</remarks>
+/// <summary>The commits of one consumer group. One is due when it has read a record, so an idle group never waits.</summary>
+/// <remarks>Failed commits don't show all attempts: a client tells nothing while it looks for its coordinator.</remarks>
 internal sealed class CommitSeries : WriteSeries
 {
     private readonly Stall _template;
     private readonly SortedTimes _reads;
 
-    private CommitSeries(Stall template, Span measured, List<TimeSpan> commits, SortedTimes reads, List<(TimeSpan, TimeSpan)> absences)
+    private CommitSeries(
+        Stall template, Span measured, List<TimeSpan> commits, SortedTimes reads, List<(TimeSpan, TimeSpan)> absences)
         : base(measured, commits, absences) => (_template, _reads) = (template, reads);
 
     public string Group => _template.Client;

@@ -31,7 +31,7 @@ internal sealed class QuorumSeries : WriteSeries
         }
     }
 
-    /// <summary>Of all sessions, from the start of the load to the last write of the session that may use any server.</summary>
+    /// <summary>Of all sessions, from the start of the load to the last write of the roaming session.</summary>
     public static QuorumSeries Of(Trial trial) => RunAnalysis.PartOf(trial, run =>
     {
         var (writes, timeline) = (run.History.Of<QuorumWrite>().ToList(), Timeline.Of(run));
@@ -53,7 +53,8 @@ internal sealed class QuorumSeries : WriteSeries
     public int CountAccepted(Span time) => BegunIn(time).Count(write => write.Outcome == Outcome.Ok && write.At < time.To);
 
     /// <returns>Null if no write was accepted at this very moment.</returns>
-    public QuorumWrite? AcceptedAt(TimeSpan at) => Writes.FirstOrDefault(write => write.Outcome == Outcome.Ok && write.At == at);
+    public QuorumWrite? AcceptedAt(TimeSpan at) =>
+        Writes.FirstOrDefault(write => write.Outcome == Outcome.Ok && write.At == at);
 
     public override Stall StallOf(WriteGap gap) => Stall.OfQuorum(gap.Span).In(gap);
 

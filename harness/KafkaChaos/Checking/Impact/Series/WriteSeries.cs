@@ -33,7 +33,8 @@ internal abstract class WriteSeries(Span measured, List<TimeSpan> successes, Lis
     private static readonly TimeSpan Sustained = TimeSpan.FromSeconds(10);
 
     // With it, a search ends behind all successes of one moment.
-    private static readonly Comparer<TimeSpan> NeverEqual = Comparer<TimeSpan>.Create((success, at) => success <= at ? -1 : 1);
+    private static readonly Comparer<TimeSpan> NeverEqual =
+        Comparer<TimeSpan>.Create((success, at) => success <= at ? -1 : 1);
 
     private WriteGap? _longest;
 
@@ -134,7 +135,8 @@ internal abstract class WriteSeries(Span measured, List<TimeSpan> successes, Lis
         var run = new List<WriteGap>();
         foreach (var next in gaps.Select(gap => (WriteGap?)gap).Append(null))
         {
-            var continuesRun = next is { } gap && run is [.., var last] && last.To == gap.From && IsStall(last) && IsStall(gap);
+            var continuesRun = next is { } gap && run is [.., var last]
+                && last.To == gap.From && IsStall(last) && IsStall(gap);
             if (!continuesRun)
             {
                 if (run is [var first, var second] && second.To - first.From >= Sustained)

@@ -15,7 +15,7 @@ internal sealed record RestartsFact(Verdict Verdict) : Fact(Restarts.Property, V
     /// <summary>The same without the brokers that left for good.</summary>
     public required IReadOnlyList<Absence> Restarted { get; init; }
 
-    /// <summary>The stalls in which a partition had too few replicas, with the brokers that it lacked, the longest first.</summary>
+    /// <summary>The stalls with too few replicas, and the brokers that each lacked, the longest first.</summary>
     public IReadOnlyList<(Stall Stall, List<string> Lacking)> Waits => [.. Deciding<(Stall, List<string>)>()];
 
     /// <summary>The longest time between two acknowledgements, whatever its cause; null if there were fewer.</summary>
@@ -80,7 +80,8 @@ internal static class Restarts
 
         // A producer also needs the coordinator of its transactions, and a quorum to elect its leader.
         var outages = Standstills.Of(trial).Producers
-            .Where(stopped => stopped is { IsLasting: true, Undo.Within.IsRolling: true } && stopped.Pause.Length >= LongWaits.Notable)
+            .Where(stopped => stopped is { IsLasting: true, Undo.Within.IsRolling: true })
+            .Where(stopped => stopped.Pause.Length >= LongWaits.Notable)
             .Select(stopped => (stopped.Stall, Subject: (object)stopped));
         var waits = shortages.Concat(outages)
             .Where(wait => !(wait.Stall.Span.Length <= trial.Scenario.Expect.UnavailableAtMost))

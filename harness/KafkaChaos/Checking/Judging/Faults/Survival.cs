@@ -23,16 +23,6 @@ internal sealed record PredictionsFact(NodeLoss Loss, Span Window, IReadOnlyList
     public required IReadOnlyList<(PlanColumn Column, Answer Answer)> Untested { get; init; }
 }
 
-/// <summary>The questions of the plan's table that <see cref="Survival"/> answers. Other checks have the controller and lost records.</summary>
-internal enum PlanColumn
-{
-    Quorum,
-    Groups,
-    Transactions,
-    Readable,
-    Writable,
-}
-
 /// <summary>Producers, consumers or the quorum waited for an undo, although no prediction covers that.</summary>
 internal sealed record UndoNeededFact() : Fact(Survival.Property, Verdict.Inconclusive);
 
@@ -91,39 +81,20 @@ internal static class Survival
         }
 
         List<SurvivalCell> refuted = [.. cells.Where(cell => cell.IsRefuted).OrderBy(cell => cell.IsThin)];
+        var objected = (damage.Count > 0 ? damage : refuted).OrderBy(UrgencyOf);
         return new(loss, measured.Window, cells)
         {
             Damage = damage,
             Refuted = refuted,
             Accepted = accepted,
             IsLimitStated = damage.Count > 0,
-            Untested = UntestedColumns(trial, loss, cells.FindAll(cell => cell.Survived is not null)),
-            Objections = [.. (damage.Count > 0 ? damage : refuted).OrderBy(UrgencyOf).Select(cell => ObjectTo(cell, measured.Window.To))],
+            Untested = PlanColumns.Untested(trial, loss, cells),
+            Objections = [.. objected.Select(cell => ObjectTo(cell, measured.Window.To))],
         };
     }
 
     private static (int Kind, TimeSpan Brevity) UrgencyOf(SurvivalCell cell) =>
         cell.Stall is { } stall ? stall.Urgency : (int.MaxValue, TimeSpan.Zero);
-
-    private static List<(PlanColumn, Answer)> UntestedColumns(Trial trial, NodeLoss loss, List<SurvivalCell> tried)
-    {
-        var table = new LossTable(loss.Topology, TopicAcks.Of(trial.Scenario.Load));
-        var row = table.Row(LossKind.Single, Unit.Node, "", [.. loss.Down], alike: 1);
-
-        // The plan answers for the group that is hit hardest. One that survived says nothing of that.
-        var coordinated = tried.OfType<CoordinatorCell>()
-            .Where(cell => !cell.Predicted || (cell.IsOfGroup ? row.Groups : row.Transactions)?.Answer == Answer.Yes)
-            .ToList();
-        (PlanColumn Column, Answer? Answer, bool IsTested)[] columns =
-        [
-            (PlanColumn.Quorum, row.Quorum?.Answer, tried.Exists(cell => cell is QuorumCell)),
-            (PlanColumn.Groups, row.Groups?.Answer, coordinated.Exists(cell => cell.IsOfGroup)),
-            (PlanColumn.Transactions, row.Transactions?.Answer, coordinated.Exists(cell => !cell.IsOfGroup)),
-            (PlanColumn.Readable, row.Topics.Max(topic => (Answer?)topic.Readable.Answer), tried.Exists(cell => cell is LeaderCell)),
-            (PlanColumn.Writable, row.Topics.Max(topic => (Answer?)topic.Writable.Answer), tried.Exists(cell => cell is WriterCell)),
-        ];
-        return [.. from column in columns where column is { Answer: not null, IsTested: false } select (column.Column, column.Answer!.Value)];
-    }
 
     // What can't survive by the plan needs the undo, whether the outage was long enough to show it or not.
     private static bool NeedsUndo(SurvivalCell cell) => !(cell.Survived ?? cell.Predicted);

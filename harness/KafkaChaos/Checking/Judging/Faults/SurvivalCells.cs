@@ -68,7 +68,7 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
         var outcome = QuorumOutcome.All(trial).First(known => known.Loss.Action == loss.Action);
         var (predicted, last) = (outcome.LeftMajority, outcome.LastBeforeRelapse);
         var firstFailed = outcome.Tried.FirstOrDefault(write => write.Outcome != Outcome.Ok && !(write.Invoked <= last?.At));
-        var survived = Survived(worked: !outcome.HasStopped && outcome.Writes.SurvivedSince(_from) == true, outcome.HasStopped);
+        var survived = outcome.HasStopped ? false : Survived(outcome.Writes.SurvivedSince(_from) == true, hadItsChance: false);
         return new(predicted, survived)
         {
             Accepted = survived == true ? outcome.FirstAccepted : null,
@@ -82,22 +82,17 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
 
     private IEnumerable<SurvivalCell> OfPartitions(bool hasOtherOutage)
     {
-        // A node that is only cut off may go on by itself, and one that is slow or hidden from clients is not lost.
-        var (states, isHindered) = (new LossTracker(_timeline.Modes), false);
-        foreach (var period in _timeline.Periods.TakeWhile(period => period.Span.From < _to))
-        {
-            states.Take(period.Cause.Request);
-            isHindered |= period.Span.To > _from && _topology.Nodes.Any(node =>
-                (states[node.Name] & (NodeState.Isolated | FaultKind.Degraded)) != 0 && !loss.Down.Contains(node.Name));
-        }
-
+        // A node that is only cut off may go on by itself.
+        var (states, isHindered) = FaultsMeanwhile();
         var mayGoOn = states.CutOff.Any(node => loss.Down.Contains(node) && (states[node] & NodeState.Down & ~NodeState.Cut) == 0);
         var canElect = !isHindered && !hasOtherOutage && !loss.IsOpen && Planning.Quorum.Survives(_topology, loss.Down);
 
         var dead = _topology.Brokers.Where(broker => loss.Down.Contains(broker.Name)).Select(broker => broker.Id).ToHashSet();
         var hit = _timeline.AllPartitions.Where(partition => ReplicasOf(partition)?.Any(dead.Contains) == true).ToHashSet();
-        var writers = ProducerPauses.Of(trial, out _).Where(pauses => !pauses.Writer.WasAbsent(trial, _from, _to)).ToList();
-        writers.RemoveAll(pauses => pauses.Writer.Load.TransactionRecords == 0 && !hit.Contains(pauses.Writer.Partition));
+        var writers = ProducerPauses.Of(trial, out _)
+            .Where(pauses => pauses.Writer.Load.TransactionRecords > 0 || hit.Contains(pauses.Writer.Partition))
+            .Where(pauses => !pauses.Writer.WasAbsent(trial, _from, _to))
+            .ToList();
         var byPartition = writers.ToLookup(pauses => pauses.Writer.Partition);
         var inFlight = LongestInFlight(writers);
         var ofTopics =
@@ -106,8 +101,10 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
             let ofWriters = byPartition[partition].Select(pauses => OfWriter(pauses, live, inFlight[pauses.Writer]))
             from cell in ofWriters.OfType<SurvivalCell>().Prepend(OfLeader(partition, live))
             select (Cell: cell, Partition: partition);
+
+        // Their predictions follow from all nodes that are down, so they hold only if this fault took all of those.
         var ofCoordinators = OfGroups().Concat(OfTransactions(writers, inFlight))
-            .Where(cell => hit.Contains(cell.Partition))
+            .Where(cell => hit.Contains(cell.Partition) && !hasOtherOutage)
             .Select(cell => (Cell: (SurvivalCell)cell, cell.Partition));
         return
             from found in ofTopics.Concat(ofCoordinators)
@@ -115,17 +112,31 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
             select found.Cell;
     }
 
+    /// <returns>What the faults had done by the end, and whether a node was slow or hidden from clients, but not lost.</returns>
+    private (LossTracker States, bool IsHindered) FaultsMeanwhile()
+    {
+        var (states, isHindered) = (new LossTracker(_timeline.Modes), false);
+        var others = _topology.Nodes.Select(node => node.Name).Except(loss.Down).ToList();
+        foreach (var period in _timeline.Periods.TakeWhile(period => period.Span.From < _to))
+        {
+            states.Take(period.Cause.Request);
+            isHindered |= period.Span.To > _from
+                && others.Exists(node => (states[node] & (NodeState.Isolated | FaultKind.Degraded)) != 0);
+        }
+
+        return (states, isHindered);
+    }
+
     private IEnumerable<CoordinatorCell> OfGroups() =>
         from commits in CommitSeries.Of(trial)
         where commits.WasBusy(Window)
         let cell = OfCoordinated(commits, commits.Group, commits.Offsets)
-        select cell with
-        {
-            IsContraryExpected = cell.Predicted && (Stated.DeliveredWithin >= Lasted || Stated.ConsumerUnavailableAtMost >= Lasted),
-        };
+        let mayWait = Stated.DeliveredWithin >= Lasted || Stated.ConsumerUnavailableAtMost >= Lasted
+        select cell with { IsContraryExpected = cell.Predicted && mayWait };
 
     // All partitions of a transaction commit together, so the one that fared best speaks for the producer.
-    private IEnumerable<CoordinatorCell> OfTransactions(List<ProducerPauses> writers, Dictionary<PartitionWriter, TimeSpan> inFlight) =>
+    private IEnumerable<CoordinatorCell> OfTransactions(
+        List<ProducerPauses> writers, Dictionary<PartitionWriter, TimeSpan> inFlight) =>
         from producer in writers.GroupBy(pauses => pauses.Writer.Load)
         let state = Coordinators.OfTransactions(trial, producer.Key.Name)
         where state is not null
@@ -234,7 +245,8 @@ internal sealed class SurvivalCells(Trial trial, NodeLoss loss)
     /// <summary>For how long each writer had a request with the cluster at a stretch, after its last acknowledgement.</summary>
     private Dictionary<PartitionWriter, TimeSpan> LongestInFlight(List<ProducerPauses> writers)
     {
-        var silences = writers.Select(pauses => new Silence(pauses.Writer, Span.Later(pauses.GapAt(_to).From, loss.Last), _to));
+        var silences = writers
+            .Select(pauses => new Silence(pauses.Writer, Span.Later(pauses.GapAt(_to).From, loss.Last), _to));
         return InFlight.Of(trial, [.. silences]).ToDictionary(silence => silence.Key.Writer, silence => silence.Value.Longest);
     }
 

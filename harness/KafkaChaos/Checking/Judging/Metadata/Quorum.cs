@@ -4,8 +4,8 @@ using KafkaChaos.Planning;
 namespace KafkaChaos.Checking;
 
 /// <summary>
-/// After each loss of nodes, and each fault on a voter's disk, the quorum does what was expected: it accepts writes in time, under a new leader if the
-/// old one was lost, or it accepts none until the undo.
+/// After each loss of nodes, and each fault on a voter's disk, the quorum does what was expected: it accepts writes in
+/// time, under a new leader if the old one was lost, or it accepts none until the undo.
 /// </summary>
 /// <remarks><see cref="QuorumOutcome"/> measures, and <see cref="QuorumDecision"/> decides for one loss.</remarks>
 internal static class Quorum

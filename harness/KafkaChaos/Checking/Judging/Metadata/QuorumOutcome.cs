@@ -25,7 +25,7 @@ internal enum QuorumUnknown
     EndedTooSoon,
 }
 
-/// <summary>Tells what the quorum did after one fault, whatever was expected of it: its writes, its outcome and its leaders.</summary>
+/// <summary>What the quorum did after one fault, whatever was expected of it: its writes, outcome and leaders.</summary>
 internal sealed class QuorumOutcome
 {
     private readonly Trial _trial;
@@ -87,7 +87,7 @@ internal sealed class QuorumOutcome
     /// <summary>The same, or when the last voter that a majority needed was gone. A stop takes its time on each.</summary>
     public TimeSpan From { get; }
 
-    /// <summary>When the undo was requested that the quorum may have needed, whichever fault it ends; null if none was.</summary>
+    /// <summary>The request of the undo that the quorum may have needed, of whichever fault; null if none came.</summary>
     public TimeSpan? Undone { get; }
 
     /// <summary>The writes that were begun between <see cref="From"/> and the next fault.</summary>
@@ -145,8 +145,8 @@ internal sealed class QuorumOutcome
     public bool IsRestart => ReturnsByItself(Loss);
 
     /// <summary>Until the next fault on a voter. Faults on brokers don't change who leads.</summary>
-    public TimeSpan SuccessionEnds =>
-        _timeline.Strikes.FirstOrDefault(next => next.Requested.At > Loss.Requested.At && HitsVoter(next))?.Requested.At ?? _timeline.Ended;
+    public TimeSpan SuccessionEnds => _timeline.Strikes
+        .FirstOrDefault(next => next.Requested.At > Loss.Requested.At && HitsVoter(next))?.Requested.At ?? _timeline.Ended;
 
     /// <summary>The next fault, if it came before the first accepted write and before an election had to end.</summary>
     public NodeLoss? InterruptedBy =>
@@ -159,8 +159,11 @@ internal sealed class QuorumOutcome
         .Select(undo => (TimeSpan?)undo.Requested);
 
     /// <summary>One for each of the <see cref="Timeline.QuorumFaults"/>; none if the topology names no voters.</summary>
-    public static IReadOnlyList<QuorumOutcome> All(Trial trial) => RunAnalysis.PartOf<Trial, List<QuorumOutcome>>(trial, run =>
-        run.Scenario.Topology.Members.Any() ? [.. Timeline.Of(run).QuorumFaults.Select(loss => new QuorumOutcome(run, loss))] : []);
+    public static IReadOnlyList<QuorumOutcome> All(Trial trial) => trial.Scenario.Topology.Members.Any()
+        ? RunAnalysis.PartOf(trial, run => Timeline.Of(run).QuorumFaults.Select(loss => new QuorumOutcome(run, loss)).ToList())
+        : [];
+
+    public int CountAcceptedBeforeUndo() => Tried.Count(write => write.Outcome == Outcome.Ok && !(write.At >= Undone));
 
     /// <summary>Whether writes were tried for longer than this, undo or not, and none was accepted.</summary>
     public bool NoneAcceptedFor(TimeSpan time) => FirstAccepted is null && Watched > time;

@@ -51,7 +51,10 @@ internal static class QuorumWindows
     {
         var limit = LimitOf(trial, all);
         List<Span> ofAllSessions = [.. ProbeCuts.Of(trial), .. Hindrances(trial, MetadataMode.KRaft)];
-        var outages = all.Gaps.Where(gap => gap.Length > limit).OrderByDescending(gap => gap.Length).Select(ObjectTo).ToList();
+        var outages = all.Gaps.Where(gap => gap.Length > limit)
+            .OrderByDescending(gap => gap.Length)
+            .Select(ObjectTo)
+            .ToList();
         var stall = outages.Count == 0 ? LongestStall(trial, all.Through(session: null)) : null;
         return new(stall is null ? Verdict.Passed : Verdict.Inconclusive, all, UsualGapOf(all), limit)
         {
@@ -63,7 +66,10 @@ internal static class QuorumWindows
 
         Objection ObjectTo(WriteGap gap) => gap.Span.IsExplainedBy(ofAllSessions, limit)
             ? new Objection(HarmKind.Outage, gap.Span, limit) { Verdict = Verdict.Inconclusive }
-            : new StallObjection(gap.IsOpen ? HarmKind.Outage : HarmKind.Delay, all.StallOf(gap), gap.Span, limit) { Subject = gap };
+            : new StallObjection(gap.IsOpen ? HarmKind.Outage : HarmKind.Delay, all.StallOf(gap), gap.Span, limit)
+            {
+                Subject = gap,
+            };
     }
 
     // One session may hang on a ZooKeeper that the scenario cuts off from clients. The others speak for the quorum.

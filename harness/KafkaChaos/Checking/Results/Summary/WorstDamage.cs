@@ -45,8 +45,11 @@ internal sealed record WorstDamage(string Sentence, Reason? Reason, ExplainedSta
         }
 
         var lostQuorum = worst.Stall.Kind != StallKind.Quorum && outcomes.QuorumLostAt.Count > 0;
-        var besides = FactText.Sentences(StandstillText.Repeats(trial, worst.Stall.Kind), lostQuorum ? "The quorum was lost." : null);
-        return new(Describe(trial, worst, outcomes.Damage), worst.Reason, worst) { Besides = besides.Length > 0 ? besides : null };
+        var repeats = StandstillText.Repeats(trial, worst.Stall.Kind);
+        return new(Describe(trial, worst, outcomes.Damage), worst.Reason, worst)
+        {
+            Besides = lostQuorum ? FactText.Sentences(repeats, "The quorum was lost.") : repeats,
+        };
     }
 
     public static string Describe(Trial trial, ExplainedStall worst, IReadOnlyList<ExplainedStall> all)

@@ -50,7 +50,8 @@ internal static class RestartsWords
     {
         var partition = wait.Partition!;
         var replicas = Timeline.Of(trial).ReplicasAt(partition, wait.Span.From)!.Count;
-        var needed = Planner.Needed(trial.Scenario.Topology.Topics.First(topic => topic.Name == partition.Topic), wait.Producer!.Acks);
+        var topic = trial.Scenario.Topology.Topics.First(known => known.Name == partition.Topic);
+        var needed = Planner.Needed(topic, wait.Producer!.Acks);
         Change spare = new ReplicaCount(needed + 1, null) { Remedy = Remedies.AddSpareReplica };
         var (state, change) = replicas - 1 < needed
             ? ($"{Agree(names.Count, "was", "were")} away", spare)
@@ -102,7 +103,8 @@ internal static class RestartsWords
         ? $"{absence.Node} (away for {Seconds(back - absence.From)} from {Seconds(absence.From)})"
         : $"{absence.Node} (away since {Seconds(absence.From)})";
 
-    private static List<string> Stopped(RestartsFact fact) => [.. fact.Waits.Select(wait => $"{wait.Stall.Partition}").Distinct()];
+    private static List<string> Stopped(RestartsFact fact) =>
+        [.. fact.Waits.Select(wait => $"{wait.Stall.Partition}").Distinct()];
 
     private static Finding Say(RestartsFact fact, string statement)
     {

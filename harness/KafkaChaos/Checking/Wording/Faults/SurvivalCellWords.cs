@@ -49,8 +49,8 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
         LeaderCell leader =>
             ("the leader of", $"{leader.Partition}", $"({leader.LiveReplicas} of {leader.AllReplicas} replicas alive)"),
         WriterCell writing => ("writing to", writing.Writer.Name, $"({BasisOf(writing)})"),
-        CoordinatorCell coordinated =>
-            (coordinated.IsOfGroup ? "the commits of" : "the transactions of", coordinated.Client, $"(in {coordinated.Partition})"),
+        CoordinatorCell { IsOfGroup: true } group => ("the commits of", group.Client, $"(in {group.Partition})"),
+        CoordinatorCell producer => ("the transactions of", producer.Client, $"(in {producer.Partition})"),
         _ => ("the quorum", "", ""),
     };
 

@@ -33,10 +33,11 @@ internal static class SurvivalWords
         var brief = stopped.Count > 0
             ? $"{Foremost(stopped)} did not survive, and did not return {until}"
             : $"by the plan, {Foremost(fact.Damage)} can't survive this fault";
-        var repeats = fact.Deciding<SurvivalCell>().First().Stall is { } worst ? StandstillText.Repeats(trial, worst.Kind) : null;
+        var worst = fact.Deciding<SurvivalCell>().First().Stall;
+        var repeats = worst is null ? null : StandstillText.Repeats(trial, worst.Kind);
         var finding = fact.Say(statement, Figures(fact), cells.Shown(fact.Damage)) with
         {
-            Brief = FactText.Sentences(UntilUndo(fact, trial) ?? Names.Sentence(brief), repeats),
+            Brief = FactText.Sentences(UntilUndo(fact, worst, trial) ?? Names.Sentence(brief), repeats),
         };
 
         // A lost quorum stops every partition, whatever else it lacks.
@@ -44,9 +45,8 @@ internal static class SurvivalWords
     }
 
     /// <returns>Null unless a client stopped, and the undo of this fault brought it back.</returns>
-    private static string? UntilUndo(PredictionsFact fact, Trial trial)
+    private static string? UntilUndo(PredictionsFact fact, Stall? worst, Trial trial)
     {
-        var worst = fact.Deciding<SurvivalCell>().First().Stall;
         var outages = Standstills.Of(trial).Outages(worst?.Kind ?? StallKind.Write)
             .FindAll(outage => outage.Undo.Requested == fact.Loss.Undone && outage.Stall.Kind != StallKind.Quorum);
         if (outages.Count == 0 || outages.Exists(outage => outage.Stall.IsOpen))
@@ -116,7 +116,8 @@ internal static class SurvivalWords
             .Select(alike => $"{(alike.Key ? "Survived" : "Stopped")}: {Listed(alike)}.");
         var differing = tried.Count(cell => cell.Survived != cell.Predicted);
         var expected = differing > 0 ? $"{differing} differed from the prediction, as the scenario expects." : null;
-        var untested = fact.Untested.Count > 0 ? $"Not tested: {Names.And(fact.Untested.Select(left => NameOf(left.Column)))}." : null;
+        var columns = fact.Untested.Select(left => NameOf(left.Column));
+        var untested = fact.Untested.Count > 0 ? $"Not tested: {Names.And(columns)}." : null;
         return FactText.Sentences([$"The {fact.Loss.Name} went as predicted.", .. outcomes, expected, untested]);
     }
 
