@@ -12,6 +12,7 @@ internal sealed record Selection(Func<string, bool> HasFile, Func<Mutant, bool> 
     private static readonly string[] Guards =
     [
         "KafkaChaos/Checking/(Judging|State|Impact)/",
+        @"KafkaChaos/Checking/Explanation/(Continuity|WriteOutcome|Outcomes|Standstills|ExitRelevance)\.cs",
         @"KafkaChaos/Checking/Results/(Judge|CheckRunner|Excuses|Untested|HistoryDoubts|PredictedHarm|Unwritten)\.cs",
         @"KafkaChaos/Planning/(Planner|Prediction|PartitionReplicas|Outage)\.cs",
         @"KafkaChaos/Planning/Losses/(Quorum|QuorumRules|TopicRules|RecordRules|LastReplica|CutWrites|CutNetwork)\.cs",
