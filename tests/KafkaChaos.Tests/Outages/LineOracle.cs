@@ -47,7 +47,7 @@ internal sealed class LineOracle(RawRun run, TimeSpan at, string text, TimeSpan 
         (new($@"^(?:step \d+|KafkaChaos) ({Deeds}|\S+ began on) (.+?)(?: from (.+)| (?:by|to|with|toward) .*|, (?:with|because|but) .*)?$"),
             (line, part) => line.Did(part[1], part[2], part[3])),
         (new(@"^the quorum took writes again$"), (line, _) => line.Saw<QuorumWrite>(write => write.Outcome == Outcome.Ok)),
-        (new(@"^the quorum was lost$"), (line, _) => !line.Run.All<QuorumWrite>().Any(write =>
+        (new(@"^the quorum was lost(?: \d+ times by \S+ s)?$"), (line, _) => !line.Run.All<QuorumWrite>().Any(write =>
             write.Outcome == Outcome.Ok && write.Invoked > line.Now && write.At < line.Now + TimeSpan.FromSeconds(1))),
         (new(@"(\S+/\d+) (?:took writes again|was answered)$|writing is back"), (line, part) => line.Wrote(part[1])),
         (new(@"^Writing stops"), (line, _) => !line.Run.All<SendOperation>().Any(send =>

@@ -83,6 +83,17 @@ internal sealed class OneStoryTests
         Assert.That(elections.Select(entry => Math.Round(entry.At.TotalSeconds)), Is.EqualTo([31, 47]));
     }
 
+    [TestCase("Outages/quorum-lost-twice", "the quorum was lost 2 times by 40.")]
+    [TestCase("Outages/two-voters-restart", "the quorum was lost 2 times")]
+    [TestCase("Outages/roll-strict-topic", "for partition imports-4")]
+    [TestCase("Defects/early-isr", "step 2 powered off kafka-a-1")]
+    public async Task Timeline_OfAStoredRun_HasTheEventThatItsSentenceIsAbout(string run, string words)
+    {
+        var summary = RunSummary.Of(await StoredOutages.JudgeHistoryAsync($"{run}/history.jsonl.gz"));
+
+        Assert.That(summary.Timeline.Select(entry => entry.Text), Has.Some.Contain(words));
+    }
+
     [Test]
     public async Task Timeline_HarmCameInALaterTurnOfARoll_KeepsThatTurnFirst()
     {

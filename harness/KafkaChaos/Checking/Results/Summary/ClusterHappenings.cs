@@ -16,6 +16,8 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
 
     private IEnumerable<PartitionName> Partitions => _timeline.Partitions.Concat(_timeline.InternalPartitions.Where(IsInFocus));
 
+    private bool IsOfQuorum => focus.Stall?.Kind == StallKind.Quorum && !focus.IsPass;
+
     public IEnumerable<Happening> All() => [.. Changes(), .. OfQuorumLoss(), .. OfStall()];
 
     /// <summary>Only the changes of leaders and of the ISR, which can be told before a run is over.</summary>
@@ -84,17 +86,16 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
 
     private IEnumerable<Happening> OfQuorum()
     {
-        var isOfQuorum = focus.Stall?.Kind == StallKind.Quorum && !focus.IsPass;
-        var relevance = focus.IsPass || isOfQuorum ? Relevance.Effect : Relevance.Detail;
+        var relevance = focus.IsPass || IsOfQuorum ? Relevance.Effect : Relevance.Detail;
         var known = _timeline.LeaderAt(Window.From)
             ?? _timeline.Roles.LastOrDefault(role => role.Mode == MemberMode.Leader && role.At <= Window.From);
 
         // In a story of the quorum, each election counts: also a later one, and one that the same voter wins.
-        var window = isOfQuorum ? Window with { To = _timeline.Ended } : Window;
+        var window = IsOfQuorum ? Window with { To = _timeline.Ended } : Window;
         foreach (var role in _timeline.Roles.Where(role => role.Mode == MemberMode.Leader && window.Contains(role.At)))
         {
             var isNews = role.Node != known?.Node && Window.Contains(role.At);
-            if (role.Epoch > known?.Epoch && (isNews || isOfQuorum))
+            if (role.Epoch > known?.Epoch && (isNews || IsOfQuorum))
             {
                 var text = $"{role.Node} became the quorum's leader{(role.Node == known.Node ? " again" : "")}";
                 yield return new(role.At, text, isNews ? relevance : Relevance.Detail);
@@ -106,7 +107,13 @@ internal sealed class ClusterHappenings(Trial trial, Focus focus)
 
     private IEnumerable<Happening> OfQuorumLoss()
     {
-        if (Outcomes.Of(trial).QuorumLostAt is [var lost, ..] && lost <= Window.To)
+        var losses = Outcomes.Of(trial).QuorumLostAt;
+        if (losses.Count > 1 && IsOfQuorum)
+        {
+            var text = $"the quorum was lost {losses.Count} times by {Durations.Tenths(losses[^1])}";
+            yield return new(losses[0], text, Relevance.Effect);
+        }
+        else if (losses is [var lost, ..] && lost <= Window.To)
         {
             yield return new(lost, "the quorum was lost", Relevance.Detail);
         }

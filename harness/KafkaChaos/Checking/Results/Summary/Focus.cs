@@ -6,6 +6,9 @@ namespace KafkaChaos.Checking;
 /// <param name="Stall">Null unless a client waited then.</param>
 internal sealed record Focus(Span Span, CauseTrail Trail, Stall? Stall)
 {
+    // A record is acknowledged a little before the fault that takes it.
+    private static readonly TimeSpan AfterEvidence = TimeSpan.FromSeconds(5);
+
     /// <summary>Whether nothing went wrong, so that the timeline only has to show how the cluster got over its faults.</summary>
     public bool IsPass { get; private init; }
 
@@ -14,6 +17,12 @@ internal sealed record Focus(Span Span, CauseTrail Trail, Stall? Stall)
         if (finding.Fact?.Objections is [StallObjection { Stall: { } objected }, ..])
         {
             return Around(trial, StallExplainer.Of(trial).Explain(objected), trail, when: null);
+        }
+
+        // A broken guarantee has no cause among the steps, so the timeline goes by the example that it shows.
+        if (finding.BreaksGuarantee && finding.Evidence.FirstOrDefault(seen => seen.At is not null)?.At is { } first)
+        {
+            return Around(trial, stall: null, trail: null, new Span(first, first + AfterEvidence));
         }
 
         var kind = Property.Named(finding.Property)?.Stall;
