@@ -162,7 +162,8 @@ internal sealed class AnswerOptions
     public static string NameOf(string path) => Path.GetFileNameWithoutExtension(Sources.NameOf(path)) is { Length: > 0 } name ? name : "layout";
 
     /// <summary>Prints the warnings of an import. Those that need no action take <c>--verbose</c>.</summary>
-    public static void Show(ParseResult parsed, ImportResult result, Func<Remark, bool> shows)
+    /// <remarks>If a suite will store the answers, the hints name its keys, because options are then refused.</remarks>
+    public static void Show(ParseResult parsed, ImportResult result, Func<Remark, bool> shows, string? suite = null)
     {
         foreach (var problem in result.Problems)
         {
@@ -175,7 +176,8 @@ internal sealed class AnswerOptions
         var shown = remarks.Where(remark => shows(remark) && (!remark.IsDetail || Details.AreWanted(parsed)));
         foreach (var remark in shown.OrderBy(remark => (remark.IsUnconfirmed, remark.Part)))
         {
-            Prompt.Tell($"- {(remark.IsUnconfirmed ? "Unconfirmed: " : "")}{remark.Text}");
+            var text = suite is null ? remark.Text : OwnFilesReader.WithKeys(remark.Text, $"the import line of {suite}");
+            Prompt.Tell($"- {(remark.IsUnconfirmed ? "Unconfirmed: " : "")}{text}");
         }
     }
 
@@ -219,7 +221,14 @@ internal sealed class AnswerOptions
         }
         catch (ScenarioException refused) when (OfSuite is { } stored)
         {
-            throw new ScenarioException([.. refused.Problems.Select(problem => stored.Locate(problem, typed: answers))]);
+            var located = refused.Problems.Select(problem => stored.Locate(problem, typed: answers)).ToList();
+            if (!located.SequenceEqual(refused.Problems) && ImportSnapshot.Beside(file.Path, stored) is { } snapshot)
+            {
+                var next = $"after that edit, accept the change {SnapshotGate.HowToAccept(snapshot)}";
+                located.Add(Problem.Of(snapshot.File.Path, next));
+            }
+
+            throw new ScenarioException(located);
         }
     }
 

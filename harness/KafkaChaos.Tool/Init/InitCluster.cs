@@ -124,14 +124,17 @@ internal sealed class InitCluster
 
     private SourceFile Open(ParseResult parsed, List<string> paths, InitDraft draft)
     {
-        var (file, imported) = _answers.Open(parsed, paths, _ => true);
+        var (file, imported) = _answers.OpenQuietly(parsed, paths);
+        ImportSnapshot.Warn(file);
         return imported is null ? file : Follow(parsed, paths, imported, draft);
     }
 
     /// <summary>Lets the suite import these files each night, with the answers that they leave open.</summary>
     private static SourceFile Follow(ParseResult parsed, IReadOnlyList<string> paths, ImportResult imported, InitDraft draft)
     {
-        if (!draft.CanFollow(paths))
+        var canFollow = draft.CanFollow(paths);
+        AnswerOptions.Show(parsed, imported, _ => true, canFollow ? draft.SuitePath : null);
+        if (!canFollow)
         {
             return new(draft.TopologyPath, imported.Text);
         }
@@ -187,9 +190,7 @@ internal sealed class InitCluster
         var files = chosen.Files.Set.Sources.Prepend(chosen.Files.Set.Main);
         var paths = Assignment.Places(files.Select(file => Path.GetRelativePath(".", file.Path)), mostNamed: 2);
         Prompt.Tell($"Using the cluster in {paths} ({Plurals.Count(chosen.Brokers, "broker")}).");
-        var result = Import.Of(search, answers);
-        AnswerOptions.Show(parsed, result, _ => true);
-        return Follow(parsed, repository.Paths, result, draft);
+        return Follow(parsed, repository.Paths, Import.Of(search, answers), draft);
     }
 
     // Returns if only the first one comes into question. The import then notes the others.

@@ -39,7 +39,9 @@ internal sealed class CertainHarm(Topology topology, Plan plan, IReadOnlyList<Ac
         var ofQuorum = rows.Where(row => row.Quorum is { Answer: not Answer.Yes } && !_unknown.HasAny(Deciding.Voters))
             .Select(row => row with { Groups = null, Topics = [] })
             .ToList();
-        return ofQuorum.Count > 0 || _brokers == 0 ? Sentences(names, ofQuorum) : OfBrokers(unit);
+        var certain = ofQuorum.Count > 0 || _brokers == 0 ? Sentences(names, ofQuorum) : OfBrokers(unit);
+        var ofStorage = rows.Select(row => row with { Quorum = null, Groups = null, Topics = [] });
+        return certain.Count > 0 ? certain : Sentences(names, ofStorage);
     }
 
     /// <summary>A topology doesn't tell which topics take the brokers' default, so each that has its value may.</summary>
@@ -72,7 +74,7 @@ internal sealed class CertainHarm(Topology topology, Plan plan, IReadOnlyList<Ac
             .Select(cell => cell.FixForEarlierFailure)
             .Distinct()
             .ToList();
-        return fixes.Contains(null)
+        return fixes.Count == 0 || fixes.Contains(null)
             ? loss
             : $"{loss} That needs an earlier failure, which left replicas out of sync. "
                 + $"To end the risk, {Names.And(fixes.OfType<string>())}.";

@@ -29,7 +29,20 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
         List<string> hidden = [.. today is null ? OfSnapshotItself() : OfFiles(today), .. moved];
         return hidden.Count == 0
             ? demand with { Caveats = [.. demand.Caveats, .. today is null ? [] : OfOwnSettings(today)] }
-            : new(Answer.Conditional, hidden) { Next = $"Next, check that, and accept it with {Command()}" };
+            : new(Answer.Conditional, hidden) { Next = $"Next, check that, and accept it {HowToAccept(snapshot)}" };
+    }
+
+    /// <summary>The end of a sentence, with the command that writes a snapshot again.</summary>
+    public static string HowToAccept(ImportSnapshot snapshot)
+    {
+        var folder = Path.GetRelativePath(".", Path.GetDirectoryName(Path.GetFullPath(snapshot.File.Path))!);
+        string[] place = folder == InitVerb.UsualFolder ? [] : ["--folder", folder];
+        string[] words = ["init", InitVerb.Accept, .. place];
+
+        // Only a CI job has this input. Its copy of the tool is gone when somebody reads its log.
+        return Environment.GetEnvironmentVariable("KAFKACHAOS_MUST_SURVIVE") is { Length: > 0 }
+            ? $"with your own copy of the tool: kafkachaos {string.Join(' ', words.Select(BuiltIns.Quoted))}"
+            : $"with {InitDraft.CommandLine(words)}";
     }
 
     private static Dictionary<string, string> DefaultsOf(Topology topology)
@@ -42,13 +55,6 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
             [Replication] = stated.GetValueOrDefault(Replication, "1"),
             [Unclean] = stated.GetValueOrDefault(Unclean, "false"),
         };
-    }
-
-    private string Command()
-    {
-        var folder = Path.GetRelativePath(".", Path.GetDirectoryName(Path.GetFullPath(snapshot.File.Path))!);
-        string[] place = folder == InitVerb.UsualFolder ? [] : ["--folder", folder];
-        return InitDraft.CommandLine(["init", InitVerb.Accept, .. place]);
     }
 
     private bool Survives(Topology topology) =>
@@ -70,6 +76,7 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
     private IEnumerable<string> OfFiles(ImportResult today) =>
     [
         .. snapshot.Saved is { } saved ? OfDefaults(saved, today).Concat(OfNewZones(saved, today)) : [],
+        .. OfNewStorage(today),
         .. OfNewQuestions(today),
         .. OfLoosePods(today),
         .. OfRenderedCopy(today),
@@ -189,6 +196,15 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
             var zones = $"{Plurals.Noun(added.Count, "zone")} {Names.And(added)}";
             yield return $"The stored answer same-site may not fit the new {zones}.";
         }
+    }
+
+    // A possible loss that was accepted for another reason would hide this one.
+    private IEnumerable<string> OfNewStorage(ImportResult today)
+    {
+        var now = new VolatileData(today.Topology);
+        return snapshot.Saved is { } saved && now.Kinds.Except(new VolatileData(saved).Kinds).Any()
+            ? [.. now.Warnings, "That storage is new."]
+            : [];
     }
 
     // A rule without minDomains needs the answer about zones, too, so its loss opens no new question.

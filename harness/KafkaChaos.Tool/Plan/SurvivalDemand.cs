@@ -30,9 +30,10 @@ internal sealed record SurvivalDemand(Answer Answer, IReadOnlyList<string> Reaso
             return new(Answer.Conditional, ["The zones hold no node, so there is nothing to lose."]);
         }
 
+        var ofStorage = new VolatileData(topology).Warnings.ToList();
         if (new CertainHarm(topology, plan, accepted).Of(unit) is { Count: > 0 } harm)
         {
-            return new(Answer.No, harm);
+            return new(Answer.No, [.. harm, .. ofStorage]);
         }
 
         var isTrusted = TrustsQuorum(topology, unit);
@@ -43,7 +44,7 @@ internal sealed record SurvivalDemand(Answer Answer, IReadOnlyList<string> Reaso
         {
             Unknown = unknown,
             HasExceptions = accepted.Any(line => PlaceHarms.Predicts(line, topology, plan.TopicAcks)),
-            Caveats = isTrusted ? ["Amazon runs the voters, and is trusted to keep their quorum."] : [],
+            Caveats = isTrusted ? ["Amazon runs the voters, and is trusted to keep their quorum."] : ofStorage,
         };
     }
 

@@ -9,6 +9,7 @@ internal static class SuiteAcceptance
         Needless,
         WithoutPlace,
         PlaceUnknown,
+        PlaceInDoubt,
     }
 
     /// <summary>Writes the accepted outages into an item's scenario, so that the stored run is judged by them, too.</summary>
@@ -65,7 +66,8 @@ internal static class SuiteAcceptance
         if (having.Count == 0)
         {
             return topologies.Count == 0 ? LineState.Needed
-                : isInDoubt || topologies.Any(topology => MayHave(topology, line.Unit)) ? LineState.PlaceUnknown
+                : topologies.Any(topology => MayHave(topology, line.Unit)) ? LineState.PlaceUnknown
+                : isInDoubt ? LineState.PlaceInDoubt
                 : LineState.WithoutPlace;
         }
 
@@ -101,6 +103,11 @@ internal static class SuiteAcceptance
         if (state == LineState.PlaceUnknown)
         {
             return $"Accepted, but without effect until the {noun}s are known: {harm}.";
+        }
+
+        if (state == LineState.PlaceInDoubt)
+        {
+            return $"Accepted, but without effect, because today's layout has no such {noun}: {harm}.";
         }
 
         var known = topologies.SelectMany(topology => AcceptedHarm.PlacesIn(topology, line.Unit)).Distinct().ToList();

@@ -207,11 +207,12 @@ internal sealed class FoundCluster(string name)
     /// <summary>The brokers' settings that an operator makes of other keys.</summary>
     public Dictionary<string, string> Implied { get; set; } = [];
 
-    /// <inheritdoc cref="OriginalSettings.EphemeralStorage"/>
-    public string? EphemeralStorage { get; set; }
-
     /// <inheritdoc cref="OriginalSettings.Facts"/>
     public List<StatedSetting> Facts { get; init; } = [];
+
+    /// <summary>Notes the line by which the data of such nodes doesn't outlive a restart.</summary>
+    public void AddVolatileData(NodeRole role, Position at) =>
+        Facts.Add(new(FactNames.NoDisk, $"{RoleWords.KindOf(role)}", $"{Path.GetFileName(at.File)}:{at.Line}"));
 
     /// <summary>Those settings of a running cluster's brokers that are dynamic.</summary>
     public List<StatedSetting> DynamicSettings { get; init; } = [];

@@ -56,7 +56,6 @@ internal sealed class FoundSettings
             Unread = [.. Unread(draft)],
             Facts = [.. _cluster.Facts.Select(WithPlace), .. FactsOfNodes(), .. FactsOfText(draft)],
             LacksTopicSettings = draft.Topics.Select(topic => topic.Name).Except(described).Any(),
-            EphemeralStorage = _cluster.EphemeralStorage,
         };
     }
 

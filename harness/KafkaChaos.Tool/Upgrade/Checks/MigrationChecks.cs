@@ -27,7 +27,6 @@ internal static class MigrationChecks
         [
             .. platform == UpgradePlatform.Strimzi ? StrimziChecks.OfMigration(topology, stated) : [],
             .. platform == UpgradePlatform.Kafka ? IdleInterval(stated) : [],
-            .. Storage(stated),
             .. GeneratedIds(topology, stated),
             .. Limitations(stated),
             metrics,
@@ -112,17 +111,6 @@ internal static class MigrationChecks
             "the stages");
         return obstacle.IfAny(stated.OfBrokers.Where(setting =>
             setting.Name == Name && long.TryParse(setting.Value, out var interval) && interval is 0 or > 1000));
-    }
-
-    private static IEnumerable<UpgradeObstacle> Storage(OriginalSettings stated)
-    {
-        if (stated.EphemeralStorage is { } place)
-        {
-            const string What =
-                "Nodes with storage: ephemeral lose their formatted folders in the restarts of a migration.";
-            const string Remedy = "Move to a node pool with persistent-claim storage first.";
-            yield return new(UpgradeUrgency.MustChange, What, Remedy, "Strimzi's manual") { Place = place };
-        }
     }
 
     private static IEnumerable<UpgradeObstacle> GeneratedIds(Topology topology, OriginalSettings stated)

@@ -8,8 +8,8 @@ internal static class RestartChecks
         (FactNames.NoVolume, UpgradeUrgency.MustChange, "is on no volume, so a change of the image erases it.",
             "For one node at a time, stop it, and copy its data out with docker compose cp. "
             + "Give the copy the same owner, and mount it at the same path."),
-        (FactNames.NoDisk, UpgradeUrgency.MustChange, "is on a tmpfs, so a restart erases it.",
-            "Move the data to nodes with volumes first."),
+        (FactNames.NoDisk, UpgradeUrgency.MustChange, "is on a tmpfs or on ephemeral storage, so a restart erases it.",
+            "Move the data to nodes with persistent volumes first."),
         (FactNames.UnknownVolume, UpgradeUrgency.Check, "may be on no volume. Then a change of the image erases it.",
             "See that docker inspect lists a mount for each data folder."),
         (FactNames.AnonymousVolume, UpgradeUrgency.Check, "is on an anonymous volume.",
@@ -47,5 +47,6 @@ internal static class RestartChecks
         let causes = (topology.Original?.FactsOf(risk.Fact) ?? []).FindAll(fact => fact.Value == $"{kind}")
         where causes.Count > 0
         let what = $"A data folder of {kind} {risk.What}"
-        select new UpgradeObstacle(risk.Urgency, what, risk.Do, "Docker's manual").At(causes);
+        let source = risk.Fact == FactNames.NoDisk ? "your files" : "Docker's manual"
+        select new UpgradeObstacle(risk.Urgency, what, risk.Do, source).At(causes);
 }

@@ -43,7 +43,7 @@ internal static class SiteAnswers
                     ? $"; broker {down.Id} is down and can't tell its rack, so start it, or add --zones {down.Name}={zone} if it is there"
                     : "";
                 var others = zones.Except(sites.SelectMany(site => site));
-                throw Refusal.Of(Option, $"no node is in such a zone{hint}", zone, [.. others]);
+                throw Refusal.Of(Option, $"no node is in such a zone{hint}", zone, [.. others, None]);
             }
 
             if (sites.Count(site => site.Contains(zone)) > 1)

@@ -147,6 +147,7 @@ internal sealed class BitnamiChart
             ? HelmReader.CountOf(_cluster, name, role, written, usual)
             : KubernetesReader.CountOf(_cluster, name, role, written);
         KubernetesReader.Add(_cluster, name, role, count, PlacementOf(part, role));
+        HelmReader.AddStorage(_cluster, role, part, count);
         if (role != NodeRole.Voter && count > 0)
         {
             var settings = _isNew ? BitnamiSettings.From24(_cluster, _values, part) : BitnamiSettings.UpTo23(

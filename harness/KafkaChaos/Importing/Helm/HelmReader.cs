@@ -51,6 +51,15 @@ internal static class HelmReader
         from root in files.SelectMany(file => file.Effective).Where(IsMeant)
         select ConfluentOf(root) is { } confluent ? ConfluentChart.Read(confluent) : BitnamiChart.Read(BitnamiOf(root)!, root);
 
+    /// <summary>Without persistence, the charts give each pod an emptyDir.</summary>
+    public static void AddStorage(FoundCluster cluster, NodeRole role, YamlNode? part, int count)
+    {
+        if (count > 0 && part.FlagAt("enabled") != false && part.FlagAt("persistence", "enabled") == false)
+        {
+            cluster.AddVolatileData(role, part.At("persistence", "enabled")!.At);
+        }
+    }
+
     /// <summary>Reads a number of nodes, for which a chart has a default.</summary>
     public static int CountOf(FoundCluster cluster, string name, NodeRole role, YamlNode? written, int usual)
     {

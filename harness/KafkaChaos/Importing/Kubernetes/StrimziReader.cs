@@ -40,7 +40,6 @@ internal static class StrimziReader
         var hasZooKeeper = zooKeeper is not null && resource.Annotation("strimzi.io/kraft") != "enabled";
         cluster.IsKRaft = !hasZooKeeper;
         cluster.Implied = StrimziSecurity.Of(kafka, cluster.IsKRaft);
-        cluster.EphemeralStorage = EphemeralStorageOf(pools.Count > 0 ? pools.Select(pool => pool.Spec) : [kafka]);
         var pods = new StrimziPods(resource, zones);
         foreach (var pool in pools)
         {
@@ -48,6 +47,7 @@ internal static class StrimziReader
             if (hasZooKeeper && PropertiesReader.RoleOf(roles) == NodeRole.Controller)
             {
                 cluster.Doubt(Part.Zones, $"The controllers of {pool.Name} are left out: the cluster is migrating, and is read as it was on ZooKeeper.");
+                AddStorage(cluster, NodeRole.Controller, pool.Spec);
                 continue;
             }
 
@@ -89,6 +89,7 @@ internal static class StrimziReader
 
         var count = KubernetesReader.CountOf(cluster, name, role, spec.At("replicas"));
         KubernetesReader.Add(cluster, name, role, count, placement);
+        AddStorage(cluster, role, spec);
     }
 
     private static IEnumerable<StatedSetting> FactsOf(
@@ -122,12 +123,14 @@ internal static class StrimziReader
 
     private static string PlaceOf(YamlNode node) => $"{Path.GetFileName(node.At.File)}:{node.At.Line}";
 
-    private static string? EphemeralStorageOf(IEnumerable<YamlNode?> specs) => Assignment.Places(
-        from spec in specs
-        from volume in spec.At("storage", "volumes").Items().Append(spec.At("storage"))
-        let type = volume.At("type")
-        where type.Text() == "ephemeral"
-        select PlaceOf(type));
+    private static void AddStorage(FoundCluster cluster, NodeRole role, YamlNode? spec)
+    {
+        var types = spec.At("storage", "volumes").Items().Append(spec.At("storage")).Select(volume => volume.At("type"));
+        if (spec.TextAt("replicas") != "0" && types.FirstOrDefault(type => type.Text() == "ephemeral") is { } ephemeral)
+        {
+            cluster.AddVolatileData(role, ephemeral.At);
+        }
+    }
 
     private static void SayWhatRacksAre(FoundCluster cluster, YamlNode? kafka)
     {

@@ -18,9 +18,6 @@ internal sealed record OriginalSettings(IReadOnlyList<StatedSetting> All)
     /// <summary>Whether the topics were only named, so that nobody knows their own settings.</summary>
     public bool LacksTopicSettings { get; init; }
 
-    /// <summary>Where the files say that brokers lose their disks with their pods; null if they don't.</summary>
-    public string? EphemeralStorage { get; init; }
-
     /// <summary>The lines of <c>zoo.cfg</c>, and Java's options, whose names begin with <c>-D</c>.</summary>
     public IReadOnlyList<StatedSetting> OfZooKeeper { get; init; } = [];
 

@@ -31,9 +31,11 @@ internal static class FactNames
     public const string VendorImage = "vendor-image";
     public const string ZooKeeperVendorImage = "zookeeper-vendor-image";
 
+    /// <summary>A node's data doesn't outlive a restart, in any format. The value is Kafka or ZooKeeper.</summary>
+    public const string NoDisk = "data-lost-at-restart";
+
     // These are of Compose's services. The value is Kafka or ZooKeeper.
     public const string NoVolume = "data-on-no-volume";
-    public const string NoDisk = "data-on-tmpfs";
     public const string AnonymousVolume = "data-on-anonymous-volume";
     public const string UnknownVolume = "data-on-unknown-volume";
 

@@ -39,8 +39,8 @@ internal static class LossEffect
 
     /// <param name="row">The loss.</param>
     /// <param name="byKill">Whether it is enough that the processes die; else the power fails, too.</param>
-    public static bool LosesRecords(PlanRow row, bool byKill) =>
-        row.Topics.Any(topic => (byKill ? topic.LostByKill : topic.LostByPowerLoss).Answer != Answer.No);
+    public static bool LosesRecords(PlanRow row, bool byKill) => row.ErasesData
+        || row.Topics.Any(topic => (byKill ? topic.LostByKill : topic.LostByPowerLoss).Answer != Answer.No);
 
     private static string WithoutQuorum(IReadOnlyList<TopicCells> topics)
     {

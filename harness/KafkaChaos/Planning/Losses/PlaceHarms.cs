@@ -18,7 +18,7 @@ internal sealed class PlaceHarms(Topology topology, IReadOnlyList<AcceptedHarm> 
         var launched = topology.AtLaunch;
         var row = new LossTable(launched, acks).Row(LossKind.Single, line.Unit, line.Place, line.NodesIn(topology), 1);
         return line.Harm == PlaceHarm.PossibleLoss
-            ? LossEffect.LosesRecords(row, byKill: false)
+            ? LossEffect.LosesRecords(new VolatileData(launched).Apply(row), byKill: false)
             : LossEffect.Stops(row) is not null
                 || row.Transactions is { Answer: not Answer.Yes }
                 || PartitionLoss.Of(launched, [row], acks).Count > 0;
@@ -37,7 +37,7 @@ internal sealed class PlaceHarms(Topology topology, IReadOnlyList<AcceptedHarm> 
         if (Covers(row, PlaceHarm.PossibleLoss))
         {
             var topics = row.Topics.Select(topic => topic with { LostByKill = keepsRecords, LostByPowerLoss = keepsRecords });
-            row = row with { Topics = [.. topics] };
+            row = row with { ErasesData = false, Topics = [.. topics] };
         }
 
         return row;

@@ -50,6 +50,9 @@ public sealed record PlanRow(
     /// <summary>Whether transactions can begin and end, which hangs on <c>__transaction_state</c>; null where there is no broker, and for several losses at once.</summary>
     public Cell? Transactions { get; init; }
 
+    /// <summary>Whether a lost node may come back empty. That is harm even without a topic.</summary>
+    internal bool ErasesData { get; init; }
+
     /// <summary>Of a single node: what it is, such as <c>broker</c>.</summary>
     internal string? Role { get; init; }
 

@@ -16,8 +16,11 @@ internal static class PlanMeaning
             string.Join(" ", answer),
             .. domains.Select(Paragraph),
             .. advice.All.Select(change => $"{change.Remedy} {change.Why}"),
-            .. new[] { advice.Witness, topology.Topics.Count > 0 ? advice.Flush : null }.OfType<string>(),
+            .. new[] { advice.Witness, CanFlushHelp(topology) ? advice.Flush : null }.OfType<string>(),
         ];
+
+    private static bool CanFlushHelp(Topology topology) =>
+        topology.Topics.Count > 0 && new VolatileData(topology).Kinds.Count == 0;
 
     private static string Paragraph(PlanRow row)
     {

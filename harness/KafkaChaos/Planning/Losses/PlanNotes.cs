@@ -35,7 +35,10 @@ internal static class PlanNotes
 
     private static IEnumerable<string> ZooKeeper(Topology topology)
     {
-        if (topology.ZooKeeper is { } software && topology.Ensemble.Any() && !topology.HidesVoters && software.Settings.GetValueOrDefault("forceSync") is not "no")
+        var isOnDisk = topology.ZooKeeper is { } software
+            && software.Settings.GetValueOrDefault("forceSync") is not "no"
+            && !new VolatileData(topology).Kinds.Contains(NodeKind.ZooKeeper);
+        if (isOnDisk && topology.Ensemble.Any() && !topology.HidesVoters)
         {
             yield return "Acknowledged znodes survive a power loss (forceSync).";
         }
@@ -49,7 +52,8 @@ internal static class PlanNotes
         }
 
         var brokers = topology.Brokers.Count();
-        if (kafka.Metadata == MetadataMode.KRaft && VersionRule.EligibleLeaders.Holds(kafka.Version))
+        var hasDisks = !new VolatileData(topology).Kinds.Contains(NodeKind.Kafka);
+        if (hasDisks && kafka.Metadata == MetadataMode.KRaft && VersionRule.EligibleLeaders.Holds(kafka.Version))
         {
             yield return LastReplica.Note(topology, acks);
         }

@@ -7,6 +7,7 @@ internal static class PlanWarnings
 {
     public static IEnumerable<string> Of(Topology topology, TopicAcks acks) =>
     [
+        .. new VolatileData(topology).Warnings,
         .. ControllerMinimum(topology), .. QuorumNotes.Warnings(topology), .. ZooKeeper(topology),
         .. Session(topology), .. Kafka(topology, acks), .. Releases(topology), .. HardwareAdvice.Of(topology),
     ];

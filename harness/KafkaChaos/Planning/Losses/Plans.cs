@@ -43,8 +43,10 @@ public static class Plans
             }
         }
 
-        var domains = single.Where(row => row.Unit == Unit.Domain).ToList();
-        var advice = new PlanChanges(topology, acks, domains);
+        // No change of the layout makes up for the storage, so the advice is for disks that last.
+        var advice = new PlanChanges(topology, acks, single.FindAll(row => row.Unit == Unit.Domain));
+        rows = rows.ConvertAll(new VolatileData(topology).Apply);
+        var domains = rows.FindAll(row => row is { Kind: LossKind.Single, Unit: Unit.Domain });
         IReadOnlyList<string> answer =
         [
             .. topology.HidesVoters ? ["If the quorum survives, this holds:"] : Array.Empty<string>(),

@@ -38,7 +38,9 @@ internal static class RebuildOutlook
         }
 
         // If the lost site was no quorum by itself, every acknowledged write has reached a survivor.
-        return Quorum.Survives(topology, survivors) || QuorumRules.HasOracle(topology)
+        // A rebuild restarts that survivor, though.
+        var isErased = new VolatileData(topology).Kinds.Contains(topology.NodeNamed(survivors[0]).Kind);
+        return isErased || Quorum.Survives(topology, survivors) || QuorumRules.HasOracle(topology)
             ? "can be rebuilt by hand, which may lose acknowledged metadata"
             : "can be rebuilt by hand, and loses no metadata if you keep the survivor with the newest log";
     }

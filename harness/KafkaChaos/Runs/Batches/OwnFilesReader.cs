@@ -50,8 +50,8 @@ internal sealed class OwnFilesReader : SectionReader<OwnFiles>
     public static bool Has(ImportAnswers answers, string key) => EntriesOf(new([], "", answers)).Any(entry => entry.Key == key);
 
     /// <summary>An import's advice for the line of a suite, whose commands refuse the options that it names.</summary>
-    public static string WithKeys(string advice) => OptionInText.Replace(advice, option =>
-        option.Groups["value"].Success ? $"{NextStep.AsKey(option.Value)} in this line" : $"the key {option.Value[2..]} in this line");
+    public static string WithKeys(string advice, string line = "this line") => OptionInText.Replace(advice, option =>
+        option.Groups["value"].Success ? $"{NextStep.AsKey(option.Value)} in {line}" : $"the key {option.Value[2..]} in {line}");
 
     private static IEnumerable<string> AnswerKeys => new OwnFilesReader().Fields.Except([Files, Name]).Select(known => known.Name);
 

@@ -55,7 +55,6 @@ internal sealed class OriginalSettingsReader : SectionReader<OriginalSettings>
         [
             settings.Unread.Count > 0 ? $"{Unread.Name}: {YamlText.List(settings.Unread.Select(YamlText.Word))}" : null,
             settings.LacksTopicSettings ? $"{TopicsDescribed.Name}: false" : null,
-            settings.EphemeralStorage is { } place ? $"{Ephemeral.Name}: {YamlText.Word(SafeText.Line(place))}" : null,
             .. Below(Facts.Name, Lines(settings.Facts)),
             .. Below(Brokers.Name, Lines(settings.OfBrokers)),
             .. Below(Controllers.Name, Lines(settings.All.Where(setting => setting.IsOfControllers))),
@@ -89,12 +88,21 @@ internal sealed class OriginalSettingsReader : SectionReader<OriginalSettings>
         return new([.. Values(section.Get(Brokers)), .. ofControllers, .. ofTopics])
         {
             Unread = [.. Values(section.Get(Unread)).Select(phrase => SafeText.Line(phrase))],
-            Facts = [.. Values(section.Get(Facts))],
+            Facts = [.. FactsOf(section)],
             LacksTopicSettings = section.Get(TopicsDescribed)?.Value == false,
-            EphemeralStorage = section.Get(Ephemeral)?.Value,
             OfZooKeeper = [.. Values(section.Get(ZooKeeper))],
             ZooKeeperFacts = [.. Values(section.Get(ZooKeeperFacts))],
         };
+    }
+
+    // Earlier imports had a name for each kind of storage that a restart erases.
+    private static IEnumerable<StatedSetting> FactsOf(Section section)
+    {
+        var facts = Values(section.Get(Facts))
+            .Select(fact => fact.Name == "data-on-tmpfs" ? fact with { Name = FactNames.NoDisk } : fact);
+        return section.Get(Ephemeral)?.Value is { } place
+            ? facts.Append(new(FactNames.NoDisk, $"{NodeKind.Kafka}", place))
+            : facts;
     }
 
     private static IEnumerable<T> Values<T>(Placed<IReadOnlyList<Placed<T>>>? list) =>

@@ -127,6 +127,49 @@ public sealed class FirstDayTests
 
     [Test]
     [SecondTier]
+    public async Task Gate_InCiAfterAZoneMoved_NamesBothStepsWithoutTheRunnersPath()
+    {
+        const string InCi = $"KAFKACHAOS_HOME=/runner/tool KAFKACHAOS_MUST_SURVIVE=site {TeamRepository.Gate}";
+        using var repository = new TeamRepository().With(Files);
+        await repository.TypeAsync($"{Init} {Options} --accept-harm");
+        await repository.TypeAsync($"sed -i s/=hall-2/=barn/ hosts/bus2/*; sed -i '3s/zones: [^]]*]/zones: [hall-1, barn, depot]/' {Suite}");
+
+        var (_, refusal) = await repository.TryAsync(InCi);
+        await repository.TypeAsync($"sed -i 's/same-site: [^]]*]/same-site: [none]/' {Suite}");
+
+        Assert.That(refusal, Does.Match("allowed: .*none").And.Contain("after that edit").And.Not.Contain("/runner"));
+        await repository.TypeAsync($"{LaterEditTests.AcceptingCommandIn(refusal)}; {TeamRepository.Gate}");
+    }
+
+    [Test]
+    [SecondTier]
+    public async Task Gate_NewTmpfsWhereEveryLossIsAccepted_IsRedUntilThatIsAccepted()
+    {
+        using var repository = new TeamRepository().With(("compose.yaml", TeamRepository.Combined()));
+        await repository.TypeAsync($"{Init} {TeamRepository.Places} --topics events:3:3:1 --accept-harm; {TeamRepository.Gate}");
+
+        var (code, gate) = await repository.TryAsync($"sed -i '/image:/a\\    tmpfs: [/tmp]' compose.yaml; {TeamRepository.Gate}");
+
+        Assert.That(code, Is.EqualTo(2), gate);
+        var accepted = await repository.TypeAsync($"{LaterEditTests.AcceptingCommandIn(gate)}; {TeamRepository.Gate}");
+        Assert.That(new[] { gate, accepted }, Is.All.Contain("The data of Kafka doesn't outlive a restart"));
+    }
+
+    [Test]
+    [SecondTier]
+    public async Task Init_HintAboutMachines_WorksAsPrinted()
+    {
+        using var repository = new TeamRepository().With(("compose.yaml", TeamRepository.Combined()));
+
+        var output = await repository.TypeAsync($"{Init} {TeamRepository.Places} --topics events:3:3:2");
+
+        Assert.That(output, Does.Contain($"say machines: [separate] in the import line of {Suite}."));
+        await repository.TypeAsync($"sed -i '/import:/s/ }}$/, machines: [separate] }}/' {Suite}");
+        await repository.TypeAsync($"kafkachaos plan {Suite} --must-survive machine");
+    }
+
+    [Test]
+    [SecondTier]
     public async Task Gate_AfterTheRacksAreGone_AsksForTheZonesByTheTeamsNames()
     {
         using var repository = new TeamRepository().With(Files);

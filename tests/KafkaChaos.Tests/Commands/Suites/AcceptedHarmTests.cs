@@ -87,6 +87,15 @@ public sealed class AcceptedHarmTests
     public void Line_IsNamedWithWhatThePlanSaysOfIt(string line, string more, string sentence) =>
         Assert.That(SuiteAcceptance.Describe(Lines(line), [Read(TwoBuildings + more)], Acks.All).Single(), Does.Contain(sentence));
 
+    [Test]
+    public void Line_OfASiteThatIsGoneWhileTheGateIsInDoubt_DoesNotCallTheSitesUnknown()
+    {
+        var sentences = SuiteAcceptance.Describe(
+            Lines("{ site: old, harm: outage }"), [Read(TwoBuildings)], Acks.All, isInDoubt: true);
+
+        Assert.That(sentences.Single(), Does.StartWith("Accepted, but without effect, because today's layout has no such site"));
+    }
+
     [TestCase("accepted: [{ site: main }]", "harm: missing")]
     [TestCase("accepted: [{ harm: outage }]", "exactly one of site, zone, machine, node")]
     [TestCase("accepted: [{ site: main, zone: x, harm: outage }]", "only one of")]

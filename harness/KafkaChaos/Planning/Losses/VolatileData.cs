@@ -1,0 +1,44 @@
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Planning;
+
+/// <summary>Withdraws a plan's promises about data that, by the team's files, doesn't outlive a restart.</summary>
+/// <remarks>The nodes of a run have disks that last, so its predictions use the rows without this.</remarks>
+internal sealed class VolatileData(Topology topology)
+{
+    private const string Reason =
+        "These nodes may come back empty, because their data doesn't outlive a restart. No flush setting helps.";
+
+    private static readonly Cell Possible = Cell.When("may", Reason);
+    private static readonly Cell Certain = Cell.Yes(Reason);
+
+    private readonly List<StatedSetting> _facts = topology.Original?.FactsOf(FactNames.NoDisk) ?? [];
+
+    /// <summary>The software whose data is such.</summary>
+    public IReadOnlyList<NodeKind> Kinds => field ??=
+        [.. topology.Nodes.Select(node => node.Kind).Distinct().Where(kind => FactsOf(kind).Any())];
+
+    /// <summary>One for each of the <see cref="Kinds"/>.</summary>
+    public IEnumerable<string> Warnings =>
+        from kind in Kinds
+        let places = Names.Some([.. FactsOf(kind).Select(fact => fact.Place ?? "original-settings").Distinct()])
+        select $"The data of {kind} doesn't outlive a restart ({places}), so records and metadata can be lost. "
+            + Remedies.LastingDisks;
+
+    /// <summary>A loss as it is with this storage. A fact doesn't name its node, so all of that software count.</summary>
+    public PlanRow Apply(PlanRow row)
+    {
+        if (Kinds.Count == 0 || !row.Nodes.Any(name => Kinds.Contains(topology.NodeNamed(name).Kind)))
+        {
+            return row;
+        }
+
+        var topics = row.Topics.Select(topic =>
+            topic with { LostByKill = Worsen(topic.LostByKill), LostByPowerLoss = Worsen(topic.LostByPowerLoss) });
+        return row with { ErasesData = true, Topics = [.. topics] };
+
+        static Cell Worsen(Cell lost) => lost.Answer == Answer.Yes ? Certain : Possible;
+    }
+
+    private IEnumerable<StatedSetting> FactsOf(NodeKind kind) => _facts.Where(fact => fact.Value == $"{kind}");
+}
