@@ -124,8 +124,9 @@ internal sealed class SecondOpinion
         var probes = _lines["quorum-write"].Where(_ => PhaseAt("final-read") is null).Select(write => write.Invoked ?? 0);
         var until = Math.Min(_ended, outcomes.Select(line => line.At).Concat(probes).Max());
 
-        List<long> marks =
-            [_began!.Value, .. sends.Select(ConfirmedAt).OfType<long>().Where(at => at >= _began && at <= _ended).Order(), until];
+        // The records of a transaction share one confirmation.
+        var confirmations = sends.Select(ConfirmedAt).OfType<long>().Distinct();
+        List<long> marks = [_began!.Value, .. confirmations.Where(at => at >= _began && at <= _ended).Order(), until];
         var gaps = marks.Zip(marks.Skip(1), (before, after) => (From: before, To: after)).ToList();
 
         // One confirmation alone doesn't divide a stall of 10 s.
