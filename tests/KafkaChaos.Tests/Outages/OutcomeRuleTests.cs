@@ -142,6 +142,7 @@ internal sealed class OutcomeRuleTests
 
         Assert.That(runs.Select(run => RunSummary.Of(run).Sentence), Has.All.EndsWith("There were 2 such outages."));
         Assert.That(runs.Select(run => run.Outage), Has.All.Contains("2 times"));
+        Assert.That(runs.Select(run => RunSummary.Of(run).Remedy), Has.All.StartsWith("Before steps 2 and 3,"));
     }
 
     // Kafka's own topics are causes of an outage in others.

@@ -26,7 +26,7 @@ internal sealed class AdviceChooser(Trial trial)
             return suggested;
         }
 
-        var steps = new StepAdvice(trial, trail);
+        var steps = new StepAdvice(trial, WithRepeats(trail));
         if (suggested is null || suggested == LimitCauses.KeepLimit)
         {
             var ofSteps = steps.Wait() ?? steps.DiskSpace() ?? steps.LastStoppedFirst() ?? steps.Speed()
@@ -47,6 +47,17 @@ internal sealed class AdviceChooser(Trial trial)
         var wait = steps.HasSeveralSteps || isUnusual ? steps.Wait() : null;
         var repair = suggested.IsPlacement ? steps.Speed() ?? steps.SeparateStorage() : null;
         return wait ?? steps.DiskSpace() ?? repair ?? OfWorstDamage(suggested);
+    }
+
+    // A fault that stays can make each later step an outage, and advice for only one of them would leave the others.
+    private CauseTrail WithRepeats(CauseTrail trail)
+    {
+        var repeats =
+            from outage in trail.LostAt is null ? Outcomes.Of(trial).Damage : []
+            let other = new StallGist(outage).Trail
+            where other.Partition == trail.Partition && other.Steps.Intersect(trail.Steps).Any()
+            select other.Steps;
+        return trail with { Steps = [.. trail.Steps.Union(repeats.SelectMany(steps => steps))] };
     }
 
     /// <summary>The first change, and the second as well if it adds something and there is room for it.</summary>
