@@ -36,6 +36,9 @@ internal sealed class HostVariables
 
     public IReadOnlyDictionary<string, YamlNode> All => _all;
 
+    /// <inheritdoc cref="Inventory.Templates"/>
+    public (RoleTemplate? Kafka, RoleTemplate? ZooKeeper) Templates { get; init; }
+
     /// <summary>Keys of maps that a map nearer to the host replaces: they have no effect on it.</summary>
     public List<(string Variable, string Key)> Replaced { get; } = [];
 
@@ -55,7 +58,7 @@ internal sealed class HostVariables
             settings[name] = value;
         }
 
-        return settings;
+        return group == "kafka_broker" && Templates.Kafka is { } template ? template.Apply(settings, Fill) : settings;
     }
 
     /// <summary>The same of ZooKeeper, such as <c>zookeeper_tick_time</c>.</summary>
@@ -66,7 +69,7 @@ internal sealed class HostVariables
 
         // A playbook means the release. ZooKeeper itself writes the line of this name, into a dynamic list of members.
         settings.Remove("version");
-        return settings;
+        return Templates.ZooKeeper?.Apply(settings, Fill) ?? settings;
     }
 
     /// <summary>Has the Java options in any of ZooKeeper's variables.</summary>
@@ -91,10 +94,10 @@ internal sealed class HostVariables
         });
 
     /// <summary>What a playbook gives to the broker as its rack; null where no variable has one.</summary>
-    public string? Rack => First(OfRack);
+    public string? Rack => Templates.Kafka?.MayWrite("broker.rack") == false ? null : First(OfRack);
 
     /// <summary>The rack, or the zone of which the broker may know nothing; null where no variable has one.</summary>
-    public string? Zone => First(OfZone) ?? Rack;
+    public string? Zone => First(OfZone) ?? First(OfRack);
 
     /// <summary>Addresses of ZooKeepers, where a variable has them.</summary>
     public string? Connect => _all.Where(one => Ensemble.IsMatch(Synonyms.Plain(one.Key))).Select(one => one.Value is YamlList list ? string.Join(',', list.Items.Select(item => item.Text())) : one.Value.Text())

@@ -33,6 +33,9 @@ internal sealed class Inventory
     /// <summary>The defaults of roles, which every other variable replaces.</summary>
     public Dictionary<string, YamlNode> RoleDefaults { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The playbook's own; null for each that is not known.</summary>
+    public (RoleTemplate? Kafka, RoleTemplate? ZooKeeper) Templates { get; set; }
+
     public InventoryGroup Group(string name) => Groups.TryGetValue(name, out var group) ? group : Groups[name] = new();
 
     public Dictionary<string, YamlNode> Host(string name) => _ofHosts.TryGetValue(name, out var variables) ? variables : _ofHosts[name] = new(StringComparer.Ordinal);
@@ -63,7 +66,7 @@ internal sealed class Inventory
 
     private Dictionary<string, string> Addresses => field ??= Hosts.ToDictionary(host => host, AddressOf);
 
-    public HostVariables VariablesOf(string host) => new(LayersOf(host), mergesMaps: IsOfConfluent);
+    public HostVariables VariablesOf(string host) => new(LayersOf(host), mergesMaps: IsOfConfluent) { Templates = Templates };
 
     /// <summary>Names the machine of a host. Several hosts with one address and port are one machine.</summary>
     public string MachineOf(string host) => Hosts.First(other => Addresses[other] == Addresses[host]);

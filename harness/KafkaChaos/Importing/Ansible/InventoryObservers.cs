@@ -21,6 +21,11 @@ internal static class InventoryObservers
         var signs = variables.All.Where(variable => Marks(variable.Key, variable.Value, host, variables))
             .Select(variable => $"the variable {variable.Key}")
             .Concat(groups.Select(group => $"the group {group}"));
+        if (inventory.Templates.ZooKeeper is { ChoosesObservers: true } template)
+        {
+            signs = signs.Append($"the template {Path.GetFileName(template.Path)}");
+        }
+
         if (isSettled || signs.FirstOrDefault() is not { } sign)
         {
             return null;

@@ -33,6 +33,10 @@ internal static class InventoryReader
             AddVariables(inventory, file);
         }
 
+        // Confluent's playbooks are known, also where a repository has a copy of them.
+        inventory.Templates = inventory.IsOfConfluent ? default : RoleTemplate.Near(inventories[0].Path);
+        context.Include(new[] { inventory.Templates.Kafka?.Path, inventory.Templates.ZooKeeper?.Path }.OfType<string>());
+
         var roles = new InventoryRoles(inventory);
         context.Remarks.AddRange([.. roles.Guesses, .. MergedFiles(inventories), .. OtherEnsemble(inventory, roles)]);
         context.Override(
@@ -145,7 +149,7 @@ internal static class InventoryReader
         {
             var settings = variables.KafkaSettings("kafka_broker");
             var rack = settings.GetValueOrDefault("broker.rack") ?? variables.Rack;
-            settings[isKRaft ? Voters : Zookeeper] = isKRaft ? voters : zooKeepers.Count > 0 ? string.Join(',', zooKeepers) : variables.Connect ?? settings.GetValueOrDefault(Zookeeper) ?? "";
+            settings[isKRaft ? Voters : Zookeeper] = isKRaft ? voters : ConnectOf(variables, settings, zooKeepers);
             settings["process.roles"] = isKRaft ? roles[host] == NodeRole.Broker ? "broker" : "broker,controller" : "";
             settings["broker.rack"] = rack ?? "";
             settings = settings.Where(setting => setting.Value.Length > 0).ToDictionary();
@@ -180,6 +184,19 @@ internal static class InventoryReader
                 Settings = new Dictionary<string, string>(variables.KafkaSettings("kafka_controller")) { [Voters] = voters, ["process.roles"] = "controller" },
             };
         }
+    }
+
+    // A playbook usually lists the whole group. But a broker that is given only some of its hosts can use no other.
+    private static string ConnectOf(HostVariables variables, Dictionary<string, string> settings, IReadOnlyList<string> zooKeepers)
+    {
+        var stated = settings.GetValueOrDefault(Zookeeper);
+        if (zooKeepers.Count == 0)
+        {
+            return variables.Connect ?? stated ?? "";
+        }
+
+        var hosts = MemberLists.Addresses(Expressions.Literal(stated)).Select(address => address.Host).ToList();
+        return hosts.Count > 0 && hosts.TrueForAll(zooKeepers.Contains) ? stated! : string.Join(',', zooKeepers);
     }
 
     // Without a group of controllers, a host says itself whether it votes, or the list of voters does.

@@ -1,0 +1,70 @@
+using NUnit.Framework;
+using static KafkaChaos.Tests.Importing.Imported;
+
+namespace KafkaChaos.Tests.Importing;
+
+/// <summary>A team's own templates decide which of an inventory's variables reach Kafka and ZooKeeper.</summary>
+internal sealed class RoleTemplateTests
+{
+    private const string Minimum = "min.insync.replicas";
+    private const string OwnMinimum = "min.insync.replicas={{ kafka_min_insync_replicas }}";
+    private const string Servers = "{% for host in groups['zookeeper'] %}\nserver.{{ loop.index }}={{ host }}:2888:3888";
+
+    [TestCase(OwnMinimum, ExpectedResult = "2")]
+    [TestCase("min.insync.replicas = {{ floor }}", ExpectedResult = "3")]
+    [TestCase("min.insync.replicas=1", ExpectedResult = "1")]
+    [TestCase("", ExpectedResult = null)]
+    [TestCase("# " + OwnMinimum, ExpectedResult = null)]
+    [TestCase("{#\n" + OwnMinimum + "\n#}", ExpectedResult = null)]
+    [TestCase("{% if strict %}\nmin.insync.replicas=3\n{% endif %}", ExpectedResult = "2", Description = "It may not apply.")]
+    [TestCase("{% for key in more %}\n{{ key }}={{ more[key] }}\n{% endfor %}", ExpectedResult = "2")]
+    [TestCase("{% include 'more.j2' %}", ExpectedResult = "2")]
+    public string? Setting_OfABroker_IsWhatItsTemplateWrites(string line) => Cluster(line).Setting(Minimum);
+
+    [Test]
+    public void Import_TemplatesStateAllThatDecides_NeedsNoConfirmation()
+    {
+        var imported = Cluster($"{OwnMinimum}\nbroker.rack={{{{ zone }}}}");
+
+        Assert.That(imported.Unconfirmed, Is.Empty);
+        Assert.That(imported.Topology.ZooKeeper!.Settings, Does.ContainKey("tickTime").WithValue("1500"));
+        Assert.That(imported.Topology.Kafka!.Racks, Is.True);
+    }
+
+    [Test]
+    public void Import_TemplateLeavesTheMinimumOut_IsUnconfirmed() =>
+        Assert.That(Cluster("").Unconfirmed, Has.Some.Contains(Minimum));
+
+    [Test]
+    public void Import_TemplateNamesOneZooKeeper_IsUnconfirmed() =>
+        Assert.That(Cluster($"{OwnMinimum}\nzookeeper.connect=z3:2181").Unconfirmed, Has.Some.Contains("only one ZooKeeper"));
+
+    [TestCase("{% if host == 'z2' %}:observer{% endif %}", ExpectedResult = true)]
+    [TestCase("{{ ':observer' if loop.last else '' }}", ExpectedResult = true)]
+    [TestCase("{% if hostvars[host].zk_observer | default(false) %}:observer{% endif %}", ExpectedResult = false)]
+    public bool Voters_TemplateChoosesObserversByItself_AreUnconfirmed(string suffix) =>
+        Cluster(OwnMinimum, Servers + suffix).Unconfirmed.Any(text => text.Contains("observer", StringComparison.Ordinal));
+
+    private static Imported Cluster(string kafka, string servers = Servers) => OfFolder(
+        OnlySites with { Topics = ["orders:6:3"] },
+        ("inventories/prod/hosts", """
+            [zookeeper]
+            z1 zone=a
+            z2 zone=b
+            z3 zone=c
+            [kafka]
+            k1 zone=a broker_id=1
+            k2 zone=b broker_id=2
+            k3 zone=c broker_id=3
+            [kafka:vars]
+            kafka_min_insync_replicas=2
+            floor=3
+            """),
+        ("roles/kafka/templates/server.properties.j2", $$$"""
+            broker.id={{ broker_id }}
+            offsets.topic.replication.factor=3
+            unclean.leader.election.enable=false
+            {{{kafka}}}
+            """),
+        ("roles/zookeeper/templates/zoo.cfg.j2", $"tickTime=1500\ndataDir=/data\n{servers}\n{{% endfor %}}"));
+}
