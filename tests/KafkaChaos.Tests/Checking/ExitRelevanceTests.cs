@@ -42,12 +42,22 @@ internal sealed class ExitRelevanceTests
 
     [TestCase(20, 40, ExpectedResult = false)]
     [TestCase(20, 22, ExpectedResult = true, Description = "The stall outlasts that fault.")]
+    [TestCase(20, 25.5, ExpectedResult = true, Description = "The node is missed for longer than that fault lasts.")]
     [TestCase(30, 40, ExpectedResult = true, Description = "The stall is older than that fault.")]
     public bool Follower_OfALeaderThatClientsCannotReach_IsNotNeededMeanwhile(double cut, double healed)
     {
         var story = new StepStory().Isolate(cut, Peers.Clients, A).Take(healed, Fault.Heal, A);
 
         return Needed(story.Stall(20, 40, partition: 0), StallKind.Write, C);
+    }
+
+    [TestCase(40, ExpectedResult = false)]
+    [TestCase(25.5, ExpectedResult = true)]
+    public bool LastVoter_OfAQuorumThatAStepTook_IsNeededOnlyAfterTheUndo(double undone)
+    {
+        var story = new StepStory().Take(20, Fault.Kill, VoterB, VoterC).Take(undone, Fault.Start, VoterB, VoterC);
+
+        return Needed(story.StopQuorum(20, 40), StallKind.Quorum, VoterA);
     }
 
     [Test]

@@ -14,6 +14,10 @@ internal sealed class WriteSeriesTests
     [TestCase(new[] { 1.0, 15 }, ExpectedResult = "1-30")]
     public string Stalls_WithOneSuccessBetweenThem_AreOneIfSustained(double[] successes) => StallsOf(new(successes));
 
+    [TestCase(7.5, ExpectedResult = "1-7 7-30")]
+    [TestCase(9, ExpectedResult = "1-30")]
+    public string Stalls_OfWhichTheSecondBeginsWithAFault_StayApart(double fault) => StallsOf(new([1, 7, 30], fault: fault));
+
     [Test]
     public void Stalls_AroundAnAbsenceOfTheClient_StayApart() =>
         Assert.That(StallsOf(new([1, 30], absence: (S(12), S(14)))), Is.EqualTo("1-12 14-30"));
@@ -37,8 +41,8 @@ internal sealed class WriteSeriesTests
     private static string StallsOf(FakeSeries series) => string.Join(' ', series.Stalls.Select(stall =>
         FormattableString.Invariant($"{stall.Span.From.TotalSeconds}-{stall.Span.To.TotalSeconds}")));
 
-    private sealed class FakeSeries(double[] successes, double idle = 0, (TimeSpan, TimeSpan)? absence = null)
-        : WriteSeries(new(S(0), S(30)), [.. successes.Select(S)], absence is { } away ? [away] : [])
+    private sealed class FakeSeries(double[] successes, double idle = 0, (TimeSpan, TimeSpan)? absence = null, double fault = 0)
+        : WriteSeries(new(S(0), S(30)), [.. successes.Select(S)], absence is { } away ? [away] : [], SortedTimes.Of([S(fault)]))
     {
         public override TimeSpan UsualGap => S(idle);
 

@@ -33,7 +33,7 @@ internal sealed class GroupOutcomeTests
     {
         var summary = RunSummary.Of(await StoredOutages.JudgeAsync("commits-refused"));
 
-        Assert.That(summary.Sentence, Does.StartWith("The commits of billing stopped until"));
+        Assert.That(summary.Sentence, Does.StartWith("Committing by billing stopped until"));
         Assert.That(summary.Trail!.Partition, Does.StartWith("__consumer_offsets/"));
         Assert.That(summary.Change, Is.Not.Null);
     }
@@ -105,13 +105,27 @@ internal sealed class GroupOutcomeTests
     }
 
     [Test]
-    public async Task Commits_OneSucceedsWithinTheOutage_StillFail([Values(25, 45, 66.5)] double at)
+    public async Task Commits_OneSucceedsWithinTheOutage_StillAnOutageOfThatLength([Values(25, 45, 66.5, 68.5)] double at)
     {
         var stored = await StoredOutages.ReadAsync("commits-refused");
         var member = stored.History.Of<GroupCommit>().First();
         var events = stored.History.Events.Append(member with { Outcome = Outcome.Ok, At = S(at) }).OrderBy(seen => seen.At);
 
-        Assert.That(Judge(PlantedHarm.WithEvents(stored, events), Strict).Verdict, Is.EqualTo(Verdict.Failed));
+        var run = PlantedHarm.WithEvents(stored, events);
+
+        Assert.That(Judge(run, Strict).Verdict, Is.EqualTo(Verdict.Failed));
+        Assert.That(Judge(run, new()).Impact!.Stalls.Where(stall => stall.IsDamage).Max(stall => stall.Length), Is.GreaterThan(S(46)));
+    }
+
+    [Test]
+    public async Task Commits_NeverResumeBeforeTheLoadEnds_AreNoPass()
+    {
+        var stored = await StoredOutages.ReadAsync("coordinator-replaced");
+
+        var run = Judge(Without(stored, seen => seen is GroupCommit { Group: "billing" } && seen.At > S(30)), Strict);
+
+        Assert.That(run.Verdict, Is.EqualTo(Verdict.Inconclusive));
+        Assert.That(RunSummary.Of(run).Sentence.Split("Committing by billing"), Has.Length.EqualTo(2), "It is told once.");
     }
 
     private static List<(bool Predicted, bool? Survived)> GroupCells(Judgement run) =>

@@ -140,9 +140,26 @@ internal sealed class OutcomeRuleTests
 
         Judgement[] runs = [stored.Judge(), Expecting(stored, new()).Judge()];
 
-        Assert.That(runs.Select(run => RunSummary.Of(run).Sentence), Has.All.EndsWith("There were 2 such outages."));
+        Assert.That(runs.Select(run => RunSummary.Of(run).Sentence), Has.All.EndsWith("There were 2 outages in all."));
         Assert.That(runs.Select(run => run.Outage), Has.All.Contains("2 times"));
         Assert.That(runs.Select(run => RunSummary.Of(run).Remedy), Has.All.StartsWith("Before steps 2 and 3,"));
+    }
+
+    [TestCase("others/each-site-of-two-buildings", 1)]
+    [TestCase("coordinator-gone", 1)]
+    public async Task Timeline_OfExpectedDamage_AlwaysShowsTheUndoThatEndedIt(string name, int undo)
+    {
+        var run = Expecting(await StoredOutages.ReadAsync(name), new()).Judge();
+
+        Assert.That(RunSummary.Of(run).Timeline.Where(entry => entry.Rank == 0).Select(entry => entry.Step), Has.Member(undo));
+    }
+
+    [Test]
+    public async Task Advice_AgainstALeaderThatClientsCannotReach_IsNoSettingOfTheClient()
+    {
+        var summary = RunSummary.Of(await StoredOutages.JudgeAsync("slow-load-stops-three-times"));
+
+        Assert.That(summary.Remedy, Does.Not.Contain(".ms"));
     }
 
     // Kafka's own topics are causes of an outage in others.

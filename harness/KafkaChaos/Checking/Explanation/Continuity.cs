@@ -38,8 +38,7 @@ internal sealed class Continuity(Trial trial, TimeSpan at)
     public WriteOutcome Of(WriteSeries subject, TimeSpan until)
     {
         var wait = subject.StallOf(subject.WaitWithoutStrayAt(until));
-        var needs = new RequestPath(trial, wait).Needs;
-        var isRuledOut = subject is QuorumSeries ? LacksVoters() : needs.Any(RulesOut);
+        var isRuledOut = RulesOut(wait);
         var needsUndo = isRuledOut || wait.Span.Length > (wait.Timeouts?.OrdinaryFailover(trial, at) ?? Election());
 
         // One success alone can end a failover that is in time, but no outage.
@@ -47,13 +46,17 @@ internal sealed class Continuity(Trial trial, TimeSpan at)
         var isStalled = gap.Length > (subject.StallOf(gap).Timeouts?.Interval ?? TimeSpan.Zero) + Standstills.MinWait;
         var fate = (isStalled, needsUndo) switch
         {
-            (false, _) when gap.After > Reacted(needs) + AnswerDelay => WriteFate.CarriedOn,
+            (false, _) when gap.After > Reacted(new RequestPath(trial, wait).Needs) + AnswerDelay => WriteFate.CarriedOn,
             (_, false) => WriteFate.FailingOver,
             (false, true) => WriteFate.Stopping,
             (true, true) => WriteFate.Stopped,
         };
         return new(fate, isRuledOut, isStalled, gap.After);
     }
+
+    /// <summary>Whether the plan says that only an undo can end this wait.</summary>
+    public bool RulesOut(Stall wait) =>
+        wait.Kind == StallKind.Quorum ? LacksVoters() : new RequestPath(trial, wait).Needs.Any(RulesOut);
 
     private bool RulesOut(RequestPath.Need need) =>
         PartitionPath.At(trial, need.Partition, at) is { } path && (path.LacksNodes(need.Acks) || path.HasUnreachableLeader);

@@ -12,16 +12,26 @@ internal sealed class ExitRelevance(Trial trial, Stall? stall)
     /// <param name="node">The one that was down.</param>
     /// <param name="down">From its exit until it was back, or until the harm was certain.</param>
     public bool Needed(string node, Span down) =>
-        !WasStoppedAnyway(node, down) && (Pieces.Any(piece => Names(piece, node)) || MayHaveNeeded(node, down));
+        !WasRuledOutAnyway(down) && !WasStoppedAnyway(node, down)
+        && (Pieces.Any(piece => Names(piece, node)) || MayHaveNeeded(node, down));
 
     private static bool Names(StallPiece piece, string node) => piece.Blocker.Troubles.Any(trouble => trouble.Node == node);
+
+    // Only an undo could end the stall before the exit, and none came while the node was missed. A reader and a service
+    // don't need all of their partitions at once.
+    private bool WasRuledOutAnyway(Span down) =>
+        stall is { Kind: StallKind.Write or StallKind.Commit or StallKind.Quorum }
+        && stall.Span.From < down.From
+        && !Disruptions.Undos(trial).Any(undo => down.Contains(undo.Requested))
+        && !UnplannedExits.All(trial, _timeline).Any(exit => exit.At < down.From)
+        && new Continuity(trial, down.From - Timeline.ClockTolerance).RulesOut(stall);
 
     // More time would not have helped against these faults, and they lasted for as long as the node was missed.
     private bool WasStoppedAnyway(string node, Span down) => Pieces.Any(piece =>
         piece.Blocker is { Kind: BlockerKind.Broken, IsLasting: true, Troubles: [_, ..] troubles }
         && piece.Span.From <= Span.Later(down.From, stall!.Span.From) + LongWaits.Notable
         && !Names(piece, node)
-        && troubles.All(trouble => trouble.Faults.Any(fault => fault.Span.To >= down.From)));
+        && troubles.All(trouble => trouble.Faults.Any(fault => fault.Span.To >= down.To)));
 
     private bool MayHaveNeeded(string node, Span down)
     {

@@ -81,10 +81,12 @@ internal sealed record ExplainedStall(Stall Stall, IReadOnlyList<StallPiece> Pie
     {
         var gist = new StallGist(this);
 
-        // A faster failover doesn't help against what follows it, and no change of a service ends an outage of the cluster.
+        // A faster failover doesn't help against what follows it, and no change of a client or a service ends an
+        // outage of the cluster.
         var remedy = Main.Select(part => part.Blocker)
             .Where(blocker => blocker.Kind != BlockerKind.Failover || gist.Blocker.Kind == BlockerKind.Client)
             .Where(blocker => Stall.Kind != StallKind.Service || blocker.Kind != BlockerKind.Client)
+            .Where(blocker => blocker.Kind != BlockerKind.Client || !gist.Blocker.IsLasting)
             .Prepend(gist.Blocker)
             .Where(blocker => blocker.Kind != BlockerKind.Failover || Unexplained <= Length / 2)
             .Distinct()

@@ -96,7 +96,8 @@ internal sealed class Standstills(Trial trial)
     private IEnumerable<Standstill?> OfGroup(CommitSeries commits) => ClientImpact.Of(trial).StallsOf(commits)
         .Select(stall => Find(stall, MinWait, commits))
         .Where(found => found is not null
-            && (found.IsLasting || _outcomes.Before(found.Undo.Requested, commits).Fate == WriteFate.Stopped));
+            && (found.IsLasting || found.Stall.IsOpen
+                || _outcomes.Before(found.Undo.Requested, commits).Fate == WriteFate.Stopped));
 
     // A group may still be rebalancing when an early undo comes. So it counts only with a cause, or after a long wait.
     private Standstill? OfReader(Stall stall)
@@ -128,9 +129,14 @@ internal sealed class Standstills(Trial trial)
     /// <param name="minWait">How long it must have lasted before an undo, unless the plan rules writing out.</param>
     /// <param name="subject">Null for a reader, which writes nothing.</param>
     private Standstill? Find(Stall stall, TimeSpan minWait, WriteSeries? subject) => UndosIn(WithLead(stall))
+        .Union(_undos.Where(undo => stall.Span.Contains(undo.Requested) && OnlyUndoHelps(undo, subject)))
         .Select(undo => Decide(stall, undo, minWait, subject is null ? null : _outcomes.Before(undo.Requested, subject).Fate))
         .OfType<Standstill>()
         .MaxBy(found => (found.IsOutage, found.IsLasting));
+
+    // Such an outage needed its undo, however soon after the request the first write got through.
+    private bool OnlyUndoHelps(Undoing undo, WriteSeries? subject) =>
+        subject is not null && _outcomes.Before(undo.Requested, subject) is { Fate: WriteFate.Stopped, IsRuledOut: true };
 
     // A node may be back a moment before the next record is due, although its absence has already cost that record.
     private static Span WithLead(Stall stall) =>

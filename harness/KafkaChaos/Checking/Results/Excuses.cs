@@ -105,8 +105,9 @@ internal sealed class Excuses(Trial trial, ExcusedBy allowed)
             return null;
         }
 
-        // An exit explains nothing if the limit had been broken before it.
-        var until = Span.Earlier(to, (from + objection.Limit) ?? to);
+        // An exit explains nothing if the limit had been broken before it, or if an undo had already been needed.
+        var undone = objection.Subject is Standstill { Undo.Requested: var undo } && undo > from ? undo : to;
+        var until = Span.Earlier(to, (from + objection.Limit) ?? undone);
         var relevance = new ExitRelevance(trial, (objection as StallObjection)?.Stall);
         var exit = Casualties.Of(trial).Of(from, until, allowed.HasFlag(ExcusedBy.AnyHostExit) ? null : relevance.Needed);
         return exit is null ? null : new(exit.Cause.TrimEnd('.'), exit);

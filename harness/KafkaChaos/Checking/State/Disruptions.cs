@@ -15,6 +15,10 @@ internal static class Disruptions
 
     public static IEnumerable<FaultAction> Undos(Trial trial) => Of(trial).Where(action => action.Kind.IsUndo);
 
+    /// <summary>When those that are no undo were requested.</summary>
+    public static SortedTimes Onsets(Trial trial) => RunAnalysis.PartOf(
+        trial, run => SortedTimes.Of(Of(run).Where(action => !action.Kind.IsUndo).Select(action => action.Requested)));
+
     public static IEnumerable<FaultEntry> On(Trial trial, string node) =>
         Of(trial).Select(action => action.On(node)).OfType<FaultEntry>();
 

@@ -10,9 +10,12 @@ internal sealed class CommitSeries : WriteSeries
     private readonly Stall _template;
     private readonly SortedTimes _reads;
 
-    private CommitSeries(
-        Stall template, Span measured, List<TimeSpan> commits, SortedTimes reads, List<(TimeSpan, TimeSpan)> absences)
-        : base(measured, commits, absences) => (_template, _reads) = (template, reads);
+    private CommitSeries(Trial trial, Stall template, List<TimeSpan> commits, List<(TimeSpan, TimeSpan)> absences)
+        : base(template.Span, commits, absences, Disruptions.Onsets(trial))
+    {
+        _template = template;
+        _reads = Consumption.Of(trial).Intakes.FirstOrDefault(intake => intake.Name == Group)?.Reads ?? new();
+    }
 
     public string Group => _template.Client;
 
@@ -32,6 +35,8 @@ internal sealed class CommitSeries : WriteSeries
     protected override TimeSpan DueAfter(TimeSpan success) => (_reads.First(success) + UsualGap) ?? TimeSpan.MaxValue;
 
     protected override bool IsStall(WriteGap gap) => gap.Length > LongWaits.Notable;
+
+    protected override bool WasKeptBusy(WriteGap gap) => gap.Idle <= UsualGap + LongWaits.Notable;
 
     private static List<CommitSeries> Measure(Trial trial)
     {
@@ -57,7 +62,6 @@ internal sealed class CommitSeries : WriteSeries
         Trial trial, ConsumerLoad consumer, PartitionName offsets, List<ClientStarted> members, TimeSpan began)
     {
         var (history, group) = (trial.History, members[0].Group!);
-        var reads = Consumption.Of(trial).Intakes.FirstOrDefault(intake => intake.Name == group)?.Reads ?? new();
         var answers = history.Of<GroupCommit>().Where(commit => commit.Group == group && commit.At > began).ToList();
         var commits = answers.Where(commit => commit.Outcome == Outcome.Ok).Select(commit => commit.At).Order().ToList();
 
@@ -68,6 +72,6 @@ internal sealed class CommitSeries : WriteSeries
         };
         var measured = new Span(began, Span.Later(began, Timeline.Of(trial).Ended));
         var template = new Stall(StallKind.Commit, group, offsets, measured, timeouts) { Consumer = consumer };
-        return new(template, measured, commits, reads, ClientPresence.Absences(trial.Scenario, consumer.Program, history));
+        return new(trial, template, commits, ClientPresence.Absences(trial.Scenario, consumer.Program, history));
     }
 }

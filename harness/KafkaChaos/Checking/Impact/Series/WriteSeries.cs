@@ -27,7 +27,9 @@ internal readonly record struct WriteGap(TimeSpan From, TimeSpan To, bool IsOpen
 /// <param name="measured">From the start of the load until the subject last waited for anything.</param>
 /// <param name="successes">Ascending.</param>
 /// <param name="absences">When its client had not started, or was lost with its zone.</param>
-internal abstract class WriteSeries(Span measured, List<TimeSpan> successes, List<(TimeSpan From, TimeSpan To)> absences)
+/// <param name="faults">When faults were requested.</param>
+internal abstract class WriteSeries(
+    Span measured, List<TimeSpan> successes, List<(TimeSpan From, TimeSpan To)> absences, SortedTimes faults)
 {
     // Shorter stalls side by side may be the stages of one failover, or the restarts of two nodes.
     private static readonly TimeSpan Sustained = TimeSpan.FromSeconds(10);
@@ -80,6 +82,14 @@ internal abstract class WriteSeries(Span measured, List<TimeSpan> successes, Lis
     protected abstract TimeSpan DueAfter(TimeSpan success);
 
     protected virtual bool IsStall(WriteGap gap) => gap.Idle + gap.Length > UsualGap + LongWaits.Notable;
+
+    /// <summary>Whether it still had something to write after the success with which this gap begins.</summary>
+    protected virtual bool WasKeptBusy(WriteGap gap) => gap.Idle == TimeSpan.Zero;
+
+    // A stall that begins with a new fault has a cause of its own.
+    private bool Continues(WriteGap stall, WriteGap next) =>
+        next.After == stall.To && IsStall(stall) && IsStall(next) && WasKeptBusy(next)
+        && !faults.Any(next.After, next.From + LongWaits.Notable);
 
     private int CountUntil(TimeSpan at) => ~successes.BinarySearch(at, NeverEqual);
 
@@ -135,9 +145,7 @@ internal abstract class WriteSeries(Span measured, List<TimeSpan> successes, Lis
         var run = new List<WriteGap>();
         foreach (var next in gaps.Select(gap => (WriteGap?)gap).Append(null))
         {
-            var continuesRun = next is { } gap && run is [.., var last]
-                && last.To == gap.From && IsStall(last) && IsStall(gap);
-            if (!continuesRun)
+            if (next is not { } gap || run is not [.., var last] || !Continues(last, gap))
             {
                 if (run is [var first, var second] && second.To - first.From >= Sustained)
                 {

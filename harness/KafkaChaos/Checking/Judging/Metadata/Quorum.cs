@@ -1,5 +1,4 @@
 using KafkaChaos.Histories;
-using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
@@ -63,8 +62,7 @@ internal static class Quorum
     private static bool MayWaitForDisks(Trial trial, QuorumOutcome outcome)
     {
         var lasted = (outcome.Undone ?? Timeline.Of(trial).Ended) - outcome.Decisive.QuorumLost();
-        return lasted <= Bounds.Election(outcome.Loss.Topology, trial.Settings, silent: false)
-            || (trial.Scenario.Expect.AsksForDamage && trial.Expect.QuorumSurvives == false);
+        return lasted <= outcome.ElectionTime || (trial.Scenario.Expect.AsksForDamage && trial.Expect.QuorumSurvives == false);
     }
 
     // A rebuild restarts the voters of a quorum that is lost already. Its own check judges whether that helped.

@@ -35,7 +35,9 @@ internal sealed class QuorumOutcome
     {
         (_trial, _timeline, Loss) = (trial, Timeline.Of(trial), loss);
         var settings = trial.Settings;
-        ElectionTime = Bounds.Election(loss.Topology, settings, loss.Requested.Fault.IsSilent());
+
+        // No timeout helps while a majority waits for its disks, so a plain election is all that there is to wait for.
+        ElectionTime = Bounds.Election(loss.Topology, settings, loss.Requested.Fault.IsSilent() && !loss.LacksOnlyDisks);
         LeaderBefore = LeaderAtRequestOf(loss) is { } role ? new(role, role.Epoch) : null;
         Effect = HitLeader ? loss.EffectOn(LeaderBefore!.Node) : loss.Last;
         From = LeftMajority ? Effect : loss.QuorumLost();

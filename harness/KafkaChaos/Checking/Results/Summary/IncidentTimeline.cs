@@ -87,6 +87,9 @@ internal static class IncidentTimeline
         var lead = LeadFinding.Of(judgement);
         var told = lead is null ? null : LeadFinding.LimitBeside(lead, judgement) ?? lead;
         var outage = told?.Fact?.Deciding<Standstill>().FirstOrDefault(stopped => !stopped.Stall.IsOpen);
+        outage ??= lead is null && !focus.IsPass && focus.Stall is { IsOpen: false } stall
+            ? Standstills.Of(trial).All.FirstOrDefault(stopped => stopped.IsOutage && stopped.Stall.Span == stall.Span)
+            : null;
         return outage is null ? focus.Trail.Steps : [StandstillText.LastUndoIn(trial, outage).Step, .. focus.Trail.Steps];
     }
 

@@ -77,10 +77,13 @@ internal sealed class SummaryWriter(Judgement judgement)
         var limit = LeadFinding.LimitBeside(lead, judgement)?.Brief;
         var corruption = LeadFinding.CorruptionBeside(lead, judgement)?.Brief;
         var opening = FactText.Sentences(NothingLost, brief, RebuildWords.Cost(judgement.Findings));
+        var isTold = lead.Fact is UndoNeededFact { Objections: [StallObjection told, ..] }
+            && told.Stall?.Span == damage?.Stall?.Stall.Span;
+        var untold = isTold ? null : damage;
         return (lead.Verdict, damage) switch
         {
             (Verdict.Inconclusive, { IsLoss: true }) => [damage.Sentence, brief],
-            (Verdict.Inconclusive, _) => [brief, displaced?.Gist ?? displaced?.Cause, endedEarly, damage?.Sentence],
+            (Verdict.Inconclusive, _) => [brief, displaced?.Gist ?? displaced?.Cause, endedEarly, untold?.Sentence],
 
             // Only the checks of clients say by themselves that those never came back.
             (_, { IsOpen: true }) when Property.Named(lead.Property)?.Stall is null or StallKind.Quorum =>

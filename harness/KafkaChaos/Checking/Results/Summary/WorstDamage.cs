@@ -64,7 +64,7 @@ internal sealed record WorstDamage(string Sentence, Reason? Reason, ExplainedSta
             StallKind.SlowWrite => $"{Writing(trial, together)} was late by up to",
             StallKind.Read => $"{Reading(together)} stopped for",
             StallKind.Service => $"Inputs of {stall.Client} waited for",
-            StallKind.Commit => $"The commits of {stall.Client} stopped for",
+            StallKind.Commit => $"Committing by {stall.Client} stopped for",
             _ when Outcomes.Of(trial).QuorumLostAt.Count > 0 => "The quorum was lost for",
             _ => "The quorum accepted no write for",
         };

@@ -116,8 +116,9 @@ internal static class SurvivalWords
             .Select(alike => $"{(alike.Key ? "Survived" : "Stopped")}: {Listed(alike)}.");
         var differing = tried.Count(cell => cell.Survived != cell.Predicted);
         var expected = differing > 0 ? $"{differing} differed from the prediction, as the scenario expects." : null;
-        var columns = fact.Untested.Select(left => NameOf(left.Column));
-        var untested = fact.Untested.Count > 0 ? $"Not tested: {Names.And(columns)}." : null;
+        var undecided = fact.Cells.Where(cell => cell is CoordinatorCell { Survived: null }).ToList();
+        var left = fact.Untested.Select(answer => NameOf(answer.Column)).Concat(undecided.Count > 0 ? [Listed(undecided)] : []);
+        var untested = left.Any() ? $"Not tested: {Names.And(left)}." : null;
         return FactText.Sentences([$"The {fact.Loss.Name} went as predicted.", .. outcomes, expected, untested]);
     }
 

@@ -16,7 +16,7 @@ internal static class StandstillText
     /// <summary>Counts the outages of a kind, of which a summary tells only the worst.</summary>
     /// <returns>Null unless there were several.</returns>
     public static string? Repeats(Trial trial, StallKind kind) =>
-        Outcomes.Of(trial).CountOutages(kind) is > 1 and var count ? $"There were {count} such outages." : null;
+        Outcomes.Of(trial).CountOutages(kind) is > 1 and var count ? $"There were {count} outages in all." : null;
 
     /// <summary>Tells what never came back, and then the outage that cost the most time. All must be of one kind.</summary>
     public static string? Of(Trial trial, IReadOnlyList<Standstill> all)
@@ -98,7 +98,7 @@ internal static class StandstillText
         {
             StallKind.Quorum => "The quorum",
             StallKind.Read => $"Reading by {clients}",
-            StallKind.Commit => $"The commits of {clients}",
+            StallKind.Commit => $"Committing by {clients}",
             _ when writers == ProducerPauses.Of(trial, out _).Count => "All writing",
             _ when trial.Scenario.Load!.Producers.Count > 1 => $"Writing to {partitions} by {clients}",
             _ => $"Writing to {partitions}",
