@@ -23,6 +23,8 @@ internal static class Refusal
     /// <param name="message">What is wrong, and what to do.</param>
     /// <param name="given">The value as written; null where none is.</param>
     /// <param name="allowed">What would be right; empty where that cannot be listed.</param>
-    public static Runs.ScenarioException Of(string source, string message, string? given = null, IReadOnlyList<string>? allowed = null) =>
-        new([new Problem(source, 0, 0, "", message, given, allowed ?? [])]);
+    /// <param name="taken">Those of them that the same answer has already; null if it has none.</param>
+    public static Runs.ScenarioException Of(
+        string source, string message, string? given = null, IReadOnlyList<string>? allowed = null, IEnumerable<string>? taken = null) =>
+        new([new Problem(source, 0, 0, "", message, given, allowed ?? []) { Taken = taken ?? [] }]);
 }

@@ -36,10 +36,13 @@ public sealed record Problem(
     private const int MostAllowed = 40;
 
     /// <summary>The allowed value that was probably meant; null where none is near.</summary>
-    public string? DidYouMean => Meant ?? (Given is null ? null : NearMiss.Of(Given, Allowed));
+    public string? DidYouMean => Meant ?? (Given is null ? null : NearMiss.Of(Given, [.. Allowed.Except(Taken)]));
 
     /// <summary>Given where the right values are too many to be listed.</summary>
     internal string? Meant { get; init; }
+
+    /// <summary>The allowed values that stand beside the wrong one, and so were not meant.</summary>
+    internal IEnumerable<string> Taken { get; init; } = [];
 
     /// <summary>Whether it is a warning that needs no action, and so is shown only on request.</summary>
     internal bool IsDetail { get; init; }

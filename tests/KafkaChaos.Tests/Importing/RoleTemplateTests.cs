@@ -1,3 +1,4 @@
+using KafkaChaos.Runs;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Importing.Imported;
 
@@ -29,6 +30,27 @@ internal sealed class RoleTemplateTests
         Assert.That(imported.Unconfirmed, Is.Empty);
         Assert.That(imported.Topology.ZooKeeper!.Settings, Does.ContainKey("tickTime").WithValue("1500"));
         Assert.That(imported.Topology.Kafka!.Racks, Is.True);
+    }
+
+    [Test]
+    public void Voters_WithTheVariableBehindTheRack_AreInThoseZones()
+    {
+        var imported = OfFolder(
+            OnlySites with { Zones = [], Topics = ["orders:6:3:2"] },
+            ("hosts", "[zookeeper]\nz1 hall=a\nz2 hall=a\nz3 hall=b\n[kafka]\nk1 hall=a\nk2 hall=b\nk3 hall=c"),
+            ("roles/kafka/templates/server.properties.j2", "log.dirs=/data\nbroker.rack={{ hall }}"));
+
+        Assert.That(imported.Topology.Members.Select(voter => voter.Zone), Is.EqualTo(["a", "a", "b"]));
+    }
+
+    [Test]
+    public void Refusal_OfAnUnknownZone_AllowsAllZonesButSuggestsNoneOfTheAnswer()
+    {
+        var refusal = Assert.Throws<ScenarioException>(() => OfFolder(
+            new() { SameSite = ["hall1,hall3"] },
+            ("hosts", "[kafka]\nk1 zone=hall1\nk2 zone=hall2\n[zookeeper]\nz1 zone=hall1")));
+
+        Assert.That(refusal.Message, Does.Contain("did you mean hall2?; allowed: hall1, hall2, none"));
     }
 
     [Test]

@@ -97,7 +97,7 @@ internal sealed class HostVariables
     public string? Rack => Templates.Kafka?.MayWrite("broker.rack") == false ? null : First(OfRack);
 
     /// <summary>The rack, or the zone of which the broker may know nothing; null where no variable has one.</summary>
-    public string? Zone => First(OfZone) ?? First(OfRack);
+    public string? Zone => First(OfZone) ?? First(OfRack) ?? Templates.Kafka?.RackOf(Fill);
 
     /// <summary>Addresses of ZooKeepers, where a variable has them.</summary>
     public string? Connect => _all.Where(one => Ensemble.IsMatch(Synonyms.Plain(one.Key))).Select(one => one.Value is YamlList list ? string.Join(',', list.Items.Select(item => item.Text())) : one.Value.Text())

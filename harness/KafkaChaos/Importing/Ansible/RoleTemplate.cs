@@ -59,6 +59,10 @@ internal sealed class RoleTemplate
         return settings;
     }
 
+    /// <summary>The rack that it would give to a host by that host's variables; null if they don't tell.</summary>
+    public string? RackOf(Func<string, string> fill) =>
+        _certain.GetValueOrDefault("broker.rack") is { } rack && Expressions.Is(rack) ? Expressions.Literal(fill(rack)) : null;
+
     // A loop writes the server lines, so their names are never in the text.
     public bool MayWrite(string setting) =>
         _isOpenEnded || setting.StartsWith("server.", StringComparison.Ordinal) || _text.Contains(setting, StringComparison.Ordinal);

@@ -91,10 +91,10 @@ internal sealed class Draft(FoundCluster cluster)
     {
         if (!Nodes.Exists(node => node.Name == name))
         {
-            // A node that has a value already was not meant, and one that lacks a zone most likely was.
-            var others = Nodes.OrderBy(node => node.Zone is not null).Select(node => node.Name)
-                .Except(words.Select(word => word.Split('=')[0].Trim()));
-            throw Refusal.Of(option, "the cluster has no such node", name, [.. others]);
+            // A node that lacks a zone was most likely meant.
+            var names = Nodes.OrderBy(node => node.Zone is not null).Select(node => node.Name).Distinct();
+            var taken = words.Select(word => word.Split('=')[0].Trim());
+            throw Refusal.Of(option, "the cluster has no such node", name, [.. names], taken);
         }
 
         Nodes = Nodes.ConvertAll(node => node.Name == name ? change(node) : node);

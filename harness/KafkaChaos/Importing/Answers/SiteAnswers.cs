@@ -42,8 +42,8 @@ internal static class SiteAnswers
                 var hint = draft.Nodes.Find(node => node.IsDown) is { } down
                     ? $"; broker {down.Id} is down and can't tell its rack, so start it, or add --zones {down.Name}={zone} if it is there"
                     : "";
-                var others = zones.Except(sites.SelectMany(site => site));
-                throw Refusal.Of(Option, $"no node is in such a zone{hint}", zone, [.. others, None]);
+                var taken = sites.SelectMany(site => site);
+                throw Refusal.Of(Option, $"no node is in such a zone{hint}", zone, [.. zones, None], taken);
             }
 
             if (sites.Count(site => site.Contains(zone)) > 1)
