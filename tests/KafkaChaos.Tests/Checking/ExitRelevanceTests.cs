@@ -61,6 +61,14 @@ internal sealed class ExitRelevanceTests
     }
 
     [Test]
+    public void Follower_OfAStallWithoutAnotherCause_IsNeeded()
+    {
+        var story = new StepStory().Lead(12.5, 0, 1, 1, 2).Stall(20, 40, partition: 0);
+
+        Assert.That(Needed(story, StallKind.Write, C), Is.True, "It has a replica, although that is out of sync.");
+    }
+
+    [Test]
     public void Broker_WithoutAStallToAskAbout_IsNeeded() => Assert.That(Needed(new StepStory(), kind: null, C), Is.True);
 
     private static bool Needed(StepStory story, StallKind? kind, string node)

@@ -81,6 +81,50 @@ internal sealed class GroupOutcomeTests
         Assert.That(run.Verdict, Is.EqualTo(Verdict.Inconclusive), $"{run}");
     }
 
+    // The undo at 41.5 s comes while the group still looks for its coordinator.
+    [Test]
+    public async Task Commits_PauseAcrossAnUndoThatTheyDidNotNeed_AreNoOutage()
+    {
+        var stored = await StoredOutages.ReadAsync("coordinator-replaced");
+        var paused = Without(stored, seen => seen is GroupCommit { Group: "billing" } && seen.At > S(35) && seen.At < S(45.9));
+
+        var run = Judge(paused, Strict);
+
+        Assert.That(Standstills.Of(run.Trial!).All, Is.Empty);
+    }
+
+    [Test]
+    public async Task Group_WhoseClientReportsNoCommits_IsNotMeasured()
+    {
+        var stored = await StoredOutages.ReadAsync("coordinator-replaced");
+        var member = stored.History.Of<ClientStarted>().Last(client => client.Group == "billing");
+        var events = stored.History.Events.Select(seen => ReferenceEquals(seen, member) ? member with { CommitInterval = null } : seen);
+
+        var trial = PlantedHarm.WithEvents(stored, events).Judge().Trial!;
+
+        Assert.That(CommitSeries.Of(trial).Select(commits => commits.Group), Is.EqualTo(["audit"]));
+    }
+
+    [Test]
+    public async Task Group_WhoseCoordinatorWasNotSeen_IsNotMeasured()
+    {
+        var stored = await StoredOutages.ReadAsync("commits-refused");
+
+        var run = Without(stored, seen => seen is PartitionState { Topic: "__consumer_offsets" }).Judge();
+
+        Assert.That(CommitSeries.Of(run.Trial!), Is.Empty);
+    }
+
+    [TestCase("commits-refused", ExpectedResult = "Transactions")]
+    [TestCase("coordinator-replaced", ExpectedResult = "Transactions")]
+    [TestCase("offsets-with-one-replica", ExpectedResult = "Groups Transactions")]
+    public async Task<string> Columns_OfThePlanThatARunDidNotMeasure_AreNamed(string name)
+    {
+        var facts = (await StoredOutages.JudgeAsync(name)).Findings.Select(finding => finding.Fact).OfType<PredictionsFact>();
+
+        return string.Join(' ', facts.First().Untested.Select(answer => answer.Column));
+    }
+
     [Test]
     public async Task Group_HasNothingToCommit_HasNoOutage()
     {

@@ -34,7 +34,7 @@ internal sealed class StoredExcuseTests
     }
 
     [Test, BothTiers]
-    public async Task Kills_ByTheHost_NeverPassAndFailNothingNewAndHideNoLoss()
+    public async Task Kills_ByTheHost_NeverPassAndFailNoPassedCheckAndHideNoLoss()
     {
         var killing = (await SampleAsync()).FindAll(stored =>
             !stored.Run.History.IsWatched && stored.Run.History.Faults.Steps.Any(step => step.Fault == Fault.Kill));
@@ -48,7 +48,10 @@ internal sealed class StoredExcuseTests
 
             var exits = after.Findings.Single(finding => finding.Property == "unexpected-exits");
             Assert.That(exits.Verdict, Is.EqualTo(Verdict.Inconclusive), name);
-            Assert.That(Failed(after), Is.SubsetOf(before).And.SupersetOf(losses), $"{name}: {after}");
+
+            // Without the kill, a derived limit is shorter, and the other faults alone may break it.
+            var unpassed = run.Judge().Findings.Where(finding => finding.Verdict != Verdict.Passed).Select(finding => finding.Property);
+            Assert.That(Failed(after), Is.SubsetOf(unpassed).And.SupersetOf(losses), $"{name}: {after}");
             Assert.That(after.Findings.Select(finding => finding.ReasonCode), Has.No.Member("checker-error"), name);
         }
     }

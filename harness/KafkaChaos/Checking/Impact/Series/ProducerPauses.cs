@@ -7,7 +7,7 @@ internal sealed class ProducerPauses : WriteSeries
 {
     private readonly Trial _trial;
     private readonly ClientTimeouts _client;
-    private SortedTimes? _commits;
+    private SendTimes? _commits;
 
     private ProducerPauses(Trial trial, PartitionWriter writer, Span measured, List<(TimeSpan, TimeSpan)> absences)
         : base(measured, writer.Acknowledged(measured.From, Timeline.Of(trial).Ended), absences, Disruptions.Onsets(trial))
@@ -74,12 +74,17 @@ internal sealed class ProducerPauses : WriteSeries
         return Span.Earlier(Writer.Load.TransactionRecords > 0 && sent < latest ? CommitAfter(sent) : sent, latest);
     }
 
+    // The commit may have been requested already.
     private TimeSpan CommitAfter(TimeSpan sent)
     {
-        _commits ??= SortedTimes.Of(
-            from end in _trial.History.Of<TransactionEnded>()
-            where _trial.Scenario.Load!.IsOf(Writer.Load, end.Producer)
-            select end.Invoked);
-        return _commits.First(sent) ?? sent;
+        if (_commits is null)
+        {
+            var ends = _trial.History.Of<TransactionEnded>().Where(end => _trial.Scenario.Load!.IsOf(Writer.Load, end.Producer));
+            var commits = new SendTimes();
+            ends.ToList().ForEach(end => commits.Add(end.Invoked, end.At));
+            _commits = commits;
+        }
+
+        return _commits.NextAfter(sent) is var requested && requested < TimeSpan.MaxValue ? requested : sent;
     }
 }
