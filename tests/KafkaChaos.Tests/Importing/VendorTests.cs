@@ -42,6 +42,7 @@ public sealed class VendorTests
         Assert.That(found.Survival.Answer, Is.EqualTo(Answer.Conditional));
         Assert.That(found.Unconfirmed.Single(), Does.Contain("the image team/kafka:3.7.1"));
         Assert.That(found.Remarks, Has.One.Contains("add image: \"team/kafka:3.7.1\" under kafka"));
+        Assert.That(found.Remarks, Has.One.EndsWith("In a suite, name that file under topologies."));
         Assert.That(found.Topology.Kafka!.TeamImage, Is.Null);
     }
 

@@ -41,7 +41,17 @@ internal sealed record ImageName(string Written)
     }
 
     /// <summary>Tells how to run this image. It is not the default, because a run must start where it can't be pulled.</summary>
-    public IEnumerable<Remark> Offer(Part part) => Tag is null || IsApacheKafka || IsOfficialZooKeeper || Expressions.Is(Written)
-        ? []
-        : [new Remark(part, $"Runs use Apache's {part}, not your image. To run yours, add image: \"{Written}\" under {part.ToString().ToLowerInvariant()}.")];
+    public IEnumerable<Remark> Offer(Part part)
+    {
+        if (Tag is null || IsApacheKafka || IsOfficialZooKeeper || Expressions.Is(Written))
+        {
+            return [];
+        }
+
+        // A suite that imports the files shows this remark too, and has no such key.
+        var key = part.ToString().ToLowerInvariant();
+        var text = $"Runs use Apache's {part}, not your image. To run yours, add image: \"{Written}\" under {key} "
+            + "in the topology that import or init wrote. In a suite, name that file under topologies.";
+        return [new Remark(part, text)];
+    }
 }
