@@ -39,20 +39,20 @@ internal sealed class StoredAnswerTests : IDisposable
     }
 
     [Test]
-    public async Task Node_ThatTheStoredZonesNameIsRenamed_NoOtherNodeOfThatLineIsOffered()
+    public async Task Node_ThatTheStoredZonesNameIsRenamed_NoOtherNodeOfThatLineIsSuggested()
     {
         var (_, gate) = await GateAfterAsync("sed -i s/^zk3/zk4/ hosts.ini");
 
-        Assert.That(gate, Does.Contain("did you mean zk4?").And.Not.Contain("zk1"));
+        Assert.That(gate, Does.Contain("given zk3; did you mean zk4?; allowed: zk4, k1, k2, k3, zk1, zk2"));
     }
 
     [Test]
-    public async Task Zone_ThatTheStoredSitesNameIsRenamed_NoOtherZoneOfThatLineIsOffered()
+    public async Task Zone_ThatTheStoredSitesNameIsRenamed_NoOtherZoneOfThatLineIsSuggested()
     {
         var (_, refusal) = await _team.TryAsync(
             "sed -i 's/rack=/&hall-/' hosts.ini; kafkachaos plan --zones hall-x,hall-y,hall-z --same-site hall-x,hall-w");
 
-        Assert.That(refusal, Does.Contain("given hall-w").And.Not.Contain("hall-x"));
+        Assert.That(refusal, Does.Contain("given hall-w; did you mean hall-y?; allowed: hall-x, hall-y, hall-z, none"));
     }
 
     [Test]
