@@ -41,6 +41,12 @@ internal sealed class HelpText
 
     public static bool TakesValue(Option option) => option.Arity.MinimumNumberOfValues > 0;
 
+    public static string UsageOf(Verb verb)
+    {
+        var words = CommandTree.PathOf(verb).Concat(verb.Arguments.Select(UsageOf));
+        return $"kafkachaos {string.Join(' ', words)}{(verb.Options.Count > 0 ? " [options]" : "")}";
+    }
+
     private void AddOverview(CommandTree tree)
     {
         AddExamples(["run", "init", "plan docker-compose.yml", "--version"]);
@@ -60,8 +66,7 @@ internal sealed class HelpText
     private void AddUsage(Verb verb)
     {
         AddExamples(verb.Examples);
-        var usage = CommandTree.PathOf(verb).Concat(verb.Arguments.Select(UsageOf));
-        _lines.AddRange(["", $"Usage: kafkachaos {string.Join(' ', usage)}{(verb.Options.Count > 0 ? " [options]" : "")}"]);
+        _lines.AddRange(["", $"Usage: {UsageOf(verb)}"]);
         AddRows([.. verb.Arguments.Select(RowOf), .. verb.Subcommands.Select(below => (below.Name, below.Description!))]);
     }
 
@@ -126,12 +131,12 @@ internal sealed class HelpText
         return argument.Arity.MinimumNumberOfValues == 0 ? $"[{usage}]" : usage;
     }
 
-    private static (string, string) RowOf(Argument argument) =>
+    public static (string, string) RowOf(Argument argument) =>
         ($"<{argument.Name}>", argument.Description + DefaultText(argument.HasDefaultValue
             ? argument.GetDefaultValue()
             : null));
 
-    private static (string, string) RowOf(Option option)
+    public static (string, string) RowOf(Option option)
     {
         var names = string.Join(", ", option.Aliases.Prepend(option.Name));
         var value = TakesValue(option) ? $" <{option.HelpName ?? ValueName(option)}>" : "";

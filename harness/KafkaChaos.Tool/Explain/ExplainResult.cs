@@ -8,10 +8,13 @@ internal enum ControlKind
     /// <summary>The run that is explained.</summary>
     First,
 
+    /// <summary>The same scenario again.</summary>
     Repeat,
 
+    /// <summary>The scenario without one of its faults.</summary>
     WithoutFault,
 
+    /// <summary>The scenario with a fix.</summary>
     Fix,
 }
 

@@ -23,23 +23,23 @@ internal sealed class AnswerOptions
         HelpName = "name",
     };
 
-    private readonly Option<int?> _brokers = Count("--brokers", "The number of brokers, if the files don't give it.");
+    private readonly Option<int?> _brokers = Count("--brokers", "The number of brokers. It overrides the files.");
 
     private readonly Option<int?> _zooKeepers =
-        Count("--zookeepers", "The number of ZooKeeper servers, if the files don't give it.");
+        Count("--zookeepers", "The number of ZooKeeper servers. It overrides the files.");
 
     private readonly Option<int?> _controllers =
-        Count("--controllers", "The number of KRaft controllers, if the files don't give it.");
+        Count("--controllers", "The number of KRaft controllers. It overrides the files.");
 
     private readonly Option<string?> _version = new("--version")
     {
-        Description = "The Kafka release, if the files don't give it.",
+        Description = "The Kafka release. It overrides the files.",
         HelpName = "version",
     };
 
     private readonly Option<string?> _zooKeeperVersion = new("--zookeeper-version")
     {
-        Description = "The ZooKeeper release, if the files don't give it.",
+        Description = "The ZooKeeper release. It overrides the files.",
         HelpName = "version",
     };
 

@@ -30,7 +30,7 @@ internal static class PlanVerb
         };
         var reasons = new Option<bool>("--reasons", "--verbose", "-v")
         {
-            Description = "Give the reason for every answer, and all remarks of an import.",
+            Description = "Give every reason, all remarks of an import, and the runbook of --to.",
         };
         var format = FormatOption.ForPlans();
         var acks = new Option<string?>("--acks")

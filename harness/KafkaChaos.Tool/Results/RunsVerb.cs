@@ -15,7 +15,7 @@ internal static class RunsVerb
             var runs = await new KeptRuns(path).AllAsync(token);
             if (parsed.GetValue(format) == FormatOption.Json)
             {
-                FormatOption.WriteJson(runs.Select(JsonOf));
+                FormatOption.WriteJson(runs.Select(KeptRunJson.Of));
             }
             else
             {
@@ -26,17 +26,4 @@ internal static class RunsVerb
         });
         return verb;
     }
-
-    // These keys are a promise, so they are all written out.
-    private static object JsonOf(KeptRun run) => new
-    {
-        run.Name,
-        Folder = run.Path,
-        run.Id,
-        run.Started,
-        run.Verdict,
-        ExpectedDamage = run.HasExpectedDamage,
-        Running = run.GoesOn,
-        run.Sentence,
-    };
 }

@@ -25,14 +25,10 @@ internal static class ListVerb
         return verb;
     }
 
-    private static void WriteJson() => FormatOption.WriteJson(new
-    {
-        Scenarios = Read(BuiltIns.Scenarios).Select(JsonOf),
-        KnownBugs = Read(BuiltIns.KnownBugs).Select(JsonOf),
-        Topologies = BuiltIns.LayoutNames,
-    });
+    private static void WriteJson() => FormatOption.WriteJson(new ListJson(
+        Read(BuiltIns.Scenarios).Select(JsonOf), Read(BuiltIns.KnownBugs).Select(JsonOf), BuiltIns.LayoutNames));
 
-    private static object JsonOf(Scenario scenario) => new { scenario.Name, scenario.Question, scenario.Tags };
+    private static ListJson.Entry JsonOf(Scenario scenario) => new(scenario.Name, scenario.Question, scenario.Tags);
 
     private static void WriteText()
     {

@@ -7,7 +7,8 @@ internal static class SchemaVerb
 {
     private const string Ending = ".schema.json";
 
-    private static IReadOnlyList<SourceFile> All => [.. Schemas.All, WatchFile.Schema, BatchFile.Schema, new(VerdictSchema.FileName, VerdictSchema.Text)];
+    public static IReadOnlyList<SourceFile> All =>
+        [.. Schemas.All, WatchFile.Schema, BatchFile.Schema, new(VerdictSchema.FileName, VerdictSchema.Text)];
 
     public static Command Create()
     {

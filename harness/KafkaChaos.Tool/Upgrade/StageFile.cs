@@ -1,8 +1,8 @@
 namespace KafkaChaos.Tool;
 
 /// <summary>A line that a stage of a migration writes into a file, or deletes.</summary>
-/// <param name="Name">Of the setting.</param>
-/// <param name="Value">Null deletes the line.</param>
+/// <param name="Name">The setting's name.</param>
+/// <param name="Value">Its new value. Null deletes the line.</param>
 internal sealed record MigrationEdit(string Name, string? Value)
 {
     /// <summary>Where the brokers have this setting today; null if they don't, or if no file is known.</summary>
@@ -12,10 +12,12 @@ internal sealed record MigrationEdit(string Name, string? Value)
     public bool IsSpecific { get; init; }
 }
 
-/// <summary>Sums up for programs what the actions of a migration's stage do to the first broker or controller.</summary>
-/// <param name="Stage">Its number, from 1.</param>
+/// <summary>
+/// Sums up for programs what the actions of a migration's stage do to the first broker or controller.
+/// </summary>
+/// <param name="Stage">The number of the stage, from 1.</param>
 /// <param name="Nodes">Either <c>brokers</c> or <c>controllers</c>.</param>
-/// <param name="Edits">At least one.</param>
+/// <param name="Edits">The lines that the stage writes or deletes.</param>
 internal sealed record StageFile(int Stage, string Nodes, IReadOnlyList<MigrationEdit> Edits)
 {
     public static IEnumerable<StageFile> Of(UpgradeFacts facts, IEnumerable<UpgradeStage> stages) =>

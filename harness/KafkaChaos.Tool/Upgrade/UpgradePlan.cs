@@ -8,18 +8,22 @@ internal enum UpgradeReadiness
     Unknown,
 }
 
-/// <summary>The way from one release to another, and what stands in it, from the topology alone.</summary>
-/// <param name="Name">Of the scenario or the topology file.</param>
+/// <summary>
+/// The plan of an upgrade has its stages, and what stands in their way. It rests on the topology alone.
+/// </summary>
+/// <param name="Name">The name of the scenario or the topology file.</param>
 /// <param name="From">The release that the topology has.</param>
 /// <param name="To">The release to go to.</param>
-/// <param name="Platform">Who carries it out.</param>
-/// <param name="Answer">One sentence each.</param>
-/// <param name="Stages">In their order.</param>
-/// <param name="Obstacles">The most urgent first.</param>
+/// <param name="Platform">What restarts the nodes.</param>
+/// <param name="Answer">The sentences of the answer.</param>
+/// <param name="Stages">The stages, in their order.</param>
+/// <param name="Obstacles">What stands in the way, the most urgent first.</param>
 internal sealed record UpgradePlan(
     string Name, string From, string To, string Platform, IReadOnlyList<string> Answer, IReadOnlyList<UpgradeStage> Stages, IReadOnlyList<UpgradeObstacle> Obstacles)
 {
+    /// <summary>Whether the cluster can begin its upgrade.</summary>
     public UpgradeReadiness Readiness => Obstacles.MinBy(obstacle => obstacle.Urgency)?.Urgency switch
+
     {
         UpgradeUrgency.MustChange => UpgradeReadiness.NotReady,
         UpgradeUrgency.Unknown => UpgradeReadiness.Unknown,
@@ -27,17 +31,18 @@ internal sealed record UpgradePlan(
     };
 
     /// <summary>
-    /// What a migration changes in the nodes' files; empty if there is none, or if the platform does that.
+    /// Sums up a migration's edits for the first broker and controller. Empty without a migration, or if the platform
+    /// makes them.
     /// </summary>
     public IReadOnlyList<StageFile> Files { get; init; } = [];
 
-    /// <summary>The known bugs that the cluster is rid of afterward, ZooKeeper's included.</summary>
+    /// <summary>The known bugs that the upgrade ends, ZooKeeper's included.</summary>
     public IReadOnlyList<FixedBug> FixedBugs { get; init; } = [];
 
     /// <summary>What the placeholders in the stages' actions stand for.</summary>
     public IReadOnlyList<RunbookVariables> Variables { get; init; } = [];
 
-    /// <summary>The operator or the images that stand between the files and Apache's jars.</summary>
+    /// <summary>The operator or the images that <see cref="Readiness"/> doesn't cover.</summary>
     public IReadOnlyList<string> NotJudged { get; init; } = [];
 
     /// <summary>Such as <c>from Kafka 3.6.0 to 3.9.2</c>.</summary>

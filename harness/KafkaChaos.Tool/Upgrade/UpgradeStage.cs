@@ -5,18 +5,19 @@ namespace KafkaChaos.Tool;
 /// <param name="From">The release before it: Kafka's, or in ZooKeeper's stage, ZooKeeper's.</param>
 /// <param name="To">The release after it.</param>
 /// <param name="Do">The title of its actions, or what a vendor's manual asks for.</param>
-/// <param name="Back">The same of its rollback; null if there is none.</param>
+/// <param name="Back">The title of its rollback. Null if there is none.</param>
 internal sealed record UpgradeStage(UpgradeWork Work, string From, string To, string Do, string? Back)
 {
     /// <summary>Whether nobody has seen that rollback work with these releases.</summary>
     public bool IsBackUnproven { get; init; }
 
-    /// <summary>How long the rollback works, in a clause that begins with "until"; null if only a later stage ends it.</summary>
+    /// <summary>Present if the rollback works only for a time. It is a clause that begins with "until".</summary>
     public string? BackCondition { get; init; }
 
-    /// <summary>The plan prints these, and the rehearsal carries them out. A vendor's plan has none.</summary>
+    /// <summary>What to do, step by step. The rehearsal carries these out. A vendor's plan has none.</summary>
     public IReadOnlyList<Instruction> Actions { get; init; } = [];
 
+    /// <summary>The actions that take the stage back.</summary>
     public IReadOnlyList<Instruction> Rollback { get; init; } = [];
 
     /// <summary>The release of Strimzi that it installs; null if it installs none.</summary>

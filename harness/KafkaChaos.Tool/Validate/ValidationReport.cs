@@ -44,25 +44,14 @@ internal sealed record ValidationReport(
         yield return $"{source}{forecast.Items.Count(item => item.Skipped is null)} of {forecast.Items.Count} scenarios will run";
     }
 
-    // These keys are a promise, so they are all written out.
-    private object Json() => new
-    {
-        Valid = IsValid,
-        Files = Files.Select(file => new { file.Path, Valid = file.IsValid }),
-        Problems = Problems.Select(problem => new
-        {
-            problem.File,
-            problem.Line,
-            problem.Column,
-            problem.Key,
-            problem.Severity,
-            problem.Message,
-            problem.Given,
-            problem.DidYouMean,
-            problem.Allowed,
-        }),
+    private ValidationJson Json() => new(
+        IsValid,
+        Files.Select(file => new ValidationJson.FileEntry(file.Path, file.IsValid)),
+        Problems.Select(problem => new ValidationJson.ProblemEntry(
+            problem.File, problem.Line, problem.Column, problem.Key, problem.Severity, problem.Message, problem.Given,
+            problem.DidYouMean, problem.Allowed)),
         Notes,
-        Scenarios = Forecasts.SelectMany(
-            forecast => forecast.Items, (forecast, item) => new { item.Name, forecast.BatchFile, item.Skipped }),
-    };
+        Forecasts.SelectMany(
+            forecast => forecast.Items,
+            (forecast, item) => new ValidationJson.ScenarioEntry(item.Name, forecast.BatchFile, item.Skipped)));
 }

@@ -3,13 +3,13 @@ namespace KafkaChaos.Model;
 /// <summary>How a measured value is compared with its bound.</summary>
 public enum Comparison
 {
-    /// <summary>The bound is the most that is right.</summary>
+    /// <summary>The value must not be above the limit.</summary>
     AtMost,
 
-    /// <summary>The bound is the least that is right.</summary>
+    /// <summary>The value must not be below the limit.</summary>
     AtLeast,
 
-    /// <summary>Only the bound is right.</summary>
+    /// <summary>The value must equal the limit.</summary>
     Exactly,
 }
 

@@ -9,7 +9,7 @@ public enum Severity
     /// <summary>The scenario cannot be run.</summary>
     Error,
 
-    /// <summary>It can be run, and may not show what was meant.</summary>
+    /// <summary>The scenario can be run, but may not show what was meant.</summary>
     Warning,
 }
 

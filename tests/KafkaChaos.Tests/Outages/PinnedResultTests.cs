@@ -8,10 +8,7 @@ namespace KafkaChaos.Tests.Outages;
 /// <summary>Holds each stored run to the <c>result.txt</c> and the <c>figures.txt</c> beside its history.</summary>
 internal sealed class PinnedResultTests
 {
-    private const string RenewCommand = "KAFKACHAOS_RENEW=true ./kafkachaos test --fast --filter PinnedResultTests";
     private const int TerminalWidth = 120;
-
-    private static bool IsRenewing => Environment.GetEnvironmentVariable("KAFKACHAOS_RENEW") == "true";
 
     [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.Histories))]
     public async Task ResultAndFigures_OfAStoredRun_AreThePinnedOnes(string history)
@@ -27,12 +24,12 @@ internal sealed class PinnedResultTests
     private static async Task AssertPinnedAsync(string file, IEnumerable<string> lines)
     {
         var actual = lines.Select(line => line.TrimEnd()).ToList();
-        if (IsRenewing)
+        if (Renewal.IsWanted)
         {
             await File.WriteAllLinesAsync(file, actual);
         }
 
-        var advice = $"Run `{RenewCommand}`, and read the diff of {Path.GetRelativePath(Repository.Root, file)}.";
+        var advice = Renewal.Advice(nameof(PinnedResultTests), file);
         Assert.That(file, Does.Exist, advice);
         Assert.That(actual, Is.EqualTo(await File.ReadAllLinesAsync(file)), advice);
     }

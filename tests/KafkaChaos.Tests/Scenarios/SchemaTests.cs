@@ -14,14 +14,6 @@ public sealed class SchemaTests
     private static IEnumerable<string> Files => Corpus.ScenarioFiles.Concat(Corpus.TopologyFiles).Select(Corpus.Relative);
 
     [Test]
-    public void TheCommittedSchemaIsTheOneThatTheReadersMake([Values] bool ofTopologies)
-    {
-        var made = ofTopologies ? Schemas.Topology : Schemas.Scenario;
-        var path = Path.Combine(Folder, made.Path);
-        Assert.That(File.Exists(path) ? File.ReadAllText(path) : "", Is.EqualTo(made.Text), $"{Corpus.Relative(path)} is not what the readers say; write it with: ./kafkachaos schema --write");
-    }
-
-    [Test]
     public void TheFolderHoldsNothingButTheSchemas() =>
         Assert.That(Directory.EnumerateFiles(Folder).Select(Path.GetFileName), Is.EquivalentTo(Schemas.All.Append(BatchFile.Schema).Append(WatchFile.Schema).Select(schema => schema.Path).Append(VerdictSchema.FileName)));
 

@@ -2,9 +2,9 @@ namespace KafkaChaos.Tool;
 
 /// <summary>A known bug that a cluster has before an upgrade, and not after it.</summary>
 /// <param name="Id">Its key in Apache's tracker.</param>
-/// <param name="What">One sentence.</param>
+/// <param name="What">The bug, in one sentence.</param>
 /// <param name="Fix">What ends it, in one sentence.</param>
-/// <param name="Command">Runs its scenario on a release with the bug, and on one without.</param>
+/// <param name="Command">The command that runs its scenario on a release with the bug, and on one without.</param>
 internal sealed record FixedBug(string Id, string What, string Fix, string Command)
 {
     /// <param name="topology">The cluster before the upgrade.</param>

@@ -18,9 +18,9 @@ internal enum UpgradeUrgency
 
 /// <summary>What stands in the way of an upgrade, and what to do about it.</summary>
 /// <param name="Urgency">When it matters.</param>
-/// <param name="What">One sentence.</param>
-/// <param name="Do">What to do; one sentence, or two.</param>
-/// <param name="Source">Where it was read, such as a KIP.</param>
+/// <param name="What">The obstacle, in one sentence.</param>
+/// <param name="Do">What to do about it.</param>
+/// <param name="Source">Where it is documented, such as a KIP.</param>
 internal sealed record UpgradeObstacle(UpgradeUrgency Urgency, string What, string Do, string Source)
 {
     /// <summary>The files and lines that cause it; null if none is known.</summary>

@@ -7,13 +7,13 @@ public enum AlertFate
     /// <summary>It fired.</summary>
     Fired,
 
-    /// <summary>It did not fire, and what it watches for was there.</summary>
+    /// <summary>It did not fire, although what it watches for happened.</summary>
     Silent,
 
     /// <summary>It fired with no fault before it.</summary>
     Unexplained,
 
-    /// <summary>It can never fire, or always does: such as one whose metric was renamed.</summary>
+    /// <summary>It can never fire, or always does, for example because its metric was renamed.</summary>
     Dead,
 }
 

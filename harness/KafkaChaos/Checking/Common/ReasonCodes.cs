@@ -6,7 +6,10 @@ internal static class ReasonCodes
     /// <summary>The check crashed.</summary>
     public const string CheckerError = "checker-error";
 
-    /// <summary>Kafka or ZooKeeper broke a guarantee whose conditions the history proves.</summary>
+    /// <summary>
+    /// Kafka or ZooKeeper broke a <see href="check-rules.md#guarantees">guarantee</see> whose conditions the history
+    /// proves.
+    /// </summary>
     public const string GuaranteeBroken = "guarantee-broken";
 
     /// <summary>The machine was too busy for the times to mean anything.</summary>
@@ -15,7 +18,7 @@ internal static class ReasonCodes
     /// <summary>The run met a known defect of Kafka or its client.</summary>
     public const string KnownDefect = "known-defect";
 
-    /// <summary>The kill of a service spared the inputs that it had committed early.</summary>
+    /// <summary>The kill of a service happened to spare the inputs that it had committed early.</summary>
     public const string LuckyKill = "lucky-kill";
 
     /// <summary>The run broke a node of a running cluster, and could not heal it.</summary>

@@ -6,7 +6,7 @@ public enum Verdict
     /// <summary>All that was checked is as expected.</summary>
     Passed,
 
-    /// <summary>Something is in doubt, so the run proves nothing.</summary>
+    /// <summary>The run proves nothing.</summary>
     Inconclusive,
 
     /// <summary>The cluster did not do what was expected.</summary>

@@ -4,9 +4,9 @@ using static KafkaChaos.Planning.MoveFacts;
 namespace KafkaChaos.Planning;
 
 /// <summary>Variables that the operator sets before the first command.</summary>
-/// <param name="Names">Those that are found out in the same way.</param>
+/// <param name="Names">The variables that you find out in the same way.</param>
 /// <param name="Text">What they are.</param>
-/// <param name="Command">Finds them out; null if they are the operator's choice.</param>
+/// <param name="Command">The command that finds them out. Null if they are your choice.</param>
 internal sealed record RunbookVariables(IReadOnlyList<string> Names, string Text, string? Command = null);
 
 /// <summary>Explains the placeholders of a runbook.</summary>

@@ -13,10 +13,6 @@ namespace KafkaChaos.Tests.Commands;
 public sealed class VerdictSchemaTests
 {
     [Test]
-    public void TheCommittedSchemaIsTheOneOfTheFile() =>
-        Assert.That(File.ReadAllText(Path.Combine(Repository.Root, "scenarios", "schema", VerdictSchema.FileName)), Is.EqualTo(VerdictSchema.Text), "write it with: ./kafkachaos schema --write");
-
-    [Test]
     public async Task EveryKindOfVerdictSatisfiesIt()
     {
         var lost = new Story();

@@ -1,0 +1,68 @@
+using System.Text.RegularExpressions;
+using KafkaChaos.Tool;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Manual;
+
+/// <summary>Holds the reference pages and the schemas to the code that they are made from.</summary>
+internal sealed class GeneratedFileTests
+{
+    private static readonly Dictionary<string, Func<string>> Pages = new()
+    {
+        ["commands.md"] = CommandsPage.Write,
+        ["json-output.md"] = JsonPage.Write,
+    };
+
+    // Only the code uses these words. docs/contributing/glossary.md has the manual's terms for them.
+    private static readonly Regex PrivateWord = new(
+        @"\b(bites?|harness|casualt(y|ies)|patience|in-sync set|mend(s|ed)?|cures?|objections?|in doubt|verbs?)\b",
+        RegexOptions.IgnoreCase);
+
+    private static IEnumerable<string> PageNames => Pages.Keys;
+
+    [TestCaseSource(nameof(PageNames))]
+    public void Page_AsCommitted_IsWhatTheCodeWrites(string name) =>
+        AssertCurrent(Path.Combine(Repository.Root, "docs", name), Pages[name]());
+
+    [Test]
+    public void Schemas_AsCommitted_AreWhatTheCodeWrites() => Assert.Multiple(() =>
+    {
+        foreach (var schema in SchemaVerb.All)
+        {
+            AssertCurrent(Path.Combine(Repository.Root, "scenarios", "schema", schema.Path), schema.Text);
+        }
+    });
+
+    [TestCaseSource(nameof(PageNames))]
+    public void Page_EveryEntry_HasACommentAtItsSource(string name) =>
+        Assert.That(LinesOf(name).Where(line => line.Contains(Comments.Missing, StringComparison.Ordinal)), Is.Empty);
+
+    [TestCaseSource(nameof(PageNames))]
+    public void Page_OutsideCodeAndLinks_HasNoPrivateWord(string name)
+    {
+        var prose = LinesOf(name).Select(line => Regex.Replace(line, @"`[^`]*`|\]\([^)]*\)", ""));
+
+        Assert.That(prose.Where(line => PrivateWord.IsMatch(line)), Is.Empty, "Rewrite the text at its source.");
+    }
+
+    [TestCaseSource(nameof(PageNames))]
+    public void Page_OnAnyMachine_NamesNoFolderOfIt(string name)
+    {
+        var checkout = Path.TrimEndingDirectorySeparator(Repository.Root);
+
+        Assert.That(Pages[name](), Does.Not.Contain($"{checkout}/runs").And.Not.Contain(AppContext.BaseDirectory));
+    }
+
+    private static string[] LinesOf(string page) => Pages[page]().Split('\n');
+
+    private static void AssertCurrent(string file, string text)
+    {
+        if (Renewal.IsWanted)
+        {
+            File.WriteAllText(file, text);
+        }
+
+        var committed = File.Exists(file) ? File.ReadAllText(file) : "";
+        Assert.That(committed, Is.EqualTo(text), Renewal.Advice(nameof(GeneratedFileTests), file));
+    }
+}
