@@ -7,18 +7,20 @@ namespace KafkaChaos.Histories;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record EvaluatedRule(string Alert, string Expression, TimeSpan For)
 {
-    /// <summary>Why it can never fire, or always does, such as a metric that was renamed; null where nothing is wrong.</summary>
+    /// <summary>
+    /// Why it can never fire, or always does, such as a metric that was renamed. Null if nothing is wrong.
+    /// </summary>
     public string? Dead { get; init; }
 
-    /// <summary>Which of its subjects the run does not have; null where it has all.</summary>
+    /// <summary>What it watches that this run doesn't have. Null if the run has everything.</summary>
     public string? NotJudged { get; init; }
 }
 
-/// <summary>A Prometheus evaluated alert rules beside the run.</summary>
-/// <param name="Rules">All of them.</param>
-/// <param name="From">Its first evaluation, on the run's clock.</param>
-/// <param name="To">Its last one that was read.</param>
-/// <param name="Interval">The longest time between two.</param>
+/// <summary>A <see href="monitoring.md">Prometheus</see> evaluated alert rules beside the run.</summary>
+/// <param name="Rules">All rules that it had.</param>
+/// <param name="From">Its first evaluation.</param>
+/// <param name="To">Its last evaluation that was read.</param>
+/// <param name="Interval">The longest time between two evaluations.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AlertsEvaluated(IReadOnlyList<EvaluatedRule> Rules, TimeSpan From, TimeSpan To, TimeSpan Interval) : HistoryEvent;
 
@@ -26,11 +28,11 @@ public sealed record AlertsEvaluated(IReadOnlyList<EvaluatedRule> Rules, TimeSpa
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AlertsMissing(string Reason) : HistoryEvent;
 
-/// <summary>The condition of an alert came true: <see cref="HistoryEvent.At"/> is when Prometheus first saw it.</summary>
-/// <param name="Alert">Its name.</param>
+/// <summary>The condition of an alert came true. The times are those of Prometheus.</summary>
+/// <param name="Alert">The alert's name.</param>
 /// <param name="Labels">What tells it from others of that name, such as <c>instance</c>.</param>
-/// <param name="Fired">When it fired; null where the condition did not hold for so long.</param>
-/// <param name="Until">When the condition was last seen to hold; null where it still did when the alerts were read.</param>
+/// <param name="Fired">When it fired. Null if the condition did not hold long enough.</param>
+/// <param name="Until">When the condition was last seen. Null if it still held at the end.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AlertRaised(string Alert, IReadOnlyDictionary<string, string> Labels, TimeSpan? Fired, TimeSpan? Until) : HistoryEvent;
 
@@ -40,7 +42,7 @@ public sealed record AlertRaised(string Alert, IReadOnlyDictionary<string, strin
 /// <param name="Moved">Whether the controllers have it in place of the brokers. Otherwise no node has it.</param>
 internal sealed record LostMetric(string Alert, string Metric, bool Moved);
 
-/// <summary>The metrics of the team's alerts before an upgrade were compared with those after it.</summary>
-/// <param name="Lost">Those that ended or moved.</param>
+/// <summary>The rehearsal of an upgrade compared the metrics of your alerts before and after it.</summary>
+/// <param name="Lost">The metrics that ended or moved.</param>
 /// <param name="Error">Why they could not be compared; null if they were.</param>
 internal sealed record MetricsCompared(IReadOnlyList<LostMetric> Lost, string? Error) : HistoryEvent;

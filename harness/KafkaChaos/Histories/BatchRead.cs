@@ -1,12 +1,13 @@
 namespace KafkaChaos.Histories;
 
-/// <summary>Who wrote a batch that has a copy of a duplicated record, by its header in the log.</summary>
-/// <param name="Topic">Where it is.</param>
-/// <param name="Partition">Where it is.</param>
-/// <param name="FirstOffset">Of its records.</param>
-/// <param name="LastOffset">Of its records.</param>
+/// <summary>
+/// After the final read, the header of a batch was read that has a copy of a record that KafkaChaos's own producer
+/// duplicated.
+/// </summary>
+/// <param name="FirstOffset">The offset of its first record.</param>
+/// <param name="LastOffset">The offset of its last record.</param>
 /// <param name="ProducerId">The id that Kafka gave the client.</param>
-/// <param name="ProducerEpoch">A broker recognizes a retry only within one epoch.</param>
+/// <param name="ProducerEpoch">The client's epoch. A broker recognizes a retry only within one epoch.</param>
 internal sealed record BatchRead(
     string Topic, int Partition, long FirstOffset, long LastOffset, long ProducerId, int ProducerEpoch) : HistoryEvent
 {

@@ -10,23 +10,28 @@ public enum ClientKind
     Consumer,
 }
 
-/// <summary>A client was made, with the settings that it was given.</summary>
-/// <param name="Client">Its name: the producer or consumer of its operations.</param>
+/// <summary>A client was created. A failed producer continues as a new one.</summary>
+/// <param name="Client">Its name, which is the <c>producer</c> or <c>consumer</c> of its operations.</param>
 /// <param name="Kind">What it is.</param>
-/// <param name="Settings">By its library's names; where the servers are is left out.</param>
+/// <param name="Settings">
+/// Its settings by its library's names, without the servers. <c>isolation.level</c> tells whether a consumer reads only
+/// committed records (<c>read_committed</c>).
+/// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClientStarted(string Client, ClientKind Kind, IReadOnlyDictionary<string, string> Settings) : HistoryEvent
 {
-    /// <summary>The consumer group that it joins; null for a producer, and where its partitions are assigned.</summary>
+    /// <summary>Its consumer group. Null for a producer, and if its partitions are assigned.</summary>
     public string? Group { get; init; }
 
-    /// <summary>Of a client in a container, its library and release, or its image; otherwise null.</summary>
+    /// <summary>For a client in a container, its library and release, or its image.</summary>
     public string? Software { get; init; }
 
-    /// <summary>Null if it is outside of all zones.</summary>
+    /// <summary>The zone in which it runs. Null if it is outside all zones.</summary>
     public string? Zone { get; init; }
 
-    /// <summary>How often it commits new offsets; null unless each answer is a <see cref="GroupCommit"/>.</summary>
+    /// <summary>
+    /// How often it commits new offsets. Null unless the history has every <see cref="GroupCommit"/> of it.
+    /// </summary>
     [JsonInclude]
     internal TimeSpan? CommitInterval { get; init; }
 }
@@ -35,36 +40,35 @@ public sealed record ClientStarted(string Client, ClientKind Kind, IReadOnlyDict
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum ProducerFailure
 {
-    /// <summary>An error that the client cannot mend, as one of sequence numbers.</summary>
+    /// <summary>It had an error that it can't repair.</summary>
     Fatal,
 
-    /// <summary>A newer client with its transactional id, or the coordinator's time-out, took its place.</summary>
+    /// <summary>Another client with its transactional id took its place, or the coordinator timed it out.</summary>
     Fenced,
 
-    /// <summary>Whether its transaction was committed was not answered within the transaction's own time-out; the harness gave it up.</summary>
+    /// <summary>Nobody said within the transaction's timeout whether its transaction ended.</summary>
     Unanswered,
 
-    /// <summary>Its container ended, or could not be started.</summary>
+    /// <summary>Its container ended by itself, or could not start.</summary>
     Exited,
 
-    /// <summary>It printed more than a run takes, and was killed.</summary>
+    /// <summary>Its container printed too much, and was killed.</summary>
     Flooded,
 
-    /// <summary>It never reported a record.</summary>
+    /// <summary>Its container never reported a record.</summary>
     Silent,
 }
 
-/// <summary>A producer's client gave up for good: nothing that it is given is sent any more.</summary>
-/// <param name="Producer">The producer session.</param>
-/// <param name="Failure">Which way.</param>
+/// <summary>A producer's client gave up for good, and sends nothing anymore.</summary>
+/// <param name="Failure">How it failed.</param>
 /// <param name="Reason">The client's error.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ProducerFailed(string Producer, ProducerFailure Failure, string Reason) : HistoryEvent;
 
-/// <summary>A consumer's client gave up for good: it reads nothing any more.</summary>
+/// <summary>A consumer's client gave up for good, and reads nothing anymore.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ConsumerFailed(string Consumer, string Reason) : HistoryEvent
 {
-    /// <summary>How a client in a container failed; null for a fatal error of any other.</summary>
+    /// <summary>How a client in a container failed. Null for a fatal error of any other.</summary>
     public ProducerFailure? Failure { get; init; }
 }

@@ -1,17 +1,21 @@
 namespace KafkaChaos.Histories;
 
-/// <summary>One record handed to a consumer while the load ran.</summary>
-/// <param name="Consumer">Its client.</param>
-/// <param name="Producer">Null, with <paramref name="Sequence"/>, where the value is none that a workload writes.</param>
-/// <param name="Sequence">See <see cref="SendOperation"/>.</param>
+/// <summary>
+/// A consumer received a record during the load. The lines are in the order of receipt, after the
+/// <see cref="AssignmentChanged"/>.
+/// </summary>
+/// <param name="Producer">
+/// Its producer. Null, like <c>sequence</c>, if the value is not one that a producer writes.
+/// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ConsumedRecord(string Consumer, string Topic, int Partition, long Offset, string? Producer, long? Sequence) : HistoryEvent;
 
-/// <summary>A consumer's client told how a commit ended. It commits new offsets, and all when it gives partitions back.</summary>
-/// <remarks>While a client looks for its coordinator, it holds its commits back and tells nothing.</remarks>
-/// <param name="Consumer">Its client.</param>
-/// <param name="Group">Its group.</param>
-/// <param name="Outcome">Unknown after an error, because clients repeat a commit and tell only of the last try.</param>
+/// <summary>
+/// A consumer's client told how a commit ended. It commits only if it has new offsets, or gives partitions back. While
+/// it looks for its coordinator, it holds its commits back, so silence can be an outage, too. Of the clients in
+/// containers, only <c>librdkafka</c> reports commits.
+/// </summary>
+/// <param name="Outcome">It is <c>unknown</c> after an error, because an earlier try may have counted.</param>
 internal sealed record GroupCommit(string Consumer, string Group, Outcome Outcome) : HistoryEvent
 {
     /// <summary>The client's error code, unless the outcome is <see cref="Outcome.Ok"/>.</summary>
@@ -25,20 +29,19 @@ internal sealed record GroupCommit(string Consumer, string Group, Outcome Outcom
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum AssignmentChange
 {
-    /// <summary>It reads them from now on, from where its group had come to.</summary>
+    /// <summary>It reads them from now on, from its group's offsets.</summary>
     Assigned,
 
     /// <summary>It gave them back.</summary>
     Revoked,
 
-    /// <summary>They were taken from it: its group went on without it.</summary>
+    /// <summary>They were taken from it, because its group went on without it.</summary>
     Lost,
 }
 
-/// <summary>Partitions were given to a consumer or taken from it, by its group or by the workload.</summary>
-/// <param name="Consumer">Its client.</param>
-/// <param name="Change">Which of it.</param>
-/// <param name="Partitions">Those concerned; the others stay as they are.</param>
+/// <summary>A consumer got partitions, or has them no longer.</summary>
+/// <param name="Change">What became of them.</param>
+/// <param name="Partitions">The partitions that changed. The others stay as they are.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AssignmentChanged(string Consumer, AssignmentChange Change, IReadOnlyList<PartitionReference> Partitions) : HistoryEvent;
 

@@ -1,12 +1,14 @@
 namespace KafkaChaos.Histories;
 
-/// <summary>After the recovery, the tree of every ZooKeeper server that serves was read and compared.</summary>
+/// <summary>
+/// After the recovery, the trees of the ZooKeeper servers <see href="check-rules.md#znodes-agree">were compared</see>.
+/// </summary>
 /// <param name="Began">When the first read began.</param>
 /// <param name="Servers">Every server of the ensemble, whether it was read or not.</param>
 /// <param name="Differing">How many znodes differ between servers, and not because of a write in between.</param>
-/// <param name="Differences">The first of them.</param>
+/// <param name="Differences">Up to 32 of those znodes.</param>
 /// <param name="Changing">How many znodes were written too often to be compared.</param>
-/// <param name="Created">How many znodes of the trail were acknowledged before <paramref name="Began"/>.</param>
+/// <param name="Created">How many of the run's own znodes had been acknowledged before <c>began</c>.</param>
 /// <param name="Lost">Those of them that no server has.</param>
 internal sealed record ZnodesCompared(
     TimeSpan Began,
@@ -17,28 +19,33 @@ internal sealed record ZnodesCompared(
     long Created,
     IReadOnlyList<string> Lost) : HistoryEvent
 {
-    /// <summary>When each of the lost ones was acknowledged; null before format 10.</summary>
+    /// <summary>When each of the lost ones was acknowledged.</summary>
     public IReadOnlyList<TimeSpan>? LostCreated { get; init; }
 }
 
 /// <summary>The tree of one ZooKeeper server.</summary>
 /// <param name="Node">The server.</param>
-/// <param name="Serves">Whether it said that it serves. Otherwise, nobody tried to read it.</param>
-/// <param name="Znodes">How many it has; null if it was not read.</param>
-/// <param name="Error">Why a server that serves was not read.</param>
+/// <param name="Serves">Whether it said that it is ready. Otherwise, nobody tried to read it.</param>
+/// <param name="Znodes">How many znodes it has. Null if it was not read.</param>
+/// <param name="Error">Why a server that is ready could not be read.</param>
 internal sealed record ServerTree(string Node, bool Serves, long? Znodes, string? Error);
 
 /// <summary>A znode that differs between servers.</summary>
-/// <param name="Path">From the root of the ensemble.</param>
-/// <param name="Copies">By server, a text that is equal for equal copies. A server that lacks the znode is absent.</param>
+/// <param name="Path">The znode's path from the root of the ensemble.</param>
+/// <param name="Copies">
+/// By server, a text that is equal for equal copies. A server that lacks the znode is absent.
+/// </param>
 internal sealed record ZnodeDifference(string Path, IReadOnlyDictionary<string, string> Copies);
 
-/// <summary>The in-sync replicas are to be compared, so each <see cref="ReplicaLog"/> after this has its blocks.</summary>
+/// <summary>
+/// The in-sync replicas <see href="check-rules.md#replicas-agree">are to be compared</see>, so each
+/// <see cref="ReplicaLog"/> after this has <c>blocks</c>.
+/// </summary>
 internal sealed record ReplicaComparisonBegan : HistoryEvent;
 
 /// <summary>A range of offsets in the log of one replica. All replicas of a partition have the same ranges.</summary>
 /// <param name="First">The first offset of the range.</param>
-/// <param name="Last">The last one.</param>
+/// <param name="Last">Its last offset.</param>
 /// <param name="Records">How many records the replica has in it, with the markers of transactions.</param>
 /// <param name="Digest">A text that is equal if the records are.</param>
 internal sealed record LogBlock(long First, long Last, long Records, string Digest);

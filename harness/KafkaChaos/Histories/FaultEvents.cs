@@ -2,28 +2,30 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Histories;
 
-/// <summary>A step was due and its target was resolved; the requests go out now.</summary>
-/// <param name="Step">Index of the step, from 0; or -1 for the undo at the end of a run.</param>
-/// <param name="Fault">What is done.</param>
-/// <param name="Nodes">The nodes that it goes to.</param>
-/// <param name="Because">How the target was resolved, such as <c>zookeeper-leader is zookeeper-b-1, in zone b</c>.</param>
-/// <param name="Method">By what means, such as <c>parallel Docker API calls</c>.</param>
+/// <summary>
+/// A step is due, and its target is known. A rolling step has one event, and then one for each stop and start.
+/// </summary>
+/// <param name="Nodes">The nodes of the target.</param>
+/// <param name="Because">
+/// How the target was resolved, such as <c>zookeeper-leader is zookeeper-b-1, in zone b</c>.
+/// </param>
+/// <param name="Method">The means, for people to read, such as <c>parallel Docker API calls</c>.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FaultRequested(int Step, Fault Fault, IReadOnlyList<string> Nodes, string Because, string Method) : HistoryEvent
 {
-    /// <summary>When the step was due, by the end of the step before or by its condition; null for an undo at the end of a run and for parts of a rolling step.</summary>
+    /// <summary>When the step was due. Null for the undo at the end, and for the parts of a rolling step.</summary>
     public TimeSpan? Due { get; init; }
 
-    /// <summary>Of an isolation: from whom; else null.</summary>
+    /// <summary>For <c>isolate</c>, whom the nodes no longer reach.</summary>
     public IReadOnlyList<Peers>? From { get; init; }
 
-    /// <summary>Of a partial partition, in place of <see cref="From"/>: the nodes at the other end; else null.</summary>
+    /// <summary>For a partial network partition, in place of <c>from</c>, the nodes at the other end.</summary>
     public IReadOnlyList<string>? Others { get; init; }
 
     /// <summary>Whether no packet passes between its nodes and some others.</summary>
     internal bool CutsLinks => Fault == Fault.Isolate || Others is not null;
 
-    /// <summary>Whether it blocks only the connections that others open to its nodes.</summary>
+    /// <summary>For a network partition, which packets are dropped, as seen from the nodes.</summary>
     internal bool IsFirewall => Direction == Model.Direction.ConnectionsIn;
 
     /// <summary>Whether it cuts some connections between nodes, so that what they lose depends on who leads.</summary>
@@ -32,7 +34,7 @@ public sealed record FaultRequested(int Step, Fault Fault, IReadOnlyList<string>
     /// <summary>Of an isolation: which packets are dropped, as seen from the nodes; else null.</summary>
     public Direction? Direction { get; init; }
 
-    /// <summary>What injects the fault; null before format 5.</summary>
+    /// <summary>What injects the fault, or the first part of a restart.</summary>
     public Injector? Injector { get; init; }
 }
 
@@ -40,75 +42,88 @@ public sealed record FaultRequested(int Step, Fault Fault, IReadOnlyList<string>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum Injector
 {
-    /// <summary>KafkaChaos' agent, which acts on all nodes at one instant.</summary>
+    /// <summary>KafkaChaos's agent, which acts on all nodes at one instant.</summary>
     Agent = 0,
 
     /// <summary>Docker's API, with one call for each node.</summary>
     Docker = 1,
 
-    /// <summary>Anything else: the user's commands, Kubernetes, a request to Kafka, or the cluster's operators.</summary>
+    /// <summary>Your commands, Kubernetes, a request to Kafka, or someone else.</summary>
     Other = 2,
 }
 
-/// <summary>A fault took effect on one node. The effect lies between <paramref name="Sent"/> and <paramref name="Seen"/>.</summary>
+/// <summary>
+/// A fault took effect on one node. The effect lies between <paramref name="Sent"/> and <paramref name="Seen"/>.
+/// </summary>
 /// <param name="Sent">When the request was sent.</param>
 /// <param name="Seen">When the effect was seen.</param>
-/// <param name="Effect">When the engine says that it happened (a container's end or start), on the run's clock.</param>
-/// <param name="Proof">What was seen, such as <c>exited 137</c>.</param>
+/// <param name="Effect">When the effect happened. For a start or an exit, it is Docker's time.</param>
+/// <param name="Proof">What was seen, such as <c>exit code 137</c>.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FaultApplied(int Step, Fault Fault, string Node, TimeSpan Sent, TimeSpan Seen, TimeSpan Effect, string Proof) : HistoryEvent
 {
-    /// <summary>Where the kernel froze the process: when it was asked to. The process stopped running between this and <see cref="Effect"/>; null where only its end was seen.</summary>
+    /// <summary>
+    /// When the kernel was asked to freeze the process, which stopped between this and <c>effect</c>. Null if only its
+    /// end was seen.
+    /// </summary>
     public TimeSpan? Freezing { get; init; }
 
-    /// <summary>When a process that was frozen before it was killed was seen to be dead, by the kernel's word; null where it lives, or was not frozen.</summary>
+    /// <summary>When a process that was frozen and then killed was seen to be dead.</summary>
     public TimeSpan? Died { get; init; }
 
-    /// <summary>Of a loss of power: when no packet entered or left the node any more; else null.</summary>
+    /// <summary>For a power failure, when the last packet could pass.</summary>
     public TimeSpan? Silenced { get; init; }
 
-    /// <summary>Of a loss of power: when the node's disk was shut without being written; null where it was not mounted, and for other faults.</summary>
+    /// <summary>
+    /// For a power failure, when the node's disk was shut without being written. Null if it was not mounted.
+    /// </summary>
     public TimeSpan? DiskShut { get; init; }
 
-    /// <summary>Packets that the fault had met by <see cref="Seen"/>: of an isolation, those dropped; of a slowness, those delayed, lost or limited; of a heal, all of these; of a power-on, those that had left the node while it was off, null where nothing counted them. Else null.</summary>
+    /// <summary>
+    /// The packets that <c>isolate</c> dropped or <c>slow</c> affected by <c>seen</c>, or both until their <c>heal</c>.
+    /// For <c>power-on</c>, the packets that left the node while it was off, except ARP.
+    /// </summary>
     public long? Packets { get; init; }
 
-    /// <summary>Of a slowness that loses packets: how many of <see cref="Packets"/> it had lost; else null.</summary>
+    /// <summary>How many of these packets <c>slow</c> lost.</summary>
     public long? Lost { get; init; }
 
-    /// <summary>Of a slowness that delays, and of a heal: how many of <see cref="Packets"/> were delayed; else null.</summary>
+    /// <summary>How many of these packets <c>slow</c> delayed.</summary>
     public long? Delayed { get; init; }
 
-    /// <summary>Of the same: packets that were to be delayed and went on at once, none of <see cref="Packets"/>; else null.</summary>
+    /// <summary>How many further packets should have been delayed, but weren't.</summary>
     public long? Undelayed { get; init; }
 
-    /// <summary>Of a slowness that limits the rate: how many of <see cref="Packets"/> had passed the limit; else null.</summary>
+    /// <summary>How many of these packets passed the rate limit of <c>slow</c>.</summary>
     public long? Limited { get; init; }
 
-    /// <summary>Of a heal: what stood of the network's faults afterwards, as the kernel said; else null.</summary>
+    /// <summary>For <c>heal</c>, the rules that were still there, as iptables and tc print them.</summary>
     public IReadOnlyList<string>? Remains { get; init; }
 
-    /// <summary>Of a disk that is filled or emptied: free bytes before; else null.</summary>
+    /// <summary>The free bytes before a disk was filled or emptied.</summary>
     public long? RoomBefore { get; init; }
 
-    /// <summary>Of a disk that is filled or emptied: free bytes after; else null.</summary>
+    /// <summary>The free bytes after that.</summary>
     public long? RoomAfter { get; init; }
 
-    /// <summary>Of a wipe: the UUID of the file system that was on the node's disk; else null.</summary>
+    /// <summary>The UUID of the node's file system before a wipe.</summary>
     public string? FileSystemBefore { get; init; }
 
-    /// <summary>Of a wipe: the UUID of the file system that is on it now; else null.</summary>
+    /// <summary>The UUID of its file system after the wipe.</summary>
     public string? FileSystemAfter { get; init; }
 
-    /// <summary>True if the step has not waited for the node, because it could not get ready then; else null.</summary>
+    /// <summary>
+    /// True if a step started the node and did not wait for it, because its disk is stalled or slow, it has no quorum,
+    /// or it stayed down without a supervisor.
+    /// </summary>
     public bool? Unready { get; init; }
 }
 
-/// <summary>A node has exited by itself, and stays down because the scenario has no supervisor.</summary>
+/// <summary>A node has exited by itself, and stays down because the scenario has <c>supervisor: none</c>.</summary>
 internal sealed record NodeLeftDown(string Node) : HistoryEvent;
 
 /// <summary>A step did not wait for a running node, because only a later step can let it get ready.</summary>
-/// <param name="Reason">What is in its way, as a clause.</param>
+/// <param name="Reason">What is in its way.</param>
 internal sealed record StartDeferred(string Node, string Reason) : HistoryEvent;
 
 /// <summary>A node whose start was deferred has got ready.</summary>
@@ -121,7 +136,7 @@ internal sealed record StartGivenUp(int Step, string Node) : HistoryEvent
     /// <summary>When the wait began that timed out; null if the node exited.</summary>
     public TimeSpan? Since { get; init; }
 
-    /// <inheritdoc cref="FaultFailed.ExitCode"/>
+    /// <summary>Its exit code, if it exited twice with an error of its own.</summary>
     public long? ExitCode { get; init; }
 
     /// <summary>The last error or line of its log; null if that is empty.</summary>
@@ -132,35 +147,47 @@ internal sealed record StartGivenUp(int Step, string Node) : HistoryEvent
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FaultFailed(int Step, Fault Fault, string Node, string Reason) : HistoryEvent
 {
-    /// <summary>Of a start: the exit code of the node's process, where it ran and ended again and again with an error of its own, and not of the machine; else null.</summary>
+    /// <summary>
+    /// For a start, the node's own exit code, if it ended again and again for no reason of the machine's.
+    /// </summary>
     public long? ExitCode { get; init; }
 }
 
-/// <summary>The kernel was asked whether a fault of an earlier step is still in force on a node.</summary>
+/// <summary>
+/// The kernel was asked whether a lasting fault is still in force on a node. That happens after another step on the
+/// node, after a start of a node with a disk fault, and before the fault's end.
+/// </summary>
 /// <param name="Step">The step that applied the fault.</param>
-/// <param name="Seen">What was read, as a clause.</param>
+/// <param name="Seen">What was read.</param>
 internal sealed record FaultChecked(int Step, Fault Fault, string Node, string Seen) : FaultEvidence(Step, Node)
 {
     /// <summary>The first format that has these events, and in which a stalled or slow disk outlives its node's process.</summary>
     public const int FirstFormat = 11;
 
-    /// <summary>Null if it could not be read.</summary>
+    /// <summary>
+    /// Whether it is in force. Null if that could not be read. A disk fault also holds while its node has no process.
+    /// </summary>
     public bool? Holds { get; init; }
 
-    /// <summary>True if the step that ends the fault comes next; else null.</summary>
+    /// <summary>True if the step that ends the fault comes next.</summary>
     public bool? Last { get; init; }
 }
 
-/// <summary>A second look at what a step's target is, right after the fault took effect, where it hangs on a role or on who leads a partition.</summary>
-/// <param name="Step">Index of the step, from 0.</param>
-/// <param name="Held">Whether the target is still the nodes that the fault went to; null where nobody holds the role or nobody could tell, as after the loss of a ZooKeeper leader.</param>
-/// <param name="Seen">What the look said.</param>
+/// <summary>
+/// The target of a step was resolved again right after its fault, because it depends on a role or on a partition's
+/// leader.
+/// </summary>
+/// <param name="Held">
+/// Whether the target was still right. Null if nobody has the role or nobody could tell, as after the loss of a
+/// ZooKeeper leader.
+/// </param>
+/// <param name="Seen">What the poll showed.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RoleChecked(int Step, bool? Held, string Seen) : HistoryEvent;
 
-/// <summary>What the agent did to the kernel's files and processes for a step, in order, as a shell would have been told.</summary>
-/// <param name="Step">Index of the step, or <see cref="Preparation"/>.</param>
-/// <param name="Commands">One a line.</param>
+/// <summary>The agent changed the kernel's files or processes for a step.</summary>
+/// <param name="Step">The step's index, or <see cref="Preparation"/> for what is prepared before the first.</param>
+/// <param name="Commands">What it did, in order, as shell commands. Of repeated polls, only the last is listed.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AgentActed(int Step, IReadOnlyList<string> Commands) : HistoryEvent
 {
@@ -168,7 +195,9 @@ public sealed record AgentActed(int Step, IReadOnlyList<string> Commands) : Hist
     public const int Preparation = -2;
 }
 
-/// <summary>A start of the agent failed. After the second the engine does its work, where it can: not at one instant.</summary>
+/// <summary>
+/// The agent could not start. After the second time, Docker replaces it where it can, but not at one instant.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AgentMissing(string Reason) : HistoryEvent;
 
@@ -180,14 +209,28 @@ public enum ProcessChange
     Exited,
 }
 
-/// <summary>A node's process started or ended, whoever asked for it; <see cref="HistoryEvent.At"/> is the engine's time of it.</summary>
-/// <param name="Detail">Exit code and reason, for people to read.</param>
+/// <summary>
+/// A node's process started or exited. The time is Docker's. If no step asked for an exit, the first row that matches
+/// says who is to blame. An outage while the host keeps a node down is inconclusive, not failed.
+/// <list type="table">
+/// <listheader><term>Exit</term><description>Cause</description></listheader>
+/// <item><term><c>oomKilled</c>, even while a step stops or starts the node</term>
+/// <description>the host</description></item>
+/// <item><term>after a <c>host-error</c> line about disk space, while <c>fill-disk</c> is in effect</term>
+/// <description>the fault</description></item>
+/// <item><term>after any other <c>host-error</c> line</term><description>the host</description></item>
+/// <item><term>exit code 1 to 124</term><description>the node</description></item>
+/// <item><term>any other exit code, or none</term><description>the host</description></item>
+/// </list>
+/// </summary>
+/// <param name="Change">What happened, whoever caused it.</param>
+/// <param name="Detail">The exit code and the reason, for people to read.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeProcess(string Node, ProcessChange Change, string Detail) : HistoryEvent
 {
-    /// <summary>The exit code that Docker reported; null for a start, without Docker, and before format 5.</summary>
+    /// <summary>The code of an exit, if Docker reported it.</summary>
     public long? ExitCode { get; init; }
 
-    /// <summary>Whether Docker reported that the kernel's OOM killer ended the process; null as above.</summary>
+    /// <summary>Whether the exit code is 137, and Docker reported an OOM kill at most 5 s before.</summary>
     public bool? OomKilled { get; init; }
 }

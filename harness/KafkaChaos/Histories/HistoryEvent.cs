@@ -3,7 +3,34 @@ using System.Text.Json.Serialization;
 namespace KafkaChaos.Histories;
 
 /// <summary>One line of a history: an operation, a fault or an observation.</summary>
-/// <remarks>All times are on the run's one monotonic clock, from its start; in JSON they are whole nanoseconds.</remarks>
+/// <remarks>
+/// All times are on the run's one monotonic clock, from its start; in JSON they are whole nanoseconds.
+/// The manual is generated from the comments of the events. A field without a comment has its common meaning:
+/// <list type="bullet">
+/// <item><term>topic</term><description>The topic's name.</description></item>
+/// <item><term>partition</term><description>The partition's number.</description></item>
+/// <item><term>offset</term><description>The record's offset.</description></item>
+/// <item><term>producer</term><description>The producer's client.</description></item>
+/// <item><term>consumer</term><description>The consumer's client.</description></item>
+/// <item><term>group</term><description>The consumer group's id.</description></item>
+/// <item><term>sequence</term><description>
+/// The record's number, from 0 without gaps, for each partition or over all.
+/// </description></item>
+/// <item><term>invoked</term><description>When the client was asked.</description></item>
+/// <item><term>outcome</term><description>Whether it was done.</description></item>
+/// <item><term>error</term><description>The client's error, unless the outcome is <c>ok</c>.</description></item>
+/// <item><term>reason</term><description>Why it happened.</description></item>
+/// <item><term>node</term><description>The node's name.</description></item>
+/// <item><term>step</term><description>The step's index from 0, or -1 for the undo at the end.</description></item>
+/// <item><term>fault</term><description>The <see href="faults.md">fault</see>, as in the scenario.</description></item>
+/// <item><term>since</term><description>
+/// The last poll that saw the previous state. The change lies between <c>since</c> and <c>at</c>.
+/// </description></item>
+/// <item><term>session</term><description>
+/// The voter that this session of the quorum probe is bound to. Null for the session across all.
+/// </description></item>
+/// </list>
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "type")]
 [JsonDerivedType(typeof(RunStarted), "run-started")]

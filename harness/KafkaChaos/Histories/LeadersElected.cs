@@ -1,7 +1,8 @@
 namespace KafkaChaos.Histories;
 
-/// <summary>A step has asked for the preferred leaders. It is recorded once the poller has had time to see them.</summary>
-/// <param name="Step">Its index, from 0.</param>
+/// <summary>
+/// A step asked for the preferred leaders, and the poller has had time to see them. Such a step has no other event.
+/// </summary>
 /// <param name="Sent">When the brokers were asked.</param>
 /// <param name="Elected">How many partitions got their preferred leader, by the answer.</param>
 /// <param name="Refused">How many did not, although another replica led them.</param>

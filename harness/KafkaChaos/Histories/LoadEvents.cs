@@ -1,14 +1,16 @@
 namespace KafkaChaos.Histories;
 
 /// <summary>A consumer with a <c>client.rack</c> fetches a partition from another broker than before.</summary>
-/// <param name="Follower">The broker's id; null if it is the one that the consumer takes for the leader.</param>
+/// <param name="Follower">The broker's id. Null if it is the one that the consumer takes for the leader.</param>
 internal sealed record FetchSourceChanged(string Consumer, string Topic, int Partition, int? Follower) : HistoryEvent;
 
-/// <summary>A step gave a producer another rate, in records a second.</summary>
+/// <summary>A step changed a producer's rate. Such a step has no other event.</summary>
+/// <param name="Rate">Its records per second from now on.</param>
 internal sealed record RateChanged(int Step, string Producer, double Rate) : HistoryEvent;
 
-/// <summary>What a node with a stated limit of CPU or memory used since the last sample.</summary>
-/// <param name="Cpu">The share of its CPU limit; null if it has none.</param>
+/// <summary>What a node with a limit of CPU or memory used. It is sampled about once a second.</summary>
+/// <param name="Since">The time of the previous sample.</param>
+/// <param name="Cpu">The share of its CPU limit, from 0 to 1. Null if it has none.</param>
 /// <param name="Memory">The share of its memory limit, with the page cache; null if it has none.</param>
 internal sealed record NodeUsage(string Node, TimeSpan Since, double? Cpu, double? Memory) : HistoryEvent
 {
@@ -20,13 +22,15 @@ internal sealed record NodeUsage(string Node, TimeSpan Since, double? Cpu, doubl
 }
 
 /// <summary>A topic has its initial data, on the disks of all replicas.</summary>
-/// <param name="Records">In each partition, from offset 0 on.</param>
-/// <param name="RecordBytes">The size of each.</param>
+/// <param name="Began">When the filling began.</param>
+/// <param name="Records">How many records each partition has, from offset 0 on.</param>
+/// <param name="RecordBytes">The size of one record.</param>
 internal sealed record TopicPrefilled(string Topic, TimeSpan Began, long Records, int RecordBytes) : HistoryEvent;
 
-/// <summary>A starting broker has loaded its logs. The times are those of its log lines.</summary>
+/// <summary>A starting broker has loaded its logs. The times are Docker's.</summary>
+/// <param name="Began">When the loading began.</param>
 /// <param name="Recovered">Whether it had to recover segments, as after an unclean shutdown.</param>
-/// <param name="Logs">Those of prefilled topics.</param>
+/// <param name="Logs">The logs of prefilled topics.</param>
 internal sealed record LogsLoaded(string Node, TimeSpan Began, bool Recovered, IReadOnlyList<LoadedLog> Logs)
     : HistoryEvent;
 

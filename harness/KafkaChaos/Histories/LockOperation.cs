@@ -22,11 +22,13 @@ internal enum LockAction
     Expire,
 }
 
-/// <summary>One request of the lock load.</summary>
-/// <param name="Session">The id of the session.</param>
+/// <summary>A session of the <see href="scenarios.md#locks">lock load</see> made a request.</summary>
+/// <param name="Session">The id of the ZooKeeper session.</param>
 /// <param name="Action">What it asked for.</param>
 /// <param name="Invoked">When it was handed to the client.</param>
-/// <param name="Outcome">Failed if another session was first, and unknown after any other error.</param>
+/// <param name="Outcome">
+/// It is <c>failed</c> if another session was first, and <c>unknown</c> after any other error.
+/// </param>
 internal sealed record LockOperation(string Session, LockAction Action, TimeSpan Invoked, Outcome Outcome) : HistoryEvent
 {
     /// <summary>The client's error, unless the outcome is ok.</summary>

@@ -1,13 +1,15 @@
 namespace KafkaChaos.Histories;
 
-/// <summary>The cluster consists of other nodes, or has other voters, from now on.</summary>
-/// <param name="Nodes">All that belong to it, whether they run or not.</param>
+/// <summary>
+/// A step has <see href="faults.md#change-voters-and-brokers">changed the voters or brokers</see>. Until the first of
+/// these events, the cluster has the topology's nodes without the spare ones.
+/// </summary>
+/// <param name="Nodes">All nodes that belong to the cluster from now on, whether they run or not.</param>
 /// <param name="Voters">Those of them that have a vote.</param>
 internal sealed record MembersChanged(IReadOnlyList<string> Nodes, IReadOnlyList<string> Voters) : HistoryEvent;
 
 /// <summary>A step has given a topic other replicas, or another <c>min.insync.replicas</c>.</summary>
-/// <param name="Topic">Its name.</param>
-/// <param name="MinInSync">From now on.</param>
+/// <param name="MinInSync">Its <c>min.insync.replicas</c> from now on.</param>
 /// <param name="Placement">The brokers that the step asked for, by partition; null if it moved none.</param>
 internal sealed record TopicLaidOut(string Topic, int MinInSync, IReadOnlyList<IReadOnlyList<string>>? Placement)
     : HistoryEvent;
@@ -21,7 +23,10 @@ internal sealed record QuorumRebuilt(int Step, long? LostRecords) : HistoryEvent
     public static TimeSpan WritesReturnWithin { get; } = TimeSpan.FromSeconds(60);
 }
 
-/// <summary>A voter that a rebuild had left out has erased its old metadata, and has the new voters.</summary>
+/// <summary>
+/// A voter that a rebuild had left out has logged, as it started, that its old metadata is gone. Some older runs have
+/// this event just before that start.
+/// </summary>
 internal sealed record VoterErased(int Step, string Node) : HistoryEvent
 {
     /// <summary>The first format that has these events.</summary>
@@ -29,6 +34,8 @@ internal sealed record VoterErased(int Step, string Node) : HistoryEvent
 }
 
 /// <summary>The leader of the old quorum has accepted a write, and after it the leader of the rebuilt one.</summary>
+/// <param name="Former">The leader of the old quorum.</param>
+/// <param name="Rebuilt">The leader of the rebuilt quorum.</param>
 internal sealed record QuorumSplit(string Former, string Rebuilt) : HistoryEvent;
 
 /// <summary>A broker of a watched cluster has left and has no replica, so it need not come back.</summary>

@@ -11,48 +11,60 @@ public enum MemberMode
     Observer,
     Standalone,
 
-    /// <summary>It answers and does not serve: no quorum, or an election.</summary>
+    /// <summary>It answers, but has no quorum, or is in an election.</summary>
     NotServing,
 
     /// <summary>It does not answer.</summary>
     Silent,
 }
 
-/// <summary>The mode of a member, of an ensemble or of KRaft's controllers, changed.</summary>
-/// <param name="Since">The last look that still saw the mode before: the change lies between it and <see cref="HistoryEvent.At"/>.</param>
-/// <param name="Epoch">The leader epoch of its last transaction (upper half of the zxid), of a controller that of its quorum, where it serves.</param>
+/// <summary>The role of a ZooKeeper server or a KRaft controller changed.</summary>
+/// <param name="Mode">What the node says of itself.</param>
+/// <param name="Epoch">The upper half of its last zxid, or on KRaft its leader epoch. Null if it is not ready.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MemberRole(string Node, TimeSpan Since, MemberMode Mode, long? Epoch) : HistoryEvent;
 
-/// <summary>A broker's registration in ZooKeeper (<c>/brokers/ids</c>) or in KRaft's log appeared, changed or went.</summary>
-/// <param name="Since">The last look that still saw what was before.</param>
-/// <param name="Registered">In KRaft: and not fenced.</param>
-/// <param name="Epoch">The registration's czxid, in KRaft the broker epoch.</param>
+/// <summary>A broker's registration appeared, changed or went.</summary>
+/// <param name="Broker">The broker's id.</param>
+/// <param name="Registered">Whether it is in <c>/brokers/ids</c>, or on KRaft registered and not fenced.</param>
+/// <param name="Epoch">The registration's czxid, or on KRaft the broker epoch.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record BrokerRegistration(int Broker, TimeSpan Since, bool Registered, long? Epoch) : HistoryEvent;
 
-/// <summary>The controller or its epoch changed, as <c>/controller</c> and <c>/controller_epoch</c> say, in KRaft as its log does.</summary>
-/// <param name="Since">The last look that still saw what was before.</param>
-/// <param name="Broker">Its id, in KRaft that of the controller that leads; null while there is none.</param>
-/// <param name="Epoch">In KRaft the leader epoch.</param>
+/// <summary>The controller or its epoch changed.</summary>
+/// <param name="Broker">
+/// The controller's id, or on KRaft that of the active controller. Null while there is none.
+/// </param>
+/// <param name="Epoch">The value of <c>/controller_epoch</c>, or on KRaft the leader epoch.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ControllerSeen(TimeSpan Since, int? Broker, int Epoch) : HistoryEvent;
 
-/// <summary>Kafka keeps its metadata elsewhere from now on, as after a migration. Without one, it stays where the topology says.</summary>
+/// <summary>Kafka's metadata moved, as in a migration. Without this event, it stays where the topology says.</summary>
+/// <param name="Mode">Where it is from now on.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MetadataMoved(MetadataMode Mode) : HistoryEvent;
 
-/// <summary>KRaft's log has records that KafkaChaos can't read. Recorded once for each type and version.</summary>
+/// <summary>
+/// KRaft's metadata log has records that KafkaChaos can't read. This event stands once for each type and version, and
+/// makes the <see href="setups.md#releases">checks that rest on that log</see> inconclusive.
+/// </summary>
 /// <param name="RecordType">Kafka's number of the type, its <c>apiKey</c>.</param>
-/// <param name="Version">Of that type.</param>
+/// <param name="Version">The version of that type.</param>
 internal sealed record MetadataRecordSkipped(long RecordType, long Version) : HistoryEvent;
 
-/// <summary>A partition's state changed, as the controller wrote it into ZooKeeper, or into KRaft's log.</summary>
-/// <param name="Since">The last look that still saw the state before.</param>
-/// <param name="Leader">-1 while there is none.</param>
-/// <param name="LeaderEpoch">Grows with every election.</param>
-/// <param name="InSync">Broker ids of the in-sync set.</param>
-/// <param name="ControllerEpoch">The epoch of the controller that wrote it; in KRaft the leader epoch of the batch.</param>
+/// <summary>
+/// A partition's state changed. This event and <see cref="ReplicaAssignment"/> cover the topology's topics. Unless the
+/// cluster is <c>watched</c>, they also cover <c>__consumer_offsets</c> and <c>__transaction_state</c>, once Kafka has
+/// created them. A client's coordinator is the leader of one of their partitions: Java's hash of its <c>group</c> or
+/// <c>transactional.id</c>, without the sign, modulo <c>offsets.topic.num.partitions</c> or
+/// <c>transaction.state.log.num.partitions</c> of <see cref="ClusterDescribed"/>.
+/// </summary>
+/// <param name="Leader">The leader's broker id, or -1 while there is none.</param>
+/// <param name="LeaderEpoch">The leader epoch, which grows with every election.</param>
+/// <param name="InSync">The broker ids of the in-sync replicas.</param>
+/// <param name="ControllerEpoch">
+/// The epoch of the controller that wrote the state, or on KRaft the leader epoch of the batch.
+/// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PartitionState(
     string Topic,
@@ -67,7 +79,11 @@ public sealed record PartitionState(
     public IReadOnlyList<int>? Eligible { get; init; }
 }
 
-/// <summary>Where a partition's replicas are, as ZooKeeper or KRaft's log says: nowhere once it was removed.</summary>
+/// <summary>The replicas of a partition were seen for the first time, or changed.</summary>
+/// <param name="Replicas">
+/// Their broker ids from now on, with the preferred leader first. During a reassignment, they are the old and the new
+/// ones. The list is empty once Kafka has removed the partition from its metadata, and then all its records are lost.
+/// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ReplicaAssignment(string Topic, int Partition, IReadOnlyList<int> Replicas) : HistoryEvent;
 
@@ -75,56 +91,74 @@ public sealed record ReplicaAssignment(string Topic, int Partition, IReadOnlyLis
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum LogSign
 {
-    /// <summary>ZooKeeper: an election was won, with the time that it took.</summary>
+    /// <summary>A ZooKeeper server won an election. The line has the time that it took.</summary>
     ElectionWon,
 
-    /// <summary>ZooKeeper: the leader serves.</summary>
+    /// <summary>ZooKeeper's leader is ready.</summary>
     LeaderServes,
 
-    /// <summary>ZooKeeper: a client's session expired.</summary>
+    /// <summary>A client's ZooKeeper session expired.</summary>
     SessionExpired,
 
-    /// <summary>Kafka: this broker became the controller.</summary>
+    /// <summary>This broker became the controller.</summary>
     ControllerElected,
 
-    /// <summary>Kafka: this broker became a partition's leader.</summary>
+    /// <summary>This broker became a partition's leader.</summary>
     PartitionLed,
 
-    /// <summary>Kafka: the broker's registration was still there from its life before.</summary>
+    /// <summary>The broker's registration from before its restart was still there.</summary>
     NodeExists,
 
-    /// <summary>Either: the process says at its start which version it is.</summary>
+    /// <summary>The process names its version as it starts.</summary>
     Release,
 
-    /// <summary>Kafka: it refused a producer's batch as out of sequence.</summary>
+    /// <summary>A broker refused a producer's batch as out of sequence.</summary>
     OutOfSequence,
 
-    /// <summary>Either, shortly before it exited: the host denied it memory, disk space or another resource.</summary>
+    /// <summary>
+    /// The last line, at most 10 s before an exit, that reports a lack of memory, disk space, files or addresses.
+    /// </summary>
     HostError,
 
-    /// <summary>ZooKeeper: it has no transactions, and refused a client that had seen some.</summary>
+    /// <summary>
+    /// The first of a series in which a ZooKeeper server without transactions refuses clients that have seen some.
+    /// </summary>
     RefusedWithoutData,
 
-    /// <summary>Kafka: during a migration, ZooKeeper refused the controller's write for a stale version.</summary>
+    /// <summary>
+    /// The first of a series in which ZooKeeper refuses the writes of a migration's controller for a stale version.
+    /// </summary>
     DualWriteRefused,
 
-    /// <summary>Either: a grave error, such as a full heap or a failed log directory. The node may live on.</summary>
+    /// <summary>
+    /// A grave error, whether the node exits or not: no memory, disk space or files, a failed log directory, a fatal
+    /// error or a dead thread. A node has at most one a second, and they are thinned out to at most 200.
+    /// </summary>
     NodeError,
 
-    /// <summary>Either: at its start, it cut or dropped a corrupt part of a data, metadata or transaction log.</summary>
+    /// <summary>A starting node cut or dropped a corrupt part of a data, metadata or transaction log.</summary>
     LogCut,
 
-    /// <summary>Either: the error with which it exited. The text is only that error, and the time is the exit's.</summary>
+    /// <summary>
+    /// The error with which a process exited. The text is only that error, without secrets, and the time is the exit's.
+    /// </summary>
     ExitError,
 
-    /// <summary>ZooKeeper: its tree doesn't have the digest that came with a transaction or a snapshot.</summary>
+    /// <summary>
+    /// A ZooKeeper server's tree doesn't have the digest that came with a transaction or a snapshot. That is a
+    /// <see href="check-rules.md#invariants">broken invariant</see>.
+    /// </summary>
     DigestMismatch,
 
-    /// <summary>ZooKeeper: it was told to commit another transaction than its next one, and halts.</summary>
+    /// <summary>
+    /// A ZooKeeper server was told to commit another transaction than its next one, and halts. That is a broken
+    /// invariant, too.
+    /// </summary>
     UnmatchedCommit,
 }
 
-/// <summary>A line of a node's log that shows an event. <see cref="HistoryEvent.At"/> is when the engine read it.</summary>
+/// <summary>A line of a node's log shows something that the checks need. The time is Docker's.</summary>
+/// <param name="Sign">What the line shows.</param>
 /// <param name="Text">The line as logged.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LogLine(string Node, LogSign Sign, string Text) : HistoryEvent;

@@ -17,14 +17,22 @@ public static class Observers
     public const string Engine = "engine";
 }
 
-/// <summary>An observer's look succeeded, whatever it saw: about once a second while it looks. Where it sees a change, the change is recorded besides.</summary>
-/// <param name="Observer">See <see cref="Observers"/>.</param>
+/// <summary>
+/// A poller has missed nothing. This is recorded about once a second, beside the changes that it sees. Each ZooKeeper
+/// server and KRaft controller has a poller of its own name. <see cref="Observers.Znodes"/>, or
+/// <see cref="Observers.MetadataLog"/> on KRaft, watches the brokers, the controller and the partitions.
+/// <see cref="Observers.Clients"/> watches the brokers and partitions of a <c>watched</c> cluster, and knows no epochs
+/// (-1). <see cref="Observers.Engine"/> reports Docker's events, and never has this event.
+/// </summary>
+/// <param name="Observer">The poller's name.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ObserverLooked(string Observer) : HistoryEvent;
 
-/// <summary>An observer looks no more.</summary>
-/// <param name="Observer">See <see cref="Observers"/>.</param>
-/// <param name="Last">When it last looked with success; of the engine's, until when it was told all; null where it never did.</param>
+/// <summary>A poller has ended.</summary>
+/// <param name="Observer">The poller's name.</param>
+/// <param name="Last">
+/// Its last successful poll. For <c>engine</c>, until when it reported everything. Null if it never succeeded.
+/// </param>
 /// <param name="Reason">Why it ended.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ObserverEnded(string Observer, TimeSpan? Last, string Reason) : HistoryEvent;

@@ -1,11 +1,13 @@
 namespace KafkaChaos.Histories;
 
 /// <summary>
-/// A warning or error that a node logged again and again, and never before the first fault.
-/// <see cref="HistoryEvent.At"/> is when it began.
+/// A node logged the same warning, error, exception or error code at least three times, with pauses of at most 12 s,
+/// and never before the first fault. Numbers and names don't tell two messages apart. A node has at most 12 of these
+/// events. The times are Docker's, and <c>at</c> is that of the first entry.
 /// </summary>
-/// <param name="Node">Who logged it.</param>
-/// <param name="Text">The first of these entries, without secrets: its innermost exception, or else its message.</param>
+/// <param name="Text">
+/// The first entry's innermost exception, or else its message, without the secrets of the settings.
+/// </param>
 /// <param name="Count">How often it was logged.</param>
 /// <param name="Until">When it was logged last, before a pause or for good.</param>
 internal sealed record RepeatedError(string Node, string Text, int Count, TimeSpan Until) : HistoryEvent

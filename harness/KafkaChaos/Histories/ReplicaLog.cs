@@ -4,26 +4,31 @@ namespace KafkaChaos.Histories;
 
 /// <summary>Records of one producer that follow each other without a gap.</summary>
 /// <param name="First">The lowest sequence.</param>
-/// <param name="Last">The highest.</param>
+/// <param name="Last">The highest sequence.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SequenceSpan(string Producer, long First, long Last);
 
-/// <summary>What the log segments of one replica hold, read from its disk by Kafka's own tool after the final read.</summary>
-/// <param name="Node">Whose disk.</param>
-/// <param name="Records">How many records the tool printed, whoever sent them.</param>
-/// <param name="Holds">By producer and then by sequence; each record once.</param>
+/// <summary>
+/// What one replica has on disk after the final read, by Kafka's own tool. It is recorded if replicas are compared, or
+/// if records are missing.
+/// </summary>
+/// <param name="Records">The number of all records in its segments.</param>
+/// <param name="Holds">The ranges of sequences that it has, by producer, ascending and without overlap.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ReplicaLog(string Node, string Topic, int Partition, long Records, IReadOnlyList<SequenceSpan> Holds) : HistoryEvent
 {
-    /// <summary>The base offset of its first segment, below which records were removed; null where that was not recorded.</summary>
+    /// <summary>The base offset of its first segment. Null means 0.</summary>
     public long? Start { get; init; }
 
-    /// <summary>Digests of its records up to the end of the final read; null unless replicas were to be compared.</summary>
+    /// <summary>
+    /// If replicas are compared, the ranges of offsets up to the end of the final read. They are the same for all
+    /// replicas. A range without records is left out.
+    /// </summary>
     [JsonInclude]
     internal IReadOnlyList<LogBlock>? Blocks { get; init; }
 }
 
-/// <summary>Replicas' log segments were to be read and were not, all or some of them.</summary>
+/// <summary>Some or all disks could not be read.</summary>
 /// <param name="Reason">What failed.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ReplicaLogsMissing(string Reason) : HistoryEvent;

@@ -3,18 +3,25 @@ namespace KafkaChaos.Histories;
 /// <summary>The first line of a history.</summary>
 /// <param name="Run">The run's id, as on its containers' labels.</param>
 /// <param name="Scenario">The scenario's name.</param>
-/// <param name="Utc">Wall-clock time at zero of the run's clock.</param>
-/// <param name="Tool">Version of KafkaChaos.</param>
+/// <param name="Utc">The wall-clock time at 0 of the run's clock.</param>
+/// <param name="Tool">The program that recorded the history, and its version.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RunStarted(string Run, string Scenario, DateTimeOffset Utc, string Tool) : HistoryEvent
 {
-    /// <summary>The number of the format; null for the first, which had none. From 2 on, a history says what it contains: see <see cref="Contents"/>.</summary>
+    /// <summary>The number of the format. Null means 1.</summary>
     public int? Format { get; init; }
 
-    /// <summary>Whether the cluster was somebody else's: what was seen of it was seen from outside. Else null.</summary>
+    /// <summary>
+    /// True if someone else ran the cluster. Its topology then needs no voters, and only what is seen from outside is
+    /// judged.
+    /// </summary>
     public bool? Watched { get; init; }
 
-    /// <summary>In an excerpt of a test's cluster, how many of the scenario's steps came before it. Else null.</summary>
+    /// <summary>
+    /// Present if the history is the part of a <see href="library.md#the-fixture">test's cluster</see> between two
+    /// resets. So many of the scenario's steps came before it, and its own count from 0. Checks that need the end of
+    /// the load are left out.
+    /// </summary>
     [System.Text.Json.Serialization.JsonInclude]
     internal int? EarlierSteps { get; init; }
 }
@@ -26,39 +33,53 @@ public enum RunEnd
     /// <summary>Every step was taken and the final read was done.</summary>
     Completed,
 
-    /// <summary>The user or the CI system cancelled it.</summary>
+    /// <summary>The user or the CI system stopped the run.</summary>
     Cancelled,
 
-    /// <summary>A step or a wait of the run failed; <see cref="RunEnded.Reason"/> says which.</summary>
+    /// <summary>A step or a wait failed.</summary>
     Aborted,
 
-    /// <summary>Somebody else took away what the cluster stood on, so that nothing of what followed is its own doing.</summary>
+    /// <summary>Someone else removed the cluster's network, or Docker ended.</summary>
     Disturbed,
 }
 
-/// <summary>How the steps and the final read ended; logs and the clean-up follow. Its absence means that the run died.</summary>
+/// <summary>
+/// The steps and the final read have ended. The logs and the cleanup follow. A run without this event died.
+/// </summary>
+/// <param name="How">How they ended.</param>
+/// <param name="Reason">Why the run ended early. With <c>completed</c>, it says why steps were left out.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RunEnded(RunEnd How, string? Reason) : HistoryEvent
 {
-    /// <summary>What was observed, if the machine or a node ended the run; else null.</summary>
+    /// <summary>What was observed, if the machine or a node ended the run.</summary>
     public string? Seen { get; init; }
 
-    /// <summary>What to do about an aborted or disturbed run; else null. Before format 9, only with <see cref="Seen"/>.</summary>
+    /// <summary>What to do about an aborted or disturbed run.</summary>
     public string? Remedy { get; init; }
 }
 
-/// <summary>The run waited for a condition, and the timeout passed first.</summary>
+/// <summary>
+/// The run waited for a condition, and the timeout passed first. An aborted run gets the reason code
+/// <c>host-overloaded</c> only if <see cref="MachinePressure"/> shows that tasks waited for more than half of this
+/// time.
+/// </summary>
 /// <param name="From">When the wait began.</param>
 /// <param name="To">When it timed out.</param>
 /// <param name="Reason">The condition, and what the last poll showed.</param>
-/// <param name="Aborted">Whether this aborted the run. If not, the run went on, and the checks judge the cluster.</param>
+/// <param name="Aborted">
+/// Whether this aborted the run. The waits for the recovery and for the consumers don't: the checks judge what was
+/// missing.
+/// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record WaitTimedOut(TimeSpan From, TimeSpan To, string Reason, bool Aborted) : HistoryEvent;
 
-/// <summary>The run still waits for a condition. Recorded every few seconds of a wait.</summary>
+/// <summary>
+/// The run still waits for a condition. This is recorded every 5 s of a wait, from the start of the load until the
+/// final read.
+/// </summary>
 /// <param name="From">When the wait began.</param>
 /// <param name="Timeout">How long it may take.</param>
-/// <param name="Condition">As it stands after "waiting for".</param>
+/// <param name="Condition">What it waits for.</param>
 /// <param name="Seen">What the last poll showed.</param>
 internal sealed record StillWaiting(TimeSpan From, TimeSpan Timeout, string Condition, string Seen) : HistoryEvent;
 
@@ -74,15 +95,21 @@ public enum Phase
     CleaningUp,
 }
 
-/// <summary>A phase of the run began. Producers write from <see cref="Phase.WarmingUp"/>, and the load that is judged runs from <see cref="Phase.Load"/> to <see cref="Phase.FinalRead"/>.</summary>
+/// <summary>
+/// A phase of the run began. Producers write from <c>warming-up</c> on. Timing is judged from <c>load</c> to
+/// <c>final-read</c>.
+/// </summary>
+/// <param name="Phase">The phase that begins now.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PhaseBegan(Phase Phase) : HistoryEvent;
 
-/// <summary>What was launched, with the settings that bound an outage as the processes were given them.</summary>
+/// <summary>The settings in effect, from which time limits are derived.</summary>
 /// <param name="Software">What each node runs, such as <c>Kafka 3.9.2</c>.</param>
-/// <param name="ZooKeeper">Effective <c>zoo.cfg</c> settings common to all members; empty without an ensemble.</param>
-/// <param name="Kafka">Effective <c>server.properties</c> settings common to all brokers; empty without brokers.</param>
-/// <param name="Producer">Effective settings of the producers.</param>
+/// <param name="ZooKeeper">The settings of <c>zoo.cfg</c> that all servers have. Empty without ZooKeeper.</param>
+/// <param name="Kafka">The settings of <c>server.properties</c> that all brokers have. Empty without brokers.</param>
+/// <param name="Producer">
+/// The producer settings that limit an outage, with the largest value of each. It may be empty.
+/// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterDescribed(
     IReadOnlyDictionary<string, string> Software,
@@ -90,46 +117,58 @@ public sealed record ClusterDescribed(
     IReadOnlyDictionary<string, string> Kafka,
     IReadOnlyDictionary<string, string> Producer) : HistoryEvent;
 
-/// <summary>How late the harness's own timer fired: its scheduling lag, the largest of one sampling window.</summary>
+/// <summary>The load generator's own delay, about once a second.</summary>
+/// <param name="Lag">How late its timer fired at worst since the last sample.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HarnessLag(TimeSpan Lag) : HistoryEvent
 {
-    /// <summary>By how much the times of engines and logs, which are by the wall clock, may be misplaced on the run's: how far the wall clock was set back since the sample before.</summary>
+    /// <summary>
+    /// How far the wall clock was set back since then. The times of Docker and of logs may be off by so much.
+    /// </summary>
     public TimeSpan? ClockDrift { get; init; }
 }
 
-/// <summary>How long a packet took from one site to another and back. Only recorded where the topology keeps sites apart.</summary>
-/// <param name="From">A node, or <c>clients</c>.</param>
-/// <param name="To">A node.</param>
-/// <param name="Measured">When it was back.</param>
-/// <param name="Took">Without an answer, nothing is recorded.</param>
+/// <summary>
+/// A packet went from one site to another and back. If the topology has a
+/// <see href="scenarios.md#distance"><c>distance</c></see>, this is recorded about once a second for each node, and for
+/// the clients.
+/// </summary>
+/// <param name="From">The node that sent it, or <c>clients</c>.</param>
+/// <param name="To">The node that answered.</param>
+/// <param name="Measured">When the packet was back.</param>
+/// <param name="Took">How long it took. Without an answer, nothing is recorded.</param>
 internal sealed record RoundTripMeasured(string From, string To, TimeSpan Measured, TimeSpan Took) : HistoryEvent;
 
-/// <summary>How long something on the machine had waited, in all since it started, for a processor or for a disk.</summary>
-/// <param name="Cpu">Time in which at least one task waited for a processor.</param>
-/// <param name="Io">Time in which at least one task waited for a disk.</param>
+/// <summary>
+/// How <see href="check-rules.md#busy-machines">busy the machine</see> is. It is read from <c>/proc/pressure</c> about
+/// twice a second, or estimated if Linux lacks that.
+/// </summary>
+/// <param name="Cpu">The total time since boot in which a task waited for a processor.</param>
+/// <param name="Io">The total time since boot in which a task waited for a disk.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MachinePressure(TimeSpan Cpu, TimeSpan Io) : HistoryEvent
 {
-    /// <summary>How long its processors were idle or ran only niced work, added up; null if that is unknown.</summary>
+    /// <summary>
+    /// The total time in which the cores were idle, or ran tasks of low priority. Null if that is unknown.
+    /// </summary>
     public TimeSpan? Idle { get; init; }
 
-    /// <summary>True if the kernel doesn't measure these waits. They are then a low estimate, since the first sample.</summary>
+    /// <summary>True if <c>cpu</c> and <c>io</c> are low estimates, which count from the first sample.</summary>
     public bool? Estimated { get; init; }
 }
 
-/// <summary>What a node had on its disk.</summary>
-/// <param name="Used">Bytes of its data.</param>
-/// <param name="Free">Bytes that its file system still had.</param>
+/// <summary>What a node had on its disk, before the load and after it.</summary>
+/// <param name="Used">The bytes of its data.</param>
+/// <param name="Free">The free bytes of its file system.</param>
 internal sealed record DiskMeasured(string Node, long Used, long Free) : HistoryEvent
 {
-    /// <summary>How long the disk took to keep a write of 4 KiB, on average; null where that was not measured.</summary>
+    /// <summary>How long a synced write of 4 KiB took on average. Null if that was not measured.</summary>
     public TimeSpan? Sync { get; init; }
 }
 
-/// <summary>What of this run was still on the machine after the clean-up: containers, networks, volumes, control groups.</summary>
-/// <param name="Items">Empty where nothing was left; otherwise kind and name of each.</param>
-/// <param name="Kept">The user asked to keep the cluster, so what is left is left on purpose.</param>
+/// <summary>What the cleanup left on the machine: containers, networks, volumes and cgroups.</summary>
+/// <param name="Items">The kind and the name of each. Empty if nothing was left.</param>
+/// <param name="Kept">Whether the user asked to keep the cluster.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LeftoverAudit(IReadOnlyList<string> Items, bool Kept) : HistoryEvent
 {
@@ -138,8 +177,7 @@ public sealed record LeftoverAudit(IReadOnlyList<string> Items, bool Kept) : His
 }
 
 /// <summary>A node of a running cluster that KafkaChaos broke and could not heal.</summary>
-/// <param name="Node">Its name.</param>
-/// <param name="Command">What heals it, for a person to paste.</param>
-/// <param name="Reason">Why KafkaChaos could not.</param>
+/// <param name="Command">The command that heals it.</param>
+/// <param name="Reason">Why KafkaChaos could not heal it.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record UnhealedNode(string Node, string Command, string Reason);

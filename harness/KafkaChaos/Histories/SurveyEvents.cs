@@ -23,7 +23,9 @@ internal enum SurveySubject
 /// <param name="Name">The broker or the topic; null for the other subjects.</param>
 internal sealed record SurveyAnswer(SurveySubject Subject, string? Name)
 {
-    /// <summary>The first answer has all values. A later one has those that differ from the first.</summary>
+    /// <summary>
+    /// In the first survey that asks the question, all values by their keys. Later, those that differ from the first.
+    /// </summary>
     public IReadOnlyDictionary<string, string>? Values { get; init; }
 
     /// <summary>The keys that had a value in the first survey, and have none now.</summary>
@@ -52,9 +54,11 @@ internal sealed record SurveyAnswer(SurveySubject Subject, string? Name)
     }
 }
 
-/// <summary>The rehearsal of an upgrade asked the cluster what it has.</summary>
-/// <param name="Step">The index of the step after which it asked; null before the first.</param>
-/// <param name="Answers">One for each question.</param>
+/// <summary>
+/// The rehearsal of an upgrade <see href="check-rules.md#upgrade">asked the cluster what it has</see>.
+/// </summary>
+/// <param name="Step">The index of the step after which it asked. Null for the first survey.</param>
+/// <param name="Answers">One answer for each question.</param>
 /// <param name="Excused">The brokers' settings that the upgrade changes on purpose.</param>
 internal sealed record ClusterSurveyed(int? Step, IReadOnlyList<SurveyAnswer> Answers, IReadOnlyList<string> Excused)
     : HistoryEvent

@@ -15,9 +15,11 @@ internal enum PartitionAvailability
     Deleted,
 }
 
-/// <summary>Partitions of one of the team's own topics changed their availability. They begin as available.</summary>
-/// <param name="Topic">The topic.</param>
-/// <param name="Partitions">Those that changed to this state.</param>
+/// <summary>
+/// Partitions of one of your own topics in a <c>watched</c> cluster changed their
+/// <see href="check-rules.md#topic-availability">availability</see>. They begin as <c>available</c>.
+/// </summary>
+/// <param name="Partitions">The partitions that changed to this state.</param>
 /// <param name="Since">The last poll that saw the previous state.</param>
 /// <param name="State">Their state from now on.</param>
 /// <param name="Replicas">The fewest replicas that one of them has.</param>
@@ -32,19 +34,22 @@ internal sealed record TopicAvailabilityChanged(
     int MinInSync,
     IReadOnlyList<int> Missing) : HistoryEvent;
 
-/// <summary>A partition of one of the team's own topics lost records that consumers could already read.</summary>
-/// <param name="Topic">The topic.</param>
-/// <param name="Partition">The partition.</param>
+/// <summary>
+/// A partition of one of your own topics <see href="check-rules.md#topic-offsets">lost records</see> that consumers
+/// could already read.
+/// </summary>
 /// <param name="Since">When its end offset was <paramref name="Before"/>.</param>
 /// <param name="Seen">When its end offset was <paramref name="After"/>.</param>
 /// <param name="Before">The end offset before the loss.</param>
-/// <param name="After">The end offset after it. It is only lower if new records haven't taken the lost offsets yet.</param>
+/// <param name="After">
+/// The end offset after it. It is only lower if new records haven't taken the lost offsets yet.
+/// </param>
 /// <param name="Leader">The broker that reported <paramref name="After"/>.</param>
 internal sealed record TopicTruncated(
     string Topic, int Partition, TimeSpan Since, TimeSpan Seen, long Before, long After, int Leader) : HistoryEvent;
 
-/// <summary>KafkaChaos stopped polling the team's own topics.</summary>
-/// <param name="Topics">How many it saw.</param>
+/// <summary>KafkaChaos stopped polling your own topics.</summary>
+/// <param name="Topics">How many topics it saw.</param>
 /// <param name="Partitions">How many partitions these had.</param>
 /// <param name="Interval">The time between two polls of the metadata.</param>
 /// <param name="LongestGap">The longest time without an answer to such a poll.</param>
@@ -65,6 +70,8 @@ internal sealed record TopicsWatched(
 }
 
 /// <summary>The size of a set that may be huge, and its first names.</summary>
+/// <param name="Count">How many there are.</param>
+/// <param name="Names">The names of up to 32 of them.</param>
 internal sealed record NameSample(int Count, IReadOnlyList<string> Names)
 {
     private const int MaxNames = 32;
@@ -73,5 +80,9 @@ internal sealed record NameSample(int Count, IReadOnlyList<string> Names)
         new(names.Count, [.. names.Order(StringComparer.Ordinal).Take(MaxNames)]);
 }
 
-/// <summary>A test's fault has left these topics too few replicas to write, and the load has no partitions like theirs.</summary>
+/// <summary>
+/// A fault of a <c>TestCluster</c> has left topics too few replicas to write, and the load has no partitions like
+/// theirs.
+/// </summary>
+/// <param name="Topics">The names of these topics.</param>
 internal sealed record TwinsMissing(IReadOnlyList<string> Topics) : HistoryEvent;

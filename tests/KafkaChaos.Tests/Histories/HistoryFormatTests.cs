@@ -1,6 +1,3 @@
-using System.Reflection;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
@@ -9,32 +6,14 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Histories;
 
-/// <summary>docs/history-events.md says what is read.</summary>
+/// <summary>docs/history-format.md says what is read.</summary>
 public sealed partial class HistoryFormatTests
 {
     private static readonly string[] Conclusive = ["completed", "producer", "unseen", "moved", "duplicated", "reordered", "inconsistent-offsets", "aborted-read", "phantom", "unknown"];
 
     private static readonly string[] Failed = ["lost"];
 
-    private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "history-events.md"));
-
-    private static IEnumerable<JsonDerivedTypeAttribute> Types => typeof(HistoryEvent).GetCustomAttributes<JsonDerivedTypeAttribute>();
-
-    [TestCaseSource(nameof(Types))]
-    public void EveryFieldOfEveryEventHasALineAndNoOther(JsonDerivedTypeAttribute type)
-    {
-        var properties = HistoryFormat.Options.GetTypeInfo(type.DerivedType).Properties;
-        var fields = FieldLists().Matches(Section($"### `{type.TypeDiscriminator}`")).SelectMany(list => Field().Matches(list.Value)).ToDictionary(field => field.Groups[1].Value, field => field.Groups[2].Length > 0);
-        Assert.That(fields, Is.EquivalentTo(properties.Where(property => property.Name != "at").ToDictionary(property => property.Name, property => property.IsGetNullable)));
-    }
-
-    [Test]
-    public void EveryWordOfAnEventIsInTheDocument()
-    {
-        var words = new[] { typeof(Phase), typeof(RunEnd), typeof(Outcome), typeof(ProcessChange), typeof(MemberMode), typeof(LogSign), typeof(ClientKind), typeof(ProducerFailure), typeof(TransactionEnd), typeof(AssignmentChange) }
-            .SelectMany(type => Enum.GetNames(type)).Select(JsonNamingPolicy.KebabCaseLower.ConvertName);
-        Assert.That(words.Where(word => !Document.Contains($"`{word}`", StringComparison.Ordinal)), Is.Empty);
-    }
+    private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "history-format.md"));
 
     [Test]
     public void EveryPropertyOfAVerdictIsInTheDocument() =>
@@ -68,13 +47,6 @@ public sealed partial class HistoryFormatTests
         var to = Document.IndexOf("\n##", from + heading.Length, StringComparison.Ordinal);
         return Document[from..(to < 0 ? Document.Length : to)];
     }
-
-    // Those that are common to several events, the only one of its own, or the names in the list of its own.
-    [GeneratedRegex("(?<=Common fields: ).*$|(?<=Own field: )`\\w+`\\??|^- `[^(]*", RegexOptions.Multiline)]
-    private static partial Regex FieldLists();
-
-    [GeneratedRegex(@"`(\w+)`(\??)")]
-    private static partial Regex Field();
 
     [GeneratedRegex(@"```jsonl\n(.*?)```", RegexOptions.Singleline)]
     private static partial Regex Example();

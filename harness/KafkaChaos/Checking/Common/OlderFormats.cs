@@ -8,6 +8,37 @@ namespace KafkaChaos.Checking;
 /// Gives the facts that formats 1 to 4 only had in their text. A field always goes first. These patterns match what
 /// stored files contain, so they stay as they are when messages are reworded.
 /// </summary>
+/// <remarks>
+/// What older formats lack, by the first format that has it. The same holds for a recording of a later format that
+/// leaves an optional field out.
+/// <list type="bullet">
+/// <item>5: <c>exitCode</c> of an exit, <c>injector</c>, and <c>seen</c> and <c>remedy</c> of <c>run-ended</c>, which
+/// are read from texts here. Without <c>oomKilled</c> and <c>host-error</c>, the exit code alone decides. There is no
+/// <c>wait-timed-out</c>. Without <c>release</c> lines, <c>software</c> passes and says that no log confirms the
+/// version.</item>
+/// <item>9: Kafka's internal topics, <c>waiting</c>, <c>node-error</c> and <c>log-cut</c>.</item>
+/// <item>10: the events of services, load and data, and the fields <c>lostCreated</c>, <c>idle</c>, <c>prefilled</c>
+/// and <c>eligible</c>.</item>
+/// <item>11: <c>batch-read</c>, <c>serviceStep</c> and <c>fault-checked</c>. Before, a stalled or slow disk ended with
+/// the first kill, stop, pause or power loss of its node.</item>
+/// <item>12: <c>repeated-error</c>. Before, results quote only the errors of exits.</item>
+/// <item>13: <c>leaders-elected</c>, <c>group-idle</c>, and the field <c>connections</c>.</item>
+/// <item>14: <c>survey</c> and <c>metrics-compared</c>.</item>
+/// <item>15: <c>service-sampled</c>, <c>service-absent</c>, <c>node-left-down</c>, and the fields <c>times</c> and
+/// <c>records</c> of a service.</item>
+/// <item>16: <c>twins-missing</c>, <c>start-deferred</c>, <c>start-completed</c>, <c>start-given-up</c>,
+/// <c>voter-erased</c>, <c>quorum-split</c>, the subjects <c>znodes</c>, <c>session</c> and
+/// <c>topic-after-rollback</c>, the field <c>keptRunning</c>, and the key <c>twin-of</c>.</item>
+/// <item>17: the field <c>owner</c> of <c>group-changed</c>.</item>
+/// <item>18: the signs <c>digest-mismatch</c> and <c>unmatched-commit</c>, and <c>missing</c> and <c>fromSnapshot</c>
+/// of <c>quorum-read</c>.</item>
+/// <item>19: <c>watches-restored</c>, <c>acls-read</c>, <c>idle-offset-committed</c> and
+/// <c>idle-offset-read</c>.</item>
+/// <item>20: the field <c>earlierSteps</c>. Format 21 adds no event.</item>
+/// <item>22: <c>group-commit</c>, the field <c>commitInterval</c> of a client, and the direction
+/// <c>connections-in</c>.</item>
+/// </list>
+/// </remarks>
 internal static class OlderFormats
 {
     private static readonly (string Property, string Name, bool HasSubject, string Id)[] FigureNames =

@@ -35,13 +35,13 @@ internal static class CommandsPage
         foreach (var group in shared)
         {
             page.Add($"### {HeadingOf(group.Key)}");
-            page.AddTable(OptionHeader, group.Select(CellsOf));
+            page.AddTable(OptionHeader, group.Select(option => CellsOf(option.Row)));
         }
 
         return page.ToString();
     }
 
-    private static void AddVerb(ReferencePage page, Verb verb, ILookup<string, (string, string)> shared)
+    private static void AddVerb(ReferencePage page, Verb verb, ILookup<string, OptionHelp> shared)
     {
         page.Add($"### {TitleOf(verb)}");
         page.Add(Plain(verb.Description!));
@@ -50,31 +50,31 @@ internal static class CommandsPage
         // The examples name the reader's files. Without "./", the tests of the manual's commands don't run them.
         page.Add(string.Join('\n', ["```bash", .. verb.Examples.Select(example => $"kafkachaos {example}"), "```"]));
 
-        var options = OptionsOf(verb).ToLookup(option => option.Group is { } group && shared[group].Contains(option.Row));
+        var options = OptionsOf(verb).ToLookup(option => option.Group is { } group && shared[group].Contains(option));
         var rows = verb.Arguments.Select(HelpText.RowOf).Concat(options[false].Select(option => option.Row));
         page.AddTable(OptionHeader, rows.Select(CellsOf));
 
         var groups = options[true].GroupBy(option => option.Group!).Select(group =>
         {
             var link = Link(HeadingOf(group.Key), HeadingOf(group.Key));
-            var hasAll = group.Count() == shared[group.Key].Count();
-            return hasAll ? link : $"{link} (only {Codes(group.Select(option => option.Name))})";
+            var lacking = shared[group.Key].Except(group).Select(option => option.Name).ToList();
+            return lacking.Count == 0 ? link : $"{link} (without {Codes(lacking)})";
         });
         page.Add(options[true].Any() ? $"It also takes: {string.Join(", ", groups)}." : "");
     }
 
     // An option is shared if several commands have it in the same group, with the same text.
-    private static ILookup<string, (string, string)> SharedOptions(IEnumerable<Verb> verbs) => verbs
+    private static ILookup<string, OptionHelp> SharedOptions(IEnumerable<Verb> verbs) => verbs
         .SelectMany(OptionsOf)
         .Where(option => option.Group is not null)
         .GroupBy(option => option)
         .Where(uses => uses.Count() > 1)
-        .ToLookup(uses => uses.Key.Group!, uses => uses.Key.Row);
+        .ToLookup(uses => uses.Key.Group!, uses => uses.Key);
 
-    private static IEnumerable<(string Name, string? Group, (string, string) Row)> OptionsOf(Verb verb) =>
+    private static IEnumerable<OptionHelp> OptionsOf(Verb verb) =>
         from option in verb.Options
         where !option.Hidden
-        select (option.Name, verb.GroupOf(option), HelpText.RowOf(option));
+        select new OptionHelp(option.Name, verb.GroupOf(option), HelpText.RowOf(option));
 
     private static IEnumerable<Verb> VerbsOf(Command[] commands) => commands.SelectMany(CommandTree.Visible).OfType<Verb>();
 
@@ -88,4 +88,6 @@ internal static class CommandsPage
         var text = row.Text.Replace($"[default: {Home.DefaultRuns}]", "[default: runs]").Replace(ToolName.Here, "kafkachaos");
         return [Code(row.Label), Plain(text)];
     }
+
+    private sealed record OptionHelp(string Name, string? Group, (string Label, string Text) Row);
 }

@@ -11,6 +11,7 @@ internal sealed class GeneratedFileTests
     {
         ["commands.md"] = CommandsPage.Write,
         ["json-output.md"] = JsonPage.Write,
+        ["history-events.md"] = EventsPage.Write,
     };
 
     // Only the code uses these words. docs/contributing/glossary.md has the manual's terms for them.
