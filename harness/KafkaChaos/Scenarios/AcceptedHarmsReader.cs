@@ -40,7 +40,8 @@ internal sealed class AcceptedLineReader : SectionReader<IReadOnlyList<Placed<Ac
         "An outage until the place is back, or a loss of records that the plan can't rule out. A measured loss always fails.",
         Required: true);
 
-    private static readonly Field<string> Reason = new("reason", Words.Text("a sentence"), "Why, such as the number of an issue.");
+    private static readonly Field<string> Reason = new("reason", Words.Text("a sentence"),
+        "Why you accept it, such as the number of an issue.");
 
     private static readonly (Unit Unit, Field<IReadOnlyList<Placed<string>>> Field)[] Places =
         [PlaceField(Unit.Domain), PlaceField(Unit.Zone), PlaceField(Unit.Machine), PlaceField(Unit.Node)];

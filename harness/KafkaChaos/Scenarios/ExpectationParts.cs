@@ -23,8 +23,10 @@ internal sealed class QuorumReader() : EitherReader<QuorumExpectation>(Word, Map
 
 internal sealed class QuorumMapReader : SectionReader<QuorumExpectation>
 {
-    private static readonly Field<bool> Survives = new("survives", Words.YesNo, "Whether it must outlive the faults.");
-    private static readonly Field<TimeSpan> ElectedWithin = new("elected-within", Units.Duration, "From the fault to the first write that a new leader serves.");
+    private static readonly Field<bool> Survives = new("survives", Words.YesNo,
+        "Whether the quorum must survive the faults.");
+    private static readonly Field<TimeSpan> ElectedWithin = new("elected-within", Units.Duration,
+        "The longest time from the fault to the first write that a new leader accepts.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Survives, ElectedWithin];
 
@@ -45,7 +47,8 @@ internal sealed record LeadersExpectation(TimeSpan? ElectedWithin);
 
 internal sealed class LeadersReader : SectionReader<LeadersExpectation>
 {
-    private static readonly Field<TimeSpan> ElectedWithin = new("elected-within", Units.Duration, "From the fault to a live leader of every partition that lost its own.");
+    private static readonly Field<TimeSpan> ElectedWithin = new("elected-within", Units.Duration,
+        "The longest time from the fault until every partition that lost its leader has a live one.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [ElectedWithin];
 
@@ -59,11 +62,15 @@ internal sealed class ProducerReader : SectionReader<ProducerExpectation>
     private static readonly LimitReader Records = new();
     private static readonly Field<TimeSpan> AtMost = new("unavailable-at-most", Units.Duration, "The longest time without an acknowledgement, for each partition.");
     private static readonly Field<TimeSpan> AtLeast = new("unavailable-at-least", Units.Duration, "What the longest time without an acknowledgement must reach.");
-    private static readonly Field<Limit<long>> Lost = new("lost", Records, "Acknowledged records that may be lost.");
-    private static readonly Field<Limit<long>> Duplicated = new("duplicated", Records, "Records that may stand at more than one offset.");
-    private static readonly Field<Limit<long>> Reordered = new("reordered", Records, "Records that may stand below an earlier one of their producer.");
+    private static readonly Field<Limit<long>> Lost = new("lost", Records,
+        "How many acknowledged records may be lost. Default: none.");
+    private static readonly Field<Limit<long>> Duplicated = new("duplicated", Records,
+        "How many records may be at more than one offset. Default: none with idempotence.");
+    private static readonly Field<Limit<long>> Reordered = new("reordered", Records,
+        "How many records may be below an earlier one of their producer. Default: none with idempotence.");
 
-    private static readonly Field<Limit<long>> Failed = new("failed", Records, "Sends that may end with an error, as those that time out do.");
+    private static readonly Field<Limit<long>> Failed = new("failed", Records,
+        "How many sends may end with an error, such as a timeout.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [AtMost, AtLeast, Lost, Duplicated, Reordered, Failed];
 
@@ -88,13 +95,15 @@ internal sealed record ConsumerExpectation(TimeSpan? DeliveredWithin, TimeSpan? 
 
 internal sealed class ConsumerExpectationReader : SectionReader<ConsumerExpectation>
 {
-    private static readonly Field<TimeSpan> DeliveredWithin = new("delivered-within", Units.Duration, "From a record's acknowledgement until each consumer of its topic has it.");
+    private static readonly Field<TimeSpan> DeliveredWithin = new("delivered-within", Units.Duration,
+        "The longest time from a record's acknowledgement until each consumer of its topic has it.");
 
     private static readonly Field<TimeSpan> AtMost = new(
         "unavailable-at-most", Units.Duration, "The longest time in which a group may get no record at all.");
 
     private static readonly Field<Limit<long>> ReadAgain = new(
-        "read-again", new LimitReader(), "Records that consumers may get again because they went back to an older offset.");
+        "read-again", new LimitReader(),
+            "How many records consumers may get again, as after a rebalance. Default: no limit.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [DeliveredWithin, AtMost, ReadAgain];
 
@@ -121,7 +130,8 @@ internal sealed record AlertFires(TimeSpan Within);
 
 internal sealed class AlertMapReader : SectionReader<AlertFires>
 {
-    private static readonly Field<TimeSpan> Within = new("fires-within", Units.Duration, "From a fault until it fires.", Required: true);
+    private static readonly Field<TimeSpan> Within = new("fires-within", Units.Duration,
+        "The longest time from a fault until the alert fires.", Required: true);
 
     internal override IReadOnlyList<Field> Fields { get; } = [Within];
 

@@ -9,13 +9,17 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
     public const string ByItselfKey = "recovers-by-itself";
     public const string MayStopKey = "may-stop";
 
-    private static readonly Field<QuorumExpectation> Quorum = new("quorum", new QuorumReader(), "Whether the ZooKeeper quorum must outlive the faults.");
-    private static readonly Field<LeadersExpectation> Leaders = new("leaders", new LeadersReader(), "Partition leaders.");
+    private static readonly Field<QuorumExpectation> Quorum = new("quorum", new QuorumReader(),
+        "Whether the quorum must survive the faults. By default, it must if most voters do.");
+    private static readonly Field<LeadersExpectation> Leaders = new("leaders", new LeadersReader(),
+        "How soon partitions must have new leaders.");
     private static readonly Field<ProducerExpectation> Producer = new("producer", new ProducerReader(), "What the producer may suffer.");
     private static readonly Field<ConsumerExpectation> Consumer = new("consumer", new ConsumerExpectationReader(), "What consumers may suffer.");
-    private static readonly Field<TimeSpan> Recovered = new("recovered-within", Units.Duration, "From the undo to full in-sync replicas.");
+    private static readonly Field<TimeSpan> Recovered = new("recovered-within", Units.Duration,
+        "The longest time from the last undo until all replicas are in sync.");
     private static readonly Field<bool> ByItself = new(ByItselfKey, Words.YesNo, "Whether the quorum and all writes must return before the undo.");
-    private static readonly Field<bool> Restarts = new("restarts", Words.Choice(("harmless", true)), "With harmless, writing must not stop because brokers restart or change their version.");
+    private static readonly Field<bool> Restarts = new("restarts", Words.Choice(("harmless", true)),
+        "With harmless, no restart or upgrade may leave too few replicas in sync to write, for 1s or more.");
     private static readonly Field<IReadOnlyList<Named<TimeSpan?>>> Alerts = new("alerts", new NamedReader<TimeSpan?>("what each alert must do", Words.Text("the name of an alert"), new AlertReader()), "Alerts that must fire, or stay silent.");
 
     private static readonly Field<IReadOnlyList<Named<ClientLimits>>> Clients = new(
@@ -27,7 +31,8 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
         "Your own topics in a running cluster that may be offline or refuse writes for a while. * stands for any text.");
 
     private static readonly Field<bool> Replicas = new(
-        "replicas", Words.Choice(("agree", true)), "With agree, in-sync replicas must have the same records, whatever the faults were.");
+        "replicas", Words.Choice(("agree", true)),
+            "With agree, the in-sync replicas are compared even if no fault touched a disk.");
 
     private static readonly Field<TimeSpan> FalseHealth = new(
         "false-health-at-most", Units.Duration, "How long nodes may look healthy while clients get nothing.");
@@ -39,15 +44,17 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
         "elections-at-most", Units.Count(0, int.MaxValue), "How often the quorum may elect a leader once the load has begun.");
 
     private static readonly Field<bool> SplitBrain = new(
-        "split-brain", Words.YesNo, "Whether new or returning voters must form a second quorum, as in a negative control.");
+        "split-brain", Words.YesNo,
+            "With true, new or returning voters must form a second quorum. With false, they must not.");
 
     private static readonly Field<bool> Capacity = new(
         "capacity",
         Words.Choice(("enough", false), ("exceeded", true)),
-        "With exceeded, a node must run out of its stated cpu, memory or heap, as in a negative control.");
+        "With exceeded, a node must reach its stated cpu, memory or heap.");
 
     private static readonly Field<IReadOnlyList<Placed<AcceptedHarm>>> Accepted = new(
-        AcceptedHarmsReader.Key, new AcceptedHarmsReader(), "Places whose loss may cause the outage that the plan predicts.");
+        AcceptedHarmsReader.Key, new AcceptedHarmsReader(),
+            "The places whose loss may cause the outage that the plan predicts, in spite of recovers-by-itself.");
 
     internal override IReadOnlyList<Field> Fields { get; } =
     [

@@ -15,32 +15,47 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
 
     private const int UsualSeed = 1;
 
-    private static readonly Field<string> Question = new("question", Words.Text("the question that a run answers"), "What a run answers, in one sentence.", Required: true);
-    private static readonly Field<IReadOnlyList<Placed<string>>> Tags = new("tags", new NamesReader("a tag or a list of tags", Words.Name), "Words by which a batch chooses scenarios.");
-    private static readonly Field<Topology> TopologyField = new("topology", new TopologyOrFileReader(), "What is launched.");
-    private static readonly Field<Topology> RunningCluster = new(ClusterKey, new RunningClusterReader(), "A cluster that runs already, in place of one that is launched.");
-    private static readonly Field<Load> LoadField = new("load", new LoadReader(), "What is written while faults happen; given exactly where there is a broker.");
+    private static readonly Field<string> Question = new("question", Words.Text("the question that a run answers"),
+        "What the run answers, in one sentence.", Required: true);
+    private static readonly Field<IReadOnlyList<Placed<string>>> Tags = new("tags", new NamesReader("a tag or a list of tags", Words.Name),
+        "Words for run --only and --skip.");
+    private static readonly Field<Topology> TopologyField = new("topology", new TopologyOrFileReader(),
+        "The cluster to launch, its file, or a built-in name such as three-zones. Your own topologies/NAME.yaml "
+        + "overrides a built-in one.");
+    private static readonly Field<Topology> RunningCluster = new(ClusterKey, new RunningClusterReader(),
+        "A cluster that runs already, in place of a topology.");
+    private static readonly Field<Load> LoadField = new("load", new LoadReader(),
+        "What the clients do. It is required if there are brokers, but no service.");
     private static readonly Field<TeamService> Service = new(
         ServiceReader.Key, new ServiceReader(), "Your own service, which is fed and judged while faults happen.");
 
-    private static readonly Field<LockLoad> Locks = new("locks", new LockLoadReader(), "ZooKeeper sessions that compete for a lock.");
-    private static readonly Field<IReadOnlyList<Placed<IReadOnlyList<Step>>>> Steps = new(StepsKey, new ListReader<IReadOnlyList<Step>>("steps", new StepItemReader()) { MayBeEmpty = true }, "What is broken, in order; a scenario without steps only judges recordings.");
-    private static readonly Field<Expectations> Expect = new("expect", new ExpectationReader(), "What must hold; what is left out, the planner predicts.");
+    private static readonly Field<LockLoad> Locks = new("locks", new LockLoadReader(),
+        "ZooKeeper clients that compete for a lock. This needs a cluster that KafkaChaos launches, and that stays "
+        + "on ZooKeeper.");
+    private static readonly Field<IReadOnlyList<Placed<IReadOnlyList<Step>>>> Steps = new(StepsKey, new ListReader<IReadOnlyList<Step>>("steps", new StepItemReader()) { MayBeEmpty = true },
+        "What breaks, in order. A scenario without steps only judges recordings.");
+    private static readonly Field<Expectations> Expect = new("expect", new ExpectationReader(),
+        "What must hold. The planner predicts what you leave out.");
 
-    private static readonly Field<IReadOnlyList<Placed<string>>> NotChecked = new(NotCheckedKey, new NamesReader("a sentence or a list of sentences", Words.Text("a sentence")), "What a run of it can't show. Every result says it.");
+    private static readonly Field<IReadOnlyList<Placed<string>>> NotChecked = new(NotCheckedKey, new NamesReader("a sentence or a list of sentences", Words.Text("a sentence")),
+        "Sentences about what this scenario can't show. Every result repeats them.");
 
-    private static readonly Field<int> Seed = new("seed", Units.Count(0, int.MaxValue), "For every random choice; 1 where left out.");
-    private static readonly Field<TimeSpan> Deadline = new("deadline", Units.Duration, "How long the steps may take together; no limit where left out.");
+    private static readonly Field<int> Seed = new("seed", Units.Count(0, int.MaxValue),
+        "The number that decides every random choice. Default: 1.");
+    private static readonly Field<TimeSpan> Deadline = new("deadline", Units.Duration,
+        "The longest time for all steps. After it, the run is aborted. Default: no limit.");
 
     private static readonly Field<bool> Rehearses = new(
         RehearsesKey,
         Words.Choice(("upgrade", true)),
-        "Gives the nodes all imported settings that a container can have, and compares the cluster after each stage.");
+        "run upgrade writes this key. The nodes get all imported settings that a container can have, and the "
+        + "cluster is compared after each stage.");
 
     private static readonly Field<bool> TestsRelease = new(
         "tests",
         Words.Choice(("release", true)),
-        "Tests the software, and not a layout: the scenario keeps its own, has more load, and its outages are no damage.");
+        "The scenario tests the software, and keeps its own layout. It has more load, and its outages are no "
+        + "damage. Not with a running cluster, a service or a migration.");
 
     private static readonly Field<bool> NoSupervisor = new(
         "supervisor", Words.Choice(("none", true)), "With none, a node that exits stays down until a step starts it.");

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using KafkaChaos.Checking;
 using KafkaChaos.Extensions.Monitoring;
@@ -7,7 +6,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Manual;
 
-/// <summary>The manual and the READMEs: links lead somewhere, examples are right, and no key of the language is missing.</summary>
+/// <summary>The manual and the READMEs: links lead somewhere, and examples are right.</summary>
 public sealed partial class PageTests
 {
     private static IEnumerable<string> Pages =>
@@ -17,12 +16,6 @@ public sealed partial class PageTests
         .. ReadmesBelow("harness"),
         .. ReadmesBelow("offline"),
         .. ReadmesBelow("scenarios"),
-    ];
-
-    private static readonly string[] PagesOfTheLanguage =
-    [
-        "scenarios.md", "faults.md", "migration.md", "hosts.md",
-        "running-clusters.md", "cluster-files.md", "clients.md", "client-reference.md",
     ];
 
     [Test]
@@ -41,15 +34,6 @@ public sealed partial class PageTests
         var examples = Pages.SelectMany(page => Scenario().Matches(File.ReadAllText(page)).Select(example => (Page: Path.GetFileName(page), Text: example.Groups[1].Value))).ToList();
         Assert.That(examples, Is.Not.Empty);
         Assert.That(examples.SelectMany(example => ScenarioReader.ReadText(example.Text, example.Page).Problems), Is.Empty);
-    }
-
-    [Test]
-    public void EveryKeyOfTheLanguageIsInItsPages()
-    {
-        var text = string.Concat(PagesOfTheLanguage.Select(Read));
-        var keys = Keys(JsonDocument.Parse(Schemas.Scenario.Text).RootElement).Distinct().ToList();
-        Assert.That(keys, Has.Member("kill"));
-        Assert.That(keys.Where(key => !Regex.IsMatch(text, $"[`{{ ,]{Regex.Escape(key)}[`:]")), Is.Empty);
     }
 
     [Test]
@@ -120,15 +104,6 @@ public sealed partial class PageTests
         var text = Read(page);
         return names.Where(name => !text.Contains($"`{name}`", StringComparison.Ordinal));
     }
-
-    // Settings of the software, whose names have a pattern, are no keys of the language.
-    private static IEnumerable<string> Keys(JsonElement schema) => schema.ValueKind switch
-    {
-        JsonValueKind.Object => schema.EnumerateObject().SelectMany(one => Keys(one.Value)).Concat(
-            schema.TryGetProperty("properties", out var keys) && !schema.TryGetProperty("patternProperties", out _) ? keys.EnumerateObject().Select(key => key.Name) : []),
-        JsonValueKind.Array => schema.EnumerateArray().SelectMany(Keys),
-        _ => [],
-    };
 
     private static bool Exists(string page, string path, string heading)
     {

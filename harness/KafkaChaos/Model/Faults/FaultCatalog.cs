@@ -140,23 +140,25 @@ internal static class FaultCatalog
 
     private static FaultKind[] Restarts() =>
     [
-        Rolling(Fault.Restart, "restart", "Stopped and started again, on the same disk.",
+        Rolling(Fault.Restart, "restart", "The nodes are stopped and started again, on the same disk.",
             "restart", "restarted", "was restarted", Ability.None),
         new(Fault.HardRestart, "hard-restart",
-            "Killed and started again at once, on the same disk, as a supervisor does after a crash.")
+            "The nodes are killed and started again at once, on the same disk, as a supervisor does after a crash.")
         {
             Noun = "hard restart", Did = "hard-restarted", Done = "crashed, was started again",
             Leaves = Paused, BeginsWith = Fault.Kill, IsRolling = true, Running = true, Prefers = Ability.OneInstant,
         },
-        Rolling(Fault.NewAddress, "new-address", "Restarted with another address under the same name, as a replaced pod is.",
+        Rolling(Fault.NewAddress, "new-address",
+            "The nodes restart with another address under the same name, as a replaced pod does.",
             "address change", "changed the address of", "has a new address", Ability.Network)
             with { NamesCachedFor = FaultKind.AddressCacheTime },
-        Rolling(Fault.Upgrade, "upgrade", "Replaced by a newer version, on the same disk.",
+        Rolling(Fault.Upgrade, "upgrade", "The nodes are replaced by a newer version, on the same disk.",
             "upgrade", "upgraded", "was upgraded", Ability.Releases),
-        Rolling(Fault.Downgrade, "downgrade", "Replaced by an older version, on the same disk.",
+        Rolling(Fault.Downgrade, "downgrade", "The nodes are replaced by an older version, on the same disk.",
             "downgrade", "downgraded", "was downgraded", Ability.Releases),
         Rolling(Fault.Migrate, "migrate",
-            "One step of the way from ZooKeeper to KRaft, or back: nodes restart with other settings, and Kafka confirms it.",
+            "One stage of the way from ZooKeeper to KRaft, or back. Nodes restart with other settings, and Kafka "
+            + "confirms it.",
             "migration", "migrated", "was restarted for the migration", Ability.Releases),
     ];
 

@@ -9,10 +9,13 @@ internal sealed class ClientLimitsReader : SectionReader<ClientLimits>
         "unavailable-at-most", Units.Duration, "A producer's longest time without an acknowledgement, for each partition.");
 
     private static readonly Field<TimeSpan> P99 = new(
-        "p99-at-most", Units.Duration, "In what time 99% of a producer's records are acknowledged: before, during and after each fault.");
+        "p99-at-most", Units.Duration,
+            "The time within which 99% of a producer's records must be acknowledged: before, during and after "
+            + "each fault.");
 
     private static readonly Field<TimeSpan> Delivered = new(
-        "delivered-within", Units.Duration, "From a record's acknowledgement until a consumer has it.");
+        "delivered-within", Units.Duration,
+            "The longest time from a record's acknowledgement until a consumer has it.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Unavailable, P99, Delivered];
 

@@ -16,10 +16,10 @@ internal static class ClientProgramFields
     public static readonly Field<ClientLibrary> Client = new(
         "client",
         Words.Choice([.. ClientLibrary.All.Select(library => (library.Name, library))]),
-        "A ready client, with its stock settings; KafkaChaos's own tuned client where left out.");
+        "A stock library with its default settings. Default: KafkaChaos's own client, which has short timeouts.");
 
     public static readonly Field<string> Image = new("image", Words.Matching("an image with its tag, such as team/client:1.4", ImagePattern),
-        "Your own client, which reports as Kafka's verifiable clients do.");
+        "The image of your own client, which reports as Kafka's verifiable clients do.");
 
     public static readonly Field<string> StartsDuring = new(
         "starts-during", Words.Name, "The name of a step. The client starts when that has taken effect.");
@@ -28,7 +28,7 @@ internal static class ClientProgramFields
         "config", Words.Text("the name of a file"), "The file with the client's settings, or that of a Spring Boot or .NET application. FILE#prod chooses a profile.");
 
     private static readonly Field<string> Version = new(
-        "version", Words.Version, "With client: java, the release of Kafka that it comes from; the cluster's where left out.");
+        "version", Words.Version, "With client: java, the Kafka release that it comes from. Default: the cluster's.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Command = new(
         "command", new ListReader<string>("words", Words.Text("a word")), "With image, what runs in place of its entry point.");
@@ -39,7 +39,7 @@ internal static class ClientProgramFields
         "With image, its environment variables.");
 
     private static readonly Field<string> Zone = new(
-        "zone", Words.PlaceName, "The zone whose faults and latencies reach the client; outside of all zones where left out.");
+        "zone", Words.PlaceName, "The zone whose faults and latencies reach the client. Default: outside all zones.");
 
     public static IReadOnlyList<Field> Fields { get; } = [Client, Version, Image, Command, Environment, Zone, StartsDuring, Properties];
 

@@ -6,7 +6,8 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Reads one producer; its name is the key above.</summary>
 internal sealed class ProducerLoadReader : SectionReader<ProducerLoad>
 {
-    private static readonly Field<IReadOnlyList<string>> Topic = new("topic", new TopicNamesReader(), "The topics that it writes to; all where left out.");
+    private static readonly Field<IReadOnlyList<string>> Topic = new("topic", new TopicNamesReader(),
+        "The topics that it writes to. Default: all.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Topic, .. ProducerFields.Fields];
 
@@ -23,19 +24,23 @@ internal sealed class ConsumerLoadReader : SectionReader<ConsumerLoad>
 {
     /// <summary>True for committed records only.</summary>
     internal static readonly Field<bool> Isolation = new(
-        "isolation", Words.Choice(("read-committed", true), ("read-uncommitted", false)), "Whether it reads only what was committed; read-committed where left out.");
+        "isolation", Words.Choice(("read-committed", true), ("read-uncommitted", false)),
+            "Whether it reads only what was committed. Default: read-committed.");
 
     private const int MostMembers = 100;
     private const int MostContainers = 10;
 
-    private static readonly Field<IReadOnlyList<string>> Topic = new("topic", new TopicNamesReader(), "The topics that it reads; all where left out.");
-    private static readonly Field<string> Group = new("group", Words.PlaceName, "The consumer group; partitions are assigned where left out.");
-    private static readonly Field<int> Members = new("members", Units.Count(1, MostMembers), "How many consumers; 1 where left out.");
+    private static readonly Field<IReadOnlyList<string>> Topic = new("topic", new TopicNamesReader(),
+        "The topics that it reads. Default: all.");
+    private static readonly Field<string> Group = new("group", Words.PlaceName,
+        "The consumer group. Without one, the partitions are assigned.");
+    private static readonly Field<int> Members = new("members", Units.Count(1, MostMembers),
+        "How many consumers it has. Default: 1.");
 
     private static readonly Field<IReadOnlyDictionary<string, string>> Settings = new(
         "settings",
         new SettingsReader("a consumer", OwnedClientSettings.Consumer, ["heartbeat.interval.ms", "max.poll.interval.ms", "session.timeout.ms", "socket.timeout.ms"], []),
-        "Settings of the client by its library's names, which are librdkafka's for the harness's own client.");
+        "The client's settings by its library's names. KafkaChaos's own client is librdkafka.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Topic, Group, Members, Isolation, Settings, .. ClientProgramFields.Fields];
 

@@ -36,10 +36,12 @@ internal sealed class ShortLoadReader : SectionReader<Load>
 {
     private const int MostConsumers = 100;
 
-    private static readonly Field<int> Consumers = new("consumers", Units.Count(0, MostConsumers), "Consumers over all topics, with assigned partitions; none where left out.");
+    private static readonly Field<int> Consumers = new("consumers", Units.Count(0, MostConsumers),
+        "How many consumers read all topics, with assigned partitions. Default: none.");
 
     /// <summary>Of both forms.</summary>
-    internal static readonly Field<double> ProbeRate = new("quorum-probe", Units.Rate, "Writes of the quorum probe; the harness's own rate where left out.");
+    internal static readonly Field<double> ProbeRate = new("quorum-probe", Units.Rate,
+        "The rate of test writes to the quorum. Default: 5/s.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [.. ProducerFields.Fields, Consumers, ProbeRate];
 
@@ -58,8 +60,10 @@ internal sealed class ShortLoadReader : SectionReader<Load>
 /// <summary>Reads a load of several clients.</summary>
 internal sealed class LongLoadReader : SectionReader<Load>
 {
-    private static readonly Field<IReadOnlyList<Named<ProducerLoad>>> Producers = new("producers", new NamedReader<ProducerLoad>("producers", Words.Name, new ProducerLoadReader()), "What is written, and how.", Required: true);
-    private static readonly Field<IReadOnlyList<Named<ConsumerLoad>>> Consumers = new("consumers", new NamedReader<ConsumerLoad>("consumers", Words.Name, new ConsumerLoadReader()), "What reads while faults happen.");
+    private static readonly Field<IReadOnlyList<Named<ProducerLoad>>> Producers = new("producers", new NamedReader<ProducerLoad>("producers", Words.Name, new ProducerLoadReader()),
+        "The producers, by names that you choose.", Required: true);
+    private static readonly Field<IReadOnlyList<Named<ConsumerLoad>>> Consumers = new("consumers", new NamedReader<ConsumerLoad>("consumers", Words.Name, new ConsumerLoadReader()),
+        "The consumers, by names that you choose.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Producers, Consumers, ShortLoadReader.ProbeRate];
 

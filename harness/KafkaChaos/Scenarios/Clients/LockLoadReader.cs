@@ -11,8 +11,10 @@ internal sealed class LockLoadReader : SectionReader<LockLoad>
     private static readonly TimeSpan MinTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(10);
 
-    private static readonly Field<int> Sessions = new("sessions", Units.Count(2, MaxSessions), "How many compete.", Required: true);
-    private static readonly Field<TimeSpan> Timeout = new("session-timeout", Units.Duration, "What each asks for; 6s where left out.");
+    private static readonly Field<int> Sessions = new("sessions", Units.Count(2, MaxSessions),
+        "How many sessions compete.", Required: true);
+    private static readonly Field<TimeSpan> Timeout = new("session-timeout", Units.Duration,
+        "The timeout that each asks for. Default: 6s.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Sessions, Timeout];
 

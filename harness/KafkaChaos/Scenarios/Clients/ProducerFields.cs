@@ -16,23 +16,30 @@ internal static class ProducerFields
     // The other half is for the commit, and for the faults that it is to live through.
     private const double MostOfTimeout = 0.5;
 
-    private static readonly Field<double> Rate = new("rate", new ProducerRateReader(), "Records a second over its partitions; the schedule does not wait for answers.", Required: true);
+    private static readonly Field<double> Rate = new("rate", new ProducerRateReader(),
+        "The records per second over all its partitions. They are due at this rate even while the cluster doesn't "
+        + "answer.", Required: true);
 
     private static readonly Field<Acks> AcksField = new(
         "acks",
         Words.Choice(("all", Acks.All), ("leader", Acks.Leader), ("none", Acks.None), ("1", Acks.Leader), ("0", Acks.None)),
-        "Replicas that acknowledge a record; left out, all, or what the library of a ready client has.");
+        "The replicas that acknowledge a record: all, leader (1) or none (0). Default: all, or what a stock "
+        + "library has.");
 
-    private static readonly Field<bool> Idempotence = new("idempotence", Words.YesNo, "The producer's enable.idempotence; left out, true with acks all and else false.");
+    private static readonly Field<bool> Idempotence = new("idempotence", Words.YesNo,
+        "The producer's enable.idempotence, which needs acks: all. Default: true with acks: all.");
 
-    private static readonly Field<int> Record = new("record", Units.Size(LeastRecord, MostRecord), "Size of a record's value; 100B where left out.");
+    private static readonly Field<int> Record = new("record", Units.Size(LeastRecord, MostRecord),
+        "The size of a record's value, from 32B to 1000000B. Default: 100B.");
 
     private static readonly Field<Keys> KeysField = new(
         "keys",
         Words.Choice(("per-partition", Keys.PerPartition), ("hashed", Keys.Hashed)),
-        "Records without keys to each partition in turn, or keyed so that the partitioner chooses; per-partition where left out.");
+        "With per-partition, records have no key, and take the partitions in turn. With hashed, Java's "
+        + "partitioner chooses by a key. Default: per-partition.");
 
-    private static readonly Field<int> Transactions = new("transactions", Units.Count(1, MostInTransaction), "Records in each transaction; no transactions where left out.");
+    private static readonly Field<int> Transactions = new("transactions", Units.Count(1, MostInTransaction),
+        "The records in each transaction. Default: no transactions.");
 
     private static readonly Field<int> AbortEvery = new(
         "abort-every", Units.Count(2, 1000), "Aborts one in this many transactions, after its records were written.");
@@ -40,9 +47,10 @@ internal static class ProducerFields
     private static readonly Field<IReadOnlyDictionary<string, string>> Settings = new(
         "settings",
         new SettingsReader("a producer", OwnedClientSettings.Producer, ["delivery.timeout.ms", "message.timeout.ms", "request.timeout.ms", "socket.timeout.ms", TransactionTimeout], []),
-        "Settings of the client by its library's names, which are librdkafka's for the harness's own client.");
+        "The client's settings by its library's names. KafkaChaos's own client is librdkafka.");
 
-    private static readonly Field<string> Java = new("java", Words.Version, "A release of Kafka whose Java client writes to one topic, with the harness's short timeouts.");
+    private static readonly Field<string> Java = new("java", Words.Version,
+        "A Kafka release whose Java client writes to one topic, with KafkaChaos's short timeouts.");
 
     internal static IReadOnlyList<Field> Fields { get; } =
         [Rate, AcksField, Idempotence, Record, KeysField, Transactions, AbortEvery, Settings, Java, .. ClientProgramFields.Fields];

@@ -18,12 +18,13 @@ internal sealed class LimitReader() : EitherReader<Limit<long>>(Most, Map)
 
 internal sealed class LimitMapReader : SectionReader<Limit<long>>
 {
-    private static readonly Field<int> AtMost = new("at-most", LimitReader.Most, "Not more than these.");
+    private static readonly Field<int> AtMost = new("at-most", LimitReader.Most, "The highest number that passes.");
 
     // At least none always holds, and would prove nothing.
-    private static readonly Field<int> AtLeast = new("at-least", Units.Count(1, int.MaxValue), "Not fewer than these.");
+    private static readonly Field<int> AtLeast = new("at-least", Units.Count(1, int.MaxValue),
+        "The lowest number that passes. Use it to prove that a fault does harm.");
 
-    private static readonly Field<int> Exactly = new("exactly", LimitReader.Most, "These and no other number.");
+    private static readonly Field<int> Exactly = new("exactly", LimitReader.Most, "The only number that passes.");
 
     internal override IReadOnlyList<Field> ExactlyOneOf { get; } = [AtMost, AtLeast, Exactly];
 

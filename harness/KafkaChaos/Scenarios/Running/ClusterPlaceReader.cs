@@ -11,19 +11,26 @@ internal sealed class ClusterPlaceReader : SectionReader<ClusterPlace>
     private const int MostNodes = 1000;
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Bootstrap = new("bootstrap", new NamesReader("an address or a list of them", Words.Address), "Some of the brokers, such as kafka-1:9092.", Required: true);
-    private static readonly Field<IReadOnlyList<Placed<string>>> ZooKeeper = new("zookeeper", new NamesReader("an address or a list of them", Words.ZooKeeperAddress), "The ZooKeepers, as brokers connect to them. Left out, KafkaChaos looks at what the cluster tells its clients.");
-    private static readonly Field<IReadOnlyDictionary<string, string>> Client = new("client", new SecurityReader(), "Encryption and login, by librdkafka's names. ${NAME} stands for an environment variable.");
-    private static readonly Field<int> AtOnce = new("at-once", Units.Count(1, MostNodes), "How many nodes may be down at once. Left out: those of one zone.");
+    private static readonly Field<IReadOnlyList<Placed<string>>> ZooKeeper = new("zookeeper", new NamesReader("an address or a list of them", Words.ZooKeeperAddress),
+        "The ZooKeeper servers, as brokers connect to them. Without them, KafkaChaos polls what the cluster tells "
+        + "its clients.");
+    private static readonly Field<IReadOnlyDictionary<string, string>> Client = new("client", new SecurityReader(),
+        "Encryption and authentication, by librdkafka's names. ${NAME} stands for an environment variable.");
+    private static readonly Field<int> AtOnce = new("at-once", Units.Count(1, MostNodes),
+        "How many nodes may be down at once. Default: those of one zone.");
 
     internal static Field<IReadOnlyList<Named<BreakableNode>>> Nodes { get; } = new("nodes", new NamedReader<BreakableNode>("nodes that may be broken", Words.NodeName, new BreakableNodeReader()), "The nodes that a run may break. It touches no other. watch ignores them.");
 
     internal static Field<IReadOnlyDictionary<Fault, CommandTemplate>> Faults { get; } = new("faults", new FaultCommandsReader(), "The commands that kill, stop and start a node.");
 
-    internal static Field<string> Compose { get; } = new("compose", Words.Text("the name of a compose project"), "The compose project whose containers the nodes are, in place of commands.");
+    internal static Field<string> Compose { get; } = new("compose", Words.Text("the name of a compose project"),
+        "The Compose project whose containers are the nodes, in place of commands.");
 
-    internal static Field<IReadOnlyList<Named<string>>> Containers { get; } = new("containers", new NamedReader<string>("the values of labels", Words.Text("a label"), Words.Text("the value of a label")), "Labels of the containers that the nodes are, in place of commands or beside compose.");
+    internal static Field<IReadOnlyList<Named<string>>> Containers { get; } = new("containers", new NamedReader<string>("the values of labels", Words.Text("a label"), Words.Text("the value of a label")),
+        "The labels of the containers that are the nodes, in place of commands or beside compose.");
 
-    internal static Field<KubernetesPlace> Kubernetes { get; } = new("kubernetes", new KubernetesPlaceReader(), "Where the pods are that the nodes are, in place of commands.");
+    internal static Field<KubernetesPlace> Kubernetes { get; } = new("kubernetes", new KubernetesPlaceReader(),
+        "The pods that are the nodes, in place of commands.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Bootstrap, ZooKeeper, Client, Nodes, Faults, Compose, Containers, Kubernetes, AtOnce];
 
@@ -60,11 +67,16 @@ internal sealed class ClusterPlaceReader : SectionReader<ClusterPlace>
 internal sealed class BreakableNodeReader : SectionReader<BreakableNode>
 {
     private static readonly Field<string> Zone = new("zone", Words.PlaceName, "The zone that it fails with.", Required: true);
-    private static readonly Field<string> Host = new("host", Words.CommandWord, "Where it runs, for commands; of a container or pod, its name; or a compose service. Left out, the node's own name.");
-    private static readonly Field<int> Id = new("id", Units.Count(0, int.MaxValue), "The broker's id, where its host doesn't tell which one it is.");
-    private static readonly Field<string> Service = new("service", Words.CommandWord, "What {service} stands for in commands. Left out, kafka or zookeeper.");
+    private static readonly Field<string> Host = new("host", Words.CommandWord,
+        "Its host for commands, or the name of its container, pod or Compose service. Default: the node's own "
+        + "name.");
+    private static readonly Field<int> Id = new("id", Units.Count(0, int.MaxValue),
+        "The broker's id, if its host doesn't tell which one it is.");
+    private static readonly Field<string> Service = new("service", Words.CommandWord,
+        "What {service} stands for in commands. Default: kafka or zookeeper.");
 
-    private static readonly Field<string> ZooKeeper = new("zookeeper", Words.Address, "Where it listens, of a ZooKeeper that isn't called so under cluster.zookeeper.");
+    private static readonly Field<string> ZooKeeper = new("zookeeper", Words.Address,
+        "The address of a ZooKeeper server that has another name under cluster.zookeeper.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Zone, Host, Id, Service, ZooKeeper];
 

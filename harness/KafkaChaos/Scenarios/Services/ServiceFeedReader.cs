@@ -24,19 +24,20 @@ internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
     private static readonly Field<string> Method = new(
         "method",
         Words.Choice(("POST", "POST"), ("PUT", "PUT"), ("PATCH", "PATCH"), ("GET", "GET")),
-        "Of the requests; POST by default.");
+        "The method of each request. Default: POST.");
 
     private static readonly Field<string> Key =
-        new("key", Words.Text("a template in quotes"), "Of a record; {id} by default.");
+        new("key", Words.Text("a template in quotes"), "The key of each record. Default: {id}.");
 
     private static readonly Field<string> Value = new(
-        "value", Words.Text("a template in quotes"), "The value or body, with {id} or {uuid}; a small JSON object by default.");
+        "value", Words.Text("a template in quotes"),
+            "The value or body, with {id} or {uuid} in it. Default: a small JSON object.");
 
     private static readonly Field<IReadOnlyList<Named<string>>> Headers = new(
         "headers",
         new NamedReader<string>(
             "values", Words.Matching("a header's name", HeaderPattern), Words.Matching("one line of ASCII", LinePattern)),
-        "Of each record or request. ${NAME} takes a value from KafkaChaos's environment.");
+        "The headers of each record or request. ${NAME} takes a value from KafkaChaos's environment.");
 
     private static readonly Field<string> Sample = new(
         "sample",
@@ -44,7 +45,9 @@ internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
         "A text in one record that your own code writes to the topic. That record is the template, in any format.");
 
     private static readonly Field<double> Rate =
-        new("rate", Units.Rate, "Inputs a second; by default 10/s, or less if the service is too slow for that.");
+        new("rate", Units.Rate,
+            "From 0.1 to 2,000 records, or 500 requests, per second. Default: 10/s, or less if the service is too "
+            + "slow for that.");
 
     private static readonly Field<TimeSpan> ReadyAfter = new(
         "ready-after", Units.Duration, "How long the service gets no request after each of its starts.");

@@ -29,10 +29,10 @@ internal sealed class ServiceReader : SectionReader<TeamService>
         Words.Matching("the name of a service, such as billing", NamePattern);
 
     private static readonly Field<string> Name =
-        new("name", ServiceName, "As its Compose file and steps call it.", Required: true);
+        new("name", ServiceName, "Its name in its Compose file, and in steps.", Required: true);
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Compose = new(
-        ComposeKey, new NamesReader("a file or a list of files"), "Its Compose file, by the path from this file.");
+        ComposeKey, new NamesReader("a file or a list of files"), "Its Compose files, by their paths from this file.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> With = new(
         "with", new NamesReader("a service or a list of services", ServiceName), "More services of that file to start.");
@@ -49,13 +49,15 @@ internal sealed class ServiceReader : SectionReader<TeamService>
     private static readonly Field<IReadOnlyList<Placed<string>>> HostCommand = new(
         HostCommandKey,
         new ListReader<string>("words", new ScalarReader<string>("a word", ParseArgument)),
-        "The program and arguments that start it on your machine. A run asks first.");
+        "The program and arguments that start one instance on your machine. A run asks first.");
 
     private static readonly Field<string> SetUp = new(
-        SetUpKey, Words.Text("a shell command"), "Runs on your machine before the first input, until it succeeds.");
+        SetUpKey, Words.Text("a shell command"),
+            "A shell command that runs on your machine before the first input. It is repeated until it succeeds, "
+            + "for 90s or pause-at-most, and one try may take 10 minutes.");
 
     private static readonly Field<string> Folder = new(
-        FolderKey, Words.Text("a folder"), "Where commands on your machine run; this file's folder by default.");
+        FolderKey, Words.Text("a folder"), "The folder of the commands on your machine. Default: this file's.");
 
     private static readonly Field<IReadOnlyList<Named<string>>> Variables = new(
         "env",
@@ -69,37 +71,43 @@ internal sealed class ServiceReader : SectionReader<TeamService>
         "Where it expects Kafka, if neither its Compose file nor its environment shows that.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Zone = new(
-        "zone", new NamesReader("a zone or a list of zones"), "The zones that its instances take in turn; none by default.");
+        "zone", new NamesReader("a zone or a list of zones"),
+            "The zones that its instances take in turn. An instance fails with its zone, but keeps its disk. "
+            + "Default: none.");
 
     private static readonly Field<int> Instances =
-        new("instances", Units.Count(1, MaxInstances), "How many run; 1 by default.");
+        new("instances", Units.Count(1, MaxInstances), "How many instances run. Default: 1.");
 
     private static readonly Field<string> Group = new(
-        "group", Words.Text("a group id"), "Its consumer group; by default, the first that commits offsets of its input.");
+        "group", Words.Text("a group id"), "Its consumer group. Default: the first that commits offsets of its input.");
 
     private static readonly Field<ServiceFeed> Input =
-        new("input", new ServiceFeedReader(), "What it is fed.", Required: true);
+        new("input", new ServiceFeedReader(), "Its inputs: records in a topic, or HTTP requests.", Required: true);
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Output = new(
         "output",
         new NamesReader("a topic or a list of topics", Words.Matching($"{Words.TopicName.Expected}, or log:NAME", OutputPattern)),
-        "Its output topics, with dead letters. log:NAME is the log of a service; by default, its own log counts.");
+        "Its output topics, those for dead letters included, or log:NAME for the log of a service. The topology "
+        + "must have them, and the input topic. Default: its own log.");
 
     private static readonly Field<string> OutputCommand = new(
-        "output-command", Words.Text("a shell command"), "Prints the ids that have arrived, as a query of its database does.");
+        "output-command", Words.Text("a shell command"),
+            "A shell command that prints the id of every input that has arrived, such as a query of its database. "
+            + "It may take 60s.");
 
     private static readonly Field<string> OutputContainer = new(
-        OutputContainerKey, ServiceName, "The service in whose container that command runs, or localhost; this one by default.");
+        OutputContainerKey, ServiceName,
+            "The service in whose container that command runs, or localhost. Default: this service.");
 
     private static readonly Field<bool> ExactlyOnce = new("exactly-once", Words.YesNo, "Whether a duplicate is a failure.");
     private static readonly Field<bool> MayExit =
         new(MayExitKey, Words.YesNo, "Whether it may end by itself, to be restarted.");
 
     private static readonly Field<TimeSpan> PauseLimit = new(
-        "pause-at-most", Units.Duration, "How long an input may wait beyond the cluster's outage; 90s by default.");
+        "pause-at-most", Units.Duration, "How long an input may wait beyond the cluster's outage. Default: 90s.");
 
     private static readonly Field<TimeSpan> AnswerLimit = new(
-        "answers-within", Units.Duration, "How long an HTTP answer may take; by default, a slow one is only noted.");
+        "answers-within", Units.Duration, "How long an HTTP answer may take. Without it, a slow one is only noted.");
 
     private static readonly Field<IReadOnlyList<Placed<ServiceConsent>>> Allow = new(
         "allow",

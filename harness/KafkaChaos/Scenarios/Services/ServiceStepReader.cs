@@ -8,12 +8,13 @@ internal sealed class ServiceStepReader : SectionReader<ServiceStep>
     private static readonly Field<bool> AfterCommit = new(
         "after",
         Words.Choice(("commit", true)),
-        "Also waits until inputs are waiting, and the service has committed, or its commit interval has passed.");
+        "Kills it once inputs are stuck in an outage, and it has committed offsets or its commit interval has passed.");
 
     private static readonly Field<ServiceStartWait> Wait = new(
         "wait",
         Words.Choice(("startup", ServiceStartWait.Startup), ("outputs", ServiceStartWait.Outputs)),
-        "Ends the step after the time that the service needed to start in the warm-up, or when it passes on new inputs.");
+        "With startup, the step lasts as long as the service's first start did. With outputs, it lasts until the "
+        + "service works again.");
 
     private static readonly Field<bool> FromDatabase = new(
         "from", Words.Choice(("database", true)), "The container that holds its output.", Required: true);
@@ -21,9 +22,10 @@ internal sealed class ServiceStepReader : SectionReader<ServiceStep>
     private static readonly Field<bool> Resets = new(
         "connections",
         Words.Choice(("hang", false), ("reset", true)),
-        "Whether the service's writes wait, which is the default, or fail at once.");
+        "Whether the service's writes hang, which is the default, or fail at once.");
 
-    private static readonly Field<int> Instance = new("instance", Units.Count(1, 99), "One of its instances; all by default.");
+    private static readonly Field<int> Instance = new("instance", Units.Count(1, 99),
+        "One of its instances. Default: all.");
 
     private static readonly IReadOnlyList<Field<ServiceStep>> Faults =
     [

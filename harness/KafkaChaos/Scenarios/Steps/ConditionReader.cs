@@ -32,9 +32,10 @@ internal sealed class ConditionReader() : EitherReader<Condition>(Word, Map)
 internal sealed class ConditionMapReader : SectionReader<Condition>
 {
     private static readonly Field<int> Records = new(
-        "acknowledged", Units.Count(1, int.MaxValue), "Records acknowledged since the load began.");
+        "acknowledged", Units.Count(1, int.MaxValue), "So many records were acknowledged since the load began.");
 
-    private static readonly Field<Target> Shrunk = new("isr-shrunk", new PartitionReader(), "A partition whose ISR lacks a replica.");
+    private static readonly Field<Target> Shrunk = new("isr-shrunk", new PartitionReader(),
+        "This partition's ISR lacks at least one replica.");
 
     private static readonly Field<int> To = new(
         "to", Units.Count(1, int.MaxValue), "With isr-shrunk: the most replicas that may be left in the ISR.");

@@ -8,7 +8,7 @@ internal static class CoordinatorFields
     private static readonly Field<string> Group = new(
         "group-coordinator",
         Words.Text("a group id"),
-        "The broker that coordinates this consumer group at the moment of the fault.");
+        "The broker that coordinates this consumer group when the step is due. Not for running clusters.");
 
     private static readonly Field<string> NotGroup = new(
         "not-group-coordinator", Group.Reader, "One broker that is neither this group's coordinator nor the controller.");
@@ -16,7 +16,8 @@ internal static class CoordinatorFields
     private static readonly Field<string> Transactions = new(
         "transaction-coordinator",
         Words.Text("a transactional id"),
-        "The broker that coordinates this transactional id at the moment of the fault. A producer's id is its name.");
+        "The broker that coordinates this transactional id when the step is due. A producer's id is its name. Not "
+        + "for running clusters.");
 
     public static IReadOnlyList<Field> All { get; } = [Group, NotGroup, Transactions];
 

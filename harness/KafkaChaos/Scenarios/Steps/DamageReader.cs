@@ -15,18 +15,19 @@ internal sealed class DamageReader() : FaultReader(How, FileField, Which, Partit
     private static readonly Field<DataFile> FileField = new(
         "file",
         Choice<DataFile>(),
-        "The kind of file; log where left out, which is the partitions on a broker, and the metadata log on other nodes.");
+        "The kind of file. Default: log, which is the partitions on a broker, and the metadata log on other nodes.");
 
     private static readonly Field<FileChoice> Which = new(
-        "which", Choice<FileChoice>(), "Which of these files, by their age; newest where left out.");
+        "which", Choice<FileChoice>(), "Which of these files, by their age. Default: newest.");
 
     private static readonly Field<Target.LeaderOf> Partition = new(
-        "partition", new LeaderOfReader(), "The one partition whose files are hit; those of every topic where left out.");
+        "partition", new LeaderOfReader(), "The one partition whose files are hit. Default: those of every topic.");
 
     private static readonly Field<StartOutcome> Outcome = new(
         "outcome",
         Choice<StartOutcome>(),
-        "What the node must do at its next start. Left out, starts for a newest log that is torn or empty, and else either.");
+        "What the node must do at its next start. Default: starts for a newest log that is torn or empty, and "
+        + "else either.");
 
     internal override IEnumerable<(string Key, string Value)> Write(FaultOptions options)
     {

@@ -67,7 +67,9 @@ internal sealed class ShutdownReader() : FaultReader(Grace)
     private static readonly TimeSpan Least = TimeSpan.FromSeconds(1);
 
     internal static Field<TimeSpan> Grace { get; } = new(
-        "grace", Units.Duration, "How long a process may take to shut down before it is killed; left out, as long as its software takes at most.");
+        "grace", Units.Duration,
+            "How long a process may take to shut down before it is killed. Default: as long as its software takes "
+            + "at most.");
 
     /// <summary>Null where none is given, or where it is wrong and reported.</summary>
     internal static TimeSpan? GraceOf(Section section)
@@ -93,7 +95,8 @@ internal sealed class ShutdownReader() : FaultReader(Grace)
 internal sealed class IsolateReader() : FaultReader(From, DirectionField)
 {
     private static readonly Field<FaultOptions.Isolation> From = new(
-        "from", new IsolatedFromReader(Where), "Whom the target no longer reaches: kinds of peers, or another target; all where left out.");
+        "from", new IsolatedFromReader(Where),
+            "Whom the target no longer reaches: kinds of peers, or another target. Default: all.");
 
     private static readonly (string Word, Direction Value)[] Directions =
         [("both", Direction.Both), ("in", Direction.In), ("out", Direction.Out), ("connections-in", Direction.ConnectionsIn)];
@@ -101,8 +104,8 @@ internal sealed class IsolateReader() : FaultReader(From, DirectionField)
     private static readonly Field<Direction> DirectionField = new(
         "direction",
         Words.Choice(Directions),
-        "Which packets are dropped, as seen from the target; both where left out. "
-            + "connections-in blocks only connections that others open to it, as a firewall does.");
+        "Which packets are dropped, as seen from the target. connections-in blocks only connections that others "
+        + "open to it, as a firewall does. Default: both.");
 
     protected override FaultOptions Options(Section section, Target? target)
     {
@@ -152,11 +155,13 @@ internal sealed class IsolateReader() : FaultReader(From, DirectionField)
 /// <summary>Reads <c>slow:</c>.</summary>
 internal sealed class SlowReader() : FaultReader(Toward, Delay, Jitter, Loss, Rate)
 {
-    private static readonly Field<Target> Toward = new("toward", Where, "The other end; everybody where left out.");
-    private static readonly Field<TimeSpan> Delay = new("delay", Units.Duration, "Added to every packet that the target receives.");
-    private static readonly Field<TimeSpan> Jitter = new("jitter", Units.Duration, "Most that a delay differs from delay; at most that.");
-    private static readonly Field<double> Loss = new("loss", NetworkUnits.Share, "Share of packets lost.");
-    private static readonly Field<long> Rate = new("rate", NetworkUnits.BytesPerSecond, "Limit of the rate.");
+    private static readonly Field<Target> Toward = new("toward", Where, "The other end. Default: everybody.");
+    private static readonly Field<TimeSpan> Delay = new("delay", Units.Duration,
+        "The delay of every packet that the target receives.");
+    private static readonly Field<TimeSpan> Jitter = new("jitter", Units.Duration,
+        "By how much a packet's delay may vary, at most by the delay itself.");
+    private static readonly Field<double> Loss = new("loss", NetworkUnits.Share, "The share of packets that are lost.");
+    private static readonly Field<long> Rate = new("rate", NetworkUnits.BytesPerSecond, "The limit of the bandwidth.");
 
     internal override IReadOnlyList<IReadOnlyList<Field>> Ways { get; } = [[Delay], [Loss], [Rate]];
 

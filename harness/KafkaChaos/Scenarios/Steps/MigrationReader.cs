@@ -8,7 +8,9 @@ internal sealed class MigrationReader : FaultReader
     private static readonly Field<MigrationStage> To = new(
         "to",
         Words.Choice(("bridge", MigrationStage.Bridge), ("kraft", MigrationStage.KRaft), ("done", MigrationStage.Done), ("zookeeper", MigrationStage.ZooKeeper)),
-        "The next stage: bridge, in which the controllers copy the metadata and go on writing it to ZooKeeper; kraft, in which brokers run without ZooKeeper; done, from which there is no way back; or one stage back, to bridge or zookeeper.",
+        "The next stage. In bridge, the controllers copy the metadata, and go on writing it to ZooKeeper. In "
+        + "kraft, brokers run without ZooKeeper. From done, there is no rollback. Or go one stage back, to bridge "
+        + "or zookeeper.",
         Required: true);
 
     private static readonly Field<bool> Forget = new(
@@ -24,14 +26,14 @@ internal sealed class MigrationReader : FaultReader
     private static readonly Field<bool> Takeover = new(
         "takeover",
         Words.Choice(("at-once", false), ("full-in-sync", true)),
-        "On the way to bridge: when KRaft takes over. With full-in-sync, the controllers are down until the last broker "
-            + "is in sync again, which avoids a hang of Kafka. Left out, at-once, as in Kafka's manual.");
+        "On the way to bridge: when KRaft takes over. With full-in-sync, the controllers are down until the last "
+        + "broker is in sync again, which avoids a hang of Kafka. Default: at-once, as in Kafka's manual.");
 
     private static readonly Field<bool> Hang = new(
         "hang",
         Words.Choice(("fail", false), ("restart", true)),
-        "On the way to bridge: what to do if a broker meets Kafka's known hang when KRaft takes over. "
-            + "With restart, it is restarted, and the result says so. Left out, fail.");
+        "On the way to bridge: what to do if a broker meets Kafka's known hang when KRaft takes over. With "
+        + "restart, it is restarted, and the result says so. Default: fail.");
 
     internal override IReadOnlyList<Field> Fields { get; } =
         [To, ReplacementReader.RollingField, ReplacementReader.Wait, Forget, Crash, Takeover, Hang];

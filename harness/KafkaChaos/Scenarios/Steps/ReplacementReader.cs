@@ -14,12 +14,13 @@ internal sealed class ReplacementReader(FaultKind kind) : FaultReader([.. kind.F
     internal static readonly Field<Rolling> RollingField = new(
         "rolling",
         Words.Choice(("node", Rolling.NodeByNode), ("zone", Rolling.ZoneByZone), ("no", Rolling.No)),
-        "How many at a time: a node, a zone, or with no all at once; a node where left out.");
+        "How many nodes at a time: one node, one zone, or with no, all at once. Default: node.");
 
     internal static readonly Field<bool> Wait = new(
         "wait",
         Words.Choice(("full-in-sync", true), ("nothing", false)),
-        "What the next one waits for: full in-sync sets and a whole quorum, or nothing; full-in-sync where left out.");
+        "What the next node waits for: all replicas in sync and every voter in the quorum, or nothing. Default: "
+        + "full-in-sync.");
 
     protected override FaultOptions Options(Section section, Target? target)
     {

@@ -5,13 +5,14 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Reads <c>set-rate:</c>, which goes to a producer and to no node.</summary>
 internal sealed class SetRateReader : FaultReader
 {
-    private static readonly Field<double> Rate = new("rate", Units.Rate, "Records a second from now on.", Required: true);
+    private static readonly Field<double> Rate = new("rate", Units.Rate,
+        "The records per second from now on.", Required: true);
 
     private static readonly Field<string> Producer = new(
-        "producer", Words.Name, "Whose rate changes; may be left out if the load has one producer.");
+        "producer", Words.Name, "The producer whose rate changes. You can leave it out if the load has only one.");
 
     private static readonly Field<TimeSpan> Hold = new(
-        "hold", Units.Duration, "How long the step lasts; left out, 20s for the last step and 0s for any other.");
+        "hold", Units.Duration, "How long the step lasts. Default: 20s for the last step, and 0s for any other.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Rate, Producer, Hold];
 

@@ -7,16 +7,21 @@ internal sealed class StepReader : SectionReader<Step>
 {
     private static readonly TimeSpan LeastWait = TimeSpan.FromMilliseconds(100);
 
-    internal static readonly Field<TimeSpan> After = new("after", Units.Duration, "Time since the step before was complete, or since the start of the load.");
+    internal static readonly Field<TimeSpan> After = new("after", Units.Duration,
+        "The time since the previous step ended, or since the load began. With when, the step waits for this time "
+        + "first.");
     internal static readonly Field<Condition> When = new("when", new ConditionReader(), "What the step waits for, in place of a time or after it.");
-    internal static readonly Field<TimeSpan> Within = new("within", Units.Duration, "How long the condition may take; given exactly with when.");
+    internal static readonly Field<TimeSpan> Within = new("within", Units.Duration,
+        "How long to wait for the condition, which needs this key. After that time, the remaining steps are left "
+        + "out, and the result names them.");
     private static readonly Field<string> As = new("as", Words.Name, "A name for later steps to refer to; in a repetition, for those of its round.");
-    private static readonly Field<TimeSpan> SkewAtMost = new("skew-at-most", Units.Duration, "Most that may lie between the first and the last process to stop.");
+    private static readonly Field<TimeSpan> SkewAtMost = new("skew-at-most", Units.Duration,
+        "The time within which all nodes of the target must stop. Otherwise, the run is inconclusive.");
 
     private static readonly Field<RunbookPart> ByRunbook = new(
         RunbookPartReader.Key,
         new RunbookPartReader(),
-        "The actions that make this change. run move and run upgrade write it.");
+        "The commands of a runbook that make this change. run move and run upgrade write this key.");
 
     private static readonly IReadOnlyList<(Fault Fault, Field<Aimed> Field)> Faults =
         [.. FaultKind.All.Select(kind => (kind.Fault, new Field<Aimed>(kind.Key, FaultReader.Of(kind), kind.Meaning)))];

@@ -5,10 +5,14 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Reads where a fault goes.</summary>
 internal sealed class TargetReader : SectionReader<Target>
 {
-    private static readonly Field<IReadOnlyList<Placed<string>>> Node = new("node", new NamesReader("a node or a list of nodes"), "Nodes by name.");
-    private static readonly Field<IReadOnlyList<Placed<string>>> Machine = new("machine", new NamesReader("a machine or a list of machines"), "Every node on machines; a node without a named machine is one by itself.");
-    private static readonly Field<IReadOnlyList<Placed<string>>> Zone = new("zone", new NamesReader("a zone or a list of zones"), "Every node of zones.");
-    private static readonly Field<IReadOnlyList<Placed<string>>> Domain = new("domain", new NamesReader("a site or a list of sites"), "Every node of sites.")
+    private static readonly Field<IReadOnlyList<Placed<string>>> Node = new("node", new NamesReader("a node or a list of nodes"),
+        "These nodes, by name.");
+    private static readonly Field<IReadOnlyList<Placed<string>>> Machine = new("machine", new NamesReader("a machine or a list of machines"),
+        "Every node on these machines. A node without a named machine is one by itself.");
+    private static readonly Field<IReadOnlyList<Placed<string>>> Zone = new("zone", new NamesReader("a zone or a list of zones"),
+        "Every node of these zones.");
+    private static readonly Field<IReadOnlyList<Placed<string>>> Domain = new("domain", new NamesReader("a site or a list of sites"),
+        "Every node of these sites.")
     {
         Alias = "site",
     };
@@ -22,29 +26,37 @@ internal sealed class TargetReader : SectionReader<Target>
             ("quorum-leader", null),
             ("controllers", Target.Controllers()),
             ("voters", new Target.Voters(OnlyControllers: false))),
-        "The node that holds a role at the moment of the fault, or all controllers or voters.");
+        "The node with this role when the step is due. On KRaft, controller is the active controller. "
+        + "quorum-leader is that, or ZooKeeper's leader. controllers means all KRaft controllers, and voters also "
+        + "those of ZooKeeper.");
 
     private static readonly Field<Target> FollowersOf = new(
-        "followers-of", new PartitionReader(), "The replicas of a partition that don't lead it at the moment of the fault.");
+        "followers-of", new PartitionReader(),
+            "That partition's other replicas, even if they are out of sync or down.");
 
-    private static readonly Field<Target.LeaderOf> LeaderOf = new("leader-of", new LeaderOfReader(), "The broker that leads a partition at the moment of the fault.");
+    private static readonly Field<Target.LeaderOf> LeaderOf = new("leader-of", new LeaderOfReader(),
+        "The broker that leads a partition, such as orders/0, when the step is due. Without a quorum, it is the "
+        + "last one that was seen.");
 
     private static readonly Field<Unit> Random = new(
         "random",
         Words.Choice(("node", Unit.Node), ("machine", Unit.Machine), ("zone", Unit.Zone), ("domain", Unit.Domain), ("site", Unit.Domain)),
-        "One node, machine, zone or site, chosen with the scenario's seed.");
+        "One node, machine, zone or site. The same seed always chooses the same one. If it is already down, the "
+        + "run is inconclusive.");
 
     private static readonly Field<Unit> Each = new(
         "each",
         Words.Choice(("node", Unit.Node), ("machine", Unit.Machine), ("zone", Unit.Zone), ("domain", Unit.Domain), ("site", Unit.Domain)),
-        "The node, machine, zone or site whose round it is, in a repetition for each of them.");
+        "The one whose round it is, in repeat: each-zone and the like.");
 
-    private static readonly Field<string> SameAs = new("same-as", Words.Text("the name of an earlier step"), "The nodes that an earlier step went to.");
+    private static readonly Field<string> SameAs = new("same-as", Words.Text("the name of an earlier step"),
+        "The nodes of the earlier step with this name. Undo a fault with it, because a role moves during the "
+        + "outage.");
 
     private static readonly Field<NodeKind> Only = new(
         "only",
         Words.Choice(("kafka", NodeKind.Kafka), ("zookeeper", NodeKind.ZooKeeper)),
-        "Narrows to nodes of one kind.");
+        "Narrows any target to nodes of one kind, before a random choice.");
 
     // A target stands inside another: these refer to this reader itself.
     private readonly Field<Target> machineOf;

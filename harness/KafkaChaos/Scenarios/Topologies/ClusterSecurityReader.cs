@@ -7,12 +7,14 @@ namespace KafkaChaos.Scenarios;
 internal sealed class ClusterSecurityReader : SectionReader<ClusterSecurity>
 {
     private static readonly Field<string> Protocol = new(
-        "protocol", Choice(ClusterSecurity.None, "SSL", "SASL_PLAINTEXT", "SASL_SSL"), "How clients and brokers connect to brokers. With SSL alone, they log in by certificate.", Required: true);
+        "protocol", Choice(ClusterSecurity.None, "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
+            "How clients and brokers connect to brokers. With SSL, they authenticate by certificate.", Required: true);
 
     private static readonly Field<string> Mechanism = new(
-        "mechanism", Choice(ClusterSecurity.Mechanisms), "How they log in; for the protocols with SASL.");
+        "mechanism", Choice(ClusterSecurity.Mechanisms), "How they authenticate, for the protocols with SASL.");
 
-    private static readonly Field<bool> Acls = new("acls", Words.YesNo, "Whether the clients of the load get only the rights that they need; false where left out.");
+    private static readonly Field<bool> Acls = new("acls", Words.YesNo,
+        "With true, the clients get only the ACLs that they need. Default: false.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Protocol, Mechanism, Acls];
 

@@ -13,17 +13,18 @@ internal sealed class DeploymentReader : SectionReader<Deployment>
     private static readonly Field<string> Chroot = new(
         "chroot",
         Words.Matching("a path such as /kafka, or / for none", ChrootPattern),
-        "The path at the end of zookeeper.connect; / if there is none.");
+        "The path at the end of zookeeper.connect, or / for none.");
 
     private static readonly Field<bool> Quorum = new(
         "quorum",
         Words.Choice(("static", false), ("dynamic", true)),
-        "It is dynamic with ZooKeeper's reconfigEnabled=true, or with KRaft's kraft.version 1.");
+        "It is dynamic with ZooKeeper's reconfigEnabled=true, or with KRaft's kraft.version 1. This also decides "
+        + "whether an ordinary run has a dynamic KRaft quorum. Default: static.");
 
     private static readonly Field<bool> ClientPort = new(
         "client-port",
         Words.Choice(("setting", false), ("server-line", true)),
-        "Where zoo.cfg has the client port: in the setting clientPort, or at the end of each server line.");
+        "It is setting if zoo.cfg has clientPort, and server-line if its server lines end in ;2181.");
 
     private static readonly Field<bool> Login = new(
         "login", Words.YesNo, "Whether Kafka's tools need a client's properties, for TLS or SASL.");
@@ -31,7 +32,9 @@ internal sealed class DeploymentReader : SectionReader<Deployment>
     private static readonly Field<string> Operator = new(
         "operator",
         Words.Text("a name"),
-        "The Kubernetes operator that runs the cluster, or Amazon MSK. With an operator, a move gets no runbook.");
+        "The Kubernetes operator that runs the cluster, or Amazon MSK. With an operator, a move gets no runbook. "
+        + "Strimzi and Amazon MSK choose the platform of an upgrade, and Amazon MSK lets the gate trust voters that "
+        + "it can't see.");
 
     private static readonly Field<IReadOnlyList<Named<DeployedNode>>> Nodes = new(
         "nodes",

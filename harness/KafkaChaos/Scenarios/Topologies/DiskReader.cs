@@ -11,9 +11,12 @@ internal sealed class DiskReader : SectionReader<DataDisk>
     private const int LeastMebibytes = 64;
     private const int MostMebibytes = 1024 * 1024 * 1024;
 
-    private static readonly Field<long> Size = new("size", Units.Capacity(LeastMebibytes, MostMebibytes), "Its size; for the planner's advice.");
-    private static readonly Field<DiskKind> Kind = new("kind", Words.Choice(("ssd", DiskKind.Ssd), ("hdd", DiskKind.Hdd)), "What it is made of; for the planner's advice.");
-    private static readonly Field<TimeSpan> Sync = new("fsync", Units.Duration, "How long it takes to sync a small write, as doctor measures it; for the planner's advice.");
+    private static readonly Field<long> Size = new("size", Units.Capacity(LeastMebibytes, MostMebibytes),
+        "Its size, for disk faults and the advice of plan. Default: 1GiB.");
+    private static readonly Field<DiskKind> Kind = new("kind", Words.Choice(("ssd", DiskKind.Ssd), ("hdd", DiskKind.Hdd)),
+        "Its kind, for the advice of plan.");
+    private static readonly Field<TimeSpan> Sync = new("fsync", Units.Duration,
+        "How long it takes to sync a small write, as doctor measures it, for the advice of plan.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Size, Kind, Sync];
 

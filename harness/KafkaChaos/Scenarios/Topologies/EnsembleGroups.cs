@@ -11,10 +11,12 @@ internal static class EnsembleGroups
     internal static Field<IReadOnlyList<Named<IReadOnlyList<Placed<string>>>>> Groups { get; } = new(
         "groups",
         new NamedReader<IReadOnlyList<Placed<string>>>("the voters of each group", Words.Name, new NamesReader("a voter or a list of voters")),
-        "Groups of a hierarchical quorum: a majority of the votes in a majority of the groups; every voter in exactly one.");
+        "The groups of a hierarchical ensemble, with every voter in exactly one. A quorum is a majority of the "
+        + "votes in a majority of the groups.");
 
     internal static Field<IReadOnlyList<Named<int>>> Weights { get; } = new(
-        "weights", new NamedReader<int>("votes", Words.NodeName, Units.Count(0, MostVotes)), "Votes of voters in a hierarchical quorum; 1 where left out.");
+        "weights", new NamedReader<int>("votes", Words.NodeName, Units.Count(0, MostVotes)),
+            "The votes of each voter in a hierarchical ensemble. Default: 1.");
 
     internal static (IReadOnlyList<VoterGroup> Groups, IReadOnlyDictionary<string, int> Weights) Read(Section section)
     {

@@ -35,7 +35,9 @@ internal sealed class HostReader() : EitherReader<HostEntry>(Words.Engine, Whole
 
         private static readonly Field<IReadOnlyList<Placed<string>>> Zones = new("zones", new NamesReader("a zone or a list of zones"), "The zones that it runs. Default: see hosts.");
 
-        private static readonly Field<CommandTemplate> Off = new(FaultKind.Of(Fault.PowerOff).Key, Command, "The command that takes its power at once. No shell reads it. Left out, KafkaChaos simulates the loss.");
+        private static readonly Field<CommandTemplate> Off = new(FaultKind.Of(Fault.PowerOff).Key, Command,
+            "The command that cuts its power at once. No shell reads it. Without it, KafkaChaos simulates the "
+            + "loss.");
 
         private static readonly Field<CommandTemplate> On = new(FaultKind.Of(Fault.PowerOn).Key, Command, "The command that gives its power back.");
 

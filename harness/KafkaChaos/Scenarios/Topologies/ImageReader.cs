@@ -31,7 +31,8 @@ internal sealed class ImageReader() : EitherReader<ImageChoice>(Flavour, Name, D
     internal static Field<ImageChoice> Field { get; } = new(
         "image",
         new ImageReader(),
-        "Your own image, or who made it. Left out: the official one if it can be pulled, else one that is built here.");
+        "Your own image, or official, built or confluent. Default: the official one if it can be pulled, or else "
+        + "one that is built here.");
 
     internal override Placed<ImageChoice>? Read(YamlNode node, string key, Reading reading)
     {
@@ -51,12 +52,14 @@ internal sealed class ImageReader() : EitherReader<ImageChoice>(Flavour, Name, D
     private sealed class DescribedImage : SectionReader<TeamImage>
     {
         private readonly Field<string> _name = new(
-            "name", Name, "The image. {version} in its tag stands for the release.", Required: true);
+            "name", Name,
+                "The image. {version} in its tag stands for the release. Without that, an upgraded node gets the "
+                + "official image.", Required: true);
 
         private readonly Field<string> _java = new(
             "java",
             Words.Matching("a full path that ends in /java, such as /opt/jdk/bin/java", JavaPattern),
-            "The program java, if it is not found.");
+            "The path of java, if it is not found.");
 
         private readonly Field<IReadOnlyList<Placed<string>>> _jars = new(
             "jars",

@@ -41,7 +41,8 @@ internal sealed class KafkaReader : SectionReader<PlacedKafka>
     private static readonly Field<string> ControllerVersion = new(
         ControllerVersionKey,
         Words.Version,
-        "The release of the controllers that wait for a migration, if the brokers get it only by an upgrade.");
+        "The release of the controllers in a migration, if the brokers get it only by an upgrade. Default: that "
+        + "of version.");
 
     private static readonly Field<MetadataMode> Metadata = new(
         "metadata",
@@ -50,19 +51,23 @@ internal sealed class KafkaReader : SectionReader<PlacedKafka>
         Required: true);
 
     private static readonly Field<IReadOnlyDictionary<string, string>> Settings = new(
-        "settings", new SettingsReader("server.properties", OwnedSettings.OfAllBrokers, Counted, Flags), "Lines for server.properties.");
+        "settings", new SettingsReader("server.properties", OwnedSettings.OfAllBrokers, Counted, Flags),
+            "Lines for server.properties. KafkaChaos sets listeners, folders, ids and voters itself.");
 
-    private static readonly Field<Racks> RacksField = new("racks", new RacksReader(), "broker.rack, over which replicas are spread: true for the zones, false for none, or names of racks with their brokers. The zones where left out.");
+    private static readonly Field<Racks> RacksField = new("racks", new RacksReader(),
+        "The broker.rack over which replicas are spread: true for the zones, false for none, or racks with their "
+        + "brokers, as in { r1: [kafka-a-1, kafka-b-1] }. Default: the zones.");
 
     private static readonly Field<bool> EligibleLeaders = new(
         "eligible-leader-replicas",
         Words.YesNo,
-        "Whether the cluster has the feature eligible.leader.replicas.version; left out, true from Kafka 4.1 on.");
+        "Whether the cluster has the feature eligible.leader.replicas.version. Default: true from Kafka 4.1 on.");
 
     private static readonly Field<int> ControllerMinimum = new(
         ControllerMinimumKey,
         Units.Count(1, 100),
-        "The min.insync.replicas of dedicated controllers, if it is not the brokers'. It holds from Kafka 4.1 on.");
+        "The min.insync.replicas of dedicated controllers, if it is not the brokers'. From Kafka 4.1 on, it is "
+        + "the cluster's.");
 
     internal override IReadOnlyList<Field> Fields { get; } =
     [

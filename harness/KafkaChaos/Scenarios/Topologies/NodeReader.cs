@@ -10,9 +10,12 @@ internal sealed class NodeReader : SectionReader<NodeEntry>
 {
     private static readonly Field<NodeRole> Is = new("is", RoleWords.Reader, "What the node is.", Required: true);
 
-    private static readonly Field<int> Id = new("id", Units.Count(0, int.MaxValue), "The id that a broker has in your cluster; a run doesn't use it.");
+    private static readonly Field<int> Id = new("id", Units.Count(0, int.MaxValue),
+        "The id that a broker has in your cluster. A run doesn't use it.");
 
-    private static readonly Field<IReadOnlyDictionary<string, string>> Settings = NodeSettings.Field("Lines for zoo.cfg or server.properties of this node, over those of its software.");
+    private static readonly Field<IReadOnlyDictionary<string, string>> Settings = NodeSettings.Field(
+        "Lines for this node's zoo.cfg or server.properties, on top of those of its software. They can't change "
+        + "settings that limits depend on, such as tickTime.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Is, Id, Settings, .. HardwareFields.All];
 

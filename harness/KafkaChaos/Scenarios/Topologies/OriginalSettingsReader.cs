@@ -13,15 +13,15 @@ internal sealed class OriginalSettingsReader : SectionReader<OriginalSettings>
         new("settings", new StatedSettingReader()) { MayBeEmpty = true };
 
     private static readonly Field<IReadOnlyList<Placed<StatedSetting>>> Brokers = new(
-        "brokers", Entries, "Those of the brokers. A name is repeated for each value that some of them have.");
+        "brokers", Entries, "The settings of the brokers. A name is repeated for each value that some of them have.");
 
     private static readonly Field<IReadOnlyList<Placed<StatedSetting>>> Controllers = new(
-        "controllers", Entries, "Those of dedicated KRaft controllers; left out, they have the brokers'.");
+        "controllers", Entries, "The settings of dedicated KRaft controllers. Default: those of the brokers.");
 
     private static readonly Field<IReadOnlyList<Named<IReadOnlyList<Placed<StatedSetting>>>>> Topics = new(
         "topics",
         new NamedReader<IReadOnlyList<Placed<StatedSetting>>>("settings", Words.Text("a topic's name"), Entries),
-        "Those of each topic that has any.");
+        "The settings of each topic that has any.");
 
     private static readonly Field<IReadOnlyList<Placed<StatedSetting>>> ZooKeeper = new(
         "zookeeper", Entries, "The lines of zoo.cfg, and Java's options such as -Dzookeeper.forceSync.");
@@ -30,7 +30,10 @@ internal sealed class OriginalSettingsReader : SectionReader<OriginalSettings>
         "zookeeper-facts", Entries, "What else your files tell about the ensemble, such as its health checks.");
 
     private static readonly Field<IReadOnlyList<Placed<StatedSetting>>> Facts = new(
-        "facts", Entries, "What your files tell beside settings, such as Java's options.");
+        "facts", Entries,
+            "What else matters: Java's options, a vendor's image, properties of Strimzi and Amazon MSK, a "
+            + "migration that has begun, data-lost-at-restart, and what was not-understood. Remove an entry that "
+            + "doesn't apply.");
 
     private static readonly Field<bool> TopicsDescribed = new(
         "topics-described", Words.YesNo, "It is false if topics were only named, so that their own settings are unknown.");
@@ -41,7 +44,9 @@ internal sealed class OriginalSettingsReader : SectionReader<OriginalSettings>
         "What the import could not see. Add its settings here, and then remove the entry.");
 
     private static readonly Field<string> Ephemeral = new(
-        "ephemeral-storage", Words.Text("a file and a line"), "Where your files say that brokers lose their disks.");
+        "ephemeral-storage", Words.Text("a file and a line"),
+            "The file and line that say that brokers lose their disks. It means the same as the fact "
+            + "data-lost-at-restart with the value Kafka.");
 
     internal override IReadOnlyList<Field> Fields { get; } =
         [Unread, TopicsDescribed, Ephemeral, Facts, Brokers, Controllers, Topics, ZooKeeper, ZooKeeperFacts];

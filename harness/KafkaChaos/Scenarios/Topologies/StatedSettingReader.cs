@@ -17,12 +17,13 @@ internal sealed class StatedSettingReader : SectionReader<StatedSetting>
         Words.Matching("one line of printable ASCII", ValuePattern),
         "Its value. An import leaves out what may be a secret, and expressions.");
 
-    private static readonly Field<string> Place = new("at", Words.Text("a file and a line"), "Where your files have it.");
+    private static readonly Field<string> Place = new("at", Words.Text("a file and a line"),
+        "The file and line that have it.");
 
     private static readonly Field<string> Dynamic = new(
         "dynamic",
         Words.Matching("a broker's id, or default", EntityPattern),
-        "If brokers got it from kafka-configs: the broker's id, or default for all.");
+        "For a setting from kafka-configs, the broker's id (ID if that is unknown), or default for all.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Name, Value, Dynamic, Place];
 

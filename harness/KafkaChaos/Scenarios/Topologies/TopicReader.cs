@@ -12,37 +12,45 @@ internal sealed class TopicReader : SectionReader<TopicLayout>
     private const int MostReplicas = 100;
     private const int MostPrefillMebibytes = 100 * 1024;
 
-    private static readonly Field<int> Partitions = new("partitions", Units.Count(1, MostPartitions), "How many partitions; follows from a placement.");
-    private static readonly Field<int> Replication = new("replication", Units.Count(1, MostReplicas), "Replicas of each partition; at most the number of brokers; follows from a placement.");
-    private static readonly Field<int> MinInsync = new("min.insync.replicas", Units.Count(1, MostReplicas), "In-sync replicas below which acks=all is refused.", Required: true);
+    private static readonly Field<int> Partitions = new("partitions", Units.Count(1, MostPartitions),
+        "How many partitions it has. It is required unless there is a placement.");
+    private static readonly Field<int> Replication = new("replication", Units.Count(1, MostReplicas),
+        "The replicas of each partition, at most as many as there are brokers. It is required unless there is a "
+        + "placement.");
+    private static readonly Field<int> MinInsync = new("min.insync.replicas", Units.Count(1, MostReplicas),
+        "The number of in-sync replicas below which acks=all is refused.", Required: true);
 
     private static readonly Field<IReadOnlyList<Placed<IReadOnlyList<Placed<string>>>>> Placement = new(
         "placement",
         Rows("rows, each the brokers of one partition, its preferred leader first"),
-        "The brokers of each partition, the preferred leader first; left out, Kafka places the replicas.");
+        "The brokers of each partition, with the preferred leader first, as in [kafka-a-1 kafka-c-1, kafka-c-1 "
+        + "kafka-a-1]. Default: Kafka places the replicas.");
 
     private static readonly Field<IReadOnlyList<Placed<IReadOnlyList<Placed<string>>>>> Observers = new(
         "observers",
         Rows("rows, each the brokers with the observers of one partition"),
-        "Beside a placement: the brokers with Confluent's observer replicas of each partition. They count for no acknowledgement, and a run leaves them out.");
+        "Confluent's observer replicas, in the same form as the placement beside them. They count for no "
+        + "acknowledgement, and a run leaves them out.");
 
     private static readonly Field<IReadOnlyDictionary<string, string>> Settings = new(
         "settings",
         new SettingsReader("the topic", OwnedSettings.Topic, [], ["unclean.leader.election.enable"]),
-        "The topic's own settings, such as unclean.leader.election.enable or flush.messages.");
+        "The topic's own settings, such as flush.messages, except cleanup.policy and tiered storage.");
 
     private static readonly Field<bool> Idle = new(
-        IdleKey, Words.YesNo, "Whether only clients that name this topic use it; false where left out.");
+        IdleKey, Words.YesNo, "With true, only clients that name this topic use it. Default: false.");
 
     private static readonly Field<long> PrefillField = new(
         "prefill",
         Units.Capacity(1, MostPrefillMebibytes),
-        "The data that it has before the load begins, over all partitions and without replication.");
+        "The data that it has before the load begins, from 1MiB to 100GiB, over all partitions and without "
+        + "replication.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> TwinOf = new(
         TwinKey,
         new NamesReader("a topic, or a list of topics", Words.TopicName),
-        "The topics that it stands for. It gets their brokers, and damage that the plan predicts for it fails no check.");
+        "The topics whose twin it is. It gets their brokers, and damage that the plan predicts for it fails no "
+        + "check. up and the library write this key.");
 
     internal override IReadOnlyList<Field> Fields { get; } =
         [Partitions, Replication, MinInsync, Placement, Observers, Settings, Idle, PrefillField, TwinOf];

@@ -12,13 +12,18 @@ internal sealed class TopologyReader : SectionReader<Topology>
     private const string Sites = "sites";
 
     private static readonly Field<IReadOnlyList<Named<IReadOnlyList<Placed<string>>>>> DomainsField = new(
-        "domains", Domains.Reader, "The physical sites, with the zones in each; left out, each zone is a site of its own name.")
+        "domains", Domains.Reader,
+            "The zones that lose power together, as in { east: [a, b], west: [c] }. Default: each zone is a site "
+            + "of its own name.")
     {
         Alias = Sites,
     };
 
     private static readonly Field<IReadOnlyList<Named<TimeSpan>>> Distance = new(
-        "distance", DistanceReader.Reader, "How far sites are from each other, as the round trip that ping shows: { east-west: 2ms }. It holds for the whole run. For the clients, write clients-west.");
+        "distance", DistanceReader.Reader,
+            "The round-trip latency between sites, or a site and the clients, as in { east-west: 2ms, "
+            + "clients-west: 2ms }. It lasts for the whole run, and adds to slow. A cluster that --keep leaves up "
+            + "has none.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Unknown = new(
         "unknown",
@@ -27,9 +32,9 @@ internal sealed class TopologyReader : SectionReader<Topology>
             Words.Choice(
                 (DomainsField.Name, Sites), (Sites, Sites), ("zones", "zones"), ("machines", "machines"), (Voters, Voters),
                 ("topics", "topics"))),
-        "What nobody has said: sites, which zones share one; zones, in which zones the nodes are; machines, which nodes "
-        + "share one; voters, where somebody else runs them; topics, if those here only stand in for yours. "
-        + "Then no result claims that you can lose one.");
+        "What import could not find out: which zones share a site (sites), where the nodes are (zones), which "
+        + "share a machine (machines), the voters if someone else runs them (voters), or your real topics (topics). "
+        + "No result then claims that you can lose one.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Unconfirmed = new(
         "unconfirmed",
@@ -39,7 +44,8 @@ internal sealed class TopologyReader : SectionReader<Topology>
     private static readonly Field<IReadOnlyList<Placed<Deciding>>> UnconfirmedValues = new(
         "unconfirmed-values",
         new ListReader<Deciding>("names of values", Words.Choice([.. DecidingNames.All])),
-        "The values that the entries of unconfirmed could change; left out, all. Without entries it has no effect.");
+        "The values that the entries of unconfirmed could change, such as topics or min.insync.replicas. Default: "
+        + "all.");
 
     private static readonly Field<IReadOnlyList<Placed<int>>> Down = new(
         "down",
@@ -50,33 +56,45 @@ internal sealed class TopologyReader : SectionReader<Topology>
         "zones", new NamedReader<ZoneNodes>("the nodes in each zone", Words.PlaceName, new ZoneReader()), "The availability zones, with the nodes in each.", Required: true);
 
     private static readonly Field<IReadOnlyList<Named<HostEntry>>> HostsField = new(
-        "hosts", Hosts.Reader, "Docker engines of several machines: { east: ssh://user@host-1, west: ssh://user@host-2 }. A site is on the host of its name; the others are dealt out in their order.");
+        "hosts", Hosts.Reader,
+            "The Docker engines of several machines, as in { east: ssh://user@host-1, west: ssh://user@host-2 }. "
+            + "A site runs on the host of its name. The others are assigned in their order.");
 
     private static readonly Field<IReadOnlyList<Named<IReadOnlyList<Placed<string>>>>> MachinesField = new(
-        "machines", Machines.Reader, "Machines with several nodes, which fail together; every other node has a machine of its own.");
+        "machines", Machines.Reader,
+            "The nodes that fail together, as in { host-1: [zookeeper-a-1, kafka-a-1] }. Every other node has a "
+            + "machine of its own.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Spare = new(
         SpareNodes.Key,
         new NamesReader("a node, a zone, or a list of them"),
         "Nodes, or all nodes of zones, that start only when a step adds them.");
 
-    private static readonly Field<PlacedZooKeeper> ZooKeeper = new("zookeeper", new ZooKeeperReader(), "The ZooKeeper of the ensemble.");
+    private static readonly Field<PlacedZooKeeper> ZooKeeper = new("zookeeper", new ZooKeeperReader(),
+        "The software of the ZooKeeper nodes.");
 
-    private static readonly Field<PlacedKafka> Kafka = new("kafka", new KafkaReader(), "The Kafka of brokers and controllers.");
+    private static readonly Field<PlacedKafka> Kafka = new("kafka", new KafkaReader(),
+        "The software of the brokers and controllers.");
 
     private static readonly Field<IReadOnlyList<Named<TopicLayout>>> Topics = new(
         "topics", new NamedReader<TopicLayout>("topic layouts", Words.TopicOrOwnName, new TopicReader()), "The topics that a run creates.");
 
     private static readonly Field<ClusterSecurity> Security = new(
-        "security", new ClusterSecurityReader(), "Encryption, login and rights for clients and brokers. A run makes certificates and passwords for itself. Left out, brokers take anybody.");
+        "security", new ClusterSecurityReader(),
+            "Encryption, authentication and ACLs for clients and brokers. Each run creates its own certificates "
+            + "and passwords. Connections to ZooKeeper are not secured. Default: none.");
 
     private static readonly Field<Deployment> DeploymentField = new(
-        DeploymentReader.Key, new DeploymentReader(), "The ids, addresses and quorum of your own cluster, for the runbook of a move.");
+        DeploymentReader.Key, new DeploymentReader(),
+            "The ids, addresses and quorum of your real cluster, for runbooks, rehearsals and the advice of plan. "
+            + "import writes those that it finds.");
 
     private static readonly Field<OriginalSettings> Original = new(
         OriginalSettingsReader.Key,
         new OriginalSettingsReader(),
-        "Every setting of your own cluster, for the plan and the rehearsal of an upgrade.");
+        "Every setting of your real cluster, which import writes for upgrades. A different value under settings "
+        + "takes precedence, so to drop a setting, remove it in both places. {} says that a topology that you wrote "
+        + "has all your settings.");
 
     internal override IReadOnlyList<Field> Fields { get; } =
     [

@@ -13,15 +13,23 @@ internal sealed class ZoneReader : SectionReader<ZoneNodes>
 
     private static readonly (Field<NodeCount> Field, NodeRole Role)[] Counts =
     [
-        (new("zookeeper", Number, "ZooKeeper voters in the zone; none where left out."), NodeRole.Voter),
-        (new("observers", Number, "ZooKeeper observers in the zone; none where left out."), NodeRole.Observer),
-        (new("kafka", NumberOrIds, "Kafka brokers in the zone, or the ids that they have in your cluster; none where left out."), NodeRole.Broker),
-        (new("controllers", Number, "KRaft controllers in the zone that hold no partitions; none where left out."), NodeRole.Controller),
-        (new("combined", NumberOrIds, "Nodes in the zone that are KRaft controller and broker in one, or their ids; none where left out."), NodeRole.Combined),
+        (new("zookeeper", Number,
+            "How many ZooKeeper voters it has, such as zookeeper-a-1 in zone a."), NodeRole.Voter),
+        (new("observers", Number,
+            "How many ZooKeeper observers it has, such as observer-a-1. They serve clients, but have no vote."), NodeRole.Observer),
+        (new("kafka", NumberOrIds,
+            "How many brokers it has, such as kafka-a-1, or their ids in your cluster: [101, 104] makes kafka-101 "
+            + "and kafka-104. Other ids count from 1, zone by zone."), NodeRole.Broker),
+        (new("controllers", Number,
+            "How many KRaft controllers without partitions it has, such as controller-a-1."), NodeRole.Controller),
+        (new("combined", NumberOrIds,
+            "How many nodes it has that are KRaft controller and broker in one, such as combined-a-1, or their "
+            + "ids."), NodeRole.Combined),
     ];
 
     internal static Field<IReadOnlyList<Named<NodeEntry>>> Nodes { get; } = new(
-        "nodes", new NamedReader<NodeEntry>("nodes", Words.NodeName, new NodeReader()), "Nodes with names and settings of their own, beside the counted ones.");
+        "nodes", new NamedReader<NodeEntry>("nodes", Words.NodeName, new NodeReader()),
+            "Nodes with your own names and settings, beside the counted ones.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [.. Counts.Select(count => count.Field), Nodes];
 

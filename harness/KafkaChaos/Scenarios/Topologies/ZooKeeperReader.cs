@@ -12,7 +12,8 @@ internal sealed class ZooKeeperReader : SectionReader<PlacedZooKeeper>
     internal static readonly IReadOnlyList<string> Counted = ["tickTime", "initLimit", "syncLimit", "minSessionTimeout", "maxSessionTimeout"];
 
     private static readonly Field<string> Version = new("version", Words.Version, "The ZooKeeper release.", Required: true);
-    private static readonly Field<IReadOnlyDictionary<string, string>> Settings = new("settings", new SettingsReader("zoo.cfg", OwnedSettings.ZooKeeper, Counted, []), "Lines for zoo.cfg.");
+    private static readonly Field<IReadOnlyDictionary<string, string>> Settings = new("settings", new SettingsReader("zoo.cfg", OwnedSettings.ZooKeeper, Counted, []),
+        "Lines for zoo.cfg. KafkaChaos sets ports, folders and voters itself.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Version, ImageReader.Field, Settings, .. HardwareFields.All, EnsembleGroups.Groups, EnsembleGroups.Weights];
 

@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using KafkaChaos.Scenarios;
 using KafkaChaos.Tool;
 using NUnit.Framework;
 
@@ -12,6 +14,7 @@ internal sealed class GeneratedFileTests
         ["commands.md"] = CommandsPage.Write,
         ["json-output.md"] = JsonPage.Write,
         ["history-events.md"] = EventsPage.Write,
+        ["scenario-keys.md"] = ScenarioKeysPage.Write,
     };
 
     // Only the code uses these words. docs/contributing/glossary.md has the manual's terms for them.
@@ -52,6 +55,18 @@ internal sealed class GeneratedFileTests
         var checkout = Path.TrimEndingDirectorySeparator(Repository.Root);
 
         Assert.That(Pages[name](), Does.Not.Contain($"{checkout}/runs").And.Not.Contain(AppContext.BaseDirectory));
+    }
+
+    [Test]
+    public void ScenarioKeys_EveryDescriptionOfTheSchema_IsOnThePage()
+    {
+        var page = ScenarioKeysPage.Write();
+        var schema = JsonNode.Parse(Schemas.Scenario.Text)!;
+        var descriptions = schema["definitions"]!.AsObject().Select(definition => definition.Value!).Prepend(schema)
+            .SelectMany(section => section["properties"]!.AsObject())
+            .Select(key => ReferencePage.Plain((string)key.Value!["description"]!).Replace("|", @"\|"));
+
+        Assert.That(descriptions.Where(text => !page.Contains(text, StringComparison.Ordinal)), Is.Empty);
     }
 
     private static string[] LinesOf(string page) => Pages[page]().Split('\n');

@@ -12,7 +12,7 @@ internal sealed class ReassignReader() : MemberReader(Fault.Reassign, Topics, Th
         "Topics that get another replication, placement or min.insync.replicas, written as in a topology.");
 
     private static readonly Field<long> Throttle = new(
-        "throttle", NetworkUnits.Throughput, "How fast a broker may copy replicas; 50MB/s where left out.");
+        "throttle", NetworkUnits.Throughput, "How fast a broker may copy replicas. Default: 50MB/s.");
 
     private static readonly Field<bool> Wait = new(
         "wait",

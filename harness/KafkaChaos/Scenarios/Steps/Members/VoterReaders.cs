@@ -40,7 +40,7 @@ internal sealed class AddVoterReader() : MemberReader(Fault.AddVoter, InPlaceOf,
     private static readonly Field<bool> Rolling = new(
         "rolling",
         Words.Choice(("node", true), ("no", false)),
-        "With no, all newcomers start at once with the final list of voters. Left out, a node at a time.");
+        "With no, all newcomers start at once with the final list of voters. Default: one node at a time.");
 
     protected override FaultOptions OptionsOf(Section section, IReadOnlyList<string> nodes) => new FaultOptions.NewVoters(
         Narrowed(section, Fault.RemoveVoter, () => section.Get(InPlaceOf)?.Value) ?? [],
@@ -70,7 +70,8 @@ internal sealed class RebuildReader() : MemberReader(Fault.RebuildQuorum, Unclea
         "unclean", Words.YesNo, "Whether a partition without a live in-sync replica gets another one as its leader.");
 
     private static readonly Field<int> MinInSync = new(
-        "min.insync.replicas", Units.Count(1, 100), "What topics with a higher one are lowered to. Left out, none is.");
+        "min.insync.replicas", Units.Count(1, 100),
+            "The value to which topics with a higher one are lowered. Default: none is lowered.");
 
     protected override FaultOptions OptionsOf(Section section, IReadOnlyList<string> nodes) =>
         new FaultOptions.Rebuild(section.Get(Unclean)?.Value ?? false, section.Get(MinInSync)?.Value);
