@@ -222,9 +222,10 @@ internal sealed class AnswerOptions
         catch (ScenarioException refused) when (OfSuite is { } stored)
         {
             var located = refused.Problems.Select(problem => stored.Locate(problem, typed: answers)).ToList();
-            if (!located.SequenceEqual(refused.Problems) && ImportSnapshot.Beside(file.Path, stored) is { } snapshot)
+            var isOfAnswer = located.Zip(refused.Problems).Any(pair => pair.First.File != pair.Second.File);
+            if (isOfAnswer && ImportSnapshot.Beside(file.Path, stored) is { } snapshot)
             {
-                var next = $"after that edit, accept the change {SnapshotGate.HowToAccept(snapshot)}";
+                var next = $"after that edit, accept the change {snapshot.HowToAccept}";
                 located.Add(Problem.Of(snapshot.File.Path, next));
             }
 

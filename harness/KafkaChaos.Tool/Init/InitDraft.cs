@@ -31,13 +31,8 @@ internal sealed class InitDraft(string folder)
     public List<string> Notes { get; } = [];
 
     /// <summary>A command that works in the current folder, where <c>./kafkachaos</c> usually doesn't.</summary>
-    public static string CommandLine(params IEnumerable<string> arguments)
-    {
-        var program = Home.Path is { } home && Path.GetRelativePath(".", home) != "."
-            ? Path.Combine(home, "kafkachaos")
-            : ToolName.Here;
-        return string.Join(' ', arguments.Prepend(program).Select(BuiltIns.Quoted));
-    }
+    public static string CommandLine(params IEnumerable<string> arguments) =>
+        string.Join(' ', arguments.Prepend(ToolName.InCurrentFolder).Select(BuiltIns.Quoted));
 
     public void Add(string path, string text) => _files.Add((Path.GetRelativePath(".", path), text));
 

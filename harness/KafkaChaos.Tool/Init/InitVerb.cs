@@ -6,7 +6,7 @@ namespace KafkaChaos.Tool;
 /// <summary><c>init [FILES]</c>: writes a topology, a nightly suite and its workflow into a team's repository.</summary>
 internal static class InitVerb
 {
-    public const string UsualFolder = "resilience";
+    public const string UsualFolder = ImportSnapshot.UsualFolder;
     public const string Accept = "--accept";
 
     public static Command Create()

@@ -33,7 +33,7 @@ internal sealed class CertainHarm(Topology topology, Plan plan, IReadOnlyList<Ac
         if (!_unknown.HasAny(~ignored) || (accepted.Count > 0 && SurvivalDemand.UnknownFor(topology, asked) == Deciding.None))
         {
             var partitions = harms.UnacceptedPartitions(plan, unit).Select(loss => loss.Sentence);
-            return [.. partitions, .. Sentences(names, rows)];
+            return [.. WithoutLoss(rows), .. partitions, .. Sentences(names, rows)];
         }
 
         var ofQuorum = rows.Where(row => row.Quorum is { Answer: not Answer.Yes } && !_unknown.HasAny(Deciding.Voters))
@@ -78,6 +78,20 @@ internal sealed class CertainHarm(Topology topology, Plan plan, IReadOnlyList<Ac
             ? loss
             : $"{loss} That needs an earlier failure, which left replicas out of sync. "
                 + $"To end the risk, {Names.And(fixes.OfType<string>())}.";
+    }
+
+    // The loss of a voter alone takes no replica, so it shows what is broken already.
+    private IEnumerable<string> WithoutLoss(List<PlanRow> rows)
+    {
+        var offsets = TopicClass.Offsets(topology, _settings);
+        var brokers = topology.Brokers.Select(broker => broker.Name).ToHashSet();
+        var needsNoBroker = plan.Rows.Any(row => row.Groups is { Answer: Answer.No } && !row.Nodes.Any(brokers.Contains)
+            && row is { Quorum.Answer: Answer.Yes, Kind: LossKind.Single });
+        if (needsNoBroker && offsets.Replication < offsets.MinInsyncReplicas && rows.Exists(StopsGroups))
+        {
+            yield return $"Consumer groups stop even without a loss, because {TopicClass.OffsetsName} has "
+                + $"{Plurals.Count(offsets.Replication, "replica")} and min.insync.replicas is {offsets.MinInsyncReplicas}.";
+        }
     }
 
     // A harmless site has only harmless zones and nodes, but an accepted one would hide theirs.

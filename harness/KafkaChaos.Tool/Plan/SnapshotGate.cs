@@ -29,20 +29,7 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
         List<string> hidden = [.. today is null ? OfSnapshotItself() : OfFiles(today), .. moved];
         return hidden.Count == 0
             ? demand with { Caveats = [.. demand.Caveats, .. today is null ? [] : OfOwnSettings(today)] }
-            : new(Answer.Conditional, hidden) { Next = $"Next, check that, and accept it {HowToAccept(snapshot)}" };
-    }
-
-    /// <summary>The end of a sentence, with the command that writes a snapshot again.</summary>
-    public static string HowToAccept(ImportSnapshot snapshot)
-    {
-        var folder = Path.GetRelativePath(".", Path.GetDirectoryName(Path.GetFullPath(snapshot.File.Path))!);
-        string[] place = folder == InitVerb.UsualFolder ? [] : ["--folder", folder];
-        string[] words = ["init", InitVerb.Accept, .. place];
-
-        // Only a CI job has this input. Its copy of the tool is gone when somebody reads its log.
-        return Environment.GetEnvironmentVariable("KAFKACHAOS_MUST_SURVIVE") is { Length: > 0 }
-            ? $"with your own copy of the tool: kafkachaos {string.Join(' ', words.Select(BuiltIns.Quoted))}"
-            : $"with {InitDraft.CommandLine(words)}";
+            : new(Answer.Conditional, hidden) { Next = $"Next, check that, and accept it {snapshot.HowToAccept}" };
     }
 
     private static Dictionary<string, string> DefaultsOf(Topology topology)
@@ -194,7 +181,10 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
         if (unit == Unit.Domain && added.Count > 0 && answers.SameSite.Count > 0)
         {
             var zones = $"{Plurals.Noun(added.Count, "zone")} {Names.And(added)}";
-            yield return $"The stored answer same-site may not fit the new {zones}.";
+            var share = Plurals.Agree(added.Count, "shares", "share");
+            yield return answers.SameSite is [SiteAnswers.None]
+                ? $"By the stored answer same-site, the new {zones} {share} a site with no other zone."
+                : $"The stored answer same-site may not fit the new {zones}.";
         }
     }
 

@@ -6,8 +6,14 @@ namespace KafkaChaos.Importing;
 internal static class Refusal
 {
     public const string WaysOut =
-        "Two ways always work: render the files (helm template, kubectl kustomize, docker compose config, "
-        + "terraform show -json) and give the result, or ask the running cluster with import --bootstrap HOST:PORT";
+        $"Two ways always work: render the files ({Renderers}) and give the result, "
+        + "or ask the running cluster with import --bootstrap HOST:PORT";
+
+    /// <summary>A job judges a change that no running cluster has yet.</summary>
+    public const string WayOutOfSuite =
+        $"If the files are right, render them ({Renderers}), commit the result, and name it under import in the suite";
+
+    private const string Renderers = "helm template, kubectl kustomize, docker compose config, terraform show -json";
 
     /// <summary>Ends an import if its files have errors, and adds to the last one what always works.</summary>
     public static void ThrowIfAny(IReadOnlyList<Problem> problems)

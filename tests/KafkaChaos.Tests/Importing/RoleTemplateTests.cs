@@ -1,3 +1,4 @@
+using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Importing.Imported;
@@ -17,10 +18,46 @@ internal sealed class RoleTemplateTests
     [TestCase("", ExpectedResult = null)]
     [TestCase("# " + OwnMinimum, ExpectedResult = null)]
     [TestCase("{#\n" + OwnMinimum + "\n#}", ExpectedResult = null)]
-    [TestCase("{% if strict %}\nmin.insync.replicas=3\n{% endif %}", ExpectedResult = "2", Description = "It may not apply.")]
     [TestCase("{% for key in more %}\n{{ key }}={{ more[key] }}\n{% endfor %}", ExpectedResult = "2")]
     [TestCase("{% include 'more.j2' %}", ExpectedResult = "2")]
     public string? Setting_OfABroker_IsWhatItsTemplateWrites(string line) => Cluster(line).Setting(Minimum);
+
+    [TestCase(OwnMinimum + "\n{% if lax %}\nmin.insync.replicas=1\n{% endif %}", "1")]
+    [TestCase(OwnMinimum + "\n{% if not lax %}\nmin.insync.replicas=1\n{% endif %}", "2")]
+    [TestCase(OwnMinimum + "\n{% if tight | bool %}min.insync.replicas=3{% else %}min.insync.replicas=1{% endif %}", "1")]
+    [TestCase("{% if floor is defined %}\nmin.insync.replicas={{ floor }}\n{% elif other %}\n" + OwnMinimum + "\n{% endif %}", "3")]
+    [TestCase(OwnMinimum + "\n{% if other %}\nmin.insync.replicas=2\n{% endif %}", "2")]
+    [TestCase(OwnMinimum + "\n{% for key, value in lower.items() %}\n{{ key }}={{ value }}\n{% endfor %}", "1")]
+    [TestCase(OwnMinimum + "\n{% for key in harmless | sort %}\n{{ key }} = {{ harmless[key] }}\n{% endfor %}", "2")]
+    [TestCase(OwnMinimum + "\n{% for name in names %}\nlistener.name.{{ name }}.ssl.protocol=TLS\n{% endfor %}", "2")]
+    [TestCase(OwnMinimum + "\nlisteners={% for one in all -%}\n{{ one }},{% endfor %}", "2")]
+    [TestCase("{% include 'more.j2' %}\n" + OwnMinimum, "2")]
+    public void Setting_WhereTheInventoryTellsWhichLineIsLast_IsThatLines(string lines, string expected) =>
+        Assert.That(Cluster(lines).Setting(Minimum), Is.EqualTo(expected));
+
+    [TestCase(OwnMinimum + "\n{% if other %}\nmin.insync.replicas={{ floor - 2 }}\n{% endif %}")]
+    [TestCase(OwnMinimum + "\n{% if other %}min.insync.replicas={{ elsewhere }}{% endif %}")]
+    [TestCase(OwnMinimum + "\n{% if tight %}\nmin.insync.replicas={{ floor }}\n{% endif %}", Description = "A text is true.")]
+    [TestCase(OwnMinimum + "\n{% for key in more %}\n{{ key }}={{ more[key] }}\n{% endfor %}")]
+    [TestCase(OwnMinimum + "\n{% include 'more.j2' %}")]
+    [TestCase(OwnMinimum + "\n{{ further_lines }}")]
+    [TestCase("{% if other %}\nmin.insync.replicas=2\n{% endif %}")]
+    [TestCase("{% if other %}\n" + OwnMinimum + "\n{% endif %}")]
+    [TestCase("min.insync.replicas={% if other %}1{% else %}2{% endif %}")]
+    [TestCase("min.insync.replicas={{ [kafka_min_insync_replicas, other] | min }}")]
+    [TestCase("{% set floor = 1 %}\nmin.insync.replicas={{ floor }}")]
+    public void Setting_ThatTheTemplateMayWriteInAnotherWay_IsUnconfirmed(string lines)
+    {
+        var imported = Cluster(lines);
+
+        Assert.That(imported.Topology.UnknownValues.HasAny(Deciding.Minimum));
+        Assert.That(imported.Unconfirmed, Has.Some.Match($"server.properties.j2.*{Minimum}"));
+    }
+
+    [Test]
+    public void Rack_ThatTheTemplateMayLeaveOut_IsUnconfirmed() => Assert.That(
+        Cluster(OwnMinimum + "\n{% if other %}\nbroker.rack={{ zone }}\n{% endif %}").Topology.UnknownValues,
+        Is.EqualTo(Cluster(OwnMinimum).Topology.UnknownValues | Deciding.Racks));
 
     [Test]
     public void Import_TemplatesStateAllThatDecides_NeedsNoConfirmation()
@@ -54,6 +91,29 @@ internal sealed class RoleTemplateTests
     }
 
     [Test]
+    public void NextStep_ForTheSites_NamesTheClustersOwnZones()
+    {
+        var imported = OfFolder(
+            new() { Topics = ["orders:6:3:2"] },
+            ("hosts", """
+                [kafka]
+                k1 rack=hall1
+                k2 rack=hall2
+                k3 rack=annex
+                [zookeeper]
+                k1
+                k2
+                k3
+                [kafka:vars]
+                kafka_min_insync_replicas=2
+                kafka_offsets_topic_replication_factor=3
+                kafka_unclean_leader_election_enable=false
+                """));
+
+        Assert.That(imported.Brief, Has.One.EndsWith("--same-site hall1,hall2 or --same-site none"));
+    }
+
+    [Test]
     public void Import_TemplateLeavesTheMinimumOut_IsUnconfirmed() =>
         Assert.That(Cluster("").Unconfirmed, Has.Some.Contains(Minimum));
 
@@ -81,7 +141,12 @@ internal sealed class RoleTemplateTests
             [kafka:vars]
             kafka_min_insync_replicas=2
             floor=3
+            lax=true
+            tight=false
             """),
+        ("inventories/prod/group_vars/kafka.yml", kafka.Contains("lower", StringComparison.Ordinal)
+            ? "lower: { min.insync.replicas: 1 }"
+            : "harmless: { num.io.threads: 4 }"),
         ("roles/kafka/templates/server.properties.j2", $$$"""
             broker.id={{ broker_id }}
             offsets.topic.replication.factor=3

@@ -58,7 +58,7 @@ internal sealed class HostVariables
             settings[name] = value;
         }
 
-        return group == "kafka_broker" && Templates.Kafka is { } template ? template.Apply(settings, Fill) : settings;
+        return group == "kafka_broker" && Templates.Kafka is { } template ? template.Apply(settings, this) : settings;
     }
 
     /// <summary>The same of ZooKeeper, such as <c>zookeeper_tick_time</c>.</summary>
@@ -69,7 +69,7 @@ internal sealed class HostVariables
 
         // A playbook means the release. ZooKeeper itself writes the line of this name, into a dynamic list of members.
         settings.Remove("version");
-        return Templates.ZooKeeper?.Apply(settings, Fill) ?? settings;
+        return Templates.ZooKeeper?.Apply(settings, this) ?? settings;
     }
 
     /// <summary>Has the Java options in any of ZooKeeper's variables.</summary>
@@ -94,10 +94,10 @@ internal sealed class HostVariables
         });
 
     /// <summary>What a playbook gives to the broker as its rack; null where no variable has one.</summary>
-    public string? Rack => Templates.Kafka?.MayWrite("broker.rack") == false ? null : First(OfRack);
+    public string? Rack => Templates.Kafka?.MayWriteRack(this) == false ? null : First(OfRack);
 
     /// <summary>The rack, or the zone of which the broker may know nothing; null where no variable has one.</summary>
-    public string? Zone => First(OfZone) ?? First(OfRack) ?? Templates.Kafka?.RackOf(Fill);
+    public string? Zone => First(OfZone) ?? First(OfRack) ?? Templates.Kafka?.RackOf(this);
 
     /// <summary>Addresses of ZooKeepers, where a variable has them.</summary>
     public string? Connect => _all.Where(one => Ensemble.IsMatch(Synonyms.Plain(one.Key))).Select(one => one.Value is YamlList list ? string.Join(',', list.Items.Select(item => item.Text())) : one.Value.Text())
@@ -128,7 +128,8 @@ internal sealed class HostVariables
     {
         if (_all[name] is YamlMap)
         {
-            return Maps.IsMatch(name);
+            return Maps.IsMatch(name)
+                || Templates.Kafka?.WritesEntriesOf(name) == true || Templates.ZooKeeper?.WritesEntriesOf(name) == true;
         }
 
         var plain = Synonyms.Plain(name);

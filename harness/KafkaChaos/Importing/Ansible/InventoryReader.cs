@@ -164,7 +164,7 @@ internal static class InventoryReader
                 Release = variables.Kafka,
                 Settings = settings,
                 Remarks = [.. Lost(variables, "kafka"), .. Security(variables), .. defaults, .. guesses,
-                    .. variables.Unread()],
+                    .. variables.Templates.Kafka?.Doubts(variables) ?? [], .. variables.Unread()],
             };
         }
 

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Importing;
 
@@ -7,28 +8,11 @@ internal sealed class RoleTemplate
 {
     // An inventory may be as deep as inventories/prod/eu/hosts below its playbook.
     private const int MaxFoldersUp = 4;
+    private const string Rack = "broker.rack";
 
     private readonly string _text;
-    private readonly Dictionary<string, string> _certain = new(StringComparer.Ordinal);
 
-    // Whether it writes lines whose names it doesn't show, as a loop over a map does.
-    private readonly bool _isOpenEnded;
-
-    private RoleTemplate(string path, string text)
-    {
-        (Path, _text) = (path, Comment.Replace(text, ""));
-        var depth = 0;
-        foreach (var line in _text.Split('\n', StringSplitOptions.TrimEntries))
-        {
-            _isOpenEnded |= AnyLines.IsMatch(line);
-            if (depth == 0 && Assignment.Match(line) is { Success: true } found)
-            {
-                _certain[found.Groups["name"].Value] = found.Groups["value"].Value;
-            }
-
-            depth += BlockStart.Count(line) - BlockEnd.Count(line);
-        }
-    }
+    private RoleTemplate(string path, string text) => (Path, _text) = (path, Comment.Replace(text, ""));
 
     public string Path { get; }
 
@@ -45,27 +29,77 @@ internal sealed class RoleTemplate
     }
 
     /// <summary>The settings of one host: what this writes, and of its variables' settings those that it may write.</summary>
-    public Dictionary<string, string> Apply(Dictionary<string, string> ofVariables, Func<string, string> fill)
+    public Dictionary<string, string> Apply(Dictionary<string, string> ofVariables, HostVariables host)
     {
-        var settings = ofVariables.Where(setting => MayWrite(setting.Key)).ToDictionary();
-        foreach (var (name, written) in _certain)
+        var lines = TemplateLines.Of(_text, host);
+
+        // A loop writes the server lines, under names that the text may not show.
+        var settings = ofVariables
+            .Where(setting => setting.Key.StartsWith("server.", StringComparison.Ordinal) || MayWrite(lines, setting.Key))
+            .ToDictionary();
+
+        // The name of a variable is no reason to trust it where the template has another value for that setting.
+        foreach (var line in lines.Where(line => SettingRules.Decides(line.Name)))
         {
-            if (Expressions.Literal(fill(written)) is { } value)
-            {
-                settings[name] = value;
-            }
+            settings.Remove(line.Name);
+        }
+
+        foreach (var line in lines.Where(line => line is { IsCertain: true, HasPlainName: true } && !Expressions.Is(line.Value)))
+        {
+            settings[line.Name] = line.Value;
+        }
+
+        foreach (var name in OpenSettings(lines))
+        {
+            settings[name] = Expressions.Unknown;
         }
 
         return settings;
     }
 
-    /// <summary>The rack that it would give to a host by that host's variables; null if they don't tell.</summary>
-    public string? RackOf(Func<string, string> fill) =>
-        _certain.GetValueOrDefault("broker.rack") is { } rack && Expressions.Is(rack) ? Expressions.Literal(fill(rack)) : null;
+    /// <summary>Names the deciding settings whose last line the variables of a host don't tell.</summary>
+    public IEnumerable<Remark> Doubts(HostVariables host) =>
+        from names in OpenSettings(TemplateLines.Of(_text, host)).GroupBy(name => name == Rack)
+        let text = $"The inventory doesn't tell what {System.IO.Path.GetFileName(Path)} writes last for {Remark.List(names)}. "
+            + "Give each a plain value or variable there, outside of any condition, and after every loop and include."
+        select Remark.Unconfirmed(Part.Kafka, text) with
+        {
+            Names = [.. names],
+            About = names.Key ? Deciding.Racks : Deciding.None,
+            Option = "these settings in your files",
+        };
 
-    // A loop writes the server lines, so their names are never in the text.
-    public bool MayWrite(string setting) =>
-        _isOpenEnded || setting.StartsWith("server.", StringComparison.Ordinal) || _text.Contains(setting, StringComparison.Ordinal);
+    /// <summary>The rack that it would give to a host by that host's variables; null if they don't tell.</summary>
+    public string? RackOf(HostVariables host) =>
+        TemplateLines.Of(_text, host).FindLast(line => line.Name == Rack) is { IsComputed: true } rack
+            ? Expressions.Literal(rack.Value)
+            : null;
+
+    public bool MayWriteRack(HostVariables host) => MayWrite(TemplateLines.Of(_text, host), Rack);
+
+    /// <summary>Whether it writes the entries of a map as lines.</summary>
+    public bool WritesEntriesOf(string variable) => TemplateLines.MapsOf(_text).Contains(variable);
+
+    private static bool MayWrite(List<TemplateLine> lines, string setting) => lines.Exists(line => line.MayBe(setting));
+
+    private static IEnumerable<string> OpenSettings(List<TemplateLine> lines) => lines.Select(line => line.Name).Distinct()
+        .Where(name => (SettingRules.Decides(name) || name == Rack) && IsOpen(name, lines.FindAll(line => line.MayBe(name))));
+
+    // The last line of a properties file wins.
+    private static bool IsOpen(string setting, List<TemplateLine> lines)
+    {
+        var last = lines.FindLastIndex(line => line is { IsCertain: true, HasPlainName: true });
+        if (last < 0)
+        {
+            // A role offers many optional lines. One whose variable nobody has set leaves the default.
+            return lines.Exists(line => line.HasPlainName && (!line.IsComputed || !Expressions.Is(line.Value)));
+        }
+
+        // A host's variables may name its rack although the expression can't be computed.
+        var value = lines[last].Value;
+        return (Expressions.Is(value) && setting != Rack)
+            || lines.Skip(last + 1).Any(later => !later.HasPlainName || later.Value != value);
+    }
 
     private static IEnumerable<string> PathsNear(string inventory)
     {
@@ -88,14 +122,6 @@ internal sealed class RoleTemplate
     }
 
     private static Regex Comment => field ??= new(@"\{#[\s\S]*?#\}|^[ \t]*#(?!.*\{%).*", RegexOptions.Multiline);
-
-    private static Regex Assignment => field ??= new(@"^(?<name>[\w.-]+)\s*=\s*(?<value>.*)$");
-
-    private static Regex AnyLines => field ??= new(@"^(\{%.*?%\})*\s*\{\{|\{%[-+]?\s*(include|extends|import|from)\b");
-
-    private static Regex BlockStart => field ??= new(@"\{%[-+]?\s*(if|for|macro|block)\b");
-
-    private static Regex BlockEnd => field ??= new(@"\{%[-+]?\s*end(if|for|macro|block)\b");
 
     private static Regex OfKafka => field ??= new(@"^\s*(broker\.id|node\.id|log\.dirs?)\s*=", RegexOptions.Multiline);
 

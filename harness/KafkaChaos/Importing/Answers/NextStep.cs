@@ -34,9 +34,10 @@ internal sealed class NextStep
             (forZones, draft.HasAssumedZones ? Deciding.Zones : Deciding.None),
             (Topics, draft.HasStandInTopic ? Deciding.Topics : Deciding.None),
         ];
+        var sites = $"--same-site {string.Join(',', draft.Zones.Take(2))} or --same-site none";
         _places =
         [
-            ("--same-site a,b or --same-site none", draft.Sites is null ? Deciding.Sites : Deciding.None),
+            (sites, draft.Sites is null ? Deciding.Sites : Deciding.None),
             (rules.ForMachines() ?? Machines, draft.UnknownMachines is null ? Deciding.None : Deciding.Machines),
         ];
         var racksWouldDo =

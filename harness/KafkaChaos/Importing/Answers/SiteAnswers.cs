@@ -3,8 +3,9 @@ namespace KafkaChaos.Importing;
 /// <summary>Asks which zones share a building. No file says it, and nothing is assumed.</summary>
 internal static class SiteAnswers
 {
+    public const string None = "none";
+
     private const string Option = "--same-site";
-    private const string None = "none";
 
     public static void Settle(Draft draft, ImportAnswers answers)
     {

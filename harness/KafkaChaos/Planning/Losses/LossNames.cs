@@ -34,7 +34,10 @@ internal sealed class LossNames(IReadOnlyList<PlanRow> all, IReadOnlyList<PlanCo
     {
         var nodes = some.Where(row => row is { Kind: LossKind.Single, Unit: Unit.Node }).ToList();
         var (roles, _) = Whole(nodes, row => row.Role ?? "");
-        return roles.Count == 0 ? Or(some) : $"{Or(some)}, such as {NameOf(nodes[0])}";
+
+        // If a voter's loss has the same effect as a broker's, the cause is with the brokers.
+        var example = nodes.Find(row => row.Role == "broker") ?? nodes.FirstOrDefault();
+        return roles.Count == 0 ? Or(some) : $"{Or(some)}, such as {NameOf(example!)}";
     }
 
     /// <summary>Losses of several at once that no row shows, because each of their parts is harmless and so are they.</summary>

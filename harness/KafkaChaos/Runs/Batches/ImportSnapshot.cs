@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
+using KafkaChaos.Clusters;
 using KafkaChaos.Importing;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
@@ -12,6 +13,8 @@ namespace KafkaChaos.Runs;
 /// <remarks>That is in a comment, so that no file which is derived from the topology inherits it.</remarks>
 internal sealed class ImportSnapshot
 {
+    public const string UsualFolder = "resilience";
+
     private const int ChecksumLength = 12;
     private const string OpenKey = "open";
     private const string LooseKey = "not-spread";
@@ -43,6 +46,21 @@ internal sealed class ImportSnapshot
 
     /// <summary>The zones that the files gave to nodes. It has them only beside a stored answer about zones.</summary>
     public IReadOnlyDictionary<string, string> ZonesOfFiles => _origin.At(ZonesKey).Values();
+
+    /// <summary>The end of a sentence, with the command that writes it again.</summary>
+    public string HowToAccept
+    {
+        get
+        {
+            var folder = Path.GetRelativePath(".", Path.GetDirectoryName(Path.GetFullPath(File.Path))!);
+            var arguments = folder == UsualFolder ? "init --accept" : $"init --accept --folder {UserCommand.Quoted(folder)}";
+
+            // Only a CI job has this input. Its copy of the tool is gone when somebody reads its log.
+            return Environment.GetEnvironmentVariable("KAFKACHAOS_MUST_SURVIVE") is { Length: > 0 }
+                ? $"with your own copy of the tool: kafkachaos {arguments}"
+                : $"with {UserCommand.Quoted(ToolName.InCurrentFolder)} {arguments}";
+        }
+    }
 
     private string Root => Path.GetFullPath(File.Path)[..^_origin.TextAt("path")!.Length];
 
@@ -103,12 +121,12 @@ internal sealed class ImportSnapshot
     /// <returns>One if it is a snapshot whose files have changed, and otherwise none.</returns>
     public static IEnumerable<Problem> Warnings(SourceFile? file)
     {
-        if (Of(file)?.DescribeChange() is not { } change)
+        if (Of(file) is not { } snapshot || snapshot.DescribeChange() is not { } change)
         {
             return [];
         }
 
-        var message = $"this snapshot is outdated. {change} To write it again, run {ToolName.Here} init --accept";
+        var message = $"this snapshot is outdated. {change} Write it again {snapshot.HowToAccept}";
         return [Problem.Of(file!.Path, message) with { Severity = Severity.Warning }];
     }
 

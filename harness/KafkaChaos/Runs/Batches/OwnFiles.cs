@@ -63,13 +63,13 @@ internal sealed record OwnFiles(IReadOnlyList<string> Paths, string Name, Import
     }
 
     /// <summary>Moves an import's problem with an option to the line that stores that answer, or should.</summary>
-    /// <param name="problem">It stays as it is if it is about a file.</param>
+    /// <param name="problem">It keeps its place if it is about a file.</param>
     /// <param name="typed">The options of the command line, whose problems are their own.</param>
     public Problem Locate(Problem problem, ImportAnswers typed)
     {
         if (At is not { } at || OwnFilesReader.KeyOf(problem.File) is not { } key || OwnFilesReader.Has(typed, key))
         {
-            return problem;
+            return problem with { Message = problem.Message.Replace(Refusal.WaysOut, Refusal.WayOutOfSuite, StringComparison.Ordinal) };
         }
 
         var remedy = OwnFilesReader.Has(Answers, key) ? "this stored answer doesn't fit your files, so edit it" : "add this key";

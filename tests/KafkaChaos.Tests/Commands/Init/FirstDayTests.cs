@@ -127,6 +127,73 @@ public sealed class FirstDayTests
 
     [Test]
     [SecondTier]
+    public async Task Gate_NewZoneWhereNoneShareASite_SaysWhatThatAnswerMakesOfIt()
+    {
+        using var repository = new TeamRepository().With(Files);
+        await repository.TypeAsync($"{Init} {Options} --accept-harm");
+        await repository.TypeAsync("sed -i s/=hall-2/=quay/ hosts/bus2/*; sed -i s/=hall-1/=barn/ hosts/bus1/*");
+        await repository.TypeAsync($"sed -i 's/same-site: [^]]*]/same-site: [none]/' {Suite}");
+
+        var (code, gate) = await repository.TryAsync(TeamRepository.Gate);
+
+        Assert.That(code, Is.EqualTo(2), gate);
+        Assert.That(gate, Does.Contain("the new zones barn and quay share a site with no other").And.Not.Contain("may not fit"));
+    }
+
+    [Test]
+    [SecondTier]
+    public async Task Gate_OffsetsHaveFewerReplicasThanTheMinimum_NamesThatAndNoZooKeeper()
+    {
+        var brokers = Enumerable.Range(1, 3).Select(id => $"""
+              bus{id}:
+                image: confluentinc/cp-kafka:7.6.1
+                environment:
+                  KAFKA_BROKER_ID: {id}
+                  KAFKA_ZOOKEEPER_CONNECT: keeper1:2181,keeper2:2181,keeper3:2181
+                  KAFKA_MIN_INSYNC_REPLICAS: 2
+                  KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+
+            """);
+        using var repository = new TeamRepository()
+            .With(("compose.yaml", TeamRepository.Ensemble(1, 2, 3) + string.Concat(brokers)));
+        await repository.TypeAsync($"{Init} {TeamRepository.Places} --topics events:3:3:2");
+
+        var (code, gate) = await repository.TryAsync(TeamRepository.Gate);
+
+        Assert.That(code, Is.EqualTo(1), gate);
+        Assert.That(gate, Does.Contain("even without a loss, because __consumer_offsets has 1 replica and min.insync.replicas is 2"));
+        Assert.That(gate, Does.Not.Contain("such as zookeeper"));
+    }
+
+    [Test]
+    [SecondTier]
+    public async Task Warning_OfAnOutdatedSnapshot_HasACommandThatWorksInTheRepository()
+    {
+        using var repository = new TeamRepository().With(("compose.yaml", TeamRepository.Combined()));
+        await repository.TypeAsync($"{Init} {TeamRepository.Places} --topics events:3:3:2 --folder ci");
+        await repository.TypeAsync("sed -i 's/REPLICAS: 2/REPLICAS: 1/' compose.yaml");
+
+        var warning = await repository.TypeAsync("KAFKACHAOS_HOME=/opt/tool kafkachaos plan ci/my-cluster.yaml");
+
+        Assert.That(warning, Does.Contain("Write it again with /opt/tool/kafkachaos init --accept --folder ci"));
+    }
+
+    [Test]
+    [SecondTier]
+    public async Task Gate_FilesThatCannotBeRead_AdvisesOnlyWhatAJobCanRead()
+    {
+        using var repository = new TeamRepository().With(("compose.yaml", TeamRepository.Combined()));
+        await repository.TypeAsync($"{Init} {TeamRepository.Places} --topics events:3:3:2");
+        await repository.TypeAsync("echo '  bus4: [' >> compose.yaml");
+
+        var (code, gate) = await repository.TryAsync(TeamRepository.Gate);
+
+        Assert.That(code, Is.EqualTo(64), gate);
+        Assert.That(gate, Does.Contain("commit the result").And.Not.Contain("--bootstrap").And.Not.Contain("after that edit"));
+    }
+
+    [Test]
+    [SecondTier]
     public async Task Gate_InCiAfterAZoneMoved_NamesBothStepsWithoutTheRunnersPath()
     {
         const string InCi = $"KAFKACHAOS_HOME=/runner/tool KAFKACHAOS_MUST_SURVIVE=site {TeamRepository.Gate}";
