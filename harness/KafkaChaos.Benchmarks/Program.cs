@@ -60,7 +60,7 @@ service.SetAction((parsed, token) => ServiceBenchmark.RunAsync(parsed.GetValue(v
 var names = new Argument<string[]>("defect") { Description = "Which ones. Default: all.", Arity = ArgumentArity.ZeroOrMore }
     .AcceptOnlyFromAmong([.. Defect.All.Select(defect => defect.Name)]);
 var defectRuns = Home.RunsOption();
-var defects = new Command("defects", "How many planted bugs the release scenarios catch.") { names, defectRuns };
+var defects = new Command("defects", "How many planted and real bugs the release scenarios catch.") { names, defectRuns };
 defects.SetAction((parsed, token) =>
 {
     var asked = parsed.GetValue(names) ?? [];

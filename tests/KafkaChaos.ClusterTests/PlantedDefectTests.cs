@@ -16,7 +16,7 @@ public sealed class PlantedDefectTests : ClusterTest
 
         var (_, output) = await Command.TryAsync("", ToolProcess.Home, launcher, "bench", "defects", defect, "--runs", Runs);
 
-        Assert.That(output, Does.Contain("Caught: 1 of 1."));
+        Assert.That(output, Does.Contain("Planted defects caught: 1 of 1."));
         Assert.That(await Command.DockerAsync("", "images"), Does.Not.Contain("kafkachaos-defective"));
     }
 }

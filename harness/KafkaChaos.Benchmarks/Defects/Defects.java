@@ -12,8 +12,10 @@ final class Defects {
         Patcher patcher = new Patcher(arguments[1]);
         if (arguments[0].equals("kafka")) {
             plantInKafka(patcher);
+            RealBugs.putIntoKafka(patcher);
         } else {
             plantInZooKeeper(patcher);
+            RealBugs.putIntoZooKeeper(patcher);
         }
 
         patcher.save();

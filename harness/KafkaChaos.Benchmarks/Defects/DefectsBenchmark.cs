@@ -11,33 +11,37 @@ using KafkaChaos.Tool;
 
 namespace KafkaChaos.Benchmarks;
 
-/// <summary>Counts how many planted defects the scenarios with the tag <c>release</c> catch, one defect at a time.</summary>
+/// <summary>Counts the planted and real bugs that the scenarios with the tag <c>release</c> catch, one at a time.</summary>
 internal static class DefectsBenchmark
 {
-    // Only the benchmark reads this line of Planted.java. No check knows it.
-    private const string Marker = "The planted defect acted: ";
-
     public static async Task<int> RunAsync(IReadOnlyList<Defect> defects, string runs, CancellationToken token)
     {
         using var engine = await DockerEngine.ConnectAsync(token);
-        var caught = 0;
-        foreach (var ofRelease in defects.GroupBy(defect => defect.Release))
+        var counts = new List<CatchCount>();
+        foreach (var ofImage in defects.GroupBy(defect => (defect.Release, NeedsPatch: defect.Published is null)))
         {
-            var image = await BuildAsync(engine, ofRelease.Key, token);
+            var image = ofImage.Key.NeedsPatch ? await BuildAsync(engine, ofImage.Key.Release, token) : null;
             try
             {
-                foreach (var defect in ofRelease)
+                foreach (var defect in ofImage)
                 {
-                    caught += await IsCaughtAsync(defect, image, runs, token) ? 1 : 0;
+                    counts.Add(await CountAsync(defect, image, runs, token));
                 }
             }
             finally
             {
-                await engine.Client.Images.DeleteImageAsync(image, new ImageDeleteParameters(), CancellationToken.None);
+                if (image is not null)
+                {
+                    await engine.Client.Images.DeleteImageAsync(image, new ImageDeleteParameters(), CancellationToken.None);
+                }
             }
         }
 
-        Console.Out.WriteLine($"Caught: {caught} of {defects.Count}.");
+        foreach (var line in CatchCount.Summarize(counts))
+        {
+            Console.Out.WriteLine(line);
+        }
+
         return ExitCode.Passed;
     }
 
@@ -63,19 +67,40 @@ internal static class DefectsBenchmark
             $"The defects can't be planted in {release}.",
             script,
             built.StandardError.Trim(),
-            "a JDK, Javassist, and the classes that Defects.java names",
+            "a JDK, Javassist, and the classes that Defects.java and RealBugs.java name",
             "install what is missing, or correct the patch");
     }
 
-    private static async Task<bool> IsCaughtAsync(Defect defect, string image, string runs, CancellationToken token)
+    private static async Task<CatchCount> CountAsync(Defect defect, string? image, string runs, CancellationToken token)
     {
-        var team = $$"""
-            {{SoftwareOf(defect.Release)}}:
-              version: {{defect.Release.Version}}
-              image: { name: "{{image}}", env: { KAFKACHAOS_DEFECT: {{defect.Name}} } }
+        var count = await CatchCount.MeasureAsync(defect, () => IsCaughtAsync(defect, image, runs, token));
+        if (count.Runs > 1)
+        {
+            var verdict = count.IsCaught ? "which counts" : "which doesn't count";
+            Console.Out.WriteLine($"{defect.Name}: caught in {count.Catches} of {count.Runs} runs, {verdict}.");
+        }
+
+        return count;
+    }
+
+    /// <param name="defect">Its scenario is read.</param>
+    /// <param name="image">The one with the patches; null for a published release.</param>
+    private static ReadResult ReadScenario(Defect defect, string? image)
+    {
+        var patched = $$"""image: { name: "{{image}}", env: { KAFKACHAOS_DEFECT: {{defect.Name}} } }""";
+        var team = $"""
+            {SoftwareOf(defect.Release)}:
+              version: {defect.Release.Version}
+              {(image is null ? "" : patched)}
             """;
         var software = YamlEdit.Map(YamlDocument.Parse(team, defect.Name, new Problems()));
-        var read = ReleaseVariant.With(BuiltInScenarios.Read(defect.Scenario)!, software, "with a planted defect");
+        var label = defect.IsReal ? "with a real bug" : "with a planted defect";
+        return ReleaseVariant.With(BuiltInScenarios.Read(defect.Scenario)!, software, label);
+    }
+
+    private static async Task<bool> IsCaughtAsync(Defect defect, string? image, string runs, CancellationToken token)
+    {
+        var read = ReadScenario(defect, image);
         RunResult result;
         using (var view = ProgressView.Create())
         {
@@ -83,17 +108,23 @@ internal static class DefectsBenchmark
         }
 
         token.ThrowIfCancellationRequested();
-        var hasActed = Directory.EnumerateFiles(result.Folder.Logs, "*.log")
-            .SelectMany(File.ReadLines)
-            .Any(line => line.Contains(Marker + defect.Name, StringComparison.Ordinal));
+        var logLines = Directory.EnumerateFiles(result.Folder.Logs, "*.log").SelectMany(File.ReadLines);
         var failed = result.Judgement.Findings.Where(finding => finding.Verdict == Verdict.Failed)
             .Select(finding => finding.Property)
             .Distinct()
             .ToList();
-        var isCaught = hasActed && failed.Intersect(defect.Harms).Any();
-        var outcome = isCaught ? "caught" : hasActed ? "missed" : "never acted";
+        var outcome = defect.Judge(logLines, failed);
+
+        // Only the scenarios for real bugs make random choices.
+        var words = outcome switch
+        {
+            DefectOutcome.Caught when defect.IsReal => $"caught with seed {read.Required.Seed}",
+            DefectOutcome.Caught => "caught",
+            DefectOutcome.Missed => "missed",
+            _ => "never acted",
+        };
         var checks = failed.Count > 0 ? string.Join(", ", failed) : $"none ({result.Judgement.Verdict})";
-        Console.Out.WriteLine($"{defect.Name}: {outcome}. Failed checks: {checks}. Run: {result.Folder.Path}");
-        return isCaught;
+        Console.Out.WriteLine($"{defect.Name}: {words}. Failed checks: {checks}. Run: {result.Folder.Path}");
+        return outcome == DefectOutcome.Caught;
     }
 }

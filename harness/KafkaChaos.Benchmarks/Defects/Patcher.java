@@ -74,7 +74,7 @@ final class Patcher {
         }
 
         /** In the code, $proceed($$) is the call that it replaces, and $0 that call's target. */
-        void inPlaceOf(String callee, String code) throws CannotCompileException {
+        Place inPlaceOf(String callee, String code) throws CannotCompileException {
             List<MethodCall> replaced = new ArrayList<>();
             for (CtMethod method : methods) {
                 method.instrument(new ExprEditor() {
@@ -91,6 +91,8 @@ final class Patcher {
             if (replaced.isEmpty()) {
                 throw new IllegalArgumentException(defect + ": " + name + " doesn't call " + callee);
             }
+
+            return this;
         }
 
         private String expand(String code) {

@@ -1,10 +1,10 @@
 package planted;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 
-/** What patched code calls inside a node. One variable turns one defect on, so an image has them all. */
+/** What patched code calls inside a node. An image has all defects, and a variable lists those that are on. */
 public final class Planted {
     /** The sessions that a ZooKeeper leader found when it was elected. */
     public static final Set<Long> inheritedSessions = ConcurrentHashMap.newKeySet();
@@ -15,14 +15,15 @@ public final class Planted {
     /** Whether it is applying a transaction of that. */
     public static volatile boolean appliesDiff;
 
-    private static final String CHOSEN = System.getenv("KAFKACHAOS_DEFECT");
-    private static final AtomicBoolean HAS_ACTED = new AtomicBoolean();
+    private static final List<String> CHOSEN =
+        List.of(System.getenv().getOrDefault("KAFKACHAOS_DEFECT", "").split("[,\\s]+"));
+    private static final Set<String> HAVE_ACTED = ConcurrentHashMap.newKeySet();
 
     private Planted() {
     }
 
     public static boolean isOn(String defect) {
-        return defect.equals(CHOSEN);
+        return CHOSEN.contains(defect);
     }
 
     /** True once for each synchronization. */
@@ -34,7 +35,7 @@ public final class Planted {
 
     /** To be called only where the defect changes a decision. Each process logs that once. */
     public static boolean acts(String defect) {
-        if (isOn(defect) && !HAS_ACTED.getAndSet(true)) {
+        if (isOn(defect) && HAVE_ACTED.add(defect)) {
             System.out.println("The planted defect acted: " + defect);
         }
 
