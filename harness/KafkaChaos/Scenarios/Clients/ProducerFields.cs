@@ -30,7 +30,7 @@ internal static class ProducerFields
         "The producer's enable.idempotence, which needs acks: all. Default: true with acks: all.");
 
     private static readonly Field<int> Record = new("record", Units.Size(LeastRecord, MostRecord),
-        "The size of a record's value, from 32B to 1000000B. Default: 100B.");
+        "The size of a record's value. Default: 100B.");
 
     private static readonly Field<Keys> KeysField = new(
         "keys",

@@ -20,12 +20,12 @@ internal static class HardwareFields
     private const int Most = 16 * 1024 * 1024;
 
     private static readonly Field<long> Memory = new("memory", Units.Capacity(LeastMemory, Most),
-        "The memory limit of a node's container, at least 384MiB. Default: none.");
+        "The memory limit of a node's container. Default: none.");
     private static readonly Field<long> Heap = new("heap", Units.Capacity(LeastHeap, Most),
         "The Java heap, which must be below the memory. Default: 256MiB for Kafka, and 128MiB for ZooKeeper.");
     private static readonly Field<DataDisk> Disk = new("disk", new DiskReader(), "A node's data disk.");
     private static readonly Field<double> Cpu = new("cpu", Units.Processors,
-        "The processor limit of a node's container, such as 0.5 or 500m. It also slows the start. Default: none.");
+        "The processor limit of a node's container. It also slows the start. Default: none.");
 
     internal static IReadOnlyList<Field> All { get; } = [Memory, Heap, Disk, Cpu];
 

@@ -15,6 +15,7 @@ internal static class ScenarioKeysPage
     private static readonly (string Definition, string Heading, string Guide)[] Sections =
     [
         ("topology", "Topology", "A topology file has these keys at its top level."),
+        ("modeFiles", "Both metadata modes", "See also [Both metadata modes](scenarios.md#both-metadata-modes)."),
         ("zone", "Zones", ""),
         ("kafka", "Kafka", "See also [Your own image](scenarios.md#your-own-image)."),
         ("zooKeeper", "ZooKeeper", ""),
@@ -32,12 +33,12 @@ internal static class ScenarioKeysPage
         ("producerLoad", "Producers", "See also [Clients](client-reference.md)."),
         ("consumerLoad", "Consumers", ""),
         ("service", "Service", "See also [Test your service](services.md)."),
-        ("step", "Steps", "A step has one fault. [Faults](faults.md) has their methods and limits."),
+        ("step", "Steps", "A step has one [fault](faults.md). A fault's options stand beside the keys of its target."),
         ("conditionMap", "Conditions", "[Steps](scenarios.md#steps) explains the conditions that are one word."),
         ("repeat", "Rounds", ""),
         ("serviceStep", "Steps of a service", ""),
         (Target, "Targets", ""),
-        ("partitionLeader", "A coordinator's partition", "It stands for the partition that makes this broker the leader."),
+        ("partitionLeader", "A coordinator's partition", "These stand for the partition whose leader has that role."),
         ("expectation", "Expectations", "See also [Limits and timeouts](limits.md)."),
         ("limitMap", "Limits", "A plain number means `at-most`."),
     ];
@@ -69,11 +70,11 @@ internal static class ScenarioKeysPage
         var isFault = path.Length > 0 && HasTarget(section);
         var keys = KeysOf(section).Where(key => !isFault || !KeysOf(Definition(Target)).ContainsKey(key.Key));
 
-        // A key and its alias have the same schema, and share a row.
+        // A key and its alias have the same schema, and share a row. The manual prefers the alias.
         foreach (var names in keys.GroupBy(key => key.Value!.ToJsonString(), key => key.Key))
         {
             var shape = KeysOf(section)[names.First()]!;
-            var label = Codes(names.Select(name => path + name)) + (names.Any(required.Contains) ? " (required)" : "");
+            var label = Codes(names.Reverse().Select(name => path + name)) + (names.Any(required.Contains) ? " (required)" : "");
             yield return [label, ValueOf(shape), Plain((string)shape["description"]!)];
             foreach (var row in NestedRows(shape, path + names.Last()))
             {
@@ -102,12 +103,17 @@ internal static class ScenarioKeysPage
             return LinkTo(name) ?? (HasTarget(Definition(name)) ? LinkTo(Target)! : "a map");
         }
 
-        return shape["anyOf"] is JsonArray choices ? string.Join("; or ", choices.Select(choice => ValueOf(choice!)).Distinct())
+        return shape["anyOf"] is JsonArray choices ? ChoiceOf([.. choices.Select(choice => ValueOf(choice!)).Distinct()])
             : shape["enum"] is JsonArray words ? Codes(words.Select(WordOf).Distinct())
-            : shape["items"] is { } item ? $"a list, each {ValueOf(item)}"
-            : NamedValueOf(shape) is { } value ? $"a map, each {ValueOf(value)}"
+            : shape["items"] is { } item ? CollectionOf("a list", ValueOf(item))
+            : NamedValueOf(shape) is { } value ? CollectionOf("a map", ValueOf(value))
             : ScalarOf(shape);
     }
+
+    private static string ChoiceOf(List<string> choices) => string.Join("; or ", choices.Select(choice =>
+        choices.Exists(other => choice == CollectionOf("a list", other)) ? "a list of such" : choice));
+
+    private static string CollectionOf(string kind, string each) => each is "a text" or "a map" ? kind : $"{kind} (each: {each})";
 
     private static string ScalarOf(JsonNode shape)
     {
