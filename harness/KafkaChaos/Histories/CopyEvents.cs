@@ -1,7 +1,7 @@
 namespace KafkaChaos.Histories;
 
 /// <summary>
-/// After the recovery, the trees of the ZooKeeper servers <see href="check-rules.md#znodes-agree">were compared</see>.
+/// After the recovery, the trees of the ZooKeeper servers <see href="checks.md#znodes-agree">were compared</see>.
 /// </summary>
 /// <param name="Began">When the first read began.</param>
 /// <param name="Servers">Every server of the ensemble, whether it was read or not.</param>
@@ -38,7 +38,7 @@ internal sealed record ServerTree(string Node, bool Serves, long? Znodes, string
 internal sealed record ZnodeDifference(string Path, IReadOnlyDictionary<string, string> Copies);
 
 /// <summary>
-/// The in-sync replicas <see href="check-rules.md#replicas-agree">are to be compared</see>, so each
+/// The in-sync replicas <see href="checks.md#replicas-agree">are to be compared</see>, so each
 /// <see cref="ReplicaLog"/> after this has <c>blocks</c>.
 /// </summary>
 internal sealed record ReplicaComparisonBegan : HistoryEvent;

@@ -146,7 +146,7 @@ public enum LogSign
 
     /// <summary>
     /// A ZooKeeper server's tree doesn't have the digest that came with a transaction or a snapshot. That is a
-    /// <see href="check-rules.md#invariants">broken invariant</see>.
+    /// <see href="checks.md#invariants">broken invariant</see>.
     /// </summary>
     DigestMismatch,
 

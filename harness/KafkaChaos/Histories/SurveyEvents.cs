@@ -55,7 +55,7 @@ internal sealed record SurveyAnswer(SurveySubject Subject, string? Name)
 }
 
 /// <summary>
-/// The rehearsal of an upgrade <see href="check-rules.md#upgrade">asked the cluster what it has</see>.
+/// The rehearsal of an upgrade <see href="checks.md#upgrade">asked the cluster what it has</see>.
 /// </summary>
 /// <param name="Step">The index of the step after which it asked. Null for the first survey.</param>
 /// <param name="Answers">One answer for each question.</param>

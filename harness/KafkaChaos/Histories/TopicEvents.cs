@@ -17,7 +17,7 @@ internal enum PartitionAvailability
 
 /// <summary>
 /// Partitions of one of your own topics in a <c>watched</c> cluster changed their
-/// <see href="check-rules.md#topic-availability">availability</see>. They begin as <c>available</c>.
+/// <see href="checks.md#topic-availability">availability</see>. They begin as <c>available</c>.
 /// </summary>
 /// <param name="Partitions">The partitions that changed to this state.</param>
 /// <param name="Since">The last poll that saw the previous state.</param>
@@ -35,7 +35,7 @@ internal sealed record TopicAvailabilityChanged(
     IReadOnlyList<int> Missing) : HistoryEvent;
 
 /// <summary>
-/// A partition of one of your own topics <see href="check-rules.md#topic-offsets">lost records</see> that consumers
+/// A partition of one of your own topics <see href="checks.md#topic-offsets">lost records</see> that consumers
 /// could already read.
 /// </summary>
 /// <param name="Since">When its end offset was <paramref name="Before"/>.</param>

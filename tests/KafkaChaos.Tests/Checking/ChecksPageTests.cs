@@ -21,7 +21,7 @@ public sealed partial class ChecksPageTests
     private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "check-rules.md"));
 
     [Test]
-    public async Task EveryPropertyOfAVerdictHasASectionAndNoOther()
+    public async Task Catalog_EveryRow_JudgesSomeRun()
     {
         var story = new Story().Transact().Consume().KeepApart().CompareZnodes().CompareReplicas().CompeteForLocks().DamageLog();
         var limits = story.Scenario.Expect with { FalseHealthAtMost = TimeSpan.FromSeconds(5), StaleLeaderAtMost = TimeSpan.FromSeconds(5) };
@@ -41,9 +41,8 @@ public sealed partial class ChecksPageTests
         var silent = Judge.Checkers.Where(checker => !trials.SelectMany(checker.Check).Any()).Select(checker => checker.GetType().Name);
         Assert.That(silent, Is.Empty, "each checker has something to say of a run that lost a record");
 
-        var sections = Section().Matches(Document).Select(section => section.Groups[1].Value).ToList();
         var findings = stories.SelectMany(told => told.Judge().Findings).Concat(runs.SelectMany(run => run.Judge().Findings));
-        Assert.That(sections, Is.EquivalentTo(findings.Select(finding => finding.Property).Distinct()));
+        Assert.That(findings.Select(finding => finding.Property).Distinct(), Is.EquivalentTo(Property.All.Select(row => row.Name)));
     }
 
     [Test]
@@ -97,9 +96,6 @@ public sealed partial class ChecksPageTests
         var table = Document[Document.IndexOf("## What counts as acknowledged", StringComparison.Ordinal)..Document.IndexOf("In a transaction", StringComparison.Ordinal)];
         Assert.That(Error().Matches(table).Select(error => error.Value.Trim('`')).Where(error => !Enum.TryParse<ErrorCode>(error, out _)), Is.Empty);
     }
-
-    [GeneratedRegex(@"^### `([\w-]+)`$", RegexOptions.Multiline)]
-    private static partial Regex Section();
 
     [GeneratedRegex(@"^\| delivery report `(\w+)` \|.*\| `(\w+)`[^|]*\|$", RegexOptions.Multiline)]
     private static partial Regex Report();

@@ -5,7 +5,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Checking;
 
-/// <summary>Every property of a verdict is a row, which knows its section of docs/check-rules.md and its key under <c>expect:</c>.</summary>
+/// <summary>Every property of a verdict is a row, which knows its key under <c>expect:</c>.</summary>
 public sealed class PropertyTests
 {
     [Test]
@@ -17,25 +17,6 @@ public sealed class PropertyTests
         Assert.That(found.Except(names), Is.Empty);
         var judged = new Story().Transact().Consume().Judge().Findings.Select(finding => names.IndexOf(finding.Property)).ToList();
         Assert.That(judged, Is.Ordered);
-    }
-
-    [Test]
-    public void EveryRowHasItsSectionInTheDocument()
-    {
-        var document = File.ReadAllLines(Path.Combine(Repository.Root, "docs", "check-rules.md"));
-        Assert.That(document.Where(line => line.StartsWith("### `", StringComparison.Ordinal)).Select(line => line[5..^1]), Is.EquivalentTo(Property.All.Select(property => property.Name)));
-    }
-
-    [Test]
-    public void Document_EveryCheck_SaysOnceWhatItsPassNeeds()
-    {
-        var checks = File.ReadLines(Path.Combine(Repository.Root, "docs", "check-rules.md"))
-            .SkipWhile(line => line != "| Check | Its pass needs |")
-            .TakeWhile(line => line.StartsWith('|'))
-            .Skip(2)
-            .SelectMany(row => row.Split('|')[1].Split(','))
-            .Select(name => name.Trim(' ', '`'));
-        Assert.That(checks, Is.EquivalentTo(Property.All.Select(property => property.Name)));
     }
 
     [Test]

@@ -6,7 +6,7 @@ using static KafkaChaos.Tests.Checking.Moment;
 
 namespace KafkaChaos.Tests.Checking;
 
-/// <summary>The checkers of records against a reference that is slow, simple and written from the definitions alone (docs/check-rules.md).</summary>
+/// <summary>The checkers of records against a reference that is slow, simple and written from the definitions alone (docs/checks.md).</summary>
 public sealed class ReferenceTests
 {
     private static readonly int Cases = RandomCases.Of(10_000);

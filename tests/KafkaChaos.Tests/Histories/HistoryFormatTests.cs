@@ -13,12 +13,6 @@ public sealed partial class HistoryFormatTests
 
     private static readonly string[] Failed = ["lost"];
 
-    private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "history-format.md"));
-
-    [Test]
-    public void EveryPropertyOfAVerdictIsInTheDocument() =>
-        Assert.That(new Story().Transact().Consume().Judge().Findings.Select(finding => finding.Property).Distinct().Where(property => !Section("## What each check needs").Contains(property, StringComparison.Ordinal)), Is.Empty);
-
     [Test]
     public async Task TheExampleIsReadAndJudgedAsItSays()
     {
@@ -38,14 +32,6 @@ public sealed partial class HistoryFormatTests
         {
             File.Delete(path);
         }
-    }
-
-    private static string Section(string heading)
-    {
-        var from = Document.IndexOf($"\n{heading}\n", StringComparison.Ordinal);
-        Assert.That(from, Is.GreaterThanOrEqualTo(0), heading);
-        var to = Document.IndexOf("\n##", from + heading.Length, StringComparison.Ordinal);
-        return Document[from..(to < 0 ? Document.Length : to)];
     }
 
     [GeneratedRegex(@"```jsonl\n(.*?)```", RegexOptions.Singleline)]

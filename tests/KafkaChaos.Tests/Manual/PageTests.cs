@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using KafkaChaos.Checking;
 using KafkaChaos.Extensions.Monitoring;
 using KafkaChaos.Scenarios;
 using NUnit.Framework;
@@ -73,10 +72,6 @@ public sealed partial class PageTests
 
         Assert.That(ReadmesBelow("harness"), Is.Not.Empty.And.SubsetOf(LinkedFrom(map)));
     }
-
-    [Test]
-    public void ChecksPage_EveryCheck_IsNamed() =>
-        Assert.That(MissingFrom("checks.md", Property.All.Select(property => property.Name)), Is.Empty);
 
     [Test]
     public void SignalsPage_EveryAlertAboutFaults_IsNamed()

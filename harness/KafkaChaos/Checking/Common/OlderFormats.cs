@@ -38,6 +38,10 @@ namespace KafkaChaos.Checking;
 /// <item>22: <c>group-commit</c>, the field <c>commitInterval</c> of a client, and the direction
 /// <c>connections-in</c>.</item>
 /// </list>
+/// Checks allow for that. The checks of a team's own topics apply from format 6 on, and <c>capacity</c> from 10. Before
+/// 7, <c>false-health</c> and <c>stale-leader</c> apply only with a limit. Before 11, a pass needs no proof that
+/// something was at risk. Before 18, <c>metadata-loss</c> has only the last value, and says that a loss may be hidden.
+/// Before 22, a group's commits have no outage.
 /// </remarks>
 internal static class OlderFormats
 {

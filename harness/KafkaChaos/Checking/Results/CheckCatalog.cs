@@ -231,5 +231,9 @@ internal static class CheckCatalog
         string id, string title, CheckRank rank, PassNeed need, ExcusedBy excusedBy, CheckTraits traits, string meaning,
         Func<Trial, IEnumerable<TFact>> check, Func<TFact, Trial, Finding> describe, params TestRequest[] requests)
         where TFact : Fact =>
-        new(id, title, rank, need, traits, meaning, new WordedCheck<TFact>(check, describe, excusedBy), requests);
+        new(id, title, rank, need, traits, meaning, new WordedCheck<TFact>(check, describe, excusedBy), requests)
+        {
+            Rule = check,
+            ExcusedBy = excusedBy,
+        };
 }

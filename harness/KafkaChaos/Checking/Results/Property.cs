@@ -44,6 +44,11 @@ internal sealed record Property(
     /// <summary>All checks, in the order in which a verdict shows them.</summary>
     public static IReadOnlyList<Property> All { get; } = CheckCatalog.Rows();
 
+    /// <summary>What decides. Its comment is the check's section in the manual.</summary>
+    public required Delegate Rule { get; init; }
+
+    public required ExcusedBy ExcusedBy { get; init; }
+
     /// <summary>Who waited if it fails; null if it is not about a wait.</summary>
     public StallKind? Stall { get; init; }
 

@@ -28,8 +28,8 @@ internal static class Comments
     /// <summary>The summary of a type, a property, a constant or a value of an enum.</summary>
     public static string Of(MemberInfo member) => Find(member) ?? Lacking(member);
 
-    /// <returns>Null if it has none.</returns>
-    public static string? Find(MemberInfo member) => Markdown(ElementOf(IdOf(member))?.Element("summary"));
+    /// <returns>Null if its comment has no such tag.</returns>
+    public static string? Find(MemberInfo member, string tag = "summary") => Markdown(ElementOf(IdOf(member))?.Element(tag));
 
     /// <summary>What a record says about a property, which it may have inherited.</summary>
     public static string? Find(Type record, PropertyInfo property)
@@ -44,7 +44,7 @@ internal static class Comments
         ElementOf(IdOf(type))!.Element("remarks")!.Descendants("item")
             .ToDictionary(item => item.Element("term")!.Value, item => Markdown(item.Element("description"))!);
 
-    public static string Lacking(MemberInfo member) => $"{Missing} {IdOf(member)[2..]}";
+    public static string Lacking(MemberInfo member, string tag = "summary") => $"{Missing} {IdOf(member)[2..]}: <{tag}>";
 
     /// <summary>A value of an enum as JSON has it.</summary>
     public static string JsonNameOf(FieldInfo value) =>
@@ -54,6 +54,8 @@ internal static class Comments
     private static string IdOf(MemberInfo member) => member switch
     {
         Type type => $"T:{type.FullName!.Replace('+', '.')}",
+        MethodInfo method => $"M{IdOf(method.DeclaringType!)[1..]}.{method.Name}"
+            + $"({string.Join(',', method.GetParameters().Select(parameter => parameter.ParameterType.FullName))})",
         _ => $"{(member is FieldInfo ? 'F' : 'P')}{IdOf(member.DeclaringType!)[1..]}.{member.Name}",
     };
 

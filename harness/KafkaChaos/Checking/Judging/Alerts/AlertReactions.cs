@@ -25,8 +25,18 @@ internal sealed record FaultAlertsFact(
 
 /// <summary>
 /// Compares alerts with what really happened: which fired for each fault and how late, and which stayed silent. Only
-/// those that the scenario expects can fail, as <see cref="ExpectedAlert"/> decides.
+/// with <see href="monitoring.md"><c>--observe</c></see>. Fails only if an alert doesn't do what <c>expect</c> says.
+/// Inconclusive if an alert didn't fire and Prometheus evaluated nothing for 10 s, or if it was pending for over 10 s
+/// before any fault. The second rule needs 10 s of load before the first fault, because alerts that the cluster's start
+/// raises take that long to clear. So give such a scenario at least that time.
 /// </summary>
+/// <remarks><see cref="ExpectedAlert"/> decides on the alerts that the scenario expects.</remarks>
+/// <group>The cluster</group>
+/// <pass>
+/// A rule that can fire, and was evaluated. <c>silent</c> also needs stress, evaluations for longer than the rule's
+/// <c>for</c>, and no condition that still holds at the end.
+/// </pass>
+/// <events><c>alerts-evaluated</c>, and every <c>alert</c>.</events>
 internal static class AlertReactions
 {
     public const string Property = "alerts";

@@ -16,7 +16,14 @@ internal sealed record IdleGroup(IdleOffsetCommitted Commit, IdleOffsetRead? Rea
 internal sealed record CommittedOffsetsFact(Verdict Verdict, IReadOnlyList<IdleGroup> Groups)
     : Fact(CommittedOffsets.Property, Verdict);
 
-/// <summary>Every acknowledged offset of a consumer group is still there at the end.</summary>
+/// <summary>
+/// Only with <see href="releases.md#the-load"><c>tests: release</c></see>. Fails if a group has no offset at the end,
+/// or a lower one than its last acknowledged commit. Inconclusive if a coordinator doesn't answer.
+/// </summary>
+/// <group>Records</group>
+/// <events>
+/// Every <c>idle-offset-committed</c> and <c>idle-offset-read</c>; <c>partition-state</c> of <c>__consumer_offsets</c>.
+/// </events>
 internal static class CommittedOffsets
 {
     public const string Property = "committed-offsets";

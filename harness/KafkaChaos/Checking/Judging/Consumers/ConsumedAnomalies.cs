@@ -5,15 +5,32 @@ namespace KafkaChaos.Checking;
 /// <summary>What may be wrong with the records that consumers received while the load ran.</summary>
 internal static class ConsumedAnomalies
 {
-    /// <summary>Received values that are at no offset any more, whether they were acknowledged or not.</summary>
-    /// <remarks>A consumer gets only what every in-sync replica has. If that is gone, somebody acted on nothing.</remarks>
+    /// <summary>
+    /// Fails if a consumer received a record that is provably gone, whatever the producer was told: it was in every
+    /// in-sync replica. Records of transactions count only for consumers of committed records.
+    /// </summary>
+    /// <remarks>
+    /// A consumer gets only what every in-sync replica has. If that is gone, somebody acted on nothing.
+    /// </remarks>
+    /// <group>Clients</group>
+    /// <events>
+    /// Those of <c>lost</c>; every <c>consumed</c> and <c>assignment</c>; <c>client</c> with <c>group</c>,
+    /// <c>isolation.level</c> and <c>auto.offset.reset</c>.
+    /// </events>
     public static AnomalyScan Lost { get; } = Scan(AnomalyIds.ConsumedLost, Gone) with { IsExpected = Counted.MayLose };
 
-    /// <summary>Records that a consumer went past, while it had their partition without a change.</summary>
+    /// <summary>Fails if a consumer skipped an existing record within one turn.</summary>
+    /// <group>Clients</group>
+    /// <events>
+    /// Those of <c>lost</c>; every <c>consumed</c> and <c>assignment</c>; <c>client</c> with <c>group</c>,
+    /// <c>isolation.level</c> and <c>auto.offset.reset</c>.
+    /// </events>
     public static AnomalyScan PollSkip { get; } =
         new(AnomalyIds.PollSkip, Skips) { OfConsumers = true, IsExpected = Counted.MayLose };
 
-    /// <summary>Records that came at or below the offset before them, without a change of the consumer's partitions.</summary>
+    /// <summary>Fails if an offset is not above the one before it in the turn.</summary>
+    /// <group>Clients</group>
+    /// <events>Every <c>send</c>, <c>consumed</c> and <c>assignment</c>.</events>
     public static AnomalyScan BackwardRead { get; } =
         Scan(AnomalyIds.BackwardRead, trial => Odd(trial).Where(delivery => delivery.Handed.Offset <= delivery.Before)) with
         {
@@ -21,7 +38,11 @@ internal static class ConsumedAnomalies
             IsExpected = Counted.MayLose,
         };
 
-    /// <summary>A producer session's earlier records that came after a later one, at a higher offset.</summary>
+    /// <summary>
+    /// Like <c>reordered</c>, within one turn and at a higher offset. Duplicated and moved records don't count.
+    /// </summary>
+    /// <group>Clients</group>
+    /// <events>Every <c>send</c>, <c>consumed</c> and <c>assignment</c>.</events>
     public static AnomalyScan Reordered { get; } =
         Scan(AnomalyIds.ConsumedReordered, trial => Odd(trial).Where(delivery => delivery.Behind is not null)) with
         {
@@ -30,14 +51,23 @@ internal static class ConsumedAnomalies
             IsExpected = LogAnomalies.Reordered.IsExpected,
         };
 
-    /// <summary>Values that were received at one offset, and that the final read found only at another.</summary>
+    /// <summary>Like <c>moved</c>, for received records.</summary>
+    /// <group>Clients</group>
+    /// <events>
+    /// Those of <c>lost</c>; every <c>consumed</c> and <c>assignment</c>; <c>client</c> with <c>group</c>,
+    /// <c>isolation.level</c> and <c>auto.offset.reset</c>.
+    /// </events>
     public static AnomalyScan Moved { get; } =
         Scan(AnomalyIds.ConsumedMoved, FoundElsewhere) with { IsExpected = Counted.MayLose };
 
-    /// <summary>Received values whose send certainly failed. <see cref="Atomicity"/> judges those of transactions.</summary>
+    /// <summary>Like <c>aborted-read</c>, for received records.</summary>
+    /// <group>Clients</group>
+    /// <events>Every <c>send</c>, <c>consumed</c> and <c>assignment</c>.</events>
     public static AnomalyScan Aborted { get; } = Scan(AnomalyIds.ConsumedAborted, OfFailedSends) with { NeedsFinalRead = false };
 
-    /// <summary>Received values that nobody sent.</summary>
+    /// <summary>Like <c>phantom</c>, for received records.</summary>
+    /// <group>Clients</group>
+    /// <events>Every <c>send</c>, <c>consumed</c> and <c>assignment</c>.</events>
     public static AnomalyScan Phantom { get; } = Scan(AnomalyIds.ConsumedPhantom, SentByNobody) with { NeedsFinalRead = false };
 
     /// <summary>The offsets that a consumer went past. One that came later in the same assignment is a backward read.</summary>

@@ -18,7 +18,12 @@ internal sealed record ConsumerActivityFact(Verdict Verdict) : Fact(ConsumerActi
     public IReadOnlyList<string> Idle => [.. Received.Where(received => received.Records == 0).Select(received => received.Consumer)];
 }
 
-/// <summary>Checks that every consumer received records, that each member had a partition, and that none gave up.</summary>
+/// <summary>
+/// No consumer failed for good. Inconclusive if one received nothing, or a consumer in a group never got a partition
+/// although a topic has enough.
+/// </summary>
+/// <group>Clients</group>
+/// <events><c>consumed</c> of every consumer, and an <c>assignment</c> or <c>consumed</c> of every member.</events>
 internal static class ConsumerActivity
 {
     public const string Property = "consumer";

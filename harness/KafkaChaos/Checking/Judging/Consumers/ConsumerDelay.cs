@@ -15,7 +15,15 @@ internal sealed record ConsumerDelayFact(Verdict Verdict, IReadOnlyList<Delays> 
     public ExplainedStall? OpenStall { get; init; }
 }
 
-/// <summary>Checks that every acknowledged record reached each consumer in time, and that none was overdue at the end.</summary>
+/// <summary>
+/// Fails if an acknowledged record reached a reader later than the limit of its topic at that time, counted from the
+/// acknowledgement, in transactions from the commit, and at the earliest from the start of the load. While a reader is
+/// lost with its zone, no record waits for it, so the waits before and after that time count separately. A record that
+/// is still to come at the end counts up to there. If that wait is within the limit, but longer than an ordinary
+/// failover, the check is inconclusive.
+/// </summary>
+/// <group>Clients</group>
+/// <events>Phase <c>load</c>; every <c>send</c>, <c>consumed</c> and <c>assignment</c>.</events>
 internal static class ConsumerDelay
 {
     public const string Property = "consumer-delay";

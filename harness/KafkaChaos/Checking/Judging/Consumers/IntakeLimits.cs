@@ -18,6 +18,16 @@ internal static class IntakeLimits
     public const string ReadAgain = "read-again";
     public const string Gap = "consumer-availability";
 
+    /// <summary>
+    /// Runs only with <c>expect.consumer.read-again</c>. It counts each record that a reader gets again at or below its
+    /// highest offset so far. A producer's duplicate at a higher offset is not counted. Like
+    /// <c>consumer-availability</c>, it does not pass in a run that ended early.
+    /// </summary>
+    /// <group>Clients</group>
+    /// <pass>
+    /// A record for a consumer in flight during stress. A limit under <c>clients</c> needs one for that consumer.
+    /// </pass>
+    /// <events>Every <c>consumed</c> and <c>assignment</c>.</events>
     public static IEnumerable<ReadAgainFact> CheckReadAgain(Trial trial)
     {
         if (trial.Scenario.Expect.ReadAgain is { } limit)
@@ -29,6 +39,15 @@ internal static class IntakeLimits
         }
     }
 
+    /// <summary>
+    /// Runs only with <c>expect.consumer.unavailable-at-most</c>. Fails if a reader got no record from any partition
+    /// for longer, also because nothing could be written.
+    /// </summary>
+    /// <group>Clients</group>
+    /// <pass>
+    /// A record for a consumer in flight during stress. A limit under <c>clients</c> needs one for that consumer.
+    /// </pass>
+    /// <events>Every <c>consumed</c> and <c>assignment</c>.</events>
     public static IEnumerable<ConsumerGapFact> CheckGap(Trial trial)
     {
         if (trial.Scenario.Expect.ConsumerUnavailableAtMost is not { } limit

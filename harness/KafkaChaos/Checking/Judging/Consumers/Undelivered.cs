@@ -29,7 +29,17 @@ internal sealed record UndeliveredFact(Verdict Verdict) : Fact(Undelivered.Prope
     public required IReadOnlyList<UndeliveredRecord> First { get; init; }
 }
 
-/// <summary>Checks that every record in the log reached every reader of its topic.</summary>
+/// <summary>
+/// Fails if a reader received a later record, but never this one. A reader that began at the beginning must receive
+/// everything, another one everything after its first record. Skips within a turn belong to <c>poll-skip</c>.
+/// <para>Inconclusive for records behind the last one received, for partitions that no consumer of the group ever had,
+/// and for what was acknowledged since a reader had a partition of which it received nothing.</para>
+/// </summary>
+/// <group>Clients</group>
+/// <events>
+/// Those of <c>lost</c>; every <c>consumed</c> and <c>assignment</c>; <c>client</c> with <c>group</c>,
+/// <c>isolation.level</c> and <c>auto.offset.reset</c>.
+/// </events>
 internal static class Undelivered
 {
     public const string Property = "undelivered";

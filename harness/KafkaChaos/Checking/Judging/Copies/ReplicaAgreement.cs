@@ -20,7 +20,20 @@ internal sealed record ReplicaAgreementFact(Verdict Verdict, IReadOnlyList<Repli
         .Distinct();
 }
 
-/// <summary>After the recovery, all in-sync replicas of a partition have the same records.</summary>
+/// <summary>
+/// All in-sync replicas of a partition have the same records. This is checked if a fault touched a broker's disk, and
+/// with <c>expect: { replicas: agree }</c>. It covers the topics of the load, and never a running cluster.
+/// <para>It compares offsets and checksums. Left out are compacted topics, replicas that fell out of sync during the
+/// final read, and segments that retention may have removed.</para>
+/// <para>Inconclusive if an in-sync replica could not be read. If the scenario allows lost records, differences are
+/// only counted, unless it states <c>replicas: agree</c>.</para>
+/// </summary>
+/// <group>Records</group>
+/// <pass>Stress, and two in-sync replicas that were compared.</pass>
+/// <events>
+/// Only with a <c>replica-comparison</c>, or if the scenario demands it: a <c>replica-log</c> with <c>blocks</c> of
+/// every in-sync replica; <c>read-ended</c>; <c>partition-state</c>.
+/// </events>
 internal static class ReplicaAgreement
 {
     public const string Property = "replicas-agree";

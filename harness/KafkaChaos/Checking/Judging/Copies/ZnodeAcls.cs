@@ -5,7 +5,12 @@ namespace KafkaChaos.Checking;
 /// <summary>The ACLs that each server had at the end.</summary>
 internal sealed record ZnodeAclsFact(Verdict Verdict, IReadOnlyList<AclsRead> Reads) : Fact(ZnodeAcls.Property, Verdict);
 
-/// <summary>On every ZooKeeper server, each znode has the ACL that it was created with.</summary>
+/// <summary>
+/// Only with <see href="releases.md#the-load"><c>tests: release</c></see>. Fails if a server has another ACL for a
+/// znode than it was created with. Inconclusive if a server that is ready doesn't report its ACLs.
+/// </summary>
+/// <group>The quorum</group>
+/// <events>Every <c>acls-read</c>; <c>node-process</c>.</events>
 internal static class ZnodeAcls
 {
     public const string Property = "znode-acls";

@@ -19,7 +19,16 @@ internal sealed record ZnodeAgreementFact(
         .Distinct();
 }
 
-/// <summary>After the recovery, every ZooKeeper server that is ready has the same tree.</summary>
+/// <summary>
+/// After the recovery, every ZooKeeper server that is ready has the same paths, data and versions, each read after a
+/// sync. <c>/zookeeper</c> is left out, and of a znode that an ACL protects, only the path counts.
+/// <para>A server with a hole in its log still has the last value of a znode that is overwritten. So every run leaves a
+/// <i>trail</i> below <c>/kafkachaos-trail</c>: five new znodes a second, and half as many after each 5,000.</para>
+/// <para>Kafka may write meanwhile, so a difference counts only if it stays for three reads. Nothing is compared in a
+/// running cluster, or after a migration is <c>done</c>.</para>
+/// </summary>
+/// <group>The quorum</group>
+/// <events>Only with a <c>znodes-compared</c>.</events>
 internal static class ZnodeAgreement
 {
     public const string Property = "znodes-agree";

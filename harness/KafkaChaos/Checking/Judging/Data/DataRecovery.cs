@@ -15,7 +15,17 @@ internal sealed record DataRecoveryFact() : Fact(DataRecovery.Property, Verdict.
     public required TimeSpan? ExposedFor { get; init; }
 }
 
-/// <summary>Reports how fast brokers got their data back. It never objects: the check <c>recovery</c> has the limit.</summary>
+/// <summary>
+/// Only with <c>prefill</c>. Reports the size, time and rate of each log recovery, catch-up and reassignment. Log
+/// recovery is read from the broker's log, and covers only unflushed segments. Catch-up lasts until the broker is in
+/// all ISRs, so it includes the registration. Below 16 MiB, there is no rate.
+/// </summary>
+/// <remarks>It never objects: the check <c>recovery</c> has the limit.</remarks>
+/// <group>The test itself</group>
+/// <pass>Nothing, because it only reports.</pass>
+/// <events>
+/// <c>prefill</c>; <c>read-ended</c> with <c>prefilled</c>; <c>logs-loaded</c>; <c>partition-state</c>.
+/// </events>
 internal static class DataRecovery
 {
     public const string Property = "data-recovery";

@@ -14,7 +14,16 @@ internal sealed record PrefillFact(Verdict Verdict, TopicPrefilled Fill, IReadOn
     public IEnumerable<PrefilledRecords> Damaged => Partitions.Where(partition => partition.Lost > 0);
 }
 
-/// <summary>The data with which a topic started is still there.</summary>
+/// <summary>
+/// The final read counts the prefilled records. Fails if some are gone, unless <c>producer.lost</c> allows that number.
+/// They count in "Records lost". If retention deletes some, the check is inconclusive, and <c>validate</c> warns of
+/// that.
+/// </summary>
+/// <group>Records</group>
+/// <pass>Records, and stress.</pass>
+/// <events>
+/// <c>prefill</c>; <c>read-ended</c> with <c>prefilled</c>; <c>logs-loaded</c>; <c>partition-state</c>.
+/// </events>
 internal static class PrefillCheck
 {
     public const string Property = "prefill";

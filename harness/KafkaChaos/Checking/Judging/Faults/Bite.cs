@@ -10,9 +10,33 @@ internal sealed record StepFact(StepEffect Effect, IReadOnlyList<StepDoubt> Doub
 internal sealed record UnreachedStepFact(int Index) : Fact(Bite.Property, Verdict.Inconclusive);
 
 /// <summary>
-/// Every step was taken, went to the right nodes, took effect, and hit a cluster under load. Each step gets a finding.
-/// A step that is in doubt says nothing about the cluster, so it is inconclusive and never failed.
+/// Each fault took effect:
+/// <list type="bullet">
+/// <item>It hit the nodes that it means while the load ran, and all within <c>skew-at-most</c> if the step has
+/// it.</item>
+/// <item>A second source saw it, such as a poll, a packet counter or a disk's free bytes.</item>
+/// <item>It held until its undo. The kernel must confirm that after each other step on the node, and before the undo.
+/// On a running cluster, only a sign that it is gone counts.</item>
+/// <item>The role that chose the target had not moved.</item>
+/// <item>After <c>set-rate</c>, the records that were sent are within 10% of the rate.</item>
+/// <item>The producer also keeps that pace, and doesn't make up for it later. Over the time in which the cluster isn't
+/// holding it up, it may fall short by 10% of the step's records. Records that it sends within 1 s after the rate ends
+/// still count. The cluster holds it up while a record waits over 1 s, not counting <c>linger.ms</c>, for a cause that
+/// the history shows. If that lasts for nearly the whole step, the step counts although the producer's own pace is not
+/// shown.</item>
+/// <item>A step that lowers the rate of an earlier step may send fewer, if the producer was still waiting for an
+/// <see href="checks.md#capacity">overloaded node</see> when the lower rate ended. The backlog of the higher rate fills
+/// its queue.</item>
+/// </list>
 /// </summary>
+/// <remarks>Each step gets a finding. One that is unproven says nothing about the cluster, so it never fails.</remarks>
+/// <group>The test itself</group>
+/// <pass>The proof of each step.</pass>
+/// <events>
+/// For each step, <c>fault-requested</c> and a <c>fault-applied</c> per node with its proof, and those of the stops of
+/// a rolling step; those of <c>availability</c>, <c>quorum</c> and <c>controller</c>, to show a load and who held
+/// roles.
+/// </events>
 internal static class Bite
 {
     public const string Property = "bite";

@@ -5,8 +5,16 @@ namespace KafkaChaos.Checking;
 /// <summary>What a node did when it was started on damaged files.</summary>
 internal sealed record DamagedStartFact(Verdict Verdict, DamagedNode Damaged) : Fact(DamagedStarts.Property, Verdict);
 
-/// <summary>A node with damaged files starts, or refuses to, as its step demands.</summary>
+/// <summary>
+/// A node with <see href="faults.md#damaged-files">damaged files</see> starts, or refuses to, as the step's
+/// <c>outcome</c> demands. Whether it then has the right data is for the other checks.
+/// </summary>
 /// <remarks>Whether one that starts has the right data is for the checks that compare copies.</remarks>
+/// <group>The cluster</group>
+/// <pass>The step, and what the nodes did after it.</pass>
+/// <events>
+/// <c>fault-applied</c> of each damage and of the next start; <c>file-changed</c>; <c>start-refused</c>.
+/// </events>
 internal static class DamagedStarts
 {
     public const string Property = "damaged-files";

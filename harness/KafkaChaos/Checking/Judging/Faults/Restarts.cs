@@ -34,9 +34,18 @@ internal sealed record RestartsFact(Verdict Verdict) : Fact(Restarts.Property, V
 }
 
 /// <summary>
-/// Nobody had to wait for a restarted broker to come back. This is checked if somebody else changed the cluster, or if
-/// the scenario says that its restarts must do no harm.
+/// Only with <see href="running-clusters.md"><c>watch</c></see>, or <c>expect: { restarts: harmless }</c>. Fails if
+/// writing to a partition stopped for 1 s or more while fewer than <c>min.insync.replicas</c> were up and in sync,
+/// unless <c>expect</c> allows such a pause. It also fails if a step's restart stopped writing in another way, as by
+/// taking the only coordinator of transactions. Pauses during another fault don't count. Inconclusive if nothing
+/// changed.
 /// </summary>
+/// <group>The cluster</group>
+/// <pass>A load, and a broker that was restarted.</pass>
+/// <events>
+/// <c>fault-applied</c> of each stop and start; every <c>send</c>; <c>replica-assignment</c>; <c>partition-state</c>
+/// until the last broker is back.
+/// </events>
 internal static class Restarts
 {
     public const string Property = "restarts";

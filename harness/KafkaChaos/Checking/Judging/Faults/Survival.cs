@@ -30,9 +30,34 @@ internal sealed record UndoNeededFact() : Fact(Survival.Property, Verdict.Inconc
 internal sealed record NoUndoNeededFact() : Fact(Survival.Property, Verdict.Passed);
 
 /// <summary>
-/// Compares what the planner predicts for each fault, from the topology and the replicas alone, with what happened:
-/// what must survive did, and what can't did not.
+/// What <c>plan</c> predicts for each fault came true before the undo or the next fault: the quorum accepts writes,
+/// partitions that lost replicas have a live leader at the end, records to them are acknowledged, and groups and
+/// transactions whose coordinator's partition lost a replica commit. The prediction uses the actual placement. The
+/// finding names each of these columns of the plan that was not tested.
+/// <see href="checks.md#controller"><c>controller</c></see> and <see href="checks.md#lost"><c>lost</c></see> have the
+/// other columns.
+/// <list type="bullet">
+/// <item><b>Predicted to survive:</b> must happen within the limit. A producer must have had acknowledgements before
+/// the fault.</item>
+/// <item><b>Predicted to stop:</b> must stop when the fault must have been noticed: after a session and 1.5 ticks, and
+/// <c>syncLimit</c> ticks more if nodes became unresponsive. Fewer than three acknowledgements are inconclusive.
+/// Isolated nodes may continue alone, so they are not tested.</item>
+/// </list>
+/// <para>With <c>expect: { recovers-by-itself: true }</c>, whatever needs an undo fails, even if it was predicted to
+/// stop, and also within a restart. If a step undoes a fault while a failover or a client's timeout still runs, or
+/// before a predicted outage has begun, the expectation is not tested. This expectation is the default when <c>run</c>
+/// breaks a <see href="running-clusters.md#break">running cluster</see>. There, only this is judged, because the quorum
+/// isn't seen.</para>
+/// <para>Partitions are tested only if their ISR was full, the quorum should survive, and no other node was slow or
+/// stalled, isolated from clients or ended by itself. Faults that missed a node or ended unnoticed test nothing.
+/// <c>expect:</c> may contradict a prediction.</para>
 /// </summary>
+/// <group>The cluster</group>
+/// <pass>
+/// With <c>recovers-by-itself</c>, a fault that counts, and one that ends by itself, lasts 2 s, or lets every partition
+/// take a write.
+/// </pass>
+/// <events>Those of <c>quorum</c>, <c>leaders</c> and <c>availability</c>; <c>replica-assignment</c>.</events>
 internal static class Survival
 {
     public const string Property = "survival";

@@ -29,7 +29,17 @@ internal sealed record DistanceDoubt(SiteLink Link, DistanceFlaw Kind, Span Unme
 internal sealed record DistancesFact(IReadOnlyList<SiteLink> Links, IReadOnlyList<DistanceDoubt> Doubts)
     : Fact(Distances.Property, Doubts.Count == 0 ? Verdict.Passed : Verdict.Inconclusive);
 
-/// <summary>The round-trip latency between sites was what the topology says, all the time.</summary>
+/// <summary>
+/// No packet was faster than the topology's <see href="scenarios.md#distance"><c>distance</c></see>. Inconclusive, too,
+/// if a pair of sites went unmeasured for over 10 s without a fault, or if its fastest round trip took over twice the
+/// distance plus 10 ms.
+/// </summary>
+/// <group>The test itself</group>
+/// <pass>Only its events, because it judges the test.</pass>
+/// <events>
+/// Phases <c>load</c> and <c>final-read</c>; a <c>round-trip</c> for each pair of sites at least every 10 s, except
+/// while a fault is in effect.
+/// </events>
 internal static class Distances
 {
     public const string Property = "distance";

@@ -41,7 +41,26 @@ internal sealed record HarnessFact(Span Load) : Fact(Harness.Property, Verdict.P
     public TimeSpan Drift => WorstDrift?.ClockDrift?.Duration() ?? TimeSpan.Zero;
 }
 
-/// <summary>KafkaChaos itself did not stall, which on a small machine looks like an outage, and never stopped polling.</summary>
+/// <summary>
+/// KafkaChaos itself worked:
+/// <list type="bullet">
+/// <item>The load was measured throughout, and never late by more than a quarter of the brokers' session (without
+/// brokers, of <c>syncLimit</c> or <c>controller.quorum.fetch.timeout.ms</c>).</item>
+/// <item>The wall clock was not set back by more than 200 ms within a second.</item>
+/// <item>No poller paused for more than 5 s or missed the last 5 s of the load, and Docker's events went on to the
+/// end.</item>
+/// </list>
+/// <para>Pollers of metadata are excused while the quorum takes no writes in time, and that of znodes for two broker
+/// sessions.</para>
+/// </summary>
+/// <remarks>On a small machine, a stall of KafkaChaos looks like an outage.</remarks>
+/// <group>The test itself</group>
+/// <pass>Only its events, because it judges the test.</pass>
+/// <events>
+/// From <c>load</c> to <c>final-read</c>: <c>harness-lag</c> at least every 10 s, <c>observer-looked</c> of each poller
+/// at least every 5 s (<c>znodes</c>: every two sessions) and in the last 5 s, and an <c>observer-ended</c> of
+/// <c>engine</c> after it. <c>machine-pressure</c> at least every 2 s, or late events are not excused.
+/// </events>
 internal static class Harness
 {
     public const string Property = "harness";

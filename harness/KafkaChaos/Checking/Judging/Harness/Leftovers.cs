@@ -7,11 +7,17 @@ namespace KafkaChaos.Checking;
 /// <param name="Audit">Null if nobody checked.</param>
 internal sealed record LeftoversFact(Verdict Verdict, LeftoverAudit? Audit) : Fact(Leftovers.Property, Verdict);
 
-/// <summary>Nothing of the run is left on the machine, or in a running cluster.</summary>
+/// <summary>
+/// Nothing of the run is left, unless it was kept on purpose. On a running cluster, every node is
+/// <see href="running-clusters.md#healing">healed</see>.
+/// </summary>
 /// <remarks>
 /// Leftovers say nothing against the cluster, so this check never fails. But if KafkaChaos lost track of its own
 /// things, the rest is not to be trusted.
 /// </remarks>
+/// <group>The test itself</group>
+/// <pass>Only its events, because it judges the test.</pass>
+/// <events><c>leftovers</c>.</events>
 internal static class Leftovers
 {
     public const string Property = "leftovers";

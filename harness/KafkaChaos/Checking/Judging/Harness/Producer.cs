@@ -18,7 +18,12 @@ internal sealed record ProducerFact(Verdict Verdict) : Fact(Producer.Property, V
     public required IReadOnlyList<string> Idle { get; init; }
 }
 
-/// <summary>Every producer of the load wrote, and no client of theirs gave up for good.</summary>
+/// <summary>
+/// No producer failed for good. Inconclusive if one got no acknowledgement (with <c>acks: none</c>, sent nothing) or
+/// was <c>unanswered</c>. If records may be lost, <c>OutOfOrderSequenceNumber</c> is part of the loss.
+/// </summary>
+/// <group>Clients</group>
+/// <events><c>send</c> of every producer, by the name before the dot.</events>
 internal static class Producer
 {
     public const string Property = "producer";

@@ -14,7 +14,14 @@ internal sealed record RecordingFact(Verdict Verdict) : Fact(Recording.Property,
     public int GapCount => Declared.Count + InRecords.Count + InProbe.Count + Impossible.Count;
 }
 
-/// <summary>The history has no gap and doesn't contradict itself. What is missing is neither taken as good nor as bad.</summary>
+/// <summary>
+/// Inconclusive if the history contradicts itself or has a gap, such as a skipped sequence number, or a leader that is
+/// not in its ISR. A record with two outcomes counts as <c>unknown</c>.
+/// </summary>
+/// <remarks>What is missing is neither taken as good nor as bad.</remarks>
+/// <group>The test itself</group>
+/// <pass>Only its events, because it judges the test.</pass>
+/// <events>None.</events>
 internal static class Recording
 {
     public const string Property = "recording";

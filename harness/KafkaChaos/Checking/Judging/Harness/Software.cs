@@ -30,7 +30,17 @@ internal sealed record SoftwareFact(Verdict Verdict, SoftwareOutcome Outcome, IR
         .ToList();
 }
 
-/// <summary>Every node ran the software that the scenario asks for.</summary>
+/// <summary>
+/// Every node ran the requested version, by its image and its log. After an upgrade, <c>bite</c> checks that.
+/// <see href="troubleshooting.md#images-and-mirrors">The substitute for a missing ZooKeeper image</see> passes, and is
+/// named.
+/// </summary>
+/// <group>The test itself</group>
+/// <pass>Only its events, because it judges the test.</pass>
+/// <events>
+/// <c>cluster</c> with every node, and a <c>log-line</c> with the sign <c>release</c> for each requested version, from
+/// a node that ran it.
+/// </events>
 internal static class Software
 {
     public const string Property = "software";

@@ -19,9 +19,16 @@ internal sealed record ExitsFact(Verdict Verdict) : Fact(UnexpectedExits.Propert
 }
 
 /// <summary>
-/// No process exited unless a step caused it, because what follows another exit can't be put down to the steps.
-/// That is only known if Docker reported until the end, and reported every exit that a step did cause.
+/// A step or a start caused every process exit, and Docker reported every exit that a step caused. An OOM kill is
+/// unexpected, except at a stated limit of memory, which <see href="checks.md#capacity"><c>capacity</c></see> judges.
 /// </summary>
+/// <remarks>What follows another exit can't be put down to the steps.</remarks>
+/// <group>The test itself</group>
+/// <pass>Only its events, because it judges the test.</pass>
+/// <events>
+/// Every <c>node-process</c>, an <c>exited</c> for each process that a step ended, and, if there are pollers, an
+/// <c>observer-ended</c> of <c>engine</c> after <c>final-read</c> began.
+/// </events>
 internal static class UnexpectedExits
 {
     public const string Property = "unexpected-exits";

@@ -12,7 +12,31 @@ internal sealed record FalseHealthFact(TimeSpan? Limit) : HealthFact(FalseHealth
     public IReadOnlyList<HiddenOutage> Outages { get; init; } = [];
 }
 
-/// <summary>Measures how long nodes looked healthy while clients got nothing. It fails only by a stated limit.</summary>
+/// <summary>
+/// The longest time in which nodes looked healthy while clients got nothing:
+/// <list type="table">
+/// <listheader>
+/// <term>Of</term>
+/// <description>Looks healthy</description>
+/// <description>Clients get nothing</description>
+/// </listheader>
+/// <item>
+/// <term>the quorum</term>
+/// <description>a voter answers that it leads. ZooKeeper's <c>ruok</c> then says <c>imok</c>, too</description>
+/// <description>no session of the probe has a successful write</description>
+/// </item>
+/// <item>
+/// <term>a partition</term>
+/// <description>it has a leader and <c>min.insync.replicas</c>, and each in-sync replica is registered and has a
+/// process</description>
+/// <description>a producer has no acknowledgement from it</description>
+/// </item>
+/// </list>
+/// <para>Fails only if the time is over <c>false-health-at-most</c>. Inconclusive if it is within that limit, but only
+/// an undo ended it.</para>
+/// </summary>
+/// <group>The quorum</group>
+/// <events>Those of <c>quorum</c>, <c>leaders</c> and <c>availability</c>; <c>broker-registration</c>.</events>
 internal static class FalseHealth
 {
     public const string Property = "false-health";

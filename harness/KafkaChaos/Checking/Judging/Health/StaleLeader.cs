@@ -5,7 +5,12 @@ namespace KafkaChaos.Checking;
 /// <param name="Limit">Null if the scenario states none.</param>
 internal sealed record StaleLeaderFact(StaleClaim? Longest, TimeSpan? Limit) : HealthFact(StaleLeader.Property, Limit);
 
-/// <summary>Measures how long a deposed quorum leader still claimed to lead. It fails only by a stated limit.</summary>
+/// <summary>
+/// How long a voter still claimed to lead after another was elected. It commits nothing, but misleads clients and
+/// dashboards. Fails only over <c>stale-leader-at-most</c>. Inconclusive within that limit if only an undo ended it.
+/// </summary>
+/// <group>The quorum</group>
+/// <events><c>member-role</c> with the epoch of every leader.</events>
 internal static class StaleLeader
 {
     public const string Property = "stale-leader";

@@ -27,7 +27,27 @@ internal sealed record HeadroomFact(Verdict Verdict, IReadOnlyList<(string Node,
     public ExplainedStall? ShortBacklog { get; init; }
 }
 
-/// <summary>The CPU, memory and heap that the scenario gives its nodes are enough for the load.</summary>
+/// <summary>
+/// Only if <c>cpu</c>, <c>memory</c> or <c>heap</c> is stated. Fails if:
+/// <list type="bullet">
+/// <item>a stated heap is full ("Java heap space");</item>
+/// <item>a node is OOM-killed after it used 80% of its stated memory;</item>
+/// <item>a node is at its CPU limit for over 10 s in a row, and a client still waits over 1 s for it, not counting a
+/// producer's <c>linger.ms</c>. The node is at the limit if it uses 90%, or 75% while it is throttled half of the
+/// time.</item>
+/// </list>
+/// <para>Inconclusive if the default heap is full, or if a <c>cpu</c> limit is stated and producers fall behind too
+/// briefly or for no visible reason. A brief backlog passes only if the node catches up by itself. For that, the load
+/// must go on for another 10 s, in which the partitions that were behind accept at least 90% as many records a second.
+/// From the first late record until then, the scenario must take no step, and the node must keep leading and following
+/// its partitions. With <c>capacity: exceeded</c>, it is inconclusive without an overload, or with one before the
+/// fault.</para>
+/// <para>The machine's CPU pressure excuses nothing while a node is at its limit and a quarter of a core is
+/// idle.</para>
+/// </summary>
+/// <group>The cluster</group>
+/// <pass>Measurements for most of the load; with <c>exceeded</c>, an overload.</pass>
+/// <events><c>node-usage</c>, <c>node-process</c>, <c>log-line</c>; every <c>send</c>.</events>
 internal static class Capacity
 {
     public const string Property = "capacity";

@@ -29,7 +29,22 @@ internal sealed record LockFact(Verdict Verdict, LockHistory Locks) : Fact(LockS
     public int Survivors { get; init; }
 }
 
-/// <summary>Each version takes one write, and an ephemeral znode lives exactly as long as its session.</summary>
+/// <summary>
+/// Only with the <see href="scenarios.md#locks">lock load</see>. Fails if:
+/// <list type="bullet">
+/// <item>two conditional writes succeeded on one version;</item>
+/// <item>a session got the lock while its holder was alive;</item>
+/// <item>a live session's ephemeral znode was gone. A later write that ZooKeeper answered proves that it was
+/// alive;</item>
+/// <item>a session expired although its writes were never unanswered for half its timeout, counted from its first
+/// operation at the earliest;</item>
+/// <item>an abandoned session lost its ephemeral znode before its timeout;</item>
+/// <item>a dead session still had it after its timeout, two ticks and 5 s. This counts from the last election, and only
+/// while writes were answered at least every 2 s.</item>
+/// </list>
+/// </summary>
+/// <group>The quorum</group>
+/// <events>Every <c>lock-operation</c>; phase <c>recovering</c>; <c>member-role</c> of each leader.</events>
 internal static class LockSafety
 {
     public const string Property = "locks";

@@ -21,8 +21,13 @@ internal enum ControllerCase
 internal sealed record ControllerFact(Verdict Verdict, ControllerCase Case, ControllerOutcome Outcome, TimeSpan Limit)
     : Fact(Controller.Property, Verdict);
 
-/// <summary>When the controller is lost, a live node takes over in time, at a higher epoch.</summary>
+/// <summary>
+/// A lost controller has a successor at a higher epoch within the limit. One that was only paused or isolated may stay
+/// if it returned within its session, or on KRaft within an election.
+/// </summary>
 /// <remarks><see cref="ControllerOutcome"/> measures, and this class decides.</remarks>
+/// <group>The cluster</group>
+/// <events><c>controller</c> before and after each fault on a broker; on KRaft, on a controller.</events>
 internal static class Controller
 {
     public const string Property = "controller";

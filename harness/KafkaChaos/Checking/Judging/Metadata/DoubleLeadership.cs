@@ -31,7 +31,13 @@ internal sealed record DoubleLeadershipFact(Verdict Verdict, int Epochs) : Fact(
     public TimeSpan? StaleSince { get; init; }
 }
 
-/// <summary>No epoch of the controller or of a partition has two holders, and none is lower at the end than before.</summary>
+/// <summary>
+/// No two brokers are controller, or lead a partition, in one epoch. On ZooKeeper, two polls must agree on a
+/// controller, because <c>/controller</c> and <c>/controller_epoch</c> are read separately.
+/// <para>An epoch that is lower at the end than before means lost metadata, and fails unless a voter was wiped.</para>
+/// </summary>
+/// <group>The cluster</group>
+/// <events><c>controller</c> or <c>partition-state</c>.</events>
 internal static class DoubleLeadership
 {
     public const string Property = "double-leadership";

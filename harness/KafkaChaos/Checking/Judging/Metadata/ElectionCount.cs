@@ -7,7 +7,13 @@ namespace KafkaChaos.Checking;
 internal sealed record ElectionCountFact(Verdict Verdict, IReadOnlyList<LeaderTerm> Elected, long Limit)
     : Fact(ElectionCount.Property, Verdict);
 
-/// <summary>The quorum elected no more leaders than the scenario allows. Each election stops all changes of the metadata.</summary>
+/// <summary>
+/// Only with <c>elections-at-most</c>. Fails if polls saw more new leaders of the quorum after the load began. A leader
+/// that is elected again in a higher epoch counts. So does an election that a busy machine caused.
+/// </summary>
+/// <remarks>Each election stops all changes of the metadata.</remarks>
+/// <group>The quorum</group>
+/// <events><c>member-role</c> with the epoch of every leader.</events>
 internal static class ElectionCount
 {
     public const string Property = "elections";

@@ -6,7 +6,23 @@ namespace KafkaChaos.Checking;
 /// <summary>The nodes' own reports of broken invariants that the scenario doesn't explain, in order.</summary>
 internal sealed record InvariantsFact(IReadOnlyList<LogLine> Reports) : Fact(Invariants.Property, Verdict.Failed);
 
-/// <summary>No node finds its committed data inconsistent. Silence proves nothing, so there is never a pass.</summary>
+/// <summary>
+/// Fails if a node says that its committed data is inconsistent:
+/// <list type="bullet">
+/// <item>ZooKeeper logs a digest mismatch, which it can from 3.6 on, or halts on a commit that is out of order;</item>
+/// <item>a KRaft node halts because it is to truncate the metadata log below the high watermark.</item>
+/// </list>
+/// <para>ZooKeeper writes its snapshots while it commits, so a sound server can log a mismatch of a snapshot's own
+/// digest, or while it catches up from its leader's snapshot. Neither counts. Data that is really wrong also fails the
+/// digest of the next transaction.</para>
+/// <para>A report doesn't count after a step let any node of the same software lose committed data: a wipe, damaged
+/// files, a power loss with <c>forceSync=no</c>, a rebuild of the quorum, or the rollback of a migration. Nor does it
+/// count in a run with a second quorum. Other halts are for <c>unexpected-exits</c>.</para>
+/// </summary>
+/// <remarks>Silence proves nothing, so there is never a pass.</remarks>
+/// <group>The quorum</group>
+/// <pass>Nothing, because it appears only if it fails.</pass>
+/// <events>Every <c>log-line</c> and <c>fault-requested</c>.</events>
 internal static class Invariants
 {
     public const string Property = "invariants";

@@ -34,8 +34,14 @@ internal sealed record LeadersFact(Verdict Verdict, LeadersCase Case, LeaderElec
     public TimeSpan Slowest => Timed.Max(failover => failover.Took?.Most) ?? TimeSpan.Zero;
 }
 
-/// <summary>Every partition whose leader is lost has a live leader at a higher epoch in time.</summary>
+/// <summary>
+/// Every partition that lost its leader has a live one at a higher leader epoch within the limit. The old one may stay
+/// if it was back before a controller could notice. Kafka's internal topics count, too, but one of their partitions
+/// without an in-sync replica needs a leader only at the end.
+/// </summary>
 /// <remarks><see cref="LeaderElections"/> measures, and this class decides.</remarks>
+/// <group>The cluster</group>
+/// <events><c>partition-state</c> of every partition before and after each fault.</events>
 internal static class Leaders
 {
     public const string Property = "leaders";

@@ -12,7 +12,12 @@ internal sealed record LeadersAtEndFact(Verdict Verdict) : Fact(LeadersAtEnd.Pro
     public TimeSpan? StaleSince { get; init; }
 }
 
-/// <summary>Every partition has a live leader at the end, by a recent poll.</summary>
+/// <summary>
+/// Every partition, also of Kafka's internal topics, has a live leader at the end. Inconclusive if the last poll of the
+/// metadata was more than 5 s before the end, because it can't show how the run ended.
+/// </summary>
+/// <group>The cluster</group>
+/// <events><c>partition-state</c> of every partition before and after each fault.</events>
 internal static class LeadersAtEnd
 {
     public const string Property = "leaders-at-end";

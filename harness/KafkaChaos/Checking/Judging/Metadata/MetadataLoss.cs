@@ -2,7 +2,21 @@ using KafkaChaos.Histories;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>No acknowledged write of KRaft's metadata is missing at the end.</summary>
+/// <summary>
+/// KRaft only. The last read of the probe's value shows the last acknowledged write, or one that may have come after
+/// it: a later <c>unknown</c> write, or one that overlapped it.
+/// <para>Inconclusive if it shows an <c>unknown</c> write that had ended before, which may have been applied late, or
+/// if the missing write was acknowledged after the read began.</para>
+/// <para>The committed metadata log must also have every acknowledged write since the last <c>rebuild-quorum</c>.
+/// KafkaChaos follows that log, and reads it anew if it diverges. A snapshot has only the last value, so if the read
+/// begins with one, only later writes are searched for. A pass then says that a loss may be hidden. With
+/// <see href="releases.md#the-load"><c>tests: release</c></see>, no snapshot hides any of the first 4,000
+/// writes.</para>
+/// </summary>
+/// <group>The quorum</group>
+/// <events>
+/// Every <c>quorum-write</c> (of ZooKeeper with versions), and a <c>quorum-read</c> that began after the last one.
+/// </events>
 internal static class MetadataLoss
 {
     public const string Property = "metadata-loss";

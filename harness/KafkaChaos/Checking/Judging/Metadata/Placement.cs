@@ -24,7 +24,14 @@ internal sealed record PlacementFact(Verdict Verdict) : Fact(Placement.Property,
     public IReadOnlyList<(PartitionName Partition, PartitionState State)> Reassigned { get; init; } = [];
 }
 
-/// <summary>Replicas are where the topology places them, or else in as many racks or zones as they can be.</summary>
+/// <summary>
+/// Replicas are where the topology places them, or else in as many zones (or <c>racks</c>) as there are zones or
+/// replicas. With <c>racks: false</c>, they may be anywhere. After a <c>reassign</c>, they are where that step asked
+/// for. Inconclusive if the final ISR has a broker that the last recorded assignment lacks.
+/// </summary>
+/// <group>The cluster</group>
+/// <pass>Only its events, because it judges the test.</pass>
+/// <events><c>replica-assignment</c> of every partition.</events>
 internal static class Placement
 {
     public const string Property = "placement";

@@ -3,10 +3,34 @@ using KafkaChaos.Histories;
 namespace KafkaChaos.Checking;
 
 /// <summary>
-/// After each loss of nodes, and each fault on a voter's disk, the quorum does what was expected: it accepts writes in
-/// time, under a new leader if the old one was lost, or it accepts none until the undo.
+/// After each fault on voters:
+/// <list type="bullet">
+/// <item><b>It should survive:</b> a probe write that began after the fault succeeds within the limit. If the leader
+/// was hit, another voter leads at a higher epoch before the next such fault; after a restart, it may be the same one.
+/// A quorum that stops again before the undo, for longer than an election, did not survive.</item>
+/// <item><b>It should be lost:</b> no write succeeds until the undo, and one does within the limit. Inconclusive if the
+/// last write before the next fault ended before this limit.</item>
+/// </list>
+/// <para>The quorum was lost if a majority was down, frozen, cut off or waiting for stalled disks, however briefly. Any
+/// other fault that is undone before an election has to end, and before a write succeeds, is not tested. But a quorum
+/// that returns too late fails, however short the fault was.</para>
+/// <para>In a network partition, a majority that clients reach keeps the quorum. One blocked direction counts as both,
+/// except behind a <see href="faults.md#a-firewall">firewall</see>. A majority that waits for its disks for longer than
+/// an election fails, unless the scenario asks for damage. A leader with a stalled disk may go on leading. If all
+/// ZooKeeper voters were wiped at once, Kafka's metadata is gone, and the check fails.</para>
+/// <para>An election ends with the first successful write, because ZooKeeper's <c>LEADER ELECTION TOOK</c> omits
+/// detection and synchronization.</para>
 /// </summary>
 /// <remarks><see cref="QuorumOutcome"/> measures, and <see cref="QuorumDecision"/> decides for one loss.</remarks>
+/// <group>The quorum</group>
+/// <pass>
+/// A write before the undo, or a quorum that was really lost. <c>survives</c> needs a fault that counts, <c>lost</c>
+/// one that takes or holds up a voter, and <c>elected-within</c> a lost leader or an election.
+/// </pass>
+/// <events>
+/// Phase <c>load</c>; <c>quorum-write</c> until the recovery; <c>member-role</c> with epochs before and after each
+/// fault.
+/// </events>
 internal static class Quorum
 {
     public const string Property = "quorum";

@@ -18,7 +18,12 @@ internal sealed record QuorumLeadershipFact(Verdict Verdict, IReadOnlyList<Leade
     public TimeSpan LongestOverlap { get; init; }
 }
 
-/// <summary>No two voters lead in one epoch.</summary>
+/// <summary>
+/// No two voters lead in one epoch. For a ZooKeeper voter, the highest epoch of its term counts. Two leaders in
+/// different epochs pass: the old one can commit nothing.
+/// </summary>
+/// <group>The quorum</group>
+/// <events><c>member-role</c> with the epoch of a leader.</events>
 internal static class QuorumLeadership
 {
     public const string Property = "quorum-leadership";

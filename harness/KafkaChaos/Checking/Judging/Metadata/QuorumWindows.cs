@@ -22,7 +22,14 @@ internal sealed record QuorumWindowsFact(Verdict Verdict, QuorumSeries OfAllSess
     public WriteGap? SessionStall { get; init; }
 }
 
-/// <summary>During the load, and at its end, the quorum never goes without a write for longer than an election may take.</summary>
+/// <summary>
+/// No gap between successful probe writes is longer than an election plus twice the median gap. Inconclusive if the
+/// probe's own way to the quorum may be to blame: a step cut clients off from all of ZooKeeper's live voters, or on
+/// KRaft cut off or slowed a controller. While a majority is up and the probe is cut off, its silence is no stall of
+/// the quorum, either.
+/// </summary>
+/// <group>The quorum</group>
+/// <events>Phase <c>load</c>; <c>quorum-write</c> until the recovery.</events>
 internal static class QuorumWindows
 {
     public const string Property = "quorum-windows";

@@ -20,8 +20,16 @@ internal sealed record RebuildFact(Verdict Verdict, QuorumRebuilt Rebuilt, TimeS
     public NodeLoss? Loss { get; init; }
 }
 
-/// <summary>Measures what the rebuild of a lost quorum cost.</summary>
+/// <summary>
+/// Fails if the quorum or a partition accepts no write after a
+/// <see href="lost-quorum.md#rebuild-the-quorum"><c>rebuild-quorum</c></see>, or only when lost brokers return 60 s or
+/// more later. A minority may lack the last writes, so missing metadata from before the rebuild is only counted. No
+/// check compares epochs across a rebuild.
+/// </summary>
 /// <remarks>Lost records and late leaders are for other checks to judge.</remarks>
+/// <group>The quorum</group>
+/// <pass>The step, and what the nodes did after it.</pass>
+/// <events>Only with a <c>quorum-rebuilt</c>: those of <c>availability</c> and <c>znode-loss</c>.</events>
 internal static class Rebuild
 {
     public const string Property = "rebuild";

@@ -3,8 +3,26 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>Soon after the last undo, and then to the end, every ISR is full and every node takes part.</summary>
+/// <summary>
+/// Within the limit after the last undo, and then to the end, every ISR is full (also of Kafka's internal topics),
+/// every voter takes part in the quorum, and every broker is registered and not fenced.
+/// <list type="bullet">
+/// <item>The last return counts. Spare and removed nodes may stay down, as may ZooKeeper after a migration.</item>
+/// <item>After a change of the members, the time counts from the end of that step.</item>
+/// <item>It fails if a started node did not get ready in time, or if a wiped controller of a dynamic quorum is still an
+/// observer.</item>
+/// <item>With <c>supervisor: none</c>, it fails if a node exited by itself and no step started it.</item>
+/// <item>An ISR can look full because nobody has noticed the fault yet. So it counts only if it shrank after the fault,
+/// or has a higher leader epoch, or on ZooKeeper a higher controller epoch. An ISR that was short before the fault also
+/// counts if the partition lost no replica. A new KRaft controller proves nothing: it learns of a lost broker only when
+/// the session ends.</item>
+/// </list>
+/// </summary>
 /// <remarks><see cref="RecoveryState"/> measures, and this class decides.</remarks>
+/// <group>The cluster</group>
+/// <events>
+/// A fault and its undo; <c>partition-state</c>, <c>member-role</c> and <c>broker-registration</c> until the end.
+/// </events>
 internal sealed class Recovery(Trial trial, LastUndo undo)
 {
     public const string Property = "recovery";

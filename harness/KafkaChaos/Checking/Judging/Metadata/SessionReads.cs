@@ -23,8 +23,20 @@ internal sealed record ContradictingRead(SessionRead Read, ZnodeView Known, bool
 internal sealed record SessionReadsFact(Verdict Verdict, int Reads, IReadOnlyList<ContradictingRead> Contradicting)
     : Fact(SessionReads.Property, Verdict);
 
-/// <summary>A session of the quorum probe reads what it wrote, and never an older znode than it has seen.</summary>
+/// <summary>
+/// Each session of the probe also reads its znode, without a sync. Fails if a read shows:
+/// <list type="bullet">
+/// <item>a lower version than a write acknowledged to its session, or another of its reads, before this read
+/// began;</item>
+/// <item>no znode after one existed;</item>
+/// <item>a lower sequence at a higher version, unless an <c>unknown</c> write has that sequence;</item>
+/// <item>another value than the known one of that version.</item>
+/// </list>
+/// <para>A new session starts anew. Inconclusive without a read through the session across all voters.</para>
+/// </summary>
 /// <remarks>What another session sees may be older.</remarks>
+/// <group>The quorum</group>
+/// <events><c>session-read</c> and <c>quorum-write</c> of every session, and every <c>session-expired</c>.</events>
 internal static class SessionReads
 {
     public const string Property = "session-reads";

@@ -25,7 +25,13 @@ internal sealed record SplitBrainFact(Verdict Verdict, SecondEnsemble? Split, IR
     public IReadOnlyList<string> Returned { get; init; } = [];
 }
 
-/// <summary>New and returning voters form no quorum of their own.</summary>
+/// <summary>
+/// Fails if a <see href="faults.md#change-voters-and-brokers">new voter</see> led a second ensemble, or if a voter
+/// leads that a rebuild left out. With <c>expect: { split-brain: true }</c>, it fails if there was no second ensemble.
+/// </summary>
+/// <group>The quorum</group>
+/// <pass>A voter that was added, or returned after a rebuild.</pass>
+/// <events>Only with a voter that is added: <c>member-role</c> with the epoch of every leader; <c>members</c>.</events>
 internal static class SplitBrain
 {
     public const string Property = "split-brain";

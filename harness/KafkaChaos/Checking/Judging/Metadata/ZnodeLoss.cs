@@ -2,7 +2,24 @@ using KafkaChaos.Histories;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>No acknowledged write to ZooKeeper is missing at the end or, by the znode's version, in between.</summary>
+/// <summary>
+/// Each session of the probe writes to its own znode. Fails if an acknowledged write is missing later:
+/// <list type="bullet">
+/// <item><i>During the run:</i> a write that began after another was acknowledged got no higher version.</item>
+/// <item><i>At the end:</i> the last read, after a sync, shows no znode, or a lower sequence or version than a write
+/// that was acknowledged before the read began.</item>
+/// <item><i>In the trail:</i> no server has a znode of the <see href="checks.md#znodes-agree">trail</see> whose
+/// creation was acknowledged.</item>
+/// </list>
+/// <para>A lower sequence at a higher version is allowed for an <c>unknown</c> write, which may have been applied late.
+/// Inconclusive if the missing write was acknowledged after the read began, or for a session without an acknowledged
+/// write, unless its server was always down.</para>
+/// <para>ZooKeeper's <see href="known-bugs.md">known losses</see> fail this check, too.</para>
+/// </summary>
+/// <group>The quorum</group>
+/// <events>
+/// Every <c>quorum-write</c> (of ZooKeeper with versions), and a <c>quorum-read</c> that began after the last one.
+/// </events>
 internal static class ZnodeLoss
 {
     public const string Property = "znode-loss";

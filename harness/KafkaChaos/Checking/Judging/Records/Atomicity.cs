@@ -27,7 +27,19 @@ internal sealed record AtomicityFact(Verdict Verdict) : Fact(Atomicity.Property,
     public required int UnprovenPartitions { get; init; }
 }
 
-/// <summary>Checks that each transaction is there as a whole or not at all, and that nobody saw an aborted one.</summary>
+/// <summary>
+/// <list type="bullet">
+/// <item>A committed transaction is there as a whole, one with an unknown end as a whole or not at all.</item>
+/// <item>Neither the final read nor a consumer of committed records sees anything of an aborted transaction, or a
+/// record whose own send <c>failed</c>.</item>
+/// </list>
+/// <para>If nothing of a transaction was read, it is only <c>lost</c>. If records may be lost, partial ones are only
+/// counted. Inconclusive if a transactional producer committed nothing.</para>
+/// </summary>
+/// <group>Records</group>
+/// <events>
+/// Those of <c>lost</c>; <c>transaction</c> in every <c>send</c> of one, and its <c>transaction-ended</c>.
+/// </events>
 internal static class Atomicity
 {
     public const string Property = "transaction-atomicity";

@@ -18,7 +18,9 @@ internal sealed record FailedSendsFact(Verdict Verdict, Limit<long> Allowed) : F
     public long Certain { get; init; }
 }
 
-/// <summary>Counts the sends that ended without an acknowledgement. Only the scenario can limit their number.</summary>
+/// <summary>Counts sends without an acknowledgement, and fails only over the limit <c>failed</c>.</summary>
+/// <group>Clients</group>
+/// <events>Every <c>send</c>.</events>
 internal static class FailedSends
 {
     public const string Property = "failed-sends";

@@ -23,7 +23,16 @@ internal sealed record LostFact(Verdict Verdict, Limit<long> Allowed) : Fact(Los
     public int UnprovenPartitions { get; init; }
 }
 
-/// <summary>Checks for acknowledged records that are at no offset, although the final read would have found them.</summary>
+/// <summary>
+/// Fails if an acknowledged record is at no offset, and the final read proves it, unless <c>producer.lost</c> allows
+/// that number. That also holds if a <c>wipe</c> took every copy.
+/// </summary>
+/// <group>Records</group>
+/// <pass>Records, and stress.</pass>
+/// <events>
+/// Phase <c>final-read</c>; every <c>send</c> and <c>read</c>; a <c>read-ended</c> per partition that proves it, as
+/// <see href="check-rules.md#records">Records</see> says.
+/// </events>
 internal static class Lost
 {
     public const string Property = "lost";

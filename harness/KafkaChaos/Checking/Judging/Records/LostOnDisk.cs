@@ -10,11 +10,17 @@ namespace KafkaChaos.Checking;
 internal sealed record LostOnDiskFact(Verdict Verdict, DiskTally? Tally, ReplicaLogsMissing? Failure)
     : Fact(LostOnDisk.Property, Verdict);
 
-/// <summary>Counts the acknowledged records once more, by what the replicas' log segments hold.</summary>
+/// <summary>
+/// A second count. If replicas are compared, or records are missing, Kafka's <c>DumpLogSegments</c> reads the replicas'
+/// disks. Inconclusive if the leader's disk contradicts the final read, or if too few disks were read to tell.
+/// </summary>
 /// <remarks>
 /// It doubts a final read that they contradict, and a loss for which not every disk was read. If no disk was read, it
 /// objects only if the scenario wants a loss.
 /// </remarks>
+/// <group>The test itself</group>
+/// <pass>Only its events, because it judges the test.</pass>
+/// <events>Those of <c>lost</c>; a <c>replica-log</c> of every replica; <c>partition-state</c> for the leader.</events>
 internal static class LostOnDisk
 {
     public const string Property = "lost-on-disk";

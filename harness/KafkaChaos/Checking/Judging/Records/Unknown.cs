@@ -9,7 +9,10 @@ namespace KafkaChaos.Checking;
 internal sealed record UnknownFact(IReadOnlyDictionary<string, long> ByError, long Found, long Failed)
     : Fact(Unknown.Property, Verdict.Passed);
 
-/// <summary>Only counts the sends with an unknown outcome. Each may be in the log once, and can't be lost.</summary>
+/// <summary>Counts sends with an unknown outcome, by error, and how many were found.</summary>
+/// <group>The test itself</group>
+/// <pass>Nothing, because it only reports.</pass>
+/// <events>None.</events>
 internal static class Unknown
 {
     public const string Property = "unknown";

@@ -16,7 +16,16 @@ internal sealed record UnseenFact(Verdict Verdict) : Fact(Unseen.Property, Verdi
     public required IReadOnlyDictionary<string, string> Doubts { get; init; }
 }
 
-/// <summary>Checks that the final read of every partition proves what is there and what is not.</summary>
+/// <summary>
+/// Inconclusive if an acknowledged record was not found by a final read that proves nothing. A pass needs a final read
+/// that proves every partition.
+/// </summary>
+/// <group>The test itself</group>
+/// <pass>Only its events, because it judges the test.</pass>
+/// <events>
+/// Phase <c>final-read</c>; every <c>send</c> and <c>read</c>; a <c>read-ended</c> per partition that proves it, as
+/// <see href="check-rules.md#records">Records</see> says.
+/// </events>
 internal static class Unseen
 {
     public const string Property = "unseen";

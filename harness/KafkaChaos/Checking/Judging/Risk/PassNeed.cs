@@ -46,15 +46,19 @@ internal sealed record PassNeed(NeedKind Kind, Func<Trial, bool> IsMet, string? 
     /// <summary>Nothing more: the check proves by itself what it needs, or judges the test and not the cluster.</summary>
     public static PassNeed OwnProof { get; } = new(NeedKind.Occasion, _ => true);
 
-    /// <summary>A fault on a voter, the controller, or a broker with a replica.</summary>
+    /// <summary>
+    /// A <see href="check-rules.md#what-a-pass-needs">fault that counts</see>: one on a voter, the controller, or a
+    /// broker with a replica.
+    /// </summary>
     public static PassNeed ClusterFault { get; } =
+
         new(NeedKind.ClusterFault, trial => trial.IsChangedByOthers || Exposure.Of(trial).ClusterFaults.Count > 0);
 
     /// <summary>The same if any step was taken. A step that wasn't is for <c>bite</c> to report.</summary>
     public static PassNeed AimedStep { get; } =
         new(NeedKind.ClusterFault, trial => Exposure.Of(trial).Faults.Count == 0 || ClusterFault.IsMet(trial));
 
-    /// <summary>A fault, or a change of the load.</summary>
+    /// <summary><see href="check-rules.md#what-a-pass-needs">Stress</see>: a fault, or a change of the load.</summary>
     public static PassNeed Stress { get; } = new(NeedKind.ClusterFault, trial => Exposure.Of(trial).WasStressed);
 
     /// <summary>A fault that lasted long enough to show whether writing goes on.</summary>
@@ -63,9 +67,12 @@ internal sealed record PassNeed(NeedKind Kind, Func<Trial, bool> IsMet, string? 
         trial => Standstills.Of(trial).Spared.Count == 0
             && (Exposure.Of(trial).Faults.Any(fault => ShowsRecovery(trial, fault)) || trial.IsChangedByOthers));
 
+    /// <summary>A fault on a voter.</summary>
     public static PassNeed VoterFault { get; } = new(NeedKind.VoterFault, trial => Exposure.Of(trial).VoterFaults.Any());
 
+    /// <summary>A fault on a voter after an acknowledged write.</summary>
     public static PassNeed WriteBeforeVoterFault { get; } = new(
+
         NeedKind.WriteBeforeVoterFault,
         trial => trial.History.Of<QuorumWrite>().FirstOrDefault(write => write.Outcome == Outcome.Ok) is { } first
             && Exposure.Of(trial).VoterFaults.Any(fault => first.At < fault.Span.To));
@@ -75,20 +82,26 @@ internal sealed record PassNeed(NeedKind Kind, Func<Trial, bool> IsMet, string? 
 
     /// <summary>A quorum leader that was replaced while its process lived.</summary>
     public static PassNeed DeposedLeader { get; } = new(
+
         NeedKind.DeposedLeader,
         trial => StaleClaim.All(trial).Count > 0 || Successions(trial).Any(change => WasOutlived(trial, change)));
 
     public static PassNeed NewVoter { get; } =
         new(NeedKind.NewVoter, trial => SplitBrain.Added(trial).Count + SplitBrain.Returned(trial).Count > 0);
 
-    /// <summary>A session of the lock load that lost the lock, or a write, to another.</summary>
+    /// <summary>A session that lost the lock or a write to another. The lock load asks for this test.</summary>
     public static PassNeed Contention { get; } = new(
+
         NeedKind.Contention, trial => trial.History.Of<LockOperation>().Any(operation => operation.Outcome == Outcome.Failed));
 
+    /// <summary>A controller that had to be replaced.</summary>
     public static PassNeed ControllerFailover { get; } = new(
+
         NeedKind.ControllerFailover, trial => ControllerOutcome.All(trial).Any(outcome => outcome.WasHit && !outcome.Stayed));
 
+    /// <summary>A partition that lost its leader.</summary>
     public static PassNeed LeaderFailover { get; } = new(
+
         NeedKind.LeaderFailover,
         trial => LeaderElections.All(trial)
             .SelectMany(elections => elections.Failovers.Concat(elections.InternalFailovers))
@@ -96,11 +109,14 @@ internal sealed record PassNeed(NeedKind Kind, Func<Trial, bool> IsMet, string? 
 
     public static PassNeed BrokerRestart { get; } = new(NeedKind.BrokerRestart, trial => Absence.All(trial.History).Count > 0);
 
-    /// <summary>A replica that fell out of sync, or a node that dropped out.</summary>
+    /// <summary>
+    /// A replica that fell out of sync, a node that exited or dropped out, or a change of the members.
+    /// </summary>
     public static PassNeed Lapse { get; } = new(NeedKind.Lapse, HadLapse);
 
-    /// <summary>An outage, or a fault that left its nodes running for long enough to hide one.</summary>
+    /// <summary>A stall of writes, or a fault that held up a running node for longer than the limit.</summary>
     public static PassNeed ChanceOfFalseHealth { get; } = new(
+
         NeedKind.ChanceOfFalseHealth,
         trial => Exposure.Of(trial).ClusterFaults.Any(fault => MayHideOutage(trial, fault))
             || HiddenOutage.All(trial).Any()
@@ -110,21 +126,32 @@ internal sealed record PassNeed(NeedKind Kind, Func<Trial, bool> IsMet, string? 
 
     public static PassNeed Consumers { get; } = new(NeedKind.Consumers, trial => trial.Scenario.Load is { Consumers.Count: > 0 });
 
-    /// <summary>A record that was sent while a fault could reach its partition.</summary>
+    /// <summary>A record in flight during stress. A limit under <c>clients</c> needs one of that producer.</summary>
     public static PassNeed Sends { get; } =
+
         new(NeedKind.Sends, trial => trial.Scenario.Load?.Producers.Any(Exposure.Of(trial).Met) == true);
 
-    /// <summary>Such a record for a consumer.</summary>
+    /// <summary>
+    /// A record for a consumer in flight during stress. A limit under <c>clients</c> needs one for that consumer.
+    /// </summary>
     public static PassNeed Deliveries { get; } =
+
         new(NeedKind.Deliveries, trial => trial.Scenario.Load?.Consumers.Any(Exposure.Of(trial).Met) == true);
 
+    /// <summary>
+    /// A commit, and a transaction that was open during stress. With <c>abort-every</c>, also an aborted record that a
+    /// broker had taken.
+    /// </summary>
     public static PassNeed OpenTransaction { get; } = new(
+
         NeedKind.OpenTransaction, trial => trial.Scenario.Load?.Producers.Any(Exposure.Of(trial).MetInTransaction) == true);
 
+    /// <summary>A send that <c>failed</c> outside a transaction.</summary>
     public static PassNeed FailedSend { get; } = new(NeedKind.FailedSend, trial => Refused(trial).Any());
 
-    /// <summary>A failed send to a topic that a consumer reads.</summary>
+    /// <summary>A send that <c>failed</c> outside a transaction, to a topic that a consumer reads.</summary>
     public static PassNeed FailedDelivery { get; } = new(NeedKind.FailedDelivery, trial =>
+
         Refused(trial).Any(sent => trial.Scenario.Load!.Consumers.Any(consumer => consumer.Reads(sent.Log.Topic))));
 
     /// <summary>A record that a broker took, and whose transaction was then aborted.</summary>
@@ -132,10 +159,12 @@ internal sealed record PassNeed(NeedKind Kind, Func<Trial, bool> IsMet, string? 
         Ledger.Of(trial.History).Transactions.All.Any(transaction =>
             transaction.Fate == TransactionFate.Aborted && transaction.Sent.Any(sent => sent.Record.Reported)));
 
+    /// <summary>A group whose coordinator changed after a commit.</summary>
     public static PassNeed CoordinatorFailover { get; } = new(NeedKind.CoordinatorFailover, CommittedOffsets.WereLoaded);
 
-    /// <summary>A voter that had to read its data from its disk again.</summary>
+    /// <summary>A voter that ended, so that it had to read its data again.</summary>
     public static PassNeed VoterRestart { get; } = new(NeedKind.VoterRestart, trial =>
+
         Timeline.Of(trial).Exits.Any(exit => trial.Scenario.Topology.Members.Any(voter => voter.Name == exit.Node)));
 
     public static PassNeed SendsOf(ProducerLoad producer) =>

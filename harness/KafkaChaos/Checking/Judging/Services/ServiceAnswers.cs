@@ -9,7 +9,13 @@ namespace KafkaChaos.Checking;
 internal sealed record ServiceAnswersFact(Verdict Verdict, ServiceInput Slowest, int Slow)
     : Fact(ServiceAnswers.Property, Verdict);
 
-/// <summary>Checks that a service answers HTTP requests in time, if only with an error, whatever happens to Kafka.</summary>
+/// <summary>
+/// Fails if an HTTP request got no answer within a stated <c>answers-within</c>. Without one, waits over 10 s are only
+/// noted. An error is an answer. Requests of the warm-up, and those to an instance that the run held down, don't count.
+/// </summary>
+/// <group>Your service</group>
+/// <pass>A service that worked, and <see href="checks.md#service-risk">a failure that put inputs at risk</see>.</pass>
+/// <events>Every <c>service-</c> event; for the commits, <c>offset-committed</c> and <c>group-changed</c>.</events>
 internal static class ServiceAnswers
 {
     public const string Property = "service-answers";

@@ -18,7 +18,29 @@ internal sealed record ServiceCommitsFact(Verdict Verdict) : Fact(ServiceCommits
     public string? Alternative { get; init; }
 }
 
-/// <summary>Checks that a service that works again also commits again. Otherwise, its next restart repeats that work.</summary>
+/// <summary>
+/// Fails if the service works again, but a committed offset stays behind the inputs from before the recovery. Its next
+/// restart would repeat them. The run waits <c>pause-at-most</c> and a commit interval for that.
+/// <para>Unless <c>group</c> names it, the service's group is found by the addresses of its members:</para>
+/// <list type="table">
+/// <listheader><term>A group's members</term><description>The group is</description></listheader>
+/// <item><term>include a process of the service</term><description>the service's</description></item>
+/// <item>
+/// <term>all run in other containers</term>
+/// <description>a neighbor's, and its commits are not judged</description>
+/// </item>
+/// <item>
+/// <term>don't exist, as with <c>assign</c>, or use a network that the service shares</term>
+/// <description>the service's, if it has no other group for the input</description>
+/// </item>
+/// </list>
+/// <para>The check is inconclusive if several groups of the last kind read the input, and only some of them stop. So it
+/// is if a group without members stops while other containers run, because Kafka doesn't record who commits. No cause
+/// of a loss or a duplicate then rests on those commits. It doesn't apply to a later service of a chain.</para>
+/// </summary>
+/// <group>Your service</group>
+/// <pass>A service that worked, and <see href="checks.md#service-risk">a failure that put inputs at risk</see>.</pass>
+/// <events>Every <c>service-</c> event; for the commits, <c>offset-committed</c> and <c>group-changed</c>.</events>
 internal static class ServiceCommits
 {
     public const string Property = "service-commits";

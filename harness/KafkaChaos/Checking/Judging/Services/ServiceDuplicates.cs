@@ -3,7 +3,15 @@ namespace KafkaChaos.Checking;
 /// <summary>Whether a service duplicated inputs although it claims exactly-once.</summary>
 internal sealed record ServiceDuplicatesFact(Verdict Verdict, InputFates Fates) : Fact(ServiceDuplicates.Property, Verdict);
 
-/// <summary>Counts the inputs that a service passed on twice. They fail only a service that claims exactly-once.</summary>
+/// <summary>
+/// Counts the inputs that are in an output more often than they are without a fault. Fails only with
+/// <c>exactly-once</c>.
+/// <para>The result says if commits are <i>one short</i>: none ever reaches the end of its partition, most have the
+/// offset of a finished input, and at least three of those came while no later input existed.</para>
+/// </summary>
+/// <group>Your service</group>
+/// <pass>A service that worked, and <see href="checks.md#service-risk">a failure that put inputs at risk</see>.</pass>
+/// <events>Every <c>service-</c> event; for the commits, <c>offset-committed</c> and <c>group-changed</c>.</events>
 internal static class ServiceDuplicates
 {
     public const string Property = "service-duplicates";

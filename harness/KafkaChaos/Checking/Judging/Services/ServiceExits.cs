@@ -6,7 +6,13 @@ namespace KafkaChaos.Checking;
 internal sealed record ServiceExitsFact(Verdict Verdict, IReadOnlyList<ServiceProcess> Exits, int Restarts)
     : Fact(ServiceExits.Property, Verdict);
 
-/// <summary>Checks that a service outlives an outage, and starts during one, unless its scenario says that it may exit.</summary>
+/// <summary>
+/// Fails on an exit that no step asked for, unless the scenario has <c>may-exit</c>. An exit in the warm-up is only
+/// noted.
+/// </summary>
+/// <group>Your service</group>
+/// <pass>A service that worked, and <see href="checks.md#service-risk">a failure that put inputs at risk</see>.</pass>
+/// <events>Every <c>service-</c> event; for the commits, <c>offset-committed</c> and <c>group-changed</c>.</events>
 internal static class ServiceExits
 {
     public const string Property = "service-exits";

@@ -10,7 +10,14 @@ internal sealed record ServiceProgressFact(Verdict Verdict, InputFates Fates, Se
     public bool IsUnfinished { get; init; }
 }
 
-/// <summary>Checks that a service goes on soon after the cluster does, and finishes every input.</summary>
+/// <summary>
+/// Fails if the service never gets to an input, if it doesn't work again after the faults, or if its own pause exceeds
+/// <c>pause-at-most</c>. Its <i>own pause</i> is an input's wait, without the time in which the cluster was in the way
+/// or a step held all instances down. The default is 90 s, because stock clients wait 60 s for a dead broker.
+/// </summary>
+/// <group>Your service</group>
+/// <pass>A service that worked, and <see href="checks.md#service-risk">a failure that put inputs at risk</see>.</pass>
+/// <events>Every <c>service-</c> event; for the commits, <c>offset-committed</c> and <c>group-changed</c>.</events>
 internal static class ServiceProgress
 {
     public const string Property = "service-progress";

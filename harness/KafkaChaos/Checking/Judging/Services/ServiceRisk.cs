@@ -10,7 +10,42 @@ namespace KafkaChaos.Checking;
 internal sealed record ServiceRiskFact(Verdict Verdict, IReadOnlyList<ServiceDanger> Dangers, ServiceDanger Decisive)
     : Fact(ServiceRisk.Property, Verdict);
 
-/// <summary>A pass of a service means something only if each of its failures could have cost it an input.</summary>
+/// <summary>
+/// Inconclusive if a failure put nothing at risk.
+/// <list type="table">
+/// <listheader><term>Failure</term><description>A pass needs</description></listheader>
+/// <item>
+/// <term>a kill with <c>after: commit</c>, or while brokers are cut off from clients or the database from the
+/// service</term>
+/// <description>an output since the service's last start, and an input of the outage that had not arrived after 1 s.
+/// With a group, also a commit past such an input, or a wait of 1.1 commit intervals plus 3 s in which the coordinator
+/// was within reach.</description>
+/// </item>
+/// <item>
+/// <term>a kill of an HTTP service that can reach no broker</term>
+/// <description>an output since its last start. No commit matters here.</description>
+/// </item>
+/// <item>
+/// <term>a start while all brokers are down</term>
+/// <description>that they stay down for as long as the service took to its first output in the warm-up</description>
+/// </item>
+/// <item>
+/// <term>a fault that is aimed at the service, its group or its topics</term>
+/// <description>an input while it lasted, and that it hit the coordinator or the leader of a partition that the service
+/// used. For a database, a dropped packet.</description>
+/// </item>
+/// <item>
+/// <term>a cut of the output for over 20 s, without a kill</term>
+/// <description>also an input that it held up</description>
+/// </item>
+/// <item><term>any other fault</term><description>nothing</description></item>
+/// </list>
+/// <para>A kill is <i>lucky</i> if the service commits before it writes, and still lost nothing. <c>run service</c> and
+/// suites repeat such a run up to three times.</para>
+/// </summary>
+/// <group>The test itself</group>
+/// <pass>Only its events, because it judges the test.</pass>
+/// <events>Every <c>service-</c> event; for the commits, <c>offset-committed</c> and <c>group-changed</c>.</events>
 internal static class ServiceRisk
 {
     public const string Property = "service-risk";

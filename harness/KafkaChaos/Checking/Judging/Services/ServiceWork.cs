@@ -30,7 +30,14 @@ internal enum ServiceWorkDoubt
 internal sealed record ServiceWorkFact(ServiceWorkDoubt? Doubt, IReadOnlyList<string> Groups)
     : Fact(ServiceWork.Property, Doubt is null ? Verdict.Passed : Verdict.Inconclusive);
 
-/// <summary>A verdict on a service means something only if it worked with this cluster, and met all of its faults.</summary>
+/// <summary>
+/// Inconclusive unless the warm-up's sample of inputs arrives before any fault, and the service can follow a stated
+/// rate. Also inconclusive if its group is not seen, or if an input reaches the main output while the service is
+/// frozen, because somebody else then writes it.
+/// </summary>
+/// <group>The test itself</group>
+/// <pass>Only its events, because it judges the test.</pass>
+/// <events>Every <c>service-</c> event; for the commits, <c>offset-committed</c> and <c>group-changed</c>.</events>
 internal static class ServiceWork
 {
     public const string Property = "service";

@@ -20,8 +20,24 @@ internal sealed record AvailabilityFact(Verdict Verdict) : Fact(Availability.Pro
     public TimeSpan Limit { get; init; }
 }
 
-/// <summary>Checks that no producer waits longer for an acknowledgement from any partition than the outages explain.</summary>
+/// <summary>
+/// The longest pause without an acknowledgement during the load, for each producer with <c>acks</c> 1 or <c>all</c> and
+/// each partition. Clients that replace a failed one continue for it. Records of a transaction count when its commit is
+/// known.
+/// <para>Fails if a pause is over the <see href="limits.md#derived-time-limits">limit of its topic</see> at that time,
+/// or if the longest is shorter than <c>unavailable-at-least</c>. With <c>acks=all</c>, a lost follower also causes a
+/// pause. A client in a container has <see href="clients.md#limits-and-results">a limit of its own</see>.</para>
+/// <para>A pause that never ended proves no limit. So within its limit it is inconclusive, if it outlasted an undo or
+/// an ordinary failover, or if the run was cut off after it had lasted 2 s.</para>
+/// <para>While the cluster has no request to answer, a pause is KafkaChaos's own. If only such times break a limit, the
+/// check is inconclusive.</para>
+/// </summary>
 /// <remarks><see cref="ProducerPauses"/> measures, and <see cref="PauseRules"/> decides on each pause.</remarks>
+/// <group>Clients</group>
+/// <events>
+/// Phases <c>load</c> and <c>final-read</c>; <c>send</c> of every producer to all its partitions, acknowledged before
+/// and after the first fault; <c>transaction-ended</c>.
+/// </events>
 internal static class Availability
 {
     public const string Property = "availability";

@@ -3,7 +3,14 @@ namespace KafkaChaos.Checking;
 /// <summary>How long acknowledgements took in each stretch of a run, from when each record was due.</summary>
 internal record LatencyFact(Verdict Verdict, IReadOnlyList<LatencyWindow> Windows) : Fact(Latency.Property, Verdict);
 
-/// <summary>Reports the latency before, during and after each fault. Only <see cref="ClientLatency"/> can object.</summary>
+/// <summary>
+/// Percentiles of the time from due to acknowledged, at most 0.8% or 1 µs too high, before, during and after each
+/// fault. Fails only with <see href="clients.md#limits-and-results"><c>p99-at-most</c></see>.
+/// </summary>
+/// <remarks>Only <see cref="ClientLatency"/> can object.</remarks>
+/// <group>Clients</group>
+/// <pass>With <c>p99-at-most</c>, a record of that producer in flight during stress.</pass>
+/// <events><c>send</c>, <c>fault-requested</c>, <c>fault-applied</c>.</events>
 internal static class Latency
 {
     public const string Property = "latency";

@@ -17,7 +17,24 @@ internal sealed record TopicAvailabilityFact(Verdict Verdict, IReadOnlyList<Topi
     public bool HasGap { get; init; }
 }
 
-/// <summary>Checks that no partition of the team's own topics is offline or below its minimum ISR, unless expected.</summary>
+/// <summary>
+/// A partition is <i>offline</i> if no in-sync replica is up, or if it has had no live leader for a session, an
+/// election and 10 s. It can also be *below <c>min.insync.replicas</c>*. A state counts if polls 1 s apart show it.
+/// <para>Fails if a partition was in such a state, unless:</para>
+/// <list type="bullet">
+/// <item>its topic is under <c>may-stop</c>;</item>
+/// <item>with <c>watch</c>, it lasted no longer than a stated <c>unavailable-at-most</c>;</item>
+/// <item>with <c>run</c>, the scenario doesn't demand <c>recovers-by-itself</c>, and states no shorter
+/// <c>unavailable-at-most</c>.</item>
+/// </list>
+/// <para>A partition that is still in such a state when the run completes always fails. Inconclusive if a replica is
+/// out of sync at the end, or if no poll was answered for 15 s plus two intervals.</para>
+/// </summary>
+/// <group>The cluster</group>
+/// <pass>Polls of your topics to the end.</pass>
+/// <events>
+/// Only in a <c>watched</c> history: <c>topics-watched</c>, and every <c>topic-state</c> and <c>topic-truncated</c>.
+/// </events>
 internal static class TopicAvailability
 {
     public const string Property = "topic-availability";

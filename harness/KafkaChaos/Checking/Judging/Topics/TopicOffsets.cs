@@ -9,7 +9,25 @@ namespace KafkaChaos.Checking;
 internal sealed record TopicOffsetsFact(Verdict Verdict, IReadOnlyList<TopicTruncated> Losses, TopicsWatched? Watched)
     : Fact(TopicOffsets.Property, Verdict);
 
-/// <summary>Checks that no partition of the team's own topics loses records. No expectation allows that.</summary>
+/// <summary>
+/// Fails if a partition's end offset, the high watermark, was lower than before. New records can refill a short log
+/// between two polls. So for logs of up to a million records, it also fails if the oldest record has the same offset as
+/// before, but another timestamp; a log whose leader fails three times to look that record up is left out. No
+/// expectation allows either.
+/// <para>These are no loss:</para>
+/// <list type="bullet">
+/// <item>Retention and compaction, which don't lower the end offset.</item>
+/// <item>A topic that is gone, or has a new topic ID. Kafka before 2.8 has no IDs, so there a poll must have seen the
+/// topic absent.</item>
+/// <item>A former leader that repeats one lower offset, if another broker then reports the full one.</item>
+/// </list>
+/// <para>Inconclusive if a partition's end offset wasn't confirmed after the recovery.</para>
+/// </summary>
+/// <group>Records</group>
+/// <pass>Polls of your topics to the end.</pass>
+/// <events>
+/// Only in a <c>watched</c> history: <c>topics-watched</c>, and every <c>topic-state</c> and <c>topic-truncated</c>.
+/// </events>
 internal static class TopicOffsets
 {
     public const string Property = "topic-offsets";

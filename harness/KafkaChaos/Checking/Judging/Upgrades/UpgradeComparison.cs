@@ -43,7 +43,75 @@ internal sealed record UpgradeFact(Verdict Verdict) : Fact(UpgradeComparison.Pro
     public required IReadOnlyList<SurveyGap> Gaps { get; init; }
 }
 
-/// <summary>In each stage and rollback of an upgrade, every node starts, and the cluster keeps what was stated.</summary>
+/// <summary>
+/// Only in <c>run upgrade</c>. The run surveys the cluster before its load and after each stage, and compares each
+/// survey with the first.
+/// <list type="table">
+/// <listheader><term>Subject</term><description>Must stay</description><description>Left out</description></listheader>
+/// <item>
+/// <term>brokers</term>
+/// <description>each stated setting</description>
+/// <description>passwords, and settings that Kafka doesn't know, because it hides their values</description>
+/// </item>
+/// <item>
+/// <term>topics</term>
+/// <description>partitions, replicas, their own settings, and those from a stated setting of the brokers. The first
+/// broker answers.</description>
+/// <description></description>
+/// </item>
+/// <item>
+/// <term>a new topic</term>
+/// <description>whether a policy allows it. Its partitions, replicas, settings and deletion, as far as the brokers
+/// state them.</description>
+/// <description>before Kafka 2.4</description>
+/// </item>
+/// <item>
+/// <term>records</term>
+/// <description>three in each sample topic</description>
+/// <description>if retention is below 6 hours or 1 MiB</description>
+/// </item>
+/// <item>
+/// <term>committed offsets</term>
+/// <description>one in each sample topic</description>
+/// <description>if their retention is below 6 hours</description>
+/// </item>
+/// <item>
+/// <term>an ACL</term>
+/// <description>the ACL, the authorizer, and that the controller creates ACLs</description>
+/// <description>without an authorizer</description>
+/// </item>
+/// <item>
+/// <term>a SCRAM login</term>
+/// <description>its mechanism and iterations</description>
+/// <description>if the old release can't create one</description>
+/// </item>
+/// <item><term>a quota</term><description>its value</description><description>before Kafka 2.8</description></item>
+/// <item>
+/// <term>znodes</term>
+/// <description>on each running server, the data and ACLs of the samples and of <c>/cluster/id</c>, and the ACLs of up
+/// to ten topics</description>
+/// <description>during and after a migration, unless the step is only for ZooKeeper</description>
+/// </item>
+/// <item>
+/// <term>a ZooKeeper session</term>
+/// <description>its id and its ephemeral znode. It asks for a timeout of 40 s.</description>
+/// <description>the same, and if all sessions stay local</description>
+/// </item>
+/// <item>
+/// <term>a topic created after a migration's rollback</term>
+/// <description>the topic and its three records, in every later survey</description>
+/// <description></description>
+/// </item>
+/// </list>
+/// <para>Fails if one of these is gone or different in any survey, even if a later stage brings it back. Only a
+/// broker's setting that the plan or a step changes is excused, with what topics inherit from it. Any other value that
+/// changes is a changed default, which the finding's note and evidence name.</para>
+/// <para>Also fails, with the reason code <c>start-refused</c>, if a node exits at two starts in a row, or a ZooKeeper
+/// server can't log in to its quorum. Inconclusive if an answer is missing.</para>
+/// </summary>
+/// <group>Records</group>
+/// <pass>An answer to every question, before the first stage and after each.</pass>
+/// <events>Every <c>survey</c>; <c>start-refused</c>.</events>
 internal static class UpgradeComparison
 {
     public const string Property = "upgrade";
