@@ -17,6 +17,7 @@ namespace KafkaChaos.Tool.Explain;
 /// <param name="NotTried">The labels of the runs that did not fit into <c>--max-runs</c>.</param>
 /// <param name="Notes">Further sentences about the result.</param>
 /// <param name="Cancelled">Whether the command was stopped before its end.</param>
+/// <output>explain</output>
 internal sealed record ExplainJson(
     string Scenario,
     IEnumerable<string> Answer,

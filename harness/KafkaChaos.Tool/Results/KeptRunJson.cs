@@ -11,6 +11,7 @@ namespace KafkaChaos.Tool;
 /// <param name="ExpectedDamage">Whether it passed although it lost records or had an outage.</param>
 /// <param name="Running">Whether its program still runs.</param>
 /// <param name="Sentence">The first sentence of its result, or why it has none.</param>
+/// <output>runs</output>
 internal sealed record KeptRunJson(
     string Name, string Folder, string? Id, DateTimeOffset? Started, Verdict? Verdict, bool ExpectedDamage, bool Running,
     string Sentence)

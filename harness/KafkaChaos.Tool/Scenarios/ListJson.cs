@@ -4,6 +4,7 @@ namespace KafkaChaos.Tool;
 /// <param name="Scenarios">The built-in scenarios.</param>
 /// <param name="KnownBugs">The scenarios that show a <see href="known-bugs.md">known bug</see>.</param>
 /// <param name="Topologies">The names of the built-in topologies.</param>
+/// <output>list</output>
 internal sealed record ListJson(
     IEnumerable<ListJson.Entry> Scenarios, IEnumerable<ListJson.Entry> KnownBugs, IEnumerable<string> Topologies)
 {

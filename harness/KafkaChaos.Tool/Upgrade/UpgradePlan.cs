@@ -18,6 +18,7 @@ internal enum UpgradeReadiness
 /// <param name="Answer">The sentences of the answer.</param>
 /// <param name="Stages">The stages, in their order.</param>
 /// <param name="Obstacles">What stands in the way, the most urgent first.</param>
+/// <output>plan --to</output>
 internal sealed record UpgradePlan(
     string Name, string From, string To, string Platform, IReadOnlyList<string> Answer, IReadOnlyList<UpgradeStage> Stages, IReadOnlyList<UpgradeObstacle> Obstacles)
 {

@@ -6,6 +6,7 @@ namespace KafkaChaos.Tool;
 /// <param name="Problems">The errors and warnings.</param>
 /// <param name="Notes">Sentences about what can be planned, but not run.</param>
 /// <param name="Scenarios">What would run, for a batch file or with options such as <c>--topology</c>.</param>
+/// <output>validate</output>
 internal sealed record ValidationJson(
     bool Valid,
     IEnumerable<ValidationJson.FileEntry> Files,

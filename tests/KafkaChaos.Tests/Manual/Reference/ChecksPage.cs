@@ -16,7 +16,8 @@ internal static class ChecksPage
         ("Clients", "[Consumers](check-rules.md#consumers) defines a reader and a turn."),
         ("Your service", "[A service](check-rules.md#a-service) says when an input is accepted, and when it has arrived."),
         ("The quorum", "Voters are ZooKeeper's servers or KRaft's controllers."),
-        ("The cluster", "[Leaders](check-rules.md#leaders) says which leader counts."),
+        ("The cluster", "See also [Leaders](check-rules.md#leaders), "
+            + "and [Your topics](check-rules.md#your-topics-in-a-running-cluster)."),
         ("The test itself", "These checks never fail. They make a run inconclusive, or only report."),
     ];
 
@@ -47,6 +48,7 @@ internal static class ChecksPage
         }
 
         page.Add("## The rules");
+        page.Add("Under *Events*, \"those of\" names other checks, whose events this one needs, too.");
         foreach (var check in Groups.SelectMany(group => checks[group.Name]))
         {
             AddRule(page, check);

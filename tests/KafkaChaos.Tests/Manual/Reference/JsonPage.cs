@@ -1,7 +1,6 @@
 using System.Reflection;
 using KafkaChaos.Checking;
 using KafkaChaos.Tool;
-using KafkaChaos.Tool.Explain;
 using static KafkaChaos.Tests.Manual.ReferencePage;
 
 namespace KafkaChaos.Tests.Manual;
@@ -9,14 +8,11 @@ namespace KafkaChaos.Tests.Manual;
 /// <summary>Writes the keys that <c>--format json</c> prints.</summary>
 internal static class JsonPage
 {
-    private static readonly (string Command, Type Output)[] Outputs =
-    [
-        ("plan --to", typeof(UpgradePlan)),
-        ("explain", typeof(ExplainJson)),
-        ("runs", typeof(KeptRunJson)),
-        ("list", typeof(ListJson)),
-        ("validate", typeof(ValidationJson)),
-    ];
+    // A type that a command prints names that command in the tag "output" of its comment.
+    private static IEnumerable<(string Command, Type Output)> Outputs => typeof(CommandTree).Assembly.GetTypes()
+        .Select(type => (Command: Comments.Find(type, "output") ?? "", Output: type))
+        .Where(output => output.Command.Length > 0)
+        .OrderBy(output => output.Command, StringComparer.Ordinal);
 
     public static string Write()
     {
