@@ -13,7 +13,7 @@ internal enum BugHarm
     BrokenUpgrade,
 }
 
-/// <summary>A bug of Kafka or ZooKeeper. This is the only table of them, and <c>docs/known-bugs.md</c> repeats it.</summary>
+/// <summary>A bug of Kafka or ZooKeeper. This is the only table of them, and <c>docs/known-bugs.md</c> is made from it.</summary>
 /// <param name="Rule">Which releases have it. Its source is the bug's key in Apache's tracker.</param>
 internal record KnownBug(VersionRule Rule)
 {

@@ -23,6 +23,8 @@ internal sealed record SettingBug(VersionRule Rule, string Remedy, Func<StatedSe
             "Leave the host of that listener empty, or go to a release with the fix of Kafka 3.9.1.",
             ListensOnAllAddresses)
         { IsCertain = true },
+
+        // Earlier releases may have this rule, too.
         new(
             new(NodeKind.Kafka, "a voter at 0.0.0.0 keeps a node from starting", "QuorumConfig", new(3, 9, 0)),
             "Give each voter the name of its host.",
@@ -37,6 +39,8 @@ internal sealed record SettingBug(VersionRule Rule, string Remedy, Func<StatedSe
             FromFour("KIP-629", "the JMX reporter ignores the old names of its filters"),
             "Use metrics.jmx.include and metrics.jmx.exclude.",
             (setting, _) => setting.Name is "metrics.jmx.whitelist" or "metrics.jmx.blacklist"),
+
+        // Later patches of 4.0 to 4.2 may have the fix.
         new(
             Kafka("KAFKA-19851", "a topic with a removed setting may refuse every change", new(4, 0, 0), new(4, 3, 0)),
             "Delete it before the upgrade.",

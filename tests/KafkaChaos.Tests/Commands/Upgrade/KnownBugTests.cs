@@ -33,21 +33,6 @@ internal sealed class KnownBugTests
         }
     }
 
-    [Test]
-    public void Table_InTheManual_IsThatOfTheCode()
-    {
-        var manual = File.ReadAllLines(Path.Combine(Repository.Root, "docs", "known-bugs.md"));
-
-        var rows = KnownBug.Shown.Select(bug =>
-            $"| [{bug.Scenario}](../scenarios/known-bugs/{bug.Scenario}.yaml) | {bug.Rule.What} | {bug.Fix} | {bug.Affected} | {bug.Fixed} |");
-
-        Assert.That(manual, Is.SupersetOf(rows));
-        foreach (var bug in KnownBug.All.Except(KnownBug.Shown))
-        {
-            Assert.That(manual, Has.Some.Contains(bug.Id));
-        }
-    }
-
     [TestCase("kraft", "3.6.0", "3.9.2", true)]
     [TestCase("kraft", "7.5.1", "7.9.0", true)]
     [TestCase("kraft", "3.5.0", "3.6.2", false)]

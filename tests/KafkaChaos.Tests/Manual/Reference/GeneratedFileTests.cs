@@ -14,6 +14,7 @@ internal sealed class GeneratedFileTests
         ["commands.md"] = CommandsPage.Write,
         ["json-output.md"] = JsonPage.Write,
         ["history-events.md"] = EventsPage.Write,
+        ["known-bugs.md"] = KnownBugsPage.Write,
         ["checks.md"] = ChecksPage.Write,
         ["scenario-keys.md"] = ScenarioKeysPage.Write,
     };
