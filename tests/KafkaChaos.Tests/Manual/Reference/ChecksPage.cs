@@ -14,7 +14,8 @@ internal static class ChecksPage
     [
         ("Records", "[Records](check-rules.md#records) says what the final read proves."),
         ("Clients", "[Consumers](check-rules.md#consumers) defines a reader and a turn."),
-        ("Your service", "[A service](check-rules.md#a-service) says when an input is accepted, and when it has arrived."),
+        ("Your service",
+            "[A service](check-rules.md#a-service) says when an input is accepted, and when it has arrived."),
         ("The quorum", "Voters are ZooKeeper's servers or KRaft's controllers."),
         ("The cluster", "See also [Leaders](check-rules.md#leaders), "
             + "and [Your topics](check-rules.md#your-topics-in-a-running-cluster)."),
@@ -69,12 +70,14 @@ internal static class ChecksPage
         ];
         page.Add($"### {Code(check.Name)}");
         page.Add(TagOf(check, "summary"));
-        page.Add(string.Join("<br>\n", facts.Where(fact => fact[1].Length > 0).Select(fact => $"**{fact[0]}:** {fact[1]}")));
+        page.Add(string.Join("<br>\n",
+            facts.Where(fact => fact[1].Length > 0).Select(fact => $"**{fact[0]}:** {fact[1]}")));
     }
 
     private static string NeedOf(Property check)
     {
-        var shared = typeof(PassNeed).GetProperties(Constants).Single(need => ReferenceEquals(need.GetValue(null), check.Need));
+        var shared = typeof(PassNeed).GetProperties(Constants)
+            .Single(need => ReferenceEquals(need.GetValue(null), check.Need));
         return check.Need == PassNeed.OwnProof
             ? TagOf(check, "pass")
             : Comments.Find(SourceOf(check), "pass") ?? Comments.Of(shared);

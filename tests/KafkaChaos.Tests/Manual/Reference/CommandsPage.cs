@@ -76,7 +76,8 @@ internal static class CommandsPage
         where !option.Hidden
         select new OptionHelp(option.Name, verb.GroupOf(option), HelpText.RowOf(option));
 
-    private static IEnumerable<Verb> VerbsOf(Command[] commands) => commands.SelectMany(CommandTree.Visible).OfType<Verb>();
+    private static IEnumerable<Verb> VerbsOf(Command[] commands) =>
+        commands.SelectMany(CommandTree.Visible).OfType<Verb>();
 
     private static string TitleOf(Verb verb) => Code(string.Join(' ', CommandTree.PathOf(verb)));
 
@@ -85,7 +86,8 @@ internal static class CommandsPage
     // The help names this machine's folder of runs, and calls the tool as it was started.
     private static string[] CellsOf((string Label, string Text) row)
     {
-        var text = row.Text.Replace($"[default: {Home.DefaultRuns}]", "[default: runs]").Replace(ToolName.Here, "kafkachaos");
+        var text = row.Text.Replace($"[default: {Home.DefaultRuns}]", "[default: runs]")
+            .Replace(ToolName.Here, "kafkachaos");
         return [Code(row.Label), Plain(text)];
     }
 

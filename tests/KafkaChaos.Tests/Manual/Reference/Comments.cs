@@ -29,7 +29,8 @@ internal static class Comments
     public static string Of(MemberInfo member) => Find(member) ?? Lacking(member);
 
     /// <returns>Null if its comment has no such tag.</returns>
-    public static string? Find(MemberInfo member, string tag = "summary") => Markdown(ElementOf(IdOf(member))?.Element(tag));
+    public static string? Find(MemberInfo member, string tag = "summary") =>
+        Markdown(ElementOf(IdOf(member))?.Element(tag));
 
     /// <summary>What a record says about a property, which it may have inherited.</summary>
     public static string? Find(Type record, PropertyInfo property)
@@ -44,7 +45,8 @@ internal static class Comments
         ElementOf(IdOf(type))!.Element("remarks")!.Descendants("item")
             .ToDictionary(item => item.Element("term")!.Value, item => Markdown(item.Element("description"))!);
 
-    public static string Lacking(MemberInfo member, string tag = "summary") => $"{Missing} {IdOf(member)[2..]}: <{tag}>";
+    public static string Lacking(MemberInfo member, string tag = "summary") =>
+        $"{Missing} {IdOf(member)[2..]}: <{tag}>";
 
     /// <summary>A value of an enum as JSON has it.</summary>
     public static string JsonNameOf(FieldInfo value) =>

@@ -35,6 +35,7 @@ internal static class EventsPage
         var property = JsonTable.PropertyOf(field);
         return property.DeclaringType == typeof(HistoryEvent)
             ? null
-            : Comments.Find(record, property) ?? CommonFields.GetValueOrDefault(field.Name) ?? Comments.Lacking(property);
+            : Comments.Find(record, property) ?? CommonFields.GetValueOrDefault(field.Name)
+                ?? Comments.Lacking(property);
     }
 }

@@ -24,7 +24,7 @@ internal sealed class GeneratedFileTests
         @"\b(bites?|harness|casualt(y|ies)|patience|in-sync set|mend(s|ed)?|cures?|objections?|in doubt|verbs?)\b",
         RegexOptions.IgnoreCase);
 
-    private static IEnumerable<string> PageNames => Pages.Keys;
+    private static string[] PageNames => [.. Pages.Keys];
 
     [TestCaseSource(nameof(PageNames))]
     public void Page_AsCommitted_IsWhatTheCodeWrites(string name) =>

@@ -24,7 +24,8 @@ internal static class JsonPage
         page.Add("A `?` marks a key that may be absent or null. A *time* is a whole number of nanoseconds.");
 
         page.Add("## A verdict");
-        page.Add("`run`, `up`, `watch`, `check` and `show` print what `verdict.json` has, and a suite prints a list of those. "
+        page.Add("`run`, `up`, `watch`, `check` and `show` print what `verdict.json` has, "
+            + "and a suite prints a list of those. "
             + "It has a [schema](../scenarios/schema/verdict.schema.json). "
             + $"Its first key is `format`. {VerdictSchema.Meanings["Judgement.format"]}");
         var verdict = new JsonTable((_, key) => Plain(VerdictSchema.MeaningOf(key)));
@@ -44,9 +45,11 @@ internal static class JsonPage
 
     private static void AddConstants(ReferencePage page, string heading, string key, Type constants)
     {
-        var fields = constants.GetFields(BindingFlags.Public | BindingFlags.Static).OrderBy(field => field.MetadataToken);
+        var fields =
+            constants.GetFields(BindingFlags.Public | BindingFlags.Static).OrderBy(field => field.MetadataToken);
         page.Add($"### {heading}");
         page.AddTable(
-            [Code(key), "Meaning"], fields.Select(field => new[] { Code($"{field.GetValue(null)}"), Comments.Of(field) }));
+            [Code(key), "Meaning"],
+            fields.Select(field => new[] { Code($"{field.GetValue(null)}"), Comments.Of(field) }));
     }
 }

@@ -21,7 +21,8 @@ internal sealed class JsonTable(Func<Type, JsonPropertyInfo, string?> describe)
     // An object's own keys come first, so that the top of a table is an overview.
     private IEnumerable<string[]> Rows(Type type, string path)
     {
-        var keys = InfoOf(type).Properties.Where(key => key.Get is not null && describe(type, key) is not null).ToList();
+        var keys =
+            InfoOf(type).Properties.Where(key => key.Get is not null && describe(type, key) is not null).ToList();
         var own = keys.Select(key => new[]
         {
             Code(path + key.Name) + (key.IsGetNullable ? "?" : ""),
@@ -36,7 +37,8 @@ internal sealed class JsonTable(Func<Type, JsonPropertyInfo, string?> describe)
         return own.Concat(nested);
     }
 
-    private static JsonTypeInfo InfoOf(Type type) => HistoryFormat.Options.GetTypeInfo(Nullable.GetUnderlyingType(type) ?? type);
+    private static JsonTypeInfo InfoOf(Type type) =>
+        HistoryFormat.Options.GetTypeInfo(Nullable.GetUnderlyingType(type) ?? type);
 
     private static (Type Type, string Path) Innermost(Type type)
     {

@@ -45,7 +45,8 @@ internal static class ScenarioKeysPage
 
     public static string Write()
     {
-        var page = new ReferencePage("Scenario keys", "the descriptions of the fields in `harness/KafkaChaos/Scenarios`");
+        var page =
+            new ReferencePage("Scenario keys", "the descriptions of the fields in `harness/KafkaChaos/Scenarios`");
         page.Add("[Scenarios](scenarios.md) shows how these keys fit together. "
             + "`a.b` is the key `b` below `a`, and `NAME` is a name that you choose.");
         AddSection(page, "Scenario", "", Schema);
@@ -74,7 +75,8 @@ internal static class ScenarioKeysPage
         foreach (var names in keys.GroupBy(key => key.Value!.ToJsonString(), key => key.Key))
         {
             var shape = KeysOf(section)[names.First()]!;
-            var label = Codes(names.Reverse().Select(name => path + name)) + (names.Any(required.Contains) ? " (required)" : "");
+            var label = Codes(names.Reverse().Select(name => path + name))
+                + (names.Any(required.Contains) ? " (required)" : "");
             yield return [label, ValueOf(shape), Plain((string)shape["description"]!)];
             foreach (var row in NestedRows(shape, path + names.Last()))
             {
@@ -113,7 +115,8 @@ internal static class ScenarioKeysPage
     private static string ChoiceOf(List<string> choices) => string.Join("; or ", choices.Select(choice =>
         choices.Exists(other => choice == CollectionOf("a list", other)) ? "a list of such" : choice));
 
-    private static string CollectionOf(string kind, string each) => each is "a text" or "a map" ? kind : $"{kind} (each: {each})";
+    private static string CollectionOf(string kind, string each) =>
+        each is "a text" or "a map" ? kind : $"{kind} (each: {each})";
 
     private static string ScalarOf(JsonNode shape)
     {
@@ -124,7 +127,9 @@ internal static class ScenarioKeysPage
 
         if (shape["minimum"] is { } least)
         {
-            return (long)shape["maximum"]! >= int.MaxValue ? $"a number from {least}" : $"{least} to {shape["maximum"]}";
+            return (long)shape["maximum"]! >= int.MaxValue
+                ? $"a number from {least}"
+                : $"{least} to {shape["maximum"]}";
         }
 
         return shape["type"]?.ToString() == "object" ? "a map" : "a text";
@@ -145,5 +150,6 @@ internal static class ScenarioKeysPage
 
     private static JsonObject KeysOf(JsonNode section) => section["properties"]!.AsObject();
 
-    private static bool HasTarget(JsonNode section) => KeysOf(Definition(Target)).All(key => KeysOf(section).ContainsKey(key.Key));
+    private static bool HasTarget(JsonNode section) =>
+        KeysOf(Definition(Target)).All(key => KeysOf(section).ContainsKey(key.Key));
 }
