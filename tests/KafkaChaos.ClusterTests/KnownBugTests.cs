@@ -14,7 +14,9 @@ public sealed class KnownBugTests : ClusterTest
     {
         var (code, output) = await OnceMore.IfInDoubtAsync(() => ToolProcess.RunAsync("run", name, "--runs", Runs), 1);
 
+        var bug = KnownBug.Shown.Single(known => known.Scenario == name);
         Assert.That(code, Is.EqualTo(1), output);
+        Assert.That(output.Contains($"This is {bug.Id}", StringComparison.Ordinal), Is.EqualTo(bug.Symptom is not null), output);
     }
 
     [TestCaseSource(nameof(Names))]

@@ -44,7 +44,9 @@ internal static partial class OnceMore
         && objections.All(finding => finding.ReasonCode == ReasonCodes.HostOverloaded || IsKafkasDefect(finding));
 
     // A duplicate's known defect is librdkafka's, and users can't repeat their runs for it either.
-    private static bool IsKafkasDefect(Finding finding) => finding is { ReasonCode: ReasonCodes.KnownDefect, Property: not "duplicated" };
+    // A bug with a name is what its test is about.
+    private static bool IsKafkasDefect(Finding finding) =>
+        finding is { ReasonCode: ReasonCodes.KnownDefect, Property: not "duplicated", KnownBug: null };
 
     private static async Task<List<Finding>> ObjectionsAsync(string output)
     {

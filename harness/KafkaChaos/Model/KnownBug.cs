@@ -11,6 +11,9 @@ internal enum BugHarm
 
     /// <summary>It strikes while brokers of two releases run side by side.</summary>
     BrokenUpgrade,
+
+    /// <summary>The servers of an ensemble can come to differ. Every plan warns of that.</summary>
+    DivergedZnodes,
 }
 
 /// <summary>A bug of Kafka or ZooKeeper. This is the only table of them, and <c>docs/known-bugs.md</c> is made from it.</summary>
@@ -24,6 +27,9 @@ internal record KnownBug(VersionRule Rule)
 
     private const string LostInSynchronization = "a server can lose acknowledged znodes while it synchronizes after an election";
 
+    private const string LogsAfterItsLeader =
+        "a follower that has lost its leader can log writes that were never committed, and serves them after a restart";
+
     public static IReadOnlyList<KnownBug> All { get; } =
     [
         new ShownBug(
@@ -31,16 +37,29 @@ internal record KnownBug(VersionRule Rule)
             ZooKeeper(
                 "ZOOKEEPER-2332", "a server doesn't start if a crash left its newest transaction log empty", new Version(3, 9, 3)),
             "3.8.6",
-            "3.9.4"),
+            "3.9.4")
+        { Symptom = "a server whose newest log was emptied refuses to start with an EOFException" },
         new(ZooKeeper("ZOOKEEPER-4643", LostInSynchronization, new(3, 8, 5), new(3, 9, 3))) { Harm = BugHarm.LostZnodes },
         new(ZooKeeper("ZOOKEEPER-4646", LostInSynchronization, new(3, 8, 5), new(3, 9, 3))) { Harm = BugHarm.LostZnodes },
+
+        // Before 3.4.10, a server read its log anew for each election, so its memory could not differ from that.
+        new(ZooKeeper("ZOOKEEPER-4712", LogsAfterItsLeader, new Version(3, 9, 3)) with { Since = new(3, 4, 10) })
+        {
+            Harm = BugHarm.DivergedZnodes,
+            Symptom = "a follower lost its leader while it was writing to its disk, and later finds a wrong digest "
+                + "at that place in its own log, or has znodes that the others lack",
+            IsMetByReleaseScenarios = true,
+        },
         new(ZooKeeper("ZOOKEEPER-4785", LostInSynchronization, new(3, 8, 5), new(3, 9, 2))) { Harm = BugHarm.LostZnodes },
         new ShownBug(
             "zookeeper-4925-missing-log",
             ZooKeeper("ZOOKEEPER-4925", "a server that lacks a transaction log serves an incomplete tree", new Version(3, 9, 4)),
             "3.8.6",
             "3.9.4")
-        { Harm = BugHarm.LostZnodes },
+        {
+            Harm = BugHarm.LostZnodes,
+            Symptom = "a server started although one of its logs was removed, and only it has other znodes",
+        },
         new ShownBug(
             "kafka-15046-sync-under-lock",
             Kafka("KAFKA-15046", "producers wait for a slow disk whenever a broker rolls a segment", new(0, 11, 0), new(3, 7, 0)),
@@ -57,13 +76,20 @@ internal record KnownBug(VersionRule Rule)
             KRaft("KAFKA-15489", "a KRaft leader that can't reach the other controllers never steps down", new(3, 7, 0)),
             "3.6.0",
             "3.9.2")
-        { Metadata = MetadataMode.KRaft },
+        {
+            Metadata = MetadataMode.KRaft,
+            Symptom = "a controller claims to lead for too long, and is isolated all that time",
+            IsMetByReleaseScenarios = true,
+        },
         new ShownBug(
             "kafka-16164-returning-voter",
             KRaft("KAFKA-16164", "a KRaft controller that returns from a partition deposes a healthy leader", new(4, 0, 0)),
             "3.9.2",
             "4.3.1")
-        { Metadata = MetadataMode.KRaft },
+        {
+            Metadata = MetadataMode.KRaft,
+            Symptom = "each election beyond the limit follows the return of an isolated controller",
+        },
         new(Kafka(
             "KAFKA-20322",
             "transactional producers can end with an UnsupportedVersionException during a rolling upgrade",
@@ -81,10 +107,28 @@ internal record KnownBug(VersionRule Rule)
     /// <summary>Where a cluster must keep its metadata to have it; null if that doesn't matter.</summary>
     public MetadataMode? Metadata { get; init; }
 
+    /// <summary>The evidence by which a result names it, as half a sentence; null if no result does.</summary>
+    public string? Symptom { get; init; }
+
+    /// <summary>Whether the scenarios that test a release can fail by it, so that <c>init</c> warns of it.</summary>
+    public bool IsMetByReleaseScenarios { get; init; }
+
     public string Id => Rule.Source;
 
     /// <summary>The first release from which on all have the fix.</summary>
     public Release Fix => new(Rule.Software, Rule.Until[^1].ToString());
+
+    /// <summary>Those that a result can name.</summary>
+    public static IEnumerable<KnownBug> Recognized => All.Where(bug => bug.Symptom is not null);
+
+    /// <summary>The bugs of a release of ZooKeeper that harm its znodes.</summary>
+    public static List<KnownBug> OfZnodes(string version) =>
+        [.. Of(BugHarm.LostZnodes, version), .. Of(BugHarm.DivergedZnodes, version)];
+
+    /// <summary>The release with this bug that a cluster runs; null if it runs none, or in a mode without the bug.</summary>
+    public Release? ReleaseIn(Topology topology) => Metadata is null || Metadata == topology.Kafka?.Metadata
+        ? topology.Releases.FirstOrDefault(release => release.Kind == Rule.Software && Rule.Holds(release.QualifiedVersion))
+        : null;
 
     /// <summary>The bugs of a release that do such harm.</summary>
     /// <param name="harm">It also tells whose release is meant.</param>

@@ -99,6 +99,9 @@ internal sealed record VersionRule(NodeKind Software, string What, string Source
     public static VersionRule VersionLoggedAtStart { get; } = new(
         NodeKind.ZooKeeper, "a server logs its version before its first election", "logs of 3.5.10 and 3.6.4", new Version(3, 6, 0));
 
+    public static VersionRule TreeDigest { get; } = new(
+        NodeKind.ZooKeeper, "a server checks a digest of its tree at each write", "ZOOKEEPER-3512", new Version(3, 6, 0));
+
     public static VersionRule ToolsTakeBootstrapServer { get; } = new(
         NodeKind.Kafka, "the verifiable clients take --bootstrap-server in place of --broker-list", "KIP-499", new Version(2, 5, 0));
 

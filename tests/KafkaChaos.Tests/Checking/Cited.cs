@@ -53,7 +53,8 @@ internal static class Cited
 
     // Whoever is only told to read a log, or that no setting is at fault, changes nothing that a test could try.
     private static bool IsTested(string? remedy) =>
-        remedy is null or Guarantee.Remedy || remedy == LimitCauses.KeepLimit.Remedy
+        remedy is null || remedy == LimitCauses.KeepLimit.Remedy
+        || remedy.StartsWith(Guarantee.NoSetting, StringComparison.Ordinal)
         || remedy.StartsWith("Read ", StringComparison.Ordinal)
         || Planning.AdviceFollower.Unknown(remedy).Length == 0;
 

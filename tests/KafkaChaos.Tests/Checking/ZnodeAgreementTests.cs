@@ -28,7 +28,8 @@ public sealed class ZnodeAgreementTests
         story.Change<ZnodesCompared>(
             _ => true, compared => compared with { Differing = 91, Differences = [new("/trail/7", copies)] });
         var finding = story.OnlyObjects(Property);
-        Assert.That(finding.Statement, Does.Contain("differ in 91 znodes").And.Contain("zookeeper-b-1 has 109"));
+        Assert.That(finding.Statement, Does.StartWith("zookeeper-b-1 differs from the other ZooKeeper servers in 91"));
+        Assert.That(finding.Statement, Does.Contain("zookeeper-b-1 has 109"));
         Assert.That(finding.Nodes, Is.EqualTo(["zookeeper-b-1"]));
         Assert.That(finding.Evidence[0].Text, Is.EqualTo("/trail/7: missing on zookeeper-b-1"));
     }

@@ -88,7 +88,18 @@ internal sealed class GuaranteeTests
         var judgement = await StoredOutages.JudgeHistoryAsync(history);
 
         var hasDefect = history.StartsWith("Defects", StringComparison.Ordinal);
-        Assert.That(judgement.Findings.Any(finding => finding.BreaksGuarantee), Is.EqualTo(hasDefect));
+        var hasKnownBug = history.StartsWith("KnownBugs", StringComparison.Ordinal);
+        Assert.That(judgement.Findings.Any(finding => finding.ReasonCode == "guarantee-broken"), Is.EqualTo(hasDefect));
+        Assert.That(judgement.Findings.Any(finding => finding.KnownBug is not null), Is.EqualTo(hasKnownBug));
+    }
+
+    [Test]
+    public async Task Timeline_OfALoss_AlwaysShowsTheStepThatDeposedTheLeader()
+    {
+        var summary = RunSummary.Of((await ReadAsync("early-isr")).Judge());
+
+        Assert.That(summary.Steps, Is.EqualTo([2]));
+        Assert.That(summary.Timeline.Single(entry => entry.Text == "step 2 powered off kafka-a-1").Rank, Is.AtMost(1));
     }
 
     private static void AssertUnproven(RecordedRun run, string check)

@@ -24,11 +24,12 @@ public sealed class VersionRuleTests
     public void AReleaseOfConfluentPlatformIsComparedAsWhatIsInIt(NodeKind kind, string written, string version) =>
         Assert.That(ProjectVersion.Of(kind, written), Is.EqualTo(Version.Parse(version)));
 
-    [TestCase("3.8.4", "ZOOKEEPER-4643 ZOOKEEPER-4646 ZOOKEEPER-4785 ZOOKEEPER-4925")]
-    [TestCase("3.8.5", "ZOOKEEPER-4925")]
-    [TestCase("3.8.6", "ZOOKEEPER-4925")]
-    [TestCase("3.9.1", "ZOOKEEPER-4643 ZOOKEEPER-4646 ZOOKEEPER-4785 ZOOKEEPER-4925")]
-    [TestCase("3.9.2", "ZOOKEEPER-4643 ZOOKEEPER-4646 ZOOKEEPER-4925")]
+    [TestCase("3.4.9", "ZOOKEEPER-4643 ZOOKEEPER-4646 ZOOKEEPER-4785 ZOOKEEPER-4925")]
+    [TestCase("3.8.4", "ZOOKEEPER-4643 ZOOKEEPER-4646 ZOOKEEPER-4785 ZOOKEEPER-4925 ZOOKEEPER-4712")]
+    [TestCase("3.8.5", "ZOOKEEPER-4925 ZOOKEEPER-4712")]
+    [TestCase("3.8.6", "ZOOKEEPER-4925 ZOOKEEPER-4712")]
+    [TestCase("3.9.1", "ZOOKEEPER-4643 ZOOKEEPER-4646 ZOOKEEPER-4785 ZOOKEEPER-4925 ZOOKEEPER-4712")]
+    [TestCase("3.9.2", "ZOOKEEPER-4643 ZOOKEEPER-4646 ZOOKEEPER-4925 ZOOKEEPER-4712")]
     [TestCase("3.9.3", "ZOOKEEPER-4925")]
     [TestCase("3.9.4", "")]
     [TestCase("3.10.0", "")]

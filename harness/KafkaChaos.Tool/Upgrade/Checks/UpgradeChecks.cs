@@ -135,17 +135,18 @@ internal static class UpgradeChecks
 
         var stage = stages.Index().FirstOrDefault(one => one.Item.Software == NodeKind.ZooKeeper);
         var release = stage.Item?.To ?? today;
-        if (KnownBug.Of(BugHarm.LostZnodes, today) is [_, ..] losses)
+        if (KnownBug.OfZnodes(today) is [_, ..] bugs)
         {
-            var (left, name) = (KnownBug.Of(BugHarm.LostZnodes, release), ProjectVersion.Name(NodeKind.ZooKeeper, today));
+            var (left, name) = (KnownBug.OfZnodes(release), ProjectVersion.Name(NodeKind.ZooKeeper, today));
             var isAssumed = platform.IsByHand && EnsembleSettings.Of(topology).HasAssumedRelease;
             var subject = isAssumed ? $"{name}, which is only assumed without --zookeeper-version," : name;
             var remedy = !platform.IsByHand
                 ? $"{platform.Name} chooses ZooKeeper's release itself. A move to KRaft ends that risk."
                 : left.Count == 0 ? $"Stage {stage.Index + 1} ends that."
                 : $"To end that, use --to {UpgradeGoal.With(words, KnownBug.FixOf(left))}.";
-            var ids = Names.And(losses.Select(bug => bug.Id));
-            yield return new(UpgradeUrgency.Changes, $"{subject} can lose acknowledged znodes.", remedy, ids)
+            var ids = Names.And(bugs.Select(bug => bug.Id));
+            var harms = string.Join(", and ", bugs.Select(bug => PlanWarnings.WordsOf(bug.Harm)).Distinct());
+            yield return new(UpgradeUrgency.Changes, $"{subject} can {harms}.", remedy, ids)
             {
                 IsKnownBug = left.Count > 0,
                 IsDetail = isAssumed,

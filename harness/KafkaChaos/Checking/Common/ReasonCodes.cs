@@ -15,7 +15,7 @@ internal static class ReasonCodes
     /// <summary>The machine was too busy for the times to mean anything.</summary>
     public const string HostOverloaded = "host-overloaded";
 
-    /// <summary>The run met a known defect of Kafka or its client.</summary>
+    /// <summary>The run met a known defect of Kafka, of its client, or of ZooKeeper.</summary>
     public const string KnownDefect = "known-defect";
 
     /// <summary>The kill of a service happened to spare the inputs that it had committed early.</summary>

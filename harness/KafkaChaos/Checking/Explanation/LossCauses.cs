@@ -221,7 +221,7 @@ internal sealed class LossCauses
         && (_timeline.Rebuilds.Separate(TimeSpan.Zero, state.At) || !_timeline.IsUp(state.Leader, state.Since));
 
     /// <summary>The last step that hit the leader. Failing that, the only fault so far.</summary>
-    private int? StepThatDeposed(int leader, TimeSpan at)
+    public int? StepThatDeposed(int leader, TimeSpan at)
     {
         // A broker that shuts down hands its partitions over before its process ends.
         var name = _timeline.NameOf(leader);

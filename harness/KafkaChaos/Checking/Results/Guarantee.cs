@@ -8,7 +8,8 @@ namespace KafkaChaos.Checking;
 /// <param name="Covers">Whether the clients asked for it, given what a check has found.</param>
 internal sealed record Guarantee(string Promise, bool IsOfQuorum, Func<Trial, Fact?, bool> Covers)
 {
-    public const string Remedy = "No setting is at fault. Try another release, and report this with the run folder.";
+    /// <summary>The beginning of every advice for a broken guarantee.</summary>
+    public const string NoSetting = "No setting is at fault.";
 
     // Each check's failure breaks the first of its guarantees that covers it.
     private static readonly ILookup<string, Guarantee> ByCheck = new (string[] Checks, Guarantee Guarantee)[]
@@ -48,7 +49,48 @@ internal sealed record Guarantee(string Promise, bool IsOfQuorum, Func<Trial, Fa
         // How a record went, such as by the election of a replica that was out of sync, belongs into a bug report.
         var isTraced = finding.Property == Lost.Property && LossReasons.OfLost(trial).AreAllByFaults;
         var cause = FactText.Sentences(isTraced ? finding.Cause : null, reason.Cause);
-        return finding.For(reason with { Cause = cause, Gist = reason.Cause });
+        return finding.For(reason with { Cause = cause, Gist = reason.Cause, Trail = TrailOf(trial, finding) });
+    }
+
+    // No step is at fault either, but a bug report needs the one that set the bug off.
+    private static CauseTrail? TrailOf(Trial trial, Finding finding)
+    {
+        var step = finding.Fact switch
+        {
+            LostFact { Count: > 0 } lost => StepThatTook(trial, lost),
+            InvariantsFact or ZnodeAgreementFact => WrongDigest.Reported(trial).FirstOrDefault()?.StepBehind(trial),
+            _ => null,
+        };
+        return step is null ? null : new([step.Value], []);
+    }
+
+    /// <summary>The step that deposed the leader which had acknowledged the first of the lost records.</summary>
+    private static int? StepThatTook(Trial trial, LostFact lost)
+    {
+        var (timeline, (log, _, record)) = (Timeline.Of(trial), lost.Gone.First());
+        var partition = timeline.PartitionOf(log.Topic, log.Partition);
+        if (timeline.StateAt(partition, record.At) is not { Leader: >= 0 and var leader })
+        {
+            return null;
+        }
+
+        var deposed = timeline.StatesAfter(partition, record.At).FirstOrDefault(state => state.Leader != leader);
+        return deposed is null ? null : new LossCauses(trial, timeline).StepThatDeposed(leader, deposed.At);
+    }
+
+    /// <summary>The release whose result says most about one that has broken a guarantee.</summary>
+    private static string OtherRelease(Topology topology, Release broken)
+    {
+        var tested = SupportedReleases.RowOf(broken, topology).Tested;
+        var own = ProjectVersion.Of(broken.Kind, broken.QualifiedVersion);
+        if (TeamImage.Of(topology, broken) is not null)
+        {
+            return $"Apache's {broken.Kind} {tested[^1]}";
+        }
+
+        return Version.Parse(tested[^1]) > own
+            ? $"{broken.Kind} {tested[^1]}"
+            : $"the older {broken.Kind} {tested.Last(version => Version.Parse(version) < own)}";
     }
 
     private static Guarantee OfBrokers(string promise, Func<Trial, Fact?, bool>? covers = null) =>
@@ -91,14 +133,16 @@ internal sealed record Guarantee(string Promise, bool IsOfQuorum, Func<Trial, Fa
         var kind = IsOfQuorum && !trial.Scenario.Topology.IsKRaft ? NodeKind.ZooKeeper : NodeKind.Kafka;
 
         // The bug may be in a team's own build, and not in Apache's.
+        var releases = trial.Scenario.NodeReleases.Where(release => release.Kind == kind).ToList();
         var builds =
-            from release in trial.Scenario.NodeReleases
-            where release.Kind == kind
+            from release in releases
             select TeamImage.Of(trial.Scenario.Topology, release) is { } image ? $"{release} ({image.Name})" : $"{release}";
         var proof = IsOfQuorum
             ? "No step or setting let a voter lose committed data."
             : "An in-sync replica always kept its disk, and unclean elections were off.";
         var cause = $"{string.Join(" or ", builds)} broke its guarantee that {Promise}. {proof}";
-        return new(cause, Remedy, ReasonCodes.GuaranteeBroken);
+        var newest = releases.MaxBy(release => ProjectVersion.Of(kind, release.QualifiedVersion))!;
+        var remedy = $"{NoSetting} Try {OtherRelease(trial.Scenario.Topology, newest)}, and report this with the run folder.";
+        return new(cause, remedy, ReasonCodes.GuaranteeBroken);
     }
 }

@@ -27,9 +27,9 @@ public static class Judge
         findings = HistoryDoubts.WithdrawFailures(trial.History, findings);
         findings = HistoryDoubts.Explain(trial.History, findings);
 
-        // 5. Name the guarantees that the software broke.
-        findings = [.. findings.SelectMany(finding =>
-            CheckRunner.Guard(finding.Property, () => [Guarantee.Attribute(trial, finding)]))];
+        // 5. Name the known bugs that the evidence fits, and the other guarantees that the software broke.
+        findings = [.. findings.SelectMany(finding => CheckRunner.Guard(
+            finding.Property, () => [BugSighting.Attribute(trial, finding) ?? Guarantee.Attribute(trial, finding)]))];
 
         // 6. Take the most severe verdict, and add what the clients suffered.
         return WithDamage(trial, Conclude(trial, findings));

@@ -34,6 +34,26 @@ internal sealed record NodeSoftware(string Name, string Asked, string? Ran, LogL
         return new(node.Name, asked.ToString(), ran, other ?? lines.FirstOrDefault(), isZooKeeper && ran == chosen);
     }
 
+    /// <summary>The version that a node ran at a moment: by its log, or else by the steps so far.</summary>
+    public static string VersionAt(Trial trial, string node, TimeSpan at)
+    {
+        var logged = trial.History.Of<LogLine>()
+            .Where(line => line.Sign == LogSign.Release && line.Node == node && line.At <= at)
+            .MaxBy(line => line.At);
+        if (logged is not null && VersionIn(logged) is [_, ..] version)
+        {
+            var isConfluent = FullVersionIn(logged).EndsWith(ProjectVersion.ConfluentSuffix, StringComparison.Ordinal);
+            return isConfluent ? FullVersionIn(logged) : version;
+        }
+
+        var upgrades =
+            from effect in trial.Faults.Effects
+            where effect.Node == node && effect.Effect <= at
+            select (trial.Scenario.Steps.ElementAtOrDefault(effect.Step)?.Options as FaultOptions.Replacement)?.To;
+        var topology = trial.Scenario.Topology;
+        return (upgrades.OfType<Release>().LastOrDefault() ?? topology.ReleaseOf(topology.NodeNamed(node))).QualifiedVersion;
+    }
+
     /// <summary>Such as <c>7.5.1</c>; empty if the line has none.</summary>
     public static string VersionIn(LogLine line) => LoggedVersion.Match(line.Text).Value;
 

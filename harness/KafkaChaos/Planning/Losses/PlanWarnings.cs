@@ -41,13 +41,21 @@ internal static class PlanWarnings
         {
             yield return "With forceSync=no, ZooKeeper acknowledges writes before they are on disk, so a power loss can take acknowledged znodes.";
         }
-        else if (!EnsembleSettings.Of(topology).HasAssumedRelease
-            && KnownBug.Of(BugHarm.LostZnodes, software.Version) is [_, ..] bugs)
+
+        if (!EnsembleSettings.Of(topology).HasAssumedRelease && KnownBug.OfZnodes(software.Version) is [_, ..] bugs)
         {
-            yield return $"{ProjectVersion.Name(NodeKind.ZooKeeper, software.Version)} can lose acknowledged znodes: "
-                + $"{Names.And(bugs.Select(bug => bug.Id))}. {KnownBug.FixOf(bugs)} fixes that.";
+            var harms =
+                from bug in bugs
+                group bug.Id by bug.Harm into ids
+                select $"{WordsOf(ids.Key)} ({Names.And(ids)})";
+            yield return $"{ProjectVersion.Name(NodeKind.ZooKeeper, software.Version)} can {string.Join(", and ", harms)}. "
+                + $"{KnownBug.FixOf(bugs)} fixes that.";
         }
     }
+
+    /// <summary>Completes "It can ...".</summary>
+    public static string WordsOf(BugHarm harm) =>
+        harm == BugHarm.LostZnodes ? "lose acknowledged znodes" : "let its servers diverge";
 
     private static IEnumerable<string> Session(Topology topology)
     {

@@ -94,7 +94,8 @@ internal sealed class MoveBatchTests
         var table = await rehearsal.ReadAsync(result, CancellationToken.None);
 
         Assert.That(ExitCode.Of(table.Conclude(result)), Is.EqualTo(code));
-        Assert.That(ExitCode.Of(table.Conclude(result with { IsCancelled = true })), Is.EqualTo(ExitCode.Cancelled));
+        var ifCancelled = code == ExitCode.Failed ? code : ExitCode.Cancelled;
+        Assert.That(ExitCode.Of(table.Conclude(result with { IsCancelled = true })), Is.EqualTo(ifCancelled));
     }
 
     [TestCase(BatchOutcome.Passed, 0), TestCase(BatchOutcome.Damaged, 1)]

@@ -85,6 +85,29 @@ public sealed class BatchTests
     }
 
     [Test]
+    public async Task Run_CancelledAfterItHasProvedAFailure_Fails()
+    {
+        using var stop = new CancellationTokenSource();
+        var proved = Judgement("b", Finding("completed", Verdict.Inconclusive), Finding("invariants", Verdict.Failed));
+        var runs = new FakeRuns().With("b", () =>
+        {
+            stop.Cancel();
+            return Result(proved, cancelled: true);
+        });
+
+        var result = await runs.RunAsync(Plan, token: stop.Token);
+
+        Assert.That(result.Headline, Is.EqualTo("1 of 3 scenarios failed, 1 passed, 1 did not run."));
+        Assert.That(ExitCode.Of(result), Is.EqualTo(ExitCode.Failed));
+    }
+
+    [TestCase(Verdict.Failed, ExitCode.Failed)]
+    [TestCase(Verdict.Inconclusive, ExitCode.Cancelled)]
+    [TestCase(Verdict.Passed, ExitCode.Cancelled)]
+    public void ExitCode_OfOneCancelledRun_TellsOnlyAFailure(Verdict verdict, int code) =>
+        Assert.That(Result(Judgement("a", Finding("lost", verdict)), cancelled: true).Code, Is.EqualTo(code));
+
+    [Test]
     public async Task FailFastEndsWithTheFirstFailure()
     {
         var runs = new FakeRuns().With("a", Verdict.Inconclusive).With("b", Verdict.Failed);

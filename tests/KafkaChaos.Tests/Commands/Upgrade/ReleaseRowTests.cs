@@ -92,6 +92,40 @@ internal sealed class ReleaseRowTests
         Assert.That(table.Rows[^1].Stage, Does.StartWith("release").And.EndWith(BatchOutcomes.Word(result.Entries[^1].Outcome)));
     }
 
+    [TestCase("invariants:ZOOKEEPER-4712", "", 0, 1)]
+    [TestCase("invariants:ZOOKEEPER-4712 locks", "locks", 0, 2)]
+    [TestCase("invariants:ZOOKEEPER-4712 locks", "invariants:ZOOKEEPER-4712", 1, 2)]
+    [TestCase("invariants", "invariants:ZOOKEEPER-4712", 1, 2)]
+    [TestCase("stale-leader:KAFKA-15489", "", 1, 2)]
+    public async Task Rehearsal_KnownBugOfTheOldRelease_LeavesTheExitCodeAlone(string now, string before, int code, int runs)
+    {
+        var rehearsal = RehearsalOf(Ensemble, "zookeeper:3.9.2");
+        var fakes = new FakeRuns()
+            .With(ReleaseVariant.OfZooKeeper, () => Failing(now))
+            .With(ReleaseVariant.OfZooKeeper, () => Failing(before));
+
+        var result = await fakes.RunAsync(new("upgrade", rehearsal.Items));
+        var table = await rehearsal.ReadAsync(result, CancellationToken.None);
+
+        Assert.That(ExitCode.Of(table.Conclude(result)), Is.EqualTo(code), table.Headline);
+        Assert.That(fakes.Ran.Count(name => name == ReleaseVariant.OfZooKeeper), Is.EqualTo(runs));
+    }
+
+    [TestCase("invariants:ZOOKEEPER-4712", 0, "can go")]
+    [TestCase("invariants", 1, "Not every way")]
+    public async Task Rehearsal_StageMeetsAKnownBugOfTheOldRelease_IsSafe(string failed, int code, string answer)
+    {
+        var rehearsal = RehearsalOf(Ensemble, "zookeeper:3.9.4");
+        var fakes = new FakeRuns().With("whole-way", () => Failing(failed));
+
+        var result = await fakes.RunAsync(new("upgrade", rehearsal.Items));
+        var table = await rehearsal.ReadAsync(result, CancellationToken.None);
+
+        Assert.That(ExitCode.Of(table.Conclude(result)), Is.EqualTo(code));
+        Assert.That(table.Headline, Does.Contain(answer));
+        Assert.That(table.Headline.Contains("ZOOKEEPER-4712", StringComparison.Ordinal), Is.EqualTo(code == 0));
+    }
+
     [TestCase(Ensemble, "zookeeper:3.9.4", "ZooKeeper 3.8.6")]
     [TestCase(OnZooKeeper, "4.3.1", "Kafka 3.6.0", "Kafka 3.9.2")]
     public void Rehearsal_ReleasesThatAStageReplaces_WriteSnapshots(string topology, string to, params string[] old)
@@ -115,7 +149,10 @@ internal sealed class ReleaseRowTests
 
     private static RunResult Failing(string checks)
     {
-        var failed = checks.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(check => FakeRuns.Finding(check, Verdict.Failed));
+        var failed =
+            from check in checks.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            let parts = check.Split(':')
+            select FakeRuns.Finding(parts[0], Verdict.Failed) with { KnownBug = parts.ElementAtOrDefault(1) };
         return FakeRuns.Result(FakeRuns.Judgement("release", [FakeRuns.Finding("completed", Verdict.Passed), .. failed]));
     }
 

@@ -155,7 +155,7 @@ public sealed class UpgradePlanTests
         UpgradeReport.Write(console, plan, ReportFormat.Markdown, reasons: false);
 
         var sections = Sample.Seen(text).Split("\n## ").Where(section => section.StartsWith(title, StringComparison.Ordinal));
-        Assert.That(sections, Has.One.Contains("ZooKeeper 3.8.3 can lose acknowledged znodes."));
+        Assert.That(sections, Has.One.Contains("ZooKeeper 3.8.3 can lose acknowledged znodes, and let its servers diverge."));
     }
 
     [TestCase("zookeeper", "Restart every broker with")]

@@ -10,6 +10,7 @@ internal static class KnownBugsPage
     {
         var page = new ReferencePage("Known bugs", "`KnownBug.All`");
         AddScenarios(page);
+        AddSymptoms(page);
         AddWarnings(page);
         AddSettings(page);
         return page.ToString();
@@ -30,6 +31,17 @@ internal static class KnownBugsPage
             Plain(bug.Rule.What), $"{bug.Fix}", bug.Affected, bug.Fixed,
         }));
         page.Add("The last two columns name the tested releases.");
+    }
+
+    private static void AddSymptoms(ReferencePage page)
+    {
+        page.Add("## Bugs that results name");
+        page.Add("A failed run names these if its [evidence fits](check-rules.md#known-bugs), "
+            + "and a suite can [accept them](nightly.md#accept-what-you-cant-fix-today).");
+        page.AddTable(["Bug", "Evidence", "`init` warns of it"], KnownBug.Recognized.Select(bug => new[]
+        {
+            bug.Id, Plain(bug.Symptom!), bug.IsMetByReleaseScenarios ? "yes" : "no",
+        }));
     }
 
     private static void AddWarnings(ReferencePage page)

@@ -19,10 +19,10 @@ internal sealed record Focus(Span Span, CauseTrail Trail, Stall? Stall)
             return Around(trial, StallExplainer.Of(trial).Explain(objected), trail, when: null);
         }
 
-        // A broken guarantee has no cause among the steps, so the timeline goes by the example that it shows.
-        if (finding.BreaksGuarantee && finding.Evidence.FirstOrDefault(seen => seen.At is not null)?.At is { } first)
+        // No stall tells when a guarantee was broken, so the timeline goes by the example that it shows.
+        if (GoesByExample(finding) && finding.Evidence.FirstOrDefault(seen => seen.At is not null)?.At is { } first)
         {
-            return Around(trial, stall: null, trail: null, new Span(first, first + AfterEvidence));
+            return Around(trial, stall: null, trail, new Span(first, first + AfterEvidence));
         }
 
         var kind = Property.Named(finding.Property)?.Stall;
@@ -41,6 +41,11 @@ internal sealed record Focus(Span Span, CauseTrail Trail, Stall? Stall)
         // An input that a later restart repeats has had its ordinary wait before any fault.
         bool IsUsualWait(Stall wait) => wait.Kind == StallKind.Service && wait.Span.To < Timeline.Of(trial).FirstFault;
     }
+
+    /// <summary>Whether the software's fault shows in the first piece of evidence, and not in a time that was too long.</summary>
+    public static bool GoesByExample(Finding finding) => finding.KnownBug is null
+        ? finding.BreaksGuarantee
+        : finding.Fact is InvariantsFact or ZnodeAgreementFact;
 
     public static Focus Of(Trial trial, WorstDamage damage) => Around(trial, damage.Stall, damage.Reason?.Trail, null);
 

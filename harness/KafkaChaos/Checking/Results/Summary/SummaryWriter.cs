@@ -42,7 +42,7 @@ internal sealed class SummaryWriter(Judgement judgement)
         var sentence = Brevity.Fit(SentenceWords, SentencesOf(lead, damage, earlier is null ? null : own));
         var focus = _trial is null ? null : Focus.Of(_trial, lead, reason?.Trail);
         var summary = Tell(sentence, reason, change, focus) with { Check = lead.Property };
-        var needsExample = lead.BreaksGuarantee || (reason is null && lead.Verdict == Verdict.Failed);
+        var needsExample = Focus.GoesByExample(lead) || (reason is null && lead.Verdict == Verdict.Failed);
         return needsExample ? WithExample(summary, lead) : summary;
     }
 

@@ -50,11 +50,13 @@ internal static class ZnodeAgreementWords
 
     private static Finding Disagreement(ZnodeAgreementFact fact, Trial trial)
     {
-        var differ = $"The ZooKeeper servers differ in {Count(fact.Compared.Differing, "znode")}";
+        var (deviants, znodes) = (fact.DeviantNodes.ToList(), Count(fact.Compared.Differing, "znode"));
+        var differ = deviants is [var alone]
+            ? $"{alone} differs from the other ZooKeeper servers in {znodes}"
+            : $"The ZooKeeper servers differ in {znodes}";
         var sizes = List(fact.Read.Select(server => $"{server.Node} has {Count(server.Znodes!.Value)}"));
         var evidence = fact.Compared.Differences.Select(difference =>
             Show(fact.Compared, $"{difference.Path}: {Clause(difference, fact.ReadNodes)}"));
-        var deviants = fact.DeviantNodes.ToList();
         var finding = fact.Say($"{differ}: {sizes}.", Figures(fact), evidence).For(DeviantReasons.Of(trial, deviants));
         return finding with { Brief = $"{differ}.", Nodes = deviants };
     }
@@ -64,7 +66,10 @@ internal static class ZnodeAgreementWords
         var lacking = servers.Where(server => !difference.Copies.ContainsKey(server)).ToList();
         if (lacking.Count > 0)
         {
-            return $"missing on {Names.And(lacking)}";
+            // The majority is more likely to be right, so the others are named.
+            return 2 * lacking.Count > servers.Count
+                ? $"only on {Names.And(servers.Except(lacking))}"
+                : $"missing on {Names.And(lacking)}";
         }
 
         var copies = servers.GroupBy(server => difference.Copies[server]).Select(same => $"{Names.And(same)}: {same.Key}");

@@ -11,7 +11,7 @@ internal static class InvariantsWords
         var nodes = fact.Reports.Where(line => line.Sign == first.Sign).Select(line => line.Node).Distinct().ToList();
         var statement = LimitText.NamedOrCounted(nodes, "node") + first.Sign switch
         {
-            LogSign.DigestMismatch => " reported a digest mismatch in the znodes.",
+            LogSign.DigestMismatch => $" reported a digest mismatch in the znodes{Onset(first, trial)}.",
             LogSign.UnmatchedCommit => " halted on a commit that was out of order.",
             _ => " halted on a truncation of the metadata log below the high watermark.",
         };
@@ -19,4 +19,10 @@ internal static class InvariantsWords
         var reason = new Reason("No step or setting let a node lose committed data.", $"Read logs/{first.Node}.log.");
         return fact.Say(statement, evidence: evidence).For(reason) with { Brief = statement, Nodes = nodes };
     }
+
+    // The log has the transaction only as a decimal number, in which nobody sees the epoch.
+    private static string Onset(LogLine report, Trial trial) =>
+        WrongDigest.In(report) is { BeginsEpoch: true } digest && digest.StepBehind(trial) is { } step
+            ? $", from the first write after step {step + 1}"
+            : "";
 }

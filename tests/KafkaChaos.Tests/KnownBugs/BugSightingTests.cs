@@ -1,0 +1,152 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Histories;
+using KafkaChaos.Model;
+using KafkaChaos.Tests.Defects;
+using KafkaChaos.Tests.Outages;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.KnownBugs;
+
+/// <summary>A result names a known bug if the evidence fits, and only then. The runs are of Apache's own releases.</summary>
+internal sealed class BugSightingTests
+{
+    private const string Carrier = "zookeeper-b-1";
+    private const string Stray = "zookeeper-4712";
+
+    private static IEnumerable<TestCaseData> OtherCauses =>
+    [
+        Case(Stray, "a release with the fix", run => OnRelease(run, "3.8.6", "3.9.3")),
+        Case(Stray, "a znode is missing on that server", run => HeldBy(run, "zookeeper-a-1", "zookeeper-c-1")),
+        Case(Stray, "another server has the znode", run => HeldBy(run, "zookeeper-a-1")),
+        Case(Stray, "more differences than examples", run => run.With<ZnodesCompared>(seen => seen with { Differing = 40 })),
+        Case(Stray, "an acknowledged znode is lost", run => run.With<ZnodesCompared>(seen =>
+            seen with { Lost = ["/kafkachaos-trail/3"], LostCreated = [TimeSpan.FromSeconds(4)] })),
+        Case(Stray, "the digests are right", run => WithDigests(run, _ => null)),
+        Case(Stray, "a digest is wrong inside a later epoch", run => WithZxid(run, 0x200000009)),
+        Case(Stray, "a digest is wrong after an election with sound disks", run => WithZxid(run, 0x300000001)),
+        Case(Stray, "the former leader has the wrong digest", run => WithDigests(run, line => line with { Node = "zookeeper-c-1" })),
+        Case(Stray, "the digest is wrong in what a leader sent", run => WithDigests(run, line => line with
+        {
+            Text = line.Text.Replace("[main]", "[QuorumPeer]", StringComparison.Ordinal),
+            At = TimeSpan.FromSeconds(8.6),
+        })),
+        Case(Stray, "a second server has a wrong digest of its own", run => WithDigests(run, line =>
+            line.Text.Contains("First digest", StringComparison.Ordinal)
+                ? line with { Node = "zookeeper-c-1", Text = "Digests are not matching. Value is Zxid. Value:8589934600" }
+                : line)),
+        Case(Stray, "nobody was writing", run => WithoutCrashes(WithoutStall(run))),
+        Case("zookeeper-4712-no-digest", "a znode is missing on one server", run => HeldBy(run, "zookeeper-a-1", Carrier)),
+        Case("zookeeper-4712-no-digest", "no disk was stalled", WithoutStall),
+        Case("zookeeper-4925", "a release with the fix", run => OnRelease(run, "3.8.6", "3.9.4")),
+        Case("zookeeper-4925", "a sound server differs", run => HeldBy(run, "zookeeper-a-1", Carrier)),
+        Case("zookeeper-2332", "another error", run => run.With<StartRefused>(refusal => refusal with { Error = "CRC failed" })),
+        Case("kafka-15489", "a release with the fix", run => OnRelease(run, "3.6.0", "3.7.0")),
+        Case("kafka-15489", "it reaches the other voters", run => run.With<FaultRequested>(request =>
+            request.Fault == Fault.Isolate ? request with { From = [Peers.Clients] } : request)),
+        Case("kafka-16164", "a release with the fix", run => OnRelease(run, "3.9.2", "4.0.0")),
+        Case("kafka-16164", "more elections than returns", run => run with
+        {
+            Scenario = run.Scenario with { Expect = run.Scenario.Expect with { ElectionsAtMost = 0 } },
+        }),
+    ];
+
+    [TestCase(Stray, "ZOOKEEPER-4712", "ZooKeeper 3.8.6", "ZooKeeper 3.9.3", "1 2")]
+    [TestCase("zookeeper-4712-digest", "ZOOKEEPER-4712", "ZooKeeper 3.8.6", "ZooKeeper 3.9.3", "1 2")]
+    [TestCase("zookeeper-4712-no-digest", "ZOOKEEPER-4712", "ZooKeeper 3.4.14", "ZooKeeper 3.9.3", "1 2")]
+    [TestCase("zookeeper-2332", "ZOOKEEPER-2332", "ZooKeeper 3.8.6", "ZooKeeper 3.9.3", "2")]
+    [TestCase("zookeeper-4925", "ZOOKEEPER-4925", "ZooKeeper 3.8.6", "ZooKeeper 3.9.4", "2 3")]
+    [TestCase("kafka-15489", "KAFKA-15489", "Kafka 3.6.0", "Kafka 3.7.0", "1")]
+    [TestCase("kafka-16164", "KAFKA-16164", "Kafka 3.9.2", "Kafka 4.0.0", "1")]
+    public async Task Result_OfAKnownBug_NamesItAndItsFix(string run, string bug, string release, string fix, string steps)
+    {
+        var judgement = (await ReadAsync(run)).Judge();
+
+        var summary = RunSummary.Of(judgement);
+
+        Assert.That(Failures(judgement).Select(found => (found.KnownBug, found.ReasonCode)), Is.All.EqualTo((bug, "known-defect")));
+        Assert.That(summary.Why, Does.StartWith($"This is {bug}, a known bug of {release}."));
+        Assert.That(summary.Remedy, Does.StartWith($"Upgrade to {fix} "));
+        Assert.That(string.Join(' ', summary.Steps), Is.EqualTo(steps));
+    }
+
+    [Test]
+    public void Finders_AndTheTableOfBugs_HaveTheSameKeys() =>
+        Assert.That(BugSighting.Finders.Keys, Is.EquivalentTo(KnownBug.Recognized.Select(bug => bug.Id)));
+
+    [TestCaseSource(nameof(OtherCauses))]
+    public async Task Failure_FromAnotherCause_IsNoKnownBug(string run, Func<RecordedRun, RecordedRun> edit)
+    {
+        var failures = Failures(edit(await ReadAsync(run)).Judge());
+
+        Assert.That(failures, Is.Not.Empty);
+        Assert.That(failures.Select(found => found.KnownBug), Is.All.Null);
+    }
+
+    [TestCase(true)]
+    [TestCase(false)]
+    public async Task StrayWrites_WithOnlyOneSignOfTheLateWriter_AreNamed(bool hasStall)
+    {
+        var run = await ReadAsync(Stray);
+
+        var edited = hasStall ? WithoutCrashes(run) : WithoutStall(run);
+
+        Assert.That(edited.Find("invariants").KnownBug, Is.EqualTo("ZOOKEEPER-4712"));
+    }
+
+    [Test]
+    public async Task Result_OfDivergedServers_NamesTheOneThatStandsAloneAndTheStep()
+    {
+        var judgement = OnRelease(await ReadAsync(Stray), "3.8.6", "3.9.3").Judge();
+
+        var summary = RunSummary.Of(judgement);
+
+        Assert.That(summary.Sentence, Does.StartWith($"{Carrier} differs from the other ZooKeeper servers in 1 znode."));
+        Assert.That(summary.Sentence, Does.EndWith("from the first write after step 2."));
+        Assert.That(summary.Steps, Is.EqualTo([2]));
+        Assert.That(summary.Timeline[^1].Text, Does.EndWith($"/8: only on {Carrier}"));
+    }
+
+    [TestCase("3.8.6", "Try ZooKeeper 3.9.4,")]
+    [TestCase("3.9.4", "Try the older ZooKeeper 3.8.6,")]
+    public async Task Advice_ForAnUnknownBug_NamesTheReleaseToTry(string version, string advice)
+    {
+        var run = WithZxid(await ReadAsync(Stray), 0x200000009);
+        var topology = run.Scenario.Topology;
+
+        topology = topology with { ZooKeeper = topology.ZooKeeper! with { Version = version } };
+
+        Assert.That((run with { Scenario = run.Scenario with { Topology = topology } }).Find("invariants").Remedy, Does.Contain(advice));
+    }
+
+    private static Task<RecordedRun> ReadAsync(string run) => StoredOutages.ReadFileAsync(
+        Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "KnownBugs", run, "history.jsonl.gz"));
+
+    private static TestCaseData Case(string run, string what, Func<RecordedRun, RecordedRun> edit) =>
+        new TestCaseData(run, edit).SetArgDisplayNames(run, what);
+
+    private static List<Finding> Failures(Judgement judgement) =>
+        [.. judgement.Findings.Where(finding => finding.Verdict == Verdict.Failed)];
+
+    private static RecordedRun OnRelease(RecordedRun run, string own, string other) =>
+        run.With<LogLine>(line => line with { Text = line.Text.Replace(own, other, StringComparison.Ordinal) });
+
+    private static RecordedRun HeldBy(RecordedRun run, params string[] servers) => run.With<ZnodesCompared>(seen => seen with
+    {
+        Differences = [.. seen.Differences.Select(znode => znode with { Copies = servers.ToDictionary(name => name, _ => "v0") })],
+    });
+
+    private static RecordedRun WithDigests(RecordedRun run, Func<LogLine, LogLine?> edit) =>
+        run.With<LogLine>(line => line.Sign == LogSign.DigestMismatch ? edit(line) : line);
+
+    private static RecordedRun WithZxid(RecordedRun run, long zxid) => WithDigests(run, line =>
+        line with { Text = line.Text.Replace($"{0x200000001}", $"{zxid}", StringComparison.Ordinal) });
+
+    private static RecordedRun WithoutCrashes(RecordedRun run) =>
+        run.With<LogLine>(line => line.Sign == LogSign.NodeError ? null : line);
+
+    private static RecordedRun WithoutStall(RecordedRun run) => Without(run, Fault.StallDisk, Fault.ReleaseDisk);
+
+    private static RecordedRun Without(RecordedRun run, params Fault[] faults) => run
+        .With<FaultRequested>(request => faults.Contains(request.Fault) ? null : request)
+        .With<FaultApplied>(effect => faults.Contains(effect.Fault) ? null : effect);
+}
