@@ -56,8 +56,11 @@ internal sealed class AnswerOptions
     /// <summary>Whether a suite was opened in place of a layout.</summary>
     public bool IsSuite { get; private set; }
 
-    /// <summary>The harms that the suite which was opened last accepts.</summary>
-    public IReadOnlyList<AcceptedHarm> Accepted { get; private set; } = [];
+    /// <summary>What the suite which was opened last accepts.</summary>
+    public IReadOnlyList<AcceptedLine> AcceptedLines { get; private set; } = [];
+
+    /// <summary>The harms of places among that.</summary>
+    public IReadOnlyList<AcceptedHarm> Accepted => [.. AcceptedLines.OfType<AcceptedHarm>()];
 
     /// <summary>The command's own option for acks, if it has one.</summary>
     public Option? Acks { get; init; }
@@ -211,7 +214,7 @@ internal sealed class AnswerOptions
             return (file, result);
         }
 
-        (var ofLayout, OfSuite, Accepted) = BatchFile.OnlyLayout(file, BuiltIns.Named);
+        (var ofLayout, OfSuite, AcceptedLines) = BatchFile.OnlyLayout(file, BuiltIns.Named);
         IsSuite = true;
         var all = OfSuite is null ? answers : answers.Or(OfSuite.Answers.AsStored()) with { Ask = null };
         try

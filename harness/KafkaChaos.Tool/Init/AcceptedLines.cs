@@ -1,23 +1,37 @@
 using System.Text.RegularExpressions;
+using KafkaChaos.Importing;
 
 namespace KafkaChaos.Tool;
 
-/// <summary>Writes accepted harms into the text of a suite, and leaves the rest of it as it is.</summary>
+/// <summary>Writes accepted harms and bugs into the text of a suite, and leaves the rest of it as it is.</summary>
 internal static class AcceptedLines
 {
     private const string Comment =
         "# What the cluster can't survive today. The gate and the night fail only for other harm, and for a measured loss.";
 
     /// <summary>The key and its lines.</summary>
-    public static IEnumerable<string> Section(IEnumerable<AcceptedHarm> harms) =>
+    public static IEnumerable<string> Section(IReadOnlyList<AcceptedLine> harms) =>
         Items(harms, indent: "  ").Prepend($"{AcceptedHarmsReader.Key}:");
 
     /// <summary>The same as a part of a file; empty without a harm.</summary>
-    public static string Text(IReadOnlyList<AcceptedHarm> harms) =>
+    public static string Text(IReadOnlyList<AcceptedLine> harms) =>
         harms.Count == 0 ? "" : $"{Comment}\n{string.Join('\n', Section(harms))}\n";
 
+    /// <summary>Adds lines to the suite that <c>init</c> will write, or to the one that exists.</summary>
+    public static void Record(InitDraft draft, SourceFile? suite, IReadOnlyList<AcceptedLine> lines)
+    {
+        if (suite is null)
+        {
+            draft.Accepted = [.. draft.Accepted, .. lines];
+            return;
+        }
+
+        draft.AmendedSuite = AddTo(suite with { Text = draft.AmendedSuite ?? suite.Text }, lines)
+            ?? throw Refusal.Of(suite.Path, "the lines above don't fit into this file as it is written; add them by hand");
+    }
+
     /// <returns>The new text of the suite; null if it would not be read with its old harms and these.</returns>
-    public static string? AddTo(SourceFile suite, IReadOnlyList<AcceptedHarm> harms)
+    public static string? AddTo(SourceFile suite, IReadOnlyList<AcceptedLine> harms)
     {
         var old = suite.Text.Replace("\r\n", "\n", StringComparison.Ordinal);
         old += old.EndsWith('\n') ? "" : "\n";
@@ -33,8 +47,8 @@ internal static class AcceptedLines
         }
     }
 
-    private static IEnumerable<string> Items(IEnumerable<AcceptedHarm> harms, string indent) =>
-        AcceptedHarmsReader.Write(harms).Select(line => $"{indent}- {line}");
+    private static IEnumerable<string> Items(IReadOnlyList<AcceptedLine> harms, string indent) =>
+        SuiteLinesReader.Write(harms).Select(line => $"{indent}- {line}");
 
     // The key with nothing or an empty list beside it. New items must be indented like those that follow.
     private static Regex KeyLine => field ??= new(

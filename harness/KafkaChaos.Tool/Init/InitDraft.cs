@@ -22,7 +22,7 @@ internal sealed class InitDraft(string folder)
     public string? MustSurvive { get; set; }
 
     /// <summary>What a new suite accepts.</summary>
-    public IReadOnlyList<AcceptedHarm> Accepted { get; set; } = [];
+    public IReadOnlyList<AcceptedLine> Accepted { get; set; } = [];
 
     /// <summary>The text of the existing suite with the harms that the user has now accepted; null if it stays.</summary>
     public string? AmendedSuite { get; set; }

@@ -13,9 +13,16 @@ internal sealed class InitHarm
         Description = "List in the suite what the cluster can't survive today, so that the jobs fail only for other harm.",
     };
 
-    public InitHarm(Verb verb) => verb.Add(_accept);
+    private readonly InitBugs _bugs;
 
-    public bool IsGiven(ParseResult parsed) => parsed.GetValue(_accept);
+    public InitHarm(Verb verb)
+    {
+        verb.Add(_accept);
+        _bugs = new(verb);
+    }
+
+    /// <returns>The option that accepts a harm or a bug; null if neither is given.</returns>
+    public string? GivenOption(ParseResult parsed) => IsGiven(parsed) ? Accept : _bugs.IsGiven(parsed) ? InitBugs.Accept : null;
 
     /// <param name="parsed">With the option.</param>
     /// <param name="draft">Gets what the gate demands, and the lines that are accepted.</param>
@@ -26,6 +33,16 @@ internal sealed class InitHarm
         var suite = File.Exists(draft.SuitePath) ? RepositoryFiles.Open([draft.SuitePath])[0] : null;
         var batch = suite is null ? null : BatchFile.Read(suite, BuiltIns.Named).File;
         var topology = (batch?.Layouts is [var own] ? own : layout).Read();
+        AddPlaces(parsed, draft, topology, layout.Name, (suite, batch));
+        _bugs.Add(parsed, draft, topology, (suite, batch));
+    }
+
+    private bool IsGiven(ParseResult parsed) => parsed.GetValue(_accept);
+
+    private void AddPlaces(
+        ParseResult parsed, InitDraft draft, Topology topology, string name, (SourceFile? File, BatchFile? Batch) existing)
+    {
+        var (suite, batch) = existing;
         var unit = topology.Unknown.Contains(Unit.Domain) ? Unit.Zone : Unit.Domain;
         draft.MustSurvive = unit.Noun();
         var gate = "the gate";
@@ -36,8 +53,8 @@ internal sealed class InitHarm
             gate = ofGates.Count > 0 ? "a gate for sites" : gate;
         }
 
-        var plan = Plans.Of(layout.Name, topology, Acks.All, new PlanScope(Pairs: false, Transient: false));
-        var accepted = batch?.Accepted ?? [];
+        var plan = Plans.Of(name, topology, Acks.All, new PlanScope(Pairs: false, Transient: false));
+        List<AcceptedHarm> accepted = [.. batch?.Accepted.OfType<AcceptedHarm>() ?? []];
         var demand = SurvivalDemand.Of(topology, plan, unit, accepted);
         var missing = demand.Answer == Answer.No ? new PlaceHarms(topology, accepted).Missing(plan, unit) : [];
         if (missing.Count == 0)
@@ -78,16 +95,7 @@ internal sealed class InitHarm
 
     private static void Record(InitDraft draft, SourceFile? suite, List<AcceptedHarm> missing)
     {
-        if (suite is null)
-        {
-            draft.Accepted = missing;
-        }
-        else
-        {
-            draft.AmendedSuite = AcceptedLines.AddTo(suite, missing)
-                ?? throw Refusal.Of(suite.Path, "the lines above don't fit into this file as it is written; add them by hand");
-        }
-
+        AcceptedLines.Record(draft, suite, missing);
         var harms = Names.Some(missing.ConvertAll(line => $"{line}"));
         draft.Notes.Add($"The suite accepts {harms}. A measured loss of records still fails the night.");
     }

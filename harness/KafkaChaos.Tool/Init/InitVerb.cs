@@ -35,8 +35,8 @@ internal static class InitVerb
             var draft = new InitDraft(parsed.GetValue(folder)!);
             if (parsed.GetValue(accept))
             {
-                Say(harm.IsGiven(parsed)
-                    ? throw Refusal.Of(InitHarm.Accept, $"not with {Accept}, which only writes the snapshot; run one after the other")
+                Say(harm.GivenOption(parsed) is { } option
+                    ? throw Refusal.Of(option, $"not with {Accept}, which only writes the snapshot; run one after the other")
                     : cluster.Accept(parsed, draft));
                 return ExitCode.Passed;
             }

@@ -126,6 +126,7 @@ internal static class PlanVerb
                 [
                     asksZonesOfSuite ? SurvivalDemand.BeyondZones(topology, plan, answers.Accepted) : null,
                     .. SuiteAcceptance.Describe(answers.Accepted, [topology], plan.TopicAcks, isInDoubt),
+                    .. BugAcceptance.Describe(answers.AcceptedLines, [topology], isInDoubt),
                 ];
                 notes.OfType<string>().ToList().ForEach(note => Tell(SafeText.Line(note), parsed.GetValue(format)));
                 warnings.ForEach(Console.Error.WriteLine);

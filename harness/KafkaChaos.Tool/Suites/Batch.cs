@@ -93,7 +93,7 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
             if (ended.Outcome == BatchOutcome.Failed && item.BeforeUpgrade is { } before)
             {
                 var old = await TryAsync(item with { Read = before }, round, number, token);
-                ended = KnownFailures.BesideOldRelease(ended, old, before.Required);
+                ended = KnownFailures.BesideOldRelease(ended, old, item);
             }
 
             lock (_shared)
@@ -117,14 +117,15 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
     private int MoreTriesAfter(Judgement inconclusive) =>
         LeadFinding.Of(inconclusive)?.ReasonCode == ReasonCodes.LuckyKill ? Math.Max(plan.MoreTries, MoreKills) : plan.MoreTries;
 
-    /// <returns>Null where the user ended it.</returns>
+    /// <returns>Null where the user ended it before it had proved a failure.</returns>
     private async Task<BatchRun?> TryAsync(BatchItem item, int round, int number, CancellationToken token)
     {
         var began = time.GetTimestamp();
         try
         {
             var result = item.Obstacle is { } obstacle ? throw obstacle : await run(item, number, token);
-            var (outcome, summary) = KnownFailures.Weigh(result.Judgement, item.Known, DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime));
+            var today = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
+            var (outcome, summary) = KnownFailures.Weigh(result.Judgement, item.Known, today, item.AllowedBugs);
 
             // A batch keeps every verdict to its end, and must not keep every history with it.
             var ended = new BatchRun(round, outcome, summary, time.GetElapsedTime(began), result.Judgement.WithoutTrial())
@@ -132,7 +133,7 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
                 Metrics = await MeasureAsync(result),
                 IsRotating = item.IsRotating,
             };
-            return WasCutShort(result) ? null : ended;
+            return outcome != BatchOutcome.Failed && WasCutShort(result) ? null : ended;
         }
         catch (Exception) when (token.IsCancellationRequested)
         {
@@ -156,7 +157,7 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
         ? RunMetrics.Of(result.Judgement, await RecordedRun.EnvironmentAsync(RunFiles.In(folder).Environment, default))
         : null;
 
-    // A signal that comes while the cluster is removed must not take a finished run's failure out of the suite.
+    // A signal that comes while the cluster is removed must not take a finished run out of the suite.
     private static bool WasCutShort(RunResult result) => result.Cancelled
         && !result.Judgement.Findings.Any(finding => finding is { Property: Completed.Property, Verdict: Verdict.Passed });
 

@@ -153,9 +153,10 @@ internal sealed class BatchOptions
         var small = hasLayouts || isLaidOut ? SmallerCopies.Of(due, Platforms.HasRoomFor, parsed.GetValue(_keepPartitions)) : due;
         var fitting = hasLayouts ? BatchVariants.WithLeadingBrokers(small) : small;
         var accepted = file?.Accepted ?? [];
-        return new(name, [.. fitting.Select(item => SuiteAcceptance.Apply(item, accepted))])
+        List<AcceptedHarm> harms = [.. accepted.OfType<AcceptedHarm>()];
+        return new(name, [.. fitting.Select(item => BugAcceptance.Apply(SuiteAcceptance.Apply(item, harms), accepted))])
         {
-            Accepted = accepted.Count == 0 ? [] : SuiteAcceptance.Describe(accepted, TestedBy(parsed, file!, variants), Acks.All),
+            Accepted = accepted.Count == 0 ? [] : DescribeAccepted(parsed, file!, variants),
             Shard = shard,
             // Runs beside each other would blur the times that a comparison shows.
             AtOnce = parsed.GetValue(_atOnce) ?? (isSpread ? 1 : Platforms.RunsAtOnce([.. fitting.Where(item => item.Skipped is null).Select(item => item.Read.Required.Topology)], isObserved)),
@@ -218,6 +219,18 @@ internal sealed class BatchOptions
     public IEnumerable<Release> Releases(ParseResult parsed) => Split(parsed.GetValue(_versions)).Select(VersionWord.Read);
 
     public bool KeepsPartitions(ParseResult parsed) => parsed.GetValue(_keepPartitions);
+
+    private List<string> DescribeAccepted(ParseResult parsed, BatchFile file, IReadOnlyList<BatchItem> items)
+    {
+        // The tests of a release have none of the team's places, but they do run its releases.
+        var layouts = TestedBy(parsed, file, items);
+        var run = items.Where(item => item.Skipped is null).Select(item => item.Read.Required.Topology);
+        return
+        [
+            .. SuiteAcceptance.Describe([.. file.Accepted.OfType<AcceptedHarm>()], layouts, Acks.All),
+            .. BugAcceptance.Describe(file.Accepted, [.. layouts, .. run], isInDoubt: false),
+        ];
+    }
 
     // A suite's own layouts count even if none of tonight's scenarios runs on them.
     private List<Topology> TestedBy(ParseResult parsed, BatchFile file, IReadOnlyList<BatchItem> items) =>

@@ -9,11 +9,14 @@ internal static class KnownFailures
     /// <param name="judgement">As the judge gave it.</param>
     /// <param name="known">Of this scenario.</param>
     /// <param name="today">In UTC.</param>
-    public static (BatchOutcome Outcome, RunSummary Summary) Weigh(Judgement judgement, IReadOnlyList<KnownFailure> known, DateOnly today)
+    /// <param name="bugs">Each allows only the findings that name it.</param>
+    public static (BatchOutcome Outcome, RunSummary Summary) Weigh(
+        Judgement judgement, IReadOnlyList<KnownFailure> known, DateOnly today, params IReadOnlyList<AllowedBug> bugs)
     {
         var valid = known.Where(one => today <= one.Until).ToList();
         var failed = judgement.Findings.Where(finding => finding.Verdict == Verdict.Failed).ToList();
-        var fresh = failed.Where(finding => !valid.Any(one => one.Checks.Contains(finding.Property))).ToList();
+        var others = FailuresBeside(bugs, judgement).ToList();
+        var fresh = others.Where(finding => !valid.Any(one => one.Checks.Contains(finding.Property))).ToList();
         if (failed.Count == 0)
         {
             return Held(judgement, known);
@@ -36,24 +39,32 @@ internal static class KnownFailures
             return (BatchOutcomes.Of(verdict), RunSummary.Of(judgement with { Findings = rest, Verdict = verdict, Summary = null }));
         }
 
-        var allowed = valid.First(one => one.Checks.Contains(failed[0].Property));
-        return (BatchOutcome.Known, RunSummary.Of(judgement) with { Why = $"Known until {Day(allowed.Until)}: {allowed.Reason}", Remedy = null });
+        var told = RunSummary.Of(judgement);
+        if (others.Count == 0)
+        {
+            var met = bugs.Where(bug => failed.Exists(finding => finding.KnownBug == bug.Id)).Select(bug => bug.Why);
+            return (BatchOutcome.Known, told with { Why = FactText.Sentences([told.Why, .. met]) });
+        }
+
+        var allowed = valid.First(one => one.Checks.Contains(others[0].Property));
+        return (BatchOutcome.Known, told with { Why = $"Known until {Day(allowed.Until)}: {allowed.Reason}", Remedy = null });
     }
 
     /// <summary>A failure of a new release is no reason against the upgrade if the old one fails the same checks.</summary>
     /// <param name="failed">The run of the new release.</param>
     /// <param name="old">That of the old one; null if the user ended it.</param>
-    /// <param name="before">The scenario of the latter.</param>
-    public static BatchRun BesideOldRelease(BatchRun failed, BatchRun? old, Scenario before)
+    /// <param name="item">What both ran.</param>
+    public static BatchRun BesideOldRelease(BatchRun failed, BatchRun? old, BatchItem item)
     {
         if (old is null)
         {
             return failed;
         }
 
+        var before = item.BeforeUpgrade!.Required;
         var isShared = !FailedChecks(failed).Except(FailedChecks(old)).Any();
         var outcome = isShared ? "fails the same checks, so the upgrade doesn't bring this"
-            : old.Outcome == BatchOutcome.Failed ? "fails, too, but not all of these checks"
+            : old.Outcome is BatchOutcome.Failed or BatchOutcome.Known ? "fails, too, but not all of these checks"
             : BatchOutcomes.Told(old.Outcome, 1);
         var folder = old.Judgement?.Folder is { } path ? $" ({Path.GetFileName(path)})" : "";
         var why = FactText.Sentences(failed.Summary.Why, $"The run on {before.TestedRelease}{folder} {outcome}.");
@@ -63,12 +74,16 @@ internal static class KnownFailures
             Summary = failed.Summary with { Why = why },
             Took = failed.Took + old.Took,
         };
+
+        // A check that a known bug fails on one release says nothing about another cause on the other.
+        IEnumerable<(string, string?)> FailedChecks(BatchRun run) =>
+            FailuresBeside(item.AllowedBugs, run.Judgement).Select(finding => (finding.Property, finding.KnownBug));
     }
 
-    private static IEnumerable<string> FailedChecks(BatchRun run) =>
-        from finding in run.Judgement?.Findings ?? []
-        where finding.Verdict == Verdict.Failed
-        select finding.Property;
+    private static IEnumerable<Finding> FailuresBeside(IReadOnlyList<AllowedBug> bugs, Judgement? judgement) =>
+        from finding in judgement?.Findings ?? []
+        where finding.Verdict == Verdict.Failed && !bugs.Any(bug => bug.Id == finding.KnownBug)
+        select finding;
 
     private static (BatchOutcome Outcome, RunSummary Summary) Held(Judgement judgement, IReadOnlyList<KnownFailure> known)
     {

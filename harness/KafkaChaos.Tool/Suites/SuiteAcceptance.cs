@@ -53,10 +53,19 @@ internal static class SuiteAcceptance
     ];
 
     /// <summary>A warning for each line that accepts nothing.</summary>
-    public static IEnumerable<Problem> Warnings(string suite, IReadOnlyList<AcceptedHarm> accepted, IReadOnlyList<Topology> topologies)
+    /// <param name="suite">The path of the batch file.</param>
+    /// <param name="batch">What it says.</param>
+    /// <param name="items">Its scenarios, as their own files have them.</param>
+    public static IEnumerable<Problem> Warnings(string suite, BatchFile batch, IReadOnlyList<BatchItem> items)
     {
-        var idle = accepted.Where(line => StateOf(line, topologies, Acks.All, isInDoubt: false) != LineState.Needed);
-        return Describe([.. idle], topologies, Acks.All)
+        var layouts = batch.Layouts.Select(layout => layout.Read()).ToList();
+        var ofPlaces = layouts.Count > 0 ? layouts : [.. items.Where(IsOfLayout).Select(item => item.Read.Required.Topology)];
+        var ofReleases = layouts.Count > 0 ? layouts : [.. items.Select(item => item.Read.Required.Topology)];
+        var idleHarms = batch.Accepted.OfType<AcceptedHarm>()
+            .Where(line => StateOf(line, ofPlaces, Acks.All, isInDoubt: false) != LineState.Needed);
+        var idleBugs = batch.Accepted.OfType<AcceptedBug>()
+            .Select(line => BugAcceptance.WhyIdle(line, ofReleases, isInDoubt: batch.Versions.Count > 0));
+        return Describe([.. idleHarms], ofPlaces, Acks.All).Concat(idleBugs.OfType<string>())
             .Select(sentence => Problem.Of(suite, sentence) with { Key = AcceptedHarmsReader.Key, Severity = Severity.Warning });
     }
 

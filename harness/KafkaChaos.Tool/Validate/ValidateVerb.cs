@@ -96,10 +96,7 @@ internal static class ValidateVerb
             return input.Problems;
         }
 
-        var topologies = batch.Layouts.Count > 0
-            ? batch.Layouts.Select(layout => layout.Read())
-            : input.Items.Where(SuiteAcceptance.IsOfLayout).Select(item => item.Read.Required.Topology);
-        return [.. input.Problems, .. SuiteAcceptance.Warnings(suite.Path, batch.Accepted, [.. topologies])];
+        return [.. input.Problems, .. SuiteAcceptance.Warnings(suite.Path, batch, input.Items)];
     }
 
     private static ScenarioFile AsWatchFile(ScenarioFile file) =>

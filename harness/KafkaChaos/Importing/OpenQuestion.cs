@@ -21,6 +21,7 @@ internal enum Askable
     Ci,
     ToolRepository,
     AcceptHarm,
+    AcceptBugs,
 }
 
 /// <summary>A question whose answer is the value of an option.</summary>

@@ -14,14 +14,8 @@ internal enum PlaceHarm
 /// <param name="Unit">The kind of the place.</param>
 /// <param name="Place">Its name in the topology.</param>
 /// <param name="Harm">What is accepted.</param>
-internal sealed record AcceptedHarm(Unit Unit, string Place, PlaceHarm Harm)
+internal sealed record AcceptedHarm(Unit Unit, string Place, PlaceHarm Harm) : AcceptedLine
 {
-    /// <summary>Why the team accepts it; null if it doesn't say.</summary>
-    public string? Reason { get; init; }
-
-    /// <summary>The file and the line that have it; null until it is written.</summary>
-    public string? Source { get; init; }
-
     /// <summary>The names of the places of a kind. Sites and zones that are only assumed have none.</summary>
     public static List<string> PlacesIn(Topology topology, Unit unit)
     {

@@ -20,7 +20,7 @@ public static class ExitCode
     /// <summary>A mistake in this program (EX_SOFTWARE of sysexits.h).</summary>
     public const int Internal = 70;
 
-    /// <summary>Ended by Ctrl-C, SIGTERM or SIGHUP, as shells report SIGINT.</summary>
+    /// <summary>Ended by Ctrl-C, SIGTERM or SIGHUP before a failure was proved, as shells report SIGINT.</summary>
     public const int Cancelled = 130;
 
     public static int Of(Verdict verdict) => verdict switch
@@ -34,9 +34,10 @@ public static class ExitCode
     internal static int Of(Judgement judgement) => judgement.NodeDown is null ? Of(judgement.Verdict) : Environment;
 
     /// <summary>Of a batch: the worst of its runs decides. Where nothing ran, nothing is proved.</summary>
-    internal static int Of(BatchResult batch) => batch.IsCancelled ? Cancelled : batch.Outcome switch
+    internal static int Of(BatchResult batch) => batch.Outcome switch
     {
         BatchOutcome.Failed => Failed,
+        _ when batch.IsCancelled => Cancelled,
         BatchOutcome.NotStarted => Environment,
         BatchOutcome.Passed or BatchOutcome.Damaged or BatchOutcome.Known => Passed,
         _ => Inconclusive,

@@ -13,5 +13,8 @@ public sealed record RunResult(Judgement Judgement, RunFolder Folder, bool Cance
     /// <summary>What the user can do with the cluster, which was kept; empty where it was removed.</summary>
     internal IReadOnlyList<NextStep> NextSteps { get; init; } = [];
 
-    public int Code => Cancelled && Judgement.NodeDown is null ? ExitCode.Cancelled : ExitCode.Of(Judgement);
+    /// <summary>A failure that was proved before the user ended the run stays one.</summary>
+    public int Code => Cancelled && Judgement is { NodeDown: null, Verdict: not Verdict.Failed }
+        ? ExitCode.Cancelled
+        : ExitCode.Of(Judgement);
 }

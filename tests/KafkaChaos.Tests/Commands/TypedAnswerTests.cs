@@ -45,7 +45,9 @@ public sealed class TypedAnswerTests
             new(Askable.Version, "release of Kafka", "3.6.0"),
             new(Askable.ZookeeperVersion, "release of ZooKeeper", "3.8.6"),
             new(Askable.Topics, "describes a topic", "parcels:6:3:2 labels:2:4:3", "parcels:6:3:2 --topics labels:2:4:3"),
-            new(Askable.SameSite, "share a site", "north, south west,east", "north,south --same-site west,east")),
+            new(Askable.SameSite, "share a site", "north, south west,east", "north,south --same-site west,east"),
+            new(Askable.AcceptHarm, "Accept that for now?", "yes", ""),
+            new(Askable.AcceptBugs, "Accept that until you upgrade?", "yes", "")),
         ["controllers and further zones"] = new(
             $"{Init} server.properties --ci none --version 4.0.0 --brokers 3 --same-site none --zones broker-2=y",
             [("server.properties", Broker)],
@@ -58,7 +60,8 @@ public sealed class TypedAnswerTests
             new Reply(Askable.ClusterName, "Which one?", "west")),
         ["harm"] = new(
             $"{Init} --ci none {TwoBuildingTeam.Options}", TwoBuildingTeam.Files,
-            new Reply(Askable.AcceptHarm, "Accept that for now?", "yes", "")),
+            new(Askable.AcceptHarm, "Accept that for now?", "yes", ""),
+            new(Askable.AcceptBugs, "Accept that until you upgrade?", "yes", "")),
         ["service and workflow"] = new(
             Init, [("one/compose.yaml", Services), ("two/compose.yaml", Services)],
             new(Askable.Service, "Which service", "2", "mailer"),

@@ -79,7 +79,8 @@ internal sealed class UpgradeBatch
             .. ReleaseRow.ItemsOf(_layout, _stages),
         ];
         var conflicts = _goal.Kafka is { } release ? UpgradeChecks.ControllerMinimum(_facts.Today, release) : [];
-        return new(way, items, alone.Stages, lossy.Stages)
+        var oldBugs = BugsOfToday();
+        return new(way, [.. items.Select(item => item with { AllowedBugs = oldBugs })], alone.Stages, lossy.Stages)
         {
             Rollbacks = rollbacks.SelectMany(undone => undone)
                 .ToDictionary(stage => stage, stage => NameOfRollback(ReachedBy(stage))),
@@ -91,6 +92,15 @@ internal sealed class UpgradeBatch
 
         static string NameOfRollback(string reached) => $"way-back-from-{reached}";
     }
+
+    // Many of them are races, so a run of the old release would show them only now and then.
+    private List<AllowedBug> BugsOfToday() =>
+    [
+        .. from bug in KnownBug.Recognized
+           let release = bug.ReleaseIn(_facts.Today)
+           where release is not null
+           select new AllowedBug(bug.Id, $"You have {bug.Id} today, with {release}, so the upgrade doesn't bring it."),
+    ];
 
     // A vendor takes both stages of a migration as one, whose rollback has the name of the first.
     private string ReachedBy(UpgradeStage stage) => stage.Migration is null

@@ -17,16 +17,25 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
 
     private bool HasReleaseFailed => _ofRelease.Exists(entry => entry.Outcome == BatchOutcome.Failed);
 
-    private IEnumerable<BatchEntry> OfStages => result.Entries.Except(_ofRelease);
+    private IEnumerable<BatchEntry> OfStages => result.Entries.Except(_ofRelease)
+        .Select(entry => entry with { Runs = [.. entry.Runs.Select(ApartFromOldBugs)] });
 
     /// <summary>The names of the two runs without which there is no answer.</summary>
     private IEnumerable<string> Forward => rehearsal.Items.Take(2).Select(item => item.Name);
 
     public string Write() => FactText.Sentences(
     [
-        Answer(), .. Obstacles(), .. Conditions(), .. _ofRelease.Select(ReleaseRow.Remark), .. Notes(),
-        .. rehearsal.Warnings, .. Workarounds(),
+        Answer(), .. Obstacles(), .. Conditions(), .. Remarks(), .. Notes(), .. rehearsal.Warnings, .. Workarounds(),
     ]);
+
+    // A bug that the cluster has today is no reason against a stage, but an outage beside it still is.
+    private static BatchRun ApartFromOldBugs(BatchRun run) => run is { Outcome: BatchOutcome.Known, Judgement: { } judgement }
+        ? run with { Outcome = BatchOutcomes.Of(judgement with { Verdict = Verdict.Passed }) }
+        : run;
+
+    private IEnumerable<string?> Remarks() => result.Entries
+        .Where(entry => _ofRelease.Contains(entry) || entry.Outcome == BatchOutcome.Known)
+        .Select(ReleaseRow.Remark);
 
     private string Answer()
     {

@@ -23,8 +23,8 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
     /// <summary>How many scenarios of the <see cref="Rotation"/> each night has.</summary>
     public int Rotating { get; init; }
 
-    /// <summary>What its layouts can't survive today. The gate and the night read the same lines.</summary>
-    public IReadOnlyList<AcceptedHarm> Accepted { get; init; } = [];
+    /// <summary>The harms and bugs that the team lives with. The gate and the night read the same lines.</summary>
+    public IReadOnlyList<AcceptedLine> Accepted { get; init; } = [];
 
     /// <summary>For editors.</summary>
     public static SourceFile Schema { get; } = Schemas.Write("batch.schema.json", "A KafkaChaos batch", new BatchFileReader().WrittenOut);
@@ -59,7 +59,7 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
 
     /// <summary>The files of its only layout with their answers, so that a plan is of the cluster that the suite tests.</summary>
     /// <exception cref="ScenarioException">It is wrong, or hasn't exactly one layout.</exception>
-    public static (IReadOnlyList<string> Paths, OwnFiles? Files, IReadOnlyList<AcceptedHarm> Accepted) OnlyLayout(
+    public static (IReadOnlyList<string> Paths, OwnFiles? Files, IReadOnlyList<AcceptedLine> Accepted) OnlyLayout(
         SourceFile file, Func<string, string?> builtIn)
     {
         var (reading, folder) = (new Reading(file.Path), Path.GetDirectoryName(file.Path) ?? "");
@@ -78,8 +78,8 @@ internal sealed record BatchFile(IReadOnlyList<Placed<string>> Scenarios, IReadO
         return ([path ?? throw new ScenarioException(reading.Problems.InOrder())], null, batch.Accepted);
     }
 
-    /// <summary>Its accepted harms; none if it has an error.</summary>
-    public static IReadOnlyList<AcceptedHarm> AcceptedIn(SourceFile file)
+    /// <summary>Its accepted lines; none if it has an error.</summary>
+    public static IReadOnlyList<AcceptedLine> AcceptedIn(SourceFile file)
     {
         var reading = new Reading(file.Path);
         return Parse(file, reading) is { } batch && !reading.Problems.HasErrors ? batch.Accepted : [];

@@ -41,10 +41,11 @@ internal sealed class BatchFileReader : SectionReader<BatchFile>
     private static readonly Field<int> Rotating = new(
         Rotation.Key, Units.Count(0, 100), "How many further built-in scenarios each night runs, in turn.");
 
-    private static readonly Field<IReadOnlyList<Placed<AcceptedHarm>>> Accepted = new(
+    private static readonly Field<IReadOnlyList<AcceptedLine>> Accepted = new(
         AcceptedHarmsReader.Key,
-        new AcceptedHarmsReader(),
-        "What the layout can't survive today. The batch, and plan --must-survive, fail only for harm that is not listed.");
+        new SuiteLinesReader(),
+        "What the layout can't survive today, and known bugs of its releases. "
+        + "The batch, and plan --must-survive, fail only for harm that is not listed.");
 
     internal override IReadOnlyList<Field> Fields { get; } =
         [Scenarios, Topologies, Versions, Repeat, Limits, Rotating, Accepted, Known, Spread];
@@ -62,7 +63,7 @@ internal sealed class BatchFileReader : SectionReader<BatchFile>
             IsSpread = section.Get(Spread)?.Value ?? false,
             Limits = section.Get(Limits)?.Value ?? [],
             Rotating = section.Get(Rotating)?.Value ?? 0,
-            Accepted = [.. (section.Get(Accepted)?.Value ?? []).Select(line => line.Value)],
+            Accepted = section.Get(Accepted)?.Value ?? [],
         };
         if (batch is { IsSpread: true, Accepted.Count: > 0 })
         {

@@ -41,7 +41,15 @@ internal sealed record BatchItem(string Name, ReadResult Read)
 
     /// <summary>What may fail for a while.</summary>
     public IReadOnlyList<KnownFailure> Known { get; init; } = [];
+
+    /// <summary>The known bugs that don't fail it.</summary>
+    public IReadOnlyList<AllowedBug> AllowedBugs { get; init; } = [];
 }
+
+/// <summary>A known bug that fails no run of a batch, wherever a result names it.</summary>
+/// <param name="Id">Its key in Apache's tracker.</param>
+/// <param name="Why">In whole sentences.</param>
+internal sealed record AllowedBug(string Id, string Why);
 
 /// <summary>Checks of a scenario that may fail for a while.</summary>
 /// <param name="Scenario">By its name.</param>

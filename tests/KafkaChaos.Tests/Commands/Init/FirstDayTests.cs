@@ -16,7 +16,7 @@ public sealed class FirstDayTests
     {
         using var repository = new TeamRepository().With(Files);
 
-        var (_, plan) = await repository.AnswerAsync("kafkachaos plan", Dialog[..^1]);
+        var (_, plan) = await repository.AnswerAsync("kafkachaos plan", Dialog[..^2]);
         Assert.That(plan, Does.Contain($"can't lose site {Building}"));
 
         var (code, screen) = await repository.AnswerAsync(Init, Dialog);
@@ -26,6 +26,7 @@ public sealed class FirstDayTests
             accepted:
               - { site: {{Building}}, harm: outage }
               - { site: {{Building}}, harm: possible-loss }
+              - { bug: ZOOKEEPER-4712, release: 3.8.6 }
 
             """));
 
@@ -39,7 +40,7 @@ public sealed class FirstDayTests
 
         var thirdSite = await repository.TypeAsync(
             $"mv .before topics.txt; sed -i 's/same-site: [^]]*]*]/same-site: [none]/' {Suite}; {TeamRepository.Gate}");
-        Assert.That(thirdSite, Does.StartWith("my-cluster survives").And.Not.Contain("Accepted:"));
+        Assert.That(thirdSite, Does.StartWith("my-cluster survives").And.Not.Contain("Accepted: a"));
         Assert.That(thirdSite, Does.Match($"No longer needed.*{Outage}").And.Match($"No longer needed.*{PossibleLoss}"));
     }
 

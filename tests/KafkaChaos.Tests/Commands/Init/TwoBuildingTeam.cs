@@ -20,6 +20,7 @@ internal static class TwoBuildingTeam
         ("release of ZooKeeper", "3.8.6"),
         ("share a site", "hall-1,hall-2"),
         ("Accept that for now?", "yes"),
+        ("Accept that until you upgrade?", "yes"),
     ];
 
     public static (string Name, string Text)[] Files =>

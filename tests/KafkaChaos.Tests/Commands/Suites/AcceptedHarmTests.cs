@@ -128,7 +128,7 @@ public sealed class AcceptedHarmTests
     [TestCase("{ scenarios: x }\n", null)]
     public void Lines_AddedToASuite_LeaveItReadableOrAreNotAdded(string suite, string? part)
     {
-        var text = AcceptedLines.AddTo(new("nightly.yaml", suite), [new(Unit.Zone, "$1: #", PlaceHarm.Outage)]);
+        var text = AcceptedLines.AddTo(new("nightly.yaml", suite), [new AcceptedHarm(Unit.Zone, "$1: #", PlaceHarm.Outage)]);
 
         Assert.That(text, part is null ? Is.Null : Does.Contain(part));
     }
@@ -187,7 +187,7 @@ public sealed class AcceptedHarmTests
         BatchFile.Read(new("nightly.yaml", suite), BuiltIns.Named).Input.Problems.Select(problem => $"{problem}");
 
     private static IReadOnlyList<AcceptedHarm> Lines(string lines) =>
-        BatchFile.AcceptedIn(new("nightly.yaml", $"scenarios: x\naccepted: [{lines}]"));
+        [.. BatchFile.AcceptedIn(new("nightly.yaml", $"scenarios: x\naccepted: [{lines}]")).Cast<AcceptedHarm>()];
 
     private static Topology Read(string text) => ScenarioReader.ReadOwnTopology(text, "ours.yaml") is var read && read.Topology is { } topology
         ? topology

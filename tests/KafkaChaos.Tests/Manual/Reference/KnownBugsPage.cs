@@ -37,7 +37,7 @@ internal static class KnownBugsPage
     {
         page.Add("## Bugs that results name");
         page.Add("A failed run names these if its [evidence fits](check-rules.md#known-bugs), "
-            + "and a suite can [accept them](nightly.md#accept-what-you-cant-fix-today).");
+            + "and a suite can [accept them](nightly.md#accept-a-known-bug).");
         page.AddTable(["Bug", "Evidence", "`init` warns of it"], KnownBug.Recognized.Select(bug => new[]
         {
             bug.Id, Plain(bug.Symptom!), bug.IsMetByReleaseScenarios ? "yes" : "no",

@@ -17,7 +17,7 @@ internal sealed record WrongDigest(LogLine Line, long Zxid)
     public bool BeginsEpoch => (Zxid & uint.MaxValue) == 1;
 
     // The second form lists a transaction's session, its number in that session, and its zxid.
-    private static Regex ZxidInLine => field ??= new(@"(?:[Vv]alue:|on txn: -?\d+,-?\d+,)(\d{1,18})\b");
+    private static Regex ZxidInLine => field ??= new(@"(?:[Vv]alue:|\btxn:\s-?\d+,-?\d+,)(\d{1,18})\b");
 
     private static Regex MainThread => field ??= new(@"\[main[\]:]");
 

@@ -97,18 +97,19 @@ internal sealed class StrayWrites(Trial trial)
                 continue;
             }
 
-            var back = roles.Find(role => role.At > after.At && role.Mode != MemberMode.NotServing)?.At ?? _timeline.End;
+            var back = roles.Find(role => role.At > after.At && role.Mode is not (MemberMode.NotServing or MemberMode.Silent));
+            var election = new Span(after.Since, back?.At ?? _timeline.End);
             var hold = NodeFaults.Of(trial).On(node, after.Since).LastOrDefault(fault => fault.Kind.HoldsDisks);
-            if ((hold is not null && CouldFinishWriting(hold, after.Since)) || WriterCrashed(node, new(after.Since, back)))
+            if ((hold is not null && CouldFinishWriting(hold, election)) || WriterCrashed(node, election))
             {
                 yield return new(node, epoch, after.At, hold?.Step);
             }
         }
     }
 
-    // What waits for a stalled disk ends with its process.
-    private bool CouldFinishWriting(NodeFault hold, TimeSpan since) => hold.Kind.Fault != Fault.StallDisk
-        || !_timeline.Exits.Any(exit => exit.Node == hold.Node && exit.At > since && exit.At <= hold.Span.To);
+    // A write that still waits for the disk ends with its process.
+    private bool CouldFinishWriting(NodeFault hold, Span election) =>
+        !_timeline.Exits.Any(exit => exit.Node == hold.Node && election.Contains(exit.At) && hold.Span.Contains(exit.At));
 
     // From 3.7 on, the thread crashes when it acknowledges its last writes to the leader that is gone.
     private bool WriterCrashed(string node, Span election) => trial.History.Of<LogLine>().Any(line =>

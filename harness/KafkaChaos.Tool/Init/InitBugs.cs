@@ -1,0 +1,68 @@
+using System.CommandLine;
+using KafkaChaos.Importing;
+
+namespace KafkaChaos.Tool;
+
+/// <summary>The part of <c>init</c> that says which known bugs the night may meet, and lets the team accept them.</summary>
+internal sealed class InitBugs
+{
+    public const string Accept = "--accept-bugs";
+
+    private readonly Option<bool> _accept = new(Accept)
+    {
+        Description = "List in the suite the known bugs of your releases that the night may meet, so that they don't fail it.",
+    };
+
+    public InitBugs(Verb verb) => verb.Add(_accept);
+
+    public bool IsGiven(ParseResult parsed) => parsed.GetValue(_accept);
+
+    /// <param name="parsed">With the option.</param>
+    /// <param name="draft">Gets the lines that are accepted.</param>
+    /// <param name="topology">The team's cluster, as the night will run it.</param>
+    /// <param name="existing">The suite, if there is one already.</param>
+    public void Add(ParseResult parsed, InitDraft draft, Topology topology, (SourceFile? File, BatchFile? Batch) existing)
+    {
+        var accepted = existing.Batch?.Accepted.OfType<AcceptedBug>() ?? [];
+        var missing = (
+            from bug in KnownBug.All
+            where bug.IsMetByReleaseScenarios && !accepted.Any(line => line.Bug == bug && line.IsIn(topology))
+            let release = bug.ReleaseIn(topology)
+            where release is not null
+            select new AcceptedBug(bug, release.QualifiedVersion)).ToList();
+        if (missing.Count == 0)
+        {
+            draft.Notes.AddRange(IsGiven(parsed) ? [$"The night meets no further known bug, so {Accept} adds nothing."] : []);
+            return;
+        }
+
+        Explain(draft, topology, missing);
+        Prompt.Ask(new(Askable.AcceptBugs, "Accept that until you upgrade?"));
+        var bugs = Names.And(missing.Select(line => $"{line}"));
+        if (IsGiven(parsed))
+        {
+            AcceptedLines.Record(draft, existing.File, missing);
+            draft.Notes.Add($"The suite accepts {bugs}. Any failure with other evidence still fails the night.");
+            return;
+        }
+
+        var command = InitDraft.CommandLine(["init", Accept, .. parsed.Tokens.Skip(1).Select(token => token.Value)]);
+        draft.Notes.Add($"Some nights may fail because of {bugs}. To accept that until you upgrade:\n  {command}");
+    }
+
+    private static void Explain(InitDraft draft, Topology topology, List<AcceptedBug> missing)
+    {
+        foreach (var (bug, version) in missing)
+        {
+            var guess = BugAcceptance.IsAssumed(bug, topology) ? ", which is only assumed" : "";
+            var release = $"{ProjectVersion.Name(bug.Rule.Software, version)}{guess}";
+            Prompt.Tell($"The night tests {release}, and may meet its bug {bug.Id}: {bug.Rule.What}. {bug.Fix} fixes it.");
+        }
+
+        Prompt.Tell($"That fails the night, unless {draft.SuitePath} has this under {AcceptedHarmsReader.Key}:");
+        foreach (var line in SuiteLinesReader.Write(missing))
+        {
+            Prompt.Tell($"  - {line}");
+        }
+    }
+}
