@@ -35,7 +35,9 @@ internal static class LatencyBenchmark
               - { after: 2s, as: narrow, slow: { node: zookeeper-c-1, rate: 1Mbit/s } }
               - { after: 1s, heal: { same-as: narrow } }
               - { after: 2s, as: crash, kill: { node: zookeeper-c-1 } }
-              - { after: 1s, start: { same-as: crash } }
+              - { after: 1s, start: { same-as: crash, wait: nothing } }
+              - { when: { moment: election, of: { same-as: crash } }, within: 30s, kill: { same-as: crash } }
+              - { after: 0s, start: { same-as: crash } }
               - { after: 2s, as: halt, stop: { node: zookeeper-c-1 } }
               - { after: 1s, start: { same-as: halt } }
               - { after: 2s, downgrade: { node: zookeeper-c-1, to: 3.8.6 } }
@@ -82,7 +84,7 @@ internal static class LatencyBenchmark
 
             var applied = history.Of<FaultApplied>().ToLookup(one => (one.Step, one.Fault));
             return history.Of<FaultRequested>().Where(request => request.Due is not null)
-                .SelectMany(request => applied[(request.Step, request.Fault)].Select(one => (Row: LatencyRow.Of(request.Fault, read.Scenario!.Steps[request.Step].Options), Took: one.Effect - request.Due!.Value)))
+                .SelectMany(request => applied[(request.Step, request.Fault)].Select(one => (Row: LatencyRow.Of(read.Scenario!.Steps[request.Step]), Took: one.Effect - request.Due!.Value)))
                 .ToLookup(one => one.Row, one => one.Took);
         }
         finally

@@ -88,6 +88,10 @@ public interface INode
     /// <summary>Brings what the node has written to its disk, and waits until it is there.</summary>
     Task SyncAsync(CancellationToken token);
 
+    /// <summary>The lines of its log from a time on. With <paramref name="follows"/>, they go on until the process ends.</summary>
+    internal IAsyncEnumerable<StampedLine> ReadLogAsync(DateTimeOffset since, bool follows, CancellationToken token) =>
+        throw new NotSupportedException($"the log of {Name} can't be followed");
+
     /// <summary>The last lines of the process's log.</summary>
     Task<IReadOnlyList<StampedLine>> LastLinesAsync(int lines, CancellationToken token);
 }

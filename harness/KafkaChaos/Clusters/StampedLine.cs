@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace KafkaChaos.Clusters;
 
@@ -6,6 +7,24 @@ namespace KafkaChaos.Clusters;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record StampedLine(DateTimeOffset At, string Text)
 {
+    /// <summary>When the process wrote it, by the line's own time stamp. A busy engine gets it later.</summary>
+    /// <remarks>Only the seconds count, because the process may have another time zone.</remarks>
+    internal DateTimeOffset Written
+    {
+        get
+        {
+            if (OwnStamp.Match(Text) is not { Success: true } stamp)
+            {
+                return At;
+            }
+
+            var own = TimeSpan.ParseExact(stamp.Groups[1].ValueSpan, @"ss\,fff", CultureInfo.InvariantCulture);
+            return At.AddTicks(-((At.UtcTicks - own.Ticks) % TimeSpan.TicksPerMinute));
+        }
+    }
+
+    private static Regex OwnStamp => field ??= new(@"^\[[-0-9]{10} [0-9]{2}:[0-9]{2}:([0-5][0-9],[0-9]{3})\]");
+
     /// <param name="line">The engine's time stamp, a space, the line.</param>
     /// <returns>Null where it has no time stamp.</returns>
     public static StampedLine? Read(string line) =>

@@ -114,7 +114,7 @@ public sealed record FaultApplied(int Step, Fault Fault, string Node, TimeSpan S
 
     /// <summary>
     /// True if a step started the node and did not wait for it, because its disk is stalled or slow, it has no quorum,
-    /// or it stayed down without a supervisor.
+    /// it stayed down without a supervisor, or the step has <c>wait: nothing</c>.
     /// </summary>
     public bool? Unready { get; init; }
 }
@@ -124,7 +124,11 @@ internal sealed record NodeLeftDown(string Node) : HistoryEvent;
 
 /// <summary>A step did not wait for a running node, because only a later step can let it get ready.</summary>
 /// <param name="Reason">What is in its way.</param>
-internal sealed record StartDeferred(string Node, string Reason) : HistoryEvent;
+internal sealed record StartDeferred(string Node, string Reason) : HistoryEvent
+{
+    /// <summary>True if nothing is in its way, and the step has <c>wait: nothing</c>.</summary>
+    public bool? Asked { get; init; }
+}
 
 /// <summary>A node whose start was deferred has got ready.</summary>
 internal sealed record StartCompleted(string Node) : HistoryEvent;

@@ -84,6 +84,8 @@ namespace KafkaChaos.Histories;
 [JsonDerivedType(typeof(StartDeferred), "start-deferred")]
 [JsonDerivedType(typeof(StartCompleted), "start-completed")]
 [JsonDerivedType(typeof(StartGivenUp), "start-given-up")]
+[JsonDerivedType(typeof(MomentAwaited), "moment-awaited")]
+[JsonDerivedType(typeof(RoundUndone), "round-undone")]
 [JsonDerivedType(typeof(VoterErased), "voter-erased")]
 [JsonDerivedType(typeof(QuorumSplit), "quorum-split")]
 [JsonDerivedType(typeof(RoleChecked), "role-checked")]

@@ -21,6 +21,13 @@ public static class RandomChoice
             : throw new InvalidOperationException($"the topology has no {target.Only} node to choose");
     }
 
+    /// <summary>The names in the order that a seed gives them at a step.</summary>
+    internal static List<string> Shuffled(IEnumerable<string> names, int seed, int step)
+    {
+        var state = Mix(((ulong)seed << 32) | (uint)step);
+        return [.. names.Index().OrderBy(name => Mix(state + (ulong)name.Index)).Select(name => name.Item)];
+    }
+
     // SplitMix64 (Steele, Lea, Flood): neighbouring seeds and steps give unrelated choices, in every version of the platform.
     private static ulong Mix(ulong state)
     {

@@ -40,6 +40,9 @@ public sealed record Scenario(
     /// <summary>For every random choice; recorded with the run.</summary>
     public int Seed { get; init; } = 1;
 
+    /// <summary>Whether the seed has chosen which nodes play the parts of a repetition.</summary>
+    internal bool HasSeededRounds { get; init; }
+
     /// <summary>How long the steps may take together; null for no limit.</summary>
     public TimeSpan? Deadline { get; init; }
 

@@ -33,6 +33,27 @@ public abstract record Condition
     /// <summary>The quorum and all ISRs are as full as the open faults let them be.</summary>
     /// <param name="Absent">The nodes that can't take part until a later step.</param>
     internal sealed record HealthyWithout(IReadOnlySet<string> Absent) : Condition;
+
+    /// <summary>A moment has begun since the step before was requested. No poll could see it in time.</summary>
+    internal abstract record InMoment : Condition
+    {
+        /// <summary>The nodes whose moment counts; null for all.</summary>
+        public Target? Of { get; init; }
+
+        internal abstract ProtocolMoment Moment { get; }
+    }
+
+    /// <summary>One of <see cref="ProtocolMoment.All"/>.</summary>
+    internal sealed record NamedMoment(string Name) : InMoment
+    {
+        internal override ProtocolMoment Moment => ProtocolMoment.Named(Name);
+    }
+
+    /// <summary>A node has logged a line with this text, and none with the text of <paramref name="Until"/> since.</summary>
+    internal sealed record LoggedLine(string Text, string? Until) : InMoment
+    {
+        internal override ProtocolMoment Moment => ProtocolMoment.OfLines(Text, Until);
+    }
 }
 
 /// <summary>A condition, and how long it may take.</summary>
@@ -57,6 +78,12 @@ public sealed record Step(string? Name, TimeSpan After, Fault Fault, Target Targ
 
     /// <summary>Most that may lie between the first and the last process to stop; null for no limit.</summary>
     public TimeSpan? SkewBudget { get; init; }
+
+    /// <summary>The moment that it aims at; null if it aims at none.</summary>
+    internal Condition.InMoment? Moment => When?.Condition as Condition.InMoment;
+
+    /// <summary>The index at which the steps go on if it misses its moment; null if they don't skip any.</summary>
+    internal int? RoundEnd { get; init; }
 
     /// <summary>The time that it always waits, before any condition.</summary>
     internal TimeSpan Delay => When?.Delay ?? After;

@@ -127,6 +127,9 @@ internal sealed record VersionRule(NodeKind Software, string What, string Source
     public static VersionRule Oracle { get; } = new(
         NodeKind.ZooKeeper, "an oracle can decide for two voters", "ZOOKEEPER-3922, QuorumOracleMaj", new Version(3, 8, 0));
 
+    public static VersionRule LogsEndOfCatchUp { get; } = new(
+        NodeKind.ZooKeeper, "a follower logs that it has caught up", "Learner.syncWithLeader", new Version(3, 5, 5));
+
     /// <summary>The first release that no longer does it, of each line that was mended; empty where all do.</summary>
     public IReadOnlyList<Version> Until { get; init; } = [];
 

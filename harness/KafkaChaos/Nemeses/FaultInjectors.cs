@@ -21,6 +21,7 @@ internal sealed class FaultInjectors
         Disks = new DiskFaults(cluster, starter, states, recorder);
         Names = new NameFaults(cluster, starter, Starter, states, recorder);
         (_damage, _heldDisks) = (new(cluster, starter, Starter, states, recorder), new(cluster, Starter, states, recorder));
+        starter.HasDamagedFiles = _damage.IsDamaged;
         AddProcessFaults(states, recorder);
         AddPowerFaults(new PowerFault(cluster, Starter, _damage, recorder), states);
         AddNetworkFaults(new NetworkFaults(cluster, Starter, states, recorder));

@@ -61,6 +61,7 @@ public sealed partial class Faults
 
         var due = new Injection(step, options, nodes, toward);
         await Task.WhenAll(nodes.Where(_ => fault.TakesDown()).Select(_injectors.Starter.StopSupervisingAsync));
+        await Task.WhenAll(nodes.Where(_ => fault.TakesDown()).Select(Starter.Unawaited.StopAsync));
         await RequireAsync(fault, due, token);
 
         // This comes first, because an undo may start a process, which must not get the fault again.

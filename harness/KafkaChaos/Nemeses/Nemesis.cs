@@ -112,26 +112,75 @@ public sealed class Nemesis(
     /// <summary>Takes the steps from an index on.</summary>
     internal async Task RunAsync(IReadOnlyList<Step> steps, int from, CancellationToken token)
     {
-        foreach (var (index, step) in steps.Index().Skip(from))
+        using var moments = steps.Skip(from).Any(step => step.Moment is not null) ? new MomentWatch(recorder) : null;
+        for (var index = from; index < steps.Count;)
         {
+            var step = steps[index];
             await WaitForWritesAfterAsync(steps.ElementAtOrDefault(index - 1), index, token);
             var waited = await TakeInsertedStepsAsync(index, token);
-            var delay = step.When is null ? step.Delay - waited : step.Delay;
-            var due = await WaitUntilDueAsync(index, step, delay, token);
-            Func<TimeSpan, Task> take = step.Fault.HasNodes()
-                ? delay => TakeAsync(index, step, due + delay, token)
-                : _ => TakeWithoutNodesAsync(index, step, isLast: index == steps.Count - 1, token);
-            foreach (var extension in Extensions)
+            if (step.Moment is null)
             {
-                var inner = take;
-                take = delay => extension.AroundStepAsync(index, step, own => inner(delay + own), token);
+                var due = await WaitUntilDueAsync(index, step, step.When is null ? step.Delay - waited : step.Delay, token);
+                moments?.Reset();
+                await TakeWithExtensionsAsync(steps, index, due, token);
+            }
+            else if (!await TakeInMomentAsync(steps, index, moments!, token) && step.RoundEnd is { } next)
+            {
+                recorder.Record(new RoundUndone(index, next) { At = recorder.Now });
+                await UndoAsync(token);
+                index = next;
+                continue;
             }
 
-            await take(TimeSpan.Zero);
+            index++;
         }
 
         await TakeInsertedStepsAsync(steps.Count, token);
         await Task.WhenAll(_roleChecks);
+    }
+
+    /// <returns>Whether its fault fell inside the moment.</returns>
+    /// <exception cref="WaitException">The moment never came, and the step is in no round that could be left out.</exception>
+    private async Task<bool> TakeInMomentAsync(IReadOnlyList<Step> steps, int index, MomentWatch moments, CancellationToken token)
+    {
+        var (step, awaited) = (steps[index], steps[index].Moment!);
+        await (index == 0 ? Ready(token) : Task.CompletedTask);
+        if (step.Delay > TimeSpan.Zero)
+        {
+            await DelayAsync(step.Delay, token);
+            moments.Reset();
+        }
+
+        // A node has its moments while others can't see it, so it is looked up as for an undo.
+        var nodes = awaited.Of is null ? faults.Cluster.Nodes : (await Aim.FindAsync(index, Fault.Heal, awaited.Of, token)).Nodes;
+        BegunMoment begun;
+        try
+        {
+            begun = await moments.WaitAsync(index, awaited.Moment, nodes, step.When!.Within, token);
+        }
+        catch (WaitException) when (step.RoundEnd is not null)
+        {
+            return false;
+        }
+
+        moments.Reset();
+        await TakeWithExtensionsAsync(steps, index, begun.At, token);
+        return await moments.RecordAsync(index, begun, token);
+    }
+
+    private Task TakeWithExtensionsAsync(IReadOnlyList<Step> steps, int index, TimeSpan due, CancellationToken token)
+    {
+        var step = steps[index];
+        Func<TimeSpan, Task> take = step.Fault.HasNodes()
+            ? delay => TakeAsync(index, step, due + delay, token)
+            : _ => TakeWithoutNodesAsync(index, step, isLast: index == steps.Count - 1, token);
+        foreach (var extension in Extensions)
+        {
+            var inner = take;
+            take = delay => extension.AroundStepAsync(index, step, own => inner(delay + own), token);
+        }
+
+        return take(TimeSpan.Zero);
     }
 
     /// <summary>Checks that a step can be taken now, after those that were taken. It records nothing.</summary>
@@ -158,6 +207,7 @@ public sealed class Nemesis(
     public async Task UndoAsync(CancellationToken token)
     {
         await NoteExitsAsync(token);
+        await NoteFailedStartsAsync(token);
         if (faults.Cluster.OustedVoters.Any())
         {
             await new FormerVoters(Work).RetireAsync(new(Undo, Fault.RebuildQuorum, token));
@@ -168,6 +218,8 @@ public sealed class Nemesis(
             await ApplyUndoAsync(undo.Fault, names, token);
         }
 
+        await faults.Starter.Unawaited.CompleteAsync();
+        await NoteFailedStartsAsync(token);
         await OutlastAsync(Undo, Fault.Start, [], faults.Starter.AwaitPendingAsync(token), token);
     }
 
@@ -177,6 +229,7 @@ public sealed class Nemesis(
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(token);
         limit.CancelAfter(AbortTimeout);
         faults.Starter.IsRunAborted = true;
+        await Task.WhenAll(faults.Cluster.Nodes.Select(faults.Starter.Unawaited.StopAsync));
 
         // A start that nobody waits for would read as if these nodes had come back.
         var ledger = recorder.Snapshot().Faults;
@@ -231,6 +284,7 @@ public sealed class Nemesis(
     {
         // 1. Find the nodes.
         await NoteExitsAsync(token);
+        await NoteFailedStartsAsync(token);
         await faults.Starter.RestartPendingAsync(token);
         var target = await Aim.FindAsync(index, step.Fault, step.Target, token);
         if (step is { Options: FaultOptions.Replacement { Rolling: Rolling.NodeByNode }, Runbook: null }
@@ -258,7 +312,7 @@ public sealed class Nemesis(
         }
 
         // 4. Let the pollers see returned nodes, or the next fault could not be proved to hit a node that was up.
-        if (step.Fault.IsUndo() || step.Fault.Returns())
+        if ((step.Fault.IsUndo() || step.Fault.Returns()) && step.Options is not FaultOptions.Unawaited)
         {
             var returned = target.Nodes.Where(node => (States[node.Name] & (NodeState.Down | NodeState.Isolated)) == 0);
             await StepAim.PollersAgreeAsync(() => returned.All(node => IsSeenUp(node.Node)), token);
@@ -373,6 +427,14 @@ public sealed class Nemesis(
 
     private Task NoteExitsAsync(CancellationToken token) => Exited?.RefreshAsync(token) ?? Task.CompletedTask;
 
+    private async Task NoteFailedStartsAsync(CancellationToken token)
+    {
+        foreach (var (step, failure) in faults.Starter.Unawaited.TakeFailures())
+        {
+            await OutlastAsync(step, Fault.Start, [], Task.FromException(failure), token);
+        }
+    }
+
     // The cluster is to blame for this, so the run leaves the remaining steps out and still counts its records.
     private void RequireNoExit(int index, Step step, ResolvedTarget target)
     {
@@ -409,6 +471,7 @@ public sealed class Nemesis(
     {
         var (fault, options, nodes) = (step.Fault, step.Options, target.Nodes);
         Exited?.AreRestarted = index == Undo && fault.StartsProcesses();
+        faults.Starter.Unawaited.Step = options is FaultOptions.Unawaited ? index : null;
         await faults.Cluster.ReadyAsync(fault, nodes, token);
         await faults.Open.CheckBeforeAsync(fault, nodes, token);
         recorder.Record(RequestOf(index, step, target, otherEnd) with { Due = due });
@@ -423,6 +486,7 @@ public sealed class Nemesis(
         };
         await OutlastAsync(index, fault, nodes, work, token);
         await OutlastAsync(index, Fault.Start, [], faults.Starter.AwaitPendingAsync(token), token);
+        faults.Starter.Unawaited.Step = null;
         if (index != Undo && fault.IsUndo() && nodes.Intersect(faults.Cluster.OustedVoters).Any())
         {
             await new SecondQuorumProbe(Work).WatchAsync(token);

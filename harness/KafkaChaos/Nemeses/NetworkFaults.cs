@@ -41,7 +41,7 @@ internal sealed class NetworkFaults(ICluster cluster, NodeStarter starter, NodeS
             _cuts[node].Add(CutOff.Of(cluster.Nodes, node, nodes, isolation, otherEnd));
         }
 
-        var met = await MetAsync(Fault.Isolate, nodes, rules, "dropped", token);
+        var met = await MetAsync(Fault.Isolate, nodes, rules, "dropped", isAwaited: true, token);
         foreach (var node in nodes)
         {
             recorder.Record(new FaultApplied(step, Fault.Isolate, node.Name, sent, recorder.Now, done, Proof(node, met[node], "dropped")) { At = recorder.Now, Packets = met[node].All });
@@ -59,7 +59,10 @@ internal sealed class NetworkFaults(ICluster cluster, NodeStarter starter, NodeS
     {
         var (sent, rules) = (recorder.Now, new NetworkRuleSet(step, slowness));
         var done = await Network.LayAsync(rules, nodes, toward, token);
-        var met = await MetAsync(Fault.Slow, nodes, rules, "slowed", token);
+
+        // A link to nodes that are away may have no packets until they return. The heal then has the proof.
+        var isIdle = !rules.Drops && toward?.All(other => !Runs(other) || states[other.Name].HasFlag(NodeState.Cut)) == true;
+        var met = await MetAsync(Fault.Slow, nodes, rules, "slowed", isAwaited: !isIdle, token);
         foreach (var node in nodes)
         {
             recorder.Record(new FaultApplied(step, Fault.Slow, node.Name, sent, recorder.Now, done, Proof(node, met[node], "lost"))
@@ -104,6 +107,7 @@ internal sealed class NetworkFaults(ICluster cluster, NodeStarter starter, NodeS
                 Packets = met[node].All,
                 Delayed = met[node].Delayed,
                 Undelayed = met[node].Undelayed,
+                Limited = met[node].Limited,
                 Remains = remains[node],
             });
         }));
@@ -123,7 +127,8 @@ internal sealed class NetworkFaults(ICluster cluster, NodeStarter starter, NodeS
         : "its network rules are in place; its process does not run, so no packet was affected";
 
     // Waits until every node whose process runs has met them; where they are toward some, for one that has, and the others as long as those that talk need.
-    private async Task<Dictionary<INode, PacketCounts>> MetAsync(Fault fault, IReadOnlyList<INode> nodes, NetworkRuleSet rules, string word, CancellationToken token)
+    private async Task<Dictionary<INode, PacketCounts>> MetAsync(
+        Fault fault, IReadOnlyList<INode> nodes, NetworkRuleSet rules, string word, bool isAwaited, CancellationToken token)
     {
         var (began, running) = (recorder.Now, nodes.Where(Runs).ToList());
         var (met, commands) = (nodes.ToDictionary(node => node, _ => default(PacketCounts)), (IReadOnlyList<string>)[]);
@@ -142,7 +147,7 @@ internal sealed class NetworkFaults(ICluster cluster, NodeStarter starter, NodeS
                     || (rules.Toward && rules.Bit(met.Values))
                     || without.TrueForAll(node => MayBeSilent(node, fault));
                 return new Look(
-                    without.Count == 0 || (needNotTalk && recorder.Now - began > TalkInterval),
+                    !isAwaited || without.Count == 0 || (needNotTalk && recorder.Now - began > TalkInterval),
                     string.Join("; ", without.Select(node => $"{node.Name}: {Met(met[node], word)}")));
             }, token);
         }

@@ -124,6 +124,4 @@ internal sealed class NodeStarter(SupervisedStart supervised, NodeStates states,
         var started = (await node.StateAsync(cancellationToken)).Started;
         return (recorder.OnClock(started), $"it {fault.Already}, so whether it serves shows when that is released");
     }
-
-    private sealed record Supervision(Task Task, CancellationTokenSource Cancellation);
 }

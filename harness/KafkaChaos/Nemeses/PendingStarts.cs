@@ -13,6 +13,7 @@ internal sealed class PendingStarts(ICluster cluster, NodeStates states, Recorde
     private readonly ConcurrentDictionary<string, Fault> _undos = new();
     private readonly ConcurrentDictionary<string, bool> _givenUp = new();
     private readonly ConcurrentDictionary<INode, bool> _deferred = new();
+    private readonly ConcurrentDictionary<INode, bool> _unawaited = new();
 
     // Only a step changes this, and a wait asks ten times a second.
     private volatile IReadOnlyList<string>? _cutOff;
@@ -23,7 +24,7 @@ internal sealed class PendingStarts(ICluster cluster, NodeStates states, Recorde
     /// <summary>The deferred nodes that no later fault has taken down.</summary>
     public List<INode> Waiting => [.. _deferred.Keys.Where(node => (states[node.Name] & NodeState.Down) == 0)];
 
-    public bool Contains(INode node) => _deferred.ContainsKey(node);
+    public bool Contains(INode node) => _deferred.ContainsKey(node) || _unawaited.ContainsKey(node);
 
     public void NoteRequest() => _cutOff = null;
 
@@ -86,12 +87,20 @@ internal sealed class PendingStarts(ICluster cluster, NodeStates states, Recorde
         return $"its process runs; {reason}, so the step doesn't wait for it";
     }
 
+    /// <summary>Takes note of a node that nothing is in the way of, but that its step doesn't wait for.</summary>
+    public void NoteUnawaited(INode node)
+    {
+        _unawaited[node] = true;
+        recorder.Record(new StartDeferred(node.Name, "its step has wait: nothing") { At = recorder.Now, Asked = true });
+    }
+
     public void NoteStart(INode node) => _givenUp.TryRemove(node.Name, out _);
 
     public void NoteReady(INode node)
     {
         NoteStart(node);
-        if (_deferred.TryRemove(node, out _))
+        var (wasDeferred, wasUnawaited) = (_deferred.TryRemove(node, out _), _unawaited.TryRemove(node, out _));
+        if (wasDeferred || wasUnawaited)
         {
             recorder.Record(new StartCompleted(node.Name) { At = recorder.Now });
         }

@@ -63,22 +63,29 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
     /// <summary>Whether the run is about to end, so that no undo waits for its nodes to serve.</summary>
     internal bool IsRunAborted { get; set; }
 
+    /// <summary>Whether a node has not served since a step damaged its files.</summary>
+    internal Func<INode, bool> HasDamagedFiles { get; set; } = _ => false;
+
     /// <summary>Null unless the scenario has no supervisor.</summary>
     internal ExitedNodes? Exited { get; set; }
 
     internal PendingStarts Pending { get; } = new(cluster, states, recorder);
 
+    internal UnawaitedStarts Unawaited => field ??= new(Pending);
+
     internal PendingErasures Erasures { get; } = new(recorder);
 
     /// <summary>Waits for the deferred nodes that can get ready by now.</summary>
     /// <exception cref="NotServingException">As <see cref="LaunchedAsync"/>.</exception>
-    internal Task AwaitPendingAsync(CancellationToken token) =>
-        Task.WhenAll(Pending.Waiting.Where(Pending.IsDue).Select(node => SeenAsync(node, MostEnds, token)));
+    internal Task AwaitPendingAsync(CancellationToken token) => Task.WhenAll(
+        from node in Pending.Waiting
+        where Pending.IsDue(node) && !Unawaited.IsSupervising(node)
+        select SeenAsync(node, MostEnds, token));
 
     /// <summary>Starts the deferred nodes again that have given up waiting, as a supervisor would.</summary>
     internal async Task RestartPendingAsync(CancellationToken token)
     {
-        foreach (var node in Pending.Waiting.Where(_ => Exited is null))
+        foreach (var node in Pending.Waiting.Where(node => Exited is null && !Unawaited.IsSupervising(node)))
         {
             if (!(await node.StateAsync(token)).Running)
             {
@@ -131,10 +138,19 @@ public sealed class SupervisedStart(ICluster cluster, Readiness readiness, NodeS
         var obstacles when obstacles.HasFlag(StartObstacles.StalledDisk) && most == 1 =>
             "its disk is stalled, so whether it serves shows when that is released",
         var obstacles when obstacles.HasFlag(StartObstacles.HiddenName) => AwaitNames(node),
-        var obstacles when !obstacles.HasFlag(StartObstacles.Isolation) => await ServeAsync(node, most, token),
+        var obstacles when !obstacles.HasFlag(StartObstacles.Isolation) => await ServeAsAskedAsync(node, most, token),
         _ when (await node.StateAsync(token)).Running => "its process runs; it is isolated, so whether it serves shows when it is healed",
         _ => throw await NotServingAsync(node, "its process does not run", null, null, token),
     };
+
+    // A node with damaged files is always awaited, because only then does the run know whether it refuses them.
+    private async Task<string> ServeAsAskedAsync(INode node, int most, CancellationToken token)
+    {
+        var exits = await Unawaited.StopAsync(node) ? MostEnds : most;
+        return Unawaited.Step is { } step && !HasDamagedFiles(node)
+            ? Unawaited.Supervise(step, node, background => ServeAsync(node, exits, background), token)
+            : await ServeAsync(node, exits, token);
+    }
 
     /// <summary>The nodes that nobody has waited for since the last call, because a name did not resolve.</summary>
     internal List<INode> TakeStartedWithoutNames() => [.. _withoutNames.Keys.Where(node => _withoutNames.TryRemove(node, out _))];

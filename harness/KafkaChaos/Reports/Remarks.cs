@@ -13,8 +13,13 @@ internal static class Remarks
         [.. Essential(judgement), .. VerdictWords.Notes(judgement).Select(note => $"{note}.")];
 
     /// <summary>The notes that even the shortest result has.</summary>
-    public static IEnumerable<string> Essential(Judgement judgement) =>
-        judgement.LeftOut is { } steps ? [steps, .. HowToFail(judgement)] : HowToFail(judgement);
+    public static IEnumerable<string> Essential(Judgement judgement)
+    {
+        var seed = judgement is { Verdict: Verdict.Failed, Trial.Scenario: { HasSeededRounds: true } scenario }
+            ? $"The rounds had seed {scenario.Seed}."
+            : null;
+        return new[] { judgement.LeftOut, seed }.OfType<string>().Concat(HowToFail(judgement));
+    }
 
     /// <summary>The note of a run that passed with an outage which nobody asked for; empty for any other run.</summary>
     public static IEnumerable<string> HowToFail(Judgement judgement) =>

@@ -72,7 +72,8 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
     {
         var question = section.Get(Question);
         var tags = section.Get(Tags);
-        var seed = section.Get(Seed);
+        var seed = section.Reading.Seed = section.Get(Seed)?.Value ?? UsualSeed;
+        var testsRelease = section.Reading.TestsRelease = section.Get(TestsRelease) is not null;
         var deadline = section.Get(Deadline);
         var isUnsupervised = section.Reading.Steps.Order.IsUnsupervised = section.Get(NoSupervisor) is not null;
 
@@ -132,7 +133,6 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
         var notChecked = section.Get(NotChecked);
         CheckLoad(section, load);
         CheckSupervisor(section, steps ?? []);
-        var testsRelease = section.Get(TestsRelease) is not null;
         if (testsRelease && (section.Has(RunningCluster) || section.Has(Service) || section.Reading.Migrates))
         {
             section.Error(TestsRelease, "not with a running cluster, a service or a migration; leave it out");
@@ -148,7 +148,8 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
             : new Scenario(section.Reading is { HasBothModes: true, Mode: MetadataMode.KRaft } ? $"{name}-{ModeFiles.Word(MetadataMode.KRaft)}" : name, question.Value, topology, load is null ? null : ProducerTimeouts.For(load, topology), steps, expect?.Value ?? new Expectations())
             {
                 Tags = [.. (tags?.Value ?? []).Select(tag => tag.Value).Union(section.Reading.HasBothModes ? [ModeFiles.Word(topology.IsKRaft ? MetadataMode.KRaft : MetadataMode.ZooKeeper)] : [])],
-                Seed = seed?.Value ?? UsualSeed,
+                Seed = seed,
+                HasSeededRounds = section.Reading.Steps.HasParts,
                 Deadline = deadline?.Value,
                 IsUnsupervised = isUnsupervised,
                 TestsRelease = testsRelease,

@@ -15,7 +15,7 @@ public sealed partial class ChecksPageTests
     private static readonly string[] StoredRuns =
     [
         "Services/correct", "Services/blocks", "Outages/load-outgrows-the-heap", "Rehearsals/removed-topic-setting",
-        "Defects/skipped-transaction", "Defects/watches-lost", "Defects/offsets-lost",
+        "Defects/skipped-transaction", "Defects/watches-lost", "Defects/offsets-lost", "Defects/interrupted-diff",
     ];
 
     private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "check-rules.md"));

@@ -23,6 +23,7 @@ public sealed class SlowEvidenceTests
         {
             var story = Slow(toward: null);
             Set(story, part, count, "kafka-b-1");
+            story.Change<FaultApplied>(one => one.Step == 1, one => one with { Delayed = 0 });
             Assert.That(Doubts(story), Does.StartWith("Step 1 (slow) may not have worked as asked:").And.Contains(words));
         }
     }
@@ -33,10 +34,22 @@ public sealed class SlowEvidenceTests
     public void TowardSomeOneNodeIsEnoughAndNoneIsNot(string part)
     {
         var story = Slow(Others);
+        story.Change<FaultApplied>(one => one.Step == 1, one => one with { Delayed = 0 });
         Set(story, part, 0, "kafka-b-1");
         Assert.That(Doubts(story), Is.Empty);
         Set(story, part, 0, "zookeeper-b-1");
         Assert.That(Doubts(story), Does.Contain($"no packet of zookeeper-b-1 was {part}; no packet of kafka-b-1 was {part}"));
+    }
+
+    [TestCase("delayed")]
+    [TestCase("limited")]
+    public void Link_ThatHasPacketsOnlyLater_IsProvedByItsHeal(string part)
+    {
+        var story = Slow(toward: null);
+        Set(story, part, 0, "kafka-b-1");
+        story.Change<FaultApplied>(applied => applied.Step == 1, heal => heal with { Limited = 99 });
+
+        Assert.That(Doubts(story), Is.Empty);
     }
 
     [TestCase(99, 1, true)]

@@ -64,6 +64,14 @@ internal sealed class PaperNode(Node node, PaperContainer container, string addr
         Task.FromResult<IReadOnlyList<StampedLine>>(
             [.. container.Log.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(StampedLine.Read).OfType<StampedLine>()]);
 
+    // The caller opens a log again that has ended, so that is as good as following it.
+    IAsyncEnumerable<StampedLine> INode.ReadLogAsync(DateTimeOffset since, bool follows, CancellationToken token) => container.Log
+        .Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        .Select(StampedLine.Read)
+        .OfType<StampedLine>()
+        .Where(line => line.At >= since)
+        .ToAsyncEnumerable();
+
     private static Task DoAsync(Action act)
     {
         act();

@@ -40,6 +40,7 @@ public sealed class FormatTests
     [TestCase("format-19")]
     [TestCase("format-20")]
     [TestCase("format-21")]
+    [TestCase("format-22")]
     public async Task Run_OfAnEarlierFormat_KeepsTheVerdictOfEveryFinding(string name)
     {
         var folder = Path.Combine(FirstVersion.Folder, "..", name);

@@ -73,7 +73,7 @@ public sealed class RepeatTests
     [TestCase("§{ repeat: 2 }", "steps[0].steps", "missing; expected a list of steps")]
     [TestCase("§{ steps: [ { after: 1s, kill: { zone: a } } ] }", "steps[0].repeat", "missing")]
     [TestCase("{ repeat: 2, steps: §[] }", "steps[0].steps", "empty")]
-    [TestCase("{ repeat: 2, §after: 1s, steps: [ { after: 1s, kill: { zone: a } }, { after: 1s, start: { zone: a } } ] }", "steps[0].after", "unknown key", "allowed: repeat, steps")]
+    [TestCase("{ repeat: 2, §after: 1s, steps: [ { after: 1s, kill: { zone: a } }, { after: 1s, start: { zone: a } } ] }", "steps[0].after", "unknown key", "allowed: repeat, parts, among, steps")]
     [TestCase("{ repeat: 3, steps: [ { after: 1s, kill: { zone: §d } } ] }", "steps[0].steps[0].kill.zone", "unknown zone")]
     [TestCase("{ repeat: 3, steps: [ { after: 1s, kill: §{ zone: a } } ] }", "steps[0].steps[0].kill", "all of this is down", "(in round 2 of the repetition)")]
     [TestCase("{ repeat: 3, steps: [ { after: 1s, upgrade: { node: kafka-a-1, to: §3.9.3 } } ] }", "steps[0].steps[0].upgrade.to", "kafka-a-1 runs 3.9.3", "(in round 2 of the repetition)")]

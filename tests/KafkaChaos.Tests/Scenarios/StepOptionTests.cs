@@ -96,7 +96,7 @@ public sealed class StepOptionTests
     [TestCase("{ after: 1s, within: §1s, kill: { zone: a } }", "within", "belongs to when")]
     [TestCase("{ when: quorum-whole, within: §99ms, kill: { zone: a } }", "within", "at least 100ms")]
     [TestCase("{ when: §whole, within: 1s, kill: { zone: a } }", "when", "allowed: full-in-sync, quorum-whole, every-node-serves")]
-    [TestCase("{ when: §[], within: 1s, kill: { zone: a } }", "when", "expected one of full-in-sync, quorum-whole, every-node-serves, writes-succeed, writes-as-predicted, or a map of acknowledged")]
+    [TestCase("{ when: §[], within: 1s, kill: { zone: a } }", "when", "expected one of full-in-sync, quorum-whole, every-node-serves, writes-succeed, writes-as-predicted, election")]
     [TestCase("{ when: { acknowledged: §0 }, within: 1s, kill: { zone: a } }", "when.acknowledged", "a whole number from 1")]
     [TestCase("{ when: §{}, within: 1s, kill: { zone: a } }", "when", "exactly one of acknowledged, isr-shrunk")]
     [TestCase("{ after: 1s, skew-at-most: §1, kill: { zone: a } }", "skew-at-most", "has no unit")]

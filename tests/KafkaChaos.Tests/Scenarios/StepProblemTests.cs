@@ -27,7 +27,7 @@ public sealed class StepProblemTests
     [TestCase("same-as: §outage", "same-as", "no step above this one has that name")]
     [TestCase("zone-of: { zone: §d }", "zone-of.zone", "unknown zone")]
     [TestCase("zone-of: §a", "zone-of", "expected a target such as { zone: a }")]
-    [TestCase("zone: a, §domain: site-1", "domain", "only one of node, machine, zone, domain, role, leader-of, followers-of, group-coordinator, not-group-coordinator, transaction-coordinator, output-leader, random, each, machine-of, zone-of, domain-of, same-as may stand here, and zone does")]
+    [TestCase("zone: a, §domain: site-1", "domain", "only one of node, machine, zone, domain, role, leader-of, followers-of, group-coordinator, not-group-coordinator, transaction-coordinator, output-leader, random, each, part, machine-of, zone-of, domain-of, same-as may stand here, and zone does")]
     [TestCase("zone: a, only: §broker", "only", "allowed: kafka, zookeeper")]
     [TestCase("random: §rack", "random", "unknown value", "allowed: node, machine, zone, domain")]
     [TestCase("leader-of: §order/0", "leader-of", "unknown topic", "given order;", "did you mean orders?", "allowed: orders")]

@@ -51,7 +51,7 @@ internal sealed class Interventions(Trial trial)
 
     private IEnumerable<Intervention> FinalUndos() =>
         from undo in trial.Faults.Actions
-        where undo.Step < 0 && (undo.Fault.IsUndo() || undo.Fault == Model.Fault.Kill)
+        where undo is { Step: < 0, UndoesRound: false } && (undo.Fault.IsUndo() || undo.Fault == Model.Fault.Kill)
         where undo.Nodes.Count > 0 && !trial.IsChangedByOthers
         select FinalUndo(undo.Fault, undo.Nodes, undo.Requested);
 

@@ -28,6 +28,7 @@ internal static class StepWords
         Condition.Acknowledged records => FormattableString.Invariant($"{records.Records} records are acknowledged"),
         Condition.IsrShrunk { To: null } shrunk => $"the ISR of {Partition(shrunk.Leader)} has shrunk",
         Condition.IsrShrunk shrunk => $"the ISR of {Partition(shrunk.Leader)} has shrunk to {shrunk.To}",
+        Condition.InMoment awaited => awaited.Moment.Clause + (awaited.Of is { } nodes ? $" ({Of(nodes)})" : ""),
         _ => condition.ToString(),
     };
 

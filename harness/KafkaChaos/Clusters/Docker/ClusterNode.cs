@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Docker.DotNet;
 using Docker.DotNet.Models;
 using DotNet.Testcontainers.Containers;
@@ -210,6 +211,27 @@ public sealed class ClusterNode : INode, ISandbox
         var (output, errors) = await log.ReadOutputToEndAsync(token);
         return [.. (output + errors).Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(StampedLine.Read).OfType<StampedLine>()];
     });
+
+    async IAsyncEnumerable<StampedLine> INode.ReadLogAsync(
+        DateTimeOffset since, bool follows, [EnumeratorCancellation] CancellationToken token)
+    {
+        var part = new ContainerLogsParameters
+        {
+            ShowStdout = true,
+            ShowStderr = true,
+            Timestamps = true,
+            Follow = follows,
+            Since = (since.ToUnixTimeMilliseconds() / 1000m).ToString("0.000", CultureInfo.InvariantCulture),
+        };
+        using var log = await EngineFailure.ReportAsync(() => _engine.Client.Containers.GetContainerLogsAsync(Container, part, token));
+        await foreach (var (text, _) in log.LinesAsync(token))
+        {
+            if (StampedLine.Read(text) is { } line)
+            {
+                yield return line;
+            }
+        }
+    }
 
     private Task StartContainerAsync(CancellationToken token) => EngineFailure.ReportAsync(async () =>
     {

@@ -12,6 +12,9 @@ internal sealed class FaultAction(FaultRequested request, FaultAction? parent)
 
     public int Step => request.Step;
 
+    /// <summary>Whether it ends a fault of a round that has missed its moment.</summary>
+    public bool UndoesRound { get; init; }
+
     public Fault Fault => request.Fault;
 
     public FaultKind Kind { get; } = FaultKind.Of(request.Fault);

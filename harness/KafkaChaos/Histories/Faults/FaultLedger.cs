@@ -11,7 +11,9 @@ internal sealed class FaultLedger
     private readonly List<FaultEntry> _unremoved = [];
     private readonly Dictionary<string, List<FaultEntry>> _byNode = [];
     private readonly HashSet<string> _deferred = [];
+    private readonly HashSet<int> _skipped = [];
     private int _format = HistoryFormat.Version;
+    private bool _undoesRound;
 
     public FaultLedger(params IEnumerable<HistoryEvent> events)
     {
@@ -49,6 +51,9 @@ internal sealed class FaultLedger
            group fault.Node by fault.Action into nodes
            select nodes.Key.Request with { Nodes = [.. nodes] },
     ];
+
+    /// <summary>The steps that were left out because their rounds had missed a moment.</summary>
+    public IReadOnlySet<int> Skipped => _skipped;
 
     /// <returns>Null if the run has not reached that step.</returns>
     public FaultAction? Step(int index) => _actions.Find(action => action.Step == index);
@@ -101,6 +106,10 @@ internal sealed class FaultLedger
             case FaultApplied effect:
                 AddEffect(effect);
                 break;
+            case RoundUndone round:
+                _undoesRound = true;
+                _skipped.UnionWith(Enumerable.Range(round.Step, round.Next - round.Step).Where(step => Step(step) is null));
+                break;
             case StartDeferred start:
                 _deferred.Add(start.Node);
                 break;
@@ -119,7 +128,9 @@ internal sealed class FaultLedger
 
     private void AddRequest(FaultRequested request)
     {
-        var action = new FaultAction(request, Step(request.Step) is { Kind.HasParts: true } parent ? parent : null);
+        _undoesRound &= request.Step < 0;
+        var parent = Step(request.Step) is { Kind.HasParts: true } whole ? whole : null;
+        var action = new FaultAction(request, parent) { UndoesRound = _undoesRound };
         _actions.Add(action);
         foreach (var entry in request.Nodes.Select(node => Enter(action, node)))
         {

@@ -102,6 +102,9 @@ public abstract record FaultOptions
         }
     }
 
+    /// <summary>Of an undo that doesn't wait for its nodes to serve.</summary>
+    internal sealed record Unawaited : FaultOptions;
+
     /// <summary>Of a network fault between two targets: the second; else null.</summary>
     internal Target? OtherEnd => (this as Slowness)?.Toward ?? (this as Isolation)?.Others;
 

@@ -41,6 +41,8 @@ internal sealed class Sentences(NotableChange story)
         LeadersElected election => [new(election.Sent, OfElection(election))],
         TopicPrefilled fill => [new(one.At, $"{fill.Topic} is prefilled")],
         NodeLeftDown exited => [new(one.At, $"{exited.Node} stays down, because there is no supervisor")],
+        RoundUndone round => [new(one.At, $"step {round.Step + 1} has missed its moment, so its round is undone")],
+        StartDeferred { Asked: true } => [],
         StartDeferred start => [new(one.At, $"{start.Node} can't get ready yet: {Printable.Line(start.Reason)}")],
         StartGivenUp start => [new(one.At, $"{start.Node} did not get ready, and the run goes on without it")],
         VoterErased erased => [new(one.At, $"the old metadata of {erased.Node} is erased")],

@@ -11,14 +11,14 @@ internal sealed class StepBoard(IReadOnlyList<Step> steps, FaultLedger faults)
 
     public IReadOnlyList<Step> Steps { get; } = steps;
 
-    public int Taken => faults.Steps.Count() + _withoutNodes.Count;
+    public int Taken => faults.Steps.Count() + _withoutNodes.Count + faults.Skipped.Count;
 
     /// <summary>The nodes or the producer that a step went to; null if it was not taken yet.</summary>
     public IReadOnlyList<string>? SubjectsOf(int step) => faults.Step(step)?.Nodes ?? _withoutNodes.GetValueOrDefault(step);
 
     /// <summary>Whether it is settled for each of its nodes.</summary>
-    public bool IsDone(int step) =>
-        faults.Step(step)?.Entries.TrueForAll(entry => entry.Settled is not null) ?? _withoutNodes.ContainsKey(step);
+    public bool IsDone(int step) => faults.Skipped.Contains(step)
+        || (faults.Step(step)?.Entries.TrueForAll(entry => entry.Settled is not null) ?? _withoutNodes.ContainsKey(step));
 
     /// <summary>Whether an end of the node's process was asked for, and is not settled yet.</summary>
     public bool IsBeingKilled(string node) =>

@@ -82,7 +82,9 @@ internal sealed class StepLog(ScenarioDraft draft)
     public Await ReadWait(YamlMap request)
     {
         var anyNode = YamlEdit.Set(YamlEdit.Map(null), "random", _ => StepJson.Word("node"));
-        return Validated(draft.With([], YamlEdit.Set(request, "kill", _ => anyNode))).When!;
+        var step = Validated(draft.With([], YamlEdit.Set(request, "kill", _ => anyNode)));
+        const string TooShort = "a moment is over before your next request comes; aim at it in a scenario's step";
+        return step.Moment is null ? step.When! : throw new ScenarioException([Problem.Of(StepJson.Source, TooShort)]);
     }
 
     /// <summary>Adds the step that was read last.</summary>

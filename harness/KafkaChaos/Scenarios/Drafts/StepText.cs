@@ -64,8 +64,25 @@ internal static class StepText
         Condition.Acknowledged wanted => YamlText.Map([("acknowledged", $"{wanted.Records}")]),
         Condition.IsrShrunk { To: null } shrunk => YamlText.Map([("isr-shrunk", Partition(shrunk.Leader))]),
         Condition.IsrShrunk shrunk => YamlText.Map([("isr-shrunk", Partition(shrunk.Leader)), ("to", $"{shrunk.To}")]),
+        Condition.NamedMoment { Of: null } moment => moment.Name,
+        Condition.InMoment moment => YamlText.Map(EntriesOf(moment)),
         _ => throw new ArgumentOutOfRangeException(nameof(condition), condition, "no scenario can name this condition"),
     };
+
+    private static IEnumerable<(string Key, string Value)> EntriesOf(Condition.InMoment awaited)
+    {
+        var line = awaited as Condition.LoggedLine;
+        yield return line is null ? ("moment", awaited.Moment.Name) : ("log", YamlText.Word(line.Text));
+        if (line?.Until is { } until)
+        {
+            yield return ("until", YamlText.Word(until));
+        }
+
+        if (awaited.Of is { } nodes)
+        {
+            yield return ("of", YamlText.Map(Where(nodes)));
+        }
+    }
 
     private static string Partition(Target leader) =>
         leader is Target.LeaderOf ? Where(leader).Single().Value : YamlText.Map(Where(leader));

@@ -43,6 +43,11 @@ internal sealed class Reading(string file)
     /// <summary>Whether steps are taken by a runbook, so that the nodes are launched as the deployment says.</summary>
     internal bool FollowsRunbook { get; set; }
 
+    /// <summary>Whether the scenario has <c>tests: release</c>.</summary>
+    internal bool TestsRelease { get; set; }
+
+    internal int Seed { get; set; }
+
     /// <summary>Null until the zones are read, and where they cannot be.</summary>
     internal Places? Places { get; set; }
 

@@ -74,6 +74,11 @@ internal sealed class ServiceStepReader : SectionReader<ServiceStep>
             return null;
         }
 
+        if (when?.Condition is Condition.InMoment)
+        {
+            section.Error(StepReader.When, "only a step that breaks nodes can aim at a moment; wait for a condition");
+        }
+
         var steps = section.Reading.Steps;
         foreach (var error in Errors(steps.OfService, step, section.Reading.Service!.MayExit))
         {

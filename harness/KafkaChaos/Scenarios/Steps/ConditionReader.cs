@@ -6,11 +6,14 @@ namespace KafkaChaos.Scenarios;
 internal sealed class ConditionReader() : EitherReader<Condition>(Word, Map)
 {
     private static readonly Reader<Condition> Word = Words.Choice<Condition>(
+    [
         ("full-in-sync", new Condition.FullInSync()),
         ("quorum-whole", new Condition.QuorumWhole()),
         ("every-node-serves", new Condition.EveryNodeServes()),
         ("writes-succeed", new Condition.WritesSucceed()),
-        ("writes-as-predicted", new Condition.WritesAsPredicted()));
+        ("writes-as-predicted", new Condition.WritesAsPredicted()),
+        .. ProtocolMoment.All.Select(moment => (moment.Name, new Condition.NamedMoment(moment.Name))),
+    ]);
 
     private static readonly SectionReader<Condition> Map = new ConditionMapReader();
 
@@ -40,21 +43,23 @@ internal sealed class ConditionMapReader : SectionReader<Condition>
     private static readonly Field<int> To = new(
         "to", Units.Count(1, int.MaxValue), "With isr-shrunk: the most replicas that may be left in the ISR.");
 
-    internal override IReadOnlyList<Field> Fields { get; } = [Records, Shrunk, To];
+    internal override IReadOnlyList<Field> Fields { get; } =
+        [Records, Shrunk, To, MomentFields.Named, MomentFields.Log, MomentFields.Until, MomentFields.Of];
 
-    internal override IReadOnlyList<Field> ExactlyOneOf { get; } = [Records, Shrunk];
+    internal override IReadOnlyList<Field> ExactlyOneOf { get; } = [Records, Shrunk, MomentFields.Named, MomentFields.Log];
 
     protected override Condition? Build(Section section)
     {
         var (records, leader, to) = (section.Get(Records), section.Get(Shrunk)?.Value, section.Get(To)?.Value);
-        if (section.Has(To) && section.Has(Records))
+        var moment = MomentFields.Read(section);
+        if (section.Has(To) && !section.Has(Shrunk) && ExactlyOneOf.Any(section.Has))
         {
             section.Error(To, $"belongs to {Shrunk.Name}; leave it out");
         }
 
         if (leader is null)
         {
-            return records is null ? null : new Condition.Acknowledged(records.Value);
+            return records is null ? moment : new Condition.Acknowledged(records.Value);
         }
 
         if (PartitionReader.ReplicationOf(leader, section.Reading) is { } replicas && to >= replicas)

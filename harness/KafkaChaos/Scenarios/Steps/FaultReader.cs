@@ -32,6 +32,7 @@ internal class FaultReader(params IReadOnlyList<Field> own) : SectionReader<Aime
         { Needs: Ability.Members } => new MemberReader(kind.Fault),
         { IsRolling: true } => new ReplacementReader(kind),
         { ShutsDown: true } => new ShutdownReader(),
+        { IsUndo: true } => new UndoReader(),
         _ => new FaultReader(),
     };
 
@@ -89,6 +90,27 @@ internal sealed class ShutdownReader() : FaultReader(Grace)
 
     internal override IEnumerable<(string Key, string Value)> Write(FaultOptions options) =>
         [(Grace.Name, StepText.Duration(((FaultOptions.Shutdown)options).Grace))];
+}
+
+/// <summary>Reads any undo, such as <c>start:</c> or <c>heal:</c>.</summary>
+internal sealed class UndoReader() : FaultReader(Wait)
+{
+    private static readonly Field<bool> Wait = new(
+        "wait",
+        Words.Choice(("nothing", true)),
+        "With nothing, the next step can hit the nodes while they start or catch up. Otherwise, it waits until they serve.");
+
+    protected override FaultOptions? Options(Section section, Target? target)
+    {
+        if (section.Has(Wait) && section.Reading.Running is not null)
+        {
+            section.Error(Wait, "in a running cluster, every undo waits for its nodes; leave it out");
+        }
+
+        return section.Get(Wait) is null ? null : new FaultOptions.Unawaited();
+    }
+
+    internal override IEnumerable<(string Key, string Value)> Write(FaultOptions options) => [(Wait.Name, "nothing")];
 }
 
 /// <summary>Reads <c>isolate:</c>.</summary>

@@ -32,7 +32,7 @@ internal sealed class RepeatReader(StepItemReader item) : SectionReader<IReadOnl
 
     private readonly Field<IReadOnlyList<Placed<IReadOnlyList<Step>>>> steps = new("steps", new ListReader<IReadOnlyList<Step>>("steps", item), "What each round does, in order.", Required: true);
 
-    internal override IReadOnlyList<Field> Fields => [Repeat, steps];
+    internal override IReadOnlyList<Field> Fields => [Repeat, RoundParts.Parts, RoundParts.Among, steps];
 
     internal override string Expected => "a repetition such as { repeat: 3, steps: [...] }";
 
@@ -41,11 +41,12 @@ internal sealed class RepeatReader(StepItemReader item) : SectionReader<IReadOnl
         var reading = section.Reading;
         var unrolled = new List<Step>();
         var rounds = (section.Get(Repeat)?.Value ?? new Rounds(1)).Of(reading.Places);
+        var parts = RoundParts.Read(section);
         var errors = reading.Problems.Errors;
         for (var round = 1; round <= rounds.Count && reading.Problems.Errors == errors; round++)
         {
-            reading.Steps.EnterRound(round, rounds[round - 1]);
-            unrolled.AddRange((section.Get(steps)?.Value ?? []).SelectMany(read => read.Value));
+            reading.Steps.EnterRound(round, rounds[round - 1], parts?.InRound(round - 1) ?? []);
+            unrolled.AddRange(ReadRound(section));
             reading.Steps.LeaveRound();
             if (reading.Steps.Count > StepsSoFar.Most)
             {
@@ -55,5 +56,35 @@ internal sealed class RepeatReader(StepItemReader item) : SectionReader<IReadOnl
         }
 
         return unrolled;
+    }
+
+    // A scenario that tests a release undoes all faults when a round misses its moment, so no fault may span rounds.
+    private List<Step> ReadRound(Section section)
+    {
+        var soFar = section.Reading.Steps;
+        var brokenBefore = soFar.Order.Broken;
+        var round = (section.Get(steps)?.Value ?? []).SelectMany(read => read.Value).ToList();
+        if (!section.Reading.TestsRelease || !round.Exists(AimsInThisRound))
+        {
+            return round;
+        }
+
+        if (brokenBefore.Concat(soFar.Order.Broken).FirstOrDefault() is { } broken)
+        {
+            var when = brokenBefore.Count > 0 ? "begins" : "ends";
+            section.Error(steps, $"a round with a moment may be cut short, but {broken} has a fault when it {when}; undo that");
+        }
+
+        return round.ConvertAll(step => AimsInThisRound(step) ? WithRoundEnd(step, soFar) : step);
+
+        static bool AimsInThisRound(Step step) => step is { Moment: not null, RoundEnd: null };
+    }
+
+    private static Step WithRoundEnd(Step step, StepsSoFar soFar)
+    {
+        var inRound = step with { RoundEnd = soFar.Count };
+        soFar.Places.Remove(step, out var place);
+        soFar.Places[inRound] = place!;
+        return inRound;
     }
 }

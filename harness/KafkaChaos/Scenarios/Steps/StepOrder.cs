@@ -29,6 +29,9 @@ internal sealed class StepOrder
     /// <summary>Whether any node may have exited after a fault, so that a start needs no kill.</summary>
     internal bool IsUnsupervised { get; set; }
 
+    /// <summary>The nodes, or the choices of a run, that surely have a fault now.</summary>
+    internal IReadOnlyList<string> Broken => doubtful ? [] : surely.In(~NodeState.Well);
+
     /// <summary>A step could not be read: from here on nothing is refused.</summary>
     internal void Doubt() => doubtful = true;
 

@@ -168,6 +168,11 @@ internal sealed class StepReader : SectionReader<Step>
             section.Error(When, "the topology has no broker, so this says nothing; wait for quorum-whole or every-node-serves");
         }
 
+        if (when?.Value is Condition.InMoment moment && MomentFields.Objection(moment, section.Reading) is { } objection)
+        {
+            section.Error(When, objection);
+        }
+
         return when is null || within is null ? null : new Await(when.Value, within.Value);
     }
 }

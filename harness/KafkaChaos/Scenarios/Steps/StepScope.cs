@@ -19,6 +19,9 @@ internal sealed class StepScope(StepScope? outer, int round)
     /// <summary>The place of that kind whose round the nearest repetition is in; null outside of one for each such place.</summary>
     internal string? This(Unit unit) => Place is { } place && place.Unit == unit ? place.Name : outer?.This(unit);
 
+    /// <summary>The node that plays each part in this round, and in those around it.</summary>
+    internal IReadOnlyDictionary<string, string> Parts { get; init; } = new Dictionary<string, string>();
+
     /// <summary>The names that are seen from here, nearest first.</summary>
     internal IEnumerable<string> Names => own.Keys.Concat(outer?.Names ?? []).Distinct();
 

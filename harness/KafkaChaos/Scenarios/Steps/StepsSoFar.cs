@@ -37,6 +37,9 @@ internal sealed class StepsSoFar
     /// <summary>How many steps were read, repetitions unrolled.</summary>
     internal int Count { get; set; }
 
+    /// <summary>Whether a repetition has parts, whose nodes the seed chooses.</summary>
+    internal bool HasParts { get; set; }
+
     /// <summary>Whether a repetition was refused already for having too many.</summary>
     internal bool Refused { get; set; }
 
@@ -67,7 +70,9 @@ internal sealed class StepsSoFar
 
     /// <param name="round">From 1.</param>
     /// <param name="place">What the round is for, in a repetition for each place.</param>
-    internal void EnterRound(int round, (Unit Unit, string Name)? place) => Scope = new StepScope(Scope, round) { Place = place };
+    /// <param name="parts">The node of each of its own parts.</param>
+    internal void EnterRound(int round, (Unit Unit, string Name)? place, IReadOnlyDictionary<string, string> parts) =>
+        Scope = new(Scope, round) { Place = place, Parts = parts.UnionBy(Scope.Parts, part => part.Key).ToDictionary() };
 
     internal void LeaveRound() => Scope = Scope.Outer!;
 }

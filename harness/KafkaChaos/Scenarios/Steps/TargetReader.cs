@@ -49,6 +49,9 @@ internal sealed class TargetReader : SectionReader<Target>
         Words.Choice(("node", Unit.Node), ("machine", Unit.Machine), ("zone", Unit.Zone), ("domain", Unit.Domain), ("site", Unit.Domain)),
         "The one whose round it is, in repeat: each-zone and the like.");
 
+    private static readonly Field<IReadOnlyList<Placed<string>>> Part = new(
+        "part", new NamesReader("a part or a list of parts"), "The nodes that play these parts of a repetition in this round.");
+
     private static readonly Field<string> SameAs = new("same-as", Words.Text("the name of an earlier step"),
         "The nodes of the earlier step with this name. Undo a fault with it, because a role moves during the "
         + "outage.");
@@ -71,7 +74,7 @@ internal sealed class TargetReader : SectionReader<Target>
         ExactlyOneOf =
         [
             Node, Machine, Zone, Domain, RoleField, LeaderOf, FollowersOf, .. CoordinatorFields.All, OutputLeaderField.Field,
-            Random, Each, machineOf, zoneOf, domainOf, SameAs,
+            Random, Each, Part, machineOf, zoneOf, domainOf, SameAs,
         ];
         Fields = [.. ExactlyOneOf, Only];
     }
@@ -123,6 +126,7 @@ internal sealed class TargetReader : SectionReader<Target>
             _ when followed is not null => new Target.FollowersOf(followed.Value),
             _ when random is not null => new Target.Random(random.Value),
             _ when each is not null => ThisRounds(each.Value, section),
+            _ when section.Has(Part) => Players(section),
             _ when onMachineOf is not null => new Target.MachineOf(onMachineOf.Value),
             _ when inZoneOf is not null => new Target.ZoneOf(inZoneOf.Value),
             _ when inDomainOf is not null => new Target.DomainOf(inDomainOf.Value),
@@ -148,6 +152,18 @@ internal sealed class TargetReader : SectionReader<Target>
             Unit.Zone => new Target.Zones([name]),
             _ => new Target.Domains([name]),
         };
+    }
+
+    private static Target.Nodes? Players(Section section)
+    {
+        var players = section.Reading.Steps.Scope.Parts;
+        if (players.Count == 0)
+        {
+            section.Error(Part, "stands only in a repetition with parts");
+            return null;
+        }
+
+        return Known(section, Part, [.. players.Keys]) is { } parts ? new([.. parts.Select(part => players[part])]) : null;
     }
 
     private static Target.SameAs? Earlier(Section section)

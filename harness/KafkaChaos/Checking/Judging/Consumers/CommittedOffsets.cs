@@ -1,5 +1,6 @@
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
 
@@ -18,7 +19,8 @@ internal sealed record CommittedOffsetsFact(Verdict Verdict, IReadOnlyList<IdleG
 
 /// <summary>
 /// Only with <see href="releases.md#the-load"><c>tests: release</c></see>. Fails if a group has no offset at the end,
-/// or a lower one than its last acknowledged commit. Inconclusive if a coordinator doesn't answer.
+/// or a lower one than its last acknowledged commit. Inconclusive if a coordinator doesn't answer, or if the steps take
+/// every broker down and yet no coordinator changes.
 /// </summary>
 /// <group>Records</group>
 /// <events>
@@ -53,5 +55,14 @@ internal static class CommittedOffsets
             return timeline.StateAt(partition, commit.At) is { } before
                 && timeline.StatesAfter(partition, commit.At).Any(later => later.Leader != before.Leader);
         });
+    }
+
+    /// <summary>Whether the steps take every broker down at some time, so that a coordinator is sure to be among them.</summary>
+    public static bool MustBeLoaded(Scenario scenario)
+    {
+        var targets = new StepTargets(scenario.Topology);
+        var lost = scenario.Steps.SelectMany(step =>
+            targets.Take(step) is [var nodes] && (step.Fault.TakesDown() || step.Fault.Returns()) ? nodes : []);
+        return scenario.TestsCoordinators && !scenario.Topology.Brokers.Except(lost).Any();
     }
 }

@@ -41,7 +41,8 @@ internal static class Bite
 {
     public const string Property = "bite";
 
-    public static IEnumerable<Fact> Check(Trial trial) => trial.Scenario.Steps.Select((_, index) => Check(trial, index));
+    public static IEnumerable<Fact> Check(Trial trial) =>
+        Enumerable.Range(0, trial.Scenario.Steps.Count).Except(trial.Faults.Skipped).Select(index => Check(trial, index));
 
     private static Fact Check(Trial trial, int index)
     {

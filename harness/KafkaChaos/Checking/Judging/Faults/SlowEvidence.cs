@@ -34,7 +34,7 @@ internal static class SlowEvidence
     {
         var uncounted = applied.Where(fault => PacketsOf(fault, effect) is null);
         var running = applied.Where(fault => Timeline.Of(trial).IsUp(fault.Node, fault.Sent)).ToList();
-        var unaffected = running.FindAll(fault => PacketsOf(fault, effect) == 0);
+        var unaffected = running.FindAll(fault => PacketsOf(fault, effect) == 0 && !AffectedLater(trial, fault, effect));
 
         // Not every node talks to those that the step is toward, but some node does.
         var isProvedByOthers = slowness.Toward is not null && unaffected.Count < running.Count;
@@ -44,6 +44,12 @@ internal static class SlowEvidence
             .. unaffected.Where(_ => !isProvedByOthers).Select(fault => new ProofGap.NoPacketAffected(fault.Node, effect)),
         ];
     }
+
+    // A heal counts the packets of all rules on its node, so it proves a slow link only if that was the only one.
+    private static bool AffectedLater(Trial trial, FaultApplied fault, PacketEffect effect) =>
+        trial.Faults.EntryOf(fault).Removal is { Applied: { } heal } removal
+        && removal.Ended.Count(ended => ended.Fault == Fault.Slow) == 1
+        && PacketsOf(heal, effect) > 0;
 
     private static long? PacketsOf(FaultApplied fault, PacketEffect effect) => effect switch
     {

@@ -18,6 +18,8 @@ namespace KafkaChaos.Checking;
 /// except behind a <see href="faults.md#a-firewall">firewall</see>. A majority that waits for its disks for longer than
 /// an election fails, unless the scenario asks for damage. A leader with a stalled disk may go on leading. If all
 /// ZooKeeper voters were wiped at once, Kafka's metadata is gone, and the check fails.</para>
+/// <para>With <c>tests: release</c>, and unless the scenario says that the quorum survives or is lost, stalled disks may
+/// stop it, and a fault that is too short to test it leaves the verdict alone.</para>
 /// <para>An election ends with the first successful write, because ZooKeeper's <c>LEADER ELECTION TOOK</c> omits
 /// detection and synchronization.</para>
 /// </summary>
@@ -86,7 +88,8 @@ internal static class Quorum
     private static bool MayWaitForDisks(Trial trial, QuorumOutcome outcome)
     {
         var lasted = (outcome.Undone ?? Timeline.Of(trial).Ended) - outcome.Decisive.QuorumLost();
-        return lasted <= outcome.ElectionTime || (trial.Scenario.Expect.AsksForDamage && trial.Expect.QuorumSurvives == false);
+        var isAskedFor = trial.Scenario.Expect.AsksForDamage && trial.Expect.QuorumSurvives == false;
+        return lasted <= outcome.ElectionTime || isAskedFor || Outcomes.Of(trial).AreIntended;
     }
 
     // A rebuild restarts the voters of a quorum that is lost already. Its own check judges whether that helped.

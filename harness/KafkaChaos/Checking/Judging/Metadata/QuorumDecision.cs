@@ -14,6 +14,10 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
 
     private Span Wait => new(outcome.From, outcome.From + (outcome.Took ?? outcome.Watched));
 
+    // A scenario that tests a release cuts recoveries short on purpose. It asks nothing of the quorum unless it says so.
+    private Verdict WithoutTest =>
+        trial.Scenario is { TestsRelease: true, Expect.QuorumSurvives: null } ? Verdict.Passed : Verdict.Inconclusive;
+
     public QuorumFact Decide()
     {
         if (DecideWithoutElection() is { } decided)
@@ -27,7 +31,7 @@ internal sealed class QuorumDecision(Trial trial, QuorumOutcome outcome, bool? m
             // Another fault may keep the quorum away after this one is undone.
             return outcome.LeftMajority && mustSurvive == true && outcome.Took > _limit
                 ? TooLate()
-                : Found(Verdict.Inconclusive, QuorumCase.UndoneTooSoon) with { NotTested = true, When = Wait };
+                : Found(WithoutTest, QuorumCase.UndoneTooSoon) with { NotTested = true, When = Wait };
         }
 
         if (!(mustSurvive ?? accepted))

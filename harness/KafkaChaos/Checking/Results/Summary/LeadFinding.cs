@@ -37,7 +37,8 @@ internal static class LeadFinding
             _ => worst.OrderBy(finding => RankOf(finding).AmongLosses ?? int.MaxValue)
                 .ThenBy(finding => RankOf(finding).AmongCorruptions ?? int.MaxValue)
                 .ThenByDescending(finding => finding.BreaksGuarantee)
-                .ThenByDescending(finding => finding.Fact is RebuildFact or RecoveryFact { Case: RecoveryCase.NotReady })
+                .ThenByDescending(finding =>
+                    finding.Fact is RebuildFact or RecoveryFact { Case: RecoveryCase.NotReady or RecoveryCase.CrashLoop })
                 .ThenByDescending(finding => finding.Fact?.IsLimitStated == true)
                 .ThenBy(finding => RankOf(finding).AmongOutages ?? int.MaxValue)
                 .FirstOrDefault(),

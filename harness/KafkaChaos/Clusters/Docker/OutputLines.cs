@@ -1,8 +1,7 @@
 using System.Runtime.CompilerServices;
 using Docker.DotNet;
-using KafkaChaos.Clusters;
 
-namespace KafkaChaos.Extensions.Services;
+namespace KafkaChaos.Clusters;
 
 /// <summary>Reads what a container or a command prints, line by line and in bounded memory.</summary>
 internal static class OutputLines

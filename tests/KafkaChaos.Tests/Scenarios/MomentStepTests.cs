@@ -1,0 +1,110 @@
+using KafkaChaos.Model;
+using KafkaChaos.Scenarios;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Scenarios;
+
+/// <summary>Steps that aim at a moment, undos that don't wait, and rounds whose nodes play parts.</summary>
+internal sealed class MomentStepTests
+{
+    private const string Kill = "{ after: 1s, kill: { part: first } }";
+    private const string AtElection = "{ when: election, within: 5s, kill: { part: second } }";
+    private const string StartBoth = "{ after: 1s, start: { part: [first, second] } }";
+
+    [TestCase("election")]
+    [TestCase("{ moment: diff, of: { zone: [a] } }")]
+    [TestCase("{ log: 'a: [b] #c', until: '\"done\"', of: { role: controller } }")]
+    public void Moment_Written_IsReadAsTheSame(string condition)
+    {
+        var written = StepText.Of(Read(Sample.Steps($"{{ when: {condition}, within: 5s, kill: {{ zone: a }} }}")).Steps[0]);
+
+        var step = Read(Sample.Steps(written)).Steps[0];
+
+        Assert.That(step.Moment, Is.Not.Null);
+        Assert.That(StepText.Of(step), Is.EqualTo(written));
+        Assert.That(step.Moment.Of is not null, Is.EqualTo(condition.Contains("of:", StringComparison.Ordinal)));
+    }
+
+    [TestCase("{ moment: §elektion }", "when.moment", "did you mean election?")]
+    [TestCase("{ moment: diff, until: §done }", "when.until", "belongs to log")]
+    [TestCase("{ acknowledged: 5, of: §{ zone: a } }", "when.of", "belongs to moment or log")]
+    [TestCase("{ moment: diff, to: §2 }", "when.to", "belongs to isr-shrunk")]
+    [TestCase("§{ moment: diff, of: { node: kafka-a-1 } }", "when", "only ZooKeeper servers have the moment diff")]
+    [TestCase("§{ moment: log-loading, of: { role: zookeeper-leader } }", "when", "only brokers")]
+    public void Moment_ThatNoRunCouldSee_IsRefused(string condition, string key, string words) => Sample.HasOneProblem(
+        Sample.Steps($"{{ when: {condition}, within: 5s, kill: {{ zone: a }} }}"), $"steps[0].{key}", words);
+
+    [TestCase("3.4.14", "diff", ExpectedResult = false)]
+    [TestCase("3.4.14", "election", ExpectedResult = true)]
+    [TestCase("3.5.10", "diff", ExpectedResult = true)]
+    public bool Moment_OnAnOldZooKeeper_IsValidOnlyIfThatLogsItsEnd(string version, string moment)
+    {
+        var text = Sample.Steps($"{{ when: {moment}, within: 5s, kill: {{ zone: a }} }}");
+        return Sample.Read(text.Replace("3.9.4", version, StringComparison.Ordinal)).Scenario is not null;
+    }
+
+    [Test]
+    public void WaitNothing_OnEveryUndo_IsAnOptionThatIsWrittenAgain()
+    {
+        var written =
+            from undo in FaultKind.Undos
+            let step = new Step(null, TimeSpan.Zero, undo.Fault, Target.Zone("a")) { Options = new FaultOptions.Unawaited() }
+            select StepText.Of(step);
+        var start = Read(Sample.With("same-as: outage", "same-as: outage, wait: nothing")).Steps[1];
+
+        Assert.That(written.ToList(), Has.Count.EqualTo(8).And.All.Contains("wait: nothing"));
+        Assert.That(start.Options, Is.TypeOf<FaultOptions.Unawaited>());
+    }
+
+    [Test]
+    public void Parts_InSixRoundsOfThreeNodes_HaveEveryOrder()
+    {
+        var steps = Read(Rounds(6, "", Kill, AtElection, StartBoth)).Steps;
+
+        var casts = steps.Chunk(3).Select(round => (First: NodeOf(round[0]), Second: NodeOf(round[1]))).ToList();
+
+        Assert.That(casts, Is.Unique.And.Count.EqualTo(6));
+        Assert.That(casts.Take(3).Select(cast => cast.First), Is.Unique.And.All.StartsWith("zookeeper"));
+    }
+
+    [Test]
+    public void Parts_OfOtherSeeds_BeginWithEveryNode()
+    {
+        var first = Enumerable.Range(1, 20).Select(seed => NodeOf(Read(Rounds(1, $"seed: {seed}", Kill)).Steps[0]));
+
+        Assert.That(first.Distinct().Count(), Is.EqualTo(3));
+    }
+
+    [TestCase("parts: §[a, b, c], among: { zone: a }", "part: a", "parts", "there are only 2")]
+    [TestCase("parts: [a], among: §{ role: controller }", "part: a", "among", "only a run can tell")]
+    [TestCase("among: §{ zone: a }", "zone: a", "among", "belongs to parts")]
+    [TestCase("parts: [old]", "part: §odl", "steps[0].kill.part", "allowed: old")]
+    public void Parts_ThatCannotBePlayed_AreRefused(string parts, string target, string key, string words) => Sample.HasOneProblem(
+        Sample.Steps($"{{ repeat: 1, {parts}, steps: [{{ after: 1s, kill: {{ {target} }} }}] }}"), $"steps[0].{key}", words);
+
+    [TestCase("tests: release", 3, 6)]
+    [TestCase("", null, null)]
+    public void Round_WithAMoment_CanBeCutShortOnlyInATestOfARelease(string key, int? first, int? second)
+    {
+        var steps = Read(Rounds(2, key, Kill, AtElection, StartBoth)).Steps;
+
+        Assert.That(steps.Select(step => step.RoundEnd), Is.EqualTo([null, first, null, null, second, null]));
+    }
+
+    [Test]
+    public void Round_ThatLeavesAFaultBehind_IsRefusedInATestOfARelease() => Assert.That(
+        Sample.Read(Rounds(1, "tests: release", Kill, AtElection)).Problems.Single().Message,
+        Does.Contain("has a fault when it ends"));
+
+    private static string Rounds(int count, string key, params string[] steps) => $"{key}\n" + Sample.Steps(
+        $"{{ repeat: {count}, parts: [first, second], among: {{ role: voters }}, steps: [{string.Join(", ", steps)}] }}");
+
+    private static string NodeOf(Step step) => ((Target.Nodes)step.Target).Names.Single();
+
+    private static Scenario Read(string text)
+    {
+        var read = Sample.Read(text);
+        Assert.That(read.Problems, Is.Empty);
+        return read.Required;
+    }
+}
