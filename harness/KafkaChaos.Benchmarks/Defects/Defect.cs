@@ -10,12 +10,9 @@ namespace KafkaChaos.Benchmarks;
 /// <param name="Harms">The checks for the harm that it can do. A failure of any other is no catch.</param>
 internal sealed record Defect(string Name, string Scenario, params IReadOnlyList<string> Harms)
 {
-    /// <summary>The scenarios for real bugs.</summary>
-    public const string RecoveringZooKeeper = "break-recovering-voters-zookeeper-only";
-    public const string RecoveringKRaft = "break-recovering-voters-kraft";
-    public const string RecoveringKafka = "break-recovering-replicas";
-    public const string RecoveringKafkaOnKRaft = $"{RecoveringKafka}-kraft";
-
+    private const string RecoveringZooKeeper = ReleaseVariant.OfRecoveringZooKeeper;
+    private const string RecoveringKafka = ReleaseVariant.OfRecoveringReplicas;
+    private const string RecoveringKafkaOnKRaft = $"{RecoveringKafka}-kraft";
     private const string ZooKeeper = ReleaseVariant.OfZooKeeper;
     private const string Kafka = ReleaseVariant.OfReplicas;
     private const string KafkaOnKRaft = $"{Kafka}-kraft";

@@ -16,12 +16,11 @@ internal static class ReleaseRow
         var endsOnKRaft = today.IsKRaft || stages.Any(stage => stage.Migration is not null);
         var after = upgraded.Aggregate(layout.Topology, (software, release) => With(software, release, today));
         var changed = upgraded.Select(release => release.Kind).ToHashSet();
-        string?[] names =
-        [
-            changed.Contains(NodeKind.Kafka) ? ReleaseVariant.OfReplicas : null,
-            endsOnKRaft ? ReleaseVariant.OfKRaft : changed.Contains(NodeKind.ZooKeeper) ? ReleaseVariant.OfZooKeeper : null,
-        ];
-        return [.. names.OfType<string>().Select(Item)];
+        string[] ofBrokers = changed.Contains(NodeKind.Kafka) ? [ReleaseVariant.OfReplicas, ReleaseVariant.OfRecoveringReplicas] : [];
+        string[] ofVoters = endsOnKRaft ? [ReleaseVariant.OfKRaft, ReleaseVariant.OfRecoveringKRaft]
+            : changed.Contains(NodeKind.ZooKeeper) ? [ReleaseVariant.OfZooKeeper, ReleaseVariant.OfRecoveringZooKeeper]
+            : [];
+        return [.. ofBrokers.Concat(ofVoters).Select(Item)];
 
         BatchItem Item(string name)
         {

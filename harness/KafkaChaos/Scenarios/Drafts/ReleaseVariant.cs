@@ -11,12 +11,16 @@ internal static class ReleaseVariant
     public const string OfReplicas = "break-unequal-replicas";
     public const string OfZooKeeper = "break-unequal-voters-zookeeper-only";
     public const string OfKRaft = "break-unequal-voters-kraft";
+    public const string OfRecoveringReplicas = "break-recovering-replicas";
+    public const string OfRecoveringZooKeeper = "break-recovering-voters-zookeeper-only";
+    public const string OfRecoveringKRaft = "break-recovering-voters-kraft";
 
     private static readonly string[] Software = ["kafka", "zookeeper"];
     private static readonly string[] TakenKeys = ["version", "image"];
 
     /// <summary>The built-in ones.</summary>
-    public static IReadOnlyList<string> Names { get; } = [OfReplicas, OfZooKeeper, OfKRaft];
+    public static IReadOnlyList<string> Names { get; } =
+        [OfReplicas, OfZooKeeper, OfKRaft, OfRecoveringReplicas, OfRecoveringZooKeeper, OfRecoveringKRaft];
 
     /// <returns>Null if the team runs the software that the scenario tests, in the same mode.</returns>
     public static string? Objection(Topology own, Topology team) => own switch

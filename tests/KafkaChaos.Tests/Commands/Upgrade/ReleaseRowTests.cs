@@ -38,7 +38,7 @@ internal sealed class ReleaseRowTests
         var items = BatchVariants.WithLeadingBrokers(SuiteOn(topology));
 
         var run = items.Where(item => item.Skipped is null).Select(item => item.Read.Required).ToList();
-        Assert.That(run.Select(Describe), Is.EqualTo(expected));
+        Assert.That(run.Select(Describe), Is.EquivalentTo(Twice(expected)));
         foreach (var scenario in run)
         {
             var mode = scenario.Topology.IsKRaft ? MetadataMode.KRaft : MetadataMode.ZooKeeper;
@@ -47,13 +47,22 @@ internal sealed class ReleaseRowTests
         }
     }
 
+    [Test]
+    public void Suite_OnAZooKeeperThatLacksAMoment_SkipsOnlyTheScenarioThatNeedsIt()
+    {
+        var items = SuiteOn(Ensemble.Replace("3.8.6", "3.4.14", StringComparison.Ordinal));
+
+        Assert.That(items.Where(item => item.Skipped is null).Select(item => item.Name), Has.One.Items.And.All.Contains("unequal"));
+        Assert.That(items.Select(item => item.Skipped ?? ""), Has.One.Contains("ZooKeeper 3.4.14 lacks the moment"));
+    }
+
     [TestCase(OnZooKeeper, "Kafka 3.7.0", "Kafka 3.9.2", "ZooKeeper 3.9.4")]
     [TestCase(Ensemble)]
     public void Suite_WithOtherReleasesOfKafka_TestsTheirZooKeeperOnce(string topology, params string[] expected)
     {
         var items = BatchVariants.WithVersions(SuiteOn(topology), ["3.7.0", "3.9.2"]).Where(item => item.Skipped is null);
 
-        Assert.That(items.Select(item => $"{item.Read.Required.TestedRelease}"), Is.EqualTo(expected));
+        Assert.That(items.Select(item => $"{item.Read.Required.TestedRelease}"), Is.EquivalentTo(Twice(expected)));
     }
 
     [TestCase(Ensemble, "zookeeper:3.9.4",
@@ -67,7 +76,7 @@ internal sealed class ReleaseRowTests
         var items = BatchInput.Choose(RehearsalOf(topology, to).Items, only: ["release"], skip: []);
 
         var described = items.Select(item => $"{Describe(item.Read.Required)}, before {item.BeforeUpgrade?.Required.TestedRelease}");
-        Assert.That(described, Is.EqualTo(expected));
+        Assert.That(described, Is.EqualTo(Twice(expected)));
     }
 
     [TestCase("", "", 0, 1, "The cluster can go")]
@@ -89,7 +98,7 @@ internal sealed class ReleaseRowTests
         Assert.That(fakes.Ran.Count(name => name == ReleaseVariant.OfReplicas), Is.EqualTo(runs));
         Assert.That(table.Headline, Does.Contain(start).IgnoreCase);
         Assert.That(table.Headline.Contains(ReleaseVariant.OfReplicas, StringComparison.Ordinal), Is.EqualTo(runs == 2));
-        Assert.That(table.Rows[^1].Stage, Does.StartWith("release").And.EndWith(BatchOutcomes.Word(result.Entries[^1].Outcome)));
+        Assert.That(table.Rows[^1].Stage, Does.StartWith("release").And.EndWith(BatchOutcomes.Word(result.Entries[^2].Outcome)));
     }
 
     [TestCase("invariants:ZOOKEEPER-4712", "", 0, 1)]
@@ -156,12 +165,15 @@ internal sealed class ReleaseRowTests
         return FakeRuns.Result(FakeRuns.Judgement("release", [FakeRuns.Finding("completed", Verdict.Passed), .. failed]));
     }
 
+    // One scenario breaks unequal copies, and one breaks their recovery.
+    private static List<string> Twice(string[] expected) => [.. expected.SelectMany(scenario => new[] { scenario, scenario })];
+
     private static string Describe(Scenario scenario)
     {
         var topology = scenario.Topology;
         var image = topology.Kafka is { } kafka ? kafka.TeamImage : topology.ZooKeeper!.TeamImage;
         var mode = topology.IsKRaft ? " KRaft" : "";
-        return $"{scenario.Name["break-unequal-".Length..]}: {scenario.TestedRelease}{mode} {image?.Name}".TrimEnd();
+        return $"{scenario.Name.Split('-', 3)[^1]}: {scenario.TestedRelease}{mode} {image?.Name}".TrimEnd();
     }
 
     private static string[] ShapeOf(Scenario scenario) =>

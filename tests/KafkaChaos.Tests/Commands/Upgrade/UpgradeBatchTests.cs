@@ -28,7 +28,8 @@ internal sealed class UpgradeBatchTests
         string[] names =
         [
             "whole-way", "with-a-zone-lost-in-each-stage", "way-back-from-zookeeper-3.9.4", "way-back-from-kafka-3.9.2",
-            "way-back-from-kraft", "way-back-from-kafka-4.3.1", "break-unequal-replicas", "break-unequal-voters-kraft",
+            "way-back-from-kraft", "way-back-from-kafka-4.3.1", "break-unequal-replicas", "break-recovering-replicas",
+            "break-unequal-voters-kraft", "break-recovering-voters-kraft",
         ];
         Assert.That(rehearsal.Items.Select(item => item.Name), Is.EqualTo(names));
         Fault[] faults =

@@ -1,0 +1,83 @@
+# yaml-language-server: $schema=schema/scenario.schema.json
+question: Does this release of Kafka keep its guarantees when brokers fail while they recover?
+tags: [release]
+tests: release
+topology: { zookeeper: every-order-of-replicas, kraft: every-order-of-replicas-kraft }
+load:
+  # With one producer, a retry puts the same record at the same offset, which hides a log that was not truncated.
+  producers:
+    shop-1: &shop
+      topic: orders
+      rate: 30/s
+      settings: &impatient
+        # With several requests in flight, librdkafka can write a record twice by its own fault.
+        max.in.flight: 1
+        request.timeout.ms: 8000
+        socket.timeout.ms: 9000
+        topic.metadata.propagation.max.ms: 1000
+    shop-2: *shop
+    shop-3: *shop
+    bank-1: &bank { topic: payments, rate: 10/s, transactions: 3, abort-every: 3, settings: *impatient }
+    bank-2: *bank
+    bank-3: *bank
+  consumers:
+    audit: { topic: [orders, payments], settings: { socket.timeout.ms: 4000, topic.metadata.propagation.max.ms: 1000 } }
+    nearby: { topic: orders, settings: { client.rack: c, socket.timeout.ms: 4000, topic.metadata.propagation.max.ms: 1000 } }
+steps:
+  # The followers of a coordinator die with the markers of its transactions in flight, and it gets a new epoch.
+  - { after: 0s, as: slowly, slow: { zone: [a, b, c], toward: { zone: [a, b, c] }, delay: 200ms } }
+  - { after: 2s, as: followers, kill: { followers-of: { transaction-coordinator: bank-1 } } }
+  - { after: 0s, heal: { same-as: slowly } }
+  - { after: 6s, start: { same-as: followers } }
+
+  # A broker dies, and another while coordinators load their state. Slow links keep their writes in flight.
+  - repeat: 1
+    parts: [first, second, third]
+    among: { zone: [a, b, c] }
+    steps:
+      - { when: full-in-sync, within: 90s, elect-leaders: {} }
+      - { when: writes-succeed, within: 60s, slow: { part: [second, third], toward: { zone: [a, b, c] }, delay: 200ms } }
+      - { after: 1s, kill: { part: first } }
+      - { when: coordinator-loading, within: 20s, kill: { part: second } }
+      - { after: 0s, heal: { part: [second, third] } }
+      - { after: 5s, start: { part: [first, second] } }
+
+  # A leader dies with records that only the follower has that won't succeed it. The successor hears late from that
+  # follower, and dies right after its first acknowledgement.
+  - repeat: 2
+    parts: [old, next, ahead]
+    among: { zone: [a, b, c] }
+    steps:
+      - { when: full-in-sync, within: 90s, elect-leaders: {} }
+      - { when: writes-succeed, within: 60s, isolate: { part: old, from: { part: next } } }
+      - { after: 500ms, kill: { part: old } }
+      - { after: 0s, slow: { part: next, toward: { part: ahead }, delay: 2s } }
+      - { when: { moment: first-write, of: { part: next } }, within: 40s, kill: { part: next } }
+      - { after: 0s, heal: { part: [old, next] } }
+      - { after: 5s, start: { part: [old, next] } }
+
+  # A leader dies with records that nobody else has. It is stopped while it recovers its logs, and loses power as soon
+  # as it has truncated them. Its next start fails, because it reaches no quorum.
+  - repeat: 1
+    parts: [ahead, second, third]
+    among: { zone: [a, b, c] }
+    steps:
+      - { when: full-in-sync, within: 90s, elect-leaders: {} }
+      - { when: writes-succeed, within: 60s, isolate: { part: ahead, from: { part: [second, third] } } }
+      - { after: 500ms, kill: { part: ahead } }
+      - { after: 0s, heal: { part: ahead } }
+      - { when: writes-succeed, within: 60s, start: { part: ahead, wait: nothing } }
+      - { when: { moment: log-loading, of: { part: ahead } }, within: 60s, stop: { part: ahead } }
+      - { after: 0s, start: { part: ahead, wait: nothing } }
+      - { when: { moment: log-truncation, of: { part: ahead } }, within: 60s, power-off: { part: ahead } }
+      - { after: 0s, isolate: { part: ahead } }
+      - { after: 0s, power-on: { part: ahead } }
+      - { after: 20s, heal: { part: ahead } }
+
+# The steps stop clients on purpose, so these limits only tell a hang from a wait.
+expect:
+  replicas: agree
+  leaders: { elected-within: 60s }
+  producer: { unavailable-at-most: 90s }
+  consumer: { delivered-within: 90s }
+  recovered-within: 60s

@@ -1,0 +1,31 @@
+# yaml-language-server: $schema=../schema/topology.schema.json
+# As every-order-of-replicas, on KRaft.
+zones:
+  a: { kafka: 1 }
+  b: { kafka: 1 }
+  c: { kafka: 1 }
+  d: { controllers: 1 }
+kafka:
+  version: 3.9.2
+  metadata: kraft
+  settings:
+    broker.session.timeout.ms: 4000
+    broker.heartbeat.interval.ms: 500
+    initial.broker.registration.timeout.ms: 10000
+    replica.lag.time.max.ms: 15000
+    min.insync.replicas: 2
+    offsets.topic.num.partitions: 3
+    transaction.state.log.num.partitions: 1
+    replica.selector.class: org.apache.kafka.common.replica.RackAwareReplicaSelector
+topics:
+  orders:
+    placement:
+      - kafka-a-1 kafka-b-1 kafka-c-1
+      - kafka-a-1 kafka-c-1 kafka-b-1
+      - kafka-b-1 kafka-a-1 kafka-c-1
+      - kafka-b-1 kafka-c-1 kafka-a-1
+      - kafka-c-1 kafka-a-1 kafka-b-1
+      - kafka-c-1 kafka-b-1 kafka-a-1
+    min.insync.replicas: 2
+    settings: { segment.ms: 10000 }
+  payments: { placement: [kafka-a-1 kafka-b-1 kafka-c-1], min.insync.replicas: 2, settings: { segment.ms: 10000 } }

@@ -1,0 +1,32 @@
+# yaml-language-server: $schema=../schema/topology.schema.json
+# The layout of break-recovering-replicas. No step touches its one voter.
+zones:
+  a: { kafka: 1 }
+  b: { kafka: 1 }
+  c: { kafka: 1 }
+  d: { zookeeper: 1 }
+zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
+kafka:
+  version: 3.9.2
+  metadata: zookeeper
+  settings:
+    zookeeper.session.timeout.ms: 4000
+    # A slow follower stays in the ISR.
+    replica.lag.time.max.ms: 15000
+    min.insync.replicas: 2
+    offsets.topic.num.partitions: 3
+    transaction.state.log.num.partitions: 1
+    replica.selector.class: org.apache.kafka.common.replica.RackAwareReplicaSelector
+topics:
+  # Whichever broker plays which part, one partition has them as its leader, its successor and its last replica.
+  orders:
+    placement:
+      - kafka-a-1 kafka-b-1 kafka-c-1
+      - kafka-a-1 kafka-c-1 kafka-b-1
+      - kafka-b-1 kafka-a-1 kafka-c-1
+      - kafka-b-1 kafka-c-1 kafka-a-1
+      - kafka-c-1 kafka-a-1 kafka-b-1
+      - kafka-c-1 kafka-b-1 kafka-a-1
+    min.insync.replicas: 2
+    settings: { segment.ms: 10000 }
+  payments: { placement: [kafka-a-1 kafka-b-1 kafka-c-1], min.insync.replicas: 2, settings: { segment.ms: 10000 } }
