@@ -16,6 +16,7 @@ internal sealed record Idea(int Seed, IReadOnlyList<Move> Moves, IReadOnlyList<T
 
     private const string Alone = "healthy";
     private const string Healing = "recovering";
+    private const string InMoment = "aimed at a moment";
 
     /// <summary>Those of the layout that the cluster has.</summary>
     public required IReadOnlyList<string> Topics { get; init; }
@@ -30,7 +31,7 @@ internal sealed record Idea(int Seed, IReadOnlyList<Move> Moves, IReadOnlyList<T
     public bool BearsRestarts { get; init; }
 
     /// <summary>What a cluster can be doing when a fault comes.</summary>
-    public static IReadOnlyList<string> Moments { get; } = [Alone, Healing, Broken];
+    public static IReadOnlyList<string> Moments { get; } = [Alone, Healing, Broken, InMoment];
 
     /// <summary>What it tries, move by move.</summary>
     public IEnumerable<Cell> Cells
@@ -47,7 +48,11 @@ internal sealed record Idea(int Seed, IReadOnlyList<Move> Moves, IReadOnlyList<T
                 else
                 {
                     var move = Moves[turn.Move];
-                    yield return new(move.Key, move.Aim.Kind, open.Count > 0 ? Broken : last is not null && turn.After is not null ? Healing : Alone);
+                    var cluster = turn.Moment is not null ? InMoment
+                        : open.Count > 0 ? Broken
+                        : last is not null && turn.After is not null ? Healing
+                        : Alone;
+                    yield return new(move.Key, move.Aim.Kind, cluster);
                     if (FaultKind.Of(move.Fault).Undo is not null)
                     {
                         open.Add(turn.Move);
@@ -60,10 +65,11 @@ internal sealed record Idea(int Seed, IReadOnlyList<Move> Moves, IReadOnlyList<T
     }
 
     /// <summary>How many steps the scenario has.</summary>
-    public int Steps => Turns.Sum(turn => StepsOf(turn).Count());
+    public int Steps => Turns.SelectMany(StepsOf).Count();
 
     /// <summary>Such as <c>kill of zone: a, then pause of role: controller</c>.</summary>
-    public string Told => string.Join(", then ", Turns.Where(turn => !turn.IsUndo).Select(turn => Moves[turn.Move]));
+    public string Told => string.Join(", then ", Turns.Where(turn => !turn.IsUndo).Select(turn =>
+        $"{Moves[turn.Move]}{(turn.Moment is null ? "" : $" at the moment {turn.Moment}")}"));
 
     /// <summary>Writes it as a scenario file, and reads that.</summary>
     /// <param name="layout">On which it runs.</param>
@@ -121,13 +127,17 @@ internal sealed record Idea(int Seed, IReadOnlyList<Move> Moves, IReadOnlyList<T
         && Moves.All(move => !move.IsLasting && FaultKind.Of(move.Fault).NamesCachedFor == TimeSpan.Zero)
         && Cells.Where(cell => FaultKind.Of(cell.Fault).IsRolling).All(cell => cell.While == Alone);
 
-    private IEnumerable<string> StepsOf(Turn turn)
+    private static string NameOf(Turn turn) => string.Create(CultureInfo.InvariantCulture, $"fault-{turn.Move + 1}");
+
+    private IEnumerable<string> StepsOf(Turn turn, int place)
     {
-        var (move, name) = (Moves[turn.Move], string.Create(CultureInfo.InvariantCulture, $"fault-{turn.Move + 1}"));
-        var (when, undo) = (When(turn.After), FaultKind.Of(move.Fault).Undo);
+        var (move, name) = (Moves[turn.Move], NameOf(turn));
+        var when = turn.Moment is { } moment ? When(moment, Turns.ElementAtOrDefault(place - 1)) : When(turn.After);
+        var undo = FaultKind.Of(move.Fault).Undo;
         if (turn.IsUndo)
         {
-            yield return $"{{ {when}, {FaultKind.Of(undo!.Value).Key}: {{ same-as: {name} }} }}";
+            var wait = Turns.ElementAtOrDefault(place + 1)?.Moment is null ? "" : $", {Move.Hurry}";
+            yield return $"{{ {when}, {FaultKind.Of(undo!.Value).Key}: {{ same-as: {name}{wait} }} }}";
         }
         else if (move.BeginsWithKill)
         {
@@ -144,6 +154,12 @@ internal sealed record Idea(int Seed, IReadOnlyList<Move> Moves, IReadOnlyList<T
 
             yield return $"{{ {when}, {(undo is null ? "" : $"as: {name}, ")}{move.Written()} }}";
         }
+    }
+
+    private string When(string moment, Turn? before)
+    {
+        var condition = before is { IsUndo: true } ? $"{{ moment: {moment}, of: {{ same-as: {NameOf(before)} }} }}" : moment;
+        return string.Create(CultureInfo.InvariantCulture, $"when: {condition}, within: {SyncTimeout / 2}s");
     }
 
     private string When(int? after) => after is null

@@ -74,10 +74,13 @@ internal sealed class IdeaMaker(Layout layout, bool withinSite, string? release)
     private IEnumerable<Idea> Drafts(int seed)
     {
         var random = new Random(seed);
+        var moments = withinSite ? null : new MomentAims(_topology, new Random(~seed));
         while (true)
         {
             var isLasting = random.Next(LastingOneIn) == 0 && Lasting.Length > 0;
-            var faults = random.GetItems(_faults, isLasting ? 1 : random.One(1, 2, 2, 2, 3));
+            var faults = isLasting
+                ? random.GetItems(_faults, 1)
+                : moments?.ChooseFaults() ?? random.GetItems(_faults, random.One(1, 2, 2, 2, 3));
             for (var draft = 0; draft < DraftsOfSameFaults; draft++)
             {
                 var moves = new List<Move>();
@@ -87,7 +90,8 @@ internal sealed class IdeaMaker(Layout layout, bool withinSite, string? release)
                 }
 
                 // It comes last, because the other faults aim at the cluster as it was launched.
-                yield return Draft(seed, isLasting ? [.. moves, random.One<Move>(random.One<Move[]>(Lasting))] : moves, random);
+                var idea = Draft(seed, isLasting ? [.. moves, random.One<Move>(random.One<Move[]>(Lasting))] : moves, random);
+                yield return moments?.AddTo(idea) ?? idea;
             }
         }
     }

@@ -46,7 +46,11 @@ internal sealed record Move(Fault Fault, Aim Aim, string How)
 /// <param name="Move">Index of the fault.</param>
 /// <param name="IsUndo">Whether it ends.</param>
 /// <param name="After">Seconds since the turn before; null to wait until every replica is in sync.</param>
-internal sealed record Turn(int Move, bool IsUndo, int? After);
+internal sealed record Turn(int Move, bool IsUndo, int? After)
+{
+    /// <summary>The name of the moment that it aims at, which the turn before brings about; null if it aims at none.</summary>
+    public string? Moment { get; init; }
+}
 
 /// <summary>What was tried: which fault, where, and what the cluster was doing.</summary>
 /// <param name="Fault">By its key.</param>

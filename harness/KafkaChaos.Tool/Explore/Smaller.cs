@@ -38,6 +38,11 @@ internal static class Smaller
             }
         }
 
+        if (idea.Turns.Any(turn => turn.Moment is not null))
+        {
+            yield return idea with { Turns = [.. idea.Turns.Select(turn => turn with { Moment = null })] };
+        }
+
         // The end of the run undoes it as well.
         if (!idea.MustSurvive && idea.Turns is [.., { IsUndo: true }])
         {

@@ -53,6 +53,21 @@ public sealed class IdeaMakerTests
     }
 
     [Test]
+    public void Seeds_OnLayoutsThatHaveThem_AimAtEveryMomentAndWaitForNoUndoBeforeIt()
+    {
+        var aimed = (
+            from scenario in Scenarios(WithSpares, 200).Concat(Scenarios(Ensemble, 100))
+            from pair in scenario.Steps.Zip(scenario.Steps.Skip(1))
+            where pair.Second.Moment is not null
+            select (Before: pair.First, pair.Second.Moment!.Moment.Name)).ToList();
+
+        Assert.That(aimed.Select(step => step.Name).Distinct(), Is.EquivalentTo(ProtocolMoment.All.Select(moment => moment.Name)));
+        Assert.That(
+            aimed.Where(step => step.Before.Fault.IsUndo()).Select(step => step.Before.Options),
+            Is.Not.Empty.And.All.TypeOf<FaultOptions.Unawaited>());
+    }
+
+    [Test]
     public void Seeds_Mostly_HaveConsumersInGroups() => Assert.That(
         Scenarios(Stock, 100).Count(scenario => scenario.Load!.Consumers.Any(consumer => consumer.Group is not null)),
         Is.GreaterThan(70));
