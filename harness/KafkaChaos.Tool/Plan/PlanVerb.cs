@@ -166,6 +166,9 @@ internal static class PlanVerb
         var (plan, topology, imported, verdict, next) = planned;
         var values = imported is null ? null : new DecidingTable(topology, imported.Origins);
         var isBrief = !isVerbose && plan.Counts.Count == 0;
+
+        // The topology has only the replicas that fit, so its advice would ask for what the files say already.
+        plan = plan with { Advice = imported?.MissingBrokers ?? plan.Advice };
         if (format != ReportFormat.Table)
         {
             Console.Out.Write(format == ReportFormat.Json ? PlanFile.Of(plan) : PlanMarkdown.Of(plan) + values?.AsMarkdown());

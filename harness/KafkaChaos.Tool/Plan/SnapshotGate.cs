@@ -174,9 +174,9 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
     private IEnumerable<string> OfNewZones(Topology saved, ImportResult today)
     {
         var answers = today.Answers;
-        var known = saved.Zones.Select(zone => zone.Name)
-            .Concat(answers.Zones.Select(word => word.Split('=')[^1]))
-            .Concat(answers.SameSite.SelectMany(site => site.Split(',')));
+
+        // The answer zones may name a new zone, too, but says nothing about its site.
+        var known = saved.Zones.Select(zone => zone.Name).Concat(answers.SameSite.SelectMany(site => site.Split(',')));
         var added = today.Topology.Zones.Select(zone => zone.Name).Except(known).ToList();
         if (unit == Unit.Domain && added.Count > 0 && answers.SameSite.Count > 0)
         {

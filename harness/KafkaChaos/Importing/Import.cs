@@ -21,6 +21,9 @@ internal sealed record ImportResult(string Text, IReadOnlyList<Remark> Remarks, 
     /// <inheritdoc cref="MissingRules.Caveat"/>
     public string? LoosePods { get; init; }
 
+    /// <summary>The advice for topics that have fewer replicas than they ask for; null if there are enough brokers.</summary>
+    public string? MissingBrokers { get; init; }
+
     /// <inheritdoc cref="MissingRules.LooseSets"/>
     public IReadOnlyList<string> LooseSets { get; init; } = [];
 
@@ -261,6 +264,7 @@ internal static class Import
         {
             Origins = table.OfDecidingValues(),
             Steps = new NextStep(draft, answers, rules, render),
+            MissingBrokers = TopicAnswers.MissingBrokers(draft),
             LoosePods = rules.Caveat,
             LooseSets = rules.LooseSets,
             Contradictions = draft.Contradictions,

@@ -66,6 +66,9 @@ internal sealed class Draft(FoundCluster cluster)
     /// <summary>The keys that each topic leaves to the brokers' settings.</summary>
     public Dictionary<string, string> Inherited { get; } = [];
 
+    /// <summary>The replicas that each topic asks for, if there are too few brokers for them.</summary>
+    public Dictionary<string, int> UnmetReplicas { get; } = [];
+
     public IEnumerable<FoundNode> Brokers => Nodes.Where(node => node.Role is NodeRole.Broker or NodeRole.Combined);
 
     /// <summary>The two kinds of nodes that must each be spread. A combined node is of both.</summary>

@@ -44,6 +44,19 @@ internal static class TopicAnswers
         .. answers.Topics.Select(word => word.Split(':')[0].Trim()),
     ];
 
+    /// <inheritdoc cref="ImportResult.MissingBrokers"/>
+    public static string? MissingBrokers(Draft draft)
+    {
+        if (draft.UnmetReplicas.Count == 0)
+        {
+            return null;
+        }
+
+        var (wanted, brokers) = (draft.UnmetReplicas.Values.Max(), draft.Brokers.Count());
+        var topics = Remark.List(draft.UnmetReplicas.Where(topic => topic.Value == wanted).Select(topic => topic.Key));
+        return $"To survive more, add {Plurals.Count(wanted - brokers, "broker")}: {topics} should have {wanted} replicas.";
+    }
+
     // The user's numbers go before those of the files, but a topic keeps its other settings.
     private static List<FoundTopic> Given(Draft draft, ImportAnswers answers)
     {
@@ -152,6 +165,7 @@ internal static class TopicAnswers
         if (replicas > brokers)
         {
             cluster.Say(Part.Topics, $"{topic.Name} should have {replicas} replicas, and there {(brokers == 1 ? "is 1 broker" : $"are {brokers} brokers")}: Kafka would refuse to create it. It has {brokers} here.");
+            draft.UnmetReplicas[topic.Name] = replicas;
             replicas = brokers;
         }
 

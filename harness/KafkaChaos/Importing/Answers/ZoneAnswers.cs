@@ -17,8 +17,8 @@ internal static class ZoneAnswers
         var cluster = draft.Cluster;
         if (cluster.HasRacks && draft.Nodes.Exists(node => Expressions.Is(node.Rack)))
         {
-            cluster.Doubt(
-                Part.Kafka, "broker.rack gets its value when a broker starts. It is assumed to be the broker's zone.", Deciding.Racks);
+            const string Text = "The files don't tell which value broker.rack gets. It is assumed to be the broker's zone.";
+            cluster.Doubt(Part.Kafka, Text, Deciding.Racks);
         }
 
         draft.Nodes = [.. draft.Nodes.Select(node => node with { Zone = Clean(Expressions.Literal(node.Zone)), Rack = Expressions.Literal(node.Rack) })];

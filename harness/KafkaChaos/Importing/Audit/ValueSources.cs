@@ -86,6 +86,7 @@ internal sealed class ValueSources(Draft draft, TextAudit? audit, string whole, 
     {
         var roles = draft.Nodes.Select(node => node.Role).Distinct().ToList();
         var topics = draft.Topics.OrderBy(Reserve).Select(topic => OriginOfTopic(topic.Name));
+        var limit = draft.UnmetReplicas.Count > 0 ? "; limited by the number of brokers" : "";
         var forced = draft.IsForcedIntoOneZone ? "the files keep all nodes in one zone" : null;
         var origins = new Dictionary<Deciding, ValueOrigin>
         {
@@ -95,7 +96,7 @@ internal sealed class ValueSources(Draft draft, TextAudit? audit, string whole, 
             [Deciding.Zones] = OriginOf([Zones()]) with { Note = forced, OpenFor = draft.WithoutZone },
             [Deciding.Sites] = new("--same-site"),
             [Deciding.Racks] = OriginOf([Racks]),
-            [Deciding.Topics] = OriginOf([List(topics) ?? whole]),
+            [Deciding.Topics] = OriginOf([(List(topics) ?? whole) + limit]),
             [Deciding.Release] = OriginOf([draft.KafkaHint is { } hint ? $"{Release}; {hint.Text}" : Release]),
         };
         foreach (var name in Deciding.Settings.Names())

@@ -74,6 +74,11 @@ internal sealed record OwnFiles(IReadOnlyList<string> Paths, string Name, Import
 
         var remedy = OwnFilesReader.Has(Answers, key) ? "this stored answer doesn't fit your files, so edit it" : "add this key";
         var message = $"{OwnFilesReader.WithKeys(problem.Message)}; {remedy} in this line";
+        if (problem.File == ZoneAnswers.Option && Answers.SameSite is not ([] or [SiteAnswers.None]))
+        {
+            message += ", and same-site too if a zone has a new name";
+        }
+
         return problem with { File = at.File, Line = at.Line, Column = at.Column, Key = key, Message = message };
     }
 }

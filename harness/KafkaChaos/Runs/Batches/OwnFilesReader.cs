@@ -119,9 +119,20 @@ internal sealed class SitesReader() : EitherReader<IReadOnlyList<string>>(One, S
 
     internal override Placed<IReadOnlyList<string>>? Read(YamlNode node, string key, Reading reading)
     {
-        var sites = node is YamlList { Items: [YamlList, ..] } ? Several.Read(node, key, reading)?.Value : One.Read(node, key, reading) is { } site ? [site] : null;
-        return sites is null ? null : new([.. sites.Select(site => string.Join(',', site.Value.Select(zone => zone.Value)))], node);
+        if (node is YamlList { Items: [YamlList, ..] })
+        {
+            var sites = Several.Read(node, key, reading)?.Value;
+            return sites is null ? null : new([.. sites.Select(site => string.Join(',', WordsOf(site)))], node);
+        }
+
+        return One.Read(node, key, reading) is { } list ? new(SitesIn(WordsOf(list)), node) : null;
     }
+
+    private static List<string> WordsOf(Placed<IReadOnlyList<Placed<string>>> list) => [.. list.Value.Select(word => word.Value)];
+
+    // Words with commas are written as the option's values, each of which is a site.
+    private static List<string> SitesIn(List<string> words) =>
+        words.Exists(word => word.Contains(',', StringComparison.Ordinal)) ? words : [string.Join(',', words)];
 }
 
 /// <summary>Reads in which zones nodes are.</summary>

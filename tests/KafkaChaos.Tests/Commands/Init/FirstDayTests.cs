@@ -128,6 +128,36 @@ public sealed class FirstDayTests
 
     [Test]
     [SecondTier]
+    public async Task Gate_NewZoneThatOnlyTheAnswerZonesNames_StillAsksForItsSite()
+    {
+        using var repository = new TeamRepository().With(Files);
+        await repository.TypeAsync($"{Init} {Options} --accept-harm");
+        await repository.TypeAsync($"sed -i s/=depot/=quay/ hosts/bus3/* {Suite}");
+
+        var (code, gate) = await repository.TryAsync(TeamRepository.Gate);
+
+        Assert.That(code, Is.EqualTo(2), gate);
+        Assert.That(gate, Does.Contain("same-site may not fit the new zone quay"));
+    }
+
+    [Test]
+    [SecondTier]
+    public async Task Gate_FewerBrokersThanReplicas_AdvisesABroker()
+    {
+        using var repository = new TeamRepository().With(Files);
+        await repository.TypeAsync("rm topics.txt; mv hosts/bus3 .bus3");
+        const string Gate = $"kafkachaos plan {Options} --topics catch:3:3:2 --must-survive zone";
+
+        var (code, gate) = await repository.TryAsync(Gate);
+
+        Assert.That(code, Is.EqualTo(1), gate);
+        Assert.That(gate, Does.Contain("add 1 broker: catch should have 3 replicas").And.Not.Contain("replication 3"));
+        Assert.That(gate, Does.Contain("--topics; limited by the number of brokers"));
+        await repository.TypeAsync($"mv .bus3 hosts/bus3; {Gate}");
+    }
+
+    [Test]
+    [SecondTier]
     public async Task Gate_NewZoneWhereNoneShareASite_SaysWhatThatAnswerMakesOfIt()
     {
         using var repository = new TeamRepository().With(Files);

@@ -64,14 +64,16 @@ public sealed class BatchFileTests
               - { import: compose.yaml, name: ours, same-site: [a, b], zones: { kafka-1: a, kafka-2: b, kafka-3: c }, topics: [orders:12:3:2] }
               - { import: [compose.yaml], same-site: [[a, b], [c, d]], zones: [a, b, c, d], brokers: 4, topics: orders:12:3:2 }
               - { import: compose.yaml, same-site: none, zones: [a, b, c] }
+              - { import: compose.yaml, same-site: ["a,b", "c,d"], zones: [a, b, c, d], brokers: 4 }
             """);
         Assert.That(input.Problems.Select(problem => problem.ToString()), Has.None.Contains("error").And.Some.Contains("nightly.yaml:5:5: warning: topologies: No topic is described."));
         Assert.That(input.HasErrors, Is.False);
-        Assert.That(file!.Layouts.Select(layout => (layout.Name, ScenarioReader.ReadOwnTopology(YamlText.Of(layout.Topology), "").Topology!.Zones.Select(zone => zone.Domain).Distinct().Count())), Is.EqualTo(new[] { ("ours", 2), ("compose", 2), ("compose", 3) }));
+        Assert.That(file!.Layouts.Select(layout => (layout.Name, ScenarioReader.ReadOwnTopology(YamlText.Of(layout.Topology), "").Topology!.Zones.Select(zone => zone.Domain).Distinct().Count())), Is.EqualTo(new[] { ("ours", 2), ("compose", 2), ("compose", 3), ("compose", 2) }));
     }
 
     [TestCase("{ import: gone.yaml }", "gone.yaml")]
     [TestCase("{ import: compose.yaml, same-site: [a, x] }", ": same-site: no node is in such a zone; this stored answer doesn't fit your files, so edit it in this line; given x")]
+    [TestCase("{ import: compose.yaml, zones: [gone=a], same-site: [a, b] }", "and same-site too if a zone has a new name")]
     [TestCase("{ import: compose.yaml, site: a }", "nightly.yaml:2:37: topologies.site: unknown key")]
     [TestCase("{ same-site: none }", "missing")]
     public void WhatCannotBeImportedIsAMistakeOfTheBatch(string layout, string problem)
