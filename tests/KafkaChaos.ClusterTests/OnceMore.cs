@@ -46,7 +46,7 @@ internal static partial class OnceMore
     // A duplicate's known defect is librdkafka's, and users can't repeat their runs for it either.
     // A bug with a name is what its test is about.
     private static bool IsKafkasDefect(Finding finding) =>
-        finding is { ReasonCode: ReasonCodes.KnownDefect, Property: not "duplicated", KnownBug: null };
+        finding is { ReasonCode: ReasonCodes.KnownDefect, Property: not "duplicated", KnownBugs: null };
 
     private static async Task<List<Finding>> ObjectionsAsync(string output)
     {

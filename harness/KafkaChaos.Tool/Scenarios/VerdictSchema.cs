@@ -114,7 +114,7 @@ internal static class VerdictSchema
         ["TimelineEntry.rank"] = "Its importance, from 0. A short report leaves out the highest ranks first.",
         ["Finding.reasonCode"] =
             "A cause that programs can tell apart, such as host-overloaded. Absent for any other cause.",
-        ["Finding.knownBug"] = "The known bug that the evidence fits, such as ZOOKEEPER-4712.",
+        ["Finding.knownBugs"] = "The known bugs that together explain the failure, such as ZOOKEEPER-4712.",
         ["Finding.property"] = "The id of the check.",
         ["Finding.verdict"] = "The result of the check.",
         ["Finding.statement"] = "What the check saw, in full, as --verbose and the report show it.",

@@ -12,7 +12,7 @@ internal static class BugAcceptance
         var allowed =
             from line in accepted.OfType<AcceptedBug>()
             where item.Read.Scenario is { } scenario && line.IsIn(scenario.Topology)
-            select new AllowedBug(line.Bug.Id, $"The suite accepts that ({line.Source}).");
+            select new AllowedBug(line.Bug.Id, $"The suite accepts {line.Bug.Id} ({line.Source}).");
         return item with { AllowedBugs = [.. item.AllowedBugs, .. allowed] };
     }
 

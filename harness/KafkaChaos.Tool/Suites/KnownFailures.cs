@@ -42,7 +42,7 @@ internal static class KnownFailures
         var told = RunSummary.Of(judgement);
         if (others.Count == 0)
         {
-            var met = bugs.Where(bug => failed.Exists(finding => finding.KnownBug == bug.Id)).Select(bug => bug.Why);
+            var met = bugs.IntersectBy(failed.SelectMany(finding => finding.KnownBugs!), bug => bug.Id).Select(bug => bug.Why);
             return (BatchOutcome.Known, told with { Why = FactText.Sentences([told.Why, .. met]) });
         }
 
@@ -76,13 +76,15 @@ internal static class KnownFailures
         };
 
         // A check that a known bug fails on one release says nothing about another cause on the other.
-        IEnumerable<(string, string?)> FailedChecks(BatchRun run) =>
-            FailuresBeside(item.AllowedBugs, run.Judgement).Select(finding => (finding.Property, finding.KnownBug));
+        IEnumerable<(string Check, string Bugs)> FailedChecks(BatchRun run) =>
+            from finding in FailuresBeside(item.AllowedBugs, run.Judgement)
+            select (finding.Property, string.Join(' ', finding.KnownBugs ?? []));
     }
 
     private static IEnumerable<Finding> FailuresBeside(IReadOnlyList<AllowedBug> bugs, Judgement? judgement) =>
         from finding in judgement?.Findings ?? []
-        where finding.Verdict == Verdict.Failed && !bugs.Any(bug => bug.Id == finding.KnownBug)
+        where finding.Verdict == Verdict.Failed
+        where finding.KnownBugs is not [_, ..] named || named.Except(bugs.Select(bug => bug.Id)).Any()
         select finding;
 
     private static (BatchOutcome Outcome, RunSummary Summary) Held(Judgement judgement, IReadOnlyList<KnownFailure> known)

@@ -27,6 +27,8 @@ internal record KnownBug(VersionRule Rule)
 
     private const string LostInSynchronization = "a server can lose acknowledged znodes while it synchronizes after an election";
 
+    private const string FailsToCatchUp = "a follower can fail while it catches up under load, and then logs the same writes again";
+
     private const string LogsAfterItsLeader =
         "a follower that has lost its leader can log writes that were never committed, and serves them after a restart";
 
@@ -39,6 +41,13 @@ internal record KnownBug(VersionRule Rule)
             "3.8.6",
             "3.9.4")
         { Symptom = "a server whose newest log was emptied refuses to start with an EOFException" },
+
+        // It came with the fix for ZOOKEEPER-3911, which 3.6.0 to 3.6.2 lack as well.
+        new(ZooKeeper("ZOOKEEPER-4394", FailsToCatchUp, new Version(3, 9, 3)) with { Since = new(3, 5, 9) })
+        {
+            Symptom = "a server logged some transactions twice, and finds a wrong digest there when it replays its log",
+            IsMetByReleaseScenarios = true,
+        },
         new(ZooKeeper("ZOOKEEPER-4643", LostInSynchronization, new(3, 8, 5), new(3, 9, 3))) { Harm = BugHarm.LostZnodes },
         new(ZooKeeper("ZOOKEEPER-4646", LostInSynchronization, new(3, 8, 5), new(3, 9, 3))) { Harm = BugHarm.LostZnodes },
 

@@ -90,6 +90,18 @@ public sealed class LockSafetyTests
         _story.Passes();
     }
 
+    // zookeeper-b-1 is away from 20 s to 41 s.
+    [TestCase(18, Verdict.Failed)]
+    [TestCase(31, Verdict.Passed)]
+    public void Check_ServerReturns_RenewsOnlyASessionWhoseBeginningItMissed(int abandoned, Verdict verdict)
+    {
+        KeepDeadZnodeUntil(47);
+        _story.Remove<LockOperation>(death => death.Action == LockAction.Abandon);
+        _story.Add(LockStory.Operation("0xd", LockAction.Abandon, abandoned) with { Timeout = S(6) });
+
+        Assert.That(_story.Find(Property).Verdict, Is.EqualTo(verdict));
+    }
+
     [Test]
     public void Check_DeadSessionKeepsItsZnodeWhileNoWriteIsAnswered_Passes()
     {

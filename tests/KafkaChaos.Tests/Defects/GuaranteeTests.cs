@@ -90,7 +90,7 @@ internal sealed class GuaranteeTests
         var hasDefect = history.StartsWith("Defects", StringComparison.Ordinal);
         var hasKnownBug = history.StartsWith("KnownBugs", StringComparison.Ordinal);
         Assert.That(judgement.Findings.Any(finding => finding.ReasonCode == "guarantee-broken"), Is.EqualTo(hasDefect));
-        Assert.That(judgement.Findings.Any(finding => finding.KnownBug is not null), Is.EqualTo(hasKnownBug));
+        Assert.That(judgement.Findings.Any(finding => finding.KnownBugs is not null), Is.EqualTo(hasKnownBug));
     }
 
     [Test]

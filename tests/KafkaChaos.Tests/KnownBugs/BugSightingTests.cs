@@ -63,7 +63,8 @@ internal sealed class BugSightingTests
 
         var summary = RunSummary.Of(judgement);
 
-        Assert.That(Failures(judgement).Select(found => (found.KnownBug, found.ReasonCode)), Is.All.EqualTo((bug, "known-defect")));
+        var named = Failures(judgement).Select(found => (found.KnownBugs?.Single(), found.ReasonCode));
+        Assert.That(named, Is.All.EqualTo((bug, "known-defect")));
         Assert.That(summary.Why, Does.StartWith($"This is {bug}, a known bug of {release}."));
         Assert.That(summary.Remedy, Does.StartWith($"Upgrade to {fix} "));
         Assert.That(string.Join(' ', summary.Steps), Is.EqualTo(steps));
@@ -79,7 +80,7 @@ internal sealed class BugSightingTests
         var failures = Failures(edit(await ReadAsync(run)).Judge());
 
         Assert.That(failures, Is.Not.Empty);
-        Assert.That(failures.Select(found => found.KnownBug), Is.All.Null);
+        Assert.That(failures.Select(found => found.KnownBugs), Is.All.Null);
     }
 
     [TestCase(true)]
@@ -90,7 +91,21 @@ internal sealed class BugSightingTests
 
         var edited = hasStall ? WithoutCrashes(run) : WithoutStall(run);
 
-        Assert.That(edited.Find("invariants").KnownBug, Is.EqualTo("ZOOKEEPER-4712"));
+        Assert.That(edited.Find("invariants").KnownBugs, Is.EqualTo(["ZOOKEEPER-4712"]));
+    }
+
+    [TestCase(0x200000009, "ZOOKEEPER-4394")]
+    [TestCase(0x200000008, null)]
+    [TestCase(0x200000015, null)]
+    public async Task WrongDigest_InAReplay_IsOfARepeatedDifferenceOnlyInsideThat(long zxid, string? bug)
+    {
+        var run = WithZxid(await ReadAsync("zookeeper-4712-digest"), zxid).With<RepeatedError>(error => error with
+        {
+            Node = Carrier,
+            Text = $"{0x200000014}(highestZxid) > {0x200000009}(next log) for type 5",
+        });
+
+        Assert.That(run.Find("invariants").KnownBugs?.Single(), Is.EqualTo(bug));
     }
 
     [Test]

@@ -94,9 +94,9 @@ public sealed record Finding(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ReasonCode { get; init; }
 
-    /// <summary>The known bug that the evidence fits, such as <c>ZOOKEEPER-4712</c>; null if it fits none.</summary>
+    /// <summary>The known bugs that together explain it, such as <c>ZOOKEEPER-4712</c>; null if none do.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? KnownBug { get; init; }
+    public IReadOnlyList<string>? KnownBugs { get; init; }
 
     /// <summary>What to do about it, in a sentence; null as above.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -132,7 +132,7 @@ public sealed record Finding(
     internal bool IsSkipped => NotTested && Verdict == Verdict.Passed;
 
     /// <summary>Whether the software is to blame, and no setting or step.</summary>
-    internal bool BreaksGuarantee => ReasonCode == ReasonCodes.GuaranteeBroken || KnownBug is not null;
+    internal bool BreaksGuarantee => ReasonCode == ReasonCodes.GuaranteeBroken || KnownBugs is not null;
 
     /// <summary>Whether it was tested, and passed.</summary>
     internal bool HasPassed => !NotTested && Verdict == Verdict.Passed;

@@ -26,6 +26,7 @@ public sealed class FirstDayTests
             accepted:
               - { site: {{Building}}, harm: outage }
               - { site: {{Building}}, harm: possible-loss }
+              - { bug: ZOOKEEPER-4394, release: 3.8.6 }
               - { bug: ZOOKEEPER-4712, release: 3.8.6 }
 
             """));

@@ -12,6 +12,7 @@ namespace KafkaChaos.Tests.Commands;
 internal sealed class AcceptedBugTests
 {
     private const string Line = "{ bug: ZOOKEEPER-4712, release: 3.8.6 }";
+    private const string OtherLine = "{ bug: ZOOKEEPER-4394, release: 3.8.6 }";
     private const string Suite = "resilience/nightly.yaml";
     private const string Init = $"kafkachaos init --ci none {TeamRepository.Places}";
 
@@ -28,14 +29,25 @@ internal sealed class AcceptedBugTests
         var result = await NightAsync(PlanOf(line, version), judgement);
 
         Assert.That(ExitCode.Of(result), Is.EqualTo(code));
-        Assert.That(result.Entries[0].Reasons[1].EndsWith("accepts that (nightly.yaml:2).", StringComparison.Ordinal), Is.EqualTo(code == 0));
+        Assert.That(result.Entries[0].Reasons[1], code == 0 ? Does.EndWith("4712 (nightly.yaml:2).") : Does.Not.Contain("accepts"));
+    }
+
+    [TestCase(Line, ExitCode.Failed)]
+    [TestCase($"{Line}, {OtherLine}", ExitCode.Passed)]
+    public async Task Night_WithTwoBugsInOneCheck_NeedsALineForEach(string lines, int code)
+    {
+        var ofBoth = FakeRuns.Finding("invariants", Verdict.Failed) with { KnownBugs = ["ZOOKEEPER-4712", "ZOOKEEPER-4394"] };
+
+        var result = await NightAsync(PlanOf(lines, "3.8.6"), FakeRuns.Judgement("a", ofBoth));
+
+        Assert.That(ExitCode.Of(result), Is.EqualTo(code));
     }
 
     [TestCase(Verdict.Failed, BatchOutcome.Failed)]
     [TestCase(Verdict.Inconclusive, BatchOutcome.Inconclusive)]
     public async Task Night_WithAnotherObjectionBesideTheBug_TellsThat(Verdict other, BatchOutcome outcome)
     {
-        var ofBug = FakeRuns.Finding("invariants", Verdict.Failed) with { KnownBug = "ZOOKEEPER-4712" };
+        var ofBug = FakeRuns.Finding("invariants", Verdict.Failed) with { KnownBugs = ["ZOOKEEPER-4712"] };
 
         var result = await NightAsync(PlanOf(Line, "3.8.6"), FakeRuns.Judgement("a", ofBug, FakeRuns.Finding("locks", other)));
 
@@ -79,7 +91,7 @@ internal sealed class AcceptedBugTests
 
         var command = warned.Split('\n').Single(line => line.Contains("init --accept-bugs", StringComparison.Ordinal));
         var gate = await repository.TypeAsync($"{command} >/dev/null; {command} >/dev/null; {TeamRepository.Gate}");
-        Assert.That(repository.TextOf(Suite), Does.EndWith($"accepted:\n  - {Line}\n"));
+        Assert.That(repository.TextOf(Suite), Does.EndWith($"accepted:\n  - {OtherLine}\n  - {Line}\n"));
         Assert.That(gate, Does.Contain("Accepted: ZOOKEEPER-4712 on ZooKeeper 3.8.6"));
 
         var upgraded = await repository.TypeAsync($"sed -i s/3.8.6/3.9.4/ compose.yaml; {Init}; kafkachaos validate {Suite}");

@@ -161,7 +161,7 @@ internal sealed class ReleaseRowTests
         var failed =
             from check in checks.Split(' ', StringSplitOptions.RemoveEmptyEntries)
             let parts = check.Split(':')
-            select FakeRuns.Finding(parts[0], Verdict.Failed) with { KnownBug = parts.ElementAtOrDefault(1) };
+            select FakeRuns.Finding(parts[0], Verdict.Failed) with { KnownBugs = parts.Length > 1 ? parts[1..] : null };
         return FakeRuns.Result(FakeRuns.Judgement("release", [FakeRuns.Finding("completed", Verdict.Passed), .. failed]));
     }
 

@@ -39,8 +39,9 @@ internal sealed record LockFact(Verdict Verdict, LockHistory Locks) : Fact(LockS
 /// <item>a session expired although its writes were never unanswered for half its timeout, counted from its first
 /// operation at the earliest;</item>
 /// <item>an abandoned session lost its ephemeral znode before its timeout;</item>
-/// <item>a dead session still had it after its timeout, two ticks and 5 s. This counts from the last election, and only
-/// while writes were answered at least every 2 s.</item>
+/// <item>a dead session still had it after its timeout, two ticks and 5 s. This counts from the last election, or from
+/// the return of a server that had missed the session's beginning, and only while writes were answered at least
+/// every 2 s.</item>
 /// </list>
 /// </summary>
 /// <group>The quorum</group>

@@ -93,6 +93,7 @@ internal sealed class LockViolations(Trial trial, LockHistory locks)
         var timeline = Timeline.Of(trial);
         var tick = trial.Settings.Tick;
         var limit = (locks.TimeoutOf(death.Session) ?? TimeSpan.Zero) + LockLoad.ExpiryMargin(tick);
+        var renewals = LateArrivals(timeline, death);
         var late = locks.ChecksOf(death.Session).LastOrDefault(check => check.Found == true && WasOverdue(check.Invoked));
         if (late is null)
         {
@@ -109,13 +110,33 @@ internal sealed class LockViolations(Trial trial, LockHistory locks)
         };
 
         // A new leader gives every session its whole timeout again.
-        TimeSpan ClockStart(TimeSpan moment) =>
-            timeline.LeaderAt(moment) is { } leader && leader.At > death.At ? leader.At : death.At;
+        TimeSpan ClockStart(TimeSpan moment) => renewals.Where(renewal => renewal <= moment)
+            .Append(timeline.LeaderAt(moment)?.At ?? death.At)
+            .Append(death.At)
+            .Max();
 
         bool WasOverdue(TimeSpan moment) =>
             moment - ClockStart(moment) > limit
             && LockHistory.LongestSilence(locks.AnsweredWrites, new(moment - limit, moment)) < MaxSilence;
     }
+
+    /// <summary>When each server served again that was away while a session began and was abandoned.</summary>
+    /// <remarks>Such a server learns of the session when it catches up, and reports it to the leader as active once.</remarks>
+    private List<TimeSpan> LateArrivals(Timeline timeline, LockOperation death) =>
+    [
+        .. from server in trial.Scenario.Topology.Ensemble
+           where death.Action == LockAction.Abandon
+           let last = timeline.RoleAt(server.Name, death.At)
+           where !Serves(last) || NodeFaults.Of(trial).On(server.Name, death.At).Any()
+           from back in timeline.Roles.Where(role => role.Node == server.Name && role.At > death.At)
+               .Prepend(last)
+               .SkipWhile(Serves)
+               .Where(Serves)
+               .Take(1)
+           select back.At,
+    ];
+
+    private static bool Serves(MemberRole? role) => role is { Mode: not (MemberMode.NotServing or MemberMode.Silent) };
 
     private IEnumerable<LockOperation> FirstMiss(LockOperation creation) =>
         locks.ChecksOf(creation.Session).Where(check => check.Found == false && check.Invoked >= creation.At).Take(1);

@@ -10,19 +10,20 @@ namespace KafkaChaos.Checking;
 internal sealed record BugSighting(string Node, TimeSpan At, string How, IReadOnlyList<int> Steps)
 {
     /// <summary>For each bug with a <see cref="KnownBug.Symptom"/>, what finds that in the fact of a failed check.</summary>
-    /// <remarks>A suite may accept what is named, so each must explain all that the check objects to, or nothing.</remarks>
+    /// <remarks>A suite may accept what is named, so none finds anything unless all that the check objects to is explained.</remarks>
     public static IReadOnlyDictionary<string, Func<Trial, Fact, BugSighting?>> Finders { get; } =
         new Dictionary<string, Func<Trial, Fact, BugSighting?>>
         {
             ["ZOOKEEPER-2332"] = BugSymptoms.EmptyLog,
-            ["ZOOKEEPER-4712"] = (trial, fact) => new StrayWrites(trial).Explain(fact),
+            ["ZOOKEEPER-4394"] = (trial, fact) => new StrayWrites(trial).FindRepeated(fact),
+            ["ZOOKEEPER-4712"] = (trial, fact) => new StrayWrites(trial).FindLate(fact),
             ["ZOOKEEPER-4925"] = BugSymptoms.MissingLog,
             ["KAFKA-15489"] = BugSymptoms.IsolatedLeader,
             ["KAFKA-16164"] = BugSymptoms.ReturningVoter,
         };
 
-    /// <summary>Gives a failed finding a known bug as its cause.</summary>
-    /// <returns>Null unless its evidence fits a bug that the node's release has.</returns>
+    /// <summary>Gives a failed finding known bugs as its cause.</summary>
+    /// <returns>Null unless its evidence fits bugs that the nodes' releases have.</returns>
     public static Finding? Attribute(Trial trial, Finding finding)
     {
         if (finding is not { Verdict: Verdict.Failed, ReasonCode: null, Fact: { } fact })
@@ -30,24 +31,27 @@ internal sealed record BugSighting(string Node, TimeSpan At, string How, IReadOn
             return null;
         }
 
-        var named =
-            from bug in KnownBug.Recognized
+        var found = (
+            from bug in KnownBug.Recognized.OrderByDescending(known => known.Harm)
             let sighting = Finders[bug.Id](trial, fact)
             where sighting is not null
-            let version = NodeSoftware.VersionAt(trial, sighting.Node, sighting.At)
-            where bug.Rule.Holds(version)
-            select finding.For(sighting.ReasonOf(bug, version)) with { KnownBug = bug.Id };
-        return named.FirstOrDefault();
-    }
-
-    private Reason ReasonOf(KnownBug bug, string version)
-    {
-        var name = $"This is {bug.Id}, a known bug of {ProjectVersion.Name(bug.Rule.Software, version)}";
-        var remedy = $"Upgrade to {bug.Fix} or later, which fixes it.";
-        return new($"{name}: {bug.Rule.What}. {How}", remedy, ReasonCodes.KnownDefect)
+            select (Bug: bug, Sighting: sighting, Version: NodeSoftware.VersionAt(trial, sighting.Node, sighting.At))).ToList();
+        if (found is not [var worst, ..] || !found.TrueForAll(met => met.Bug.Rule.Holds(met.Version)))
         {
-            Gist = $"{name}. {How}",
-            Trail = new(Steps, [Node]),
+            return null;
+        }
+
+        var bugs = found.ConvertAll(met => met.Bug);
+        var name = $"This is {worst.Bug.Id}, a known bug of {ProjectVersion.Name(worst.Bug.Rule.Software, worst.Version)}";
+        var others = found.Skip(1).Select(met => $"{met.Sighting.Node} also met {met.Bug.Id}.").ToList();
+        var reason = new Reason(
+            FactText.Sentences([$"{name}: {worst.Bug.Rule.What}.", worst.Sighting.How, .. others]),
+            $"Upgrade to {KnownBug.FixOf(bugs)} or later, which fixes {(others.Count == 0 ? "it" : "them")}.",
+            ReasonCodes.KnownDefect)
+        {
+            Gist = FactText.Sentences([$"{name}.", worst.Sighting.How, .. others]),
+            Trail = new(worst.Sighting.Steps, [worst.Sighting.Node]),
         };
+        return finding.For(reason) with { KnownBugs = bugs.ConvertAll(bug => bug.Id) };
     }
 }

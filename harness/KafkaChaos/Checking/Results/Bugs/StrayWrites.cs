@@ -1,72 +1,119 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
-/// <summary>Finds ZOOKEEPER-4712: a follower's log has writes that its memory lacks, and a replay brings them out.</summary>
+/// <summary>Finds two bugs by which a follower's log gets writes that its memory lacks. A replay brings them out.</summary>
 /// <remarks>
-/// A follower that loses its leader doesn't wait for the thread that writes its log. It votes with what was on disk
-/// at that moment, and the thread adds the rest afterward. No leader knows of those writes, so none truncates them.
-/// Here, a <i>carrier</i> is a server that has replayed such a log.
+/// With ZOOKEEPER-4712, a follower that loses its leader doesn't wait for the thread that writes its log. It votes with
+/// what was on disk at that moment, and the thread adds the rest afterward. No leader knows of those writes, so none
+/// truncates them. Here, a <i>carrier</i> is a server that has replayed such a log.
+/// <para>With ZOOKEEPER-4394, a follower logs a difference, fails before it has applied that, and gets it again. A replay
+/// then finds wrong digests, but ends with the right tree. One run often meets both, so they are judged together.</para>
 /// </remarks>
 internal sealed class StrayWrites(Trial trial)
 {
     private readonly Timeline _timeline = Timeline.Of(trial);
 
-    /// <returns>Null unless this bug explains every report and every difference of the run, and nothing was lost.</returns>
-    public BugSighting? Explain(Fact fact)
+    private List<LogLine> Reports => field ??= [.. Invariants.Check(trial).SelectMany(found => found.Reports)];
+
+    private List<WrongDigest> Replays => field ??= WrongDigest.Reported(trial).FindAll(digest => digest.IsOfReplay(_timeline));
+
+    private List<Carrier> Carriers => field ??= Reports.Count > 0 ? CarriersByDigest() : CarriersWithoutDigest();
+
+    /// <summary>For each server, the first wrong digest of a write that it had logged twice, and not because it was late.</summary>
+    private List<WrongDigest> Repeats => field ??=
+        [.. Replays.Where(digest => LossAt(digest) is null && WasLoggedTwice(digest)).DistinctBy(digest => digest.Node)];
+
+    /// <summary>When a carrier first led. It gives everybody its digests, and its tree to those that need a snapshot.</summary>
+    private TimeSpan? Spread => field ??= LeaderTerm.All(_timeline)
+        .Where(term => Carriers.Exists(carrier => carrier.Node == term.Node && carrier.Replayed <= term.At))
+        .Min(term => (TimeSpan?)term.At);
+
+    private ZnodeAgreementFact? Disagreement => ZnodeAgreement.Check(trial).FirstOrDefault(found => found.Verdict == Verdict.Failed);
+
+    // The first is logged when a transaction is appended again, and the second when it is replayed.
+    private static Regex Duplicate => field ??= new(
+        @"Current zxid (?<first>\d{1,18}) is <= (?<last>\d{1,18})|(?<last>\d{1,18})\(highestZxid\) > (?<first>\d{1,18})");
+
+    /// <summary>Finds ZOOKEEPER-4712.</summary>
+    public BugSighting? FindLate(Fact fact)
     {
-        if (fact is not (InvariantsFact or ZnodeAgreementFact) || HasLostWrites())
+        if (fact is not (InvariantsFact or ZnodeAgreementFact) || Carriers.Count == 0 || !ExplainsAll())
         {
             return null;
         }
 
-        var reports = Invariants.Check(trial).SelectMany(found => found.Reports).ToList();
-        var carriers = reports.Count > 0 ? CarriersByDigest() : CarriersWithoutDigest();
-
-        // A carrier that leads gives everybody its digests, and its tree to those that need a snapshot.
-        var spread = LeaderTerm.All(_timeline)
-            .Where(term => carriers.Exists(carrier => carrier.Node == term.Node && carrier.Replayed <= term.At))
-            .Min(term => (TimeSpan?)term.At);
-        var names = carriers.ConvertAll(carrier => carrier.Node);
-        var explainsReports = reports.TrueForAll(report => report.Sign == LogSign.DigestMismatch
-            && (names.Contains(report.Node) || report.At >= spread - Timeline.ClockTolerance));
-        var agreement = ZnodeAgreement.Check(trial).FirstOrDefault(found => found.Verdict == Verdict.Failed);
-        var explainsTrees = agreement is null
-            || (KeptData.ByVoters(trial) && agreement.Compared.Differences.Count(IsStray) == agreement.Compared.Differing);
-        if (carriers.Count == 0 || !explainsReports || !explainsTrees)
-        {
-            return null;
-        }
-
-        var deviant = carriers.Find(carrier => agreement?.DeviantNodes.Contains(carrier.Node) == true);
-        return SightingOf(deviant ?? carriers[0]);
-
-        bool IsStray(ZnodeDifference difference)
-        {
-            var holders = difference.Copies.Keys.ToList();
-            var lacking = agreement.ReadNodes.Except(holders).ToList();
-
-            // A server that lacks what most have may as well have lost it, unless its digests were right.
-            var isExtra = holders.Count < lacking.Count || (reports.Count > 0 && !lacking.Exists(names.Contains));
-            return lacking.Count > 0
-                && isExtra
-                && holders.Exists(names.Contains)
-                && (spread is not null || holders.TrueForAll(names.Contains));
-        }
+        var deviants = Disagreement?.DeviantNodes.ToList() ?? [];
+        return SightingOf(Carriers.Find(carrier => deviants.Contains(carrier.Node)) ?? Carriers[0]);
     }
 
-    private bool HasLostWrites() => ZnodeLoss.Check(trial).Any(found => found.Verdict == Verdict.Failed);
+    /// <summary>Finds ZOOKEEPER-4394.</summary>
+    public BugSighting? FindRepeated(Fact fact)
+    {
+        if (fact is not InvariantsFact || Repeats is not [var first, ..] || !ExplainsAll())
+        {
+            return null;
+        }
 
-    /// <summary>The servers whose first wrong digest is in their own log, just where they had lost a leader.</summary>
+        var how = $"{first.Node} logged some writes twice while it caught up, and replayed that wrong log later.";
+        return new(first.Node, first.Line.At, how, first.StepBehind(trial) is { } step ? [step] : []);
+    }
+
+    private bool ExplainsAll() =>
+        !ZnodeLoss.Check(trial).Any(found => found.Verdict == Verdict.Failed)
+        && Reports.TrueForAll(Explains)
+        && (Disagreement is not { Compared: var compared } trees
+            || (KeptData.ByVoters(trial) && compared.Differences.Count(znode => IsStray(znode, trees)) == compared.Differing));
+
+    private bool Explains(LogLine report) => report.Sign == LogSign.DigestMismatch
+        && (report.At >= Spread - Timeline.ClockTolerance
+            || Carriers.Exists(carrier => carrier.Node == report.Node && carrier.Replayed <= report.At)
+            || (Replays.Exists(digest => digest.Line == report)
+                && Repeats.Exists(first => first.Node == report.Node && first.Line.At <= report.At)));
+
+    private bool IsStray(ZnodeDifference znode, ZnodeAgreementFact trees)
+    {
+        var holders = znode.Copies.Keys.ToList();
+        var lacking = trees.ReadNodes.Except(holders).ToList();
+        if (lacking.Count == 0)
+        {
+            return false;
+        }
+
+        // After a carrier has led, all digests are wrong, and no longer tell who else is one.
+        if (Spread is not null)
+        {
+            return holders.Exists(holder => LossesOf(holder).Any());
+        }
+
+        // A server that lacks what most have may as well have lost it, unless its digests were right.
+        var isExtra = holders.Count < lacking.Count || (Reports.Count > 0 && !lacking.Exists(IsCarrier));
+        return isExtra && holders.TrueForAll(IsCarrier);
+
+        bool IsCarrier(string node) => Carriers.Exists(carrier => carrier.Node == node);
+    }
+
+    /// <summary>The servers that found a wrong digest in their own log, just where they had lost a leader.</summary>
     private List<Carrier> CarriersByDigest() =>
     [
-        .. from digest in WrongDigest.Reported(trial).DistinctBy(digest => digest.Node)
-           where digest.IsOfReplay(_timeline)
-           let loss = LossesOf(digest.Node).FirstOrDefault(loss => loss.At < digest.Line.At && IsAt(loss, digest))
+        .. from digest in Replays
+           let loss = LossAt(digest)
            where loss is not null
            select new Carrier(loss, digest.Line.At),
     ];
+
+    private LeaderLoss? LossAt(WrongDigest digest) =>
+        LossesOf(digest.Node).FirstOrDefault(loss => loss.At < digest.Line.At && IsAt(loss, digest));
+
+    private bool WasLoggedTwice(WrongDigest digest) => trial.History.Of<RepeatedError>()
+        .Where(error => error.Node == digest.Node)
+        .Select(error => Duplicate.Match(error.Text))
+        .Any(range => range.Success && ZxidOf(range, "first") <= digest.Zxid && digest.Zxid <= ZxidOf(range, "last"));
+
+    private static long ZxidOf(Match range, string end) => long.Parse(range.Groups[end].ValueSpan, CultureInfo.InvariantCulture);
 
     /// <summary>Of a release that has no digests, the servers that were started again after they had lost a leader.</summary>
     private List<Carrier> CarriersWithoutDigest() =>

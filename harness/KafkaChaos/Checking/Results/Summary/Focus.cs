@@ -43,7 +43,7 @@ internal sealed record Focus(Span Span, CauseTrail Trail, Stall? Stall)
     }
 
     /// <summary>Whether the software's fault shows in the first piece of evidence, and not in a time that was too long.</summary>
-    public static bool GoesByExample(Finding finding) => finding.KnownBug is null
+    public static bool GoesByExample(Finding finding) => finding.KnownBugs is null
         ? finding.BreaksGuarantee
         : finding.Fact is InvariantsFact or ZnodeAgreementFact;
 
