@@ -35,7 +35,11 @@ internal sealed record ServerTree(string Node, bool Serves, long? Znodes, string
 /// <param name="Copies">
 /// By server, a text that is equal for equal copies. A server that lacks the znode is absent.
 /// </param>
-internal sealed record ZnodeDifference(string Path, IReadOnlyDictionary<string, string> Copies);
+internal sealed record ZnodeDifference(string Path, IReadOnlyDictionary<string, string> Copies)
+{
+    /// <summary>Whether its creation was acknowledged. Only the znodes of the trail and the watched ones have it.</summary>
+    public bool? Acknowledged { get; init; }
+}
 
 /// <summary>
 /// The in-sync replicas <see href="checks.md#replicas-agree">are to be compared</see>, so each

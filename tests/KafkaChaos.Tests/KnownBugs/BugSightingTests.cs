@@ -18,6 +18,7 @@ internal sealed class BugSightingTests
         Case(Stray, "a release with the fix", run => OnRelease(run, "3.8.6", "3.9.3")),
         Case(Stray, "a znode is missing on that server", run => HeldBy(run, "zookeeper-a-1", "zookeeper-c-1")),
         Case(Stray, "another server has the znode", run => HeldBy(run, "zookeeper-a-1")),
+        Case(Stray, "the others have lost an acknowledged znode", run => WithAnswer(run, acknowledged: true)),
         Case(Stray, "more differences than examples", run => run.With<ZnodesCompared>(seen => seen with { Differing = 40 })),
         Case(Stray, "an acknowledged znode is lost", run => run.With<ZnodesCompared>(seen =>
             seen with { Lost = ["/kafkachaos-trail/3"], LostCreated = [TimeSpan.FromSeconds(4)] })),
@@ -94,6 +95,17 @@ internal sealed class BugSightingTests
         Assert.That(edited.Find("invariants").KnownBugs, Is.EqualTo(["ZOOKEEPER-4712"]));
     }
 
+    [TestCase(false, "ZOOKEEPER-4712")]
+    [TestCase(true, null)]
+    [TestCase(null, null)]
+    public async Task ZnodeOnMostServers_AfterACarrierHasLed_IsStrayOnlyIfNeverAcknowledged(bool? acknowledged, string? bug)
+    {
+        var run = HeldBy(await ReadAsync(Stray), Carrier, "zookeeper-c-1").With<MemberRole>(role =>
+            role is { Node: Carrier, Epoch: 3 } ? role with { Mode = MemberMode.Leader, Epoch = 4 } : role);
+
+        Assert.That(WithAnswer(run, acknowledged).Find("znodes-agree").KnownBugs?.Single(), Is.EqualTo(bug));
+    }
+
     [TestCase(0x200000009, "ZOOKEEPER-4394")]
     [TestCase(0x200000008, null)]
     [TestCase(0x200000015, null)]
@@ -149,6 +161,9 @@ internal sealed class BugSightingTests
     {
         Differences = [.. seen.Differences.Select(znode => znode with { Copies = servers.ToDictionary(name => name, _ => "v0") })],
     });
+
+    private static RecordedRun WithAnswer(RecordedRun run, bool? acknowledged) => run.With<ZnodesCompared>(seen =>
+        seen with { Differences = [.. seen.Differences.Select(znode => znode with { Acknowledged = acknowledged })] });
 
     private static RecordedRun WithDigests(RecordedRun run, Func<LogLine, LogLine?> edit) =>
         run.With<LogLine>(line => line.Sign == LogSign.DigestMismatch ? edit(line) : line);

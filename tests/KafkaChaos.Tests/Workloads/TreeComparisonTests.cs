@@ -28,6 +28,18 @@ public sealed class TreeComparisonTests
         Assert.That(compared.Lost, Is.Empty);
     }
 
+    [TestCase(Path, true)]
+    [TestCase("/brokers/ids/2", false)]
+    [TestCase("/trail/1", null)]
+    public async Task Difference_AmongTheCreatedZnodes_TellsWhetherItWasAcknowledged(string created, bool? acknowledged)
+    {
+        FakeServerZnodes[] servers = [new("a", _ => Steady), new("b", _ => null)];
+
+        var compared = await new TreeComparison(servers, TimeSpan.Zero).RunAsync([created], TimeSpan.Zero, CancellationToken.None);
+
+        Assert.That(compared.Differences.Single().Acknowledged, Is.EqualTo(acknowledged));
+    }
+
     [Test]
     public async Task Compare_OneServerLacksAZnodeThatIsWrittenAllTheTime_IsADifference() =>
         Assert.That((await CompareAsync(new("a", Versioned), new("b", _ => null))).Differing, Is.EqualTo(1));

@@ -46,7 +46,8 @@ internal sealed class TreeComparison(IReadOnlyList<IServerZnodes> servers, TimeS
         // A server that was not read may have what the others lack.
         var lost = created.Where(
             path => _errors.Count == 0 && whole.Count > 0 && !whole.Values.Any(tree => tree.ContainsKey(path)));
-        var examples = differences.OrderBy(difference => difference.Path, StringComparer.Ordinal).Take(MaxExamples);
+        var examples = differences.OrderBy(difference => difference.Path, StringComparer.Ordinal).Take(MaxExamples)
+            .Select(difference => difference with { Acknowledged = WasAcknowledged(difference.Path, created) });
         return new(
             began, [.. servers.Select(TreeOf)], differences.Count, [.. examples], suspects.Count, created.Count, [.. lost])
         {
@@ -56,6 +57,15 @@ internal sealed class TreeComparison(IReadOnlyList<IServerZnodes> servers, TimeS
         ServerTree TreeOf(IServerZnodes server) => _errors.TryGetValue(server.Node, out var error)
             ? new(server.Node, Serves: true, null, error)
             : new(server.Node, Serves: true, whole[server.Node].Count, null);
+    }
+
+    // Whoever lists the acknowledged children of a znode is the only one that creates any.
+    private static bool? WasAcknowledged(string path, IReadOnlyList<string> created)
+    {
+        var parent = ParentOf(path);
+        return created.Any(other => ParentOf(other) == parent) ? created.Contains(path) : null;
+
+        static string ParentOf(string child) => child[..child.LastIndexOf('/')];
     }
 
     private static bool Agree(Trees round, string path) =>

@@ -78,20 +78,15 @@ internal sealed class StrayWrites(Trial trial)
     {
         var holders = znode.Copies.Keys.ToList();
         var lacking = trees.ReadNodes.Except(holders).ToList();
-        if (lacking.Count == 0)
-        {
-            return false;
-        }
+
+        // A server that lacks what most have may have lost it, unless no client was promised it, or its digests were right.
+        var isExtra = znode.Acknowledged is { } acknowledged
+            ? !acknowledged
+            : holders.Count < lacking.Count || (Reports.Count > 0 && Spread is null && !lacking.Exists(IsCarrier));
 
         // After a carrier has led, all digests are wrong, and no longer tell who else is one.
-        if (Spread is not null)
-        {
-            return holders.Exists(holder => LossesOf(holder).Any());
-        }
-
-        // A server that lacks what most have may as well have lost it, unless its digests were right.
-        var isExtra = holders.Count < lacking.Count || (Reports.Count > 0 && !lacking.Exists(IsCarrier));
-        return isExtra && holders.TrueForAll(IsCarrier);
+        var isOfCarriers = Spread is null ? holders.TrueForAll(IsCarrier) : holders.Exists(holder => LossesOf(holder).Any());
+        return lacking.Count > 0 && isExtra && isOfCarriers;
 
         bool IsCarrier(string node) => Carriers.Exists(carrier => carrier.Node == node);
     }
