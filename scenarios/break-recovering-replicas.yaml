@@ -24,19 +24,12 @@ load:
     audit: { topic: [orders, payments], settings: { socket.timeout.ms: 4000, topic.metadata.propagation.max.ms: 1000 } }
     nearby: { topic: orders, settings: { client.rack: c, socket.timeout.ms: 4000, topic.metadata.propagation.max.ms: 1000 } }
 steps:
-  # The followers of a coordinator die with the markers of its transactions in flight, and it gets a new epoch.
-  - { after: 0s, as: slowly, slow: { zone: [a, b, c], toward: { zone: [a, b, c] }, delay: 200ms } }
-  - { after: 2s, as: followers, kill: { followers-of: { transaction-coordinator: bank-1 } } }
-  - { after: 0s, heal: { same-as: slowly } }
-  - { after: 6s, start: { same-as: followers } }
-
   # A broker dies, and another while coordinators load their state. Slow links keep their writes in flight.
   - repeat: 1
     parts: [first, second, third]
     among: { zone: [a, b, c] }
     steps:
-      - { when: full-in-sync, within: 90s, elect-leaders: {} }
-      - { when: writes-succeed, within: 60s, slow: { part: [second, third], toward: { zone: [a, b, c] }, delay: 200ms } }
+      - { after: 1s, slow: { part: [second, third], toward: { zone: [a, b, c] }, delay: 200ms } }
       - { after: 1s, kill: { part: first } }
       - { when: coordinator-loading, within: 20s, kill: { part: second } }
       - { after: 0s, heal: { part: [second, third] } }

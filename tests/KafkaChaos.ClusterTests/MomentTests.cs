@@ -12,13 +12,13 @@ internal sealed class MomentTests : ClusterTest
     private static IEnumerable<TestCaseData> Releases =>
     [
         .. SupportedReleases.ZooKeeper.Tested.Select(version =>
-            new TestCaseData(ReleaseVariant.OfZooKeeper, NodeRole.Voter, $"zookeeper:{version}")),
+            new TestCaseData(ReleaseVariant.OfZooKeeper, "zookeeper", NodeRole.Voter, $"zookeeper:{version}")),
         .. SupportedReleases.KafkaOnZooKeeper.Tested.Select(version =>
-            new TestCaseData(ReleaseVariant.OfReplicas, NodeRole.Broker, version)),
+            new TestCaseData(ReleaseVariant.OfReplicas, "zookeeper", NodeRole.Broker, version)),
         .. SupportedReleases.KafkaOnKRaft.Tested.SelectMany(version => new TestCaseData[]
         {
-            new($"{ReleaseVariant.OfReplicas}-kraft", NodeRole.Broker, version),
-            new(ReleaseVariant.OfKRaft, NodeRole.Controller, version),
+            new(ReleaseVariant.OfReplicas, "kraft", NodeRole.Broker, version),
+            new(ReleaseVariant.OfKRaft, "kraft", NodeRole.Controller, version),
         }),
     ];
 
@@ -55,9 +55,10 @@ internal sealed class MomentTests : ClusterTest
 
     [OnlyWithAll]
     [TestCaseSource(nameof(Releases))]
-    public async Task EveryMoment_OfATestedRelease_BeginsAndEndsInItsLogs(string scenario, NodeRole role, string version)
+    public async Task EveryMoment_OfATestedRelease_BeginsAndEndsInItsLogs(
+        string scenario, string mode, NodeRole role, string version)
     {
-        var (_, output) = await ToolProcess.RunAsync("run", scenario, "--version", version, "--runs", Runs);
+        var (_, output) = await ToolProcess.RunAsync("run", scenario, "--only", mode, "--version", version, "--runs", Runs);
 
         var logs = Directory.GetFiles(Runs, "*-1.log", SearchOption.AllDirectories).Select(File.ReadAllLines).ToList();
         var node = new Node("any", role == NodeRole.Voter ? NodeKind.ZooKeeper : NodeKind.Kafka, 1, "a") { Role = role };

@@ -19,7 +19,7 @@ internal sealed record MomentSign(Func<Node, bool> IsOf, Regex Begins, Regex? En
 }
 
 /// <summary>A short time in the protocols of Kafka or ZooKeeper at which a step can aim its fault.</summary>
-/// <param name="Name">As a scenario writes it.</param>
+/// <param name="Name">As a scenario writes it. It completes "the moment ...".</param>
 /// <param name="Clause">Completes "when ...".</param>
 /// <param name="Owners">The nodes that have it, for people to read.</param>
 /// <param name="Signs">One for each kind of these nodes.</param>
@@ -73,7 +73,7 @@ internal sealed record ProtocolMoment(string Name, string Clause, string Owners,
 
     /// <summary>The moment between two lines of any node's log, each given as plain text.</summary>
     public static ProtocolMoment OfLines(string text, string? until) => new(
-        "log",
+        $"after \"{text}\"",
         $"a node logs \"{text}\"",
         "nodes",
         new MomentSign(_ => true, new(Regex.Escape(text)), until is null ? null : new(Regex.Escape(until))));

@@ -77,7 +77,9 @@ internal sealed class NameFaults(ICluster cluster, SupervisedStart supervised, N
     {
         try
         {
-            return await starter.SeenAsync(node, cancellationToken);
+            // With wait: nothing, nobody would see in time that it has given up.
+            var hasExitedUnseen = supervised.Unawaited.Step is not null && !(await node.StateAsync(cancellationToken)).Running;
+            return await (hasExitedUnseen ? StartAgainAsync(node, cancellationToken) : starter.SeenAsync(node, cancellationToken));
         }
         catch (NotServingException)
         {
@@ -87,9 +89,14 @@ internal sealed class NameFaults(ICluster cluster, SupervisedStart supervised, N
                 throw;
             }
 
-            var (_, seen) = await starter.StartAsync(node, waitsForSlowDisk: true, cancellationToken);
-            return $"its process had ended and was started again; {seen}";
+            return await StartAgainAsync(node, cancellationToken);
         }
+    }
+
+    private async Task<string> StartAgainAsync(INode node, CancellationToken cancellationToken)
+    {
+        var (_, seen) = await starter.StartAsync(node, waitsForSlowDisk: true, cancellationToken);
+        return $"its process had ended and was started again; {seen}";
     }
 
     private async Task PublishAsync(int step, IReadOnlyList<INode> nodes, string? before, CancellationToken cancellationToken)

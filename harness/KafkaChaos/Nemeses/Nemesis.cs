@@ -1,4 +1,3 @@
-using System.Globalization;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
@@ -24,6 +23,8 @@ public sealed class Nemesis(
 
     /// <summary>Index of what is prepared before the first step.</summary>
     public const int Preparation = AgentActed.Preparation;
+
+    private const string AtTheEnd = "after the last step";
 
     private static readonly TimeSpan AbortTimeout = TimeSpan.FromSeconds(30);
 
@@ -61,6 +62,8 @@ public sealed class Nemesis(
     internal NodeStates States => faults.States;
 
     internal History HistorySoFar => recorder.Snapshot();
+
+    internal StepTiming Timing { get; } = new(targets, conditions, time);
 
     private ExitedNodes? Exited => faults.Starter.Exited;
 
@@ -127,7 +130,7 @@ public sealed class Nemesis(
             else if (!await TakeInMomentAsync(steps, index, moments!, token) && step.RoundEnd is { } next)
             {
                 recorder.Record(new RoundUndone(index, next) { At = recorder.Now });
-                await UndoAsync(token);
+                await UndoAllAsync("with its round", token);
                 index = next;
                 continue;
             }
@@ -147,7 +150,7 @@ public sealed class Nemesis(
         await (index == 0 ? Ready(token) : Task.CompletedTask);
         if (step.Delay > TimeSpan.Zero)
         {
-            await DelayAsync(step.Delay, token);
+            await Timing.DelayAsync(step.Delay, token);
             moments.Reset();
         }
 
@@ -204,7 +207,9 @@ public sealed class Nemesis(
 
     /// <summary>Undoes every fault that is left. What a migration or a step has retired stays as it is.</summary>
     /// <exception cref="EnvironmentException">A node does not get ready again.</exception>
-    public async Task UndoAsync(CancellationToken token)
+    public Task UndoAsync(CancellationToken token) => UndoAllAsync(AtTheEnd, token);
+
+    private async Task UndoAllAsync(string when, CancellationToken token)
     {
         await NoteExitsAsync(token);
         await NoteFailedStartsAsync(token);
@@ -215,10 +220,10 @@ public sealed class Nemesis(
 
         foreach (var (undo, names) in OpenUndos())
         {
-            await ApplyUndoAsync(undo.Fault, names, token);
+            await ApplyUndoAsync(undo.Fault, names, when, token);
         }
 
-        await faults.Starter.Unawaited.CompleteAsync();
+        await faults.Starter.Unawaited.CompleteAsync(token);
         await NoteFailedStartsAsync(token);
         await OutlastAsync(Undo, Fault.Start, [], faults.Starter.AwaitPendingAsync(token), token);
     }
@@ -229,7 +234,7 @@ public sealed class Nemesis(
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(token);
         limit.CancelAfter(AbortTimeout);
         faults.Starter.IsRunAborted = true;
-        await Task.WhenAll(faults.Cluster.Nodes.Select(faults.Starter.Unawaited.StopAsync));
+        await faults.Starter.Unawaited.StopAllAsync();
 
         // A start that nobody waits for would read as if these nodes had come back.
         var ledger = recorder.Snapshot().Faults;
@@ -258,7 +263,7 @@ public sealed class Nemesis(
 
         if (names.Count > 0)
         {
-            await ApplyUndoAsync(undo.Fault, names, token);
+            await ApplyUndoAsync(undo.Fault, names, AtTheEnd, token);
         }
     }
 
@@ -325,7 +330,7 @@ public sealed class Nemesis(
         try
         {
             var writes = new Await(new Condition.WritesSucceed(), QuorumRebuilt.WritesReturnWithin);
-            await WaitAsync(writes, TimeSpan.Zero, "the lost nodes return", token);
+            await Timing.WaitAsync(writes, TimeSpan.Zero, "the lost nodes return", token);
         }
         catch (WaitException)
         {
@@ -340,18 +345,18 @@ public sealed class Nemesis(
         {
             // The producer follows the history, so both have the same moment for the change.
             recorder.Record(new RateChanged(index, change.Producer, change.Rate) { At = recorder.Now });
-            await DelayAsync(change.Hold ?? (isLast ? FaultOptions.NewRate.HoldOfLastStep : TimeSpan.Zero), token);
+            await Timing.DelayAsync(change.Hold ?? (isLast ? FaultOptions.NewRate.HoldOfLastStep : TimeSpan.Zero), token);
             return;
         }
 
         await ElectLeaders(index, token);
-        await DelayAsync(isLast ? HoldOfLastElection : TimeSpan.Zero, token);
+        await Timing.DelayAsync(isLast ? HoldOfLastElection : TimeSpan.Zero, token);
     }
 
     // The undo may have come during an outage, which must not run into that of the next fault.
     private Task WaitForWritesAfterAsync(Step? previous, int index, CancellationToken token) =>
         previous is { When: { Condition: Condition.WritesAsPredicted } writes } && previous.Fault.IsUndo()
-            ? WaitAsync(writes, TimeSpan.Zero, $"step {index + 1}", token)
+            ? Timing.WaitAsync(writes, TimeSpan.Zero, $"step {index + 1}", token)
             : Task.CompletedTask;
 
     /// <returns>How much of the wait before the scenario's step was theirs.</returns>
@@ -360,7 +365,7 @@ public sealed class Nemesis(
         var waited = TimeSpan.Zero;
         foreach (var step in Extensions.SelectMany(extension => extension.StepsBefore(before)))
         {
-            await WaitAsync(step.When, step.Delay, step.Name, token);
+            await Timing.WaitAsync(step.When, step.Delay, step.Name, token);
             await step.TakeAsync(token);
             waited += step.After;
         }
@@ -373,47 +378,11 @@ public sealed class Nemesis(
     {
         var scheduled = recorder.Now + delay;
         var load = index == 0 ? Ready(token) : Task.CompletedTask;
-        await WaitAsync(step.When, delay, $"step {index + 1}", token);
+        await Timing.WaitAsync(step.When, delay, $"step {index + 1}", token);
         var isOnSchedule = step.When is null && load.IsCompleted;
         await load;
         return isOnSchedule ? scheduled : recorder.Now;
     }
-
-    private async Task WaitAsync(Await? when, TimeSpan delay, string step, CancellationToken token)
-    {
-        await DelayAsync(delay, token);
-        if (when is var (awaited, within))
-        {
-            await Wait.UntilAsync($"{Describe(awaited)}, before {step}", within, timeout => PollAsync(awaited, timeout), token);
-        }
-    }
-
-    internal async Task<Look> PollAsync(Condition condition, CancellationToken token) => condition is Condition.IsrShrunk shrunk
-        ? await conditions(shrunk with { Leader = await targets.PartitionOfAsync(shrunk.Leader, token) }, token)
-        : await conditions(condition, token);
-
-    // A timer may fire some milliseconds early.
-    private async Task DelayAsync(TimeSpan delay, CancellationToken token)
-    {
-        var began = time.GetTimestamp();
-        for (var left = delay; left > TimeSpan.Zero; left = delay - time.GetElapsedTime(began))
-        {
-            await Task.Delay(left, time, token);
-        }
-    }
-
-    internal static string Describe(Condition condition) => condition switch
-    {
-        Condition.FullInSync => "all replicas to be in sync",
-        Condition.QuorumWhole => "every voter to lead or follow",
-        Condition.EveryNodeServes => "every node to serve",
-        Condition.WritesSucceed or Condition.WritesAsPredicted => "every partition and the quorum to accept a write",
-        Condition.IsrShrunk { To: { } size } => $"the ISR to shrink to {Plurals.Count(size, "replica")}",
-        Condition.IsrShrunk => "the ISR to shrink",
-        Condition.Acknowledged records =>
-            string.Create(CultureInfo.InvariantCulture, $"{records.Records} acknowledged records"),
-        _ => throw new InvalidOperationException($"condition {condition} is not known"),
-    };
 
     /// <returns>Null unless the step is a network fault between two targets.</returns>
     private async Task<ResolvedTarget?> FindTowardAsync(int index, Step step, CancellationToken token) =>
@@ -460,10 +429,10 @@ public sealed class Nemesis(
         }
     }
 
-    private Task ApplyUndoAsync(Fault undo, List<string> nodes, CancellationToken token)
+    private Task ApplyUndoAsync(Fault undo, List<string> nodes, string when, CancellationToken token)
     {
         var step = new Step(null, TimeSpan.Zero, undo, new Target.Nodes(nodes));
-        return ApplyAsync(Undo, step, due: null, targets.Still(nodes, undo), otherEnd: null, token);
+        return ApplyAsync(Undo, step, due: null, targets.Still(nodes, undo, when), otherEnd: null, token);
     }
 
     private async Task ApplyAsync(

@@ -27,9 +27,10 @@ public sealed partial class TargetResolver(ICluster cluster, IMetadata metadata,
     /// <summary>Remembers what a named step went to.</summary>
     internal void Remember(string step, ResolvedTarget resolution) => _named[step] = resolution;
 
-    /// <summary>Nodes that a fault is to be undone on when the steps are over.</summary>
-    internal ResolvedTarget Still(IReadOnlyList<string> names, Fault undo) =>
-        new([.. cluster.Nodes.Where(node => names.Contains(node.Name))], $"to be undone after the last step ({FaultKind.Of(undo).Key})");
+    /// <summary>Nodes that a fault is to be undone on although no step says so.</summary>
+    /// <param name="when">Completes "to be undone ...".</param>
+    internal ResolvedTarget Still(IReadOnlyList<string> names, Fault undo, string when) =>
+        new([.. cluster.Nodes.Where(node => names.Contains(node.Name))], $"to be undone {when} ({FaultKind.Of(undo).Key})");
 
     /// <summary>The nodes that the observers last saw as a target.</summary>
     /// <exception cref="FaultException">One of them is down already, and the fault is no undo.</exception>

@@ -55,7 +55,19 @@ internal sealed class UnawaitedStarts(PendingStarts pending)
     }
 
     /// <summary>Waits until each node serves, or is given up.</summary>
-    public Task CompleteAsync() => Task.WhenAll(_supervised.Values.Select(supervision => supervision.Task));
+    public async Task CompleteAsync(CancellationToken token)
+    {
+        try
+        {
+            await Task.WhenAll(_supervised.Values.Select(supervision => supervision.Task)).WaitAsync(token);
+        }
+        finally
+        {
+            await StopAllAsync();
+        }
+    }
+
+    public Task StopAllAsync() => Task.WhenAll(_supervised.Keys.Select(StopAsync));
 
     /// <summary>The nodes that were given up since the last call, each with the step that brought it back.</summary>
     public IEnumerable<(int Step, NotServingException Failure)> TakeFailures()

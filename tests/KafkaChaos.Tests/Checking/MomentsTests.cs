@@ -28,13 +28,29 @@ internal sealed class MomentsTests
     }
 
     [Test]
+    public void Step_ThatMissedOutsideOfTheRounds_IsADoubtAlthoughARoundHit()
+    {
+        var story = WithSecondMoment(step => step with { RoundEnd = null });
+
+        var finding = Find(story, Moments.Property).Single();
+
+        Assert.That(finding.Verdict, Is.EqualTo(Verdict.Inconclusive));
+        Assert.That(finding.Brief, Is.EqualTo("1 of 1 round hit its moment; 0 of 1 step hit its moment."));
+    }
+
+    [Test]
+    public void Moment_ThatNoRoundHit_IsNamedBesideThePass() => Assert.That(
+        Remarks.Notes(WithSecondMoment(step => step with { When = new(new Condition.LoggedLine("Typo", null), S(5)) }).Story.Judge()),
+        Does.Contain("1 of 2 rounds hit their moments, but none the moment after \"Typo\"."));
+
+    [Test]
     public void Result_OfRounds_SaysHowManyHit() => Assert.That(
         Remarks.Notes(Rounds(testsRelease: true, true, false).Story.Judge()), Does.Contain("1 of 2 rounds hit their moments."));
 
     [Test]
     public void Miss_IsToldWithItsTimes() => Assert.That(
         Find(Rounds(testsRelease: false, false), Moments.Property).Single().Cause,
-        Is.EqualTo("Step 1 came 25 ms after the moment election of zookeeper-a-1, which lasted 100 ms."));
+        Is.EqualTo("Step 1 hit 25 ms after the moment election on zookeeper-a-1, which lasted 100 ms."));
 
     [TestCase(true, ExpectedResult = 0)]
     [TestCase(false, ExpectedResult = 2)]
@@ -54,6 +70,9 @@ internal sealed class MomentsTests
 
         return Remarks.Essential(story.Story.Judge() with { Verdict = verdict }).Contains("The rounds had seed 7.");
     }
+
+    private static StepStory WithSecondMoment(Func<Step, Step> edit) => Rounds(testsRelease: true, true, false)
+        .Edit(scenario => scenario with { Steps = [.. scenario.Steps.Select((step, index) => index == 2 ? edit(step) : step)] });
 
     private static IEnumerable<Finding> Find(StepStory story, string check) =>
         story.Story.Judge().Findings.Where(finding => finding.Property == check);

@@ -20,15 +20,15 @@ internal sealed class IntendedOutageTests
         return (run with { Scenario = run.Scenario with { TestsRelease = testsRelease, Expect = expect } }).Find("quorum").Verdict;
     }
 
-    [TestCase(true, ExpectedResult = Verdict.Passed)]
-    [TestCase(false, ExpectedResult = Verdict.Inconclusive)]
-    public async Task<Verdict> Quorum_FaultIsUndoneTooSoon_IsADoubtUnlessThatIsIntended(bool testsRelease)
+    [TestCase(true, ExpectedResult = false)]
+    [TestCase(false, ExpectedResult = true)]
+    public async Task<bool> Quorum_FaultIsUndoneTooSoon_IsADoubtUnlessThatIsIntended(bool testsRelease)
     {
         var run = await CaughtDefects.ReadAsync("interrupted-diff");
 
         var findings = (run with { Scenario = run.Scenario with { TestsRelease = testsRelease } }).Judge().Findings;
 
-        return findings.Where(finding => finding.Fact is QuorumFact { Case: QuorumCase.UndoneTooSoon }).Max(finding => finding.Verdict);
+        return findings.Any(finding => finding.Fact is QuorumFact { Case: QuorumCase.UndoneTooSoon });
     }
 
     [Test]

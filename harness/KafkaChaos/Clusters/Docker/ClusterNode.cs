@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using Docker.DotNet;
 using Docker.DotNet.Models;
 using DotNet.Testcontainers.Containers;
@@ -212,26 +211,12 @@ public sealed class ClusterNode : INode, ISandbox
         return [.. (output + errors).Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(StampedLine.Read).OfType<StampedLine>()];
     });
 
-    async IAsyncEnumerable<StampedLine> INode.ReadLogAsync(
-        DateTimeOffset since, bool follows, [EnumeratorCancellation] CancellationToken token)
-    {
-        var part = new ContainerLogsParameters
-        {
-            ShowStdout = true,
-            ShowStderr = true,
-            Timestamps = true,
-            Follow = follows,
-            Since = (since.ToUnixTimeMilliseconds() / 1000m).ToString("0.000", CultureInfo.InvariantCulture),
-        };
-        using var log = await EngineFailure.ReportAsync(() => _engine.Client.Containers.GetContainerLogsAsync(Container, part, token));
-        await foreach (var (text, _) in log.LinesAsync(token))
-        {
-            if (StampedLine.Read(text) is { } line)
-            {
-                yield return line;
-            }
-        }
-    }
+    // A step may have replaced the container since then. A host without power has nothing to tell.
+    IAsyncEnumerable<StampedLine> INode.ReadLogAsync(DateTimeOffset since, bool follows, CancellationToken token) => _containers
+        .Where(_ => _engine.Presence.AwaySince is null)
+        .ToList()
+        .ToAsyncEnumerable()
+        .SelectMany(container => new ContainerProcess(_engine, container).ReadLogAsync(since, follows, token));
 
     private Task StartContainerAsync(CancellationToken token) => EngineFailure.ReportAsync(async () =>
     {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Docker.DotNet.Models;
 
 namespace KafkaChaos.Clusters;
@@ -15,6 +16,29 @@ internal readonly record struct ContainerProcess(DockerEngine Engine, string Con
         return (await EngineFailure.ReportAsync(() => engine.InspectAsync(container, token)))?.State is { } state
             ? new ProcessState(state.Running, state.Paused, state.ExitCode, Time(state.StartedAt) ?? DateTimeOffset.MinValue, Time(state.FinishedAt))
             : null;
+    }
+
+    /// <inheritdoc cref="INode.ReadLogAsync"/>
+    public async IAsyncEnumerable<StampedLine> ReadLogAsync(
+        DateTimeOffset since, bool follows, [EnumeratorCancellation] CancellationToken token)
+    {
+        var (engine, container) = this;
+        var part = new ContainerLogsParameters
+        {
+            ShowStdout = true,
+            ShowStderr = true,
+            Timestamps = true,
+            Follow = follows,
+            Since = (since.ToUnixTimeMilliseconds() / 1000m).ToString("0.000", CultureInfo.InvariantCulture),
+        };
+        using var log = await EngineFailure.ReportAsync(() => engine.Client.Containers.GetContainerLogsAsync(container, part, token));
+        await foreach (var (text, _) in log.LinesAsync(token))
+        {
+            if (StampedLine.Read(text) is { } line)
+            {
+                yield return line;
+            }
+        }
     }
 
     /// <returns>Null if it doesn't run.</returns>

@@ -89,7 +89,7 @@ internal sealed class SurveyExtension(Scenario scenario, RehearsalSetup rehearsa
         return Wait.UntilAsync(
             $"all replicas to be in sync after step {index + 1}",
             timeout,
-            cancelled => _stage!.Nemesis.PollAsync(new Condition.FullInSync(), cancelled),
+            cancelled => _stage!.Nemesis.Timing.PollAsync(new Condition.FullInSync(), cancelled),
             cancellationToken);
     }
 }

@@ -191,6 +191,7 @@ internal sealed class Sentences(NotableChange story)
         return ended.How switch
         {
             RunEnd.Completed when ended.Reason is not null && !story.Scenario.Topology.Exists => $"steps were left out{reason}",
+            RunEnd.Completed when story.Faults.Skipped.Count > 0 => "every round was taken or undone",
             RunEnd.Completed => $"{(story.Scenario.Topology.Exists ? "all was read" : "every step was taken")}{reason}",
             RunEnd.Cancelled => $"CANCELLED{reason}",
             RunEnd.Disturbed => $"DISTURBED{reason}",

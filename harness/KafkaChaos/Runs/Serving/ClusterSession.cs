@@ -150,7 +150,7 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
         try
         {
             // Each poll takes its turn between the steps, so a wait holds none of them up.
-            await Wait.UntilAsync(Nemesis.Describe(condition), within < TimeLimit ? within : TimeLimit, async timeout =>
+            await Wait.UntilAsync(StepTiming.Describe(condition), within < TimeLimit ? within : TimeLimit, async timeout =>
             {
                 answer = await OrderAsync(token => PollAsync(condition, awaitsTwins, token)).WaitAsync(timeout);
                 return new(answer.Outcome != StepOutcome.Impossible, answer.Error ?? "");
@@ -235,7 +235,7 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
     private async Task<StepAnswer> PollAsync(Condition condition, bool awaitsTwins, CancellationToken token)
     {
         var ofTest = await _leaders.LookAsync(condition);
-        var look = ofTest ?? await _stage.Nemesis.PollAsync(condition, token);
+        var look = ofTest ?? await _stage.Nemesis.Timing.PollAsync(condition, token);
         if (look.Holds && condition is Condition.FullInSync)
         {
             look = await _topics.LookInSyncAsync(token);

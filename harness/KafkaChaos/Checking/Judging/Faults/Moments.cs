@@ -8,22 +8,27 @@ namespace KafkaChaos.Checking;
 internal sealed record StepAtMoment(int Index, Step Step, MomentAwaited? Awaited)
 {
     public ProtocolMoment Moment => Step.Moment!.Moment;
+
+    public bool HasHit => Awaited is { Inside: true };
 }
 
 /// <summary>Which faults fell inside their moments.</summary>
-/// <param name="Rounds">The steps of each round. A step that is in none stands by itself.</param>
-internal sealed record MomentsFact(Verdict Verdict, IReadOnlyList<IReadOnlyList<StepAtMoment>> Rounds)
-    : Fact(Moments.Property, Verdict)
+internal sealed record MomentsFact(IReadOnlyList<StepAtMoment> Steps) : Fact(Moments.Property, Verdict.Passed)
 {
-    public int Hits => Rounds.Count(Moments.HasHit);
+    /// <summary>The steps of each round that can be undone.</summary>
+    public IEnumerable<IEnumerable<StepAtMoment>> Rounds =>
+        Steps.Where(aimed => aimed.Step.RoundEnd is not null).GroupBy(aimed => aimed.Step.RoundEnd);
 
-    public IEnumerable<StepAtMoment> Steps => Rounds.SelectMany(round => round);
+    /// <summary>The steps that are in no such round, each of which must hit.</summary>
+    public IEnumerable<StepAtMoment> Singles => Steps.Where(aimed => aimed.Step.RoundEnd is null);
+
+    public int HitRounds => Rounds.Count(round => round.All(step => step.HasHit));
 }
 
 /// <summary>
-/// Each fault that aims at a <see href="scenarios.md#moments">moment</see> took effect before that moment was over. In a
-/// scenario with <c>tests: release</c>, one round that hit all of its moments is enough. A miss proves nothing, so it is
-/// inconclusive.
+/// Each fault that aims at a <see href="scenarios.md#moments">moment</see> took effect before that moment was over. Of
+/// the rounds of a scenario with <c>tests: release</c>, one that hit all of its moments is enough. A miss proves nothing,
+/// so it is inconclusive.
 /// </summary>
 /// <group>The test itself</group>
 /// <pass>A fault inside its moment.</pass>
@@ -35,20 +40,13 @@ internal static class Moments
     public static IEnumerable<MomentsFact> Check(Trial trial)
     {
         var awaited = trial.History.Of<MomentAwaited>().ToList();
-        var steps =
-            from step in trial.Scenario.Steps.Index()
-            where step.Item.Moment is not null
-            select new StepAtMoment(step.Index, step.Item, awaited.Find(moment => moment.Step == step.Index));
-        List<IReadOnlyList<StepAtMoment>> rounds =
-            [.. steps.GroupBy(aimed => aimed.Step.RoundEnd ?? ~aimed.Index, (_, round) => round.ToList())];
-        if (rounds.Count == 0)
-        {
-            return [];
-        }
-
-        var isProved = trial.Scenario.TestsRelease ? rounds.Exists(HasHit) : rounds.TrueForAll(HasHit);
-        return [new(isProved ? Verdict.Passed : Verdict.Inconclusive, rounds)];
+        var fact = new MomentsFact(
+        [
+            .. from step in trial.Scenario.Steps.Index()
+               where step.Item.Moment is not null
+               select new StepAtMoment(step.Index, step.Item, awaited.Find(moment => moment.Step == step.Index)),
+        ]);
+        var isProved = fact.Singles.All(step => step.HasHit) && (fact.HitRounds > 0 || !fact.Rounds.Any());
+        return fact.Steps.Count == 0 ? [] : [fact with { Verdict = isProved ? Verdict.Passed : Verdict.Inconclusive }];
     }
-
-    public static bool HasHit(IReadOnlyList<StepAtMoment> round) => round.All(step => step.Awaited is { Inside: true });
 }

@@ -58,7 +58,14 @@ internal static class Quorum
             where !(outcome.Loss.HoldsDisks && fact.Case == QuorumCase.JudgedWithNext)
             select fact;
         Fact[] untouched = Timeline.Of(trial).FirstFault is null ? [new UntouchedQuorumFact { NotTested = true }] : [];
-        return [.. untouched, .. facts];
+        return [.. untouched, .. WithoutSkipped([.. facts])];
+    }
+
+    // A result must not call the quorum untested because of one short fault, if another fault has tested it.
+    private static List<QuorumFact> WithoutSkipped(List<QuorumFact> facts)
+    {
+        var others = facts.FindAll(fact => fact is not { NotTested: true, Verdict: Verdict.Passed });
+        return others.Count > 0 ? others : facts;
     }
 
     /// <returns>Null if neither the planner nor the scenario says, so that either outcome is right.</returns>

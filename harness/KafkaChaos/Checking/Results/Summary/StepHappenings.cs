@@ -34,7 +34,7 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
     [
         .. Steps(),
         .. SideEffects(),
-        .. Actions.Where(action => action.Step < 0 && !trial.IsChangedByOthers).SelectMany(Done).Select(OfFinalUndo),
+        .. Actions.Where(action => action.Step < 0 && !trial.IsChangedByOthers).SelectMany(Done, OfOwnUndo),
         .. trial.History.Of<RateChanged>().Select(OfRate),
         .. trial.History.Of<ServiceFault>().Select(OfService).DistinctBy(told => (told.Text, (long)told.At.TotalSeconds)),
         .. impact.Interventions.Select(OfIntervention).OfType<Happening>(),
@@ -44,9 +44,9 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
         ? [action.Request with { Nodes = done.Nodes, At = done.At }]
         : [];
 
-    private Happening OfFinalUndo(FaultRequested undo) => new(
+    private Happening OfOwnUndo(FaultAction action, FaultRequested undo) => new(
         undo.At,
-        $"KafkaChaos {Deed(undo)}, because no step did",
+        $"KafkaChaos {Deed(undo)}, because {(action.UndoesRound ? "a round had missed its moment" : "no step did")}",
         undo.At <= focus.Span.To ? Relevance.Effect : Relevance.Detail);
 
     private Happening OfForcedStop(IGrouping<FaultAction, FaultApplied> stops)

@@ -10,17 +10,35 @@ internal static class MomentsWords
 {
     public static Finding Describe(MomentsFact fact, Trial trial)
     {
-        var unit = trial.Scenario.TestsRelease ? "round" : "step";
-        var count = $"{fact.Hits} of {Count(fact.Rounds.Count, unit)} hit {(fact.Rounds.Count == 1 ? "its" : "their")} moment"
-            + (fact.Steps.Count() == 1 ? "" : "s");
-        var awaited = fact.Steps.Where(step => step.Awaited is not null).ToList();
-        var missed = awaited.Find(step => !step.Awaited!.Inside);
-        var evidence = awaited.OrderBy(step => step.Awaited!.Inside).Take(Finding.MostEvidence).Select(EvidenceOf);
-        Figure[] figures = [new("hit", fact.Hits, $"{unit}s"), new("aimed", fact.Rounds.Count, $"{unit}s")];
-        var finding = fact.Say(FactText.Sentences($"{count}.", missed is null ? null : Told(missed)), figures, evidence);
+        var (rounds, singles) = (fact.Rounds.Count(), fact.Singles.ToList());
+        var ofRounds = rounds == 0 ? null : Tally(fact.HitRounds, rounds, "round") + NeverHit(fact);
+        var ofSingles = singles.Count == 0 ? null : Tally(singles.Count(step => step.HasHit), singles.Count, "step");
+        var counts = string.Join("; ", new[] { ofRounds, ofSingles }.OfType<string>()) + ".";
+
+        // A miss outside of the rounds decides the verdict, so it comes first.
+        var awaited = fact.Steps.Where(step => step.Awaited is not null)
+            .OrderBy(step => step.HasHit).ThenBy(step => step.Step.RoundEnd is not null).ToList();
+        var missed = awaited.Find(step => !step.HasHit);
+        Figure[] figures = rounds == 0 ? [] : [new("hit", fact.HitRounds, "rounds"), new("rounds", rounds, "rounds")];
+        var statement = FactText.Sentences(counts, missed is null ? null : Told(missed));
+        var finding = fact.Say(statement, figures, awaited.Take(Finding.MostEvidence).Select(EvidenceOf));
         return fact.Verdict == Verdict.Passed
-            ? finding with { Note = trial.Scenario.TestsRelease ? count : null }
-            : finding.For(ReasonOf(missed, trial.History)) with { Brief = $"{count}." };
+            ? finding with { Note = ofRounds }
+            : finding.For(ReasonOf(missed, trial.History)) with { Brief = counts };
+    }
+
+    private static string Tally(int hits, int all, string unit) =>
+        $"{hits} of {Count(all, unit)} hit {(all == 1 ? "its moment" : "their moments")}";
+
+    // Other rounds let the run pass, which must not hide a mistyped line.
+    private static string NeverHit(MomentsFact fact)
+    {
+        var names = fact.Steps.Where(step => step.Awaited is not null)
+            .GroupBy(step => step.Moment.Name, step => step.HasHit)
+            .Where(hits => !hits.Contains(true))
+            .Select(hits => hits.Key)
+            .ToList();
+        return fact.HitRounds > 0 && names.Count > 0 ? $", but none the moment {string.Join(" or ", names)}" : "";
     }
 
     private static Reason? ReasonOf(StepAtMoment? missed, History history) => missed switch
@@ -28,7 +46,8 @@ internal static class MomentsWords
         null => RunCauses.Of(history) ?? RunCauses.OfSteps(history),
         { Awaited.Began: null } => new(
             Told(missed),
-            $"Make the steps before step {missed.Index + 1} cause that moment, and give an undo before it wait: nothing."),
+            "A moment counts only if it begins after the step before. Let that step cause it, and if it is an undo, "
+                + "give it wait: nothing."),
         _ => new(Told(missed), "Stretch the moment with slow or stall-disk, and give an undo before it wait: nothing."),
     };
 
@@ -43,9 +62,9 @@ internal static class MomentsWords
         var (name, moment) = ($"Step {step.Index + 1}", $"the moment {step.Moment.Name}");
         return step.Awaited! switch
         {
-            { Began: null } => $"{name} waited {Seconds(step.Step.When!.Within)} for {moment}, which never came.",
-            { Inside: true } hit => $"{name} came {Milliseconds((hit.Effect - hit.Began)!.Value)} into {moment} of {hit.Node}.",
-            var late => $"{name} came {Milliseconds((late.Effect - late.Ended)!.Value)} after {moment} of {late.Node}, "
+            { Began: null } => $"{name} waited {Seconds(step.Step.When!.Within)} in vain for {moment} to begin.",
+            { Inside: true } hit => $"{name} hit {Milliseconds((hit.Effect - hit.Began)!.Value)} into {moment} on {hit.Node}.",
+            var late => $"{name} hit {Milliseconds((late.Effect - late.Ended)!.Value)} after {moment} on {late.Node}, "
                 + $"which lasted {Milliseconds((late.Ended - late.Began)!.Value)}.",
         };
     }

@@ -20,7 +20,9 @@ internal static class CompletedWords
     private static Finding Finished(CompletedFact fact, RunEnded end, Trial trial)
     {
         var timeouts = trial.History.Of<WaitTimedOut>().ToList();
-        var steps = trial.IsChangedByOthers ? "" : "every step and ";
+        var steps = trial.IsChangedByOthers ? ""
+            : trial.Faults.Skipped.Count > 0 ? "every step but those of undone rounds, and "
+            : "every step and ";
         var waits = string.Concat(timeouts.Select(wait => $" It {wait.Reason.TrimEnd('.')}."));
         return fact.Say(
             $"The run took {Seconds(end.At)}, with {steps}the final read.{waits}",
