@@ -45,7 +45,7 @@ internal record KnownBug(VersionRule Rule)
         // It came with the fix for ZOOKEEPER-3911, which 3.6.0 to 3.6.2 lack as well.
         new(ZooKeeper("ZOOKEEPER-4394", FailsToCatchUp, new Version(3, 9, 3)) with { Since = new(3, 5, 9) })
         {
-            Symptom = "a server logged some transactions twice, and finds a wrong digest there when it replays its log",
+            Symptom = "a server replays its log, and finds wrong digests only for transactions that it got in a catch-up",
             IsMetByReleaseScenarios = true,
         },
         new(ZooKeeper("ZOOKEEPER-4643", LostInSynchronization, new(3, 8, 5), new(3, 9, 3))) { Harm = BugHarm.LostZnodes },

@@ -106,6 +106,22 @@ internal sealed class BugSightingTests
         Assert.That(WithAnswer(run, acknowledged).Find("znodes-agree").KnownBugs?.Single(), Is.EqualTo(bug));
     }
 
+    // zookeeper-c-1 catches up in epoch 2, and replays its log at the end.
+    [TestCase(true, "ZOOKEEPER-4394")]
+    [TestCase(false, null)]
+    public async Task WrongDigest_InWhatACatchUpLogged_IsOfARepeatedDifferenceIfLaterOnesAreRight(bool recovers, string? bug)
+    {
+        var run = WithDigests(await ReadAsync("zookeeper-4712-digest"), line => line with
+        {
+            Node = "zookeeper-c-1",
+            Text = recovers && line.Text.Contains("First digest", StringComparison.Ordinal)
+                ? $"[main] [9 times] Message: Digests are not matching. Last value:{0x200000014}"
+                : $"[main] Digests are not matching. Value is Zxid. Value:{0x200000009}",
+        });
+
+        Assert.That(run.Find("invariants").KnownBugs?.Single(), Is.EqualTo(bug));
+    }
+
     [TestCase(0x200000009, "ZOOKEEPER-4394")]
     [TestCase(0x200000008, null)]
     [TestCase(0x200000015, null)]

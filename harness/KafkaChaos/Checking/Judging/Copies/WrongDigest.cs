@@ -16,6 +16,9 @@ internal sealed record WrongDigest(LogLine Line, long Zxid)
     /// <summary>Whether the trees differed from the first write of a new leader, and so because of the election.</summary>
     public bool BeginsEpoch => (Zxid & uint.MaxValue) == 1;
 
+    /// <summary>Whether the line counts further wrong digests, of which this is the last.</summary>
+    public bool IsSummary => Line.Text.Contains("times]", StringComparison.Ordinal);
+
     // The second form lists a transaction's session, its number in that session, and its zxid.
     private static Regex ZxidInLine => field ??= new(@"(?:[Vv]alue:|\btxn:\s-?\d+,-?\d+,)(\d{1,18})\b");
 

@@ -25,7 +25,11 @@ internal sealed class StrayWrites(Trial trial)
 
     /// <summary>For each server, the first wrong digest of a write that it had logged twice, and not because it was late.</summary>
     private List<WrongDigest> Repeats => field ??=
-        [.. Replays.Where(digest => LossAt(digest) is null && WasLoggedTwice(digest)).DistinctBy(digest => digest.Node)];
+    [
+        .. Replays.Where(digest => LossAt(digest) is null)
+            .Where(digest => WasLoggedTwice(digest) || (CameByCatchUp(digest) && DigestsRecovered(digest)))
+            .DistinctBy(digest => digest.Node),
+    ];
 
     /// <summary>When a carrier first led. It gives everybody its digests, and its tree to those that need a snapshot.</summary>
     private TimeSpan? Spread => field ??= LeaderTerm.All(_timeline)
@@ -103,10 +107,29 @@ internal sealed class StrayWrites(Trial trial)
     private LeaderLoss? LossAt(WrongDigest digest) =>
         LossesOf(digest.Node).FirstOrDefault(loss => loss.At < digest.Line.At && IsAt(loss, digest));
 
+    // A history keeps only a node's most frequent errors, so it may lack these.
     private bool WasLoggedTwice(WrongDigest digest) => trial.History.Of<RepeatedError>()
         .Where(error => error.Node == digest.Node)
         .Select(error => Duplicate.Match(error.Text))
         .Any(range => range.Success && ZxidOf(range, "first") <= digest.Zxid && digest.Zxid <= ZxidOf(range, "last"));
+
+    /// <summary>Whether the server had been away in that epoch, and came back as a follower.</summary>
+    private bool CameByCatchUp(WrongDigest digest)
+    {
+        var roles = RolesOf(digest.Node).FindAll(role => role.At < digest.Line.At);
+        return !digest.BeginsEpoch && roles.Zip(roles.Skip(1)).Any(change =>
+            change is ({ Epoch: null }, { Mode: MemberMode.Follower or MemberMode.Observer } back)
+            && back.Epoch >= digest.Epoch
+            && roles.FindLast(role => role.At < back.At && role.Epoch is not null)?.Epoch <= digest.Epoch);
+    }
+
+    // A server sums its wrong digests up as soon as one is right again. After a gap in its log, none ever is.
+    private bool DigestsRecovered(WrongDigest digest) => Replays.Exists(sum =>
+        sum.Node == digest.Node
+        && sum.IsSummary
+        && sum.Zxid > digest.Zxid
+        && sum.Line.At >= digest.Line.At
+        && !trial.History.StartsOf(digest.Node).Any(start => start.At > digest.Line.At && start.At < sum.Line.At));
 
     private static long ZxidOf(Match range, string end) => long.Parse(range.Groups[end].ValueSpan, CultureInfo.InvariantCulture);
 
