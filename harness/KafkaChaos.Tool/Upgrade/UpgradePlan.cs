@@ -66,6 +66,7 @@ internal sealed record UpgradePlan(
         var today = topology.Releases.First(release => release.Kind == target.Kind);
         var facts = new UpgradeFacts(topology, platform);
         var stages = platform.IsByHand ? UpgradeRunbook.StagesOf(facts, goal) : UpgradeRoute.OfVendor(topology, goal, platform);
+        stages = WorseAnswers.AddTo(stages, topology, facts);
         var obstacles = ObstaclesOf(topology, goal, to, stages, platform)
             .Concat(RestartChecks.Of(topology, stages))
             .Concat(UnfinishedMigration.Doubts(topology))
@@ -84,7 +85,7 @@ internal sealed record UpgradePlan(
         var doubts = goal.Releases.Where(release => KnownReleases.MayNotExist(release.Kind, release.QualifiedVersion))
             .Select(release => $"{release.Kind} {release.QualifiedVersion} is not known to exist. "
                 + "Check its number, and read its release notes.");
-        return plan with { Answer = [plan.Headline(topology, today, goal), .. plan.Limits(), .. doubts, .. answer] };
+        return plan with { Answer = [plan.Headline(topology, today, goal), .. plan.Limits(), .. plan.Costs(), .. doubts, .. answer] };
     }
 
     private static List<UpgradeObstacle> ObstaclesOf(
@@ -144,6 +145,12 @@ internal sealed record UpgradePlan(
     private IEnumerable<string> Limits() => NotJudged.Count == 0
         ? []
         : [$"Not judged: {Names.And(NotJudged)}. Read the vendor's upgrade notes, and try the upgrade on a copy of your own."];
+
+    private IEnumerable<string> Costs()
+    {
+        var costly = Stages.Index().Where(stage => stage.Item.TakesAway.Count > 0).Select(stage => $"{stage.Index + 1}").ToList();
+        return costly.Count == 0 ? [] : [$"Some failures do more harm after {Numbered(costly)} than they do today."];
+    }
 
     private IEnumerable<string> Inferred()
     {

@@ -59,6 +59,11 @@ internal static class UpgradeReport
     private static IEnumerable<(string Mark, string Text)> RowsOf(UpgradePlan plan, int index, bool isVerbose)
     {
         var stage = plan.Stages[index];
+        if (stage.TakesAway.Count > 0)
+        {
+            yield return ("!", string.Join(' ', stage.TakesAway));
+        }
+
         yield return (Number(index), stage.Do);
         if (isVerbose)
         {
@@ -118,6 +123,7 @@ internal static class UpgradeReport
         text.Append("\n| | Stage | Rollback |\n|---|---|---|\n");
         foreach (var (index, stage) in plan.Stages.Index())
         {
+            text.Append(stage.TakesAway.Count == 0 ? "" : $"| ! | {Markdown.Text(string.Join(' ', stage.TakesAway))} | |\n");
             text.Append(CultureInfo.InvariantCulture, $"| {Number(index)} | {Markdown.Text(stage.Do)} | {Markdown.Text(stage.Back ?? None)} |\n");
         }
 

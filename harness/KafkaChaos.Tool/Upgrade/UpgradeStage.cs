@@ -14,6 +14,9 @@ internal sealed record UpgradeStage(UpgradeWork Work, string From, string To, st
     /// <summary>Present if the rollback works only for a time. It is a clause that begins with "until".</summary>
     public string? BackCondition { get; init; }
 
+    /// <summary>The answers of <c>plan</c> that are worse after this stage than before it, in sentences.</summary>
+    public IReadOnlyList<string> TakesAway { get; init; } = [];
+
     /// <summary>What to do, step by step. The rehearsal carries these out. A vendor's plan has none.</summary>
     public IReadOnlyList<Instruction> Actions { get; init; } = [];
 

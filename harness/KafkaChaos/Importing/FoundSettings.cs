@@ -60,7 +60,8 @@ internal sealed class FoundSettings
     }
 
     /// <summary>What holds for an ensemble without brokers, too.</summary>
-    public OriginalSettings OnlyFacts(Draft draft) => new([]) { Facts = [.. FactsOfNodes(), .. FactsOfText(draft)] };
+    public OriginalSettings OnlyFacts(Draft draft) =>
+        new([]) { Facts = [.. _cluster.Facts.Select(WithPlace), .. FactsOfNodes(), .. FactsOfText(draft)] };
 
     // The description repeats the lines of the files, but hides the values of some.
     private static IEnumerable<StatedSetting> Further(DescribedConfigs configs, List<StatedSetting> stated)
@@ -96,7 +97,8 @@ internal sealed class FoundSettings
         [
             .. MixedReleases(NodeKind.Kafka, _cluster.Kafkas),
             .. MixedReleases(NodeKind.ZooKeeper, _cluster.ZooKeepers),
-            .. _cluster.Kafkas.Concat(_cluster.ZooKeepers).Select(node => node.StorageRisk).OfType<StatedSetting>(),
+            .. _cluster.Kafkas.Concat(_cluster.ZooKeepers)
+                .Select(node => new NodeStorage(node).Risk()).OfType<StatedSetting>().Distinct(),
             .. ImagesOf(NodeKind.Kafka, _cluster.Kafkas),
             .. ImagesOf(NodeKind.ZooKeeper, _cluster.ZooKeepers),
             .. onlyOnSome,

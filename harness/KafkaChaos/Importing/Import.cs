@@ -87,6 +87,11 @@ internal static class Import
     public static (SourceFile File, ImportResult? Result) OpenOrRead(IReadOnlyList<string> paths, ImportAnswers answers, Func<string, string?> variable)
     {
         var files = RepositoryFiles.Open(paths);
+        if (paths is ["-"] && files is [var piped] && string.IsNullOrWhiteSpace(piped.Text))
+        {
+            throw Refusal.Of("-", "the input is empty; see what the command before the pipe printed");
+        }
+
         if (paths.Count == 1 && files is [var only] && !Formats.IsForeign(only))
         {
             return (only, null);
@@ -116,7 +121,8 @@ internal static class Import
             ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder))
             : null;
         var isOpen = cluster.Remarks.Exists(remark => remark is { IsUnconfirmed: true, About: Deciding.Cluster });
-        var unread = Assignment.Places(new SideFiles(search, choice.Files).Add().Select(file => context.NameOf(file.Path)));
+        var unreadFiles = new SideFiles(search, choice.Files, answers).Add();
+        var unread = Assignment.Places(unreadFiles.Select(file => context.NameOf(file.Path)));
         if (unread is not null && (answers.Cluster is null || choice.IsChosenByKey))
         {
             var text =
@@ -132,8 +138,7 @@ internal static class Import
         }
 
         var audit = new TextAudit(context, cluster, [.. choice.Files.Clusters.Union([cluster])]);
-        var values = context.Layers.Where(layer => !layer.IsChange).Select(layer => layer.File);
-        var render = choice.Files.Format == Format.HelmValues ? HelmSets.RenderCommand(choice.Files.Set, values) : null;
+        var render = choice.Files.Format == Format.HelmValues ? HelmSets.RenderCommand(choice.Files.Set, context.Layers) : null;
         var result = Of(cluster, [.. paths.Select(Sources.NameOf)], answers, context.Problems.InOrder(), audit, render);
         var origins = new Dictionary<Deciding, ValueOrigin>(result.Origins);
         if (choices.Count > 1)
@@ -211,6 +216,7 @@ internal static class Import
         var found = new FoundSettings(cluster, audit);
         ObserverPlacement.TakeConstraints(cluster);
         SettingRules.Apply(cluster);
+        NodeConflicts.Report(cluster, answers);
         var draft = new Draft(cluster);
         NodeCounts.Settle(draft, answers);
         new PodSpread(draft).Pin();

@@ -13,7 +13,8 @@ internal static class Refusal
     public const string WayOutOfSuite =
         $"If the files are right, render them ({Renderers}), commit the result, and name it under import in the suite";
 
-    private const string Renderers = "helm template, kubectl kustomize, docker compose config, terraform show -json";
+    private const string Renderers =
+        "helm template, kubectl kustomize, kubectl get -o yaml, docker compose config, or for MSK terraform show -json";
 
     /// <summary>Ends an import if its files have errors, and adds to the last one what always works.</summary>
     public static void ThrowIfAny(IReadOnlyList<Problem> problems)

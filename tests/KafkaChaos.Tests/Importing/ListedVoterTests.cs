@@ -48,11 +48,13 @@ internal sealed class ListedVoterTests
             spec:
               replicas: 3
               ordinals: { start: {{start}} }
+              volumeClaimTemplates: [{ metadata: { name: data } }]
               template:
                 spec:
                   containers:
                     - name: kafka
                       image: apache/kafka:3.9.2
+                      volumeMounts: [{ name: data, mountPath: /tmp }]
                       env:
                         - { name: KAFKA_PROCESS_ROLES, value: "broker,controller" }
                         - { name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "{{voters}}" }

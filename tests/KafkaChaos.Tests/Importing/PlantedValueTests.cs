@@ -83,7 +83,8 @@ public sealed class PlantedValueTests
             metadata: { name: kafka }
             spec:
               replicas: 3
-              template: { spec: { containers: [{ image: "apache/kafka:3.9.2", env: [
+              volumeClaimTemplates: [{ metadata: { name: data } }]
+              template: { spec: { containers: [{ image: "apache/kafka:3.9.2", volumeMounts: [{ name: data, mountPath: /tmp }], env: [
                 { name: KAFKA_PROCESS_ROLES, value: "broker,controller" },
                 { name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "0@kafka-0:9093,1@kafka-1:9093,2@kafka-2:9093" }] }] } }
             """)],

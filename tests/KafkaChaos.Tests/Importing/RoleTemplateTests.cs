@@ -18,8 +18,8 @@ internal sealed class RoleTemplateTests
     [TestCase("", ExpectedResult = null)]
     [TestCase("# " + OwnMinimum, ExpectedResult = null)]
     [TestCase("{#\n" + OwnMinimum + "\n#}", ExpectedResult = null)]
-    [TestCase("{% for key in more %}\n{{ key }}={{ more[key] }}\n{% endfor %}", ExpectedResult = "2")]
-    [TestCase("{% include 'more.j2' %}", ExpectedResult = "2")]
+    [TestCase("{% for key in more %}\n{{ key }}={{ more[key] }}\n{% endfor %}", ExpectedResult = null)]
+    [TestCase("{% include 'more.j2' %}", ExpectedResult = null)]
     public string? Setting_OfABroker_IsWhatItsTemplateWrites(string line) => Cluster(line).Setting(Minimum);
 
     [TestCase(OwnMinimum + "\n{% if lax %}\nmin.insync.replicas=1\n{% endif %}", "1")]

@@ -95,7 +95,7 @@ public sealed class WorkloadTests
     [TestCase($"{{ name: KAFKA_MIN_INSYNC_REPLICAS, value: '2' }}], args: [kafka-server-start.sh own.properties --override {Offsets}=3 --override {Unclean}=false]",
         "may have no effect")]
     [TestCase("{ name: X, value: x }], envFrom: [{ configMapRef: { name: gone } }]", "the ConfigMap gone")]
-    [TestCase("{ name: KAFKA_BROKER_RACK, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }]", "broker.rack gets its value")]
+    [TestCase("{ name: KAFKA_BROKER_RACK, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }]", "which value broker.rack gets")]
     [TestCase("{ name: KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE, valueFrom: { secretKeyRef: { name: s, key: k } } }]", Unclean)]
     public void Import_ValueThatOnlyKubernetesKnows_IsUnconfirmed(string variables, string named)
     {
@@ -153,7 +153,17 @@ public sealed class WorkloadTests
     private static string Resource(string kind, string name, string body, string apiVersion = "v1") =>
         $"{{ apiVersion: {apiVersion}, kind: {kind}, metadata: {{ name: {name}, namespace: shop }}, {body} }}";
 
+    private static string WithVolume(string container)
+    {
+        const string Mounts = "volumeMounts: [";
+        const string WithData = Mounts + "{ name: data, mountPath: /tmp }";
+        return container.Contains(Mounts, StringComparison.Ordinal)
+            ? container.Replace(Mounts, $"{WithData}, ", StringComparison.Ordinal)
+            : $"{WithData}], {container}";
+    }
+
     private static string Set(string name, int replicas, string container, string pod = "") => Resource("StatefulSet", name, $$"""
-        spec: { replicas: {{replicas}}, template: { metadata: { labels: { app: {{name}} } }, spec: { containers: [{ {{container}} }] {{pod}} } } }
+        spec: { replicas: {{replicas}}, volumeClaimTemplates: [{ metadata: { name: data } }],
+          template: { metadata: { labels: { app: {{name}} } }, spec: { containers: [{ {{WithVolume(container)}} }] {{pod}} } } }
         """, "apps/v1");
 }

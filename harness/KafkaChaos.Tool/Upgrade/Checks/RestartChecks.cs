@@ -11,7 +11,7 @@ internal static class RestartChecks
         (FactNames.NoDisk, UpgradeUrgency.MustChange, "is on a tmpfs or on ephemeral storage, so a restart erases it.",
             "Move the data to nodes with persistent volumes first."),
         (FactNames.UnknownVolume, UpgradeUrgency.Check, "may be on no volume. Then a change of the image erases it.",
-            "See that docker inspect lists a mount for each data folder."),
+            "See that docker inspect or kubectl describe pod lists a lasting mount for each data folder."),
         (FactNames.AnonymousVolume, UpgradeUrgency.Check, "is on an anonymous volume.",
             "Change the image with docker compose up -d SERVICE. After down, rm or up -V, and in a swarm, "
             + "the node starts empty."),
@@ -21,11 +21,14 @@ internal static class RestartChecks
     {
         var hasKRaft = topology.IsKRaft || stages.Any(stage => stage.Migration is not null);
         var kinds = stages.Select(stage => stage.Software).Distinct().ToList();
+
+        // Strimzi's ZooKeepers run from Kafka's image, so they are replaced with it.
+        var replaced = topology.Deployment.Operator == Deployment.Strimzi ? kinds.Union([NodeKind.ZooKeeper]) : kinds;
         return
         [
             .. kinds.Contains(NodeKind.ZooKeeper) ? SmallQuorum(topology, "ZooKeeper") : [],
             .. hasKRaft ? SmallQuorum(topology, "KRaft") : [],
-            .. kinds.SelectMany(kind => Storage(topology, kind)),
+            .. replaced.SelectMany(kind => Storage(topology, kind)),
         ];
     }
 

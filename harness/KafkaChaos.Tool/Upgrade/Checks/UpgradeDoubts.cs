@@ -13,7 +13,7 @@ internal static class UpgradeDoubts
         if (topology is { Original: null, Exists: true })
         {
             yield return Doubt(
-                "This topology may be incomplete: older imports left out logins, plug-ins and the topics' settings.",
+                "This topology may be incomplete: it has no original-settings.",
                 "Import the cluster again. If the file has every setting, add original-settings: {}.");
         }
 
@@ -68,7 +68,16 @@ internal static class UpgradeDoubts
         var mixes = (topology.Original?.FactsOf(FactNames.MixedReleases) ?? []).Select(mix => Doubt(
             $"The nodes run {mix.Value}, and this plan holds for only one release.",
             "Bring all to the newest of these first. To plan that, use files that name the oldest for every node."));
-        return mixes.Concat(unseen).Concat(unclear.IfAny(topology.Original?.FactsOf(FactNames.NotUnderstood) ?? []));
+        var absent = Doubt(
+            "A node may be unable to start or to be reached, so the restart of another could stop the cluster.",
+            "Run plan without --to, which names that node.");
+        return
+        [
+            .. mixes,
+            .. unseen,
+            .. unclear.IfAny(topology.Original?.FactsOf(FactNames.NotUnderstood) ?? []),
+            .. absent.IfAny(topology.Original?.FactsOf(FactNames.NodeOutOfService) ?? []),
+        ];
     }
 
     private static UpgradeObstacle Doubt(string what, string remedy) => new(UpgradeUrgency.Unknown, what, remedy, Import);

@@ -35,7 +35,7 @@ internal sealed class RoleTemplate
 
         // A loop writes the server lines, under names that the text may not show.
         var settings = ofVariables
-            .Where(setting => setting.Key.StartsWith("server.", StringComparison.Ordinal) || MayWrite(lines, setting.Key))
+            .Where(setting => setting.Key.StartsWith("server.", StringComparison.Ordinal) || MayWrite(lines, setting.Key, host))
             .ToDictionary();
 
         // The name of a variable is no reason to trust it where the template has another value for that setting.
@@ -75,12 +75,18 @@ internal sealed class RoleTemplate
             ? Expressions.Literal(rack.Value)
             : null;
 
-    public bool MayWriteRack(HostVariables host) => MayWrite(TemplateLines.Of(_text, host), Rack);
+    public bool MayWriteRack(HostVariables host) => MayWrite(TemplateLines.Of(_text, host), Rack, host);
 
     /// <summary>Whether it writes the entries of a map as lines.</summary>
     public bool WritesEntriesOf(string variable) => TemplateLines.MapsOf(_text).Contains(variable);
 
-    private static bool MayWrite(List<TemplateLine> lines, string setting) => lines.Exists(line => line.MayBe(setting));
+    // An unknown loop or include may write anything, which is no reason to trust a variable with a telling name.
+    private bool MayWrite(List<TemplateLine> lines, string setting, HostVariables host)
+    {
+        var isTrusted = !(SettingRules.Decides(setting) || setting == Rack) || host.All.Any(variable =>
+            variable.Value.At(setting) is not null && Regex.IsMatch(_text, $@"\b{Regex.Escape(variable.Key)}\b"));
+        return lines.Exists(line => line.MayBe(setting) && (line.HasPlainName || isTrusted));
+    }
 
     private static IEnumerable<string> OpenSettings(List<TemplateLine> lines) => lines.Select(line => line.Name).Distinct()
         .Where(name => (SettingRules.Decides(name) || name == Rack) && IsOpen(name, lines.FindAll(line => line.MayBe(name))));

@@ -26,7 +26,7 @@ internal sealed class UnusedValues(TextAudit audit, Draft draft, ImportAnswers a
             else
             {
                 var text = $"{places}: {first.At.Name} was not used. {Instead(first)}";
-                cluster.Doubt(Part.Whole, text, About(first), OptionOf(first));
+                cluster.Doubt(Part.Whole, text, About(first), IsOfOtherMode(first) ? null : OptionOf(first));
             }
         }
     }
@@ -41,6 +41,10 @@ internal sealed class UnusedValues(TextAudit audit, Draft draft, ImportAnswers a
         Decider.Replication => NextStep.Topics,
         _ => mention is { IsOfTopic: true, Setting: Mention.Minimum } ? NextStep.Topics : null,
     };
+
+    // The option for such nodes would be refused.
+    private bool IsOfOtherMode(Mention mention) =>
+        draft.Cluster.IsKRaft ? mention.Kind is Decider.ZooKeepers or Decider.Ensemble : mention.Kind == Decider.Controllers;
 
     // An option answers an expression. Of the plain numbers that it overrules, the lowest is the first to fail.
     private void ReportContradictions(IEnumerable<Mention> answered)

@@ -69,6 +69,8 @@ internal sealed record ComposeService(string Name, IReadOnlyList<(YamlNode Node,
         var written = node is YamlMap map
             ? map.Entries.Select(entry => (Name: entry.Key.Value, Value: entry.Value.Text()))
             : node.Items().Select(item => (item.Text() ?? "").Split('=', 2)).Select(parts => (Name: parts[0].Trim(), Value: parts.ElementAtOrDefault(1)?.Trim()));
-        return written.Select(variable => (variable.Name, variable.Value is null ? Variables.ValueOrReference(variable.Name) : Variables.Fill(variable.Value)));
+        return written.Select(variable => (variable.Name, variable.Value is { } text
+            ? Variables.Guarded(variable.Name, () => Variables.Fill(text))
+            : Variables.PassedOn(variable.Name)));
     }
 }

@@ -14,7 +14,7 @@ internal sealed class ComposeVariables(Func<string, string?> shell)
 
     private readonly Dictionary<string, string> _fromFiles = new(StringComparer.Ordinal);
 
-    /// <summary>Names that have no value anywhere.</summary>
+    /// <summary>Names that have no value anywhere, apart from those that may be a part of a password.</summary>
     public HashSet<string> Missing { get; } = new(StringComparer.Ordinal);
 
     public void Add(SourceFile file)
@@ -39,9 +39,21 @@ internal sealed class ComposeVariables(Func<string, string?> shell)
         return $"${{{name}}}";
     }
 
+    /// <summary>The value of a name that stands alone. After a comma in a list, that may be the rest of a password.</summary>
+    public string PassedOn(string name) => OfNode.IsMatch(name) ? ValueOrReference(name) : Unnoted(name);
+
     /// <summary>Reads lines such as <c>export A="b" # comment</c>. The last of a name holds.</summary>
     public IEnumerable<(string Name, string Value)> Parse(string text) =>
-        Line.Matches(text).Select(line => (line.Groups["name"].Value, ValueIn(line)));
+        Line.Matches(text).Select(line => (line.Groups["name"].Value, Guarded(line.Groups["name"].Value, () => ValueIn(line))));
+
+    /// <summary>Computes the value of a variable. If that is a secret, what follows a <c>$</c> in it is not noted.</summary>
+    public string Guarded(string name, Func<string> compute)
+    {
+        var known = Secret.IsMatch(name) ? Missing.ToList() : null;
+        var value = compute();
+        Missing.IntersectWith(known ?? (IEnumerable<string>)Missing);
+        return value;
+    }
 
     /// <summary>What nests or grows beyond the limits stays an expression.</summary>
     public string Fill(string text) => Fill(text, depth: 0);
@@ -70,7 +82,10 @@ internal sealed class ComposeVariables(Func<string, string?> shell)
             else
             {
                 var name = NameAt(text, place + 1);
-                filled.Append(ValueOrReference(name));
+
+                // A variable is written in capitals, and begins a word.
+                var mayBeText = name.Any(char.IsLower) || (place > 0 && char.IsLetterOrDigit(text[place - 1]));
+                filled.Append(mayBeText ? Unnoted(name) : ValueOrReference(name));
                 place += name.Length;
             }
 
@@ -82,6 +97,8 @@ internal sealed class ComposeVariables(Func<string, string?> shell)
 
         return filled.ToString();
     }
+
+    private string Unnoted(string name) => ValueOf(name) ?? $"${{{name}}}";
 
     private string ValueIn(Match line) =>
         line.Groups["single"] is { Success: true } literal ? literal.Value.Replace("\\'", "'", StringComparison.Ordinal)
@@ -133,6 +150,11 @@ internal sealed class ComposeVariables(Func<string, string?> shell)
     private static Regex Line => field ??= new(
         @"^[ \t]*(export[ \t]+)?(?<name>[\w.-]+)[ \t]*[=:]([ \t]*'(?<single>(\\'|[^'])*)'|[ \t]*""(?<double>(\\.|[^""\\])*)""|(?<plain>.*))",
         RegexOptions.CultureInvariant | RegexOptions.Multiline);
+
+    private static Regex OfNode => field ??= new("^(KAFKA|ZOO(KEEPER)?)_", RegexOptions.CultureInvariant);
+
+    private static Regex Secret => field ??= new(
+        "pass|pwd|secret|token|jaas|credential|key$", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 
     private static Regex Comment => field ??= new(@"\s#.*", RegexOptions.CultureInvariant);
 

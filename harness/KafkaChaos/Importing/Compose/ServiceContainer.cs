@@ -27,6 +27,7 @@ internal static class ServiceContainer
                 .. service.EnvironmentFiles.Where(path => !File.Exists(path)).Select(path => $"the env_file {Path.GetFileName(path)}"),
                 .. missingFolders.Select(mount => $"the folder for {mount.Target}"),
             ],
+            Volumes = ServiceVolumes.Of(service),
             InitCommands = build?.Steps ?? "",
             BuildArguments = build?.Arguments ?? [],
             Memory = Sizes.Binary(service.TextAt("deploy", "resources", "limits", "memory") ?? service.TextAt("mem_limit")),

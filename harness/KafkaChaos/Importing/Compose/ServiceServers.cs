@@ -23,8 +23,7 @@ internal static class ServiceServers
             {
                 context.Mounted.UnionWith(
                     container.Files.Select(file => file.Source).OfType<string>().Select(Path.GetFullPath));
-                var risk = new ServiceStorage(service, container, server).Risk();
-                nodes.Add((service, Deployed(service, server) with { StorageRisk = risk }));
+                nodes.Add((service, Deployed(service, server)));
             }
         }
 

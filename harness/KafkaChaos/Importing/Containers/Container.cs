@@ -33,6 +33,9 @@ internal sealed record Container(string Name, ImageName Image)
     /// <summary>What else may give it settings but is not among the team's files, such as <c>the ConfigMap kafka</c>.</summary>
     public required IReadOnlyList<string> Missing { get; init; }
 
+    /// <summary>Left out, they are not known.</summary>
+    public Volumes Volumes { get; init; } = new([], default) { MayHaveMore = true };
+
     /// <summary>The commands of the init containers before it.</summary>
     public string InitCommands { get; init; } = "";
 

@@ -11,7 +11,9 @@ internal sealed class ContainerServers(ImportContext context)
     private readonly List<string> _others = [];
 
     /// <summary>Returns the node that a container runs; null if it runs none, or none that can be made out.</summary>
-    public Server? Read(Container container)
+    public Server? Read(Container container) => ServerOf(container) is { } server ? server with { Container = container } : null;
+
+    private Server? ServerOf(Container container)
     {
         if (Tools.IsMatch(container.Script) && !Starts.IsMatch(container.Script))
         {

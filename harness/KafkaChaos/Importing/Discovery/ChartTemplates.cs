@@ -29,17 +29,26 @@ internal static class ChartTemplates
     /// <summary>The command that renders a template for the environment of a cluster; null if the file is none.</summary>
     public static string? RenderCommand(string path, string cluster)
     {
-        if (ChartOf(path) is not { } chart)
+        if (ChartOf(path) is not { } own)
         {
             return null;
         }
 
+        var chart = Outermost(own);
         var options = Directory.EnumerateFiles(chart, "values?*.y*ml").Order(StringComparer.Ordinal)
             .Where(values => PathWords.WordsOf(Path.GetFileName(values)).Overlaps(PathWords.StageWordsOf(cluster)))
             .Select(values => $" -f {Argument(values)}");
         return $"helm template {Argument(chart)}{string.Concat(options)}";
 
         static string Argument(string file) => FilledCommand.Quoted($"./{Path.GetRelativePath(".", file)}");
+    }
+
+    /// <summary>The chart that Helm installs. A subchart may need the values and the other charts of its parent.</summary>
+    public static string Outermost(string chart)
+    {
+        var charts = PathWords.FolderOf(chart);
+        var parent = PathWords.FolderOf(charts);
+        return Path.GetFileName(charts) == "charts" && File.Exists(Path.Combine(parent, ChartFile)) ? Outermost(parent) : chart;
     }
 
     private static string? ChartOf(string path) => PathWords.WithFolders(path)

@@ -64,6 +64,14 @@ internal sealed class ClusterReferences(ClusterFiles cluster)
         return has;
     }
 
+    /// <summary>Whether a file has an address that is not local, whoever's it is.</summary>
+    public static bool HasRemoteAddress(Source file) =>
+        HostsIn(file).Any(host => host is not ("localhost" or "127" or "0" or "host"));
+
+    /// <summary>Whether a file has a port of localhost that one of the brokers publishes.</summary>
+    public bool HasPortIn(Source file) => LocalPort.Matches(file.File.Text).Any(address =>
+        cluster.Clusters.SelectMany(found => found.Kafkas).Any(broker => broker.IsReachedAs(address.Value)));
+
     /// <summary>A topic whose cluster is an expression, or is left to a provider, may be this one's.</summary>
     public bool IsNamedBy(TopicDeclaration topic) => topic.Form switch
     {
@@ -126,6 +134,8 @@ internal sealed class ClusterReferences(ClusterFiles cluster)
     private static Regex Address => field ??= new(
         @"(?<![\w.-])(?<host>[\w-]+?)(-(bootstrap|brokers|headless))?(?<domain>\.[\w.-]+)?:[0-9]?909[0-9]\b"
         + @"|(?i:ssl|plaintext)://(?<host>[\w-]+)");
+
+    private static Regex LocalPort => field ??= new(@"\b(localhost|127\.0\.0\.1|host\.docker\.internal):[0-9]+");
 
     private static Regex Target => field ??= new(
         """

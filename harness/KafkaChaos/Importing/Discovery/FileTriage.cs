@@ -103,16 +103,18 @@ internal static class FileTriage
         return Path.GetExtension(name) is ".yaml" or ".yml" || IsValues(name) ? FileRelevance.Nearby : FileRelevance.None;
     }
 
-    /// <summary>Whether a file may make a topic. Source code may, too, but not that of libraries and tests.</summary>
-    public static bool MayDeclareTopic(WalkedFile file)
+    /// <summary>Whether a file may make a topic or weaken acks. Source code may, too, but not that of libraries and tests.</summary>
+    public static bool MayBeOfClient(WalkedFile file)
     {
         var name = Path.GetFileName(file.Path);
         var isProse = WithoutSettings.IsMatch(name) || Path.GetExtension(name) is ".txt" or ".out";
         var mayDeploy = Sources.HasEnding(name) || Path.GetExtension(name) == ".sh" || !file.IsBorrowed;
         return !isProse && mayDeploy && (file.Length <= MostBytes || IsLargeDescription(file.Path, name))
-            && Chunks(file.Path).Any(chunk => TopicDeclaration.MayBeIn(chunk.Span))
+            && Chunks(file.Path).Any(chunk => TopicDeclaration.MayBeIn(chunk.Span) || ClientFiles.HasWeakAcks(chunk.Span))
             && !ResultsOfSuite.IsMatch(Head(file.Path));
     }
+
+    public static bool IsSourceCode(string path) => SourceCode.IsMatch(path);
 
     public static bool IsValues(string name) => name.Contains("values", StringComparison.OrdinalIgnoreCase);
 

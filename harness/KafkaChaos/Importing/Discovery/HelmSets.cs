@@ -64,15 +64,29 @@ internal static class HelmSets
             && (file.IsNamed || ((isNear || isNamedAsLayer || FileTriage.IsValues(name)) && Fits(chart, file, isNear)));
     }
 
-    /// <summary>The command that plans what Helm makes of a set's values and some further ones.</summary>
-    public static string RenderCommand(FileSet set, IEnumerable<Source> further)
+    /// <summary>The command that plans what Helm makes of a set's values and the further ones among some layers.</summary>
+    public static string RenderCommand(FileSet set, IReadOnlyList<Passage> layers)
     {
-        var values = set.Sources.Where(file => file.Format is Format.HelmValues or Format.Unknown).Concat(further).ToList();
-        var chart = values.Find(IsOfChart) is { } own
-            ? $"./{Path.GetRelativePath(".", PathWords.FolderOf(own.Path))}"
-            : "CHART";
-        var options = string.Join(' ', values.Select(file => $"-f {FilledCommand.Quoted(file.Path)}"));
-        return $"helm template RELEASE {FilledCommand.Quoted(chart)} {options} | kafkachaos plan -";
+        var own = set.Sources.Where(file => file.Format is Format.HelmValues or Format.Unknown).ToList();
+        var further = layers.Where(layer => !layer.IsChange).Select(layer => layer.File).Where(file => !IsOfOtherRelease(file));
+        var values = own.Concat(further).ToList();
+        var folder = values.Find(IsOfChart) is { } first ? ChartTemplates.Outermost(PathWords.FolderOf(first.Path)) : null;
+        var chart = folder is null ? "CHART" : $"./{Path.GetRelativePath(".", folder)}";
+
+        // Helm reads the values of subcharts by itself, and -f would give them to the parent.
+        values.RemoveAll(file => folder is not null && PathWords.WithFolders(file.Path).Contains(Path.Combine(folder, "charts")));
+        var options = string.Concat(values.Select(file => $" -f {FilledCommand.Quoted(file.Path)}"));
+        return $"helm template RELEASE {FilledCommand.Quoted(chart)}{options} | kafkachaos plan -";
+
+        // The commands that install a file are not those that install the set.
+        bool IsOfOtherRelease(Source file)
+        {
+            var ofSet = own.SelectMany(CommandsWith).ToList();
+            return ofSet.Count > 0 && CommandsWith(file).Any() && !CommandsWith(file).Intersect(ofSet).Any();
+        }
+
+        IEnumerable<Passage> CommandsWith(Source file) =>
+            layers.Where(layer => layer.IsChange && layer.NamedFiles.Any(isNamed => isNamed(file.FullPath)));
     }
 
     /// <summary>Whether a file is near enough to a chart's values to be another layer of them.</summary>

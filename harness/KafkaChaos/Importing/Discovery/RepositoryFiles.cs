@@ -26,6 +26,9 @@ internal sealed class RepositoryFiles
 
     public IEnumerable<Source> TopicFiles => Topics.Select(file => file.First().Passage.File);
 
+    /// <summary>The files of the folders that give acks another value than all, also in source code.</summary>
+    public IReadOnlyList<Source> AcksFiles { get; private set; } = [];
+
     /// <summary>The paths of the templates that are left out, because a named file has what they render.</summary>
     public IReadOnlyList<string> Rendered { get; private set; } = [];
 
@@ -117,10 +120,12 @@ internal sealed class RepositoryFiles
     private void FindTopics(List<WalkedFile> walked)
     {
         var known = _sources.ToLookup(source => source.Path);
-        var found =
-            walked.Where(FileTriage.MayDeclareTopic).Select(file => known[file.Path].FirstOrDefault() ?? Read(file.Path));
-        Topics = _sources.Where(source => source.IsNamed && TopicDeclaration.MayBeIn(source.File.Text))
-            .Concat(found.OfType<Source>())
+        var found = walked.Where(FileTriage.MayBeOfClient)
+            .Select(file => known[file.Path].FirstOrDefault() ?? Read(file.Path)).OfType<Source>().ToList();
+        var borrowed = walked.Where(file => file.IsBorrowed).Select(file => file.Path).ToHashSet();
+        AcksFiles = found.FindAll(file => !borrowed.Contains(file.Path) && ClientFiles.HasWeakAcks(file.File.Text));
+        Topics = _sources.Where(source => source.IsNamed).Concat(found)
+            .Where(source => TopicDeclaration.MayBeIn(source.File.Text))
             .SelectMany(TopicDeclaration.In)
             .ToLookup(topic => topic.Passage.File.FullPath);
     }

@@ -5,8 +5,9 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Gives the last pass the files that no reader took, but that a reference ties to the cluster.</summary>
-internal sealed class SideFiles(ClusterSearch search, ClusterFiles chosen)
+internal sealed class SideFiles(ClusterSearch search, ClusterFiles chosen, ImportAnswers answers)
 {
+    private readonly ClientFiles _clients = new(search, chosen, answers);
     private readonly ClusterReferences _references = new(chosen);
     private readonly TopicOwners _owners = new(search.Files, search.Found.Prepend(chosen));
 
@@ -38,6 +39,7 @@ internal sealed class SideFiles(ClusterSearch search, ClusterFiles chosen)
         context.PossibleBases.UnionWith(chosen.Set.PossibleBases.Select(file => file.FullPath));
         inputs.Union(clients).ToList().ForEach(file => Report(file, inputs.Contains(file)));
         ReportNamed(loose);
+        _clients.ReportRest(loose);
 
         var installers = context.Layers.Where(layer => layer.IsOfDeployer && _references.HasFileIn(layer))
             .Select(layer => layer.File);
@@ -67,6 +69,11 @@ internal sealed class SideFiles(ClusterSearch search, ClusterFiles chosen)
             {
                 elsewhere.Add(file);
                 continue;
+            }
+
+            if (!isOwn && topics.Count == 0 && _clients.IsTied(file))
+            {
+                topics.AddRange(search.Files.Topics[file.FullPath].Where(topic => topic.Form is TopicForm.Code or TopicForm.Command));
             }
 
             // The patches of a kustomization were applied or reported with it.
@@ -246,8 +253,9 @@ internal sealed class SideFiles(ClusterSearch search, ClusterFiles chosen)
     private bool IsClient(Source file)
     {
         var isInPod = chosen.Format is Format.Kubernetes or Format.HelmValues && Has(file.File.Text, "kubectl ");
-        return _references.IsAddressedBy(file) || (ClusterReferences.RunsAdminTool(file) && IsNearest(file)
-            && (isInPod || !search.Found.Any(other => new ClusterReferences(other).IsAddressedBy(file))));
+        var isUnaddressedTool = ClusterReferences.RunsAdminTool(file) && IsNearest(file)
+            && (isInPod || !search.Found.Any(other => new ClusterReferences(other).IsAddressedBy(file)));
+        return _references.IsAddressedBy(file) || isUnaddressedTool || _clients.IsTied(file);
     }
 
     private static bool Has(string text, string part) => text.Contains(part, StringComparison.Ordinal);

@@ -41,11 +41,17 @@ internal sealed record TopicDeclaration(Passage Passage, int Line, TopicForm For
     public static bool MayBeIn(ReadOnlySpan<char> text) =>
         text.Contains("topic", StringComparison.OrdinalIgnoreCase) && Sign.IsMatch(text);
 
-    public static List<TopicDeclaration> In(Source file)
+    /// <summary>A whole file, without the comments of source code either.</summary>
+    public static Passage WithoutComments(Source file)
     {
         var whole = Passage.Whole(file);
+        return whole with { Text = CodeComment.Replace(whole.Text, "") };
+    }
+
+    public static List<TopicDeclaration> In(Source file)
+    {
         var found = new List<TopicDeclaration>();
-        foreach (var document in (whole with { Text = CodeComment.Replace(whole.Text, "") }).Documents())
+        foreach (var document in WithoutComments(file).Documents())
         {
             if (Head.Match(document.Text) is { Success: true } kind && IsWholeResource(document))
             {

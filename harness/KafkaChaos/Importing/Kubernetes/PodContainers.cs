@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;
@@ -29,6 +30,28 @@ internal sealed class PodContainers(Resource workload, IReadOnlyList<Resource> r
             Memory = ZooKeeperResources.MemoryOf(container),
             Disk = workload.Spec.At("volumeClaimTemplates").Items().Max(ZooKeeperResources.DiskOf),
             Missing = missing,
+            Volumes = new([.. container.At("volumeMounts").Items().Select(MountOf).OfType<Mount>()], container.At),
+        };
+    }
+
+    // A claim template goes before a volume of the same name. Configuration holds no data.
+    private Mount? MountOf(YamlNode mount)
+    {
+        var name = mount.TextAt("name");
+        var isClaimed = workload.Spec.At("volumeClaimTemplates").Items().Any(claim => claim.TextAt("metadata", "name") == name);
+        var volume = isClaimed ? null : workload.Pod.At("volumes").Items().FirstOrDefault(own => own.TextAt("name") == name);
+        var kind = volume.Entries().Select(entry => entry.Key.Value).FirstOrDefault(key => key != "name");
+        if (kind is "configMap" or "secret" or "projected" or "downwardAPI")
+        {
+            return null;
+        }
+
+        var isErased = volume is not null && kind is null or "emptyDir" or "ephemeral";
+        var claim = volume.TextAt("persistentVolumeClaim", "claimName");
+        var subpath = mount.TextAt("subPathExpr") ?? mount.TextAt("subPath");
+        return new(mount.TextAt("mountPath") ?? "", isErased ? FactNames.NoDisk : null, mount.At)
+        {
+            Source = claim is null ? null : $"{workload.Namespace}/{claim}/{subpath}".TrimEnd('/'),
         };
     }
 

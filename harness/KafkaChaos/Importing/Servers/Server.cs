@@ -52,8 +52,8 @@ internal sealed record Server(string Name, NodeRole Role)
     /// <summary>Of a ZooKeeper; null if no file describes it.</summary>
     public ZooKeeperStart? Start { get; init; }
 
-    /// <summary>The fact that a new container may lack its data; null if nothing suggests that.</summary>
-    public StatedSetting? StorageRisk { get; init; }
+    /// <summary>In which it runs; null if the files describe none.</summary>
+    public Container? Container { get; init; }
 
     /// <summary>Null if it is no container.</summary>
     public ImageName? Image { get; init; }

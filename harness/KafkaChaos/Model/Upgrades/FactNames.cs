@@ -34,7 +34,10 @@ internal static class FactNames
     /// <summary>A node's data doesn't outlive a restart, in any format. The value is Kafka or ZooKeeper.</summary>
     public const string NoDisk = "data-lost-at-restart";
 
-    // These are of Compose's services. The value is Kafka or ZooKeeper.
+    /// <summary>A node shares its data folder, or a list of voters has another name for it.</summary>
+    public const string NodeOutOfService = "node-out-of-service";
+
+    // These are of containers. The value is Kafka or ZooKeeper.
     public const string NoVolume = "data-on-no-volume";
     public const string AnonymousVolume = "data-on-anonymous-volume";
     public const string UnknownVolume = "data-on-unknown-volume";

@@ -37,7 +37,7 @@ internal static class PlanNotes
     {
         var isOnDisk = topology.ZooKeeper is { } software
             && software.Settings.GetValueOrDefault("forceSync") is not "no"
-            && !new VolatileData(topology).Kinds.Contains(NodeKind.ZooKeeper);
+            && VolatileData.Spares(topology, NodeKind.ZooKeeper);
         if (isOnDisk && topology.Ensemble.Any() && !topology.HidesVoters)
         {
             yield return "Acknowledged znodes survive a power loss (forceSync).";
@@ -52,7 +52,7 @@ internal static class PlanNotes
         }
 
         var brokers = topology.Brokers.Count();
-        var hasDisks = !new VolatileData(topology).Kinds.Contains(NodeKind.Kafka);
+        var hasDisks = VolatileData.Spares(topology, NodeKind.Kafka);
         if (hasDisks && kafka.Metadata == MetadataMode.KRaft && VersionRule.EligibleLeaders.Holds(kafka.Version))
         {
             yield return LastReplica.Note(topology, acks);

@@ -35,7 +35,7 @@ internal static class QuorumNotes
         if (topology.IsKRaft)
         {
             var combined = topology.Nodes.Count(node => node.Role == NodeRole.Combined);
-            var hasDisks = !new VolatileData(topology).Kinds.Contains(NodeKind.Kafka);
+            var hasDisks = VolatileData.Spares(topology, NodeKind.Kafka);
             yield return "KRaft: controllers and combined nodes vote, brokers don't."
                 + (hasDisks ? " The metadata is on disk before it is acknowledged, so a power loss doesn't take it." : "")
                 + (combined > 0 ? $" {Plurals.Count(combined, "node")} {(combined == 1 ? "is" : "are")} broker and controller in one process, so losing {(combined == 1 ? "it" : "one")} takes a vote and replicas at once." : "");

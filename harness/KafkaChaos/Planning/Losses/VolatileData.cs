@@ -25,6 +25,9 @@ internal sealed class VolatileData(Topology topology)
         select $"The data of {kind} doesn't outlive a restart ({places}), so records and metadata can be lost. "
             + Remedies.LastingDisks;
 
+    /// <summary>Whether nothing suggests that a restart erases the data of some software.</summary>
+    public static bool Spares(Topology topology, NodeKind kind) => !new VolatileData(topology).Kinds.Contains(kind);
+
     /// <summary>A loss as it is with this storage. A fact doesn't name its node, so all of that software count.</summary>
     public PlanRow Apply(PlanRow row)
     {

@@ -197,7 +197,10 @@ internal sealed class YamlDocument
                     at, $"aliases repeat more than {mostRepeated} keys and values; they must not multiply");
         }
 
-        throw new UnreadableYamlException(at, $"no anchor &{alias.Value.Value} stands complete above this alias");
+        // In a team's file, the name may be a password.
+        throw new UnreadableYamlException(at, isForeign
+            ? "no anchor stands complete above this alias; if it is a value that begins with *, put it in quotes"
+            : $"no anchor &{alias.Value.Value} stands complete above this alias");
     }
 
     private AnchorName RefuseTag(NodeEvent node, Position at)

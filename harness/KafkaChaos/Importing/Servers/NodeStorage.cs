@@ -1,0 +1,110 @@
+using KafkaChaos.Model;
+using KafkaChaos.Scenarios;
+
+namespace KafkaChaos.Importing;
+
+/// <summary>Works out where a node keeps its data, and whether that outlives the node, for every format.</summary>
+internal sealed class NodeStorage(Server server)
+{
+    private const string SharedMemory = "/dev/shm";
+
+    private static readonly string[] WorstFirst =
+        [FactNames.NoDisk, FactNames.NoVolume, FactNames.UnknownVolume, FactNames.AnonymousVolume];
+
+    private readonly Container? _container = server.Container;
+
+    // These are the image's own data folders, and the volumes that it declares, which are null if they are not known.
+    private readonly (string[] Folders, string[]? Volumes) _image = (server.Container?.Image, server.IsZooKeeper) switch
+    {
+        ({ IsOfficialZooKeeper: true }, _) => (["/data", "/datalog"], ["/data", "/datalog", "/logs"]),
+        ({ IsConfluent: true }, true) => OnVolumes("/var/lib/zookeeper/data", "/var/lib/zookeeper/log"),
+        ({ IsConfluent: true }, false) => OnVolumes("/var/lib/kafka/data"),
+        ({ IsApacheKafka: true } image, false) => (
+            [server.Id is null ? "/tmp/kraft-combined-logs" : "/tmp/kafka-logs"],
+            image.Name == "kafka" ? ["/var/lib/kafka/data"] : null),
+        ({ IsBitnami: true }, var isZooKeeper) => ([$"/bitnami/{(isZooKeeper ? "zookeeper" : "kafka")}/data"], null),
+        _ => ([""], null),
+    };
+
+    private string? StatedFolders =>
+        server.IsZooKeeper ? server.Setting("dataDir") : server.Setting("log.dirs") ?? server.Setting("log.dir");
+
+    private IEnumerable<string> Folders =>
+    [
+        .. StatedFolders?.Split(',', StringSplitOptions.TrimEntries) ?? _image.Folders,
+        .. new[] { server.Setting(server.IsZooKeeper ? "dataLogDir" : "metadata.log.dir") }.OfType<string>(),
+    ];
+
+    // A start script may choose another folder than the image's.
+    private bool AreFoldersKnown => (StatedFolders is not null || _container is { Command: "" })
+        && _container?.Files.All(file => !file.IsConfiguration || file.Read() is not null) != false;
+
+    /// <summary>The fact about its least safe folder; null if nothing puts one at risk.</summary>
+    public StatedSetting? Risk()
+    {
+        var risks = Folders.Select(RiskOf).ToList();
+        return Array.Find(WorstFirst, risks.Contains) is { } worst
+            ? new(worst, $"{RoleWords.KindOf(server.Role)}", PlaceOf(_container?.Volumes.At))
+            : null;
+    }
+
+    /// <summary>Those of its folders that another node could have, too, each with the line that says so.</summary>
+    public IEnumerable<(string Folder, string? Place)> SharableFolders() =>
+        from folder in Folders
+        let mount = MountOf(folder)
+        let path = _container is null ? folder : mount?.Source + folder[(mount?.Target.TrimEnd('/').Length ?? 0)..]
+        where AreFoldersKnown && (_container is null || mount?.Source is not null)
+        where folder.StartsWith('/') && !Expressions.Is(path)
+        select (path.TrimEnd('/'), PlaceOf(mount?.At));
+
+    private static (string[], string[]?) OnVolumes(params string[] folders) => (folders, folders);
+
+    private static bool IsIn(string folder, string parent) =>
+        parent.TrimEnd('/') is { Length: > 0 } path && $"{folder}/".StartsWith($"{path}/", StringComparison.Ordinal);
+
+    private string? PlaceOf(Position? at) => at is { } line ? $"{Path.GetFileName(line.File)}:{line.Line}" : server.File;
+
+    // The innermost mount holds. Only Docker keeps the volumes that an image declares.
+    private Mount? MountOf(string folder)
+    {
+        var declared = server.IsPod ? [] : _image.Volumes ?? [];
+        return declared.Select(path => new Mount(path, FactNames.AnonymousVolume, _container!.Volumes.At))
+            .Concat(_container?.Volumes.All ?? [])
+            .Where(mount => IsIn(folder, mount.Target))
+            .OrderBy(mount => mount.Target.TrimEnd('/').Length)
+            .LastOrDefault();
+    }
+
+    private string? RiskOf(string folder)
+    {
+        if (IsIn(folder, SharedMemory))
+        {
+            return FactNames.NoDisk;
+        }
+
+        if (_container is not { Volumes: var volumes })
+        {
+            return null;
+        }
+
+        var hasLastingMount = volumes.MayHaveMore || volumes.All.Any(mount => mount.Risk is null);
+        if (server.IsPod && !hasLastingMount)
+        {
+            return FactNames.NoDisk;
+        }
+
+        if (MountOf(folder) is { } mount)
+        {
+            var mayBeElsewhere = server.IsPod && mount.Risk is not null && !AreFoldersKnown;
+            return mayBeElsewhere ? FactNames.UnknownVolume : mount.Risk;
+        }
+
+        var isStock = _image.Volumes is not null && _container is { IsBuilt: false, Command: "", Missing.Count: 0 };
+        var arePathsKnown = volumes.All.Select(other => other.Target).Append(folder)
+            .All(path => path.StartsWith('/') && !Expressions.Is(path));
+        var isProven = isStock && arePathsKnown && AreFoldersKnown && !volumes.MayHaveMore;
+
+        // Docker restarts the same container, but Kubernetes makes a new one.
+        return !isProven ? FactNames.UnknownVolume : server.IsPod ? FactNames.NoDisk : FactNames.NoVolume;
+    }
+}
