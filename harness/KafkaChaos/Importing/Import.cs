@@ -134,6 +134,7 @@ internal static class Import
         context.Include(cluster.ZooKeepers.SelectMany(server => server.Start?.Files ?? []));
         if (context.Described.Count > 0)
         {
+            RefuseTooManyPartitions(context.Described, answers, paths);
             DescribedTopics.Add(cluster, context.Described, answers);
         }
 
@@ -166,6 +167,18 @@ internal static class Import
             var fresh = choices.Count > 0 ? other.ReadAgain(search) : OfTopicsAlone(search, given);
             return Of(search, fresh, choices, given with { Ask = null });
         };
+    }
+
+    // The topology would be refused for this, but only after it was written and read.
+    private static void RefuseTooManyPartitions(List<FoundTopic> described, ImportAnswers answers, IEnumerable<string> paths)
+    {
+        const int Most = TopologyReader.MostPartitions;
+        var partitions = described.Where(topic => Words.IsTopicName(topic.Name)).DistinctBy(topic => topic.Name)
+            .Sum(topic => (long)(topic.Partitions ?? 0));
+        if (partitions > Most && answers.Topics.Count == 0)
+        {
+            throw Refusal.Of(string.Join(", ", paths), $"{partitions} partitions in all topics together; at most {Most}");
+        }
     }
 
     private static ClusterChoice OfTopicsAlone(ClusterSearch search, ImportAnswers answers)

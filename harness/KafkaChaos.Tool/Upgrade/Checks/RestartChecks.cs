@@ -8,7 +8,8 @@ internal static class RestartChecks
         (FactNames.NoVolume, UpgradeUrgency.MustChange, "is on no volume, so a change of the image erases it.",
             "For one node at a time, stop it, and copy its data out with docker compose cp. "
             + "Give the copy the same owner, and mount it at the same path."),
-        (FactNames.NoDisk, UpgradeUrgency.MustChange, "is on a tmpfs or on ephemeral storage, so a restart erases it.",
+        (FactNames.NoDisk, UpgradeUrgency.MustChange,
+            "is on a tmpfs, on ephemeral storage, or on no volume of its pod, so a restart erases it.",
             "Move the data to nodes with persistent volumes first."),
         (FactNames.UnknownVolume, UpgradeUrgency.Check, "may be on no volume. Then a change of the image erases it.",
             "See that docker inspect or kubectl describe pod lists a lasting mount for each data folder."),

@@ -15,7 +15,10 @@ internal static class ServiceVolumes
         var inMemory =
             from tmpfs in service.Layers.SelectMany(layer => layer.Node.At("tmpfs").Items())
             select new Mount(service.Variables.Fill(tmpfs.Text() ?? "").Split(':')[0], FactNames.NoDisk, tmpfs.At);
-        return new([.. volumes, .. inMemory], service.Layers[^1].Node.At) { MayHaveMore = service.At("volumes_from") is not null };
+        return new([.. volumes, .. inMemory], service.Layers[^1].Node.At)
+        {
+            MayHaveMore = service.At("volumes_from") is not null,
+        };
     }
 
     private static Mount MountOf(ComposeService service, YamlNode volume, string folder)

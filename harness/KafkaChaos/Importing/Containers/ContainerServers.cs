@@ -11,7 +11,8 @@ internal sealed class ContainerServers(ImportContext context)
     private readonly List<string> _others = [];
 
     /// <summary>Returns the node that a container runs; null if it runs none, or none that can be made out.</summary>
-    public Server? Read(Container container) => ServerOf(container) is { } server ? server with { Container = container } : null;
+    public Server? Read(Container container) =>
+        ServerOf(container) is { } server ? server with { Container = container } : null;
 
     private Server? ServerOf(Container container)
     {

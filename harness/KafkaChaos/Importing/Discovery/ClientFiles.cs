@@ -27,7 +27,8 @@ internal sealed class ClientFiles(ClusterSearch search, ClusterFiles chosen, Imp
             return false;
         }
 
-        var isNearest = PathWords.Nearest(file.Path, search.Found, found => found.Path).Exists(found => found.Path == chosen.Path);
+        var nearest = PathWords.Nearest(file.Path, search.Found, found => found.Path);
+        var isNearest = nearest.Exists(found => found.Path == chosen.Path);
         return isNearest && (_references.HasPortIn(file) || (NamesTopic(file) && !NamesAnotherCluster(file)));
     }
 
@@ -78,7 +79,8 @@ internal sealed class ClientFiles(ClusterSearch search, ClusterFiles chosen, Imp
 
     // A topic often has the name of a service or a table, so a bare word needs the word topic in its file.
     private bool NamesTopic(Source file) => KnownTopics.Count > 0
-        && (MentionsTopics(file) ? Word : QuotedWord).Matches(Passage.Whole(file).Text).Any(word => KnownTopics.Contains(word.Value));
+        && (MentionsTopics(file) ? Word : QuotedWord).Matches(Passage.Whole(file).Text)
+            .Any(word => KnownTopics.Contains(word.Value));
 
     // A resource says by itself whose it is.
     private bool NamesAnotherCluster(Source file) => SideFiles.LooksLikeCluster(file)

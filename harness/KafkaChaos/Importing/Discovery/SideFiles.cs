@@ -73,7 +73,8 @@ internal sealed class SideFiles(ClusterSearch search, ClusterFiles chosen, Impor
 
             if (!isOwn && topics.Count == 0 && _clients.IsTied(file))
             {
-                topics.AddRange(search.Files.Topics[file.FullPath].Where(topic => topic.Form is TopicForm.Code or TopicForm.Command));
+                var declared = search.Files.Topics[file.FullPath];
+                topics.AddRange(declared.Where(topic => topic.Form is TopicForm.Code or TopicForm.Command));
             }
 
             // The patches of a kustomization were applied or reported with it.

@@ -52,18 +52,21 @@ internal static class NodeConflicts
         };
     }
 
+    private static bool MayBe(Server voter, Member member) => voter.IsReachedAs(member.Host)
+        && (voter.IsTemplate || Expressions.Literal(voter.Id) is null || voter.Id == member.Id);
+
     // Where no name is that of a node, the team has names of its own. A voter without a file is doubted elsewhere.
     private static void ReportNames(FoundCluster cluster, List<Server> voters, IEnumerable<Member> listed)
     {
         var members = listed.Where(member => !member.IsLocal && !Expressions.Is(member.Host)).ToList();
-        var isReached = members.DistinctBy(member => (member.Id, member.Host)).ToLookup(member => voters.Exists(voter =>
-            voter.IsReachedAs(member.Host) && (voter.IsTemplate || Expressions.Literal(voter.Id) is null || voter.Id == member.Id)));
+        var isReached = members.DistinctBy(member => (member.Id, member.Host))
+            .ToLookup(member => voters.Exists(voter => MayBe(voter, member)));
         var areAllDescribed = voters.Count >= members.DistinctBy(member => member.Id).Count()
             && voters.TrueForAll(voter => voter.Hosts.Count > 0);
         if (areAllDescribed && isReached[true].Any() && isReached[false].Any())
         {
-            var names = Remark.List(isReached[false].Select(member => $"{member.Id} at {member.Host}"));
-            var text = $"The list of voters has {names}, but no node with that id has that name, as the others do.";
+            var names = Remark.List(isReached[false].Select(member => $"{member.Host} for id {member.Id}"));
+            var text = $"The list of voters has {names}, but no node has both that name and that id.";
             Doubt(cluster, text, Deciding.Voters, "the name of its node for each voter in that list");
         }
     }

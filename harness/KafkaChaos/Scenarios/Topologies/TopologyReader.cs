@@ -6,7 +6,7 @@ namespace KafkaChaos.Scenarios;
 internal sealed class TopologyReader : SectionReader<Topology>
 {
     // What ZooKeeper and one controller have been seen to bear.
-    private const int MostPartitions = 200_000;
+    internal const int MostPartitions = 200_000;
 
     private const string Voters = "voters";
     private const string Sites = "sites";
