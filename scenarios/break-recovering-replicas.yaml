@@ -5,24 +5,33 @@ tests: release
 topology: { zookeeper: every-order-of-replicas, kraft: every-order-of-replicas-kraft }
 load:
   # With one producer, a retry puts the same record at the same offset, which hides a log that was not truncated.
+  # Each writes to one partition, because a request that hangs holds up all others to that broker.
   producers:
-    shop-1: &shop
-      topic: orders
-      rate: 30/s
+    abc-1: &shop
+      topic: abc
+      rate: 8/s
       settings: &impatient
         # With several requests in flight, librdkafka can write a record twice by its own fault.
         max.in.flight: 1
         request.timeout.ms: 8000
         socket.timeout.ms: 9000
         topic.metadata.propagation.max.ms: 1000
-    shop-2: *shop
-    shop-3: *shop
+    abc-2: *shop
+    acb-1: &acb { <<: *shop, topic: acb }
+    acb-2: *acb
+    bac-1: &bac { <<: *shop, topic: bac }
+    bac-2: *bac
+    bca-1: &bca { <<: *shop, topic: bca }
+    bca-2: *bca
+    cab-1: &cab { <<: *shop, topic: cab }
+    cab-2: *cab
+    cba-1: &cba { <<: *shop, topic: cba }
+    cba-2: *cba
     bank-1: &bank { topic: payments, rate: 10/s, transactions: 3, abort-every: 3, settings: *impatient }
     bank-2: *bank
-    bank-3: *bank
   consumers:
-    audit: { topic: [orders, payments], settings: { socket.timeout.ms: 4000, topic.metadata.propagation.max.ms: 1000 } }
-    nearby: { topic: orders, settings: { client.rack: c, socket.timeout.ms: 4000, topic.metadata.propagation.max.ms: 1000 } }
+    audit: { settings: &reading { socket.timeout.ms: 4000, topic.metadata.propagation.max.ms: 1000 } }
+    nearby: { settings: { <<: *reading, client.rack: c } }
 steps:
   # A broker dies, and another while coordinators load their state. Slow links keep their writes in flight.
   - repeat: 1
@@ -62,7 +71,7 @@ steps:
       - { when: writes-succeed, within: 60s, start: { part: ahead, wait: nothing } }
       - { when: { moment: log-loading, of: { part: ahead } }, within: 60s, stop: { part: ahead } }
       - { after: 0s, start: { part: ahead, wait: nothing } }
-      - { when: { moment: log-truncation, of: { part: ahead } }, within: 60s, power-off: { part: ahead } }
+      - { when: { moment: log-truncation, of: { part: ahead } }, within: 45s, power-off: { part: ahead } }
       - { after: 0s, isolate: { part: ahead } }
       - { after: 0s, power-on: { part: ahead } }
       - { after: 20s, heal: { part: ahead } }

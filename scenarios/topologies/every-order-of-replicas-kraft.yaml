@@ -14,18 +14,15 @@ kafka:
     initial.broker.registration.timeout.ms: 10000
     replica.lag.time.max.ms: 15000
     min.insync.replicas: 2
+    log.roll.ms: 10000
     offsets.topic.num.partitions: 3
     transaction.state.log.num.partitions: 1
     replica.selector.class: org.apache.kafka.common.replica.RackAwareReplicaSelector
 topics:
-  orders:
-    placement:
-      - kafka-a-1 kafka-b-1 kafka-c-1
-      - kafka-a-1 kafka-c-1 kafka-b-1
-      - kafka-b-1 kafka-a-1 kafka-c-1
-      - kafka-b-1 kafka-c-1 kafka-a-1
-      - kafka-c-1 kafka-a-1 kafka-b-1
-      - kafka-c-1 kafka-b-1 kafka-a-1
-    min.insync.replicas: 2
-    settings: { segment.ms: 10000 }
-  payments: { placement: [kafka-a-1 kafka-b-1 kafka-c-1], min.insync.replicas: 2, settings: { segment.ms: 10000 } }
+  abc: { placement: [kafka-a-1 kafka-b-1 kafka-c-1], min.insync.replicas: 2 }
+  acb: { placement: [kafka-a-1 kafka-c-1 kafka-b-1], min.insync.replicas: 2 }
+  bac: { placement: [kafka-b-1 kafka-a-1 kafka-c-1], min.insync.replicas: 2 }
+  bca: { placement: [kafka-b-1 kafka-c-1 kafka-a-1], min.insync.replicas: 2 }
+  cab: { placement: [kafka-c-1 kafka-a-1 kafka-b-1], min.insync.replicas: 2 }
+  cba: { placement: [kafka-c-1 kafka-b-1 kafka-a-1], min.insync.replicas: 2 }
+  payments: { placement: [kafka-a-1 kafka-b-1 kafka-c-1], min.insync.replicas: 2 }

@@ -14,19 +14,16 @@ kafka:
     # A slow follower stays in the ISR.
     replica.lag.time.max.ms: 15000
     min.insync.replicas: 2
+    log.roll.ms: 10000
     offsets.topic.num.partitions: 3
     transaction.state.log.num.partitions: 1
     replica.selector.class: org.apache.kafka.common.replica.RackAwareReplicaSelector
 topics:
-  # Whichever broker plays which part, one partition has them as its leader, its successor and its last replica.
-  orders:
-    placement:
-      - kafka-a-1 kafka-b-1 kafka-c-1
-      - kafka-a-1 kafka-c-1 kafka-b-1
-      - kafka-b-1 kafka-a-1 kafka-c-1
-      - kafka-b-1 kafka-c-1 kafka-a-1
-      - kafka-c-1 kafka-a-1 kafka-b-1
-      - kafka-c-1 kafka-b-1 kafka-a-1
-    min.insync.replicas: 2
-    settings: { segment.ms: 10000 }
-  payments: { placement: [kafka-a-1 kafka-b-1 kafka-c-1], min.insync.replicas: 2, settings: { segment.ms: 10000 } }
+  # Whichever broker plays which part, one topic has them as its leader, its successor and its last replica.
+  abc: { placement: [kafka-a-1 kafka-b-1 kafka-c-1], min.insync.replicas: 2 }
+  acb: { placement: [kafka-a-1 kafka-c-1 kafka-b-1], min.insync.replicas: 2 }
+  bac: { placement: [kafka-b-1 kafka-a-1 kafka-c-1], min.insync.replicas: 2 }
+  bca: { placement: [kafka-b-1 kafka-c-1 kafka-a-1], min.insync.replicas: 2 }
+  cab: { placement: [kafka-c-1 kafka-a-1 kafka-b-1], min.insync.replicas: 2 }
+  cba: { placement: [kafka-c-1 kafka-b-1 kafka-a-1], min.insync.replicas: 2 }
+  payments: { placement: [kafka-a-1 kafka-b-1 kafka-c-1], min.insync.replicas: 2 }
