@@ -35,7 +35,7 @@ public sealed class InitTests
         var output = await TypeAsync($"cp -r \"$samples/{sample}\" deploy; kafkachaos init");
 
         Assert.That(output, Does.EndWith("\n  kafkachaos run resilience/nightly.yaml"));
-        Assert.That(await TypeAsync("kafkachaos validate resilience"), Does.Contain("8 of 8 scenarios will run"));
+        Assert.That(await TypeAsync("kafkachaos validate resilience"), Does.Contain("10 of 10 scenarios will run"));
         Assert.That(TextOf(".github/workflows/kafkachaos.yml"), Does.Contain("resilience/nightly.yaml"));
     }
 
@@ -145,7 +145,7 @@ public sealed class InitTests
         Assert.That(Path.Combine(_folder, "resilience"), Does.Not.Exist);
     }
 
-    [TestCase("cp -r \"$samples/strimzi-kraft-rack\" deploy", "13 of 13")]
+    [TestCase("cp -r \"$samples/strimzi-kraft-rack\" deploy", "15 of 15")]
     [TestCase("true", "5 of 5")]
     public async Task Init_WithAService_PutsItsScenariosIntoTheSuite(string setup, string count)
     {
