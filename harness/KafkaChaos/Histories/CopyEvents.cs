@@ -39,6 +39,9 @@ internal sealed record ZnodeDifference(string Path, IReadOnlyDictionary<string, 
 {
     /// <summary>Whether its creation was acknowledged. Only the znodes of the trail and the watched ones have it.</summary>
     public bool? Acknowledged { get; init; }
+
+    /// <summary>The transaction that created it. If the copies differ in that, it is the latest.</summary>
+    public long? Czxid { get; init; }
 }
 
 /// <summary>

@@ -30,7 +30,7 @@ internal record KnownBug(VersionRule Rule)
     private const string FailsToCatchUp = "a follower can fail while it catches up under load, and then logs the same writes again";
 
     private const string LogsAfterItsLeader =
-        "a follower that has lost its leader can log writes that were never committed, and serves them after a restart";
+        "a follower that has lost its leader can log uncommitted writes or drop committed ones, which shows after a restart";
 
     public static IReadOnlyList<KnownBug> All { get; } =
     [

@@ -106,6 +106,17 @@ internal sealed class BugSightingTests
         Assert.That(WithAnswer(run, acknowledged).Find("znodes-agree").KnownBugs?.Single(), Is.EqualTo(bug));
     }
 
+    [TestCase(0x1000000c5, true, "ZOOKEEPER-4712")]
+    [TestCase(0x1000000c5, false, null)]
+    [TestCase(0x200000005, true, null)]
+    public async Task AcknowledgedZnode_MissingOnACarrier_IsOfTheBugOnlyWhereItsWriterCrashed(long czxid, bool crashed, string? bug)
+    {
+        var run = HeldBy(await ReadAsync(Stray), "zookeeper-a-1", "zookeeper-c-1").With<ZnodesCompared>(seen =>
+            seen with { Differences = [seen.Differences[0] with { Acknowledged = true, Czxid = czxid }] });
+
+        Assert.That((crashed ? run : WithoutCrashes(run)).Find("znodes-agree").KnownBugs?.Single(), Is.EqualTo(bug));
+    }
+
     // zookeeper-c-1 catches up in epoch 2, and replays its log at the end.
     [TestCase(true, "ZOOKEEPER-4394")]
     [TestCase(false, null)]

@@ -38,6 +38,7 @@ public sealed class TreeComparisonTests
         var compared = await new TreeComparison(servers, TimeSpan.Zero).RunAsync([created], TimeSpan.Zero, CancellationToken.None);
 
         Assert.That(compared.Differences.Single().Acknowledged, Is.EqualTo(acknowledged));
+        Assert.That(compared.Differences.Single().Czxid, Is.EqualTo(Steady.Created));
     }
 
     [Test]

@@ -38,7 +38,7 @@ namespace KafkaChaos.Checking;
 /// <item>22: <c>group-commit</c>, the field <c>commitInterval</c> of a client, and the direction
 /// <c>connections-in</c>.</item>
 /// <item>23: <c>moment-awaited</c>, <c>round-undone</c>, the field <c>asked</c> of <c>start-deferred</c>,
-/// <c>limited</c> for a <c>heal</c>, and <c>acknowledged</c> for a znode that differs.</item>
+/// <c>limited</c> for a <c>heal</c>, and <c>acknowledged</c> and <c>czxid</c> for a znode that differs.</item>
 /// </list>
 /// Checks allow for that. The checks of a team's own topics apply from format 6 on, and <c>capacity</c> from 10. Before
 /// 7, <c>false-health</c> and <c>stale-leader</c> apply only with a limit. Before 11, a pass needs no proof that

@@ -87,7 +87,10 @@ internal sealed class TreeComparison(IReadOnlyList<IServerZnodes> servers, TimeS
     private static ZnodeDifference DifferenceOf(Trees round, string path) => new(
         path,
         round.Where(server => server.Value.ContainsKey(path))
-            .ToDictionary(server => server.Key, server => server.Value[path].State));
+            .ToDictionary(server => server.Key, server => server.Value[path].State))
+    {
+        Czxid = round.Values.Max(tree => tree.GetValueOrDefault(path)?.Created),
+    };
 
     private async Task<Trees> ReadAsync(IReadOnlyList<string>? paths, CancellationToken token)
     {

@@ -70,7 +70,8 @@ internal sealed class StrayWrites(Trial trial)
         !ZnodeLoss.Check(trial).Any(found => found.Verdict == Verdict.Failed)
         && Reports.TrueForAll(Explains)
         && (Disagreement is not { Compared: var compared } trees
-            || (KeptData.ByVoters(trial) && compared.Differences.Count(znode => IsStray(znode, trees)) == compared.Differing));
+            || (KeptData.ByVoters(trial)
+                && compared.Differences.Count(znode => IsStray(znode, trees) || WasDropped(znode, trees)) == compared.Differing));
 
     private bool Explains(LogLine report) => report.Sign == LogSign.DigestMismatch
         && (report.At >= Spread - Timeline.ClockTolerance
@@ -93,6 +94,22 @@ internal sealed class StrayWrites(Trial trial)
         return lacking.Count > 0 && isExtra && isOfCarriers;
 
         bool IsCarrier(string node) => Carriers.Exists(carrier => carrier.Node == node);
+    }
+
+    /// <summary>Whether the quorum has a znode, and only carriers lack it, whose replay broke right after its creation.</summary>
+    /// <remarks>When the late thread crashes, the writes in its queue are never logged, although they may be committed.</remarks>
+    private bool WasDropped(ZnodeDifference znode, ZnodeAgreementFact trees)
+    {
+        var lacking = trees.ReadNodes.Except(znode.Copies.Keys).ToList();
+        return znode is { Acknowledged: true, Czxid: { } created }
+            && lacking.Count > 0
+            && lacking.Count < znode.Copies.Count
+            && lacking.TrueForAll(node => Replays.Exists(gap =>
+                gap.Node == node
+                && !gap.IsSummary
+                && gap.Zxid > created
+                && LossAt(gap) is { HasCrashed: true } loss
+                && loss.Epoch == created >> 32));
     }
 
     /// <summary>The servers that found a wrong digest in their own log, just where they had lost a leader.</summary>
@@ -165,9 +182,10 @@ internal sealed class StrayWrites(Trial trial)
             var back = roles.Find(role => role.At > after.At && role.Mode is not (MemberMode.NotServing or MemberMode.Silent));
             var election = new Span(after.Since, back?.At ?? _timeline.End);
             var hold = NodeFaults.Of(trial).On(node, after.Since).LastOrDefault(fault => fault.Kind.HoldsDisks);
-            if ((hold is not null && CouldFinishWriting(hold, election)) || WriterCrashed(node, election))
+            var hasCrashed = WriterCrashed(node, election);
+            if (hasCrashed || (hold is not null && CouldFinishWriting(hold, election)))
             {
-                yield return new(node, epoch, after.At, hold?.Step);
+                yield return new(node, epoch, after.At, hold?.Step, hasCrashed);
             }
         }
     }
@@ -199,7 +217,8 @@ internal sealed class StrayWrites(Trial trial)
     /// <param name="Epoch">That of its last transaction.</param>
     /// <param name="At">When it was seen to have stopped serving.</param>
     /// <param name="DiskStep">The index of the step that held up its disk; null if none did.</param>
-    private sealed record LeaderLoss(string Node, long Epoch, TimeSpan At, int? DiskStep);
+    /// <param name="HasCrashed">Whether the thread that wrote its log crashed.</param>
+    private sealed record LeaderLoss(string Node, long Epoch, TimeSpan At, int? DiskStep, bool HasCrashed);
 
     private sealed record Carrier(LeaderLoss Loss, TimeSpan Replayed)
     {
