@@ -54,7 +54,7 @@ internal sealed class EveryFormatTests
                 var story = $"{edit.Name} in {format} of {cluster.Name}, {answers.Topics[0]}: ";
                 var reasons = imported.Survival.Reasons.Concat(imported.Unconfirmed);
                 Assert.That(imported.Survival.Answer, Is.EqualTo(edit.Gate), story + string.Join(' ', reasons));
-                Assert.That(upgrade.Readiness, Is.EqualTo(edit.Upgrade ?? upgrade.Readiness), story + upgrade.Obstacles.FirstOrDefault());
+                Assert.That(upgrade.Readiness, Is.EqualTo(edit.Upgrade ?? upgrade.Readiness), story + string.Join(' ', upgrade.Obstacles));
             }
         }
     }
