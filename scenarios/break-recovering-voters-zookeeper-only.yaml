@@ -7,8 +7,8 @@ topology:
     a: { zookeeper: 1 }
     b: { zookeeper: 1 }
     c: { zookeeper: 1 }
-  # A wrong log shows only when it is replayed, so snapshots are as rare as by default.
-  zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
+  # A wrong log shows only when it is replayed, so snapshots are as rare as by default. Each start purges.
+  zookeeper: { version: 3.9.4, settings: { tickTime: 500, autopurge.purgeInterval: 1 } }
 locks: { sessions: 3, session-timeout: 10s }
 steps:
   # A second voter is lost during an election, and the next leader with the power of all, right after its first write.

@@ -15,6 +15,7 @@ kafka:
     replica.lag.time.max.ms: 15000
     min.insync.replicas: 2
     log.roll.ms: 10000
+    log.retention.check.interval.ms: 1000
     offsets.topic.num.partitions: 3
     transaction.state.log.num.partitions: 1
     replica.selector.class: org.apache.kafka.common.replica.RackAwareReplicaSelector
@@ -26,3 +27,9 @@ topics:
   cab: { placement: [kafka-c-1 kafka-a-1 kafka-b-1], min.insync.replicas: 2 }
   cba: { placement: [kafka-c-1 kafka-b-1 kafka-a-1], min.insync.replicas: 2 }
   payments: { placement: [kafka-a-1 kafka-b-1 kafka-c-1], min.insync.replicas: 2 }
+  expiring:
+    partitions: 3
+    replication: 3
+    min.insync.replicas: 2
+    idle: true
+    settings: { retention.ms: 1000, segment.ms: 1000 }

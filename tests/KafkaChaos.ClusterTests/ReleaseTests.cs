@@ -82,6 +82,28 @@ public sealed class ReleaseTests : ClusterTest
     }
 
     [Test]
+    public async Task ReleaseScenario_WithAShortRetention_PassesWhileTheBrokersDeleteSegments()
+    {
+        await PassesAsync(Scenario("""
+            question: A test's own.
+            tests: release
+            topology:
+              zones: { east: &node { combined: 1 }, west: *node, north: *node }
+              kafka: { version: 3.9.2, metadata: kraft, settings: { log.retention.check.interval.ms: 1000 } }
+              topics:
+                orders: { partitions: 3, replication: 3, min.insync.replicas: 2 }
+                brief: { partitions: 3, replication: 3, idle: true, settings: { retention.ms: 1000, segment.ms: 1000 } }
+            load: { rate: 30/s }
+            steps:
+              - { after: 2s, kill: { zone: west } }
+              - { when: { log: "due to log retention time 1000ms breach" }, within: 60s, start: { zone: west } }
+            """));
+
+        var topics = (await HistoryAsync()).Of<ReadEnded>().Select(read => read.Topic).Distinct();
+        Assert.That(topics, Is.EqualTo(["orders"]));
+    }
+
+    [Test]
     public async Task Import_OfAnOldRunningCluster_FindsItsReleases()
     {
         var layout = Scenario("""

@@ -61,6 +61,11 @@ public sealed record Scenario(
     /// <summary>Whether its load also has the offsets of idle consumer groups.</summary>
     internal bool TestsCoordinators => TestsRelease && Load is not null && Topology.Brokers.Count() > 1;
 
+    /// <summary>The topics that its load also fills with records which are meant to expire.</summary>
+    internal IReadOnlyList<TopicLayout> ExpiringTopics => TestsRelease && Load is { } load
+        ? [.. Topology.Topics.Where(topic => topic.Settings.ContainsKey("retention.ms") && !load.Uses(topic.Name))]
+        : [];
+
     /// <summary>The ZooKeeper sessions that compete for a lock; null if there are none.</summary>
     internal LockLoad? Locks { get; init; }
 

@@ -54,7 +54,7 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
 
             // 4. and 7. The load surrounds the steps and the recovery.
             using var clients = new ClientLoad(_scenario, cluster, observers.State, recorder, folder.Logs);
-            var further = Extensions.SelectMany(extension => extension.Workloads).Concat(CreateIdleOffsets());
+            var further = Extensions.SelectMany(extension => extension.Workloads).Concat(CreateReleaseWorkloads());
             IWorkload[] workloads = [new QuorumLoad(probe, ensemble), clients, .. further, new DiskUse(new(cluster, recorder))];
             var load = new WorkloadSet(workloads, recorder);
             var nemeses = new NemesisFactory(_scenario, observers, faults, probe, clients);
@@ -161,9 +161,19 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
         ? new EnsembleLoad(cluster, _scenario, Deadlines.Ensemble(cluster), recorder)
         : null;
 
-    private IEnumerable<IWorkload> CreateIdleOffsets() => _scenario.TestsCoordinators
-        ? [new IdleOffsets(cluster.Access, _scenario.Topology.Topics[0].Name, Deadlines.Topics(cluster), recorder)]
-        : [];
+    private IEnumerable<IWorkload> CreateReleaseWorkloads()
+    {
+        if (_scenario.TestsCoordinators)
+        {
+            var topic = _scenario.Topology.Topics[0].Name;
+            yield return new IdleOffsets(cluster.Access, topic, Deadlines.Topics(cluster), recorder);
+        }
+
+        if (_scenario.ExpiringTopics is { Count: > 0 } expiring)
+        {
+            yield return new ExpiringRecords(cluster.Access, expiring);
+        }
+    }
 
     private IQuorumProbe CreateQuorumProbe(IMetadata metadata)
     {
