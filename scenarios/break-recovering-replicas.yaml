@@ -7,7 +7,7 @@ load:
   # With one producer, a retry puts the same record at the same offset, which hides a log that was not truncated.
   # Each writes to one partition, because a request that hangs holds up all others to that broker.
   producers:
-    abc-1: &shop
+    abc-1: &abc
       topic: abc
       rate: 8/s
       settings: &impatient
@@ -16,16 +16,16 @@ load:
         request.timeout.ms: 8000
         socket.timeout.ms: 9000
         topic.metadata.propagation.max.ms: 1000
-    abc-2: *shop
-    acb-1: &acb { <<: *shop, topic: acb }
+    abc-2: *abc
+    acb-1: &acb { topic: acb, rate: 8/s, settings: *impatient }
     acb-2: *acb
-    bac-1: &bac { <<: *shop, topic: bac }
+    bac-1: &bac { topic: bac, rate: 8/s, settings: *impatient }
     bac-2: *bac
-    bca-1: &bca { <<: *shop, topic: bca }
+    bca-1: &bca { topic: bca, rate: 8/s, settings: *impatient }
     bca-2: *bca
-    cab-1: &cab { <<: *shop, topic: cab }
+    cab-1: &cab { topic: cab, rate: 8/s, settings: *impatient }
     cab-2: *cab
-    cba-1: &cba { <<: *shop, topic: cba }
+    cba-1: &cba { topic: cba, rate: 8/s, settings: *impatient }
     cba-2: *cba
     bank-1: &bank { topic: payments, rate: 10/s, transactions: 3, abort-every: 3, settings: *impatient }
     bank-2: *bank

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../../../scenarios/schema/scenario.schema.json
 question: Are the keys of moments and parts read?
 tests: release
 topology:
