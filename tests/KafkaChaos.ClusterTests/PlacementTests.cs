@@ -5,7 +5,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
 
-/// <summary>A running cluster has copies in the wrong places: import, plan and Kafka's own tool mend it, as docs/placement.md says.</summary>
+/// <summary>A running cluster has copies in the wrong places: import, plan and Kafka's own tool mend it, as docs/zones-a-and-c.md says.</summary>
 [OnlyWithAll]
 public sealed class PlacementTests : ClusterTest
 {

@@ -8,12 +8,15 @@ namespace KafkaChaos.Tests.Commands;
 internal sealed partial class ReadersFolder : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("kafkachaos-reader-").FullName;
+    private readonly string _home = Directory.CreateTempSubdirectory("kafkachaos-home-").FullName;
     private readonly string _keptRun;
     private readonly Dictionary<string, string?> _variables;
+    private string _current;
 
     /// <param name="checkout">Nothing is written there.</param>
     public ReadersFolder(string checkout)
     {
+        _current = _folder;
         _keptRun = Path.Combine(checkout, "tests", "KafkaChaos.Tests", "Promises", "d881f7e", "run");
         foreach (var file in Directory.EnumerateFiles(Path.Combine(checkout, "scenarios"), "*", SearchOption.AllDirectories))
         {
@@ -31,8 +34,6 @@ internal sealed partial class ReadersFolder : IDisposable
         File.Copy(Path.Combine(checkout, "tests", "KafkaChaos.Tests", "Importing", "Samples", "compose-anchors", "docker-compose.yml"), Path.Combine(_folder, "docker-compose.yml"));
         File.Copy(Path.Combine(checkout, "scenarios", "topologies", "three-zones.yaml"), Path.Combine(_folder, "my-cluster.yaml"));
 
-        File.Copy(Path.Combine(checkout, "tests", "KafkaChaos.Tests", "Planning", "running-cluster.yaml"), Path.Combine(_folder, "running-cluster.yaml"));
-
         // The guide has its reader save its first example.
         var guide = File.ReadAllText(Path.Combine(checkout, "docs", "write-a-scenario.md"));
         File.WriteAllText(Path.Combine(_folder, "my-scenario.yaml"), guide.Split("```yaml\n")[1].Split("```")[0]);
@@ -45,6 +46,10 @@ internal sealed partial class ReadersFolder : IDisposable
             ["READER_TOOL"] = Path.Combine(AppContext.BaseDirectory, "KafkaChaos.Tool.dll"),
             ["READER_CHECKOUT"] = checkout,
             ["READER_FOLDER"] = _folder,
+
+            // Without a display, open starts no browser.
+            ["DISPLAY"] = null,
+            ["WAYLAND_DISPLAY"] = null,
         };
     }
 
@@ -61,14 +66,35 @@ internal sealed partial class ReadersFolder : IDisposable
 
         var ended = await Cli.Wrap("bash")
             .WithArguments(["-o", "pipefail", "-c", line])
-            .WithWorkingDirectory(_folder)
+            .WithWorkingDirectory(_current)
             .WithEnvironmentVariables(_variables)
             .WithValidation(CommandResultValidation.None)
             .ExecuteBufferedAsync();
         return (ended.ExitCode, ended.StandardOutput + ended.StandardError);
     }
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    /// <summary>Types the next command of a page, whose reader has this folder as <c>~/kafkachaos</c>.</summary>
+    public Task<(int Code, string Output)> FollowAsync(DocumentedCommand command)
+    {
+        var line = command.Text
+            .Replace("~/kafkachaos/", $"{_folder}/", StringComparison.Ordinal)
+            .Replace("~/", $"{_home}/", StringComparison.Ordinal);
+
+        // Each line has a shell of its own, which would forget the folder.
+        if (line.Split(' ') is ["cd", var folder])
+        {
+            _current = Path.GetFullPath(folder, _current);
+            return TypeAsync("pwd");
+        }
+
+        return TypeAsync(line);
+    }
+
+    public void Dispose()
+    {
+        Directory.Delete(_folder, recursive: true);
+        Directory.Delete(_home, recursive: true);
+    }
 
     [GeneratedRegex(@"\bruns/[\w-]+")]
     private static partial Regex StoredRun();

@@ -28,6 +28,24 @@ public sealed partial class PageTests
     }
 
     [Test]
+    public void Pages_ThatTheToolOrItsTemplatesName_Exist()
+    {
+        // Earlier releases named these, so teams may have them in their files and logs.
+        string[] earlier = ["docs/checks.md", "docs/nightly.md", "docs/running-clusters.md"];
+        string[] folders = ["harness", ".ci", "scenarios"];
+        var named = folders.SelectMany(folder => FilesBelow(folder, "*"))
+            .Append(Path.Combine(Repository.Root, "action.yml"))
+            .SelectMany(file => NamedPage().Matches(File.ReadAllText(file)))
+            .ToList();
+
+        Assert.That(named, Is.Not.Empty);
+        var missing = named.Select(link => (Page: link.Groups[1].Value, Heading: link.Groups[2].Value))
+            .Concat(earlier.Select(page => (Page: page, Heading: "")))
+            .Where(link => !Exists(Path.Combine(Repository.Root, "README.md"), link.Page, link.Heading));
+        Assert.That(missing, Is.Empty);
+    }
+
+    [Test]
     public void EveryScenarioIsReadWithoutAProblem()
     {
         var examples = Pages.SelectMany(page => Scenario().Matches(File.ReadAllText(page)).Select(example => (Page: Path.GetFileName(page), Text: example.Groups[1].Value))).ToList();
@@ -81,10 +99,12 @@ public sealed partial class PageTests
         Assert.That(MissingFrom("signals.md", alerts.Except([AlertRules.OfOldClients])), Is.Empty);
     }
 
-    private static IEnumerable<string> ReadmesBelow(string folder)
+    private static IEnumerable<string> ReadmesBelow(string folder) => FilesBelow(folder, "README.md");
+
+    private static IEnumerable<string> FilesBelow(string folder, string pattern)
     {
         var root = Path.GetFullPath(Path.Combine(Repository.Root, folder));
-        return Directory.GetFiles(root, "README.md", SearchOption.AllDirectories)
+        return Directory.GetFiles(root, pattern, SearchOption.AllDirectories)
             .Where(page => !page[root.Length..].Split(Path.DirectorySeparatorChar).Any(part => part is "bin" or "obj"));
     }
 
@@ -111,6 +131,9 @@ public sealed partial class PageTests
 
     [GeneratedRegex(@"\]\((?!https?:)([^)#\s]*)#?([^)\s]*)\)")]
     private static partial Regex Link();
+
+    [GeneratedRegex(@"\b(docs/[a-z/-]+\.md)#?([\w-]*)")]
+    private static partial Regex NamedPage();
 
     [GeneratedRegex(@"```yaml\n(question:.*?)```", RegexOptions.Singleline)]
     private static partial Regex Scenario();

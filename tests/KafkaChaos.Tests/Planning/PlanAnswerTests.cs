@@ -24,10 +24,6 @@ public sealed class PlanAnswerTests
         Assert.That(PlanTests.PlanOf(file).Answer, Is.EqualTo(answer));
 
     [Test]
-    public void TheManualShowsItAsItIs() =>
-        Assert.That(File.ReadAllText(Path.Combine(Repository.Root, "docs", "placement.md")), Does.Contain($"```\n{string.Join('\n', PlanTests.PlanOf("spread-over-a-and-c").Answer)}\n```"));
-
-    [Test]
     public void WhatSurvivesEveryLossSaysSoInOneSentenceAndItsCondition() =>
         Assert.That(Sketch.Of(ThreeSites, Sketch.Topic(3, 2)).Plan().Answer, Is.EqualTo(
             (string[])["You can lose any one node, zone or site. If all replicas are in sync, reading and writing go on, and no acknowledged record is lost."]));

@@ -16,7 +16,7 @@ internal static class CommandsPage
         var shared = SharedOptions([.. CommandTree.Visible(tree).OfType<Verb>()]);
         var page = new ReferencePage("Commands", "the help of the commands");
         page.Add("In a clone, type `./kafkachaos` for `kafkachaos`. "
-            + "[Command line](cli.md) has the exit codes, the environment variables and the files of a run.");
+            + "See also the [exit codes](results.md#exit-codes) and the [environment variables](cli.md).");
         page.AddTable(["Task", "Commands"], tree.Tasks.Select(task => new[]
         {
             task.Title,

@@ -32,7 +32,7 @@ internal sealed record SoftwareFact(Verdict Verdict, SoftwareOutcome Outcome, IR
 
 /// <summary>
 /// Every node ran the requested version, by its image and its log. After an upgrade, <c>bite</c> checks that.
-/// <see href="troubleshooting.md#images-and-mirrors">The substitute for a missing ZooKeeper image</see> passes, and is
+/// <see href="install.md#images-and-mirrors">The substitute for a missing ZooKeeper image</see> passes, and is
 /// named.
 /// </summary>
 /// <group>The test itself</group>
