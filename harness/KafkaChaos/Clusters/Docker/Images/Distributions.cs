@@ -10,10 +10,21 @@ internal sealed record Distributions(string? Folder)
     public const string Variable = "KAFKACHAOS_DIST";
 
     /// <param name="home">The project's folder; null where it is not at hand.</param>
-    public static Distributions Of(string? home) => new(
-        Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } named ? named
-            : home is null ? null
-            : Path.GetFullPath(Path.Combine(home, "..", "shared", "dist")));
+    public static Distributions Of(string? home) => Of(home, Environment.GetEnvironmentVariable(Variable));
+
+    /// <param name="home">The project's folder; null where it is not at hand.</param>
+    /// <param name="named">The variable's value.</param>
+    public static Distributions Of(string? home, string? named)
+    {
+        if (!string.IsNullOrEmpty(named))
+        {
+            return new(named);
+        }
+
+        // Few machines have this folder, so messages name the variable unless it is there.
+        var beside = home is null ? null : Path.GetFullPath(Path.Combine(home, "..", "shared", "dist"));
+        return new(Directory.Exists(beside) ? beside : null);
+    }
 
     public string Searched => Folder ?? $"{Variable}, which is not set";
 
