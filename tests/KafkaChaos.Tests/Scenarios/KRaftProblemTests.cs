@@ -31,8 +31,8 @@ public sealed class KRaftProblemTests
 
     [TestCase("version: 4.1.0, metadata: kraft", "version: 3.3.0, metadata: §kraft", "topology.kafka.metadata", "KRaft was not ready for production in Kafka 3.3.0")]
     [TestCase("metadata: kraft", "metadata: kraft, settings: §{ zookeeper.session.timeout.ms: 6000 }", "topology.kafka.settings", "nothing reads zookeeper.session.timeout.ms; leave it out")]
-    [TestCase("metadata: kraft", "metadata: kraft, settings: { §node.id: 7 }", "topology.kafka.settings.node.id", "the harness sets this itself")]
-    [TestCase("metadata: kraft", "metadata: kraft, settings: { §controller.quorum.voters: 1@a:1 }", "topology.kafka.settings.controller.quorum.voters", "the harness sets this itself")]
+    [TestCase("metadata: kraft", "metadata: kraft, settings: { §node.id: 7 }", "topology.kafka.settings.node.id", "KafkaChaos sets this itself")]
+    [TestCase("metadata: kraft", "metadata: kraft, settings: { §controller.quorum.voters: 1@a:1 }", "topology.kafka.settings.controller.quorum.voters", "KafkaChaos sets this itself")]
     [TestCase("metadata: kraft", "metadata: kraft, settings: { broker.heartbeat.interval.ms: §2s }", "topology.kafka.settings.broker.heartbeat.interval.ms", "a whole number above 0")]
     public void ATopologyThatCannotBeIsRefused(string part, string replacement, string key, params string[] words) =>
         Sample.HasOneProblem(Topologies.With(Topologies.KRaft, part, replacement), key, words);

@@ -109,7 +109,7 @@ public sealed class LoadTests
     [TestCase("partitioner")]
     [TestCase("sasl.username")]
     public void SettingsOfAProducerThatTheHarnessOwnsAreRefused(string name) =>
-        Sample.HasOneProblem(With($"{{ rate: 1/s, settings: {{ §{name}: x }} }}"), $"load.settings.{name}", "the harness sets this itself", "given x");
+        Sample.HasOneProblem(With($"{{ rate: 1/s, settings: {{ §{name}: x }} }}"), $"load.settings.{name}", "KafkaChaos sets this itself", "given x");
 
     [TestCase("bootstrap.servers")]
     [TestCase("group.id")]
@@ -118,7 +118,7 @@ public sealed class LoadTests
     [TestCase("enable.auto.commit")]
     public void SettingsOfAConsumerThatTheHarnessOwnsAreRefused(string name) =>
         Sample.HasOneProblem(
-            With($"{{ producers: {{ p: {{ rate: 1/s }} }}, consumers: {{ c: {{ settings: {{ §{name}: x }} }} }} }}"), $"load.consumers.c.settings.{name}", "the harness sets this itself");
+            With($"{{ producers: {{ p: {{ rate: 1/s }} }}, consumers: {{ c: {{ settings: {{ §{name}: x }} }} }} }}"), $"load.consumers.c.settings.{name}", "KafkaChaos sets this itself");
 
     [Test]
     public void ReadingUncommittedTransactionsIsAWarning()

@@ -13,7 +13,7 @@ public sealed class NodeProblemTests
     [TestCase("is: kafka", "is: §broker", "topology.zones.c.nodes.archive.is", "unknown value", "given broker", "allowed: zookeeper, observer, kafka, controller, combined")]
     [TestCase("second: { is: zookeeper }", "second: { is: zookeeper, §role: x }", "topology.zones.c.nodes.second.role", "unknown key", "allowed: is, id, settings, memory, heap, disk")]
     [TestCase("archive: { is: kafka, ", "archive: §{ ", "topology.zones.c.nodes.archive.is", "missing")]
-    [TestCase("num.io.threads: 2", "§broker.id: 7", "topology.zones.c.nodes.archive.settings.broker.id", "the harness sets this itself")]
+    [TestCase("num.io.threads: 2", "§broker.id: 7", "topology.zones.c.nodes.archive.settings.broker.id", "KafkaChaos sets this itself")]
     [TestCase("num.io.threads: 2", "§zookeeper.session.timeout.ms: 9000", "topology.zones.c.nodes.archive.settings.zookeeper.session.timeout.ms", "must be the same on all nodes")]
     [TestCase("num.io.threads: 2", "§unclean.leader.election.enable: true", "topology.zones.c.nodes.archive.settings.unclean.leader.election.enable", "must be the same on all nodes")]
     [TestCase("snapCount: 1000", "§tickTime: 1000", "topology.zones.c.nodes.witness.settings.tickTime", "must be the same on all nodes")]

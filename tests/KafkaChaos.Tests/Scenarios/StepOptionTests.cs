@@ -33,7 +33,7 @@ public sealed class StepOptionTests
     [TestCase("restart: { zone: a, rolling: §rack }", "restart.rolling", "allowed: node, zone, no")]
     [TestCase("restart: { zone: a, wait: §always }", "restart.wait", "allowed: full-in-sync, nothing")]
     [TestCase("restart: { zone: a, §to: 3.9.3 }", "restart.to", "unknown key")]
-    [TestCase("restart: { zone: a, only: kafka, settings: { §broker.id: 7 } }", "restart.settings.broker.id", "the harness sets this itself")]
+    [TestCase("restart: { zone: a, only: kafka, settings: { §broker.id: 7 } }", "restart.settings.broker.id", "KafkaChaos sets this itself")]
     [TestCase("restart: { zone: a, only: kafka, settings: { §zookeeper.session.timeout.ms: 7000 } }", "restart.settings.zookeeper.session.timeout.ms", "must be the same on all nodes", "set it in topology.kafka.settings, and run the scenario once with each value")]
     [TestCase("isolate: { zone: a, only: kafka, from: zookeeper, direction: §connections-in }", "isolate.direction", "ZooKeeper opens no connection to a broker")]
     [TestCase("restart: { zone: a, only: kafka, settings: { §log.retention.huors: 7 } }", "restart.settings.log.retention.huors", "did you mean log.retention.hours")]

@@ -3,7 +3,7 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Settings of clients that the harness must own, with the reason; as <see cref="OwnedSettings"/>.</summary>
 internal static class OwnedClientSettings
 {
-    private const string Address = "the harness knows where its brokers are";
+    private const string Address = "KafkaChaos knows where its brokers are";
     private const string Identity = "the history tells clients apart by it";
     private const string Judged = "the verdict depends on it";
     private const string Key = "the scenario has a key of its own for it";

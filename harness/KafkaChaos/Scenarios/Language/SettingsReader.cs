@@ -18,7 +18,7 @@ internal sealed class SettingsReader(string file, IReadOnlyDictionary<string, st
 
     internal override JsonObject Schema(Definitions definitions)
     {
-        var names = owned.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one => (Name: one.Key, Refusal: Shape.Refused($"The harness sets this itself: {one.Value}."))).ToList();
+        var names = owned.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one => (Name: one.Key, Refusal: Shape.Refused($"KafkaChaos sets this itself: {one.Value}."))).ToList();
         var shape = Shape.Map(SettingName.ToString(), Shape.AnyLine());
         shape.Insert(1, "properties", new JsonObject(
         [
@@ -56,7 +56,7 @@ internal sealed class SettingsReader(string file, IReadOnlyDictionary<string, st
 
                 var problem = reason == NodeSettings.Common
                     ? $"{reason}; {NodeSettings.Instead(file)}"
-                    : $"the harness sets this itself: {reason}; leave it out";
+                    : $"KafkaChaos sets this itself: {reason}; leave it out";
                 reading.Problems.Error(name.At, path, problem, (value as YamlScalar)?.Value);
             }
             else if (!SettingName.IsMatch(name.Value))
@@ -73,11 +73,11 @@ internal sealed class SettingsReader(string file, IReadOnlyDictionary<string, st
             }
             else if (counted.Contains(name.Value) && !IsCount(scalar.Value))
             {
-                reading.Problems.Error(value.At, path, "the harness derives its bounds from this: give a whole number above 0", scalar.Value);
+                reading.Problems.Error(value.At, path, "KafkaChaos derives its bounds from this: give a whole number above 0", scalar.Value);
             }
             else if (flags.Contains(name.Value) && !TrueOrFalse.Contains(scalar.Value, StringComparer.OrdinalIgnoreCase))
             {
-                reading.Problems.Error(value.At, path, "the harness derives its predictions from this: give one word", scalar.Value, TrueOrFalse);
+                reading.Problems.Error(value.At, path, "KafkaChaos derives its predictions from this: give one word", scalar.Value, TrueOrFalse);
             }
             else
             {

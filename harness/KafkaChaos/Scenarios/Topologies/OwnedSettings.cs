@@ -3,10 +3,10 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Settings that the harness must own, with the reason. A name that ends in a dot stands for all that begin with it.</summary>
 internal static class OwnedSettings
 {
-    private const string Address = "the harness gives every node its address";
-    private const string Disk = "the harness gives every node its disk";
+    private const string Address = "KafkaChaos gives every node its address";
+    private const string Disk = "KafkaChaos gives every node its disk";
     private const string Identity = "it follows from zones and node counts";
-    private const string Probed = "the harness observes the cluster through it";
+    private const string Probed = "KafkaChaos observes the cluster through it";
 
     internal static IReadOnlyDictionary<string, string> ZooKeeper { get; } = new Dictionary<string, string>
     {
