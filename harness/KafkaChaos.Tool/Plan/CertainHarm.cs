@@ -4,9 +4,13 @@ namespace KafkaChaos.Tool;
 
 /// <summary>Finds the harm that a loss does whatever the unknown values of a topology really are.</summary>
 /// <remarks>
-/// An unknown setting gets its most favorable value, and min.insync.replicas, which has none, gets each in turn.
-/// Harm that depends on an unknown number of nodes, an unknown place or an unknown topic doesn't count.
-/// Nor does harm that the team accepts.
+/// <para>An unknown setting gets its most favorable value, and min.insync.replicas, which has none, gets each in turn.
+/// Harm that depends on an unknown number of nodes, an unknown place or an unknown topic doesn't count. Nor does harm
+/// that the team accepts.</para>
+/// <para>With unknown zones, the harm of losing a node or a machine still counts, and with further unknown topics, all
+/// harm does. With an unknown number of brokers, racks or placement, harm to the quorum counts, and that of losing a
+/// single broker. With unknown voters, harm to topics and groups counts, and with unknown topics, harm to the quorum
+/// and groups. If the cluster is not chosen, all clusters must be readable, and each of them must fail.</para>
 /// </remarks>
 internal sealed class CertainHarm(Topology topology, Plan plan, IReadOnlyList<AcceptedHarm> accepted)
 {

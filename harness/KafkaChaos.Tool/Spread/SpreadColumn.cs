@@ -15,6 +15,11 @@ internal enum SpreadResult
 }
 
 /// <summary>One layout of a spread, which is judged by its worst site.</summary>
+/// <remarks>
+/// The worst site is the one whose loss took the most records. Among equals, it is one that stopped writing until the
+/// undo, then one that took the quorum, then the one with the longest pause. A run has no result if it was stopped or
+/// aborted, or could not read the records back. An inconclusive run can prove lost records, but not that writing stops.
+/// </remarks>
 /// <param name="Name">Of its file.</param>
 /// <param name="Topology">Where its nodes are.</param>
 /// <param name="Plan">What is predicted for the loss of each site.</param>

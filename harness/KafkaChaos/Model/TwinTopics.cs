@@ -1,6 +1,10 @@
 namespace KafkaChaos.Model;
 
 /// <summary>Lays out a twin for each kind of topic. A test's own topics must hold only the test's records.</summary>
+/// <remarks>
+/// Topics share a twin if they have the same replication factor, min.insync.replicas, flush settings and setting for
+/// unclean elections.
+/// </remarks>
 internal static class TwinTopics
 {
     public const int MaxTwins = 8;

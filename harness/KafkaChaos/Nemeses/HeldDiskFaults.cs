@@ -5,6 +5,11 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Nemeses;
 
 /// <summary>Stalls and slows the disks of running nodes, and releases them.</summary>
+/// <remarks>
+/// A start on a stalled disk doesn't wait for the node. On a slow disk, a shutdown takes as long as the disk needs, and
+/// a start waits as usual, but goes on if the node isn't ready in time. With wait: nothing, it doesn't wait there at
+/// all.
+/// </remarks>
 /// <param name="cluster">Where the nodes are.</param>
 /// <param name="starter">Waits for nodes that were started on a held disk.</param>
 /// <param name="states">What faults have left the nodes in.</param>

@@ -5,6 +5,10 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Nemeses;
 
 /// <summary>Drops, delays, loses and limits the packets between its nodes and others, on connections that stand as on new ones; nodes of one target go on hearing each other.</summary>
+/// <remarks>
+/// No client talks to a broker that leads no partition, so its isolation from clients may have no packet to drop at
+/// first. The run then goes on, and is inconclusive if none was dropped before the heal.
+/// </remarks>
 /// <param name="cluster">Where the nodes are.</param>
 /// <param name="starter">Says when a healed node serves.</param>
 /// <param name="states">What faults have left the nodes in.</param>

@@ -15,6 +15,13 @@ public sealed record Bound(TimeSpan Length, string Derivation)
 public sealed record PlannedOutage(Outage Outage, Prediction Prediction);
 
 /// <summary>How long things may take, derived from the cluster's and the client's settings. Each is the largest over all outages.</summary>
+/// <remarks>
+/// <para>A voter that is hit makes the sessions start again after the election, even if a stopped KRaft leader resigns
+/// at once. If a second voter fails before leaders have moved, the limit also includes the time since the first
+/// failure. Transactions also need __transaction_state.</para>
+/// <para>A slow network, a slow or stalled disk, or a hidden name may cost a node its session. With such a fault, or if
+/// no node is lost, the limit for recovery is at least an election and a session.</para>
+/// </remarks>
 /// <param name="QuorumElected">From a fault to the first write through the quorum.</param>
 /// <param name="LeadersElected">From a fault to a live leader of every partition that lost its own.</param>
 /// <param name="Unavailable">The longest time without an acknowledgement of any partition.</param>

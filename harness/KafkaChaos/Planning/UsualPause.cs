@@ -3,7 +3,12 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Planning;
 
 /// <summary>For how long a loss usually pauses writing, if the cluster survives it.</summary>
-/// <remarks>No check uses this. <see cref="Bounds"/> has the worst case.</remarks>
+/// <remarks>
+/// <para>No check uses this. <see cref="Bounds"/> has the worst case.</para>
+/// <para>A controlled shutdown costs 1 s, and a kill the brokers' session. If a voter is lost, too, an election comes
+/// first: the fetch and election timeouts on KRaft, and 1 s and half a tick on ZooKeeper. A loss without closed
+/// connections adds syncLimit for a ZooKeeper voter.</para>
+/// </remarks>
 internal sealed class UsualPause(Topology topology, ClusterSettings settings)
 {
     // This is what a client needs to find a leader that is elected already.

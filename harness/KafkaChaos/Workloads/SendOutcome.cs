@@ -3,7 +3,7 @@ using KafkaChaos.Histories;
 
 namespace KafkaChaos.Workloads;
 
-/// <summary>What a client's word on a record comes to: the table of outcomes in docs/check-rules.md.</summary>
+/// <summary>What a client's word on a record comes to: the table of outcomes in this folder's README.md.</summary>
 internal static class SendOutcome
 {
     /// <summary>

@@ -8,7 +8,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Checking;
 
-/// <summary>docs/check-rules.md says what is judged.</summary>
+/// <summary>Every check judges something, and the README of the workloads says what counts as acknowledged.</summary>
 public sealed partial class ChecksPageTests
 {
     // Real runs, for the checks that no history builder reaches.
@@ -18,7 +18,8 @@ public sealed partial class ChecksPageTests
         "Defects/skipped-transaction", "Defects/watches-lost", "Defects/offsets-lost", "Defects/interrupted-diff",
     ];
 
-    private static string Document { get; } = File.ReadAllText(Path.Combine(Repository.Root, "docs", "check-rules.md"));
+    private static string Document { get; } =
+        File.ReadAllText(Path.Combine(Repository.Root, "harness", "KafkaChaos", "Workloads", "README.md"));
 
     [Test]
     public async Task Catalog_EveryRow_JudgesSomeRun()

@@ -1,7 +1,12 @@
 namespace KafkaChaos.Tool;
 
 /// <summary>Puts the stages of a move in order, and tells what the cluster survives after each.</summary>
-/// <remarks>The replicas move first, and then the votes.</remarks>
+/// <remarks>
+/// <para>The replicas move first, and then the votes.</para>
+/// <para>The runbook starts the new brokers, reassigns the partitions, and stops the drained brokers. It then tells
+/// Kafka's nodes of the new voters, and changes the voters one at a time. Kafka's own topics move, too, and get more
+/// replicas if another topic does.</para>
+/// </remarks>
 internal sealed class MovePlanner
 {
     private readonly MoveRequest _request;

@@ -4,6 +4,11 @@ using KafkaChaos.Planning;
 namespace KafkaChaos.Checking;
 
 /// <summary>Decides whether a subject's writes carried on: at the end of a period, or for a test, now.</summary>
+/// <remarks>
+/// A subject carried on if its writes succeeded while the faults still held, and at least 1 s after the cluster had
+/// reacted. The cluster has reacted when the lost brokers have left that partition's ISR, or when its timeouts have
+/// passed.
+/// </remarks>
 internal sealed class Continuity(Trial trial, TimeSpan at)
 {
     // An earlier answer may be to an older request, or come from a broker that has not heard of the change.

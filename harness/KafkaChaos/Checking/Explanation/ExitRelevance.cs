@@ -1,6 +1,12 @@
 namespace KafkaChaos.Checking;
 
 /// <summary>Tells whether a harm can be owed to a node that the host had ended.</summary>
+/// <remarks>
+/// A stall needed the leader of the quorum, the controller, a broker with one of its partitions, or a follower while
+/// another voter was in trouble. It needed none of them if a step's fault alone already stopped it. An exit counts
+/// until the node starts again, and for a broker until one session timeout after it has registered. Some checks, such
+/// as recovery, need every node.
+/// </remarks>
 /// <param name="trial">The run.</param>
 /// <param name="stall">Null unless the harm is a client's wait.</param>
 internal sealed class ExitRelevance(Trial trial, Stall? stall)

@@ -3,7 +3,12 @@ using System.Collections.Concurrent;
 namespace KafkaChaos.Checking;
 
 /// <summary>Has the outcome of each subject in each period, and the outages that follow from them.</summary>
-/// <remarks>Checks, results and reports read it, and none of them decides again.</remarks>
+/// <remarks>
+/// <para>Checks, results and reports read it, and none of them decides again.</para>
+/// <para>The quorum was lost if a fault left no majority that could write, and the probe's writes stopped before its
+/// undo. That also holds if slow voters accepted no write until an undo, for longer than an election takes. An undo
+/// counts only for the faults that it ends. Beside other faults, a delay of at most 2 ms excuses no outage.</para>
+/// </remarks>
 internal sealed class Outcomes(Trial trial)
 {
     // A write may get through while a fault takes effect, or by an error about that moment.

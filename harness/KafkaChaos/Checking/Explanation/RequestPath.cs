@@ -4,6 +4,16 @@ using KafkaChaos.Planning;
 namespace KafkaChaos.Checking;
 
 /// <summary>Knows all that a stalled client needed: its partition, its coordinator, and the rest of its transaction.</summary>
+/// <remarks>
+/// <para>A produce request needs the way from the client to the leader. With acks=all, it also needs each in-sync
+/// follower, and min.insync.replicas of them. A transaction also needs its other partitions, and its coordinator's
+/// partition of __transaction_state.</para>
+/// <para>A consumer needs the way to the leader, and in a group also its coordinator's partition of __consumer_offsets.
+/// With follower fetching, it needs that follower, and its links to the leader and the client. A commit needs the
+/// coordinator's partition as acks=all does.</para>
+/// <para>A new leader or another ISR needs the quorum, the controller, and the way to it. A write to the quorum needs a
+/// leader, and a majority that runs, is reached in time, and can write.</para>
+/// </remarks>
 internal sealed class RequestPath
 {
     private const string Replicated = "Consumers get only what is replicated.";

@@ -4,6 +4,10 @@ using KafkaChaos.Planning;
 namespace KafkaChaos.Checking;
 
 /// <summary>Cuts a stall wherever the cluster's state changes, and finds what was in the way in each piece.</summary>
+/// <remarks>
+/// The history has no view into a client, so its own wait is inferred from its settings. A failover that takes longer
+/// than the cluster's timeouts allow stays unexplained.
+/// </remarks>
 internal sealed class StallExplainer
 {
     private const string Overdue = "A failover should have been over.";

@@ -21,6 +21,18 @@ internal sealed record Standstill(Stall Stall, Undoing Undo, bool IsLasting)
 }
 
 /// <summary>Measures what the cluster did not get over by itself, whether that was expected or not.</summary>
+/// <remarks>
+/// <para>Writing stopped until the undo if a partition did not carry on, and its stall ended only when an undo could
+/// have helped. Unless the plan rules writing out, the producer must have waited for 2 s more than its longest pause
+/// before the first fault. A failover that was still in time is no outage.</para>
+/// <para>If an undo comes before the timeouts have passed, the plan for the actual replicas decides. If writing would
+/// have stopped, any stall is an outage, however short. A producer has stalled if it had no acknowledgement for 0.2 s
+/// more than the load's interval. Without a stall, the result only says that a later undo would have shown an
+/// outage.</para>
+/// <para>Reading stopped until the undo if the history shows a cause, or if the reader had waited for twice the
+/// failover time. A group could not commit until the undo if its coordinator needed that undo, or if it never committed
+/// again. A commit is due one auto.commit.interval.ms after the group has read a record.</para>
+/// </remarks>
 internal sealed class Standstills(Trial trial)
 {
     /// <summary>A client that had waited less when the undo came may just have been between two records.</summary>

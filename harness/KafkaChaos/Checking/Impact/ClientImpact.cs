@@ -3,6 +3,10 @@ using KafkaChaos.Planning;
 namespace KafkaChaos.Checking;
 
 /// <summary>Every time in which a client waited notably, by the clients' own events.</summary>
+/// <remarks>
+/// A record that is gone, or that a reader skipped, waits for nobody. After an outage of writing, a reader's gap is
+/// told for a single partition if records from the others would hide it.
+/// </remarks>
 internal sealed class ClientImpact
 {
     private readonly Trial _trial;

@@ -1,6 +1,10 @@
 namespace KafkaChaos.Checking;
 
 /// <summary>What the final read found of the records that KafkaChaos's producers wrote.</summary>
+/// <remarks>
+/// In the result of a reset, <see cref="Acknowledged"/> counts from the cluster's start, <see cref="Lost"/> has only
+/// the losses since the previous reset, and <see cref="Duplicated"/> isn't measured.
+/// </remarks>
 public sealed class RecordsResult
 {
     private const string Subject = "the records";

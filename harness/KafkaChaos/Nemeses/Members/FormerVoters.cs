@@ -6,6 +6,10 @@ using KafkaChaos.Probing;
 namespace KafkaChaos.Nemeses;
 
 /// <summary>Deals with the voters that a rebuild has left out, so that they can form no second quorum.</summary>
+/// <remarks>
+/// After old voters have started, the run waits for the time of two elections to see a second quorum. After the last
+/// step, it kills them, so that it can count the records.
+/// </remarks>
 internal sealed class FormerVoters(MemberWork work)
 {
     /// <summary>Erases one of them and gives it its vote back, as the manual says.</summary>

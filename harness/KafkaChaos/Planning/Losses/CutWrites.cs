@@ -3,6 +3,14 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Planning;
 
 /// <summary>Whether writing goes on in a <see cref="CutNetwork"/>, for every choice of leaders.</summary>
+/// <remarks>
+/// <para>Writes with acks=all stop if no voter reaches a quorum. Brokers that reach no ZooKeeper server of the quorum,
+/// or not KRaft's leader, count as lost. If brokers at both ends stay registered, writes resume when leaders drop the
+/// far followers, as long as min.insync.replicas are left.</para>
+/// <para>On ZooKeeper from Kafka 2.7 on, a leader needs the controller to drop a follower, so writes stop at the end
+/// that is cut off from it. On KRaft before 4.0, they count as stopped if the leader is at one end and a controller at
+/// the other: the leader is deposed, and brokers can go on asking it to drop followers.</para>
+/// </remarks>
 internal sealed class CutWrites(Topology topology, TopicAcks acks, LossTable table)
 {
     public const string DependsOnLeader = "depends on who leads";

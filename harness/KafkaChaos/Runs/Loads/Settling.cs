@@ -7,8 +7,10 @@ namespace KafkaChaos.Runs;
 
 /// <summary>Whether a new cluster is done with the work that its first clients gave it.</summary>
 /// <remarks>
-/// They make the brokers create the logs of the internal topics, 50 each by default. Records queue up meanwhile, and
-/// a broker works them off one request at a time, which can take longer than the logs did.
+/// <para>They make the brokers create the logs of the internal topics, 50 each by default. Records queue up meanwhile,
+/// and a broker works them off one request at a time, which can take longer than the logs did.</para>
+/// <para>Each broker must have the logs of all its replicas. At up to 1,000 records per second, all acknowledgements of
+/// one second must also have come within 200 ms, plus linger.ms and three round trips between sites.</para>
 /// </remarks>
 /// <param name="scenario">Has a load.</param>
 /// <param name="state">Knows which replicas each broker must have.</param>

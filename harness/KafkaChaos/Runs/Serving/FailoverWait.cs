@@ -6,6 +6,10 @@ using KafkaChaos.Planning;
 namespace KafkaChaos.Runs;
 
 /// <summary>Lets faults last until they can be judged. One that is undone during its failover proves nothing.</summary>
+/// <remarks>
+/// If nothing can fail over, the wait takes about 3 s. If a fault only slows a node, it lasts until the cluster's
+/// timeouts have passed.
+/// </remarks>
 internal sealed class FailoverWait
 {
     /// <summary>Each poll analyzes the whole history, which must not slow the failover down.</summary>

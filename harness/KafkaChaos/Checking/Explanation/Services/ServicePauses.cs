@@ -4,6 +4,9 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Checking;
 
 /// <summary>Splits the waits of a service's inputs into the cluster's or the steps' part, and the service's own.</summary>
+/// <remarks>
+/// After a long outage of Kafka, TCP can take up to 120 s to retry. That time doesn't count as the service's own pause.
+/// </remarks>
 internal sealed class ServicePauses
 {
     private readonly List<StallPiece> _outages;

@@ -24,6 +24,10 @@ internal readonly record struct WriteGap(TimeSpan From, TimeSpan To, bool IsOpen
 /// The attempts and successes of one subject: the quorum, a producer on a partition, or a group that commits. A producer
 /// of transactions succeeds when it commits.
 /// </summary>
+/// <remarks>
+/// A stall begins with the last success, or with the next attempt if the load had nothing to write for more than 0.2 s.
+/// One success alone doesn't divide a stall of 10 s or more, unless a new fault follows it.
+/// </remarks>
 /// <param name="measured">From the start of the load until the subject last waited for anything.</param>
 /// <param name="successes">Ascending.</param>
 /// <param name="absences">When its client had not started, or was lost with its zone.</param>

@@ -6,8 +6,10 @@ namespace KafkaChaos.Checking;
 
 /// <summary>Tells what belongs to an outage that the scenario accepts for a place.</summary>
 /// <remarks>
-/// The fault must have taken exactly that place, beside no other fault, and the plan must predict an outage for it.
-/// All its nodes must have come back. Whether they did so in time is for <see cref="Recovery"/> to say.
+/// <para>The fault must have taken exactly that place, beside no other fault, and the plan must predict an outage for
+/// it. All its nodes must have come back. Whether they did so in time is for <see cref="Recovery"/> to say.</para>
+/// <para>The expectations recovers-by-itself and quorum: survives don't apply to such a fault, but the check survival
+/// still compares it with the plan.</para>
 /// </remarks>
 internal sealed class AcceptedOutages(Trial trial)
 {

@@ -12,6 +12,16 @@ namespace KafkaChaos.Checking;
 /// truncates them. Here, a <i>carrier</i> is a server that has replayed such a log.
 /// <para>With ZOOKEEPER-4394, a follower logs a difference, fails before it has applied that, and gets it again. A replay
 /// then finds wrong digests, but ends with the right tree. One run often meets both, so they are judged together.</para>
+/// <para>ZOOKEEPER-4712 is named only if all of this holds. A follower lost its leader while a step held up its disk,
+/// or the thread that writes its log crashed then. Its first wrong digest is in a replay of its own log, at that change
+/// of leader; before ZooKeeper 3.6, which has no digests, it was restarted. Other servers find a wrong digest only in
+/// the same way, or after a carrier has led. The quorum has lost no acknowledged write.</para>
+/// <para>The servers may differ only by znodes that a carrier has, that others lack, and that were never acknowledged.
+/// If the history doesn't tell that, most servers must lack them, or those that do must have right digests. A carrier
+/// may also lack a znode that most have, if its thread crashed at the end of the epoch that created the znode, and its
+/// replay found the gap.</para>
+/// <para>ZOOKEEPER-4394 is named for wrong digests in a replay, from a write that the server had logged twice. If the
+/// history lacks that warning, the write must have come in a catch-up, and later digests must be right again.</para>
 /// </remarks>
 internal sealed class StrayWrites(Trial trial)
 {

@@ -5,6 +5,9 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Extensions.Services;
 
 /// <summary>Finds the SASL users of brokers: in JAAS settings and files, in start scripts, and in Bitnami's variables.</summary>
+/// <remarks>
+/// A SCRAM user gets every enabled SCRAM mechanism.
+/// </remarks>
 internal sealed class BrokerUsers
 {
     private const string Quoted = """ "(?:[^"\\\n]|\\.)*"|'[^'\n]*' """;

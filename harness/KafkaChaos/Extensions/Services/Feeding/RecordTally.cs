@@ -3,6 +3,12 @@ using System.Text;
 namespace KafkaChaos.Extensions.Services;
 
 /// <summary>Counts records in one read of an output, so that a repeated one doesn't stand in for a lost one.</summary>
+/// <remarks>
+/// Records are told apart by those of their words that every input of the sample had, such as ACCEPTED and PAID. If all
+/// inputs of the sample had the same kinds of records, a repeat counts only once the input is complete. A record of an
+/// unknown kind always counts. Records that differ only in numbers, as Avro's enums do, or in words under three
+/// letters, are only counted.
+/// </remarks>
 internal sealed class RecordTally
 {
     // The bytes of a binary number may spell a shorter word.

@@ -3,6 +3,9 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Extensions.Services;
 
 /// <summary>Which rate a service can follow. It needs spare capacity, because it must catch up after an outage.</summary>
+/// <remarks>
+/// Without a stated rate, the service gets a third of its throughput in the warm-up, and at most 10 inputs a second.
+/// </remarks>
 internal static class ServiceRates
 {
     // A restarted service also repeats all that it had not committed.
