@@ -21,7 +21,7 @@ internal static class ScenarioKeysPage
         ("zooKeeper", "ZooKeeper", ""),
         ("describedImage", "Images", ""),
         ("disk", "Disks", ""),
-        ("topic", "Topics", "See also [Add load and data](load-and-data.md)."),
+        ("topic", "Topics", "See also [Add load and data](write-a-scenario.md#add-load-and-data)."),
         ("clusterSecurity", "Security", ""),
         ("wholeHost", "Hosts", "See also [Several hosts](install.md#several-hosts)."),
         ("deployment", "Deployment", "[Moves](zones-a-and-c.md#move-to-another-layout) and [upgrades](upgrades.md) use these keys."),

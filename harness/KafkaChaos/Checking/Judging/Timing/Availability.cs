@@ -26,7 +26,7 @@ internal sealed record AvailabilityFact(Verdict Verdict) : Fact(Availability.Pro
 /// known.
 /// <para>Fails if a pause is over the <see href="limits.md#derived-time-limits">limit of its topic</see> at that time,
 /// or if the longest is shorter than <c>unavailable-at-least</c>. With <c>acks=all</c>, a lost follower also causes a
-/// pause. A client in a container has <see href="clients.md#limits-and-results">a limit of its own</see>.</para>
+/// pause. A client in a container has <see href="services.md#test-a-client-every-night">a limit of its own</see>.</para>
 /// <para>A pause that never ended proves no limit. So within its limit it is inconclusive, if it outlasted an undo or
 /// an ordinary failover, or if the run was cut off after it had lasted 2 s.</para>
 /// <para>While the cluster has no request to answer, a pause is KafkaChaos's own. If only such times break a limit, the

@@ -5,7 +5,7 @@ internal record LatencyFact(Verdict Verdict, IReadOnlyList<LatencyWindow> Window
 
 /// <summary>
 /// Percentiles of the time from due to acknowledged, at most 0.8% or 1 µs too high, before, during and after each
-/// fault. Fails only with <see href="clients.md#limits-and-results"><c>p99-at-most</c></see>.
+/// fault. Fails only with <see href="services.md#test-a-client-every-night"><c>p99-at-most</c></see>.
 /// </summary>
 /// <remarks>Only <see cref="ClientLatency"/> can object.</remarks>
 /// <group>Clients</group>
