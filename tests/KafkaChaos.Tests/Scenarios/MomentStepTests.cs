@@ -34,6 +34,11 @@ internal sealed class MomentStepTests
     public void Moment_ThatNoRunCouldSee_IsRefused(string condition, string key, string words) => Sample.HasOneProblem(
         Sample.Steps($"{{ when: {condition}, within: 5s, kill: {{ zone: a }} }}"), $"steps[0].{key}", words);
 
+    [TestCase("{ when: election, §of: { zone: b }, within: 5s, kill: { zone: a } }", "of", "when")]
+    [TestCase("{ after: 1s, restart: { zone: a }, §wait: nothing }", "wait", "restart")]
+    public void Key_BesideTheMapThatTakesIt_IsSentThere(string step, string key, string owner) =>
+        Sample.HasOneProblem(Sample.Steps(step), $"steps[0].{key}", $"move it into {owner}");
+
     [TestCase("3.4.14", "diff", ExpectedResult = false)]
     [TestCase("3.4.14", "election", ExpectedResult = true)]
     [TestCase("3.5.10", "diff", ExpectedResult = true)]

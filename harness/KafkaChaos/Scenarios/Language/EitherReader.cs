@@ -9,4 +9,6 @@ internal abstract class EitherReader<T>(params Reader[] choices) : Reader<T>
     internal override string Expected => string.Join(", or ", choices.Select(choice => choice.Expected));
 
     internal override JsonObject Schema(Definitions definitions) => Shape.AnyOf(choices.Select(choice => choice.Schema(definitions)));
+
+    internal override bool TakesKey(string key) => choices.Any(choice => choice.TakesKey(key));
 }

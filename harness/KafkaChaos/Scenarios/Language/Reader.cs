@@ -17,6 +17,9 @@ internal abstract class Reader
     /// <summary>What it accepts, for editors: at least all that it reads without a problem.</summary>
     /// <param name="definitions">Gets the parts that the schema refers to.</param>
     internal abstract JsonObject Schema(Definitions definitions);
+
+    /// <summary>Whether it reads a map that may have this key.</summary>
+    internal virtual bool TakesKey(string key) => false;
 }
 
 internal abstract class Reader<T> : Reader

@@ -55,7 +55,15 @@ internal sealed class Section(YamlMap map, string key, Reading reading)
         var foreign = map.Entries.Select(entry => entry.Key).Where(name => !known.Contains(name.Value)).ToList();
         foreach (var name in foreign)
         {
-            reading.Problems.Error(name.At, KeyOf(name.Value), "unknown key", name.Value, known);
+            var owners = fields.Where(field => Has(field) && field.Value.TakesKey(name.Value)).ToList();
+            if (owners is [var owner])
+            {
+                reading.Problems.Error(name.At, KeyOf(name.Value), $"unknown key here; move it into {NameOf(owner)}");
+            }
+            else
+            {
+                reading.Problems.Error(name.At, KeyOf(name.Value), "unknown key", name.Value, known);
+            }
         }
 
         foreach (var field in fields.Where(field => field.Alias is not null && field.Keys.All(entries.ContainsKey)))

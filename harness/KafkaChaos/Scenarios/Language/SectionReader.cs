@@ -21,6 +21,8 @@ internal abstract class SectionReader<T> : Reader<T>
 
     internal override JsonObject Schema(Definitions definitions) => definitions.Refer(this, WrittenOut);
 
+    internal override bool TakesKey(string key) => Fields.Any(field => field.Keys.Contains(key));
+
     /// <summary>The schema written out, where <see cref="Schema"/> refers to it.</summary>
     internal JsonObject WrittenOut(Definitions definitions)
     {
