@@ -21,6 +21,12 @@ public final class BugState {
     /** The ZooKeeper server in which a critical thread has failed. */
     public static volatile Object failedServer;
 
+    /** The zxid of the latest transaction that a ZooKeeper server left out of its cache of commits, or -1. */
+    public static volatile long lastUncachedZxid = -1;
+
+    /** The partitions in which a Kafka follower has just kept records that its leader doesn't have. */
+    public static final Set<Object> undertruncatedPartitions = ConcurrentHashMap.newKeySet();
+
     private static final Map<Object, Set<Integer>> DIVERGED_FOLLOWERS = new ConcurrentHashMap<>();
     private static final ThreadLocal<Boolean> SKIPS_SYNC = ThreadLocal.withInitial(() -> false);
 

@@ -60,6 +60,13 @@ internal sealed record Defect(string Name, string Scenario, params IReadOnlyList
         Real("kafka-16541", RecoveringKafkaOnKRaft, DamagedLog),
         Real("kafka-14704", RecoveringKafka, WrongReads)
             .In(NodeKind.Kafka, "2.8.2", "Non-monotonic update of high watermark"),
+        Real("zookeeper-4925", RecoveringZooKeeper, WrongZnodes),
+
+        // The sign is the stack frame that reads the header of a transaction log.
+        Real("zookeeper-2332", RecoveringZooKeeper, Recovery.Property)
+            .In(NodeKind.ZooKeeper, "3.8.6", "inStreamCreated(FileTxnLog.java:707)"),
+        Real("kafka-6361", RecoveringKafkaOnKRaft, [ReplicaAgreement.Property, Lost.Property, .. WrongReads]),
+        Real("kafka-14144", RecoveringKafka, Recovery.Property, Availability.Property),
     ];
 
     /// <summary>Whether Apache once had it. Unless it is <see cref="Published"/>, <c>RealBugs.java</c> has its patch.</summary>

@@ -18,12 +18,15 @@ final class RealBugs {
         overlookTemporaryEpoch(patcher, "zookeeper-4269");
         skipParentOfDeletedZnode(patcher, "zookeeper-3125");
         stayInQuorumAfterError(patcher, "zookeeper-2247");
+        leaveGapInCachedCommits(patcher, "zookeeper-4925");
     }
 
     static void putIntoKafka(Patcher patcher) throws Exception {
         countDivergedFetch(patcher, "kafka-13141");
         markUnrecoveredLogsClean(patcher, "kafka-15375");
         leaveTruncatedEpochsUnsynced(patcher, "kafka-16541");
+        truncateByOffsetAlone(patcher, "kafka-6361");
+        refuseRepeatedIsrChange(patcher, "kafka-14144");
     }
 
     /** The follower takes the leader's zxid before it has the transactions. That matters if they never arrive. */
@@ -72,6 +75,26 @@ final class RealBugs {
         patcher.in(bug, LEARNER, "isRunning").atEnd(goesOn);
     }
 
+    /** A follower doesn't cache what it catches up on. That matters if it later leads, and sends from that cache. */
+    private static void leaveGapInCachedCommits(Patcher patcher, String bug) throws Exception {
+        // The patch of diff-skips-one sets appliesDiff, whichever defect is on.
+        patcher.in(bug, SERVER + "ZooKeeperServer", "processTxn").inPlaceOf("addCommittedProposal",
+            "if (IS_ON && Planted.appliesDiff) BugState.lastUncachedZxid = $1.zxid; else $proceed($$);");
+        patcher.in(bug, SERVER + "ZKDatabase", "clear").atEnd("BugState.lastUncachedZxid = -1L;");
+
+        // The fix also added two guards. The first allows a gap before a higher epoch, so each zxid counts as one.
+        patcher.in(bug, SERVER + "ZKDatabase", "addCommittedProposal")
+            .inPlaceOf("getEpochFromZxid", "$_ = IS_ON ? $1 : $proceed($$);");
+        patcher.in(bug, LEARNER, "enforceContinuousProposal").atStart("if (IS_ON) return $2.hdr.getZxid();");
+
+        // The first argument is the follower's last zxid, and the result says whether it gets a snapshot.
+        patcher.in(bug, QUORUM + "LearnerHandler", "syncFollower").atEnd(
+            SERVER + "ZKDatabase own = $2.getZKDatabase();"
+            + "boolean usesCache = !$_ && $1 != own.getDataTreeLastProcessedZxid() && own.getmaxCommittedLog() > 0L;"
+            + "long from = Math.max(own.getminCommittedLog(), Math.min($1, own.getmaxCommittedLog()));"
+            + "if (usesCache && BugState.lastUncachedZxid >= from) ACTS;");
+    }
+
     /** The leader believes a diverged follower's offset. That matters if it grows the ISR or raises the watermark. */
     private static void countDivergedFetch(Patcher patcher, String bug) throws Exception {
         patcher.in(bug, PARTITION, "fetchRecords")
@@ -118,5 +141,27 @@ final class RealBugs {
             .inPlaceOf("atomicMoveWithFallback",
                 "org.apache.kafka.common.utils.Utils.atomicMoveWithFallback($1, $2, !BugState.skipsSync());");
         patcher.in(bug, file, "read").atStart("if (IS_ON && BugState.isDamagedEpochFile(absolutePath)) ACTS;");
+    }
+
+    /** The follower ignores which epoch the leader's offset ends. That matters if it has a later one below it. */
+    private static void truncateByOffsetAlone(Patcher patcher, String bug) throws Exception {
+        String fetcher = "kafka.server.AbstractFetcherThread";
+        patcher.in(bug, fetcher, "getOffsetTruncationState").atEnd(
+            "long kept = Math.min($2.endOffset(), logEndOffset($1));"
+            + "if ($_.offset() < kept && ACTS) {"
+            + "  BugState.undertruncatedPartitions.add($1);"
+            + "  $_ = new kafka.server.OffsetTruncationState(kept, true);"
+            + "}");
+
+        // Before the fix, a follower asked only once. Today its next fetch would ask again, by naming its last epoch.
+        patcher.in(bug, fetcher, "$anonfun$updateFetchOffsetAndMaybeMarkTruncationComplete$1").inPlaceOf("latestEpoch",
+            "$_ = $proceed($$); if (BugState.undertruncatedPartitions.remove($1)) $_ = scala.Option.empty();");
+    }
+
+    /** A leader repeats a change of the ISR whose answer was lost. It is refused as stale, and waits from then on. */
+    private static void refuseRepeatedIsrChange(Patcher patcher, String bug) throws Exception {
+        // Only the controller of ZooKeeper mode calls this, to recognize a change that it has already made.
+        patcher.in(bug, "kafka.api.LeaderAndIsr", "equalsAllowStalePartitionEpoch")
+            .atEnd("if ($_ && partitionEpoch() < $1.partitionEpoch() && ACTS) $_ = false;");
     }
 }
