@@ -26,7 +26,7 @@ internal sealed class RunScript(ExplainedRun run)
 
         // A run that broke off didn't get to all undos, but the topology may tell whom they are for.
         var targets = new StepTargets(scenario.Topology);
-        steps = steps.ConvertAll(step =>
+        steps = WithoutSkipped(steps).ConvertAll(step =>
             step.Index is not null && targets.Take(step.Step) is [var only] && step is { Kind.IsUndo: true, Nodes: [] }
                 ? step with { Nodes = [.. only.Select(node => node.Name)] }
                 : step);
@@ -57,6 +57,31 @@ internal sealed class RunScript(ExplainedRun run)
 
         var (wait, time) = step.When is null ? ("after", step.After) : ("within", step.When.Within);
         return time.Milliseconds == 0 ? Set(map, wait, _ => StepWaits.Text(time)) : map;
+    }
+
+    // A round that missed its moment was cut short. The undos that the run then made stand for the rest of it.
+    private List<ScriptStep> WithoutSkipped(List<ScriptStep> steps)
+    {
+        var skipped = run.Trial.Faults.Skipped;
+        if (skipped.Count == 0)
+        {
+            return steps;
+        }
+
+        var editor = new StepEditor();
+        foreach (var step in steps)
+        {
+            if (step.Index is { } index && skipped.Contains(index))
+            {
+                editor.Undo(editor.Broken, TimeSpan.Zero);
+            }
+            else
+            {
+                editor.Follow(step);
+            }
+        }
+
+        return editor.Steps;
     }
 
     private static YamlMap WithOptionsOf(YamlMap fault, YamlMap written)
@@ -95,12 +120,11 @@ internal sealed class RunScript(ExplainedRun run)
         var (steps, history) = (trial.Scenario.Steps, trial.History);
         var step = steps[index];
         var after = step.When is null ? step.After - ServiceStep.WaitBefore(trial.Scenario.Service?.Steps ?? [], index) : default;
-        var target = step.Target is Target.SameAs same ? same with { Step = PlainName(same.Step) } : step.Target;
         var requested = trial.Faults.Step(index)?.Requested;
         var began = step.When is null ? requested - after : EndOf(index - 1) ?? history.Began(Phase.Load);
         var lastMove = steps.Take(index).LastOrDefault(earlier => earlier.Fault == Fault.Reassign);
-        var own = step with { After = after, Target = target, Name = step.Name is null ? null : PlainName(step.Name) };
-        return new(own, ExplainedRun.NodesOf(trial, index))
+        var own = step with { After = after, Name = step.Name is null ? null : PlainName(step.Name) };
+        return new(own.WithReferences(same => same with { Step = PlainName(same.Step) }), ExplainedRun.NodesOf(trial, index))
         {
             Index = index,
             Took = EndOf(index) - began is { } took ? TimeSpan.FromSeconds(Math.Max(0, Math.Round(took.TotalSeconds))) : after,

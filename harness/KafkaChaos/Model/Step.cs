@@ -82,6 +82,21 @@ public sealed record Step(string? Name, TimeSpan After, Fault Fault, Target Targ
     /// <summary>The moment that it aims at; null if it aims at none.</summary>
     internal Condition.InMoment? Moment => When?.Condition as Condition.InMoment;
 
+    /// <summary>The same step with another target in place of each reference to an earlier step, wherever that stands.</summary>
+    internal Step WithReferences(Func<Target.SameAs, Target> replace) => this with
+    {
+        Target = Target.WithReference(replace),
+        When = Moment is { Of: { } watched } ? When! with { Condition = Moment with { Of = watched.WithReference(replace) } } : When,
+        Options = Options switch
+        {
+            FaultOptions.Slowness { Toward: { Innermost: Target.SameAs } toward } slowness =>
+                slowness with { Toward = toward.WithReference(replace) },
+            FaultOptions.Isolation { Others: { Innermost: Target.SameAs } others } isolation =>
+                isolation with { Others = others.WithReference(replace) },
+            _ => Options,
+        },
+    };
+
     /// <summary>The index at which the steps go on if it misses its moment; null if they don't skip any.</summary>
     internal int? RoundEnd { get; init; }
 

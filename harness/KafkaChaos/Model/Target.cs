@@ -98,6 +98,16 @@ public abstract record Target
     /// <param name="Names">At least one.</param>
     public sealed record Domains(IReadOnlyList<string> Names) : Target;
 
+    /// <summary>The same, with another target in place of its reference to an earlier step, if it has one.</summary>
+    internal Target WithReference(Func<SameAs, Target> replace) => this switch
+    {
+        SameAs same => replace(same),
+        ZoneOf zone => zone with { Inner = zone.Inner.WithReference(replace) },
+        DomainOf domain => domain with { Inner = domain.Inner.WithReference(replace) },
+        MachineOf machine => machine with { Inner = machine.Inner.WithReference(replace) },
+        _ => this,
+    };
+
     /// <summary>The node that holds a role.</summary>
     public sealed record HolderOf(Role Role) : Target;
 

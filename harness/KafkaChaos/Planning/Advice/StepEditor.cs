@@ -109,14 +109,15 @@ internal sealed class StepEditor
             _now.Take(step.Step.Fault, node);
         }
 
-        _kept.Add(WithOwnTarget(step).Delayed(_skipped));
+        var aimed = WithOwnTarget(step);
+        _kept.Add((aimed with { Step = aimed.Step.WithReferences(WithoutOmitted) }).Delayed(_skipped));
         _skipped = TimeSpan.Zero;
     }
 
     // A step that went to the same nodes as one that is left out has to find them by itself.
     private ScriptStep WithOwnTarget(ScriptStep step)
     {
-        if (step.Step.Target is not Target.SameAs same || _omitted.Find(omitted => omitted.Step.Name == same.Step) is not { } named)
+        if (step.Step.Target is not Target.SameAs same || OmittedStepOf(same) is not { } named)
         {
             return step;
         }
@@ -130,6 +131,16 @@ internal sealed class StepEditor
         var target = canLookUp ? named.Step.Target : new Target.Nodes(step.Nodes.Count > 0 ? step.Nodes : named.Nodes);
         return step.Aimed(target with { Only = same.Only ?? target.Only });
     }
+
+    // A moment, or the other end of a link, keeps the nodes that the omitted step had in the first run.
+    private Target WithoutOmitted(Target.SameAs same) => OmittedStepOf(same) switch
+    {
+        null => same,
+        { Nodes: [] } untaken => untaken.Step.Target.WithReference(WithoutOmitted),
+        var omitted => new Target.Nodes(omitted.Nodes) { Only = same.Only },
+    };
+
+    private ScriptStep? OmittedStepOf(Target.SameAs same) => _omitted.Find(omitted => omitted.Step.Name == same.Step);
 
     private Target.SameAs? SameAsKept(IReadOnlyList<string> nodes) =>
         _kept.FindLast(kept => kept.Step.Name is not null && kept.Nodes.ToHashSet().SetEquals(nodes)) is { } step
