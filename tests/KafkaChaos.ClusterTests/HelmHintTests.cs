@@ -4,7 +4,7 @@ using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
 
-/// <summary>The commands that render a chart work with the real Helm, also for a chart that needs its parent.</summary>
+/// <summary>The commands that render files work with the real Helm and kubectl, also for a chart that needs its parent.</summary>
 internal sealed class HelmHintTests
 {
     private const string Gate = "kafkachaos plan . --zones a,b,c --same-site none --must-survive site";
@@ -41,11 +41,23 @@ internal sealed class HelmHintTests
         ("shop/charts/kafka/values.yaml", "replicaCount: 3\nheapOpts: -Xmx1g\nnumPartitions: 3\n"),
         ("shop/charts/kafka/templates/all.yaml", $"{Cluster}---\n{Topic}"));
 
+    [TestCase(3, ExpectedResult = 0)]
+    [TestCase(1, ExpectedResult = 1)]
+    public Task<int> Hint_ForAKustomizationInAFolderWithABlank_LeadsToTheGatesAnswer(int copies) => FollowAsync(
+        copies,
+        ("eu west/all.yaml", $"{Cluster}---\n{Regex.Replace(Topic, "{{.*}}", $"{copies}")}"),
+        ("eu west/kustomization.yaml", """
+            resources: [all.yaml]
+            replacements:
+              - source: { kind: Kafka, fieldPath: spec.kafka.replicas }
+                targets: [{ select: { kind: Kafka }, fieldPaths: [spec.zookeeper.replicas] }]
+            """));
+
     private static async Task<int> FollowAsync(int copies, params (string Name, string Text)[] own)
     {
         var folder = Directory.CreateTempSubdirectory("kafkachaos-helm-").FullName;
-        (string, string)[] variables =
-            [("PATH", await CondaPrograms.FindAsync("helm", ["helm"], ["kubernetes-helm>=4"])), ("tool", ToolProcess.Tool)];
+        var path = await CondaPrograms.FindAsync("renderers", ["helm", "kubectl"], ["kubernetes-helm>=4", "kubernetes-client"]);
+        (string, string)[] variables = [("PATH", path), ("tool", ToolProcess.Tool)];
         (string Name, string Text)[] charts =
         [
             ("shop/Chart.yaml", "apiVersion: v2\nname: shop\nversion: 1.0.0\n"),
@@ -61,7 +73,7 @@ internal sealed class HelmHintTests
             }
 
             var (_, first) = await TypeAsync(Gate);
-            var hint = Regex.Match(first, "helm template .* plan .*");
+            var hint = Regex.Match(first, "(helm template|kubectl kustomize) .* plan .*");
             Assert.That(hint.Success, first);
             var (code, second) = await TypeAsync(hint.Value.Replace("RELEASE", "shop", StringComparison.Ordinal));
             await TestContext.Out.WriteLineAsync($"{first}\n{second}");

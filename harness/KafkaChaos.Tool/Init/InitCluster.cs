@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text.RegularExpressions;
 using KafkaChaos.Importing;
 
 namespace KafkaChaos.Tool;
@@ -74,9 +75,22 @@ internal sealed class InitCluster
         var unrendered = changes is [] && old?.ChangedInputs(imported) is [_, ..] inputs
             ? $"{Names.Some(inputs)} changed, but the rendered cluster did not. Be sure that you have rendered it again."
             : "";
-        WholeFile.Write(draft.TopologyPath, Snapshot(draft, source, imported).Text);
+        var fresh = Snapshot(draft, source, imported).Text;
+        var text = old is null ? fresh : WithImages(fresh, old.File);
+        var kept = text == fresh ? "" : "It keeps the image that you added, so see that this is still the right one.";
+        WholeFile.Write(draft.TopologyPath, text);
         return Checking.FactText.Sentences(
-            $"Wrote {draft.TopologyPath}.", LayoutFacts.Tell(changes), unrendered, "Commit it with your change.");
+            $"Wrote {draft.TopologyPath}.", LayoutFacts.Tell(changes), unrendered, kept, "Commit it with your change.");
+    }
+
+    // No import writes an image, but its remarks ask the team to add one.
+    private static string WithImages(string text, SourceFile old)
+    {
+        var before = YamlDocument.Parse(old.Text, old.Path, new Problems());
+        return Regex.Replace(text, @"(?m)^(kafka|zookeeper):\n", software =>
+            before.At(software.Groups[1].Value, "image") is { } image
+                ? software.Value + YamlText.Indented(YamlEdit.Put(YamlEdit.Map(null), image, "image"))
+                : software.Value);
     }
 
     private static Layout Read(SourceFile file) => Layout.Read(file, out var problems) ?? throw new ScenarioException(problems);
@@ -176,7 +190,7 @@ internal sealed class InitCluster
             Refusal.ThrowIfAny(search.Unreadable);
             throw Refusal.Of(
                 "init",
-                $"found no Kafka cluster in this folder. {(search.Hint is { } hint ? $"{hint}. " : "")}"
+                $"found no Kafka cluster in this folder. {((search.InTerraform ?? search.Hint) is { } hint ? $"{hint}. " : "")}"
                 + "Give its files, a topology from import --bootstrap, or a built-in one such as three-zones. "
                 + "To test only a service, give --service");
         }

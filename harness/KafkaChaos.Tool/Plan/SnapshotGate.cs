@@ -192,8 +192,8 @@ internal sealed class SnapshotGate(ImportSnapshot snapshot, Unit unit, TopicAcks
     private IEnumerable<string> OfNewStorage(ImportResult today)
     {
         var now = new VolatileData(today.Topology);
-        return snapshot.Saved is { } saved && now.Kinds.Except(new VolatileData(saved).Kinds).Any()
-            ? [.. now.Warnings, "That storage is new."]
+        return snapshot.Saved is { } saved && now.IsWorseThan(new(saved))
+            ? [.. now.Warnings, .. now.Caveats, "That storage is new."]
             : [];
     }
 

@@ -30,10 +30,10 @@ internal sealed record SurvivalDemand(Answer Answer, IReadOnlyList<string> Reaso
             return new(Answer.Conditional, ["The zones hold no node, so there is nothing to lose."]);
         }
 
-        var ofStorage = new VolatileData(topology).Warnings.ToList();
+        var storage = new VolatileData(topology);
         if (new CertainHarm(topology, plan, accepted).Of(unit) is { Count: > 0 } harm)
         {
-            return new(Answer.No, [.. harm, .. ofStorage]);
+            return new(Answer.No, [.. harm, .. storage.Warnings, .. new SharedFolders(topology).Reasons]);
         }
 
         var isTrusted = TrustsQuorum(topology, unit);
@@ -44,7 +44,9 @@ internal sealed record SurvivalDemand(Answer Answer, IReadOnlyList<string> Reaso
         {
             Unknown = unknown,
             HasExceptions = accepted.Any(line => PlaceHarms.Predicts(line, topology, plan.TopicAcks)),
-            Caveats = isTrusted ? ["Amazon runs the voters, and is trusted to keep their quorum."] : ofStorage,
+            Caveats = isTrusted
+                ? ["Amazon runs the voters, and is trusted to keep their quorum."]
+                : [.. storage.Warnings, .. storage.Caveats],
         };
     }
 

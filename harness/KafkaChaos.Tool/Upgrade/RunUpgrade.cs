@@ -22,6 +22,8 @@ internal sealed class RunUpgrade : RunSubcommand
         Description = "What restarts the nodes: kafka (you), strimzi or msk. Without it, the topology tells.",
     };
 
+    private readonly Option<bool> _noFinalize = UpgradeOptions.NoFinalize();
+
     public RunUpgrade()
         : base(
             UpgradeBatch.Name,
@@ -33,6 +35,7 @@ internal sealed class RunUpgrade : RunSubcommand
         Add(_from);
         Add(_to);
         Add(_platform.AcceptOnlyFromAmong([.. UpgradePlatform.All.Select(platform => platform.Key)]));
+        Add(_noFinalize);
     }
 
     protected override Task<int> RunAsync(RunInvocation run, CancellationToken token)
@@ -51,7 +54,8 @@ internal sealed class RunUpgrade : RunSubcommand
 
         UpgradeRehearsal Plan(Release[] releases)
         {
-            var rehearsal = UpgradeBatch.Of(UpgradeLayout.With(layout, [.. from, .. releases]), to, platform, hasRoom);
+            var start = UpgradeLayout.With(layout, [.. from, .. releases]);
+            var rehearsal = UpgradeBatch.Of(start, to, platform, hasRoom, finalizes: !run.Parsed.GetValue(_noFinalize));
             foreach (var warning in rehearsal.Warnings)
             {
                 Console.Error.WriteLine($"Warning: {warning}");

@@ -8,6 +8,12 @@ internal sealed record UpgradeGoal(string? Kafka, string? ZooKeeper, bool EndsOn
 {
     public const string KRaftWord = "kraft";
     public const string Examples = "4.3.1, kraft or zookeeper:3.9.4, or one of each, as in 3.9.2,zookeeper:3.9.4";
+    public const string NoFinalize = "--no-finalize";
+    public const string NotFinalized =
+        "The last stage is left out, so the metadata version and the quorum stay as they are, and new features stay off.";
+
+    /// <summary>Whether the way may end by raising the metadata version, which the new release doesn't need.</summary>
+    public bool Finalizes { get; init; } = true;
 
     /// <summary>The release by which a plan names its end.</summary>
     public Release Target => Releases.First();
@@ -59,7 +65,7 @@ internal sealed record UpgradeGoal(string? Kafka, string? ZooKeeper, bool EndsOn
     }
 
     /// <summary>Why there is nothing to plan; null where there is.</summary>
-    public static string? Objection(Topology topology, string text, UpgradePlatform platform)
+    public static string? Objection(Topology topology, string text, UpgradePlatform platform, bool finalizes = true)
     {
         if (SoftwareOf(text) == NodeKind.Kafka && !topology.Releases.Any(release => release.Kind == NodeKind.Kafka))
         {
@@ -68,8 +74,20 @@ internal sealed record UpgradeGoal(string? Kafka, string? ZooKeeper, bool EndsOn
         }
 
         var goal = Of(topology, text, platform);
-        return goal.ObjectionOfZooKeeper(topology, platform) ?? goal.ObjectionOfKafka(topology, text, platform);
+        return goal.ObjectionOfZooKeeper(topology, platform)
+            ?? goal.ObjectionOfKafka(topology, text, platform)
+            ?? (finalizes ? null : goal.ObjectionToNoFinalize(topology, platform));
     }
+
+    /// <summary>The software whose release is only assumed, and no older than the wanted one; null if none is so.</summary>
+    public NodeKind? WithUnknownWay(Topology topology) => (
+        from wanted in Releases
+        join today in topology.Releases on wanted.Kind equals today.Kind
+        where IsAssumed(topology, today.Kind) && !(today.Kind == NodeKind.Kafka && Migrates(topology))
+        where ProjectVersion.Of(today.Kind, wanted.QualifiedVersion) <= ProjectVersion.Of(today.Kind, today.QualifiedVersion)
+        select (NodeKind?)today.Kind).FirstOrDefault();
+
+    public static string OptionOf(NodeKind kind) => kind == NodeKind.Kafka ? "--version" : "--zookeeper-version";
 
     /// <summary>Whether the way has a migration, or the rest of one.</summary>
     public bool Migrates(Topology topology) => EndsOnKRaft && (!topology.IsKRaft || UnfinishedMigration.HasBegun(topology));
@@ -97,15 +115,27 @@ internal sealed record UpgradeGoal(string? Kafka, string? ZooKeeper, bool EndsOn
     private static string? Find(string text, NodeKind kind) =>
         ReleasesIn(text).Find(release => release.Kind == kind)?.QualifiedVersion;
 
+    private static bool IsAssumed(Topology topology, NodeKind kind) => kind == NodeKind.Kafka
+        ? topology.Original is { HasAssumedRelease: true }
+        : EnsembleSettings.Of(topology).HasAssumedRelease;
+
     private static string NotLater(Topology topology, NodeKind kind, string today)
     {
         var name = ProjectVersion.Name(kind, today);
-        var (isAssumed, option) = kind == NodeKind.Kafka
-            ? (topology.Original is { HasAssumedRelease: true }, "--version")
-            : (EnsembleSettings.Of(topology).HasAssumedRelease, "--zookeeper-version");
-        return isAssumed
+        var option = OptionOf(kind);
+        return IsAssumed(topology, kind)
             ? $"the import did not see its release, so it counts as {name}; import with {option}, or give --to a later release"
             : $"it has {name}; give --to a later release";
+    }
+
+    private string? ObjectionToNoFinalize(Topology topology, UpgradePlatform platform)
+    {
+        var stages = platform.IsByHand
+            ? UpgradeRoute.ByHand(topology, this, platform)
+            : UpgradeRoute.OfVendor(topology, this, platform);
+        return stages is [.., { Work: UpgradeWork.Finalize }]
+            ? null
+            : $"this upgrade doesn't end with a stage that raises the metadata version; leave out {NoFinalize}";
     }
 
     private string? ObjectionOfZooKeeper(Topology topology, UpgradePlatform platform)

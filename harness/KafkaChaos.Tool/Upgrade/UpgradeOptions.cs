@@ -23,6 +23,8 @@ internal sealed class UpgradeOptions
         Description = "With --to: exit with 1 if the cluster is not ready, and with 2 if that is unknown.",
     };
 
+    private readonly Option<bool> _noFinalize = NoFinalize("With --to: leave");
+
     /// <param name="verb">Gets the options.</param>
     /// <param name="others">What speaks of losses, and so of no upgrade.</param>
     public UpgradeOptions(Command verb, params Option[] others)
@@ -31,10 +33,11 @@ internal sealed class UpgradeOptions
         verb.Options.Add(_to);
         verb.Options.Add(_platform);
         verb.Options.Add(_mustBeReady);
+        verb.Options.Add(_noFinalize);
         verb.Validators.Add(given =>
         {
             var to = given.GetValue(_to);
-            if (to is null && FirstGiven(given, _platform, _mustBeReady) is { } dependent)
+            if (to is null && FirstGiven(given, _platform, _mustBeReady, _noFinalize) is { } dependent)
             {
                 given.AddError($"plan: {dependent.Name} needs --to and a version, such as --to 4.3.1");
             }
@@ -49,6 +52,11 @@ internal sealed class UpgradeOptions
         });
     }
 
+    public static Option<bool> NoFinalize(string start = "Leave") => new(UpgradeGoal.NoFinalize)
+    {
+        Description = $"{start} out the last stage, which raises the metadata version and may make the quorum dynamic.",
+    };
+
     /// <returns>Whether an upgrade was asked for.</returns>
     public bool Asks(ParseResult parsed) => parsed.GetValue(_to) is not null;
 
@@ -62,13 +70,15 @@ internal sealed class UpgradeOptions
             Console.Error.WriteLine($"--to {asked} is taken for {written}, the newest release of that line known here.");
         }
 
-        if (UpgradePlan.Objection(topology, written, platform) is { } objection)
+        var finalizes = !parsed.GetValue(_noFinalize);
+        var plan = UpgradePlan.OfUnknownWay(name, topology, written, platform);
+        if (plan is null && UpgradeGoal.Objection(topology, written, platform, finalizes) is { } objection)
         {
             Console.Error.WriteLine(SafeText.Line($"{name}: {objection}"));
             return ExitCode.BadInput;
         }
 
-        var plan = UpgradePlan.Of(name, topology, written, platform);
+        plan ??= UpgradePlan.Of(name, topology, written, platform, finalizes);
         UpgradeReport.Write(plan, format, reasons);
         return (parsed.GetValue(_mustBeReady), plan.Readiness) switch
         {

@@ -59,9 +59,10 @@ internal sealed record UpgradePlan(
     /// <param name="topology">To which there is no <see cref="Objection"/>.</param>
     /// <param name="to">The words of an <see cref="UpgradeGoal"/>.</param>
     /// <param name="platform">As above.</param>
-    public static UpgradePlan Of(string name, Topology topology, string to, UpgradePlatform platform)
+    /// <param name="finalizes">See <see cref="UpgradeGoal.Finalizes"/>.</param>
+    public static UpgradePlan Of(string name, Topology topology, string to, UpgradePlatform platform, bool finalizes = true)
     {
-        var goal = UpgradeGoal.Of(topology, to, platform);
+        var goal = UpgradeGoal.Of(topology, to, platform) with { Finalizes = finalizes };
         var target = goal.Target;
         var today = topology.Releases.First(release => release.Kind == target.Kind);
         var facts = new UpgradeFacts(topology, platform);
@@ -85,7 +86,29 @@ internal sealed record UpgradePlan(
         var doubts = goal.Releases.Where(release => KnownReleases.MayNotExist(release.Kind, release.QualifiedVersion))
             .Select(release => $"{release.Kind} {release.QualifiedVersion} is not known to exist. "
                 + "Check its number, and read its release notes.");
-        return plan with { Answer = [plan.Headline(topology, today, goal), .. plan.Limits(), .. plan.Costs(), .. doubts, .. answer] };
+        var costs = finalizes ? plan.Costs() : plan.Costs().Append(UpgradeGoal.NotFinalized);
+        return plan with { Answer = [plan.Headline(topology, today, goal), .. plan.Limits(), .. costs, .. doubts, .. answer] };
+    }
+
+    /// <summary>A plan without stages, if they can't be told without today's release; null otherwise.</summary>
+    public static UpgradePlan? OfUnknownWay(string name, Topology topology, string to, UpgradePlatform platform)
+    {
+        var isOfItsSoftware = topology.Releases.Any(release => release.Kind == UpgradeGoal.SoftwareOf(to));
+        var goal = isOfItsSoftware ? UpgradeGoal.Of(topology, to, platform) : null;
+        if (goal?.WithUnknownWay(topology) is not { } kind || (kind == NodeKind.ZooKeeper && !platform.IsByHand))
+        {
+            return null;
+        }
+
+        var today = topology.Releases.First(release => release.Kind == goal.Target.Kind);
+        var way = $"to {goal.NameOfEnd(topology)}";
+        var doubt = new UpgradeObstacle(
+            UpgradeUrgency.Unknown,
+            $"Nothing names today's release of {kind}.",
+            $"Import with {UpgradeGoal.OptionOf(kind)}.",
+            "the import");
+        string[] answer = [$"Can't tell: the way {way} depends on the release that you have."];
+        return new(name, today.Version, goal.Target.QualifiedVersion, platform.Name, answer, [], [doubt]) { Way = way };
     }
 
     private static List<UpgradeObstacle> ObstaclesOf(

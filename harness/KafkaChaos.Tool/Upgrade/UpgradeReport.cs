@@ -33,6 +33,11 @@ internal static class UpgradeReport
         var decides = plan.Obstacles.Where(obstacle => isVerbose || !obstacle.IsDetail)
             .ToLookup(obstacle => obstacle.Urgency is UpgradeUrgency.MustChange or UpgradeUrgency.Unknown);
         WriteObstacles(console, decides[true], isVerbose);
+        if (plan.Stages.Count == 0)
+        {
+            return;
+        }
+
         WriteList(console, "Stages", plan.Stages.Index().SelectMany(stage => RowsOf(plan, stage.Index, isVerbose)));
         WriteObstacles(console, decides[false], isVerbose);
         if (!isVerbose)
@@ -120,7 +125,7 @@ internal static class UpgradeReport
         var vendor = plan.Platform == UpgradePlatform.Kafka.Name ? "" : $" on {plan.Platform}";
         var text = new StringBuilder($"# {Markdown.Text($"Upgrade of {plan.Name} {plan.Way}{vendor}")}\n\n");
         Items(plan.Answer);
-        text.Append("\n| | Stage | Rollback |\n|---|---|---|\n");
+        text.Append(plan.Stages.Count == 0 ? "" : "\n| | Stage | Rollback |\n|---|---|---|\n");
         foreach (var (index, stage) in plan.Stages.Index())
         {
             text.Append(stage.TakesAway.Count == 0 ? "" : $"| ! | {Markdown.Text(string.Join(' ', stage.TakesAway))} | |\n");

@@ -105,7 +105,7 @@ internal static class UpgradeRoute
             Upgrade(to);
         }
 
-        return stages;
+        return goal.Finalizes || stages is not [.., { Work: UpgradeWork.Finalize }] ? stages : stages[..^1];
 
         void Upgrade(string target)
         {

@@ -181,6 +181,7 @@ internal sealed record FoundRelease(string Version, string? Remark = null)
 internal sealed class FoundCluster(string name)
 {
     private readonly HashSet<(Part, string)> _said = [];
+    private readonly List<Server> _operatedPods = [];
 
     public string Name { get; set; } = name;
 
@@ -210,9 +211,8 @@ internal sealed class FoundCluster(string name)
     /// <inheritdoc cref="OriginalSettings.Facts"/>
     public List<StatedSetting> Facts { get; init; } = [];
 
-    /// <summary>Notes the line by which the data of such nodes doesn't outlive a restart.</summary>
-    public void AddVolatileData(NodeRole role, Position at) =>
-        Facts.Add(new(FactNames.NoDisk, $"{RoleWords.KindOf(role)}", $"{Path.GetFileName(at.File)}:{at.Line}"));
+    /// <summary>All nodes of which the files tell where they keep their data.</summary>
+    public IEnumerable<Server> Servers => Kafkas.Concat(ZooKeepers).Concat(_operatedPods);
 
     /// <summary>Those settings of a running cluster's brokers that are dynamic.</summary>
     public List<StatedSetting> DynamicSettings { get; init; } = [];
@@ -284,6 +284,20 @@ internal sealed class FoundCluster(string name)
                 Nodes[index] = node with { Resources = resources };
             }
         }
+    }
+
+    /// <summary>Notes a volume that an operator or a chart mounts at the data folder of each pod of a set.</summary>
+    public void AddDataVolume(string set, NodeRole role, int count, Medium medium, Position at, string? claim = null)
+    {
+        const string Folder = "/data";
+        var volumes = new Volumes([new(Folder, medium, at) { Source = claim }], at);
+        var pod = new Server(set, role)
+        {
+            IsPod = true,
+            Settings = new Dictionary<string, string> { ["log.dirs"] = Folder, ["dataDir"] = Folder },
+            Container = new(set, new("")) { Environment = new Dictionary<string, string>(), Command = "", Files = [], Missing = [], Volumes = volumes },
+        };
+        _operatedPods.AddRange(Enumerable.Range(0, count).Select(index => pod with { Name = $"{set}-{index}" }));
     }
 
     public void Say(Part part, string text) => Add(new Remark(part, text));

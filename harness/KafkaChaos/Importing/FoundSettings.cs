@@ -97,8 +97,7 @@ internal sealed class FoundSettings
         [
             .. MixedReleases(NodeKind.Kafka, _cluster.Kafkas),
             .. MixedReleases(NodeKind.ZooKeeper, _cluster.ZooKeepers),
-            .. _cluster.Kafkas.Concat(_cluster.ZooKeepers)
-                .Select(node => new NodeStorage(node).Risk()).OfType<StatedSetting>().Distinct(),
+            .. _cluster.Servers.Select(node => new NodeStorage(node).Risk()).OfType<StatedSetting>().Distinct(),
             .. ImagesOf(NodeKind.Kafka, _cluster.Kafkas),
             .. ImagesOf(NodeKind.ZooKeeper, _cluster.ZooKeepers),
             .. onlyOnSome,

@@ -195,6 +195,11 @@ internal static class Import
             + "an Ansible inventory, Helm values, server.properties, zoo.cfg, or Terraform or CloudFormation for Amazon MSK";
         const int MostShown = 3;
         Refusal.ThrowIfAny(search.Unreadable);
+        if (search.InTerraform is { } advice)
+        {
+            throw Refusal.Of(string.Join(", ", search.Files.Paths), advice);
+        }
+
         var seen = search.Rest.SelectMany(set => set.Context.Remarks.Where(remark => remark.IsUnconfirmed || set.Set.Main.IsNamed))
             .Select(remark => remark.Text.TrimEnd('.')).Distinct().Take(MostShown);
         string?[] sentences = [Nothing, search.Hint, .. seen, Refusal.WaysOut];
@@ -229,7 +234,6 @@ internal static class Import
         var found = new FoundSettings(cluster, audit);
         ObserverPlacement.TakeConstraints(cluster);
         SettingRules.Apply(cluster);
-        NodeConflicts.Report(cluster, answers);
         var draft = new Draft(cluster);
         NodeCounts.Settle(draft, answers);
         new PodSpread(draft).Pin();
@@ -240,6 +244,7 @@ internal static class Import
         VersionAnswers.Settle(draft, answers, audit?.Context);
         TopicAnswers.Settle(draft, answers);
         SiteAnswers.Settle(draft, answers);
+        NodeConflicts.Report(draft, answers);
         draft.Original = draft.KafkaVersion is null ? null : found.Of(draft, withTopics: !answers.IsOnlyForLosses);
         if (draft.ZooKeeperVersion is not null)
         {

@@ -8,7 +8,7 @@ internal static class Numbers
     /// <summary>As many brokers or voters as most clusters have. It stands in for a number that is not known.</summary>
     public const int UsualNodes = 3;
 
-    private const int MostNodes = 2_000;
+    public const int MostNodes = 2_000;
 
     /// <summary>Null where the text is no whole number of at least 0.</summary>
     public static int? Count(string? text) =>

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
@@ -17,7 +18,7 @@ internal static class Sources
     /// <summary>A file; null where it cannot be read, and then a problem says why.</summary>
     public static SourceFile? Open(string path, Problems problems) =>
         SourceFile.Open(path == Input ? SavedText.StandardInput : path, Position.Whole(path), "", problems) is { } file
-            ? file with { Text = file.Text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n') }
+            ? file with { Text = WithoutSchemas(file.Text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n')) }
             : null;
 
     /// <summary>What a result calls a file or a folder.</summary>
@@ -25,6 +26,16 @@ internal static class Sources
         path == Input ? "stdin" : Path.GetFileName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)));
 
     public static bool HasEnding(string path) => Endings.Contains(Path.GetExtension(path));
+
+    // The schemas of operators have megabytes, and say nothing of a cluster. All other lines keep their numbers.
+    private static string WithoutSchemas(string text) =>
+        text.Contains("kind: CustomResourceDefinition", StringComparison.Ordinal)
+            ? Schema.Replace(text, found => found.Groups["head"].Value + new string('\n', found.Groups["spec"].ValueSpan.Count('\n')))
+            : text;
+
+    private static Regex Schema => field ??= new(
+        @"^(?<head>kind: CustomResourceDefinition *\n(metadata:.*\n(?>( .*\n)*))spec:\n)(?<spec>(?>( .*\n|\n)*))",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture);
 
     private static List<string> Below(string folder, Problems problems)
     {

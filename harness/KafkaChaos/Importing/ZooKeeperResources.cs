@@ -5,6 +5,10 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Finds a ZooKeeper's heap, memory, disk and log level in each vendor's keys. No default is assumed.</summary>
+/// <remarks>
+/// They are read from containers, Strimzi, Confluent for Kubernetes, Pravega, and the charts of Bitnami and Confluent.
+/// Ansible and zookeeper-env.sh give only the heap and the log level, and Stackable only the memory and the disk.
+/// </remarks>
 internal static class ZooKeeperResources
 {
     // They are in the order in which the start scripts give them to Java.

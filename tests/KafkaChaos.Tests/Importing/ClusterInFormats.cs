@@ -1,21 +1,45 @@
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Tests.Importing;
 
-/// <summary>One cluster of combined nodes, which can be written in several formats.</summary>
-/// <param name="Nodes">How many it has.</param>
+/// <summary>One cluster, which can be written in several formats.</summary>
+/// <param name="Brokers">How many it has.</param>
 /// <param name="Name">With which the names of its nodes begin.</param>
-internal sealed record ClusterInFormats(int Nodes, string Name)
+internal sealed record ClusterInFormats(int Brokers, string Name)
 {
+    private const string ZoneLabel = "topology.kubernetes.io/zone";
+
+    /// <summary>The role of its voters. If that is the combined one, the first brokers are the voters.</summary>
+    public NodeRole Quorum { get; init; } = NodeRole.Combined;
+
+    public int Voters { get; init; } = 3;
+
+    /// <summary>The nodes of each role are dealt out to these.</summary>
+    public IReadOnlyList<string> Zones { get; init; } = ["a", "b", "c"];
+
+    public bool HasRacks { get; init; }
+
     public int Minimum { get; init; } = 2;
 
     public int OffsetReplicas { get; init; } = 3;
 
+    public string Folder { get; init; } = "/data";
+
     public bool LosesDataAtRestart { get; init; }
 
+    /// <summary>Whether all brokers have one volume.</summary>
     public bool SharesDataFolder { get; init; }
 
     public bool HasMisspelledVoter { get; init; }
 
-    private IEnumerable<int> Ids => Enumerable.Range(0, Nodes);
+    private bool IsKRaft => Quorum != NodeRole.Voter;
+
+    private List<NodeSet> Sets => Quorum == NodeRole.Combined
+        ? [new(Name, Quorum, 0, Voters), .. Brokers > Voters ? [new NodeSet($"{Name}-more", NodeRole.Broker, Voters, Brokers - Voters)] : Array.Empty<NodeSet>()]
+        : [new(IsKRaft ? $"{Name}-quorum" : $"{Name}-zookeeper", Quorum, 0, Voters), new(Name, NodeRole.Broker, Voters, Brokers)];
+
+    private IEnumerable<(NodeSet Set, int Index)> Nodes =>
+        Sets.SelectMany(set => Enumerable.Range(0, set.Count).Select(index => (set, index)));
 
     private (string Name, string Value)[] Settings =>
     [
@@ -30,108 +54,207 @@ internal sealed record ClusterInFormats(int Nodes, string Name)
     /// <summary>The files of each format that can express it.</summary>
     public IEnumerable<(string Format, (string, string)[] Files)> Formats()
     {
-        yield return ("Compose", [("compose.yaml", "services:\n" + string.Concat(Ids.Select(Service)))]);
-        yield return ("StatefulSet", [("pods.yaml", StatefulSet())]);
-        if (SharesDataFolder)
+        yield return ("Compose", [("compose.yaml", "services:\n" + string.Concat(Nodes.Select(Service)))]);
+
+        // The pods of one set have the same variables, and so the same rack.
+        if (!HasRacks)
         {
-            yield break;
+            yield return ("StatefulSet", [("pods.yaml", string.Join("\n---\n", Sets.Select(StatefulSet)))]);
         }
 
-        yield return ("properties", [.. Ids.Select(id => ($"{Name}-{id}/server.properties", Properties(id)))]);
-        if (HasMisspelledVoter)
+        // Only a container shows that two folders are one, and only a list of voters can have a wrong name.
+        if (!SharesDataFolder)
         {
-            yield break;
+            yield return ("properties", [.. Nodes.Select(PropertiesFile)]);
         }
 
-        yield return ("Strimzi", [("cluster.yaml", Strimzi())]);
-        yield return ("Helm", [("kafka/values.yaml", Chart())]);
-        yield return ("Ansible", [("hosts.yml", Inventory())]);
+        if (!HasMisspelledVoter)
+        {
+            yield return ("Helm", [("kafka/values.yaml", Chart())]);
+        }
+
+        if (!SharesDataFolder && !HasMisspelledVoter)
+        {
+            yield return ("Strimzi", [("cluster.yaml", Strimzi())]);
+            yield return ("Ansible", [("hosts.yml", Inventory())]);
+        }
     }
+
+    private static string Lines(string indent, IEnumerable<(string Name, string Value)> entries) =>
+        string.Concat(entries.Select(entry => $"{indent}{entry.Name}: '{entry.Value}'\n"));
 
     private static string VariableOf(string setting) => $"KAFKA_{setting.Replace('.', '_').ToUpperInvariant()}";
 
-    private IEnumerable<(string Name, string Value)> SettingsOfNode(string domain, string folder) =>
-    [
-        .. Settings,
-        ("process.roles", "broker,controller"),
-        ("controller.listener.names", "CONTROLLER"),
-        ("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093"),
-        ("log.dirs", folder),
-        ("controller.quorum.voters", string.Join(',', Ids.Select(id =>
-            $"{id}@{(HasMisspelledVoter && id == 1 ? "other" : Name)}-{id}{domain}:9093"))),
-    ];
+    private string RackOf(NodeSet set, int index) =>
+        Zones[(index + (Quorum == NodeRole.Combined ? set.FirstId : 0)) % Zones.Count];
 
-    private string Service(int id) => $$"""
-          {{Name}}-{{id}}:
-            image: apache/kafka:3.8.1
-            {{(LosesDataAtRestart ? "tmpfs: [/data]" : $"volumes: ['data-{(SharesDataFolder ? id / 2 : id)}:/data']")}}
-            environment:
-              KAFKA_NODE_ID: {{id}}
-              KAFKA_BROKER_RACK: {{"abc"[id % 3]}}
-        {{string.Concat(SettingsOfNode("", "/data").Select(setting => $"      {VariableOf(setting.Name)}: '{setting.Value}'\n"))}}
-        """;
+    private IEnumerable<(int Id, string Host)> VotersAt(bool arePods) => Enumerable.Range(0, Voters).Select(index =>
+        (index, $"{(HasMisspelledVoter && index == 1 ? "other" : Sets[0].Name)}-{index}{(arePods ? $".{Sets[0].Name}" : "")}"));
 
-    private string Properties(int id) =>
-        $"node.id={id}\nbroker.rack={"abc"[id % 3]}\nadvertised.listeners=PLAINTEXT://{Name}-{id}:9092\n"
-        + string.Concat(SettingsOfNode("", LosesDataAtRestart ? "/dev/shm/kafka" : "/data")
-            .Select(setting => $"{setting.Name}={setting.Value}\n"));
+    private IEnumerable<string> ServerLines(bool arePods) =>
+        VotersAt(arePods).Select(voter => $"server.{voter.Id + 1}={voter.Host}:2888:3888;2181");
 
-    private string StatefulSet()
+    private List<(string Name, string Value)> SettingsOf(NodeSet set, int? index, string folder)
     {
-        var variables = SettingsOfNode($".{Name}", "/data")
-            .Select(setting => $"{{ name: {VariableOf(setting.Name)}, value: '{setting.Value}' }}");
-        var volume = LosesDataAtRestart ? "{ name: data, emptyDir: {} }"
+        var voters = VotersAt(arePods: index is null).ToList();
+        List<(string, string)> settings = [.. Settings, ("log.dirs", folder), ("listeners", set.Listeners)];
+        if (index is { } place)
+        {
+            settings.Add((IsKRaft ? "node.id" : "broker.id", $"{set.FirstId + place}"));
+            settings.AddRange(HasRacks && set.AreBrokers ? [("broker.rack", RackOf(set, place))] : []);
+        }
+
+        // A broker needs only some of the ZooKeepers, so the wrong name is in their own list alone.
+        var keepers = (this with { HasMisspelledVoter = false }).VotersAt(arePods: index is null);
+        settings.AddRange(IsKRaft
+            ?
+            [
+                ("process.roles", set.Roles),
+                ("controller.listener.names", "CONTROLLER"),
+                ("controller.quorum.voters", string.Join(',', voters.Select(voter => $"{voter.Id}@{voter.Host}:9093"))),
+            ]
+            : [("zookeeper.connect", string.Join(',', keepers.Select(voter => $"{voter.Host}:2181")))]);
+        return settings;
+    }
+
+    private (string Image, string Folder, List<(string Name, string Value)> Variables) ContainerOf(NodeSet set, int? index)
+    {
+        if (set.Role != NodeRole.Voter)
+        {
+            return ("apache/kafka:3.8.1", Folder, SettingsOf(set, index, Folder).ConvertAll(line => (VariableOf(line.Name), line.Value)));
+        }
+
+        (string, string)[] id = index is null ? [] : [("ZOO_MY_ID", $"{index + 1}")];
+        var servers = string.Join(' ', ServerLines(arePods: index is null));
+        return ("zookeeper:3.8.4", "/data", [.. id, ("ZOO_SERVERS", servers), ("ZOO_DATA_LOG_DIR", "/data")]);
+    }
+
+    private string Service((NodeSet Set, int Index) node)
+    {
+        var (set, index) = node;
+        var (image, folder, variables) = ContainerOf(set, index);
+        var volume = SharesDataFolder && set.AreBrokers ? "data" : $"{set.Name}-{index}";
+        var storage = LosesDataAtRestart && set.AreBrokers ? $"tmpfs: [{folder}]" : $"volumes: ['{volume}:{folder}']";
+        return $"  {set.Name}-{index}:\n    image: {image}\n    {storage}\n    environment:\n{Lines("      ", variables)}";
+    }
+
+    private (string, string) PropertiesFile((NodeSet Set, int Index) node)
+    {
+        var (set, index) = node;
+        var host = $"{set.Name}-{index}";
+        if (set.Role == NodeRole.Voter)
+        {
+            return ($"{host}/zoo.cfg", $"dataDir=/data\nclientPortAddress={host}\n{string.Join('\n', ServerLines(arePods: false))}\n");
+        }
+
+        var address = set.AreBrokers ? $"PLAINTEXT://{host}:9092" : $"CONTROLLER://{host}:9093";
+        var settings = SettingsOf(set, index, FolderOnMachine(set)).Append((Name: "advertised.listeners", Value: address));
+        return ($"{host}/server.properties", string.Concat(settings.Select(line => $"{line.Name}={line.Value}\n")));
+    }
+
+    private string FolderOnMachine(NodeSet set) => LosesDataAtRestart && set.AreBrokers ? "/dev/shm/kafka" : Folder;
+
+    private string StatefulSet(NodeSet set)
+    {
+        var (image, folder, variables) = ContainerOf(set, null);
+        var volume = !set.AreBrokers ? null
+            : LosesDataAtRestart ? "{ name: data, emptyDir: {} }"
             : SharesDataFolder ? "{ name: data, persistentVolumeClaim: { claimName: data } }"
             : null;
         return $$"""
             apiVersion: apps/v1
             kind: StatefulSet
-            metadata: { name: {{Name}} }
+            metadata: { name: {{set.Name}} }
             spec:
-              serviceName: {{Name}}
-              replicas: {{Nodes}}
+              serviceName: {{set.Name}}
+              replicas: {{set.Count}}
               volumeClaimTemplates: [{{(volume is null ? "{ metadata: { name: data } }" : "")}}]
               template:
                 spec:
                   volumes: [{{volume}}]
                   containers:
-                    - name: kafka
-                      image: apache/kafka:3.8.1
-                      volumeMounts: [{ name: data, mountPath: /data }]
-                      env: [{{string.Join(", ", variables)}}]
+                    - name: server
+                      image: {{image}}
+                      volumeMounts: [{ name: data, mountPath: {{folder}} }]
+                      env: [{{string.Join(", ", variables.Select(line => $"{{ name: {line.Name}, value: '{line.Value}' }}"))}}]
             """;
     }
 
-    private string Strimzi() => $$"""
-        apiVersion: kafka.strimzi.io/v1beta2
-        kind: Kafka
-        metadata: { name: {{Name}}, annotations: { strimzi.io/node-pools: enabled, strimzi.io/kraft: enabled } }
-        spec:
-          kafka: { version: 3.8.1, config: { {{SettingsAsMap}} } }
-        ---
-        apiVersion: kafka.strimzi.io/v1beta2
-        kind: KafkaNodePool
-        metadata: { name: all, labels: { strimzi.io/cluster: {{Name}} } }
-        spec:
-          replicas: {{Nodes}}
-          roles: [broker, controller]
-          storage: { type: {{(LosesDataAtRestart ? "ephemeral" : "persistent-claim")}} }
-        """;
+    private string Strimzi()
+    {
+        var pools = Sets.Where(set => set.Role != NodeRole.Voter).Select(set => $$"""
+            apiVersion: kafka.strimzi.io/v1beta2
+            kind: KafkaNodePool
+            metadata: { name: {{set.Name}}, labels: { strimzi.io/cluster: {{Name}} } }
+            spec:
+              replicas: {{set.Count}}
+              roles: [{{set.Roles}}]
+              storage: { type: {{(LosesDataAtRestart && set.AreBrokers ? "ephemeral" : "persistent-claim")}} }
+            """);
+        var kafka = $$"""
+            apiVersion: kafka.strimzi.io/v1beta2
+            kind: Kafka
+            metadata:
+              name: {{Name}}
+              annotations: { strimzi.io/node-pools: enabled, strimzi.io/kraft: {{(IsKRaft ? "enabled" : "disabled")}} }
+            spec:
+              kafka: { version: 3.8.1, config: { {{SettingsAsMap}} }{{(HasRacks ? $", rack: {{ topologyKey: {ZoneLabel} }}" : "")}} }
+              {{(IsKRaft ? "" : $"zookeeper: {{ replicas: {Voters}, storage: {{ type: persistent-claim }} }}")}}
+            """;
+        return string.Join("\n---\n", pools.Prepend(kafka));
+    }
 
-    private string Chart() => $$"""
-        image: { repository: bitnami/kafka, tag: 3.8.1 }
-        controller: { replicaCount: {{Nodes}}, persistence: { enabled: {{(LosesDataAtRestart ? "false" : "true")}} } }
-        listeners: { client: { protocol: PLAINTEXT } }
-        extraConfigYaml: { {{SettingsAsMap}} }
-        """;
+    private string Chart()
+    {
+        var parts = Sets.Select(set =>
+        {
+            var persistence = !set.AreBrokers ? "enabled: true"
+                : SharesDataFolder ? "existingClaim: data"
+                : $"enabled: {(LosesDataAtRestart ? "false" : "true")}";
+            var start = set.Role switch
+            {
+                NodeRole.Voter => "kraft: { enabled: false }\ncontroller: { replicaCount: 0 }\nzookeeper: { enabled: true,",
+                NodeRole.Controller => "controller: { controllerOnly: true,",
+                NodeRole.Combined => "controller: {",
+                _ => "broker: {",
+            };
+            return $"{start} replicaCount: {set.Count}, persistence: {{ {persistence} }} }}\n";
+        });
+        return $$"""
+            image: { repository: bitnami/kafka, tag: 3.8.1 }
+            listeners: { client: { protocol: PLAINTEXT } }
+            extraConfigYaml: { {{SettingsAsMap}} }
+            {{string.Concat(parts)}}{{(HasRacks ? "brokerRackAssignment: aws-az" : "")}}
+            """;
+    }
 
-    private string Inventory() => $$"""
-        kafka_broker:
-          vars:
-            kafka_version: 3.8.1
-            kafka_broker_custom_properties:
-              { {{SettingsAsMap}}, process.roles: "broker,controller", log.dirs: {{(LosesDataAtRestart ? "/dev/shm" : "/data")}} }
-          hosts:
-        {{string.Concat(Ids.Select(id => $"    {Name}-{id}: {{ broker_id: {id} }}\n"))}}
-        """;
+    private string Inventory()
+    {
+        var groups = Nodes.GroupBy(
+            node => node.Set.AreBrokers ? "kafka_broker" : IsKRaft ? "kafka_controller" : "zookeeper",
+            (group, nodes) => $"{group}:\n  hosts:\n{string.Concat(nodes.Select(node => HostOf(group, node.Set, node.Index)))}");
+        return $"all: {{ vars: {{ kafka_version: 3.8.1 }} }}\n{string.Concat(groups)}";
+
+        string HostOf(string group, NodeSet set, int index)
+        {
+            var own = SettingsOf(set, index, FolderOnMachine(set))
+                .Where(line => line.Name is not ("controller.quorum.voters" or "zookeeper.connect"));
+            var variables = set.Role == NodeRole.Voter ? "" : $"      {group}_custom_properties:\n{Lines("        ", own)}";
+            return $"    {set.Name}-{index}:\n{variables}";
+        }
+    }
+
+    private sealed record NodeSet(string Name, NodeRole Role, int FirstId, int Count)
+    {
+        public bool AreBrokers => Role is NodeRole.Broker or NodeRole.Combined;
+
+        public string Roles => Role switch { NodeRole.Broker => "broker", NodeRole.Controller => "controller", _ => "broker,controller" };
+
+        public string Listeners => Role switch
+        {
+            NodeRole.Broker => "PLAINTEXT://:9092",
+            NodeRole.Controller => "CONTROLLER://:9093",
+            _ => "PLAINTEXT://:9092,CONTROLLER://:9093",
+        };
+    }
 }

@@ -1,3 +1,5 @@
+using KafkaChaos.Importing;
+using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Tool;
 using NUnit.Framework;
@@ -11,6 +13,9 @@ internal sealed class EveryFormatTests
     private static readonly string[] Names = ["kafka", "bus", "events", "kafka-main"];
     private static readonly string[] Topics = ["orders", "parcel.scans", "audit_log"];
 
+    private static readonly string[] Zones = ["a", "b", "c", "d"];
+    private static readonly NodeRole[] Quorums = [NodeRole.Voter, NodeRole.Controller, NodeRole.Combined];
+
     // In the text of a file, TOPIC stands for the cluster's topic.
     private static readonly Edit[] Edits =
     [
@@ -18,11 +23,17 @@ internal sealed class EveryFormatTests
         new("minimum", Answer.No, Ready) { Apply = cluster => cluster with { Minimum = 1 } },
         new("offsets", Answer.No, NotReady) { Apply = cluster => cluster with { OffsetReplicas = 1 } },
         new("storage", Answer.No, NotReady) { Apply = cluster => cluster with { LosesDataAtRestart = true } },
-        new("folder", Answer.Conditional, Unknown) { Apply = cluster => cluster with { SharesDataFolder = true } },
+        new("folder", Answer.No, NotReady) { Apply = cluster => cluster with { SharesDataFolder = true } },
+        new("other folder", Answer.Yes, Ready) { Apply = cluster => cluster with { Folder = "/srv/kafka" } },
+        new("other names", Answer.Yes, Ready) { Apply = cluster => cluster with { Name = $"new-{cluster.Name}" } },
         new("voter", Answer.Conditional, Unknown) { Apply = cluster => cluster with { HasMisspelledVoter = true } },
         new("list", Answer.No, null)
         {
             File = ("config/topics.yaml", "topics:\n  - name: TOPIC\n    partitions: 6\n    replication_factor: 1\n"),
+        },
+        new("sound list", Answer.Yes, Ready)
+        {
+            File = ("config/topics.yaml", "topics:\n  - name: TOPIC\n    replication_factor: 3\n"),
         },
         new("code", Answer.No, null) { File = ("app/setup.py", "NewTopic('TOPIC', num_partitions=3, replication_factor=1)") },
         new("acks", Answer.Conditional, null) { File = ("app/send.py", "Producer({'acks': '1'}).produce('TOPIC')") },
@@ -42,21 +53,58 @@ internal sealed class EveryFormatTests
         using var all = Assert.EnterMultipleScope();
         foreach (var edit in Enumerable.Repeat(Edits, RandomCases.Of(8)).SelectMany(edits => edits))
         {
-            var cluster = edit.Apply(new(3, Names[random.Next(Names.Length)]));
+            var cluster = edit.Apply(RandomCluster(random));
             var topic = Topics[random.Next(Topics.Length)];
             var minimum = cluster.Minimum == 2 && random.Next(2) == 0 ? ":2" : "";
-            var answers = Imported.ThreeSites with { Version = "3.8.1", Topics = [$"{topic}:{random.Next(1, 25)}:3{minimum}"] };
-            (string, string)[] more = edit.File is var (name, text) ? [(name, text.Replace("TOPIC", topic, StringComparison.Ordinal))] : [];
-            foreach (var (format, files) in cluster.Formats())
+            var answers = Imported.ThreeSites with
             {
-                var imported = Imported.OfFolder(answers, [.. files, .. more]);
-                var upgrade = UpgradePlan.Of("team", imported.Topology, "3.9.1", UpgradePlatform.Of(imported.Topology));
-                var story = $"{edit.Name} in {format} of {cluster.Name}, {answers.Topics[0]}: ";
-                var reasons = imported.Survival.Reasons.Concat(imported.Unconfirmed);
-                Assert.That(imported.Survival.Answer, Is.EqualTo(edit.Gate), story + string.Join(' ', reasons));
-                Assert.That(upgrade.Readiness, Is.EqualTo(edit.Upgrade ?? upgrade.Readiness), story + string.Join(' ', upgrade.Obstacles));
-            }
+                Zones = cluster.Zones,
+                Version = "3.8.1",
+                Topics = [$"{topic}:{random.Next(12, 25)}:3{minimum}"],
+            };
+            (string, string)[] more = edit.File is var (name, text) ? [(name, text.Replace("TOPIC", topic, StringComparison.Ordinal))] : [];
+            var found = cluster.Formats().Select(written => Judge(written.Format, answers, [.. written.Files, .. more])).ToList();
+            var story = $"{edit.Name}: {cluster} in {cluster.Zones.Count} zones, {answers.Topics[0]}\n{string.Join('\n', found)}";
+
+            // A doubt about the voters or the clients may hide what is wrong with the layout, but nothing passes it.
+            Answer[] right = SurvivesAZone(cluster) ? [edit.Gate] : edit.Gate == Answer.Yes ? [Answer.No] : [Answer.No, edit.Gate];
+            var gate = right.Contains(found[0].Gate) ? found[0].Gate : right[0];
+            Assert.That(found.Select(answer => (answer.Gate, answer.Upgrade)), Is.All.EqualTo((gate, edit.Upgrade ?? found[0].Upgrade)), story);
         }
+    }
+
+    // Most of them survive the loss of a zone, so that an edit has something to spoil.
+    private static ClusterInFormats RandomCluster(Random random)
+    {
+        var quorum = Quorums[random.Next(Quorums.Length)];
+        var voters = random.Next(3) == 0 ? 5 : 3;
+        var brokers = random.Next(quorum == NodeRole.Combined ? voters : 3, 7);
+        var zones = random.Next(8) == 0 ? 2 : random.Next(3, Math.Min(brokers, Zones.Length) + 1);
+        return new(brokers, Names[random.Next(Names.Length)])
+        {
+            Quorum = quorum,
+            Voters = voters,
+            Zones = Zones[..zones],
+            HasRacks = random.Next(4) < (brokers > zones ? 3 : 1),
+        };
+    }
+
+    // Without racks, two of three replicas may be in a zone that has two brokers.
+    private static bool SurvivesAZone(ClusterInFormats cluster)
+    {
+        var hasTwoKindsOfBrokers = cluster.Quorum == NodeRole.Combined && cluster.Brokers > cluster.Voters;
+        var isEachAlone = cluster.Brokers <= cluster.Zones.Count && !hasTwoKindsOfBrokers;
+        return cluster.Zones.Count >= 3 && (cluster.HasRacks || isEachAlone);
+    }
+
+    private static (string Format, Answer Gate, UpgradeReadiness Upgrade, string Why) Judge(
+        string format, ImportAnswers answers, (string, string)[] files)
+    {
+        var imported = Imported.OfFolder(answers, files);
+        var gate = imported.Survival;
+        var upgrade = UpgradePlan.Of("team", imported.Topology, "3.9.1", UpgradePlatform.Of(imported.Topology));
+        var obstacles = upgrade.Obstacles.Where(obstacle => obstacle.Urgency <= UpgradeUrgency.Unknown).Select(obstacle => obstacle.What);
+        return (format, gate.Answer, upgrade.Readiness, string.Join(' ', gate.Reasons.Concat(imported.Unconfirmed).Concat(obstacles)));
     }
 
     /// <summary>A change with its right answers. That of the upgrade is null if the change is one of clients.</summary>

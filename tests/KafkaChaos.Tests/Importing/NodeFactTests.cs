@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Tests.Commands;
@@ -27,17 +28,66 @@ internal sealed class NodeFactTests
         return Of(ThreeSites, ("pods.yaml", text)).Topology.Original!.Facts.FirstOrDefault(fact => fact.Value == "Kafka")?.Name;
     }
 
-    [Test]
-    public void Services_OnOneVolume_AreNamedWithBothLinesUnlessTheyAreApart()
+    [TestCase("ZOO_DATA_LOG_DIR", ExpectedResult = null)]
+    [TestCase("ZOO_DATA_DIR", ExpectedResult = FactNames.NoDisk)]
+    public string? ZooKeeperPod_WithOneVolume_KeepsItsLogOnlyIfThatIsMovedThere(string variable)
     {
-        var text = TextOf(Sound with { SharesDataFolder = true }, "Compose");
+        var text = TextOf(Sound with { Quorum = NodeRole.Voter }, "StatefulSet").Replace("ZOO_DATA_LOG_DIR", variable, StringComparison.Ordinal);
+
+        return Of(ThreeSites, ("pods.yaml", text)).Topology.Original!.Facts.FirstOrDefault(fact => fact.Value == "ZooKeeper")?.Name;
+    }
+
+    [Test]
+    public void Services_OnOneVolume_CountAsOneAndAreNamedWithBothLinesUnlessTheyAreApart()
+    {
+        var text = TextOf(Sound, "Compose").Replace("'bus-1:/data'", "'bus-0:/data'", StringComparison.Ordinal);
         var inSubfolders = string.Join("DIRS: '/data/0'", text.Split("DIRS: '/data'", 2));
 
-        Assert.That(
-            Of(ThreeSites, ("compose.yaml", text)).Unconfirmed,
-            Has.One.Contain("bus-0, bus-1 have the same data folder (compose.yaml:4, compose.yaml:19)"));
-        Assert.That(Of(ThreeSites, ("compose.yaml", inSubfolders)).Unconfirmed, Is.Empty);
-        Assert.That(Of(ThreeSites with { Machines = ["separate"] }, ("compose.yaml", text)).Unconfirmed, Is.Empty);
+        var gate = Of(ThreeSites, ("compose.yaml", text)).Survival;
+
+        Assert.That(gate.Answer, Is.EqualTo(Answer.No));
+        Assert.That(gate.Reasons, Has.One.Contain("the quorum is lost"));
+        Assert.That(gate.Reasons, Has.One.Contain("same data folder (compose.yaml:4, compose.yaml:18), so they count as one"));
+        Assert.That(gate.Reasons, Has.One.Contain("--machines separate"));
+        Assert.That(Of(ThreeSites, ("compose.yaml", inSubfolders)).Survival.Answer, Is.EqualTo(Answer.Yes));
+        Assert.That(Of(ThreeSites with { Machines = ["separate"] }, ("compose.yaml", text)).Survival.Answer, Is.EqualTo(Answer.Yes));
+    }
+
+    // Of four voters, three are left, and the majority is still three.
+    [TestCase(4, ExpectedResult = Answer.No)]
+    [TestCase(5, ExpectedResult = Answer.Conditional)]
+    public Answer Controllers_OnOneVolume_KeepTheirVotesInTheMajorityAndNeverPass(int voters)
+    {
+        var text = TextOf(Sound with { Quorum = NodeRole.Controller, Voters = voters }, "Compose")
+            .Replace("'bus-quorum-1:", "'bus-quorum-0:", StringComparison.Ordinal);
+
+        return Of(ThreeSites with { Zones = ["a", "b", "c", "d", "e"] }, ("compose.yaml", text)).Survival.Answer;
+    }
+
+    [TestCase("apache/kafka")]
+    [TestCase("confluentinc/cp-kafka")]
+    public void Gate_ServicesWithoutANamedVolume_PassesAndSaysSo(string image)
+    {
+        var text = TextOf(Sound, "Compose").Replace("apache/kafka:3.8.1", $"{image}:latest", StringComparison.Ordinal);
+
+        var gate = Of(ThreeSites, ("compose.yaml", Regex.Replace(text, " +volumes:.*", ""))).Survival;
+
+        Assert.That(Of(ThreeSites, ("compose.yaml", text)).Survival.Caveats, Is.Empty);
+        Assert.That(gate.Verdict("it", Unit.Zone), Does.Match(@"^it survives .* may be on no lasting volume \(compose.yaml:3"));
+    }
+
+    [Test]
+    [SecondTier]
+    public async Task Gate_OfASuiteAfterTheVolumesWereRemoved_IsInDoubtUntilThatIsAccepted()
+    {
+        using var team = new TeamRepository().With(("compose.yaml", TextOf(Sound, "Compose")));
+        await team.TypeAsync($"kafkachaos init {TeamRepository.Places} --topics orders:6:3:2 --ci none; {TeamRepository.Gate}");
+
+        var (code, output) = await team.TryAsync($"sed -i /volumes:/d compose.yaml; {TeamRepository.Gate}");
+
+        Assert.That(code, Is.EqualTo(2), output);
+        Assert.That(output, Does.Match("no lasting volume .* That storage is new"));
+        await team.TypeAsync($"kafkachaos init --accept; {TeamRepository.Gate}");
     }
 
     [TestCase("  keeper3:", "  third:", ExpectedResult = Answer.Conditional)]

@@ -22,14 +22,14 @@ public sealed class VolatileDataTests
 
     private static readonly string Flushing = TeamRepository.Combined().Replace(
         "    environment:",
-        "    volumes: ['./data:/data']\n    environment:\n      KAFKA_LOG_DIRS: /data\n      KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1",
+        "    volumes: [/data]\n    environment:\n      KAFKA_LOG_DIRS: /data\n      KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1",
         StringComparison.Ordinal);
 
     private static IEnumerable<TestCaseData> Edits()
     {
         var strimzi = TeamFiles.Strimzi().Item2;
         var ensemble = TeamRepository.Ensemble(1, 2, 3);
-        yield return Edit("Compose", "Kafka", Flushing, "volumes: ['./data:/data']", "tmpfs: [/data]");
+        yield return Edit("Compose", "Kafka", Flushing, "volumes: [/data]", "tmpfs: [/data]");
         yield return Edit("Ensemble", "ZooKeeper", ensemble, "    environment:", "    tmpfs: [/data]\n    environment:");
         yield return Edit("StrimziBrokers", "Kafka", strimzi, "rack:", $"{Ephemeral}, rack:");
         yield return Edit("StrimziVoters", "ZooKeeper", strimzi, "zookeeper: {", $"zookeeper: {{ {Ephemeral},");
@@ -60,7 +60,7 @@ public sealed class VolatileDataTests
     [Test]
     public void PossibleLoss_OnATmpfsWithFlushes_IsStillNeededAndCanBeAccepted()
     {
-        var topology = Import(Flushing.Replace("volumes: ['./data:/data']", "tmpfs: [/data]", StringComparison.Ordinal));
+        var topology = Import(Flushing.Replace("volumes: [/data]", "tmpfs: [/data]", StringComparison.Ordinal));
 
         var lines = new PlaceHarms(topology, []).Missing(PlanOf(topology), Unit.Domain);
 

@@ -25,8 +25,14 @@ internal static class RestartChecks
 
         // Strimzi's ZooKeepers run from Kafka's image, so they are replaced with it.
         var replaced = topology.Deployment.Operator == Deployment.Strimzi ? kinds.Union([NodeKind.ZooKeeper]) : kinds;
+        var shared = new UpgradeObstacle(
+            UpgradeUrgency.MustChange,
+            "Several nodes have the same data folder, so only one of them can run.",
+            new SharedFolders(topology).Remedy,
+            "your files");
         return
         [
+            .. shared.IfAny(topology.Original?.FactsOf(FactNames.SharedFolder) ?? []),
             .. kinds.Contains(NodeKind.ZooKeeper) ? SmallQuorum(topology, "ZooKeeper") : [],
             .. hasKRaft ? SmallQuorum(topology, "KRaft") : [],
             .. replaced.SelectMany(kind => Storage(topology, kind)),

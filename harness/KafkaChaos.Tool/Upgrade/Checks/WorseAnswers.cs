@@ -3,8 +3,8 @@ namespace KafkaChaos.Tool;
 /// <summary>Compares what <c>plan</c> answers before and after each stage of an upgrade.</summary>
 internal static class WorseAnswers
 {
-    private const string Optional =
-        "You can leave that stage out. The cluster then runs the new release without its new features.";
+    private const string Optional = $"To leave that stage out, add {UpgradeGoal.NoFinalize}. "
+        + "The cluster then runs the new release without its new features.";
 
     /// <summary>The same stages, each with what it takes away.</summary>
     public static List<UpgradeStage> AddTo(List<UpgradeStage> stages, Topology today, UpgradeFacts facts)

@@ -21,6 +21,11 @@ internal sealed class UpgradeBatch
             _notChecked.Add($"This rehearsal used a smaller copy of the layout. It left out {Names.And(leftOut)}.");
         }
 
+        if (!goal.Finalizes)
+        {
+            _notChecked.Add(UpgradeGoal.NotFinalized);
+        }
+
         if (platform == UpgradePlatform.Strimzi)
         {
             _notChecked.Add(
@@ -33,13 +38,15 @@ internal sealed class UpgradeBatch
     /// <param name="to">The words of an <see cref="UpgradeGoal"/>.</param>
     /// <param name="platform">Who is to carry it out.</param>
     /// <param name="hasRoom">Whether the machine can run a topology; null to keep all nodes.</param>
+    /// <param name="finalizes">See <see cref="UpgradeGoal.Finalizes"/>.</param>
     /// <exception cref="ScenarioException">The layout cannot run one of them.</exception>
-    public static UpgradeRehearsal Of(Layout layout, string to, UpgradePlatform platform, Func<Topology, bool>? hasRoom = null)
+    public static UpgradeRehearsal Of(
+        Layout layout, string to, UpgradePlatform platform, Func<Topology, bool>? hasRoom = null, bool finalizes = true)
     {
         var topology = TopologyOf(layout);
         var objection = UnfinishedMigration.HasBegun(topology)
             ? "its files are from the middle of a migration, where no rehearsal can begin; give those from before it"
-            : UpgradeGoal.Objection(topology, to, platform);
+            : UpgradeGoal.Objection(topology, to, platform, finalizes);
         if (objection is not null)
         {
             throw new ScenarioException([Problem.Of(layout.Name, objection)]);
@@ -47,7 +54,7 @@ internal sealed class UpgradeBatch
 
         // The runbook names the nodes, so it is written for those of the copy.
         layout = layout with { Topology = UpgradeLayout.WithAllTopicSettings(layout.Topology, topology) };
-        var goal = UpgradeGoal.Of(topology, to, platform);
+        var goal = UpgradeGoal.Of(topology, to, platform) with { Finalizes = finalizes };
         var (copy, leftOut) = hasRoom is null ? (layout, []) : SmallerCopies.Of(layout, RehearsalScenario.Rate, Fits);
         return new UpgradeBatch(copy, goal, platform, leftOut).Rehearsal(layout);
 

@@ -56,6 +56,14 @@ internal sealed class HclValues(IReadOnlyList<HclBlock> blocks)
         return expression;
     }
 
+    /// <summary>The call of the module whose whole output an expression is; null if it is none.</summary>
+    public HclBlock? ModuleOf(string? expression, int depth = 0) => expression?.Trim().Split('.') switch
+    {
+        ["module", var name, var output] when !output.Contains('[') => Of("module", name).FirstOrDefault(),
+        ["var" or "local", _] when depth < Deepest => ModuleOf(Known(expression), depth + 1),
+        _ => null,
+    };
+
     /// <summary>The variables to which several <c>.tfvars</c> files give different values.</summary>
     public IEnumerable<string> Contested() => blocks.SelectMany(root => root.Attributes)
         .GroupBy(variable => variable.Key, variable => variable.Value)

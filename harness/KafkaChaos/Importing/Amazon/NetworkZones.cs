@@ -35,6 +35,25 @@ internal static class NetworkZones
         return networks.Exists(network => network.IsNamed) ? networks.FindAll(network => network.IsNamed) : networks;
     }
 
+    /// <summary>How many a block makes by its count or its for_each; null if the files don't tell.</summary>
+    public static int? CopiesOf(HclBlock block, HclValues values)
+    {
+        var items = SetOf.Replace(block.Attributes.GetValueOrDefault("for_each", ""), "$1");
+        return Numbers.Count(values.Text(block.Attributes.GetValueOrDefault("count")))
+            ?? values.List(items)?.Count ?? values.Map(items)?.Count;
+    }
+
+    /// <summary>How many zones the subnets of a network's module are in; null if the files don't tell.</summary>
+    public static int? OfModule(HclBlock? module, HclValues values)
+    {
+        var zones = Lists.Select(name => values.List(module?.Attributes.GetValueOrDefault(name))?.Count).Min();
+        var ranges = module?.Attributes.Where(input => input.Key.Contains("subnet", StringComparison.Ordinal))
+            .Select(input => values.List(input.Value)?.Count) ?? [];
+
+        // With fewer address ranges than zones, some zones have no subnet.
+        return ranges.Any(count => count > 0 && count != zones) ? null : zones;
+    }
+
     // What a module gives to another one must not be taken for its own variable of that name.
     private static HclBlock WithoutCalls(HclBlock root) =>
         root with { Blocks = root.Blocks.FindAll(block => block.Words[0] != "module") };
@@ -84,13 +103,7 @@ internal static class NetworkZones
             return zone is null ? null : [zone];
         }
 
-        var items = SetOf.Replace(given.GetValueOrDefault("for_each", ""), "$1");
-        int?[] limits =
-        [
-            Numbers.Count(values.Text(given.GetValueOrDefault("count"))),
-            values.List(items)?.Count ?? values.Map(items)?.Count,
-            values.List(Address.Match(zone).Value)?.Count,
-        ];
+        int?[] limits = [CopiesOf(block, values), values.List(Address.Match(zone).Value)?.Count];
         return limits.Min() is { } count ? [.. Enumerable.Repeat("", Math.Min(count, MostZones))] : null;
     }
 

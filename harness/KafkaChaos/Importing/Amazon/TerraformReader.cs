@@ -123,7 +123,7 @@ internal static class TerraformReader
         return new(
             values.Text(inputs.GetValueOrDefault("name")) ?? values.Text(inputs.GetValueOrDefault("cluster_name")) ?? module.Words[^1],
             values.Text(inputs.GetValueOrDefault("kafka_version")),
-            total is not null ? Numbers.Count(values.Text(total)) : zones.Count > 0 ? inZone * zones.Count : null,
+            total is not null ? Numbers.Count(values.Text(total)) : zones.Length > 0 ? inZone * zones.Length : null,
             zones,
             properties is not null ? configurations.Of(properties) : hasOtherConfiguration ? null : [])
         {
@@ -152,20 +152,27 @@ internal static class TerraformReader
         context.Remarks.AddRange(types[true].Select(type => Remark.Unconfirmed(Part.Topics, $"Resources of type {type} were not read. Give your topics with --topics.")));
     }
 
-    private static IReadOnlyList<string?> Zones(string? subnets, HclValues values)
+    private static string?[] Zones(string? subnets, HclValues values)
     {
-        // aws_subnet.private[*].id, or one subnet after the other.
-        var name = subnets?.Split('.') is ["aws_subnet", var one, ..] ? one.Split('[')[0] : null;
-        var many = name is null ? null : Subnet(name, values);
-        if (many is not null)
+        if (Subnet(AllSubnets.Match(values.Resolve(subnets) ?? "").Groups["name"].Value, values) is { } many)
         {
             var zones = many.Attributes.GetValueOrDefault("availability_zone");
-            var count = Numbers.Count(values.Text(many.Attributes.GetValueOrDefault("count")));
-            return [.. Enumerable.Range(0, count ?? 0).Select(place => values.Text(zones?.Replace("count.index", $"{place}", StringComparison.Ordinal)))];
+            return [.. Enumerable.Range(0, NetworkZones.CopiesOf(many, values) ?? 0)
+                .Select(place => values.Text(zones?.Replace("count.index", $"{place}", StringComparison.Ordinal)))];
+        }
+
+        if (values.List(subnets) is null && NetworkZones.OfModule(values.ModuleOf(subnets), values) is (2 or 3) and var count)
+        {
+            return new string?[count];
         }
 
         return [.. (values.List(subnets) ?? []).Select(item => item.Split('.') is ["aws_subnet", var subnet, ..] ? values.Text(Subnet(subnet.Split('[')[0], values)?.Attributes.GetValueOrDefault("availability_zone")) : null)];
     }
 
     private static HclBlock? Subnet(string name, HclValues values) => values.Of(Resource, "aws_subnet").FirstOrDefault(block => block.Words.ElementAtOrDefault(2) == name);
+
+    // Each copy of one resource, as in aws_subnet.private[*].id. A loop with a condition may leave some out.
+    private static Regex AllSubnets => field ??= new(
+        @"^(values\()?aws_subnet\.(?<name>[\w-]+)\)?(\[\*\]|\.\*)\.id\z"
+        + @"|^\[\s*for\s[\w\s,]+\sin\s+aws_subnet\.(?<name>[\w-]+)\s*:\s*\w+\.id\s*\]\z");
 }

@@ -27,6 +27,8 @@ internal sealed class Inventory
 
     private readonly Dictionary<string, Dictionary<string, YamlNode>> _ofHosts = new(StringComparer.Ordinal);
 
+    private readonly Dictionary<string, string> _longRanges = new(StringComparer.Ordinal);
+
     /// <summary>In the order of the files.</summary>
     public Dictionary<string, InventoryGroup> Groups { get; } = new(StringComparer.Ordinal) { [All] = new() };
 
@@ -39,6 +41,28 @@ internal sealed class Inventory
     public InventoryGroup Group(string name) => Groups.TryGetValue(name, out var group) ? group : Groups[name] = new();
 
     public Dictionary<string, YamlNode> Host(string name) => _ofHosts.TryGetValue(name, out var variables) ? variables : _ofHosts[name] = new(StringComparer.Ordinal);
+
+    /// <summary>The hosts that a name stands for. Of more than any cluster has, the first stands for all.</summary>
+    public IReadOnlyList<string> Expand(string written)
+    {
+        var hosts = HostRange.Of(written).Take(Numbers.MostNodes + 1).ToList();
+        if (hosts.Count <= Numbers.MostNodes)
+        {
+            return hosts;
+        }
+
+        _longRanges[hosts[0]] = written;
+        return [hosts[0]];
+    }
+
+    /// <summary>Such a range is only wrong for the nodes of a cluster, and not for other machines.</summary>
+    public void RefuseLongRanges(IEnumerable<string> nodes)
+    {
+        if (nodes.FirstOrDefault(_longRanges.ContainsKey) is { } first)
+        {
+            throw Refusal.Of(_longRanges[first], $"more than {Numbers.MostNodes} nodes; check the range");
+        }
+    }
 
     /// <summary>Of a group and those below it, each once.</summary>
     public IReadOnlyList<string> HostsOf(string group) => [.. Below(group, 0).SelectMany(name => Groups[name].Hosts).Distinct()];

@@ -38,7 +38,7 @@ internal static class InventoryIni
     private static void AddHosts(Inventory inventory, InventoryGroup group, string line)
     {
         var words = Words.Matches(line.Split(" #")[0]).Select(word => word.Value).ToList();
-        foreach (var host in words.Take(1).SelectMany(HostRange.Of))
+        foreach (var host in words.Take(1).SelectMany(inventory.Expand))
         {
             group.Hosts.Add(host);
             foreach (var variable in words.Skip(1).Select(word => word.Split('=', 2)).Where(variable => variable.Length == 2))
@@ -66,7 +66,7 @@ internal static class InventoryIni
 internal static class HostRange
 {
     // More than any cluster has.
-    private const int Most = 2_000;
+    private const int Most = Numbers.MostNodes + 1;
 
     public static IEnumerable<string> Of(string written)
     {

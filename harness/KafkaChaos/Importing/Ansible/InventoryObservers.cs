@@ -5,6 +5,10 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Finds the ZooKeepers that an inventory calls observers, in whatever way its playbook wants that.</summary>
+/// <remarks>
+/// A host that a variable or a group calls an observer stays unconfirmed until its zookeeper_properties has its
+/// server.N line. A template that chooses observers by a rule of its own leaves the voters unconfirmed.
+/// </remarks>
 internal static class InventoryObservers
 {
     private const string Observer = "observer";

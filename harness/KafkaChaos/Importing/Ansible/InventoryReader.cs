@@ -38,6 +38,7 @@ internal static class InventoryReader
         context.Include(new[] { inventory.Templates.Kafka?.Path, inventory.Templates.ZooKeeper?.Path }.OfType<string>());
 
         var roles = new InventoryRoles(inventory);
+        inventory.RefuseLongRanges([.. roles.Brokers, .. roles.Controllers, .. roles.ZooKeepers]);
         context.Remarks.AddRange([.. roles.Guesses, .. MergedFiles(inventories), .. OtherEnsemble(inventory, roles)]);
         context.Override(
             roles.Brokers.Concat(roles.Controllers).SelectMany(host => inventory.VariablesOf(host).Overridden));
@@ -219,7 +220,7 @@ internal static class InventoryReader
         var replicas = variables.InternalReplicas is { } written ? Numbers.Count(written) : Math.Min(Numbers.UsualNodes, brokers);
         return inventory.IsOfConfluent && replicas is > 0
             ? Vendor.ConfluentPlaybooksWith(replicas.Value).Fill(settings)
-            : Vendor.Unknown("the playbook", settings);
+            : Vendor.Unknown("the playbook", settings, Path.GetFileName(inventory.Templates.Kafka?.Path));
     }
 
     private static IEnumerable<Server> ZooKeepers(Inventory inventory, IReadOnlyList<string> hosts)

@@ -44,7 +44,7 @@ internal static class InventoryYaml
         // A list in what a program prints, a map in what people write.
         foreach (var host in given.At("hosts") is YamlList list ? list.Items.Select(item => (Name: item.Text() ?? "", Variables: (YamlNode?)null)) : given.At("hosts").Entries().Select(entry => (Name: entry.Key.Value, Variables: (YamlNode?)entry.Value)))
         {
-            foreach (var one in HostRange.Of(host.Name))
+            foreach (var one in inventory.Expand(host.Name))
             {
                 group.Hosts.Add(one);
                 AddVariables(inventory.Host(one), host.Variables);

@@ -4,6 +4,12 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Importing;
 
 /// <summary>A team's own template of server.properties or zoo.cfg. It decides which variables reach a node.</summary>
+/// <remarks>
+/// The roles beside or above an inventory must have exactly one template. Its lines give the settings, and a deciding
+/// variable counts only if it uses that variable. Conditions on one variable of the inventory, and loops over its maps,
+/// are followed. Any other condition, loop or include that may change a deciding setting leaves that setting
+/// unconfirmed. The variable behind broker.rack also gives the zones of the voters.
+/// </remarks>
 internal sealed class RoleTemplate
 {
     // An inventory may be as deep as inventories/prod/eu/hosts below its playbook.

@@ -115,7 +115,10 @@ internal sealed record ClusterChoice(string Name, FoundCluster Found, ClusterFil
         List<ClusterChoice> found = [.. best.MaxBy(alike => alike.Key)?.ToList() ?? []];
         var isGone = !search.Files.Paths.Any(folder => Path.Exists(Path.Combine(folder, path)));
         var namesakes = (found.Count == 0 && isGone ? usable : found).FindAll(choice => choice.Found.Name == name);
-        return namesakes.Count > 0 ? namesakes
+        var inSameFolder = namesakes.FindAll(choice =>
+            Path.GetDirectoryName(PathIn(search, choice.Files.Set.Main)) == Path.GetDirectoryName(path));
+        return inSameFolder.Count > 0 ? inSameFolder
+            : namesakes.Count > 0 ? namesakes
             : found.Count == 0 && isGone ? usable.FindAll(choice => choice.HasFilesLike(path, search))
             : found;
     }

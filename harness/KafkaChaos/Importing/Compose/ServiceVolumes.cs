@@ -1,4 +1,3 @@
-using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;
@@ -14,7 +13,7 @@ internal static class ServiceVolumes
             select MountOf(service, volume, layer.Folder);
         var inMemory =
             from tmpfs in service.Layers.SelectMany(layer => layer.Node.At("tmpfs").Items())
-            select new Mount(service.Variables.Fill(tmpfs.Text() ?? "").Split(':')[0], FactNames.NoDisk, tmpfs.At);
+            select new Mount(service.Variables.Fill(tmpfs.Text() ?? "").Split(':')[0], Medium.Ephemeral, tmpfs.At);
         return new([.. volumes, .. inMemory], service.Layers[^1].Node.At)
         {
             MayHaveMore = service.At("volumes_from") is not null,
@@ -32,16 +31,16 @@ internal static class ServiceVolumes
         var (source, target) = (string.Join(':', parts[..targetIndex]), parts[targetIndex]);
         if (volume.TextAt("type") == "tmpfs")
         {
-            return new(target, FactNames.NoDisk, volume.At);
+            return new(target, Medium.Ephemeral, volume.At);
         }
 
         if (source.Length == 0)
         {
-            return new(target, FactNames.AnonymousVolume, volume.At);
+            return new(target, Medium.Anonymous, volume.At);
         }
 
         var place = source is ['.', ..] ? Path.GetFullPath(Path.Combine(folder, source)) : source;
         var subpath = volume.TextAt("volume", "subpath") is { } path ? $"/{service.Variables.Fill(path)}" : "";
-        return new(target, null, volume.At) { Source = place.TrimEnd('/') + subpath };
+        return new(target, Medium.Lasting, volume.At) { Source = place.TrimEnd('/') + subpath };
     }
 }

@@ -2,11 +2,24 @@ using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;
 
+/// <summary>What is behind a mount.</summary>
+internal enum Medium
+{
+    /// <summary>A named volume, a claim, or a folder of the machine.</summary>
+    Lasting,
+
+    /// <summary>A volume of Docker without a name.</summary>
+    Anonymous,
+
+    /// <summary>Memory, or a folder that goes with its pod.</summary>
+    Ephemeral,
+}
+
 /// <summary>A volume at one path of a container.</summary>
 /// <param name="Target">The path.</param>
-/// <param name="Risk">The name of the fact by which it may lose data; null if it lasts.</param>
+/// <param name="Medium">What is behind it.</param>
 /// <param name="At">The line that mounts it.</param>
-internal sealed record Mount(string Target, string? Risk, Position At)
+internal sealed record Mount(string Target, Medium Medium, Position At)
 {
     /// <summary>The volume or folder that others may mount, too; null if each container gets its own.</summary>
     public string? Source { get; init; }

@@ -69,6 +69,13 @@ internal sealed class ClusterSearch
         ? $"A cluster seems to be in {paths}, but scripts and templates are not run"
         : null;
 
+    /// <summary>What to do if Terraform makes Strimzi's resources, which no tool renders as manifests; null if it doesn't.</summary>
+    public string? InTerraform => Files.Sources.FirstOrDefault(file => file.Format is Format.Terraform or Format.TerraformPlan
+        && file.File.Text.Contains("kafka.strimzi.io/", StringComparison.Ordinal)) is { } found
+        ? $"Strimzi's resources in {found.Path} are not read, because Terraform makes them. Ask Kubernetes for them: "
+            + "kubectl get kafka,kafkanodepool,kafkatopic -A -o yaml | kafkachaos plan -"
+        : null;
+
     /// <summary>Whether the files of some cluster name this one, so that it was read with them.</summary>
     public bool IsReadByCluster(string path) => Found.Any(found => found.Context.IsUsed(path) || found.Context.Includes(path));
 

@@ -4,6 +4,11 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Importing;
 
 /// <summary>Sorts the files of each format into the sets that its tool takes together.</summary>
+/// <remarks>
+/// Compose files, inventories, properties and Terraform files that the user names are always taken together. Files
+/// without brokers, such as topics or scripts, go with the nearest cluster by their folders, but never with one of
+/// another environment. Topics that name a cluster go with that one.
+/// </remarks>
 internal static class FileSets
 {
     private static readonly Format[] OfSingleFiles =

@@ -5,6 +5,17 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Gives the last pass the files that no reader took, but that a reference ties to the cluster.</summary>
+/// <remarks>
+/// <para>Such a file is never the source of a value, and files of another environment don't count. What ties it to the
+/// cluster decides which values it can put in doubt.</para>
+/// <para>It can put any value in doubt if the user names it, if the cluster's tool reads it, if it names a file of the
+/// cluster or changes its resources or release, or if it has further values of the chart. A file that sets a variable
+/// puts only the values in doubt that use the variable.</para>
+/// <para>It can put topics and acks in doubt if it has a broker's address, a port of localhost that a broker publishes,
+/// or the name of a known topic and no address of another cluster. A port or a topic's name doesn't tie a test's file.
+/// A file that runs a tool of Kafka, without the address of another cluster, can put topics and settings in
+/// doubt.</para>
+/// </remarks>
 internal sealed class SideFiles(ClusterSearch search, ClusterFiles chosen, ImportAnswers answers)
 {
     private readonly ClientFiles _clients = new(search, chosen, answers);

@@ -1,6 +1,10 @@
 namespace KafkaChaos.Importing;
 
 /// <summary>Tells for which cluster a text makes topics. What it names decides, before any word in its path.</summary>
+/// <remarks>
+/// A word such as dev in its path gives a topic to another environment only with further evidence, such as topics/prod
+/// beside topics/dev. A KafkaTopic with the label of another cluster is left out.
+/// </remarks>
 /// <param name="files">Has the texts.</param>
 /// <param name="clusters">All that the files describe.</param>
 internal sealed class TopicOwners(RepositoryFiles files, IEnumerable<ClusterFiles> clusters)

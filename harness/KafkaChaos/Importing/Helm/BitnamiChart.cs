@@ -36,6 +36,9 @@ internal sealed class BitnamiChart
     // Values alone don't tell the name of their release, but the chart renders templates in their rules.
     private string _release = "{{ .Release.Name }}";
 
+    // A parent chart's own key doesn't reach this one, but tells what the team means.
+    private bool _isKRaftLikely;
+
     private BitnamiChart(YamlNode values, bool isCertain, int? version)
     {
         (_values, _isCertain, _version) = (values, isCertain, version);
@@ -62,7 +65,7 @@ internal sealed class BitnamiChart
         var image = values.TextAt("image", "repository") ?? values.TextAt("image");
         var isCertain = !ForeignKeys.Any(Has) && OwnKeys.Any(Has) && (image is null || new ImageName(image).IsBitnami)
             && values.At("image") is not YamlScalar;
-        return new BitnamiChart(values, isCertain, null)
+        return new BitnamiChart(values, isCertain, null) { _isKRaftLikely = root.FlagAt("kraft", "enabled") == true }
             .Read(values.At("zookeeper") ?? (isCertain ? null : root.At("zookeeper")));
 
         bool Has(string key) => values.At(key.Split('.')) is not null;
@@ -77,7 +80,7 @@ internal sealed class BitnamiChart
         var servers = _values.At("externalZookeeper", "servers").Items().SelectMany(server => MemberLists.Addresses(server.Text())).ToList();
         var kraft = _values.FlagAt("kraft", "enabled");
         var hasZooKeeper = servers.Count > 0 || kraft == false || zooKeeper.FlagAt("enabled") == true
-            || (!_isNew && kraft != true && zooKeeper.FlagAt("enabled") != false);
+            || (!_isNew && kraft != true && !_isKRaftLikely && zooKeeper.FlagAt("enabled") != false);
         AddKafkas(hasZooKeeper);
         SharedSettings.AddKafkas(_cluster, _pools);
         if (servers.Count > 0)
@@ -147,7 +150,7 @@ internal sealed class BitnamiChart
             ? HelmReader.CountOf(_cluster, name, role, written, usual)
             : KubernetesReader.CountOf(_cluster, name, role, written);
         KubernetesReader.Add(_cluster, name, role, count, PlacementOf(part, role));
-        HelmReader.AddStorage(_cluster, role, part, count);
+        HelmReader.AddVolume(_cluster, name, role, count, part);
         if (role != NodeRole.Voter && count > 0)
         {
             var settings = _isNew ? BitnamiSettings.From24(_cluster, _values, part) : BitnamiSettings.UpTo23(
@@ -185,7 +188,9 @@ internal sealed class BitnamiChart
         }
         else if (!isModeKnown)
         {
-            _cluster.Doubt(Part.Whole, $"The values don't say whether Kafka uses ZooKeeper or KRaft, and that depends on the chart's version. ZooKeeper is assumed. {Render}");
+            var text = "The values don't say whether Kafka uses ZooKeeper or KRaft, and that depends on the chart's version. "
+                + $"{(_isKRaftLikely ? "KRaft" : "ZooKeeper")} is assumed. {Render}";
+            _cluster.Doubt(Part.Whole, text);
         }
 
         if (((string[])["broker", "controller"]).Any(part => _values.FlagAt(part, "zookeeperMigrationMode") == true))

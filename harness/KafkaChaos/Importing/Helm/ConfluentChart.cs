@@ -62,6 +62,6 @@ internal static class ConfluentChart
         var labels = new Dictionary<string, string> { ["app"] = part.TextAt("nameOverride") ?? name };
         var count = HelmReader.CountOf(cluster, name, role, part.At(key), Usual);
         KubernetesReader.Add(cluster, name, role, count, new(pod, new(labels)) { TakesConstraints = false });
-        HelmReader.AddStorage(cluster, role, part, count);
+        HelmReader.AddVolume(cluster, name, role, count, part);
     }
 }

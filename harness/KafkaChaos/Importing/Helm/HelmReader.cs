@@ -51,12 +51,17 @@ internal static class HelmReader
         from root in files.SelectMany(file => file.Effective).Where(IsMeant)
         select ConfluentOf(root) is { } confluent ? ConfluentChart.Read(confluent) : BitnamiChart.Read(BitnamiOf(root)!, root);
 
-    /// <summary>Without persistence, the charts give each pod an emptyDir.</summary>
-    public static void AddStorage(FoundCluster cluster, NodeRole role, YamlNode? part, int count)
+    /// <summary>Without persistence, the charts give each pod an emptyDir. An existing claim is the same for all.</summary>
+    public static void AddVolume(FoundCluster cluster, string name, NodeRole role, int count, YamlNode? part)
     {
-        if (count > 0 && part.FlagAt("enabled") != false && part.FlagAt("persistence", "enabled") == false)
+        var persistence = part.FlagAt("enabled") == false ? null : part.At("persistence");
+        if (persistence.FlagAt("enabled") == false)
         {
-            cluster.AddVolatileData(role, part.At("persistence", "enabled")!.At);
+            cluster.AddDataVolume(name, role, count, Medium.Ephemeral, persistence.At("enabled")!.At);
+        }
+        else if (persistence.At("existingClaim") is { } claim && claim.Text() is { Length: > 0 } source)
+        {
+            cluster.AddDataVolume(name, role, count, Medium.Lasting, claim.At, source);
         }
     }
 

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;
@@ -49,7 +48,7 @@ internal sealed class PodContainers(Resource workload, IReadOnlyList<Resource> r
         var isErased = volume is not null && kind is null or "emptyDir" or "ephemeral";
         var claim = volume.TextAt("persistentVolumeClaim", "claimName");
         var subpath = mount.TextAt("subPathExpr") ?? mount.TextAt("subPath");
-        return new(mount.TextAt("mountPath") ?? "", isErased ? FactNames.NoDisk : null, mount.At)
+        return new(mount.TextAt("mountPath") ?? "", isErased ? Medium.Ephemeral : Medium.Lasting, mount.At)
         {
             Source = claim is null ? null : $"{workload.Namespace}/{claim}/{subpath}".TrimEnd('/'),
         };

@@ -3,6 +3,12 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Where Kubernetes must put the pods of one set. Rules that are only wishes don't count.</summary>
+/// <remarks>
+/// A rule counts only if the chart uses its key, and its selector and namespaces match the labels that the chart or
+/// operator gives the pods. A spread constraint must select only its own set of pods, because one that also counts
+/// other pods only evens out the sum. The template of a Strimzi pool replaces that of the Kafka resource. If that takes
+/// an affinity away, the zones are unconfirmed.
+/// </remarks>
 /// <param name="Pod">What holds <c>affinity</c> and <c>topologySpreadConstraints</c>.</param>
 /// <param name="Labels">Of the pods.</param>
 internal sealed record PodPlacement(YamlNode? Pod, PodLabels Labels)

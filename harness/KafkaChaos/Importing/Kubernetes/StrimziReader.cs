@@ -47,7 +47,7 @@ internal static class StrimziReader
             if (hasZooKeeper && PropertiesReader.RoleOf(roles) == NodeRole.Controller)
             {
                 cluster.Doubt(Part.Zones, $"The controllers of {pool.Name} are left out: the cluster is migrating, and is read as it was on ZooKeeper.");
-                AddStorage(cluster, NodeRole.Controller, pool.Spec);
+                AddVolumes(cluster, pool.Name, NodeRole.Controller, pool.Spec.CountAt("replicas") == 0 ? 0 : 1, pool.Spec);
                 continue;
             }
 
@@ -89,7 +89,7 @@ internal static class StrimziReader
 
         var count = KubernetesReader.CountOf(cluster, name, role, spec.At("replicas"));
         KubernetesReader.Add(cluster, name, role, count, placement);
-        AddStorage(cluster, role, spec);
+        AddVolumes(cluster, name, role, count, spec);
     }
 
     private static IEnumerable<StatedSetting> FactsOf(
@@ -123,12 +123,12 @@ internal static class StrimziReader
 
     private static string PlaceOf(YamlNode node) => $"{Path.GetFileName(node.At.File)}:{node.At.Line}";
 
-    private static void AddStorage(FoundCluster cluster, NodeRole role, YamlNode? spec)
+    private static void AddVolumes(FoundCluster cluster, string name, NodeRole role, int count, YamlNode? spec)
     {
         var types = spec.At("storage", "volumes").Items().Append(spec.At("storage")).Select(volume => volume.At("type"));
-        if (spec.TextAt("replicas") != "0" && types.FirstOrDefault(type => type.Text() == "ephemeral") is { } ephemeral)
+        foreach (var type in types.OfType<YamlNode>())
         {
-            cluster.AddVolatileData(role, ephemeral.At);
+            cluster.AddDataVolume(name, role, count, type.Text() == "ephemeral" ? Medium.Ephemeral : Medium.Lasting, type.At);
         }
     }
 

@@ -1,14 +1,15 @@
 using KafkaChaos.Model;
+using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;
 
 /// <summary>Doubts the nodes that the files describe, but that couldn't start or be reached, for every format.</summary>
 internal static class NodeConflicts
 {
-    public static void Report(FoundCluster cluster, ImportAnswers answers)
+    public static void Report(Draft draft, ImportAnswers answers)
     {
-        ReportSharedFolders(cluster, cluster.Kafkas, answers);
-        ReportSharedFolders(cluster, cluster.ZooKeepers, answers);
+        var cluster = draft.Cluster;
+        ReportSharedFolders(draft, answers);
         ReportNames(cluster, cluster.ZooKeepers, cluster.ZooKeepers.SelectMany(server => server.Members));
         ReportNames(
             cluster,
@@ -16,26 +17,26 @@ internal static class NodeConflicts
             cluster.Kafkas.SelectMany(server => MemberLists.Voters(server.Setting("controller.quorum.voters"))));
     }
 
-    private static void Doubt(FoundCluster cluster, string text, Deciding about, string change)
-    {
-        cluster.Doubt(Part.Zones, text, about, change);
-        cluster.Facts.Add(new(FactNames.NodeOutOfService, null));
-    }
-
-    private static void ReportSharedFolders(FoundCluster cluster, List<Server> servers, ImportAnswers answers)
+    private static void ReportSharedFolders(Draft draft, ImportAnswers answers)
     {
         var folders =
-            from server in servers
+            from server in draft.Cluster.Servers
             let scope = ScopeOf(server, answers)
             where scope is not null
             from own in new NodeStorage(server).SharableFolders().DistinctBy(own => own.Folder)
-            group (server.Name, own.Place) by (scope, own.Folder);
+            group (server.Name, own.Place, IsAssumed: scope == server.Limits.MayShareMachine) by (Kind: RoleWords.KindOf(server.Role), scope, own.Folder);
         foreach (var sharing in folders.Where(sharing => sharing.Count() > 1))
         {
+            var names = sharing.Select(node => node.Name).ToHashSet();
             var places = Assignment.Places(sharing.Select(node => node.Place).OfType<string>());
-            var text = $"{Remark.List(sharing.Select(node => node.Name))} have the same data folder ({places}). "
-                + "Each counts as a node here, but only one could run.";
-            Doubt(cluster, text, Deciding.Brokers | Deciding.Voters, "a data folder of its own for each node");
+            var text = $"{Remark.List(names)} have the same data folder ({places}). Only one can run, so they count as one.";
+            draft.Cluster.Doubt(Part.Zones, text, Deciding.Other, "a data folder of its own for each node");
+
+            // The nodes stay in the topology, because the others still count their votes and give them replicas.
+            var nodes = draft.Nodes.Where(node => names.Contains(node.Name) && RoleWords.KindOf(node.Role) == sharing.Key.Kind);
+            var value = string.Join(',', nodes.Select(draft.NameOf));
+            draft.Cluster.Facts.Add(new(FactNames.SharedFolder, StatedSettingReader.IsValue(value) ? value : null, places));
+            draft.Cluster.Facts.AddRange(sharing.First().IsAssumed ? [new(FactNames.MachineAssumed, null, places)] : []);
         }
     }
 
@@ -67,7 +68,8 @@ internal static class NodeConflicts
         {
             var names = Remark.List(isReached[false].Select(member => $"{member.Host} for id {member.Id}"));
             var text = $"The list of voters has {names}, but no node has both that name and that id.";
-            Doubt(cluster, text, Deciding.Voters, "the name of its node for each voter in that list");
+            cluster.Doubt(Part.Zones, text, Deciding.Voters, "the name of its node for each voter in that list");
+            cluster.Facts.Add(new(FactNames.NodeOutOfService, null));
         }
     }
 }

@@ -31,9 +31,15 @@ internal sealed class NodeStorage(Server server)
 
     private IEnumerable<string> Folders =>
     [
-        .. StatedFolders?.Split(',', StringSplitOptions.TrimEntries) ?? _image.Folders,
-        .. new[] { server.Setting(server.IsZooKeeper ? "dataLogDir" : "metadata.log.dir") }.OfType<string>(),
+        .. StatedFolders?.Split(',', StringSplitOptions.TrimEntries) ?? _image.Folders[..1],
+        .. LogFolder is { } folder ? [folder] : Array.Empty<string>(),
     ];
+
+    // An image keeps the transaction log apart, unless the team's own file or script configures the server.
+    private string? LogFolder => server.Setting(server.IsZooKeeper ? "dataLogDir" : "metadata.log.dir")
+        ?? (StatedFolders is null || (_container is { Command: "" } && !_container.Files.Any(file => file.IsConfiguration))
+            ? _image.Folders.ElementAtOrDefault(1)
+            : null);
 
     // A start script may choose another folder than the image's.
     private bool AreFoldersKnown => (StatedFolders is not null || _container is { Command: "" })
@@ -68,7 +74,7 @@ internal sealed class NodeStorage(Server server)
     private Mount? MountOf(string folder)
     {
         var declared = server.IsPod ? [] : _image.Volumes ?? [];
-        return declared.Select(path => new Mount(path, FactNames.AnonymousVolume, _container!.Volumes.At))
+        return declared.Select(path => new Mount(path, Medium.Anonymous, _container!.Volumes.At))
             .Concat(_container?.Volumes.All ?? [])
             .Where(mount => IsIn(folder, mount.Target))
             .OrderBy(mount => mount.Target.TrimEnd('/').Length)
@@ -87,7 +93,7 @@ internal sealed class NodeStorage(Server server)
             return null;
         }
 
-        var hasLastingMount = volumes.MayHaveMore || volumes.All.Any(mount => mount.Risk is null);
+        var hasLastingMount = volumes.MayHaveMore || volumes.All.Any(mount => mount.Medium == Medium.Lasting);
         if (server.IsPod && !hasLastingMount)
         {
             return FactNames.NoDisk;
@@ -95,8 +101,12 @@ internal sealed class NodeStorage(Server server)
 
         if (MountOf(folder) is { } mount)
         {
-            var mayBeElsewhere = server.IsPod && mount.Risk is not null && !AreFoldersKnown;
-            return mayBeElsewhere ? FactNames.UnknownVolume : mount.Risk;
+            return mount.Medium switch
+            {
+                Medium.Lasting => null,
+                Medium.Anonymous => FactNames.AnonymousVolume,
+                _ => server.IsPod && !AreFoldersKnown ? FactNames.UnknownVolume : FactNames.NoDisk,
+            };
         }
 
         var isStock = _image.Volumes is not null && _container is { IsBuilt: false, Command: "", Missing.Count: 0 };

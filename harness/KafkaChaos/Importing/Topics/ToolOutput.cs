@@ -15,7 +15,7 @@ internal static class ToolOutput
     public static Source Read(Source source, ImportContext context)
     {
         // A copy from a wiki or a chat has no-break spaces.
-        var lines = Unwrap(source.File.Text.Replace('\u00a0', ' ').Split('\n'));
+        var lines = Unwrap(TopicDescriptions.LinesOf(source.File.Text.Replace('\u00a0', ' ')));
         context.Described.AddRange(TopicDescriptions.Read(Joined(), context));
         var configs = new ConfigDescriptions(context.Configs);
         for (var index = 0; index < lines.Length; index++)

@@ -8,6 +8,18 @@ internal static class TopicDescriptions
 {
     public static bool IsMeant(string text) => Header.IsMatch(text) || Row.IsMatch(text);
 
+    /// <summary>Splits a text. Of more partitions than a topology can have, it keeps only the lines of the topics.</summary>
+    public static string[] LinesOf(string text)
+    {
+        var lines = text.Split('\n');
+        var partitions = lines.Where(line => line.Contains("PartitionCount:", StringComparison.Ordinal))
+            .Select(line => Header.Match(line).Groups).DistinctBy(header => header["topic"].Value)
+            .Sum(header => (long)(Numbers.Count(header["partitions"].Value) ?? 0));
+        return partitions <= TopologyReader.MostPartitions
+            ? lines
+            : Array.ConvertAll(lines, line => line.Contains("Partition:", StringComparison.Ordinal) ? "" : line);
+    }
+
     /// <summary>Whether a line is that of a partition, or that of a topic with settings that can all be read.</summary>
     public static bool IsWhole(string line) => Header.IsMatch(line)
         ? WholeConfigs.IsMatch(line)

@@ -57,14 +57,16 @@ internal sealed record Vendor(string Name, string Source, Part Part, params (str
     /// <summary>Says that somebody's defaults are not known, for the deciding settings that the files leave out.</summary>
     /// <param name="whose">Such as <c>the image team/kafka:7</c>.</param>
     /// <param name="settings">What the files set.</param>
-    public static IEnumerable<Remark> Unknown(string whose, IReadOnlyDictionary<string, string> settings)
+    /// <param name="file">Where settings take effect; null if there are several such places.</param>
+    public static IEnumerable<Remark> Unknown(string whose, IReadOnlyDictionary<string, string> settings, string? file = null)
     {
         string[] names = [.. new[] { Offsets, Mention.Minimum, Mention.Unclean }.Where(name => !settings.ContainsKey(name))];
+        var place = file ?? "your files";
         var text = $"The settings that come with {whose} are not known, so Kafka's defaults are assumed. "
-            + $"State these in your files: {string.Join(", ", names)}.";
+            + $"State these in {place}: {string.Join(", ", names)}.";
         return names.Length == 0
             ? []
-            : [Remark.Unconfirmed(Part.Kafka, text) with { Names = names, Option = "these settings in your files" }];
+            : [Remark.Unconfirmed(Part.Kafka, text) with { Names = names, Option = $"these settings in {place}" }];
     }
 
     /// <summary>Adds the defaults that the settings lack.</summary>

@@ -34,8 +34,14 @@ internal static class FactNames
     /// <summary>A node's data doesn't outlive a restart, in any format. The value is Kafka or ZooKeeper.</summary>
     public const string NoDisk = "data-lost-at-restart";
 
-    /// <summary>A node shares its data folder, or a list of voters has another name for it.</summary>
+    /// <summary>A list of voters has another name for a node.</summary>
     public const string NodeOutOfService = "node-out-of-service";
+
+    /// <summary>The value has the nodes that have one data folder, with commas.</summary>
+    public const string SharedFolder = "shared-data-folder";
+
+    /// <summary>Such a folder is only one if the nodes have one machine, which nothing states.</summary>
+    public const string MachineAssumed = "shared-machine-assumed";
 
     // These are of containers. The value is Kafka or ZooKeeper.
     public const string NoVolume = "data-on-no-volume";

@@ -45,7 +45,8 @@ public static class Plans
 
         // No change of the layout makes up for the storage, so the advice is for disks that last.
         var advice = new PlanChanges(topology, acks, single.FindAll(row => row.Unit == Unit.Domain));
-        rows = rows.ConvertAll(new VolatileData(topology).Apply);
+        var shared = new SharedFolders(topology);
+        rows = rows.ConvertAll(row => shared.Apply(row, table)).ConvertAll(new VolatileData(topology).Apply);
         var domains = rows.FindAll(row => row is { Kind: LossKind.Single, Unit: Unit.Domain });
         IReadOnlyList<string> answer =
         [

@@ -12,6 +12,8 @@ internal sealed class VolatileData(Topology topology)
     private static readonly Cell Possible = Cell.When("may", Reason);
     private static readonly Cell Certain = Cell.Yes(Reason);
 
+    private static readonly string[] OfVolumes = [FactNames.NoVolume, FactNames.AnonymousVolume, FactNames.UnknownVolume];
+
     private readonly List<StatedSetting> _facts = topology.Original?.FactsOf(FactNames.NoDisk) ?? [];
 
     /// <summary>The software whose data is such.</summary>
@@ -21,9 +23,20 @@ internal sealed class VolatileData(Topology topology)
     /// <summary>One for each of the <see cref="Kinds"/>.</summary>
     public IEnumerable<string> Warnings =>
         from kind in Kinds
-        let places = Names.Some([.. FactsOf(kind).Select(fact => fact.Place ?? "original-settings").Distinct()])
-        select $"The data of {kind} doesn't outlive a restart ({places}), so records and metadata can be lost. "
+        select $"The data of {kind} doesn't outlive a restart ({PlacesOf(FactsOf(kind))}), so records and metadata can be lost. "
             + Remedies.LastingDisks;
+
+    /// <summary>What a passing gate says of data that outlives a restart, but perhaps not its container.</summary>
+    public IEnumerable<string> Caveats => Unkept.Select(kind =>
+        $"The data of {kind.Key} may be on no lasting volume ({PlacesOf(kind)}), "
+        + "and the answer holds only if a lost node comes back with its data.");
+
+    private IEnumerable<IGrouping<string?, StatedSetting>> Unkept =>
+        OfVolumes.SelectMany(name => topology.Original?.FactsOf(name) ?? []).GroupBy(fact => fact.Value);
+
+    /// <summary>Whether the data of some software is less safe than it was.</summary>
+    public bool IsWorseThan(VolatileData before) => Kinds.Except(before.Kinds).Any() || Unkept.Select(kind => kind.Key)
+        .Except([.. before.Unkept.Select(kind => kind.Key), .. before._facts.Select(fact => fact.Value)]).Any();
 
     /// <summary>Whether nothing suggests that a restart erases the data of some software.</summary>
     public static bool Spares(Topology topology, NodeKind kind) => !new VolatileData(topology).Kinds.Contains(kind);
@@ -42,6 +55,9 @@ internal sealed class VolatileData(Topology topology)
 
         static Cell Worsen(Cell lost) => lost.Answer == Answer.Yes ? Certain : Possible;
     }
+
+    private static string PlacesOf(IEnumerable<StatedSetting> facts) =>
+        Names.Some([.. facts.Select(fact => fact.Place ?? "original-settings").Distinct()]);
 
     private IEnumerable<StatedSetting> FactsOf(NodeKind kind) => _facts.Where(fact => fact.Value == $"{kind}");
 }
