@@ -119,7 +119,9 @@ internal sealed record SurvivalDemand(Answer Answer, IReadOnlyList<string> Reaso
     {
         if (unknown != Deciding.None)
         {
-            yield return $"Unknown: {string.Join(", ", unknown.Names())}.";
+            // A topology has one name for acks and for the few other doubts that are about no value of its own.
+            var names = unknown.Names().Select(name => name == Deciding.Other.Name() ? "acks or another detail" : name);
+            yield return $"Unknown: {string.Join(", ", names)}.";
         }
 
         if (unknown.HasAny(Deciding.Voters) && topology.HidesVoters)

@@ -181,7 +181,6 @@ internal sealed record FoundRelease(string Version, string? Remark = null)
 internal sealed class FoundCluster(string name)
 {
     private readonly HashSet<(Part, string)> _said = [];
-    private readonly List<Server> _operatedPods = [];
 
     public string Name { get; set; } = name;
 
@@ -211,8 +210,11 @@ internal sealed class FoundCluster(string name)
     /// <inheritdoc cref="OriginalSettings.Facts"/>
     public List<StatedSetting> Facts { get; init; } = [];
 
+    /// <summary>The pods that an operator or a chart makes, as far as their storage and names are known.</summary>
+    public List<Server> OperatedPods { get; } = [];
+
     /// <summary>All nodes of which the files tell where they keep their data.</summary>
-    public IEnumerable<Server> Servers => Kafkas.Concat(ZooKeepers).Concat(_operatedPods);
+    public IEnumerable<Server> Servers => Kafkas.Concat(ZooKeepers).Concat(OperatedPods);
 
     /// <summary>Those settings of a running cluster's brokers that are dynamic.</summary>
     public List<StatedSetting> DynamicSettings { get; init; } = [];
@@ -286,18 +288,28 @@ internal sealed class FoundCluster(string name)
         }
     }
 
-    /// <summary>Notes a volume that an operator or a chart mounts at the data folder of each pod of a set.</summary>
-    public void AddDataVolume(string set, NodeRole role, int count, Medium medium, Position at, string? claim = null)
+    /// <summary>Notes a set of pods that an operator or a chart makes.</summary>
+    /// <param name="set">With the settings that name folders or voters. Each of its hosts gets the number of a pod.</param>
+    /// <param name="volumes">Of each pod.</param>
+    /// <param name="folder">Has the data, unless a setting names another.</param>
+    public void AddPods(Server set, Volumes volumes, string folder)
     {
-        const string Folder = "/data";
-        var volumes = new Volumes([new(Folder, medium, at) { Source = claim }], at);
-        var pod = new Server(set, role)
+        var pod = set with
         {
             IsPod = true,
-            Settings = new Dictionary<string, string> { ["log.dirs"] = Folder, ["dataDir"] = Folder },
-            Container = new(set, new("")) { Environment = new Dictionary<string, string>(), Command = "", Files = [], Missing = [], Volumes = volumes },
+            Copies = 1,
+            Settings = Defaults.Over(new() { ["log.dir"] = folder, ["dataDir"] = folder }, set.Settings),
+            Container = new(set.Name, new(""))
+            {
+                Environment = new Dictionary<string, string>(),
+                Command = "",
+                Files = [],
+                Missing = [],
+                Volumes = volumes with { AreOperated = true },
+            },
         };
-        _operatedPods.AddRange(Enumerable.Range(0, count).Select(index => pod with { Name = $"{set}-{index}" }));
+        OperatedPods.AddRange(Enumerable.Range(0, set.Copies).Select(index =>
+            pod with { Name = $"{set.Name}-{index}", Hosts = [.. set.Hosts.Select(host => $"{host}-{index}")] }));
     }
 
     public void Say(Part part, string text) => Add(new Remark(part, text));

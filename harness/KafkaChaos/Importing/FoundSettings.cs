@@ -97,7 +97,7 @@ internal sealed class FoundSettings
         [
             .. MixedReleases(NodeKind.Kafka, _cluster.Kafkas),
             .. MixedReleases(NodeKind.ZooKeeper, _cluster.ZooKeepers),
-            .. _cluster.Servers.Select(node => new NodeStorage(node).Risk()).OfType<StatedSetting>().Distinct(),
+            .. _cluster.Servers.Select(node => new NodeStorage(node, _audit).Risk(_places)).OfType<StatedSetting>().Distinct(),
             .. ImagesOf(NodeKind.Kafka, _cluster.Kafkas),
             .. ImagesOf(NodeKind.ZooKeeper, _cluster.ZooKeepers),
             .. onlyOnSome,

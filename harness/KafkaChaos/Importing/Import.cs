@@ -244,7 +244,7 @@ internal static class Import
         VersionAnswers.Settle(draft, answers, audit?.Context);
         TopicAnswers.Settle(draft, answers);
         SiteAnswers.Settle(draft, answers);
-        NodeConflicts.Report(draft, answers);
+        NodeConflicts.Report(draft, answers, audit);
         draft.Original = draft.KafkaVersion is null ? null : found.Of(draft, withTopics: !answers.IsOnlyForLosses);
         if (draft.ZooKeeperVersion is not null)
         {

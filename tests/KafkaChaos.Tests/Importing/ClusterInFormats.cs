@@ -27,6 +27,9 @@ internal sealed record ClusterInFormats(int Brokers, string Name)
 
     public bool LosesDataAtRestart { get; init; }
 
+    /// <summary>Whether the loss of data or the one volume shows only behind a mount that looks sound.</summary>
+    public bool HidesStorage { get; init; }
+
     /// <summary>Whether all brokers have one volume.</summary>
     public bool SharesDataFolder { get; init; }
 
@@ -54,7 +57,7 @@ internal sealed record ClusterInFormats(int Brokers, string Name)
     /// <summary>The files of each format that can express it.</summary>
     public IEnumerable<(string Format, (string, string)[] Files)> Formats()
     {
-        yield return ("Compose", [("compose.yaml", "services:\n" + string.Concat(Nodes.Select(Service)))]);
+        yield return ("Compose", [("compose.yaml", $"services:\n{string.Concat(Nodes.Select(Service))}{Volumes()}")]);
 
         // The pods of one set have the same variables, and so the same rack.
         if (!HasRacks)
@@ -133,9 +136,16 @@ internal sealed record ClusterInFormats(int Brokers, string Name)
     {
         var (set, index) = node;
         var (image, folder, variables) = ContainerOf(set, index);
-        var volume = SharesDataFolder && set.AreBrokers ? "data" : $"{set.Name}-{index}";
-        var storage = LosesDataAtRestart && set.AreBrokers ? $"tmpfs: [{folder}]" : $"volumes: ['{volume}:{folder}']";
+        var volume = SharesDataFolder && set.AreBrokers && !HidesStorage ? "data" : $"{set.Name}-{index}";
+        var storage = LosesDataAtRestart && set.AreBrokers && !HidesStorage ? $"tmpfs: [{folder}]" : $"volumes: ['{volume}:{folder}']";
         return $"  {set.Name}-{index}:\n    image: {image}\n    {storage}\n    environment:\n{Lines("      ", variables)}";
+    }
+
+    private string Volumes()
+    {
+        var definition = SharesDataFolder ? "{ name: data }" : "{ driver_opts: { type: tmpfs, device: tmpfs } }";
+        var volumes = Nodes.Where(node => node.Set.AreBrokers).Select(node => $"  {node.Set.Name}-{node.Index}: {definition}\n");
+        return HidesStorage ? $"volumes:\n{string.Concat(volumes)}" : "";
     }
 
     private (string, string) PropertiesFile((NodeSet Set, int Index) node)
@@ -158,6 +168,7 @@ internal sealed record ClusterInFormats(int Brokers, string Name)
     {
         var (image, folder, variables) = ContainerOf(set, null);
         var volume = !set.AreBrokers ? null
+            : LosesDataAtRestart && HidesStorage ? "{ name: data, hostPath: { path: /dev/shm/kafka } }"
             : LosesDataAtRestart ? "{ name: data, emptyDir: {} }"
             : SharesDataFolder ? "{ name: data, persistentVolumeClaim: { claimName: data } }"
             : null;
@@ -210,7 +221,8 @@ internal sealed record ClusterInFormats(int Brokers, string Name)
         {
             var persistence = !set.AreBrokers ? "enabled: true"
                 : SharesDataFolder ? "existingClaim: data"
-                : $"enabled: {(LosesDataAtRestart ? "false" : "true")}";
+                : $"enabled: {(LosesDataAtRestart && !HidesStorage ? "false" : "true")}";
+            var folder = LosesDataAtRestart && HidesStorage && set.AreBrokers ? " extraConfig: log.dirs=/tmp/kafka-logs," : "";
             var start = set.Role switch
             {
                 NodeRole.Voter => "kraft: { enabled: false }\ncontroller: { replicaCount: 0 }\nzookeeper: { enabled: true,",
@@ -218,7 +230,7 @@ internal sealed record ClusterInFormats(int Brokers, string Name)
                 NodeRole.Combined => "controller: {",
                 _ => "broker: {",
             };
-            return $"{start} replicaCount: {set.Count}, persistence: {{ {persistence} }} }}\n";
+            return $"{start}{folder} replicaCount: {set.Count}, persistence: {{ {persistence} }} }}\n";
         });
         return $$"""
             image: { repository: bitnami/kafka, tag: 3.8.1 }

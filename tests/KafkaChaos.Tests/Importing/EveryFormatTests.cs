@@ -24,6 +24,8 @@ internal sealed class EveryFormatTests
         new("offsets", Answer.No, NotReady) { Apply = cluster => cluster with { OffsetReplicas = 1 } },
         new("storage", Answer.No, NotReady) { Apply = cluster => cluster with { LosesDataAtRestart = true } },
         new("folder", Answer.No, NotReady) { Apply = cluster => cluster with { SharesDataFolder = true } },
+        new("hidden storage", Answer.No, NotReady) { Apply = cluster => cluster with { LosesDataAtRestart = true, HidesStorage = true } },
+        new("hidden folder", Answer.No, NotReady) { Apply = cluster => cluster with { SharesDataFolder = true, HidesStorage = true } },
         new("other folder", Answer.Yes, Ready) { Apply = cluster => cluster with { Folder = "/srv/kafka" } },
         new("other names", Answer.Yes, Ready) { Apply = cluster => cluster with { Name = $"new-{cluster.Name}" } },
         new("voter", Answer.Conditional, Unknown) { Apply = cluster => cluster with { HasMisspelledVoter = true } },

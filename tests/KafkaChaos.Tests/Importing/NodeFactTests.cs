@@ -120,6 +120,109 @@ internal sealed class NodeFactTests
         Assert.That(plan.Readiness, Is.EqualTo(UpgradeReadiness.NotReady));
     }
 
+    [TestCase("/dev/shm/$1", "", ExpectedResult = Answer.No)]
+    [TestCase("/dev/shmoo/$1", "", ExpectedResult = Answer.Yes)]
+    [TestCase("$1", "bus-0: { driver_opts: { type: none, o: bind, device: /dev/shm/0 } }", ExpectedResult = Answer.No)]
+    [TestCase("$1", "bus-0: { driver_opts: { type: none, o: bind, device: /srv/0 } }", ExpectedResult = Answer.Yes)]
+    [TestCase("$1", "bus-0: { name: bus-1 }, bus-1: { external: true }", ExpectedResult = Answer.No)]
+    [TestCase("$1", "bus-0: { name: bus-1 }, bus-1: {}", ExpectedResult = Answer.Yes)]
+    public Answer Services_WithTheseSourcesAndVolumes_HaveThisGate(string source, string volumes)
+    {
+        var text = Regex.Replace(TextOf(Sound, "Compose"), "(bus-.):/data", $"{source}:/data");
+
+        return Of(ThreeSites, ("compose.yaml", $"{text}volumes: {{ {volumes} }}")).Survival.Answer;
+    }
+
+    [Test]
+    public void Service_ScaledOnOneVolume_CountsAsOne()
+    {
+        var text = TextOf(Sound with { Quorum = NodeRole.Voter }, "Compose").Replace("  bus-2:\n", "  bus-2:\n    scale: 2\n", StringComparison.Ordinal);
+
+        var facts = Of(ThreeSites, ("compose.yaml", text)).Topology.Original!.FactsOf(FactNames.SharedFolder);
+
+        Assert.That(facts.Single().Value!.Split(','), Has.Length.EqualTo(2));
+    }
+
+    [TestCase("/tmp/logs", "", ExpectedResult = "data-lost-at-restart kafka/values.yaml:5")]
+    [TestCase("/bitnami/kafka/logs", "", ExpectedResult = "")]
+    [TestCase("/disk/logs", "persistentVolumeClaim: { claimName: disk }", ExpectedResult = "")]
+    [TestCase("/disk/logs", "emptyDir: {}", ExpectedResult = "data-lost-at-restart kafka/values.yaml:5")]
+    public string DataFolder_OfAChart_HasThisRisk(string folder, string volume)
+    {
+        var text = TextOf(Sound, "Helm") + $"extraConfig: log.dirs={folder}\n"
+            + $"extraVolumes: [{{ name: disk, {volume} }}]\nextraVolumeMounts: [{{ name: disk, mountPath: /disk }}]";
+
+        return Risks(OfFolder(ThreeSites, ("kafka/values.yaml", text)));
+    }
+
+    [TestCase("/data", "mount: { path: /data, fstype: tmpfs }", ExpectedResult = "data-lost-at-restart roles/disk/tasks/main.yml:1 for bus-0")]
+    [TestCase("/data/1", "mount: path=/data fstype=tmpfs", ExpectedResult = "data-lost-at-restart roles/disk/tasks/main.yml:1 for bus-0")]
+    [TestCase("/data", "{ mount: path=/data fstype=tmpfs, when: ci }", ExpectedResult = "data-on-unknown-volume roles/disk/tasks/main.yml:1 for bus-0")]
+    [TestCase("/data", "mount: { path: /tmp, fstype: tmpfs }", ExpectedResult = "")]
+    [TestCase("/dev/shm/kafka", "ping:", ExpectedResult = "data-lost-at-restart hosts.yml:10 for bus-0")]
+    public string DataFolder_OfAHostWithThisTask_HasThisRisk(string folder, string task) => Risks(OfFolder(
+        ThreeSites, ("hosts.yml", TextOf(Sound with { Folder = folder }, "Ansible")), ("roles/disk/tasks/main.yml", $"- {task}")));
+
+    [Test]
+    public void DataFolder_OfAPodInASubfolder_IsCitedWithItsPath()
+    {
+        var text = TextOf(Sound with { LosesDataAtRestart = true }, "StatefulSet");
+
+        Assert.That(Risks(OfFolder(ThreeSites, ("k8s/pods.yaml", text))), Does.Contain(" k8s/pods.yaml:"));
+    }
+
+    [TestCase("SET-0.SERVICE.shop.svc", "SET-2.SERVICE.shop.svc.cluster.local.", Answer.Yes)]
+    [TestCase("SET-0.SERVICE", "SET-2.SERVICE.shop", Answer.Yes)]
+    [TestCase("SET-0.east.example", "SET-2.west.example", Answer.Yes)]
+    [TestCase("SET-0.SERVICE.shop.svc", "SET-2.SERVICE.staging.svc", Answer.Conditional)]
+    [TestCase("SET-0.SERVICE", "SET-2.other", Answer.Conditional)]
+    [TestCase("SET-0.SERVICE", "other-2.SERVICE", Answer.Conditional)]
+    public void Voters_OfPodsUnderTheseNames_HaveThisGate(string first, string last, Answer gate)
+    {
+        var pods = Regex.Replace(TextOf(Sound, "StatefulSet"), "0@[^']*", Voters("bus", "bus"));
+        var values = $"{TextOf(Sound, "Helm")}extraConfig: controller.quorum.voters={Voters("bus-controller", "bus-controller-headless")}\n";
+
+        Assert.That(Of(ThreeSites, ("pods.yaml", pods)).Survival.Answer, Is.EqualTo(gate));
+        Assert.That(Of(ThreeSites, ("values.yaml", values)).Survival.Answer, Is.EqualTo(gate));
+        Assert.That(Of(ThreeSites, ("values.yaml", $"{values}fullnameOverride: bus")).Survival.Answer, Is.EqualTo(gate));
+
+        string Voters(string set, string service) => $"0@{first}:9093,1@{first.Replace('0', '1')}:9093,2@{last}:9093"
+            .Replace("SET", set, StringComparison.Ordinal).Replace("SERVICE", service, StringComparison.Ordinal);
+    }
+
+    [Test]
+    public void Voters_AllUnderAnotherServiceThanThatOfTheirSet_AreUnconfirmed()
+    {
+        var text = TextOf(Sound, "StatefulSet").Replace(".bus:", ".old.shop.svc:", StringComparison.Ordinal);
+
+        Assert.That(Of(ThreeSites, ("pods.yaml", text)).Unconfirmed, Has.One.Contain("bus-0.old.shop.svc for id 0"));
+    }
+
+    [Test]
+    public void Gate_WithWeakAcks_CallsThemSo()
+    {
+        var imported = OfFolder(
+            ThreeSites, ("compose.yaml", TextOf(Sound, "Compose")), ("app/send.py", "Producer({'acks': '1'}).produce('orders')"));
+
+        Assert.That(imported.Survival.Reasons, Has.One.StartWith("Unknown: acks"));
+        Assert.That(imported.Result.Steps.For(Deciding.Other), Is.EqualTo("Next, settle the acks with --acks 1"));
+    }
+
+    [TestCase(" ")]
+    [TestCase(" \\\n  ")]
+    public void Topic_ThatAScriptAlters_IsCalledByItsName(string gap)
+    {
+        var script = "kafka-configs.sh --bootstrap-server bus-0:9092 --alter --entity-type topics --entity-name orders"
+            + $"{gap}--add-config min.insync.replicas=3";
+
+        var gate = OfFolder(ThreeSites, ("compose.yaml", TextOf(Sound, "Compose")), ("tune.sh", script)).Survival;
+
+        Assert.That(gate.Reasons, Has.One.Contain("orders can't be written"));
+    }
+
+    private static string Risks(Imported imported) => imported.Topology.Original!.Facts
+        .Where(fact => fact.Value == "Kafka").Select(fact => $"{fact.Name} {fact.Place}").FirstOrDefault("");
+
     internal static string TextOf(ClusterInFormats cluster, string format) =>
         cluster.Formats().Single(written => written.Format == format).Files[0].Item2;
 }

@@ -19,6 +19,9 @@ internal sealed class PasswordTests
     [TestCase("values.yaml", "kraft: { enabled: true }\nsasl: { password: VALUE }\n")]
     [TestCase("hosts.yml", "kafka_broker:\n  hosts: { k1: }\n  vars:\n    sasl_password: VALUE\n")]
     [TestCase("hosts", "[kafka]\nk1 sasl_password=VALUE\n")]
+    [TestCase("hosts", "[kafka]\nk1\n[kafka:vars]\nkafka_password: VALUE==\n")]
+    [TestCase("hosts", "[kafka]\nk1\n[kafka:vars]\nkafka_password VALUE\n")]
+    [TestCase("hosts", "[kafka]\nk1 kafka_password:VALUE==\n")]
     [TestCase("server.properties", "broker.id=1\nzookeeper.connect=z:2181\nssl.key.password=VALUE\n")]
     [TestCase("main.tf", "resource \"aws_msk_cluster\" \"x\" {\n  number_of_broker_nodes = 3\n  password = \"VALUE\"\n}\n")]
     public void Import_PasswordWithAnySign_RepeatsNoPartOfIt(string name, string text)

@@ -9,10 +9,10 @@ internal static class RestartChecks
             "For one node at a time, stop it, and copy its data out with docker compose cp. "
             + "Give the copy the same owner, and mount it at the same path."),
         (FactNames.NoDisk, UpgradeUrgency.MustChange,
-            "is on a tmpfs, on ephemeral storage, or on no volume of its pod, so a restart erases it.",
-            "Move the data to nodes with persistent volumes first."),
+            "is in memory, on ephemeral storage, or on no volume, so a restart or a reboot erases it.",
+            "First move the data to nodes whose disks last."),
         (FactNames.UnknownVolume, UpgradeUrgency.Check, "may be on no volume. Then a change of the image erases it.",
-            "See that docker inspect or kubectl describe pod lists a lasting mount for each data folder."),
+            "See that findmnt, docker inspect or kubectl describe pod lists a lasting mount for each data folder."),
         (FactNames.AnonymousVolume, UpgradeUrgency.Check, "is on an anonymous volume.",
             "Change the image with docker compose up -d SERVICE. After down, rm or up -V, and in a swarm, "
             + "the node starts empty."),

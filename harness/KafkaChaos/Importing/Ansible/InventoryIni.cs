@@ -22,8 +22,7 @@ internal static class InventoryIni
             switch (kind)
             {
                 case "vars":
-                    var parts = line.Split('=', 2);
-                    group.Variables[parts[0].Trim()] = Value(parts.Length == 2 ? parts[1] : "");
+                    Assign(group.Variables, line);
                     break;
                 case "children":
                     group.Children.Add(line.Split(' ', '\t')[0]);
@@ -41,10 +40,19 @@ internal static class InventoryIni
         foreach (var host in words.Take(1).SelectMany(inventory.Expand))
         {
             group.Hosts.Add(host);
-            foreach (var variable in words.Skip(1).Select(word => word.Split('=', 2)).Where(variable => variable.Length == 2))
+            foreach (var word in words.Skip(1))
             {
-                inventory.Host(host)[variable[0]] = Value(variable[1]);
+                Assign(inventory.Host(host), word);
             }
+        }
+    }
+
+    // Results repeat the names of variables, and what only stands in the place of one may have a password in it.
+    private static void Assign(Dictionary<string, YamlNode> variables, string text)
+    {
+        if (Variable.Match(text) is { Success: true } name)
+        {
+            variables[name.Groups[1].Value] = Value(text[name.Length..]);
         }
     }
 
@@ -58,6 +66,8 @@ internal static class InventoryIni
     }
 
     private static Regex Header => field ??= new(@"^\[([^\]:]+)(?::(vars|children))?\]", RegexOptions.CultureInvariant);
+
+    private static Regex Variable => field ??= new(@"^([\w.-]+)\s*=", RegexOptions.CultureInvariant);
 
     private static Regex Words => field ??= new(@"(?:[^\s""']|""[^""]*""|'[^']*')+", RegexOptions.CultureInvariant);
 }

@@ -47,7 +47,12 @@ internal static class InventoryReader
         // A host's own server line by itself says whether it votes, and not how many members there are.
         context.Ineffective.Add(mention => mention.Kind == Decider.Ensemble && zooKeepers.Exists(server =>
             mention.At.Name == $"server.{server.Id}" && mention.At.Value == server.Setting(mention.At.Name)));
-        return ServerClusters.Of([.. zooKeepers, .. Kafkas(inventory, roles.Brokers, roles.Controllers, roles.ZooKeepers)]);
+        var mounts = MountTasks.Near(inventories[0].Path);
+        var servers =
+            from server in zooKeepers.Concat(Kafkas(inventory, roles.Brokers, roles.Controllers, roles.ZooKeepers))
+            let own = mounts.ConvertAll(mount => mount with { Target = inventory.VariablesOf(server.Name).Fill(mount.Target) })
+            select server with { MachineMounts = own };
+        return ServerClusters.Of([.. servers]);
     }
 
     private static Inventory Parse(params IEnumerable<Source> files)

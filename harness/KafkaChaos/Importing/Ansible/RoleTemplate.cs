@@ -28,7 +28,9 @@ internal sealed class RoleTemplate
     /// <summary>The templates of the playbook that an inventory belongs to; null for each unless there is just one.</summary>
     public static (RoleTemplate? Kafka, RoleTemplate? ZooKeeper) Near(string inventory)
     {
-        var all = PathsNear(inventory).Select(path => new RoleTemplate(path, ImportContext.TextOf(path) ?? "")).ToList();
+        var all = (RolesNear(inventory) is { } roles ? FolderWalk.Files(roles) : [])
+            .Where(file => file.Path.EndsWith(".j2", StringComparison.Ordinal))
+            .Select(file => new RoleTemplate(file.Path, ImportContext.TextOf(file.Path) ?? "")).ToList();
         return (Only(OfKafka), Only(OfZooKeeper));
 
         RoleTemplate? Only(Regex sign) => all.FindAll(template => sign.IsMatch(template._text)) is [var only] ? only : null;
@@ -113,7 +115,8 @@ internal sealed class RoleTemplate
             || lines.Skip(last + 1).Any(later => !later.HasPlainName || later.Value != value);
     }
 
-    private static IEnumerable<string> PathsNear(string inventory)
+    /// <summary>The folder of the roles that an inventory belongs to; null if there is none.</summary>
+    public static string? RolesNear(string inventory)
     {
         var folder = new FileInfo(inventory).Directory;
         for (var up = 0; folder is not null && up <= MaxFoldersUp; up++, folder = folder.Parent)
@@ -121,7 +124,7 @@ internal sealed class RoleTemplate
             var roles = System.IO.Path.Combine(folder.FullName, "roles");
             if (Directory.Exists(roles))
             {
-                return FolderWalk.Files(roles).Select(file => file.Path).Where(path => path.EndsWith(".j2", StringComparison.Ordinal));
+                return roles;
             }
 
             if (System.IO.Path.Exists(System.IO.Path.Combine(folder.FullName, ".git")))
@@ -130,7 +133,7 @@ internal sealed class RoleTemplate
             }
         }
 
-        return [];
+        return null;
     }
 
     private static Regex Comment => field ??= new(@"\{#[\s\S]*?#\}|^[ \t]*#(?!.*\{%).*", RegexOptions.Multiline);

@@ -110,7 +110,10 @@ internal sealed class NextStep
         }
 
         var names = (values == Deciding.FurtherTopics ? Deciding.Topics : values).Names().ToList();
-        var what = names.Count > MostNamed ? "what is unconfirmed" : $"the {string.Join(" and ", names)}";
+        var isOfAcks = steps.Exists(step => step.StartsWith("--acks", StringComparison.Ordinal));
+        var what = names.Count > MostNamed || (values.HasAny(Deciding.Other) && !isOfAcks)
+            ? "what is unconfirmed"
+            : $"the {string.Join(" and ", names.Select(name => name == Deciding.Other.Name() ? "acks" : name))}";
         var changes = steps.ConvertAll(_inFiles.GetValueOrDefault);
         var inFiles = changes.Contains(null) ? "" : $" by adding {string.Join(" and ", changes)} to the files, or else";
         var how = steps switch

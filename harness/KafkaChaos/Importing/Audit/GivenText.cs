@@ -41,6 +41,10 @@ internal sealed class GivenText
     public string FirstName => _files.TakeWhile(file => file.Source.Format is Format.Kubernetes or Format.Unknown)
         .FirstOrDefault(file => Resource.Of(file.Source.Effective).Any(KubernetesReader.DescribesNodes), _files[0]).Name;
 
+    /// <summary>What results call a file; null if it is none of these.</summary>
+    public string? NameOfFile(string path) =>
+        _files.Find(file => file.Source.Path == path || file.Source.FullPath == path).Name;
+
     /// <summary>
     /// The assignments whose value an expression takes over, or else its own default. None if it computes.
     /// </summary>

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
@@ -85,9 +86,13 @@ internal sealed class UnusedValues(TextAudit audit, Draft draft, ImportAnswers a
 
     private string TopicOf(Assignment at)
     {
+        var text = audit.Context.Given.Find(source => source.FullPath == at.FullPath)?.File.Text ?? "";
+        var lines = text.Split('\n').Take(at.Line).Reverse();
+        var command = string.Join(' ', lines.TakeWhile((line, index) => index == 0 || line.TrimEnd().EndsWith('\\')));
         var names = audit.Context.Topics.Select(topic => topic.Declared)
             .Where(topic => topic.Passage.File.FullPath == at.FullPath && topic.Passage.Lines.Contains(at.Line))
             .SelectMany(UnreadTopics.NamesIn)
+            .Concat(EntityName.Matches(command).Select(name => name.Groups[1].Value))
             .Distinct();
         var file = Path.GetFileName(at.File);
         return names.ToList() is [var only] && Words.IsTopicName(only) ? only
@@ -192,4 +197,6 @@ internal sealed class UnusedValues(TextAudit audit, Draft draft, ImportAnswers a
 
     private string Count(string noun, params NodeRole[] roles) =>
         Plurals.Count(draft.Nodes.Count(node => roles.Contains(node.Role)), noun);
+
+    private static Regex EntityName => field ??= new(@"--(?:entity-name|topic)[ =]+[""']?([^\s""',]+)");
 }

@@ -34,7 +34,9 @@ internal static class ComposeReader
 
         // A file that another one includes or extends has had its say there.
         var services = (read.FindAll(file => !context.IsUsed(file.Path)) is { Count: > 0 } outermost ? outermost : read).SelectMany(file => file.Services).ToList();
-        var servers = ServiceServers.Of(Laid(services), context);
+        var volumes = files.Select(file => file.Root.At("volumes")).ToList();
+        var laid = Laid(services).ConvertAll(service => service with { Volumes = [.. service.Volumes, .. volumes] });
+        var servers = ServiceServers.Of(laid, context);
         ReportOverride(files, servers, context);
         if (Remark.List(variables.Values.SelectMany(own => own.Missing)) is { Length: > 0 } missing)
         {
@@ -92,7 +94,12 @@ internal static class ComposeReader
             .SelectMany(other => Services(other, variables, context, depth + 1));
         var configs = file.Root.At("configs").Entries().ToDictionary(entry => entry.Key.Value, entry => ((YamlNode?)entry.Value, folder));
         var own = (file.Root is null ? null : ServicesOf(file.Root)).Entries().Where(entry => entry.Value is YamlMap);
-        return [.. included, .. own.Select(entry => new ComposeService(entry.Key.Value, Extended(file, entry.Key.Value, context, 0), variables) { Configs = configs })];
+        var services = own.Select(entry => new ComposeService(entry.Key.Value, Extended(file, entry.Key.Value, context, 0), variables)
+        {
+            Configs = configs,
+            Volumes = [file.Root.At("volumes")],
+        });
+        return [.. included, .. services];
     }
 
     private static List<(YamlNode Node, string Folder)> Extended(Source file, string name, ImportContext context, int depth)
@@ -131,6 +138,7 @@ internal static class ComposeReader
                 laid[place] = new ComposeService(service.Name, [.. laid[place].Layers, .. service.Layers], service.Variables)
                 {
                     Configs = service.Configs.UnionBy(laid[place].Configs, config => config.Key).ToDictionary(),
+                    Volumes = [.. laid[place].Volumes, .. service.Volumes],
                 };
             }
             else

@@ -18,6 +18,9 @@ internal sealed record ComposeService(string Name, IReadOnlyList<(YamlNode Node,
     /// <summary>What its file defines under <c>configs</c>, with that file's folder.</summary>
     public required IReadOnlyDictionary<string, (YamlNode? Definition, string Folder)> Configs { get; init; }
 
+    /// <summary>What the files define under <c>volumes</c>. What a later one says holds.</summary>
+    public IReadOnlyList<YamlNode?> Volumes { get; init; } = [];
+
     /// <summary>The paths of its <c>env_file</c>, without optional ones that don't exist.</summary>
     public IEnumerable<string> EnvironmentFiles =>
         from layer in Layers

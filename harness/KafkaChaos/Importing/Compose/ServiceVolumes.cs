@@ -39,8 +39,20 @@ internal static class ServiceVolumes
             return new(target, Medium.Anonymous, volume.At);
         }
 
-        var place = source is ['.', ..] ? Path.GetFullPath(Path.Combine(folder, source)) : source;
-        var subpath = volume.TextAt("volume", "subpath") is { } path ? $"/{service.Variables.Fill(path)}" : "";
-        return new(target, Medium.Lasting, volume.At) { Source = place.TrimEnd('/') + subpath };
+        // A volume without a name of its own gets that of the project in front of its key.
+        var name = Defined("name") ?? Defined("external", "name") ?? (Defined("external") == "true" ? source : $"project_{source}");
+        var path = source is ['.' or '/' or '~' or '$', ..] || last > 1 ? source
+            : Defined("driver_opts", "o")?.Contains("bind", StringComparison.Ordinal) == true ? Defined("driver_opts", "device")
+            : null;
+        var place = path is ['.', ..] ? Path.GetFullPath(Path.Combine(folder, path)) : path;
+        var subpath = volume.TextAt("volume", "subpath") is { } below ? $"/{service.Variables.Fill(below)}" : "";
+        return new(target, Defined("driver_opts", "type") is "tmpfs" or "ramfs" ? Medium.Ephemeral : Medium.Lasting, volume.At)
+        {
+            Source = (place ?? name).TrimEnd('/') + subpath,
+            MachineFolder = place,
+        };
+
+        string? Defined(params string[] keys) =>
+            service.Volumes.Select(all => all.At(source).TextAt(keys)).OfType<string>().Select(service.Variables.Fill).LastOrDefault();
     }
 }

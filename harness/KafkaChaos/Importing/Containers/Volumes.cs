@@ -13,6 +13,9 @@ internal enum Medium
 
     /// <summary>Memory, or a folder that goes with its pod.</summary>
     Ephemeral,
+
+    /// <summary>The files don't tell whether it is mounted, or where.</summary>
+    Unknown,
 }
 
 /// <summary>A volume at one path of a container.</summary>
@@ -23,6 +26,9 @@ internal sealed record Mount(string Target, Medium Medium, Position At)
 {
     /// <summary>The volume or folder that others may mount, too; null if each container gets its own.</summary>
     public string? Source { get; init; }
+
+    /// <summary>The folder of the machine that is behind it; null for a volume.</summary>
+    public string? MachineFolder { get; init; }
 }
 
 /// <summary>What a reader knows of the storage of a container. <see cref="NodeStorage"/> judges it.</summary>
@@ -32,4 +38,7 @@ internal sealed record Volumes(IReadOnlyList<Mount> All, Position At)
 {
     /// <summary>Whether it may have mounts that the reader can't see.</summary>
     public bool MayHaveMore { get; init; }
+
+    /// <summary>Whether an operator or a chart makes the container, so that no unknown image moves its folders.</summary>
+    public bool AreOperated { get; init; }
 }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
@@ -150,13 +151,29 @@ internal sealed class BitnamiChart
             ? HelmReader.CountOf(_cluster, name, role, written, usual)
             : KubernetesReader.CountOf(_cluster, name, role, written);
         KubernetesReader.Add(_cluster, name, role, count, PlacementOf(part, role));
-        HelmReader.AddVolume(_cluster, name, role, count, part);
+        var set = new Server(name, role) { Copies = count };
         if (role != NodeRole.Voter && count > 0)
         {
             var settings = _isNew ? BitnamiSettings.From24(_cluster, _values, part) : BitnamiSettings.UpTo23(
                 _cluster, _values, _isCertain);
-            _pools.Add(new Server(name, role) { Settings = settings, Copies = count });
+            _pools.Add(set with { Settings = settings });
+
+            // Another chart has other folders and names.
+            set = _isCertain ? WithNames(_pools[^1]) : set;
         }
+
+        HelmReader.AddPods(_cluster, set, "/bitnami/kafka", part, role == NodeRole.Voter ? null : _values);
+    }
+
+    // Values alone don't tell the name of their release, but the name of a voter begins with it.
+    private Server WithNames(Server set)
+    {
+        var ending = set.Name["kafka".Length..];
+        var listed = MemberLists.Voters(set.Setting("controller.quorum.voters"))
+            .Select(voter => Regex.Match(voter.Host, $@"^([^.]+{ending})-[0-9]+\.\1-headless\b").Groups[1].Value)
+            .FirstOrDefault(start => start.Length > 0);
+        var name = _values.TextAt("fullnameOverride") is { Length: > 0 } full ? full + ending : listed;
+        return name is null ? set : set with { Hosts = [name], Subdomain = ($"{name}-headless", null) };
     }
 
     private void AddTopics(YamlNode? provisioning)

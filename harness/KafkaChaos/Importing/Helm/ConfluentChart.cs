@@ -62,6 +62,7 @@ internal static class ConfluentChart
         var labels = new Dictionary<string, string> { ["app"] = part.TextAt("nameOverride") ?? name };
         var count = HelmReader.CountOf(cluster, name, role, part.At(key), Usual);
         KubernetesReader.Add(cluster, name, role, count, new(pod, new(labels)) { TakesConstraints = false });
-        HelmReader.AddVolume(cluster, name, role, count, part);
+        var settings = role == NodeRole.Broker ? cluster.KafkaSettings : [];
+        HelmReader.AddPods(cluster, new(name, role) { Copies = count, Settings = settings }, "/opt/kafka", part);
     }
 }

@@ -52,17 +52,27 @@ internal static class HelmReader
         select ConfluentOf(root) is { } confluent ? ConfluentChart.Read(confluent) : BitnamiChart.Read(BitnamiOf(root)!, root);
 
     /// <summary>Without persistence, the charts give each pod an emptyDir. An existing claim is the same for all.</summary>
-    public static void AddVolume(FoundCluster cluster, string name, NodeRole role, int count, YamlNode? part)
+    /// <param name="cluster">Gets the pods.</param>
+    /// <param name="set">Describes them.</param>
+    /// <param name="path">Where the chart mounts their volume.</param>
+    /// <param name="parts">The values of the set, and then those of all sets.</param>
+    public static void AddPods(FoundCluster cluster, Server set, string path, params YamlNode?[] parts)
     {
-        var persistence = part.FlagAt("enabled") == false ? null : part.At("persistence");
-        if (persistence.FlagAt("enabled") == false)
+        var persistence = parts[0].FlagAt("enabled") == false ? null : parts[0].At("persistence");
+        var (isOff, claim) = (persistence.FlagAt("enabled") == false, persistence.At("existingClaim"));
+        var at = (isOff ? persistence.At("enabled") : claim)?.At ?? default;
+        var data = new Mount(persistence.TextAt("mountPath") ?? path, isOff ? Medium.Ephemeral : Medium.Lasting, at)
         {
-            cluster.AddDataVolume(name, role, count, Medium.Ephemeral, persistence.At("enabled")!.At);
-        }
-        else if (persistence.At("existingClaim") is { } claim && claim.Text() is { Length: > 0 } source)
+            Source = !isOff && claim.Text() is { Length: > 0 } source ? source : null,
+        };
+        var extra = parts.Distinct().SelectMany(part => part.At("extraVolumeMounts").Items()).ToList();
+        var behind = parts.SelectMany(part => part.At("extraVolumes").Items());
+        var mounts = extra.OfType<YamlMap>().Select(mount => PodContainers.MountOf(mount, behind, null)).OfType<Mount>();
+        var volumes = new Volumes([data, .. mounts], isOff ? at : default)
         {
-            cluster.AddDataVolume(name, role, count, Medium.Lasting, claim.At, source);
-        }
+            MayHaveMore = extra.Exists(mount => mount is not YamlMap) || parts[0].FlagAt("logPersistence", "enabled") == true,
+        };
+        cluster.AddPods(set, volumes, data.Target);
     }
 
     /// <summary>Reads a number of nodes, for which a chart has a default.</summary>

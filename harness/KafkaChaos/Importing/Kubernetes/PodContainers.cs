@@ -33,12 +33,18 @@ internal sealed class PodContainers(Resource workload, IReadOnlyList<Resource> r
         };
     }
 
-    // A claim template goes before a volume of the same name. Configuration holds no data.
+    // A claim template goes before a volume of the same name.
     private Mount? MountOf(YamlNode mount)
     {
         var name = mount.TextAt("name");
         var isClaimed = workload.Spec.At("volumeClaimTemplates").Items().Any(claim => claim.TextAt("metadata", "name") == name);
-        var volume = isClaimed ? null : workload.Pod.At("volumes").Items().FirstOrDefault(own => own.TextAt("name") == name);
+        return MountOf(mount, isClaimed ? [] : workload.Pod.At("volumes").Items(), workload.Namespace);
+    }
+
+    /// <summary>Reads an entry of volumeMounts. Returns null for configuration, which holds no data.</summary>
+    public static Mount? MountOf(YamlNode mount, IEnumerable<YamlNode> volumes, string? space)
+    {
+        var volume = volumes.FirstOrDefault(own => own.TextAt("name") == mount.TextAt("name"));
         var kind = volume.Entries().Select(entry => entry.Key.Value).FirstOrDefault(key => key != "name");
         if (kind is "configMap" or "secret" or "projected" or "downwardAPI")
         {
@@ -50,7 +56,8 @@ internal sealed class PodContainers(Resource workload, IReadOnlyList<Resource> r
         var subpath = mount.TextAt("subPathExpr") ?? mount.TextAt("subPath");
         return new(mount.TextAt("mountPath") ?? "", isErased ? Medium.Ephemeral : Medium.Lasting, mount.At)
         {
-            Source = claim is null ? null : $"{workload.Namespace}/{claim}/{subpath}".TrimEnd('/'),
+            Source = claim is null ? null : $"{space}/{claim}/{subpath}".TrimEnd('/'),
+            MachineFolder = volume.TextAt("hostPath", "path") is { } path ? $"{path.TrimEnd('/')}/{subpath}" : null,
         };
     }
 

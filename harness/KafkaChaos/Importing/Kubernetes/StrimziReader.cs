@@ -128,7 +128,8 @@ internal static class StrimziReader
         var types = spec.At("storage", "volumes").Items().Append(spec.At("storage")).Select(volume => volume.At("type"));
         foreach (var type in types.OfType<YamlNode>())
         {
-            cluster.AddDataVolume(name, role, count, type.Text() == "ephemeral" ? Medium.Ephemeral : Medium.Lasting, type.At);
+            var mount = new Mount("/data", type.Text() == "ephemeral" ? Medium.Ephemeral : Medium.Lasting, type.At);
+            cluster.AddPods(new(name, role) { Copies = count }, new([mount], type.At), mount.Target);
         }
     }
 

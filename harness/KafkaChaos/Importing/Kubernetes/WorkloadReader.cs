@@ -109,6 +109,7 @@ internal sealed class WorkloadReader(IReadOnlyList<Resource> resources, PodZones
                    Name = name,
                    IsPod = true,
                    Hosts = [name, .. services],
+                   Subdomain = (workload.Spec.TextAt("serviceName"), workload.Namespace),
                    Id = count == 1 ? template.Id : null,
                    Zone = placement.Zone ?? (placement.Seeks(placement, PodZones.IsPlace) ? null : template.Zone),
                    Limits = new() { Pods = placement },

@@ -4,7 +4,9 @@ using KafkaChaos.Scenarios;
 namespace KafkaChaos.Importing;
 
 /// <summary>Works out where a node keeps its data, and whether that outlives the node, for every format.</summary>
-internal sealed class NodeStorage(Server server)
+/// <param name="server">The node.</param>
+/// <param name="audit">Names its files; null if a running cluster was asked.</param>
+internal sealed class NodeStorage(Server server, TextAudit? audit)
 {
     private const string SharedMemory = "/dev/shm";
 
@@ -26,8 +28,9 @@ internal sealed class NodeStorage(Server server)
         _ => ([""], null),
     };
 
-    private string? StatedFolders =>
-        server.IsZooKeeper ? server.Setting("dataDir") : server.Setting("log.dirs") ?? server.Setting("log.dir");
+    private string FolderSetting => server.IsZooKeeper ? "dataDir" : server.Setting("log.dirs") is null ? "log.dir" : "log.dirs";
+
+    private string? StatedFolders => server.Setting(FolderSetting);
 
     private IEnumerable<string> Folders =>
     [
@@ -46,19 +49,27 @@ internal sealed class NodeStorage(Server server)
         && _container?.Files.All(file => !file.IsConfiguration || file.Read() is not null) != false;
 
     /// <summary>The fact about its least safe folder; null if nothing puts one at risk.</summary>
-    public StatedSetting? Risk()
+    public StatedSetting? Risk(SettingPlaces lines)
     {
-        var risks = Folders.Select(RiskOf).ToList();
-        return Array.Find(WorstFirst, risks.Contains) is { } worst
-            ? new(worst, $"{RoleWords.KindOf(server.Role)}", PlaceOf(_container?.Volumes.At))
-            : null;
+        var risks = Folders.ToLookup(RiskOf);
+        if (Array.Find(WorstFirst, risks.Contains) is not { } worst)
+        {
+            return null;
+        }
+
+        var place = PlaceOf(_container?.Volumes.At ?? MountOf(risks[worst].First())?.At)
+            ?? lines.Of(new(FolderSetting, StatedFolders ?? ""), server.Name)
+            ?? audit?.Text.FirstName;
+
+        // The lines of an inventory may be for any of its hosts.
+        return new(worst, $"{RoleWords.KindOf(server.Role)}", server.IsTemplate ? $"{place} for {server.Name}" : place);
     }
 
     /// <summary>Those of its folders that another node could have, too, each with the line that says so.</summary>
     public IEnumerable<(string Folder, string? Place)> SharableFolders() =>
         from folder in Folders
         let mount = MountOf(folder)
-        let path = _container is null ? folder : mount?.Source + folder[(mount?.Target.TrimEnd('/').Length ?? 0)..]
+        let path = _container is null ? folder : mount?.Source + Below(mount, folder)
         where AreFoldersKnown && (_container is null || mount?.Source is not null)
         where folder.StartsWith('/') && !Expressions.Is(path)
         select (path.TrimEnd('/'), PlaceOf(mount?.At));
@@ -68,14 +79,17 @@ internal sealed class NodeStorage(Server server)
     private static bool IsIn(string folder, string parent) =>
         parent.TrimEnd('/') is { Length: > 0 } path && $"{folder}/".StartsWith($"{path}/", StringComparison.Ordinal);
 
-    private string? PlaceOf(Position? at) => at is { } line ? $"{Path.GetFileName(line.File)}:{line.Line}" : server.File;
+    private static string Below(Mount? mount, string folder) => folder[(mount?.Target.TrimEnd('/').Length ?? 0)..];
+
+    private string? PlaceOf(Position? at) =>
+        at is { Line: > 0 } line ? $"{audit?.Text.NameOfFile(line.File) ?? audit?.Context.NameOf(line.File)}:{line.Line}" : server.File;
 
     // The innermost mount holds. Only Docker keeps the volumes that an image declares.
     private Mount? MountOf(string folder)
     {
         var declared = server.IsPod ? [] : _image.Volumes ?? [];
         return declared.Select(path => new Mount(path, Medium.Anonymous, _container!.Volumes.At))
-            .Concat(_container?.Volumes.All ?? [])
+            .Concat(_container?.Volumes.All ?? server.MachineMounts)
             .Where(mount => IsIn(folder, mount.Target))
             .OrderBy(mount => mount.Target.TrimEnd('/').Length)
             .LastOrDefault();
@@ -83,23 +97,26 @@ internal sealed class NodeStorage(Server server)
 
     private string? RiskOf(string folder)
     {
-        if (IsIn(folder, SharedMemory))
+        var mount = MountOf(folder);
+        var onMachine = mount?.MachineFolder is { } behind ? behind.TrimEnd('/') + Below(mount, folder) : folder;
+        if (IsIn(folder, SharedMemory) || IsIn(onMachine, SharedMemory))
         {
             return FactNames.NoDisk;
         }
 
         if (_container is not { Volumes: var volumes })
         {
-            return null;
+            var mayBeMounted = mount is not null || server.MachineMounts.Any(other => Expressions.Is(other.Target));
+            return mount?.Medium == Medium.Ephemeral ? FactNames.NoDisk : mayBeMounted ? FactNames.UnknownVolume : null;
         }
 
-        var hasLastingMount = volumes.MayHaveMore || volumes.All.Any(mount => mount.Medium == Medium.Lasting);
+        var hasLastingMount = volumes.MayHaveMore || volumes.All.Any(other => other.Medium == Medium.Lasting);
         if (server.IsPod && !hasLastingMount)
         {
             return FactNames.NoDisk;
         }
 
-        if (MountOf(folder) is { } mount)
+        if (mount is not null)
         {
             return mount.Medium switch
             {
@@ -109,7 +126,8 @@ internal sealed class NodeStorage(Server server)
             };
         }
 
-        var isStock = _image.Volumes is not null && _container is { IsBuilt: false, Command: "", Missing.Count: 0 };
+        var isStock = volumes.AreOperated
+            || (_image.Volumes is not null && _container is { IsBuilt: false, Command: "", Missing.Count: 0 });
         var arePathsKnown = volumes.All.Select(other => other.Target).Append(folder)
             .All(path => path.StartsWith('/') && !Expressions.Is(path));
         var isProven = isStock && arePathsKnown && AreFoldersKnown && !volumes.MayHaveMore;

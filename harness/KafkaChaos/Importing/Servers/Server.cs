@@ -40,6 +40,12 @@ internal sealed record Server(string Name, NodeRole Role)
     /// <summary>Whether it is a pod of Kubernetes, where a name may be followed by a service, a namespace and a domain.</summary>
     public bool IsPod { get; init; }
 
+    /// <summary>The service that gives the pods of its set their names, and its namespace if the files have one.</summary>
+    public (string? Service, string? Namespace) Subdomain { get; init; }
+
+    /// <summary>What a playbook mounts on its machine.</summary>
+    public IReadOnlyList<Mount> MachineMounts { get; init; } = [];
+
     /// <summary>Whether a playbook makes its real id and addresses, so that those here only stand in for them.</summary>
     public bool IsTemplate { get; init; }
 
