@@ -35,7 +35,12 @@ internal sealed class ImportGate(Unit unit, TopicAcks acks, params IReadOnlyList
             return new(Answer.Conditional, [.. contradictions, "The other options don't fit the values of the files."]);
         }
 
-        return DemandOf(stated.Topology) is { Answer: Answer.No } failure
+        // A file that describes a topic hides the numbers that a script gives the same one, so those are tried, too.
+        var altered = withdrawn.KeepsTopicsOfFiles && !withdrawn.Topics.SequenceEqual(imported.Answers.Topics)
+            ? imported.TryWith(withdrawn with { KeepsTopicsOfFiles = false })
+            : null;
+        var demands = new[] { stated, altered }.OfType<ImportResult>().Select(reading => DemandOf(reading.Topology));
+        return demands.FirstOrDefault(other => other.Answer == Answer.No) is { } failure
             ? new(Answer.No, [.. contradictions, .. failure.Reasons])
             : demand;
     }

@@ -214,10 +214,16 @@ internal sealed class NodeFactTests
     {
         var script = "kafka-configs.sh --bootstrap-server bus-0:9092 --alter --entity-type topics --entity-name orders"
             + $"{gap}--add-config min.insync.replicas=3";
+        const string Described = "Topic: orders\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n"
+            + "\tTopic: orders\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1,2\n";
+        (string, string)[] files = [("compose.yaml", TextOf(Sound, "Compose")), ("tune.sh", script)];
 
-        var gate = OfFolder(ThreeSites, ("compose.yaml", TextOf(Sound, "Compose")), ("tune.sh", script)).Survival;
+        var gate = OfFolder(ThreeSites, files).Survival;
+        var besideDescription = OfFolder(ThreeSites, [.. files, ("topics.txt", Described)]).Survival;
 
         Assert.That(gate.Reasons, Has.One.Contain("orders can't be written"));
+        Assert.That(besideDescription.Reasons, Has.One.Contain("other topics or numbers"));
+        Assert.That(besideDescription.Reasons, Has.One.Contain("orders can't be written"));
     }
 
     private static string Risks(Imported imported) => imported.Topology.Original!.Facts
