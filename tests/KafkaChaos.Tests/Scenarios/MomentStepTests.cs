@@ -1,3 +1,4 @@
+using KafkaChaos.Checking;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 using NUnit.Framework;
@@ -100,6 +101,16 @@ internal sealed class MomentStepTests
     public void Round_ThatLeavesAFaultBehind_IsRefusedInATestOfARelease() => Assert.That(
         Sample.Read(Rounds(1, "tests: release", Kill, AtElection)).Problems.Single().Message,
         Does.Contain("has a fault when it ends"));
+
+    [TestCase(true, "whose records are meant to expire")]
+    [TestCase(false, "wrote nothing to expiring")]
+    public void IdleTopic_WithAShortRetention_IsFilledOnlyInATestOfARelease(bool testsRelease, string words)
+    {
+        var scenario = BuiltInScenarios.Read(ReleaseVariant.OfRecoveringReplicas)!.Required with { TestsRelease = testsRelease };
+
+        Assert.That(scenario.ExpiringTopics.Select(topic => topic.Name), testsRelease ? Is.EqualTo(["expiring"]) : Is.Empty);
+        Assert.That(Unwritten.Of(scenario).Single(), Does.Contain(words));
+    }
 
     private static string Rounds(int count, string key, params string[] steps) => $"{key}\n" + Sample.Steps(
         $"{{ repeat: {count}, parts: [first, second], among: {{ role: voters }}, steps: [{string.Join(", ", steps)}] }}");

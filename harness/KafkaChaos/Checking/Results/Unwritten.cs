@@ -12,8 +12,8 @@ internal static class Unwritten
         var twinned = scenario.Topology.Topics.SelectMany(topic => topic.TwinOf).ToList();
         var idle = scenario.Topology.Topics.ExceptBy([.. scenario.Service?.Topics ?? [], .. twinned], topic => topic.Name)
             .Where(topic => scenario.Load?.Producers.Any(producer => producer.Writes(topic.Name)) != true)
-            .GroupBy(topic => topic.PrefillBytes > 0, topic => topic.Name);
-        return [.. idle.Select(topics => Describe(FindingText.List(topics), arePrefilled: topics.Key))];
+            .GroupBy(topic => (IsPrefilled: topic.PrefillBytes > 0, Expires: scenario.ExpiringTopics.Contains(topic)));
+        return [.. idle.Select(topics => Describe(FindingText.List(topics.Select(topic => topic.Name)), topics.Key))];
     }
 
     /// <returns>A sentence on the topics that a fault stopped unseen; null if there are none.</returns>
@@ -42,7 +42,10 @@ internal static class Unwritten
         }
     }
 
-    private static string Describe(string topics, bool arePrefilled) => arePrefilled
-        ? $"KafkaChaos only prefilled {topics}, so the verdict says nothing about outages there."
-        : $"KafkaChaos wrote nothing to {topics}, so the verdict says nothing about lost records or outages there.";
+    private static string Describe(string topics, (bool IsPrefilled, bool Expires) use) => use switch
+    {
+        { Expires: true } => $"Lost records and outages in {topics}, whose records are meant to expire.",
+        { IsPrefilled: true } => $"KafkaChaos only prefilled {topics}, so the verdict says nothing about outages there.",
+        _ => $"KafkaChaos wrote nothing to {topics}, so the verdict says nothing about lost records or outages there.",
+    };
 }
