@@ -42,7 +42,8 @@ internal static class ZoneAnswers
         {
             if (names.Count > 0)
             {
-                cluster.Say(Part.Zones, $"It is known where every node is, so {Option} {string.Join(',', names)} has no effect. For another place, say {Option} NODE=ZONE.");
+                var needless = $"It is known where every node is, so the list of zones {string.Join(',', names)} has no effect.";
+                cluster.Say(Part.Zones, $"{needless} For another place, say {Option} NODE=ZONE.");
             }
 
             return;

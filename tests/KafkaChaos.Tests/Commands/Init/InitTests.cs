@@ -39,6 +39,20 @@ public sealed class InitTests
         Assert.That(TextOf(".github/workflows/kafkachaos.yml"), Does.Contain("resilience/nightly.yaml"));
     }
 
+    [Test]
+    public async Task Init_WithZonesThatTheFilesSettle_DoesNotQuoteThemFromTheSuite()
+    {
+        var output = await TypeAsync("""
+            for zone in 1:a 2:b 3:c; do
+              printf '%s\n' "node.id=${zone%:*}" "broker.rack=${zone#*:}" process.roles=broker,controller \
+                controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093 > "server-${zone%:*}.properties"
+            done
+            kafkachaos init --zones a,b,c 2>&1
+            """);
+
+        Assert.That(output, Does.Contain("the list of zones a,b,c has no effect").And.Not.Contain("zones: [a,b,c]"));
+    }
+
     [TestCase("compose-anchors", "", 0)]
     [TestCase("helm-bitnami-zookeeper", "echo 'zookeeper: { replicaCount: 1 }' > deploy/values-prod.yaml", 1)]
     [TestCase("strimzi-dual-role", "echo 'kafka-configs.sh --add-config min.insync.replicas=3' > tune.sh", 2)]
