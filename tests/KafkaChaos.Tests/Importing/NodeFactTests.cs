@@ -155,6 +155,16 @@ internal sealed class NodeFactTests
         return Risks(OfFolder(ThreeSites, ("kafka/values.yaml", text)));
     }
 
+    [TestCase("/tmp/logs", ExpectedResult = true)]
+    [TestCase("/bitnami/kafka/data", ExpectedResult = false)]
+    public bool LogsDirs_OfAnOldChart_IsLostAtARestartOutsideItsVolume(string folder)
+    {
+        var text = $"image: {{ repository: bitnami/kafka, tag: 3.4.0 }}\nreplicaCount: 3\nlogsDirs: {folder}\n"
+            + "defaultReplicationFactor: 3\nzookeeper: { enabled: true, replicaCount: 3 }";
+
+        return Risks(OfFolder(ThreeSites, ("kafka/values.yaml", text))).Contains(FactNames.NoDisk, StringComparison.Ordinal);
+    }
+
     [TestCase("/data", "mount: { path: /data, fstype: tmpfs }", ExpectedResult = "data-lost-at-restart roles/disk/tasks/main.yml:1 for bus-0")]
     [TestCase("/data/1", "mount: path=/data fstype=tmpfs", ExpectedResult = "data-lost-at-restart roles/disk/tasks/main.yml:1 for bus-0")]
     [TestCase("/data", "{ mount: path=/data fstype=tmpfs, when: ci }", ExpectedResult = "data-on-unknown-volume roles/disk/tasks/main.yml:1 for bus-0")]
@@ -180,10 +190,13 @@ internal sealed class NodeFactTests
     public void Voters_OfPodsUnderTheseNames_HaveThisGate(string first, string last, Answer gate)
     {
         var pods = Regex.Replace(TextOf(Sound, "StatefulSet"), "0@[^']*", Voters("bus", "bus"));
-        var values = $"{TextOf(Sound, "Helm")}extraConfig: controller.quorum.voters={Voters("bus-controller", "bus-controller-headless")}\n";
+        var ofChart = Voters("bus-controller", "bus-controller-headless");
+        var values = $"{TextOf(Sound, "Helm")}extraConfig: controller.quorum.voters={ofChart}\n";
+        var ownValue = $"{TextOf(Sound, "Helm")}kraft: {{ controllerQuorumVoters: '{ofChart}' }}\n";
 
         Assert.That(Of(ThreeSites, ("pods.yaml", pods)).Survival.Answer, Is.EqualTo(gate));
         Assert.That(Of(ThreeSites, ("values.yaml", values)).Survival.Answer, Is.EqualTo(gate));
+        Assert.That(Of(ThreeSites, ("values.yaml", ownValue)).Survival.Answer, Is.EqualTo(gate));
         Assert.That(Of(ThreeSites, ("values.yaml", $"{values}fullnameOverride: bus")).Survival.Answer, Is.EqualTo(gate));
 
         string Voters(string set, string service) => $"0@{first}:9093,1@{first.Replace('0', '1')}:9093,2@{last}:9093"

@@ -28,6 +28,8 @@ internal static class BitnamiSettings
         }
 
         var settings = Defaults.Over(named.Where(setting => setting.Key is not ("min.insync.replicas" or "unclean.leader.election.enable")).ToDictionary(), ofVariables);
+        Fill(settings, "log.dirs", values.TextAt("logsDirs"));
+        FillVoters(settings, values);
         cluster.Ineffective.Add(mention =>
             ofVariables.ContainsKey(mention.Setting) && values.TextAt(mention.At.Name) == mention.At.Value);
         ReportIgnored(cluster, "Bitnami's chart up to version 23 has no such value", Defaults.Over(named, Added(values)), settings);
@@ -47,6 +49,7 @@ internal static class BitnamiSettings
             ofPool.ContainsKey(mention.At.Name) && common.GetValueOrDefault(mention.At.Name) == mention.At.Value
             && mention.At.Parents.Intersect(Additions).Any());
         var settings = whole.Count > 0 ? whole : added;
+        FillVoters(settings, whole.Count > 0 ? null : values);
         Defaults.Over(settings, Defaults.Over(Lines(values.At("secretConfig")), Lines(pool.At("secretConfig"))));
         ReportIgnored(cluster, "config takes the place of all other values", added, settings);
         ReportIgnored(cluster, "Bitnami's chart from version 24 on has no such value", SettingNames.Among(values.Values()), settings);
@@ -57,6 +60,18 @@ internal static class BitnamiSettings
     /// <summary>What the values, or those of one set of pods, add to the chart's own settings.</summary>
     public static Dictionary<string, string> Added(YamlNode? part) =>
         Additions.Aggregate(new Dictionary<string, string>(), (settings, key) => Defaults.Over(settings, Lines(part.At(key))));
+
+    private static void FillVoters(Dictionary<string, string> settings, YamlNode? values) =>
+        Fill(settings, "controller.quorum.voters", values.TextAt("kraft", "controllerQuorumVoters"));
+
+    // The chart renders such a value as a template, whose result only Helm knows.
+    private static void Fill(Dictionary<string, string> settings, string name, string? value)
+    {
+        if (value is { Length: > 0 } && !value.Contains("{{", StringComparison.Ordinal))
+        {
+            settings.TryAdd(name, value);
+        }
+    }
 
     private static Dictionary<string, string> Lines(YamlNode? node) => node is YamlMap ? node.Values() : JavaProperties.Parse(node.Text() ?? "");
 
