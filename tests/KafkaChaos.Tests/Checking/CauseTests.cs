@@ -103,6 +103,22 @@ public sealed class CauseTests
     }
 
     [Test]
+    public void Outage_OfALeaderWithAFullDiskAndNoElection_SaysThatItKeptItsLead()
+    {
+        var story = PowerAndNetworkFaultTests.As(Fault.FillDisk, Fault.Empty);
+        story.Change<QuorumWrite>(
+            write => write.Invoked > S(20.5) && write.Invoked < S(40),
+            write => write with { Outcome = Outcome.Unknown, Version = null });
+        story.Remove<NodeProcess>();
+        story.Remove<LogLine>();
+        story.Remove<MemberRole>(role => role.At > S(20) && role.Mode == MemberMode.Leader);
+
+        Assert.That(
+            story.Find("quorum-windows").Cause,
+            Is.EqualTo("zookeeper-b-1 could not write (full disk at 20 s), but did not give up its lead."));
+    }
+
+    [Test]
     public void ANodeThatTheMachineEndedIsTheCauseOfAllThatIsInDoubt()
     {
         var story = new Story();

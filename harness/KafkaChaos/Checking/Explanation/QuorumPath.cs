@@ -177,12 +177,26 @@ internal sealed class QuorumPath(Trial trial, TimeSpan at, TimeSpan? wait = null
             return null;
         }
 
-        var text = $"{full.Node} {full.Words}, but still voted. Each leader that it elected then waited for it in vain.";
-        return new(BlockerKind.Broken, text, full)
+        var (rest, briefRest) = KeptLead(full.Faults[0])
+            ? ("did not give up its lead.", "did not give up its lead.")
+            : ("still voted. Each leader that it elected then waited for it in vain.",
+                "still voted, so each new leader waited for it in vain.");
+        return new(BlockerKind.Broken, $"{full.Node} {full.Words}, but {rest}", full)
         {
-            Briefs = [$"{full.Node} {full.Brief}, but still voted, so each new leader waited for it in vain."],
+            Briefs = [$"{full.Node} {full.Brief}, but {briefRest}"],
             Remedy = () => Change.InWords(Remedies.FreeVoterDisk(full.Node)),
         };
+    }
+
+    // A server that wins an election logs that, even if no poll ever sees it lead.
+    private bool KeptLead(NodeFault fault)
+    {
+        var won = trial.History.Of<LogLine>().Where(line => line.Sign == LogSign.ElectionWon).Select(line => line.At);
+        var seen = trial.History.Of<MemberRole>()
+            .Where(role => role.Mode == MemberMode.Leader && role.Node != fault.Node)
+            .Select(role => role.At);
+        return _timeline.LeaderAt(fault.Request.At)?.Node == fault.Node
+            && !won.Concat(seen).Any(time => time > fault.Span.From && time < fault.Span.To);
     }
 
     private Blocker? Elections()
