@@ -22,7 +22,10 @@ internal sealed class RunUpgrade : RunSubcommand
         Description = "What restarts the nodes: kafka (you), strimzi or msk. Without it, the topology tells.",
     };
 
-    private readonly Option<bool> _noFinalize = UpgradeOptions.NoFinalize();
+    private readonly Option<bool> _noFinalize = new(UpgradeGoal.NoFinalize)
+    {
+        Description = "Leave out the last stage, which raises the metadata version and may make the quorum dynamic.",
+    };
 
     public RunUpgrade()
         : base(

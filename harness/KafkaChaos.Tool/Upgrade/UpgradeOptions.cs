@@ -20,10 +20,13 @@ internal sealed class UpgradeOptions
 
     private readonly Option<bool> _mustBeReady = new("--must-be-ready")
     {
-        Description = "With --to: exit with 1 if the cluster is not ready, and with 2 if that is unknown.",
+        Description = "With --to: exit with 1 if not ready, and with 2 if that is unknown.",
     };
 
-    private readonly Option<bool> _noFinalize = NoFinalize("With --to: leave");
+    private readonly Option<bool> _noFinalize = new(UpgradeGoal.NoFinalize)
+    {
+        Description = "With --to: leave out the stage that raises the metadata version.",
+    };
 
     /// <param name="verb">Gets the options.</param>
     /// <param name="others">What speaks of losses, and so of no upgrade.</param>
@@ -51,11 +54,6 @@ internal sealed class UpgradeOptions
             }
         });
     }
-
-    public static Option<bool> NoFinalize(string start = "Leave") => new(UpgradeGoal.NoFinalize)
-    {
-        Description = $"{start} out the last stage, which raises the metadata version and may make the quorum dynamic.",
-    };
 
     /// <returns>Whether an upgrade was asked for.</returns>
     public bool Asks(ParseResult parsed) => parsed.GetValue(_to) is not null;
