@@ -35,7 +35,7 @@ internal sealed class InstalledTool : IDisposable
         var installed = new InstalledTool(checkout);
         try
         {
-            await installed.DotnetAsync("pack", Path.Combine(checkout, "KafkaChaos.sln"), "--no-build", "-c", Configuration, "-o", installed.Packages);
+            await installed.DotnetAsync("pack", Path.Combine(checkout, "harness"), "--no-build", "-c", Configuration, "-o", installed.Packages);
             await installed.DotnetAsync("tool", "install", "KafkaChaos.Tool", "--tool-path", installed.Tools, "--source", installed.Packages);
             return installed;
         }

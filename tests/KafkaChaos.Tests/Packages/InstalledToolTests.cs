@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Xml.Linq;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Packages;
@@ -43,5 +44,39 @@ public sealed class InstalledToolTests
         var resolved = File.ReadAllText(Path.Combine(Repository.Root, "harness", "KafkaChaos", "obj", "project.assets.json"));
         var standIn = !resolved.Contains("\"ZooKeeperNetEx/3.4.12.4\"", StringComparison.Ordinal);
         Assert.That(Directory.GetFiles(_tool.Packages, "zookeepernetex.*").Length, Is.EqualTo(standIn ? 1 : 0));
+    }
+
+    [TestCase("KafkaChaos")]
+    [TestCase("KafkaChaos.NUnit")]
+    [TestCase("KafkaChaos.Tool")]
+    public void Package_InAFeed_HasADescriptionTagsAndAReadme(string name)
+    {
+        var metadata = ReadPacked(name, $"{name}.nuspec").Root!.Elements().First().Elements()
+            .ToDictionary(element => element.Name.LocalName, element => element.Value);
+
+        Assert.That(metadata["description"], Does.Contain("Kafka").And.Contain("ZooKeeper"));
+        Assert.That(metadata["tags"].Split(' '), Has.Member("kafka"));
+        Assert.That(metadata["readme"], Is.EqualTo("README.md"));
+    }
+
+    [TestCase("KafkaChaos", "M:KafkaChaos.TestCluster.Track``2(Confluent.Kafka.IProducer{``0,``1})", true)]
+    [TestCase("KafkaChaos", "P:KafkaChaos.NodeSnapshot.Name", true)]
+    [TestCase("KafkaChaos", "T:KafkaChaos.Model.FaultOptions.Isolation", true)]
+    [TestCase("KafkaChaos", "P:KafkaChaos.TestCluster.OnReset", false)]
+    [TestCase("KafkaChaos", "T:KafkaChaos.WorkerOrder", false)]
+    [TestCase("KafkaChaos.NUnit", "P:KafkaChaos.ClusterFixture.Cluster", true)]
+    [TestCase("KafkaChaos.NUnit", "T:KafkaChaos.Proof", false)]
+    public void Documentation_InAPackage_HasOnlyWhatProgramsCanSee(string package, string member, bool isVisible)
+    {
+        var members = ReadPacked(package, $"lib/net10.0/{package}.xml").Descendants("member");
+
+        Assert.That(members.Any(documented => (string?)documented.Attribute("name") == member), Is.EqualTo(isVisible));
+    }
+
+    private XDocument ReadPacked(string package, string file)
+    {
+        using var archive = ZipFile.OpenRead(Directory.GetFiles(_tool.Packages, $"{package}.?.*.nupkg").Single());
+        using var content = archive.GetEntry(file)!.Open();
+        return XDocument.Load(content);
     }
 }

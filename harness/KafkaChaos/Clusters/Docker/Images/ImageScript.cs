@@ -14,12 +14,24 @@ internal static class ImageScript
     /// <returns>Whether there is an image, and what the script said: last the image's name.</returns>
     public static async Task<(bool Done, string Output)> RunAsync(DockerEndpoint endpoint, string? home, Action begins, IReadOnlyList<string> arguments, CancellationToken token)
     {
-        var script = home is null ? null : Path.Combine(home, "offline", "images", "build");
-        if (script is null || !File.Exists(script))
+        if (home is not null && Path.Combine(home, "offline", "images", "build") is var script && File.Exists(script))
         {
-            return (false, "offline/images/build is not at hand");
+            return await RunScriptAsync(script, endpoint, begins, arguments, token);
         }
 
+        // In the tool's container, the user's machine does the builds.
+        if (ToolImage.IsThis || Distributions.Of(home: null).Folder is null)
+        {
+            return (false, $"nothing is built here unless {Distributions.Variable} is set");
+        }
+
+        using var embedded = new EmbeddedImageScripts();
+        return await RunScriptAsync(embedded.Build, endpoint, begins, arguments, token);
+    }
+
+    private static async Task<(bool Done, string Output)> RunScriptAsync(
+        string script, DockerEndpoint endpoint, Action begins, IReadOnlyList<string> arguments, CancellationToken token)
+    {
         begins();
         var build = Cli.Wrap("bash").WithArguments([script, .. arguments])
             .WithEnvironmentVariables(variables => variables.Set(endpoint.Variable.Name, endpoint.Variable.Value))
