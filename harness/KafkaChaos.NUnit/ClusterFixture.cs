@@ -18,6 +18,8 @@ namespace KafkaChaos;
 [SuppressMessage("Design", "CA1001", Justification = "The semaphore holds only memory, and the teardown ends the cluster.")]
 public abstract class ClusterFixture(TestLayout layout)
 {
+    private readonly TestLayout _layout = layout ?? throw new ArgumentNullException(nameof(layout));
+    private readonly CutReview _cuts = new();
     private readonly SemaphoreSlim _turn = new(1);
     private readonly ConcurrentQueue<Judgement> _results = [];
     private readonly List<string> _tests = [];
@@ -65,6 +67,7 @@ public abstract class ClusterFixture(TestLayout layout)
 
         _heldResults?.Hold(TestExecutionContext.CurrentContext.CurrentTest);
         await RequireClusterAsync();
+        await Cluster.BeginTestAsync();
         _tests.Add(TestContext.CurrentContext.Test.Name);
         _isUsed = true;
     }
@@ -97,7 +100,7 @@ public abstract class ClusterFixture(TestLayout layout)
     {
         try
         {
-            await (cluster is { HasStepsSinceReset: true, HasEnded: false } ? cluster.ResetAsync() : Task.CompletedTask);
+            await (cluster is { NeedsReset: true, HasEnded: false } ? cluster.ResetAsync() : Task.CompletedTask);
             return null;
         }
         catch (EnvironmentException unrecovered)
@@ -114,7 +117,7 @@ public abstract class ClusterFixture(TestLayout layout)
     {
         try
         {
-            _cluster ??= await TestCluster.StartAsync(layout, Options);
+            _cluster ??= await TestCluster.StartAsync(_layout, Options);
         }
         catch (EnvironmentException missing) when (MaySkip && missing.Unavailable is { } unavailable)
         {
@@ -150,12 +153,12 @@ public abstract class ClusterFixture(TestLayout layout)
         }
 
         var worst = _results.MaxBy(run => (run.Verdict, run.ExpectedDamage is not null));
-        var hasClusterFailed = !ExpectsDamage && objection is not null;
-        var isGreen = !hasClusterFailed && TestContext.CurrentContext.Result.Outcome.Status == TestStatus.Passed;
+        var failure = _cuts.Review(_results) ?? (ExpectsDamage ? null : objection);
+        var isGreen = failure is null && TestContext.CurrentContext.Result.Outcome.Status == TestStatus.Passed;
         _areAllGreen &= isGreen;
-        if (hasClusterFailed)
+        if (failure is not null)
         {
-            throw Failure(objection!, worst!);
+            throw Failure(failure, worst!);
         }
 
         // A constraint that failed has the result in its message already.

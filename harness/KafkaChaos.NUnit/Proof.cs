@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using KafkaChaos.Checking;
 
 namespace KafkaChaos;
@@ -65,8 +66,21 @@ internal sealed record Proof(bool Holds, string Seen)
         return Tested(run, Availability.Property, proof);
     }
 
-    public static Proof OfRecords(Judgement run) =>
-        Tested(run, Lost.Property, new(run.Records.Lost == 0, $"{run.Records}"));
+    public static Proof OfRecords(Judgement run)
+    {
+        var proof = new Proof(run.Records.Lost == 0, $"{run.Records}");
+        var check = run.Trial!.Scenario.Load is null ? TrackedRecords.Property : Lost.Property;
+        return Tested(run, check, proof, TrackedRecords.Of(run.Trial).Topics);
+    }
+
+    public static Proof OfTrackedOrder(Judgement run)
+    {
+        var tracked = run.Trial is { } trial ? TrackedRecords.Of(trial) : null;
+        Require(tracked is { Reads.Count: > 0 }, "No record of a tracked producer was acknowledged. See Cluster.Track.");
+        var seen = $"Lost = {tracked.Lost}, Duplicated = {tracked.Duplicated}, Reordered = {tracked.Reordered}";
+        var proof = new Proof(tracked is { Lost: 0, Duplicated: 0, Reordered: 0 }, seen);
+        return AtRisk(run, TrackedRecords.Property, Conclusive(run, proof, TrackedRecords.Property));
+    }
 
     public static Proof OfNoDamage(Judgement run)
     {
@@ -112,21 +126,24 @@ internal sealed record Proof(bool Holds, string Seen)
         return proof;
     }
 
+    private static Proof Tested(Judgement run, string check, Proof proof, params IEnumerable<string> measuredTopics) =>
+        OfAllTopics(run, AtRisk(run, check, proof), measuredTopics);
+
     // Good news counts only if something was at risk.
-    private static Proof Tested(Judgement run, string check, Proof proof)
+    private static Proof AtRisk(Judgement run, string check, Proof proof)
     {
         var findings = run.Findings.Where(finding => finding.Property == check).ToList();
         var reason = findings.FirstOrDefault()?.Statement ?? "No fault put it at risk.";
         Require(!proof.Holds || findings.Exists(finding => !finding.NotTested), reason);
-        return OfAllTopics(run, proof);
+        return proof;
     }
 
-    private static Proof OfAllTopics(Judgement run, Proof proof) =>
-        proof.Holds && run.Trial is { } trial && Unwritten.StoppedWithoutTwin(trial) is { } stopped
+    private static Proof OfAllTopics(Judgement run, Proof proof, params IEnumerable<string> measuredTopics) =>
+        proof.Holds && run.Trial is { } trial && Unwritten.StoppedWithoutTwin(trial, measuredTopics) is { } stopped
             ? throw new InvalidOperationException(stopped)
             : proof;
 
-    private static void Require(bool isShown, string otherwise)
+    private static void Require([DoesNotReturnIf(false)] bool isShown, string otherwise)
     {
         if (!isShown)
         {

@@ -36,8 +36,13 @@ public sealed class Proves : Constraint
     /// <summary>No producer of the load needed an undo, or waited for longer than an ordinary failover takes.</summary>
     public static Proves ProducersContinued => new("producers went on", run => Proof.OfProducers(run, limit: null));
 
-    /// <summary>Every acknowledged record of the load was read back.</summary>
+    /// <summary>Every acknowledged record of KafkaChaos's own load, and of tracked producers, was read back.</summary>
+    /// <remarks>Your own records count only if you send them through <see cref="TestCluster.Track"/>.</remarks>
     public static Proves NoRecordLost => new("no acknowledged record was lost", Proof.OfRecords);
+
+    /// <summary>Every acknowledged record of each tracked producer is in its partition once, in the order of the sends.</summary>
+    /// <remarks>See <see cref="TestCluster.Track"/>.</remarks>
+    public static Proves TrackedRecordsInOrder => new("tracked records are there once and in order", Proof.OfTrackedOrder);
 
     /// <summary>Every check passed, and there was no outage or loss, not even a predicted one.</summary>
     public static Proves NoDamage => new("a pass without damage", Proof.OfNoDamage);

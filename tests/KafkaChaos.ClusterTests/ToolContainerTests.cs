@@ -250,10 +250,10 @@ public sealed class ToolContainerTests : ClusterTest
         // Its producer also has to get through TLS, whose certificates must fit the relay's address.
         project.AddSample("docs/library.md", "OwnClientTests");
         const string Tests = "Name~Session_|Name~_IsCutOff_|Name~Producer_ZoneLosesPower|Name~FourVoters"
-            + "|FullyQualifiedName~OwnClientTests";
+            + "|FullyQualifiedName~OwnClientTests|FullyQualifiedName~OwnWorkloadTests";
         var output = await project.ShellAsync($"{string.Join(' ', variables)} dotnet test --filter '{Tests}'");
 
-        Assert.That(output, Does.Match(@"Passed:\s+6, Skipped:\s+0"));
+        Assert.That(output, Does.Match(@"Passed:\s+10, Skipped:\s+0"));
         Assert.That(Directory.GetFiles(Runs, "verdict.json", SearchOption.AllDirectories), Has.Some.Contains("/kafkachaos-tool-"));
         Assert.That(await LeftOnAsync(engine), Is.Empty);
 

@@ -110,6 +110,8 @@ namespace KafkaChaos.Histories;
 [JsonDerivedType(typeof(TopicTruncated), "topic-truncated")]
 [JsonDerivedType(typeof(TopicsWatched), "topics-watched")]
 [JsonDerivedType(typeof(TwinsMissing), "twins-missing")]
+[JsonDerivedType(typeof(ConnectionCut), "connection-cut")]
+[JsonDerivedType(typeof(TrackedRecordsRead), "tracked-read")]
 [JsonDerivedType(typeof(ReplicaComparisonBegan), "replica-comparison")]
 [JsonDerivedType(typeof(ReplicaLog), "replica-log")]
 [JsonDerivedType(typeof(ReplicaLogsMissing), "replica-logs-missing")]

@@ -16,6 +16,9 @@ public abstract record Condition
     /// <summary>Every node serves.</summary>
     public sealed record EveryNodeServes : Condition;
 
+    /// <summary>A test's own consumer group has settled with so many members. No scenario can name this.</summary>
+    internal sealed record GroupSize(string Group, int Members) : Condition;
+
     /// <summary>Every partition and the quorum took a write since the last fault or undo.</summary>
     public sealed record WritesSucceed : Condition;
 

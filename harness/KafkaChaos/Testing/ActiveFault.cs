@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using KafkaChaos.Clusters;
 using KafkaChaos.Runs;
 
@@ -9,6 +10,7 @@ public sealed class ActiveFault : IAsyncDisposable
     private readonly TestCluster _cluster;
     private readonly string _description;
     private readonly Func<bool, WorkerOrder> _undo;
+    private readonly Stopwatch _age = Stopwatch.StartNew();
 
     /// <param name="cluster">Has the fault.</param>
     /// <param name="description">For people.</param>
@@ -29,6 +31,21 @@ public sealed class ActiveFault : IAsyncDisposable
     /// <exception cref="ScenarioException">Another fault must be undone first. Nothing was done.</exception>
     /// <exception cref="EnvironmentException">A node didn't get ready, so the run can't pass.</exception>
     public Task UndoAsync(CancellationToken token = default) => _cluster.UndoAsync(_undo(false), token);
+
+    /// <summary>Holds the fault or cut for a time, and then calls <see cref="UndoAsync"/>.</summary>
+    /// <param name="length">The least time that it lasts, from when it took effect.</param>
+    /// <param name="token">Ends the wait.</param>
+    /// <inheritdoc cref="UndoAsync" path="/exception"/>
+    public async Task UndoAfterAsync(TimeSpan length, CancellationToken token = default)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(length, TimeSpan.Zero);
+        if (length - _age.Elapsed is { Ticks: > 0 } rest)
+        {
+            await Task.Delay(rest, token);
+        }
+
+        await UndoAsync(token);
+    }
 
     /// <summary>Undoes the fault at once, for an outage that must be shorter than a timeout.</summary>
     /// <remarks>If that cuts the failover short, the results are inconclusive.</remarks>

@@ -33,6 +33,17 @@ public sealed partial class TestCluster
     public Task<ActiveFault> IsolateAsync(Target target, CancellationToken token = default) =>
         BreakAsync(Fault.Isolate, target, token);
 
+    /// <summary>Drops all packets between these nodes and some others. Both still reach the rest, and all clients.</summary>
+    /// <param name="target">One side, such as <c>The.LeaderOf("orders", 0)</c>.</param>
+    /// <param name="others">The other side, such as <c>The.FollowersOf("orders", 0)</c> or <c>The.Zone("c")</c>.</param>
+    /// <param name="token">Ends the wait, but not the step.</param>
+    /// <inheritdoc cref="BreakAsync(Fault, Target, CancellationToken)" path="/*[self::returns or self::exception]"/>
+    public Task<ActiveFault> IsolateFromAsync(Target target, Target others, CancellationToken token = default)
+    {
+        ArgumentNullException.ThrowIfNull(others);
+        return BreakAsync(Fault.Isolate, target, new FaultOptions.Isolation(default, Direction.Both) { Others = others }, token);
+    }
+
     /// <summary>Delays every packet that these nodes receive.</summary>
     /// <inheritdoc cref="BreakAsync(Fault, Target, CancellationToken)"/>
     public Task<ActiveFault> SlowDownAsync(Target target, TimeSpan delay, CancellationToken token = default) =>
@@ -59,7 +70,7 @@ public sealed partial class TestCluster
         var order = new WorkerOrder.Take(StepText.Of(new Step(null, TimeSpan.Zero, fault, target) { Options = options }));
 
         // These come first, because the step goes on if its wait is canceled.
-        HasStepsSinceReset = true;
+        NeedsReset = true;
         IsChangedForGood |= fault is Fault.Upgrade or Fault.Downgrade or Fault.Migrate or Fault.Finalize
             || fault.ChangesMembers()
             || options is FaultOptions.Replacement { Settings: not null };
@@ -73,7 +84,7 @@ public sealed partial class TestCluster
     /// <summary>Restarts nodes one at a time, each once the cluster is healthy again.</summary>
     /// <inheritdoc cref="BreakAsync(Fault, Target, CancellationToken)" path="/*[not(self::returns)]"/>
     public Task RestartAsync(Target target, CancellationToken token = default) =>
-        RollAsync(Fault.Restart, target, release: null, token);
+        RollAsync(Fault.Restart, Guard.NotNull(target), release: null, token);
 
     /// <summary>Upgrades nodes one at a time, each on its own disk, and once the cluster is healthy again.</summary>
     /// <param name="version">One of <see cref="TestLayoutBuilder.WithUpgrade"/>, such as <c>zookeeper:3.9.4</c>.</param>
@@ -83,12 +94,12 @@ public sealed partial class TestCluster
     /// <exception cref="InvalidOperationException">The layout doesn't name that version.</exception>
     /// <exception cref="EnvironmentException">A node didn't get ready, so the run can't pass.</exception>
     public Task UpgradeAsync(string version, Target? target = null, CancellationToken token = default) =>
-        RollAsync(Fault.Upgrade, target, VersionWord.Read(version), token);
+        RollAsync(Fault.Upgrade, target, ReleaseOf(version), token);
 
     /// <summary>Rolls nodes back to an older version, such as the layout's own, in the way of an upgrade.</summary>
     /// <inheritdoc cref="UpgradeAsync"/>
     public Task DowngradeAsync(string version, Target? target = null, CancellationToken token = default) =>
-        RollAsync(Fault.Downgrade, target, VersionWord.Read(version), token);
+        RollAsync(Fault.Downgrade, target, ReleaseOf(version), token);
 
     /// <summary>Injects a fault, or undoes one at once. After an undo, the nodes are ready again when it returns.</summary>
     /// <param name="fault">One that the cluster is made for, or its undo, such as <see cref="Fault.PowerOn"/>.</param>
@@ -120,10 +131,12 @@ public sealed partial class TestCluster
 
     internal async Task<ActiveFault> CutAsync(int connection, CancellationToken token)
     {
-        HasStepsSinceReset = true;
+        NeedsReset = true;
         var answer = await ChangeAsync(new WorkerOrder.Cut(connection), "A connection couldn't be cut.", token);
         return new(this, $"isolation of connection {connection}", [], _ => new WorkerOrder.Heal(answer.Step));
     }
+
+    private static Release ReleaseOf(string version) => VersionWord.Read(Guard.NotNull(version));
 
     private Task<ActiveFault> RollAsync(Fault fault, Target? target, Release? release, CancellationToken token)
     {

@@ -32,9 +32,13 @@ public sealed partial class TestCluster
     /// <exception cref="TimeoutException">It didn't hold in time. The message says what was seen last.</exception>
     public async Task WaitAsync(Condition until, TimeSpan? within = null, CancellationToken token = default)
     {
+        ArgumentNullException.ThrowIfNull(until);
         RequireRunning();
-        var request = YamlText.Map([("when", StepText.Word(until)), ("within", StepText.Duration(within ?? DefaultTimeout))]);
-        var answer = await _worker.AskAsync<StepAnswer>(new WorkerOrder.WaitFor(request), token);
+        var timeout = within ?? DefaultTimeout;
+        WorkerOrder order = until is Condition.GroupSize size
+            ? new WorkerOrder.WaitForGroup(size, timeout)
+            : new WorkerOrder.WaitFor(YamlText.Map([("when", StepText.Word(until)), ("within", StepText.Duration(timeout))]));
+        var answer = await _worker.AskAsync<StepAnswer>(order, token);
         if (answer.Outcome == StepOutcome.Impossible)
         {
             throw new TimeoutException(Planning.Names.Sentence(answer.Error!));
@@ -56,6 +60,7 @@ public sealed partial class TestCluster
         [CallerArgumentExpression(nameof(until))] string description = "a state",
         CancellationToken token = default)
     {
+        ArgumentNullException.ThrowIfNull(until);
         var (timeout, waited) = (within ?? DefaultTimeout, Stopwatch.StartNew());
         while (true)
         {
@@ -87,6 +92,7 @@ public sealed partial class TestCluster
     public async Task<string> WaitForNewLeaderAsync(
         Target role, string? formerLeader, TimeSpan? within = null, CancellationToken token = default)
     {
+        ArgumentNullException.ThrowIfNull(role);
         if (!_layout.Topology.Nodes.Any(node => node.Name == formerLeader))
         {
             throw new ArgumentException($"The layout has no node \"{formerLeader}\".", nameof(formerLeader));

@@ -1,3 +1,4 @@
+using Confluent.Kafka;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
@@ -14,9 +15,12 @@ namespace KafkaChaos;
 /// </remarks>
 public sealed partial class TestCluster : IAsyncDisposable
 {
+    private const string NotRecovered = "The cluster didn't recover.";
+
     private readonly TestLayout _layout;
     private readonly SessionFaults _faults;
     private readonly WorkerClient _worker;
+    private readonly AcknowledgedRecords _acknowledged = new();
     private SessionAddresses _addresses;
     private int _resets;
     private int _stepsUnderWay;
@@ -50,7 +54,8 @@ public sealed partial class TestCluster : IAsyncDisposable
     /// <summary>Gets each result of <see cref="ResetAsync"/>.</summary>
     internal Action<Judgement>? OnReset { get; set; }
 
-    internal bool HasStepsSinceReset { get; private set; }
+    /// <summary>Whether there were steps, cuts or tracked records since the last reset.</summary>
+    internal bool NeedsReset { get => field || _acknowledged.HasNew; private set; }
 
     /// <summary>It goes on even if nobody awaits it, and would then undo the faults of whoever comes next.</summary>
     internal Task LastReset { get; private set; } = Task.CompletedTask;
@@ -75,6 +80,7 @@ public sealed partial class TestCluster : IAsyncDisposable
     public static Task<TestCluster> StartAsync(TestLayout layout, TestClusterOptions options, CancellationToken token = default)
     {
         ArgumentNullException.ThrowIfNull(layout);
+        ArgumentNullException.ThrowIfNull(options);
         var hasUpgrades = layout.Upgrades.Count + options.Releases.Count > 0;
         Fault[] ofUpgrades = hasUpgrades ? [Fault.Upgrade, Fault.Downgrade, Fault.Finalize] : [];
 
@@ -98,8 +104,24 @@ public sealed partial class TestCluster : IAsyncDisposable
     /// <param name="options">What differs from the defaults.</param>
     /// <param name="token">Ends the start, and removes what there is of the cluster.</param>
     public static async Task<TestCluster> StartAsync(
-        string path, IReadOnlyList<Fault> faults, TestClusterOptions options, CancellationToken token = default) =>
-        await LaunchAsync(TestLayout.Named(path), new(faults, [], []), LoadTopic.ThreeReplicas, options, token);
+        string path, IReadOnlyList<Fault> faults, TestClusterOptions options, CancellationToken token = default)
+    {
+        ArgumentNullException.ThrowIfNull(path);
+        ArgumentNullException.ThrowIfNull(faults);
+        ArgumentNullException.ThrowIfNull(options);
+        return await LaunchAsync(TestLayout.Named(path), new(faults, [], []), LoadTopic.ThreeReplicas, options, token);
+    }
+
+    /// <summary>Has the records of your own producer checked: each reset reads back what Kafka acknowledged to it.</summary>
+    /// <remarks>Each record gets the header <c>kafkachaos-id</c>. A lost one fails the verdict.</remarks>
+    /// <param name="producer">Of this cluster, with delivery reports, as by default.</param>
+    /// <returns>The producer to send with. Disposing it disposes yours.</returns>
+    public IProducer<TKey, TValue> Track<TKey, TValue>(IProducer<TKey, TValue> producer)
+    {
+        ArgumentNullException.ThrowIfNull(producer);
+        RequireRunning();
+        return TrackedProducer<TKey, TValue>.Around(producer, _acknowledged);
+    }
 
     /// <summary>Makes the cluster healthy again, and judges what happened since the last reset.</summary>
     /// <remarks>
@@ -136,6 +158,12 @@ public sealed partial class TestCluster : IAsyncDisposable
     public async Task<Judgement> JudgeAsync(CancellationToken token = default)
     {
         ObjectDisposedException.ThrowIf(_isDisposed && !_isJudged, this);
+        if (!HasEnded)
+        {
+            // The verdict tells why the cluster didn't recover.
+            await ReadTrackedAsync(token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
         _isJudged = true;
         _worker.Tell(new WorkerOrder.End(WantsVerdict: true));
         return await _worker.JudgeAsync(token);
@@ -157,6 +185,10 @@ public sealed partial class TestCluster : IAsyncDisposable
         // Whoever waited for the run was told what became of it.
         await _worker.Ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
+
+    /// <summary>Another test of a fixture begins. If the run is over, that test's first call says so.</summary>
+    internal Task BeginTestAsync() =>
+        Task.WhenAny(_worker.AskAsync<StepAnswer>(new WorkerOrder.BeginTest(), CancellationToken.None));
 
     private static async Task<TestCluster> LaunchAsync(
         TestLayout layout, SessionFaults faults, LoadTopic load, TestClusterOptions options, CancellationToken token)
@@ -191,12 +223,27 @@ public sealed partial class TestCluster : IAsyncDisposable
     private async Task<Judgement> ResetAfterAsync(Task earlier)
     {
         await earlier.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        HasStepsSinceReset = false;
-        var answer = await ChangeAsync(new WorkerOrder.Reset(), "The cluster didn't recover.", CancellationToken.None);
+        NeedsReset = false;
+        await ReadTrackedAsync(CancellationToken.None);
+        var answer = await ChangeAsync(new WorkerOrder.Reset(), NotRecovered, CancellationToken.None);
         var judgement = await JudgeExcerptAsync(answer.Excerpt!, ++_resets);
         OnReset?.Invoke(judgement);
         await NoteLeadersAnewAsync(CancellationToken.None);
         return judgement;
+    }
+
+    private async Task ReadTrackedAsync(CancellationToken token)
+    {
+        if (!_acknowledged.HasProducers)
+        {
+            return;
+        }
+
+        Task recovery = ChangeAsync(new WorkerOrder.Recover(), NotRecovered, token);
+        await recovery.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var read = new WorkerOrder.ReadTracked(_acknowledged.TakeNew(), recovery.IsCompletedSuccessfully);
+        await ChangeAsync(read, "Your records couldn't be read.", token);
+        await recovery;
     }
 
     // It is read back from its files, so that `check` has the very same evidence.

@@ -23,6 +23,9 @@ public sealed class TestConnection
     /// For Kafka, this also cuts the cluster's other connections. Clients of <see cref="TestCluster.Bootstrap"/> go on.
     /// </remarks>
     /// <param name="token">Ends the wait.</param>
-    /// <returns>A handle without nodes, which heals the cut at once. So does a reset.</returns>
+    /// <returns>
+    /// A handle without nodes. Its undo heals the cut at once, and so does a reset. So first wait for your client or a
+    /// condition, or call <see cref="ActiveFault.UndoAfterAsync"/>.
+    /// </returns>
     public Task<ActiveFault> IsolateAsync(CancellationToken token = default) => _cluster.CutAsync(_addresses.Number, token);
 }

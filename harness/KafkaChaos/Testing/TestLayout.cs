@@ -55,13 +55,14 @@ public sealed class TestLayout
 
     /// <summary>Reads the text of a topology file, which can say more than the builder.</summary>
     /// <exception cref="ScenarioException">It is wrong. The exception lists every problem.</exception>
-    public static TestLayout Parse(string yaml) => new(new SourceFile(DefaultName, yaml));
+    public static TestLayout Parse(string yaml) => new(new SourceFile(DefaultName, Guard.NotNull(yaml)));
 
     /// <summary>Asks the planner what survives the loss of some nodes. It needs no Docker.</summary>
     /// <param name="lost">Such as <c>The.Site("east")</c>. For a role, the worst node that could have it counts.</param>
     /// <exception cref="ScenarioException">The layout has no such nodes.</exception>
     public LossForecast Predict(Target lost)
     {
+        ArgumentNullException.ThrowIfNull(lost);
         var read = _draft.With([new Step(null, TimeSpan.Zero, Fault.Kill, lost)]);
         var errors = read.Problems.Where(problem => problem.Severity == Severity.Error);
         var step = read.Scenario?.Steps[0]

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using static KafkaChaos.Guard;
 using static KafkaChaos.Scenarios.YamlEdit;
 
 namespace KafkaChaos;
@@ -20,7 +21,7 @@ public sealed class TestLayoutBuilder
     public TestLayoutBuilder() => _parts = new(TestLayout.DefaultName, Map(null));
 
     /// <summary>Begins with another layout, such as a built-in one that needs your topic.</summary>
-    public TestLayoutBuilder(TestLayout layout) => _parts = new($"{layout}", Map(ValueOf(layout.Yaml, "topology")))
+    public TestLayoutBuilder(TestLayout layout) => _parts = new($"{NotNull(layout)}", Map(ValueOf(layout.Yaml, "topology")))
     {
         Places = [.. layout.Topology.Zones],
         Upgrades = [.. layout.Upgrades],
@@ -29,7 +30,7 @@ public sealed class TestLayoutBuilder
     private TestLayoutBuilder(Parts parts) => _parts = parts;
 
     /// <summary>Names the layout, for test runners, results and run folders.</summary>
-    public TestLayoutBuilder WithName(string name) => new(_parts with { Name = name });
+    public TestLayoutBuilder WithName(string name) => new(_parts with { Name = NotNull(name) });
 
     /// <summary>Adds a zone, or replaces the one of that name.</summary>
     /// <remarks>Its nodes are named like <c>kafka-a-1</c>, <c>zookeeper-a-1</c> or <c>combined-a-1</c>.</remarks>
@@ -43,13 +44,13 @@ public sealed class TestLayoutBuilder
         string name, string? site = null, int voters = 0, int brokers = 0, int observers = 0, int combined = 0) =>
         new(_parts with
         {
-            Places = _parts.Places.RemoveAll(zone => zone.Name == name).Add(new(name, site ?? name)),
+            Places = _parts.Places.RemoveAll(zone => zone.Name == name).Add(new(NotNull(name), site ?? name)),
             Zones = _parts.Zones.RemoveAll(zone => zone.Name == name).Add(new(name, voters, brokers, observers, combined)),
         });
 
     /// <summary>Adds a topic whose replicas Kafka places. A cluster creates no topic on first use.</summary>
     public TestLayoutBuilder WithTopic(string name, int partitions, int replicas, int minInSyncReplicas) =>
-        With(DraftLoad.Write(new(name, partitions, replicas, minInSyncReplicas)), "topics", name);
+        With(DraftLoad.Write(new(NotNull(name), partitions, replicas, minInSyncReplicas)), "topics", name);
 
     /// <summary>Adds a topic whose replicas you place.</summary>
     /// <param name="name">The topic's name.</param>
@@ -57,39 +58,41 @@ public sealed class TestLayoutBuilder
     /// <param name="minInSyncReplicas">Its <c>min.insync.replicas</c>.</param>
     public TestLayoutBuilder WithTopic(string name, IReadOnlyList<IReadOnlyList<string>> placement, int minInSyncReplicas)
     {
-        var topic = DraftLoad.Write(new(name, 0, 0, minInSyncReplicas) { Placement = placement });
+        var topic = DraftLoad.Write(new(NotNull(name), 0, 0, minInSyncReplicas) { Placement = NotNull(placement) });
         return With(Without(topic, "partitions", "replication"), "topics", name);
     }
 
     /// <summary>Chooses Kafka's version, such as <c>4.3.1</c>. From 4.0 on, that means KRaft.</summary>
-    public TestLayoutBuilder WithKafka(string version) => With(Name(version), "kafka", "version");
+    public TestLayoutBuilder WithKafka(string version) => With(Name(NotNull(version)), "kafka", "version");
 
     /// <summary>Chooses ZooKeeper's version, such as <c>3.8.6</c>.</summary>
-    public TestLayoutBuilder WithZooKeeper(string version) => With(Name(version), "zookeeper", "version");
+    public TestLayoutBuilder WithZooKeeper(string version) => With(Name(NotNull(version)), "zookeeper", "version");
 
     /// <summary>Makes the voters KRaft controllers, also those of the layout that this one began with.</summary>
     /// <remarks>Settings for ZooKeeper are left out, but brokers keep the length of their sessions.</remarks>
     public TestLayoutBuilder WithKRaft() => With(Name("kraft"), "kafka", "metadata");
 
     /// <summary>Adds a line to <c>server.properties</c>, such as <c>zookeeper.session.timeout.ms</c>.</summary>
-    public TestLayoutBuilder WithKafkaSetting(string name, string value) => With(Name(value), "kafka", "settings", name);
+    public TestLayoutBuilder WithKafkaSetting(string name, string value) =>
+        With(Name(NotNull(value)), "kafka", "settings", NotNull(name));
 
     /// <summary>Adds a line to <c>zoo.cfg</c>, such as <c>tickTime</c>.</summary>
     public TestLayoutBuilder WithZooKeeperSetting(string name, string value) =>
-        With(Name(value), "zookeeper", "settings", name);
+        With(Name(NotNull(value)), "zookeeper", "settings", NotNull(name));
 
     /// <summary>Has brokers encrypt or authenticate. <see cref="TestCluster.Security"/> has the clients' settings.</summary>
     /// <param name="protocol"><c>SASL_SSL</c>, <c>SASL_PLAINTEXT</c>, or <c>SSL</c> with client certificates.</param>
     /// <param name="mechanism">For SASL: <c>PLAIN</c>, <c>SCRAM-SHA-256</c> or <c>SCRAM-SHA-512</c>.</param>
     public TestLayoutBuilder WithSecurity(string protocol, string? mechanism = null)
     {
-        var security = Put(Map(null), Name(protocol), "protocol");
+        var security = Put(Map(null), Name(NotNull(protocol)), "protocol");
         return With(mechanism is null ? security : Put(security, Name(mechanism), "mechanism"), "security");
     }
 
     /// <summary>Names a version for <see cref="TestCluster.UpgradeAsync"/>, whose image is fetched at the start.</summary>
     /// <param name="version">Such as <c>4.3.1</c> for Kafka, or <c>zookeeper:3.9.4</c>.</param>
-    public TestLayoutBuilder WithUpgrade(string version) => new(_parts with { Upgrades = _parts.Upgrades.Add(version) });
+    public TestLayoutBuilder WithUpgrade(string version) =>
+        new(_parts with { Upgrades = _parts.Upgrades.Add(NotNull(version)) });
 
     /// <summary>Validates the layout by the rules of a topology file.</summary>
     /// <exception cref="ScenarioException">It is wrong. The exception lists every problem, by the file's keys.</exception>

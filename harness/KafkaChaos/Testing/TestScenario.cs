@@ -45,6 +45,7 @@ public sealed class TestScenario
     /// <exception cref="ScenarioException">A file is wrong, or there is no scenario: the exception lists every problem.</exception>
     public static IReadOnlyList<TestScenario> In(string path)
     {
+        ArgumentNullException.ThrowIfNull(path);
         var input = BatchInput.Read([BesideProgram(path)]);
         return input.HasErrors
             ? throw new ScenarioException([.. input.Problems.Where(problem => problem.Severity == Severity.Error)])
@@ -59,6 +60,7 @@ public sealed class TestScenario
     /// <exception cref="EnvironmentException">This machine lacks something, or a node doesn't serve.</exception>
     public async Task<Judgement> RunAsync(string runs = "runs", TextWriter? progress = null, CancellationToken token = default)
     {
+        ArgumentNullException.ThrowIfNull(runs);
         token.ThrowIfCancellationRequested();
         ImportSnapshot.Warn(_read.TopologyFile);
         var file = new SourceFile(Path.Combine(_read.Folder, $"{_read.Required.Name}.yaml"), _read.Text);

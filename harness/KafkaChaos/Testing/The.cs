@@ -1,4 +1,5 @@
 using KafkaChaos.Model;
+using static KafkaChaos.Guard;
 
 namespace KafkaChaos;
 
@@ -13,35 +14,36 @@ public static class The
     public static Target Controller { get; } = new Target.HolderOf(Role.Controller);
 
     /// <summary>The broker that leads a partition, also of a topic that the test created.</summary>
-    public static Target LeaderOf(string topic, int partition) => new Target.LeaderOf(topic, partition);
+    public static Target LeaderOf(string topic, int partition) => new Target.LeaderOf(NotNull(topic), partition);
 
     /// <summary>The other replicas of a partition.</summary>
-    public static Target FollowersOf(string topic, int partition) => Target.Followers(topic, partition);
+    public static Target FollowersOf(string topic, int partition) => Target.Followers(NotNull(topic), partition);
 
     /// <summary>The broker that coordinates a consumer group.</summary>
-    public static Target CoordinatorOf(string groupId) => Target.GroupCoordinator(groupId);
+    public static Target CoordinatorOf(string groupId) => Target.GroupCoordinator(NotNull(groupId));
 
     /// <summary>The broker that coordinates the transactions of a producer's <c>transactional.id</c>.</summary>
-    public static Target TransactionCoordinatorOf(string transactionalId) => Target.TransactionCoordinator(transactionalId);
+    public static Target TransactionCoordinatorOf(string transactionalId) =>
+        Target.TransactionCoordinator(NotNull(transactionalId));
 
     /// <summary>Nodes by name, such as <c>kafka-a-1</c> or <c>zookeeper-c-2</c>.</summary>
-    public static Target Node(params IEnumerable<string> names) => Target.Node([.. names]);
+    public static Target Node(params IEnumerable<string> names) => Target.Node([.. NotNull(names)]);
 
     /// <summary>All nodes of some zones.</summary>
-    public static Target Zone(params IEnumerable<string> names) => Target.Zone([.. names]);
+    public static Target Zone(params IEnumerable<string> names) => Target.Zone([.. NotNull(names)]);
 
     /// <summary>All nodes of some sites.</summary>
-    public static Target Site(params IEnumerable<string> names) => Target.Site([.. names]);
+    public static Target Site(params IEnumerable<string> names) => Target.Site([.. NotNull(names)]);
 
     /// <summary>All nodes that share a zone with a target, as in <c>The.ZoneOf(The.Controller)</c>.</summary>
-    public static Target ZoneOf(Target target) => new Target.ZoneOf(target);
+    public static Target ZoneOf(Target target) => new Target.ZoneOf(NotNull(target));
 
     /// <summary>All nodes that share a site with a target.</summary>
-    public static Target SiteOf(Target target) => Target.SiteOf(target);
+    public static Target SiteOf(Target target) => Target.SiteOf(NotNull(target));
 
     /// <summary>Only the brokers and KRaft controllers of a target.</summary>
-    public static Target KafkaIn(Target target) => target with { Only = NodeKind.Kafka };
+    public static Target KafkaIn(Target target) => NotNull(target) with { Only = NodeKind.Kafka };
 
     /// <summary>Only the ZooKeeper servers of a target.</summary>
-    public static Target ZooKeeperIn(Target target) => target with { Only = NodeKind.ZooKeeper };
+    public static Target ZooKeeperIn(Target target) => NotNull(target) with { Only = NodeKind.ZooKeeper };
 }

@@ -16,4 +16,16 @@ public static class Until
 
     /// <summary>Every node is ready.</summary>
     public static Condition AllNodesReady { get; } = new Condition.EveryNodeServes();
+
+    /// <summary>A consumer group of yours has exactly so many members, and has finished its rebalance.</summary>
+    /// <remarks>
+    /// To see a group lose a member, wait for all members before the fault, and then for one fewer. The members must
+    /// call Consume meanwhile, or the rebalance doesn't end.
+    /// </remarks>
+    public static Condition GroupHasMembers(string groupId, int members)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(groupId);
+        ArgumentOutOfRangeException.ThrowIfNegative(members);
+        return new Condition.GroupSize(groupId, members);
+    }
 }

@@ -8,7 +8,7 @@ namespace KafkaChaos.Workloads;
 
 /// <summary>Where the logs of all partitions begin and end, records of open transactions included.</summary>
 /// <remarks>Who asks for committed records only would be told the end of those.</remarks>
-internal sealed class LogEnds(ClusterAccess access, Topology topology) : IDisposable
+internal sealed class LogEnds(ClusterAccess access, IReadOnlyList<TopicPartition> partitions) : IDisposable
 {
     private static readonly TimeSpan Backoff = TimeSpan.FromMilliseconds(100);
 
@@ -19,10 +19,13 @@ internal sealed class LogEnds(ClusterAccess access, Topology topology) : IDispos
         .SetLogHandler((_, _) => { })
         .Build();
 
+    public LogEnds(ClusterAccess access, Topology topology)
+        : this(access, [.. PartitionsOf.Topics(topology.Topics)])
+    {
+    }
+
     /// <summary>How long a leader is waited for.</summary>
     public static TimeSpan RequestTimeout { get; } = TimeSpan.FromSeconds(10);
-
-    private IEnumerable<TopicPartition> Partitions => PartitionsOf.Topics(topology.Topics);
 
     /// <summary>The offsets of the first records, of every partition whose leader answers within <paramref name="patience"/>.</summary>
     public Task<Dictionary<TopicPartition, long>> BeginningsAsync(TimeSpan patience, CancellationToken token) => AskAsync(OffsetSpec.Earliest(), patience, token);
@@ -41,7 +44,7 @@ internal sealed class LogEnds(ClusterAccess access, Topology topology) : IDispos
             return [];
         }
 
-        var answers = await Task.WhenAll(Partitions.Select(partition => AskAsync(partition, what, patience, token))).WaitAsync(token);
+        var answers = await Task.WhenAll(partitions.Select(partition => AskAsync(partition, what, patience, token))).WaitAsync(token);
         return answers.Where(answer => answer.Offset is not null).ToDictionary(answer => answer.Partition, answer => answer.Offset!.Value);
     }
 

@@ -145,7 +145,8 @@ internal sealed class UserPortTests(bool isLinked)
         await open.Client.SendAsync(new byte[1], cancellationToken);
         await open.Client.ReceiveAsync(new byte[1], cancellationToken);
 
-        port.Cut.IsOn = true;
+        var cut = new HeldTraffic();
+        port.Cut.Begin(cut);
         var held = AssertEchoesAsync(open, 1, cancellationToken);
         using var late = await ConnectAsync(port, cancellationToken);
         await late.Client.SendAsync(new byte[1], cancellationToken);
@@ -154,11 +155,15 @@ internal sealed class UserPortTests(bool isLinked)
         await AssertEchoesAsync(other, ManyBytes, cancellationToken);
         Assert.That(new[] { held, answer }, Has.None.Matches<Task>(task => task!.IsCompleted));
 
-        port.Cut.IsOn = false;
+        await Wait.UntilAsync("the cut to hold both", TimeSpan.FromMinutes(1), HoldsBothAsync, cancellationToken);
+        port.Cut.End(cut);
         await held;
         await Assert.ThrowsAsync<SocketException>(() => answer);
         using var next = await ConnectAsync(port, cancellationToken);
         await AssertEchoesAsync(next, 1, cancellationToken);
+        Assert.That((cut.Bytes, cut.Sockets), Is.EqualTo((1L, 1)));
+
+        Task<Look> HoldsBothAsync(CancellationToken _) => Task.FromResult(new Look(cut is { Bytes: > 0, Sockets: > 0 }, ""));
     }
 
     private static Socket Refusing()

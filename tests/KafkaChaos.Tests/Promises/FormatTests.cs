@@ -41,6 +41,7 @@ public sealed class FormatTests
     [TestCase("format-20")]
     [TestCase("format-21")]
     [TestCase("format-22")]
+    [TestCase("format-23")]
     public async Task Run_OfAnEarlierFormat_KeepsTheVerdictOfEveryFinding(string name)
     {
         var folder = Path.Combine(FirstVersion.Folder, "..", name);

@@ -57,8 +57,10 @@ internal sealed class DamageText(Trial trial)
         {
             var (clients, stalls, losses) = (ClientImpact.Of(trial), StallExplainer.Of(trial).All, LossReasons.OfAll(trial));
             var (ledger, reads) = (Ledger.Of(trial.History), FinalReads.Of(trial));
-            var prefilled = PrefilledRecords.Of(trial);
+            var (prefilled, tracked) = (PrefilledRecords.Of(trial), TrackedRecords.Of(trial));
+            var lost = losses.Records + tracked.Lost;
             var unread = ledger.Logs.Sum(log => LostRecords.Unseen(reads, log).LongCount())
+                + tracked.Unread
                 + prefilled.Where(partition => partition.Log is null).Sum(partition => partition.Fill.Records);
 
             // However many there are, the longest of each kind is among those that are kept.
@@ -68,8 +70,8 @@ internal sealed class DamageText(Trial trial)
             var change = new AdviceChooser(trial).Choose(reason?.Trail, reason?.Change);
             return new RunImpact
             {
-                AcknowledgedRecords = ledger.Acknowledged + prefilled.Sum(partition => partition.Fill.Records),
-                LostRecords = losses.Records == 0 && unread > 0 ? null : losses.Records,
+                AcknowledgedRecords = ledger.Acknowledged + tracked.Acknowledged + prefilled.Sum(partition => partition.Fill.Records),
+                LostRecords = lost == 0 && unread > 0 ? null : lost,
                 UnreadRecords = unread,
                 LongestWriteStall = clients.LongestWriteStall,
                 LongestReadStall = clients.LongestReadStall,

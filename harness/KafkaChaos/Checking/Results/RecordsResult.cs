@@ -1,7 +1,8 @@
 namespace KafkaChaos.Checking;
 
-/// <summary>What the final read found of the records that KafkaChaos's producers wrote.</summary>
+/// <summary>What the final read found of the records of KafkaChaos's producers, and of tracked ones.</summary>
 /// <remarks>
+/// A test's own records count only with <see cref="TestCluster.Track"/>, and not in the values of one step.
 /// In the result of a reset, <see cref="Acknowledged"/> counts from the cluster's start, <see cref="Lost"/> has only
 /// the losses since the previous reset, and <see cref="Duplicated"/> isn't measured.
 /// </remarks>
@@ -11,14 +12,18 @@ public sealed class RecordsResult
 
     private readonly ResultScope _scope;
     private readonly Ledger _ledger;
+    private readonly TrackedRecordsFact _tracked;
 
     internal RecordsResult(ResultScope scope)
     {
-        _scope = scope;
-        _ = scope.Trial.Scenario.Load ?? throw scope.NotMeasured(Subject, "The scenario has no load.");
-        _ledger = Ledger.Of(scope.Trial.History);
+        (_scope, _ledger, _tracked) = (scope, Ledger.Of(scope.Trial.History), TrackedRecords.Of(scope.Trial));
+        if (scope.Trial.Scenario.Load is null && _tracked.Reads.Count == 0)
+        {
+            throw scope.NotMeasured(Subject, "The scenario has no load.");
+        }
+
         var losses = LossReasons.OfAll(scope.Trial);
-        if ((scope.Step is { } step ? losses.TakenBy(step) : losses.Records) == 0)
+        if ((scope.Step is { } step ? losses.TakenBy(step) : losses.Records + _tracked.Lost) == 0)
         {
             RequireWholeRead();
         }
@@ -26,7 +31,8 @@ public sealed class RecordsResult
 
     /// <summary>How many Kafka acknowledged.</summary>
     public long Acknowledged => _scope.Step is null
-        ? _ledger.Acknowledged + PrefilledRecords.Of(_scope.Trial).Sum(partition => partition.Fill.Records)
+        ? _ledger.Acknowledged + _tracked.Acknowledged
+            + PrefilledRecords.Of(_scope.Trial).Sum(partition => partition.Fill.Records)
         : Sessions.Sum(session => session.Records.LongCount(record =>
             record.Outcome == Histories.Outcome.Ok && _scope.Includes(record.At)));
 
@@ -36,8 +42,8 @@ public sealed class RecordsResult
         get
         {
             var losses = LossReasons.OfAll(_scope.Trial);
-            return _scope.Step is not { } step ? losses.Records
-                : losses.AreAllByFaults ? losses.TakenBy(step)
+            return _scope.Step is not { } step ? losses.Records + _tracked.Lost
+                : losses.AreAllByFaults && _tracked.Lost == 0 ? losses.TakenBy(step)
                 : throw _scope.NotMeasured("the lost records", "The history doesn't show which fault took them.");
         }
     }
@@ -73,6 +79,6 @@ public sealed class RecordsResult
             where record.Copies > 1 && (_scope.Step is null || _scope.Includes(record.At))
             where !ResentBatches.Of(_scope.Trial).IsOwn(log, session, record)
             select record;
-        return duplicates.LongCount();
+        return duplicates.LongCount() + (_scope.Step is null ? _tracked.Duplicated : 0);
     }
 }

@@ -16,12 +16,18 @@ internal static class Unwritten
         return [.. idle.Select(topics => Describe(FindingText.List(topics.Select(topic => topic.Name)), topics.Key))];
     }
 
+    /// <param name="trial">Of a test.</param>
+    /// <param name="measured">The topics for which the question at hand has other evidence.</param>
     /// <returns>A sentence on the topics that a fault stopped unseen; null if there are none.</returns>
-    public static string? StoppedWithoutTwin(Trial trial) =>
-        trial.History.Of<TwinsMissing>().SelectMany(missing => missing.Topics).Distinct().ToList() is [_, ..] topics
-            ? $"A fault left {Planning.Names.Some(topics)} too few replicas to write, which no twin measured. "
+    public static string? StoppedWithoutTwin(Trial trial, params IEnumerable<string> measured)
+    {
+        var stopped = trial.History.Of<TwinsMissing>().SelectMany(missing => missing.Topics).Except(measured);
+        return stopped.Select(topic => $"\"{topic}\"").ToList() is [_, ..] topics
+            ? $"A fault left {Plurals.Agree(topics.Count, "the topic", "the topics")} {Planning.Names.Some(topics)} "
+                + "too few replicas to write, which no twin measured. "
                 + "Put such a topic into the layout as it is, or delete it before the fault."
             : null;
+    }
 
     /// <returns>What the twins leave open.</returns>
     public static IEnumerable<string> BesideTwins(Trial trial)
@@ -31,7 +37,9 @@ internal static class Unwritten
             yield return stopped;
         }
 
-        if (trial.Scenario.Topology.Topics.SelectMany(topic => topic.TwinOf).ToList() is [_, ..] twinned)
+        var tracked = TrackedRecords.Of(trial).Topics.ToList();
+        var originals = trial.Scenario.Topology.Topics.SelectMany(topic => topic.TwinOf);
+        if (originals.Where(topic => !tracked.Contains(topic)).ToList() is [_, ..] twinned)
         {
             yield return $"Your records in {Planning.Names.Some(twinned)}. KafkaChaos wrote to twins with the same replicas.";
         }

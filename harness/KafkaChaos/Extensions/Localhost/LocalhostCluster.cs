@@ -161,6 +161,11 @@ internal sealed class LocalhostCluster : IDisposable
         }
     }
 
+    /// <summary>Where the user's clients reach one node; null if they use its own address.</summary>
+    public string? AddressOf(string node) => _servers.TryGetValue(node, out var server)
+        ? $"127.0.0.1:{server.Number}"
+        : _brokers.TryGetValue(node, out var broker) ? Addresses([broker]) : null;
+
     /// <summary>Breaks off all connections, so that nothing which is still under way arrives.</summary>
     public void ResetConnections() => _taken.ForEach(port => port.ResetConnections());
 

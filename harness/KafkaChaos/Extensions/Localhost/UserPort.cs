@@ -24,7 +24,10 @@ internal sealed class UserPort : IDisposable
 
     public int Number { get; private set; }
 
-    public bool HadClient => _turn != 0;
+    /// <summary>How many sockets clients have opened to it.</summary>
+    public int Clients => Volatile.Read(ref _turn);
+
+    public bool HadClient => Clients != 0;
 
     /// <summary>Null unless its servers are brokers behind a <see cref="SaslSwitch"/>.</summary>
     public int? SaslOffset { get; set; }
@@ -89,7 +92,7 @@ internal sealed class UserPort : IDisposable
         try
         {
             // Behind a real cut, the client could not have connected. So what it sends must never arrive.
-            var servers = Cut.IsOn ? [] : await _servers.Task;
+            var servers = Cut.HoldsNewSocket() ? [] : await _servers.Task;
             using var first = await ServerChoice.ConnectAsync(servers, turn, skipsFrozen: true, ConnectTimeout);
             using var server = SaslOffset is { } offset && first is not null
                 ? await new SaslSwitch(client.ReadAsync, client.WriteAsync).ChooseAsync(first, offset)

@@ -12,7 +12,7 @@ namespace KafkaChaos.Histories;
 public static class HistoryFormat
 {
     /// <summary>What this version writes. A file without a number is of the first format.</summary>
-    public const int Version = 23;
+    public const int Version = 24;
 
     private static readonly FrozenDictionary<Type, string> Names = typeof(HistoryEvent).GetCustomAttributes<JsonDerivedTypeAttribute>()
         .ToFrozenDictionary(type => type.DerivedType, type => (string)type.TypeDiscriminator!);

@@ -34,6 +34,13 @@ internal sealed class AllTopics(RunObservers observers, NodeStates states)
     /// <summary>Whether every broker says that all replicas are in sync.</summary>
     public async Task<Look> LookInSyncAsync(CancellationToken token) => InSync(await AskAllAsync(token));
 
+    /// <summary>The answers of all brokers, one after another. Those before Kafka 2.4 give none.</summary>
+    public async Task<List<BrokerPartition>> AskAllAsync(CancellationToken token)
+    {
+        var answers = await Task.WhenAll(_cluster.Brokers.Select(broker => AskAsync(broker, RecoveryTimeout, token)));
+        return [.. answers.SelectMany(answer => answer ?? [])];
+    }
+
     private static Look InSync(List<BrokerPartition> partitions) =>
         partitions.Find(partition => partition.Replicas.Except(partition.InSync).Any()) is { } behind
             ? new(false, $"{behind.Topic}/{behind.Partition} is not fully in sync")
@@ -41,13 +48,6 @@ internal sealed class AllTopics(RunObservers observers, NodeStates states)
 
     private Task<IReadOnlyList<BrokerPartition>?> AskAsync(INode broker, TimeSpan timeout, CancellationToken token) =>
         BrokerPartitions.AskAsync(broker, _cluster.Access.Security, timeout, token);
-
-    // Brokers before Kafka 2.4 don't answer this request.
-    private async Task<List<BrokerPartition>> AskAllAsync(CancellationToken token)
-    {
-        var answers = await Task.WhenAll(_cluster.Brokers.Select(broker => AskAsync(broker, RecoveryTimeout, token)));
-        return [.. answers.SelectMany(answer => answer ?? [])];
-    }
 
     private async Task<Look> PollAsync(CancellationToken token)
     {

@@ -24,6 +24,7 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
     private readonly FailoverWait _failover;
     private readonly ExcerptCutter _excerpts;
     private readonly TwinlessTopics? _twinless;
+    private readonly TrackedReader _tracked;
 
     // This is not disposed, because a request may still come, and it holds only memory.
     private readonly CancellationTokenSource _ending = new();
@@ -40,6 +41,7 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
         _failover = new(scenario, stage.Observers);
         _excerpts = new(scenario);
         _twinless = scenario.Load is { } load ? new(load, stage, _topics) : null;
+        _tracked = new(stage.Observers);
     }
 
     /// <summary>How long <c>up</c> may last, because its history is in memory.</summary>
@@ -55,6 +57,9 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
     public Recorder Recorder => _stage.Observers.Recorder;
 
     public bool IsEnding => _ending.IsCancellationRequested || Completion.IsCompleted;
+
+    /// <summary>Whether a fault stopped an earlier test's topic. Only a reset can tell whether that counts.</summary>
+    public bool HasStoppedLeftovers => _twinless?.HasStoppedLeftovers == true;
 
     /// <summary>Ends when the cluster is removed and judged. That is before <see cref="End"/> if the run is aborted.</summary>
     public Task<RunResult> Completion { get; }
@@ -101,6 +106,21 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
         var open = _log.Open.Select(step => step with { Index = step.Index - _excerpts.EarlierSteps });
         return ClusterSnapshot.Of(_stage.Observers.Topology, _stage.Observers.State, [.. open], told);
     }
+
+    /// <summary>Another test of a fixture begins, which must not answer for the topics and records of earlier ones.</summary>
+    public Task<StepAnswer> BeginTestAsync() => OrderAsync(async token =>
+    {
+        _tracked.Forget();
+        await (_twinless?.BeginTestAsync(token) ?? Task.CompletedTask);
+        return new(StepOutcome.Done);
+    });
+
+    /// <inheritdoc cref="TrackedReader.ReadAsync" path="/*[not(@name='token')]"/>
+    public Task<StepAnswer> ReadTrackedAsync(IReadOnlyList<TrackedPartition> added, bool hasRecovered) => OrderAsync(async token =>
+    {
+        await _tracked.ReadAsync(added, hasRecovered, token);
+        return new(StepOutcome.Done);
+    });
 
     public Task<StepAnswer> TakeAsync(YamlMap request) => TakeAsync(request, isOfTest: false);
 
@@ -288,6 +308,7 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
         {
             await _recovery.WaitAsync(hasWaitedAlready: false, waiting.Token);
             await _topics.RestoreLeadersAsync(Deadlines.Topics(observers.Cluster), waiting.Token);
+            await (_twinless?.RecordWrittenLeftoversAsync(waiting.Token) ?? Task.CompletedTask);
         }
         catch (Exception failure) when (!Run.IsBug(failure))
         {

@@ -13,7 +13,7 @@ namespace KafkaChaos;
 /// <param name="QuorumLeader">The voter that says it leads; null if none does.</param>
 /// <param name="Controller">Null while there is none, or while the one that the metadata names is down.</param>
 /// <param name="Partitions">Of all topics, in the order of their names.</param>
-/// <param name="Faults">Those that are open, the oldest first.</param>
+/// <param name="Faults">Those that are open, the oldest first, and then the cuts of connections.</param>
 public sealed record ClusterSnapshot(
     IReadOnlyList<NodeSnapshot> Nodes,
     string? QuorumLeader,
@@ -134,6 +134,11 @@ public sealed record NodeSnapshot(
     [JsonIgnore]
     public bool IsUp => State == "up";
 
+    /// <summary>Its host and port for a client in the test, such as one that must use this ZooKeeper server.</summary>
+    /// <remarks>Null for a KRaft controller that is no broker. A Kafka client goes on to the other brokers, too.</remarks>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Address { get; init; }
+
     /// <summary>Its name and its state.</summary>
     public override string ToString() => $"{Name} ({State})";
 }
@@ -156,4 +161,14 @@ public sealed record PartitionSnapshot(
 /// <param name="Fault">Its key in a scenario, such as <c>power-off</c>.</param>
 /// <param name="As">The name that its request gave it; null if none.</param>
 /// <param name="Nodes">Those that still have it.</param>
-public sealed record FaultSnapshot(int Step, string Fault, string? As, IReadOnlyList<string> Nodes);
+/// <remarks>The cut of a <see cref="TestConnection"/> has the step 0, the key <c>cut</c>, and its connection as its name.</remarks>
+public sealed record FaultSnapshot(int Step, string Fault, string? As, IReadOnlyList<string> Nodes)
+{
+    /// <summary>Of a cut, how many bytes at least it has held back; otherwise null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? HeldBytes { get; init; }
+
+    /// <summary>Of a cut, how long it has lasted; otherwise null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TimeSpan? Length { get; init; }
+}

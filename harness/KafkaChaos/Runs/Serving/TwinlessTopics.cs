@@ -1,3 +1,4 @@
+using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Probing;
@@ -7,8 +8,35 @@ namespace KafkaChaos.Runs;
 /// <summary>Records when a fault stops a topic that no twin stands for, as one that a test has created or changed.</summary>
 internal sealed class TwinlessTopics(Load load, RunStage stage, AllTopics topics)
 {
+    private static readonly TimeSpan PropagationTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly LeftoverTopics _leftovers = new(stage.Observers.Cluster.Access);
+    private readonly HashSet<string> _stoppedLeftovers = [];
     private IReadOnlyList<BrokerPartition> _partitions = [];
     private Dictionary<string, int?> _minimums = [];
+
+    /// <summary>Whether <see cref="RecordWrittenLeftoversAsync"/> has anything to decide.</summary>
+    public bool HasStoppedLeftovers => _stoppedLeftovers.Count > 0;
+
+    /// <summary>From now on, the topics that earlier tests created count only if this one writes to them.</summary>
+    public async Task BeginTestAsync(CancellationToken token)
+    {
+        // Brokers hear of a topic a moment after its creation was answered, and by then the quorum has taken a later write.
+        var (observers, began) = (stage.Observers, stage.Observers.Recorder.Now);
+        await Wait.UntilAsync("a write of the quorum", PropagationTimeout, PollAsync, token)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var partitions = await topics.AskAllAsync(token);
+        await _leftovers.BeginTestAsync(partitions.FindAll(partition => !InternalTopics.Contains(partition.Topic)), token);
+
+        Task<Look> PollAsync(CancellationToken _) => Task.FromResult(new Look(observers.State.HasQuorumWrittenSince(began), ""));
+    }
+
+    /// <summary>Records the stopped topics of earlier tests that this one wrote to. The cluster must have recovered.</summary>
+    public async Task RecordWrittenLeftoversAsync(CancellationToken token)
+    {
+        RecordStopped(await _leftovers.WrittenAmongAsync(_stoppedLeftovers, token));
+        _stoppedLeftovers.Clear();
+    }
 
     /// <summary>Reads the topics before a fault.</summary>
     /// <param name="isHealthy">If it isn't, their settings aren't read again, because a silent broker would delay the fault.</param>
@@ -41,7 +69,14 @@ internal sealed class TwinlessTopics(Load load, RunStage stage, AllTopics topics
             .Where(partition => !written.Contains(KindOf(partition)))
             .Select(partition => partition.Topic)
             .Distinct()
-            .ToList();
+            .ToLookup(_leftovers.Contains);
+        _stoppedLeftovers.UnionWith(stopped[true]);
+        RecordStopped([.. stopped[false]]);
+    }
+
+    private void RecordStopped(List<string> stopped)
+    {
+        var recorder = stage.Observers.Recorder;
         if (stopped.Count > 0)
         {
             recorder.Record(new TwinsMissing(stopped) { At = recorder.Now });

@@ -1,6 +1,7 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Extensions.Localhost;
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 
@@ -10,62 +11,82 @@ namespace KafkaChaos;
 /// <param name="session">Has started.</param>
 /// <param name="relay">Null if the test reaches the nodes' own addresses.</param>
 /// <param name="connections">Of that session.</param>
-internal sealed class SessionOrders(ClusterSession session, LocalhostCluster? relay, SeparateConnections connections)
+/// <param name="say">Takes a line of progress.</param>
+internal sealed class SessionOrders(
+    ClusterSession session, LocalhostCluster? relay, SeparateConnections connections, Action<string> say)
 {
     private static readonly StepAnswer Done = new(StepOutcome.Done);
+
+    private readonly TestCuts _cuts = new(() => connections.Opened, session.Recorder, say);
+
+    private ICluster Launched => session.Stage.Observers.Cluster;
 
     public async Task<object> AnswerAsync(WorkerOrder order) => order switch
     {
         WorkerOrder.Locate => Locate(),
         WorkerOrder.Connect => await connections.OpenAsync(),
-        WorkerOrder.Snapshot => await session.SnapshotAsync(),
+        WorkerOrder.Snapshot => await SnapshotAsync(),
+        WorkerOrder.BeginTest => await session.BeginTestAsync(),
         WorkerOrder.Take step => await session.TakeAsync(Parse(step.Yaml), isOfTest: true),
         WorkerOrder.Undo undo => await session.UndoAsync(undo.Step, undo.IsAtOnce),
-        WorkerOrder.Cut cut => Done with { Step = connections.Cut(cut.Connection) },
+        WorkerOrder.Cut cut => Done with { Step = _cuts.Begin(cut.Connection) },
         WorkerOrder.Heal heal => Heal(heal.Number),
         WorkerOrder.WaitFor wait => await session.WaitAsync(Parse(wait.Yaml), awaitsTwins: true),
-        WorkerOrder.Reset => await ResetAsync(),
+        WorkerOrder.WaitForGroup wait => await GroupSizeWait.RunAsync(Launched.Access, wait.Size, wait.Within),
+        WorkerOrder.Recover => await AfterFailoverAsync(session.ResetAsync),
+        WorkerOrder.ReadTracked read => await session.ReadTrackedAsync(read.Added, read.HasRecovered),
+        WorkerOrder.Reset => await AfterFailoverAsync(session.CutExcerptAsync),
         WorkerOrder.End end => await EndAsync(end.WantsVerdict),
         _ => throw new NotSupportedException($"A session has no answer to {order.GetType().Name}."),
     };
 
     private static YamlMap Parse(string yaml) => (YamlMap)YamlDocument.Parse(yaml, ScenarioDraft.Test, new Problems())!;
 
-    private SessionAddresses Locate()
+    private SessionAddresses Locate() => new(
+        session.Stage.Folder.Path,
+        relay?.Bootstrap ?? Launched.Bootstrap,
+        relay?.ZooKeeperConnect ?? Launched.ZooKeeperConnect,
+        Platforms.NetworkOf(session.Recorder.Snapshot().Of<RunStarted>().First().Run),
+        Launched.Bootstrap,
+        Launched.ZooKeeperConnect,
+        Launched.Access.Security);
+
+    private async Task<ClusterSnapshot> SnapshotAsync()
     {
-        var cluster = session.Stage.Observers.Cluster;
-        return new(
-            session.Stage.Folder.Path,
-            relay?.Bootstrap ?? cluster.Bootstrap,
-            relay?.ZooKeeperConnect ?? cluster.ZooKeeperConnect,
-            Platforms.NetworkOf(session.Recorder.Snapshot().Of<RunStarted>().First().Run),
-            cluster.Bootstrap,
-            cluster.ZooKeeperConnect,
-            cluster.Access.Security);
+        var state = await session.SnapshotAsync();
+        return state with
+        {
+            Nodes = [.. state.Nodes.Select(node => node with { Address = AddressOf(Launched.Named(node.Name)) })],
+            Faults = [.. state.Faults, .. _cuts.Open],
+        };
     }
+
+    private string? AddressOf(INode node) =>
+        node.Node is { Kind: NodeKind.Kafka, IsBroker: false } ? null : relay?.AddressOf(node.Name) ?? node.Endpoint;
 
     private StepAnswer Heal(int cut)
     {
-        connections.Heal(cut);
+        _cuts.Heal(cut);
         return Done;
     }
 
-    private async Task<StepAnswer> ResetAsync()
+    private async Task<StepAnswer> AfterFailoverAsync(Func<Task<StepAnswer>> resetAsync)
     {
-        connections.HealAll();
+        _cuts.HealAndRecordAll();
         var waited = await session.AwaitFailoverAsync();
-        return waited.Outcome == StepOutcome.Done ? await session.CutExcerptAsync() : waited;
+        return waited.Outcome == StepOutcome.Done ? await resetAsync() : waited;
     }
 
     private async Task<StepAnswer> EndAsync(bool wantsVerdict)
     {
         if (wantsVerdict)
         {
-            await session.AwaitFailoverAsync();
+            await AfterFailoverAsync(() => session.HasStoppedLeftovers ? session.ResetAsync() : Task.FromResult(Done));
             session.End();
         }
         else
         {
+            _cuts.HealAndRecordAll();
             await session.DisposeAsync();
         }
 

@@ -38,11 +38,11 @@ internal sealed class Worker(WorkerOrder.Job job, ChannelReader<string> orders, 
             ? await LocalhostCluster.TakeAsync(scenario.Topology, stack: null, port: 0, user, abort)
             : null;
         relay?.CreatesTopics = false;
-        var connections = new SeparateConnections(scenario.Topology, LinkedMachine.Current, view.Say);
+        var connections = new SeparateConnections(scenario.Topology, LinkedMachine.Current);
         var options = job.Options with { Extensions = new() { Localhost = relay, Connections = connections } };
         await using var session = await ClusterSession.StartAsync(draft, faults, scenario.Name, options, view, abort);
         await (relay?.OpenAsync(session.Stage.Folder.Logs, abort) ?? Task.CompletedTask);
-        _ = ServeAsync(new SessionOrders(session, relay, connections));
+        _ = ServeAsync(new SessionOrders(session, relay, connections, view.Say));
         return await session.Completion;
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 
@@ -8,12 +9,16 @@ namespace KafkaChaos;
 [JsonDerivedType(typeof(Job), "job")]
 [JsonDerivedType(typeof(Locate), "locate")]
 [JsonDerivedType(typeof(Snapshot), "snapshot")]
+[JsonDerivedType(typeof(BeginTest), "begin-test")]
 [JsonDerivedType(typeof(Take), "take")]
 [JsonDerivedType(typeof(Undo), "undo")]
 [JsonDerivedType(typeof(WaitFor), "wait")]
+[JsonDerivedType(typeof(WaitForGroup), "wait-for-group")]
 [JsonDerivedType(typeof(Connect), "connect")]
 [JsonDerivedType(typeof(Cut), "cut")]
 [JsonDerivedType(typeof(Heal), "heal")]
+[JsonDerivedType(typeof(Recover), "recover")]
+[JsonDerivedType(typeof(ReadTracked), "read-tracked")]
 [JsonDerivedType(typeof(Reset), "reset")]
 [JsonDerivedType(typeof(End), "end")]
 internal abstract record WorkerOrder
@@ -45,16 +50,25 @@ internal abstract record WorkerOrder
     /// <summary>Is answered with a <see cref="ClusterSnapshot"/>. The rest get a <see cref="StepAnswer"/>.</summary>
     public sealed record Snapshot : WorkerOrder;
 
+    public sealed record BeginTest : WorkerOrder;
+
     public sealed record Take(string Yaml) : WorkerOrder;
 
     public sealed record Undo(int Step, bool IsAtOnce) : WorkerOrder;
 
     public sealed record WaitFor(string Yaml) : WorkerOrder;
 
+    public sealed record WaitForGroup(Condition.GroupSize Size, TimeSpan Within) : WorkerOrder;
+
     /// <summary>The step of its answer is the number of the cut.</summary>
     public sealed record Cut(int Connection) : WorkerOrder;
 
     public sealed record Heal(int Number) : WorkerOrder;
+
+    /// <summary>The first half of a reset. Sends that waited for an undo get their acknowledgements meanwhile.</summary>
+    public sealed record Recover : WorkerOrder;
+
+    public sealed record ReadTracked(IReadOnlyList<TrackedPartition> Added, bool HasRecovered) : WorkerOrder;
 
     public sealed record Reset : WorkerOrder;
 

@@ -37,6 +37,7 @@ internal sealed class StepHappenings(Trial trial, Focus focus)
         .. Actions.Where(action => action.Step < 0 && !trial.IsChangedByOthers).SelectMany(Done, OfOwnUndo),
         .. trial.History.Of<RateChanged>().Select(OfRate),
         .. trial.History.Of<ServiceFault>().Select(OfService).DistinctBy(told => (told.Text, (long)told.At.TotalSeconds)),
+        .. trial.History.Of<ConnectionCut>().Select(cut => new Happening(cut.From, ConnectionCutsWords.Clause(cut), Relevance.Context)),
         .. impact.Interventions.Select(OfIntervention).OfType<Happening>(),
     ];
 

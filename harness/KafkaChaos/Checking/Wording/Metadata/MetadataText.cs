@@ -10,8 +10,12 @@ internal static class MetadataText
     public const string NoLeaderWithEpoch = "KafkaChaos saw no quorum leader with its epoch.";
 
     /// <summary>Why a run without a fault tests nothing.</summary>
-    public static Reason NoFault(Trial trial) =>
-        RunCauses.Of(trial.History) ?? new("No step of the scenario takes a node from the cluster.", "Add such a step, such as kill.");
+    public static Reason NoFault(Trial trial)
+    {
+        var withoutStep = new Reason("No step of the scenario takes a node from the cluster.", "Add such a step, such as kill.");
+        var hasCuts = trial.History.Of<ConnectionCut>().Any();
+        return RunCauses.Of(trial.History) ?? (hasCuts ? ConnectionCutsWords.OnlyCuts : withoutStep);
+    }
 
     /// <summary>The reason of a finding in doubt: what cut the run off, or else this cause.</summary>
     public static Reason AbortedOr(Trial trial, string cause) => RunCauses.Of(trial.History) ?? new(cause, Reason.Again);

@@ -1,0 +1,11 @@
+using System.Runtime.CompilerServices;
+
+namespace KafkaChaos;
+
+/// <summary>Checks the arguments of public members that are a single expression.</summary>
+internal static class Guard
+{
+    /// <exception cref="ArgumentNullException">It is null. The exception names the caller's parameter.</exception>
+    public static T NotNull<T>(T? argument, [CallerArgumentExpression(nameof(argument))] string name = "")
+        where T : class => argument ?? throw new ArgumentNullException(name);
+}
