@@ -14,7 +14,7 @@ internal static class UnplannedExits
     private static bool IsExpected(Trial trial, Timeline timeline, NodeProcess exit) => exit.OomKilled != true
         && (WasEndedByStep(trial, timeline, exit)
             || GaveUpByFault(trial, timeline, exit)
-            || WasStarting(trial, exit)
+            || (WasStarting(trial, exit) && exit.ExitCode != ExitClassifier.KilledBySigkill)
             || ExitCauses.Of(trial.History, exit) == ExitCause.Fault);
 
     /// <summary>Whether a kill, a shutdown or a power loss hit the process, whatever other steps came around it.</summary>
@@ -45,6 +45,7 @@ internal static class UnplannedExits
         fault.Failure is { } failed && (failed.At + Timeline.ClockTolerance < exit.At || exit.At < fault.Requested);
 
     /// <summary>A supervised start starts a node again that exits because its last session still stands.</summary>
+    /// <remarks>That doesn't explain a kill, which no process gives itself.</remarks>
     private static bool WasStarting(Trial trial, NodeProcess exit) =>
         HeldStart.Of(trial, exit.Node).Any(start => start.Lasts(exit.At))
         || DeferredStarts.IsWaiting(trial.History, exit.Node, exit.At)
