@@ -18,6 +18,12 @@ internal sealed class WriteSeriesTests
     [TestCase(9, ExpectedResult = "1-30")]
     public string Stalls_OfWhichTheSecondBeginsWithAFault_StayApart(double fault) => StallsOf(new([1, 7, 30], fault: fault));
 
+    [TestCase(29.5, 29.7, ExpectedResult = "1-30")]
+    [TestCase(29.5, 29.0, ExpectedResult = "1-29.5", Description = "the undo came before that success")]
+    [TestCase(29.9, 29.95, ExpectedResult = "1-29.9", Description = "the usual pace")]
+    public string Stall_WithOneSuccessJustBeforeAnUndo_LastsUntilTheNext(double success, double undo) =>
+        StallsOf(new([1, success, 30], undo: undo));
+
     [Test]
     public void Stalls_AroundAnAbsenceOfTheClient_StayApart() =>
         Assert.That(StallsOf(new([1, 30], absence: (S(12), S(14)))), Is.EqualTo("1-12 14-30"));
@@ -41,8 +47,13 @@ internal sealed class WriteSeriesTests
     private static string StallsOf(FakeSeries series) => string.Join(' ', series.Stalls.Select(stall =>
         FormattableString.Invariant($"{stall.Span.From.TotalSeconds}-{stall.Span.To.TotalSeconds}")));
 
-    private sealed class FakeSeries(double[] successes, double idle = 0, (TimeSpan, TimeSpan)? absence = null, double fault = 0)
-        : WriteSeries(new(S(0), S(30)), [.. successes.Select(S)], absence is { } away ? [away] : [], SortedTimes.Of([S(fault)]))
+    private sealed class FakeSeries(
+        double[] successes, double idle = 0, (TimeSpan, TimeSpan)? absence = null, double fault = 0, double undo = 0)
+        : WriteSeries(
+            new(S(0), S(30)),
+            [.. successes.Select(S)],
+            absence is { } away ? [away] : [],
+            (SortedTimes.Of([S(fault)]), SortedTimes.Of([S(undo)])))
     {
         public override TimeSpan UsualGap => S(idle);
 

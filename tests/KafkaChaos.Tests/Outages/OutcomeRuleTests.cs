@@ -13,6 +13,7 @@ namespace KafkaChaos.Tests.Outages;
 internal sealed class OutcomeRuleTests
 {
     private static readonly TimeSpan Sustained = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan UsualPace = TimeSpan.FromSeconds(0.6);
 
     [Test]
     public async Task Quorum_OneWriteGetsThroughAfterAllDisksStalled_DidNotSurvive()
@@ -24,6 +25,19 @@ internal sealed class OutcomeRuleTests
         var run = Expecting(PlantedHarm.WithEvents(stored, events), new(QuorumSurvives: true)).Judge();
 
         Assert.That(run.Findings.Single(finding => finding.Property == "quorum").Verdict, Is.EqualTo(Verdict.Failed));
+    }
+
+    [TestCase("one-way-block", StallKind.Write, 51.9)]
+    [TestCase("replays/controllers-on-slow-disks", StallKind.Quorum, 36.2)]
+    public async Task Outage_OneWriteGetsThroughJustBeforeTheUndo_StillLastedUntilThen(string name, StallKind kind, double at)
+    {
+        var stored = await StoredOutages.ReadAsync(name);
+        var before = stored.Judge();
+        var outage = before.Impact!.Stalls.First(stall => stall.Kind == kind);
+
+        var changed = PlantedHarm.WithOneMoreWrite(stored, outage, S(at))!.Judge();
+
+        Assert.That((changed.Verdict, changed.Outage), Is.EqualTo((before.Verdict, before.Outage)));
     }
 
     [Seeded(1), BothTiers]
@@ -38,7 +52,8 @@ internal sealed class OutcomeRuleTests
                 var outages = run.Judge().Impact!.Stalls.Where(stall => stall.IsDamage && stall.Length > Sustained);
                 foreach (var outage in outages.DistinctBy(stall => stall.Kind))
                 {
-                    var at = outage.From + (random.NextDouble() * outage.Length);
+                    // A write that the next follows at the load's usual pace is not alone, but the end of the outage.
+                    var at = outage.From + (random.NextDouble() * (outage.Length - UsualPace));
                     if (PlantedHarm.WithOneMoreWrite(run, outage, at) is { } changed)
                     {
                         cases.Add(($"{name}: {outage.Kind} at {at}", IsBetter(changed.Judge(), run.Judge())));

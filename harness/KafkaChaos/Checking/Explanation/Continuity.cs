@@ -46,8 +46,8 @@ internal sealed class Continuity(Trial trial, TimeSpan at)
         var isRuledOut = RulesOut(wait);
         var needsUndo = isRuledOut || wait.Span.Length > (wait.Timeouts?.OrdinaryFailover(trial, at) ?? Election());
 
-        // One success alone can end a failover that is in time, but no outage.
-        var gap = needsUndo ? wait.Gap!.Value : subject.GapAt(until);
+        // One success alone can end a failover that is in time, but no outage, and no stall that goes on after it.
+        var gap = needsUndo || subject.IsAfterStrayAt(until) ? wait.Gap!.Value : subject.GapAt(until);
         var isStalled = gap.Length > (subject.StallOf(gap).Timeouts?.Interval ?? TimeSpan.Zero) + Standstills.MinWait;
         var fate = (isStalled, needsUndo) switch
         {

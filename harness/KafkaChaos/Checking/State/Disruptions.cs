@@ -19,6 +19,10 @@ internal static class Disruptions
     public static SortedTimes Onsets(Trial trial) => RunAnalysis.PartOf(
         trial, run => SortedTimes.Of(Of(run).Where(action => !action.Kind.IsUndo).Select(action => action.Requested)));
 
+    /// <summary>The onsets, and when the undos were requested.</summary>
+    public static (SortedTimes Faults, SortedTimes Undos) Times(Trial trial) =>
+        (Onsets(trial), SortedTimes.Of(Undos(trial).Select(undo => undo.Requested)));
+
     public static IEnumerable<FaultEntry> On(Trial trial, string node) =>
         Of(trial).Select(action => action.On(node)).OfType<FaultEntry>();
 

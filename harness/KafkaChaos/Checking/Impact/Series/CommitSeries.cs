@@ -11,7 +11,7 @@ internal sealed class CommitSeries : WriteSeries
     private readonly SortedTimes _reads;
 
     private CommitSeries(Trial trial, Stall template, List<TimeSpan> commits, List<(TimeSpan, TimeSpan)> absences)
-        : base(template.Span, commits, absences, Disruptions.Onsets(trial))
+        : base(template.Span, commits, absences, Disruptions.Times(trial))
     {
         _template = template;
         _reads = Consumption.Of(trial).Intakes.FirstOrDefault(intake => intake.Name == Group)?.Reads ?? new();

@@ -10,7 +10,7 @@ internal sealed class ProducerPauses : WriteSeries
     private SendTimes? _commits;
 
     private ProducerPauses(Trial trial, PartitionWriter writer, Span measured, List<(TimeSpan, TimeSpan)> absences)
-        : base(measured, writer.Acknowledged(measured.From, Timeline.Of(trial).Ended), absences, Disruptions.Onsets(trial))
+        : base(measured, writer.Acknowledged(measured.From, Timeline.Of(trial).Ended), absences, Disruptions.Times(trial))
     {
         (_trial, Writer, _client) = (trial, writer, ClientTimeouts.Of(writer.Load, trial.Scenario.Topology));
         UsualGap = _client.Interval + _client.Linger;

@@ -10,7 +10,7 @@ internal sealed class QuorumSeries : WriteSeries
     private readonly SortedTimes _attempts;
 
     private QuorumSeries(Trial trial, IReadOnlyList<QuorumWrite> writes, Span measured)
-        : base(measured, [.. SuccessesIn(writes, measured)], absences: [], Disruptions.Onsets(trial))
+        : base(measured, [.. SuccessesIn(writes, measured)], absences: [], Disruptions.Times(trial))
     {
         (_trial, Writes, _attempts) = (trial, writes, SortedTimes.Of(writes.Select(write => write.Invoked)));
         UsualGap = TimeSpan.FromSeconds(1 / trial.Scenario.Load?.ProbeRate ?? 0);

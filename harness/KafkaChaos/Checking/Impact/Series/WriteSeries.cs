@@ -31,9 +31,12 @@ internal readonly record struct WriteGap(TimeSpan From, TimeSpan To, bool IsOpen
 /// <param name="measured">From the start of the load until the subject last waited for anything.</param>
 /// <param name="successes">Ascending.</param>
 /// <param name="absences">When its client had not started, or was lost with its zone.</param>
-/// <param name="faults">When faults were requested.</param>
+/// <param name="steps">When faults and their undos were requested.</param>
 internal abstract class WriteSeries(
-    Span measured, List<TimeSpan> successes, List<(TimeSpan From, TimeSpan To)> absences, SortedTimes faults)
+    Span measured,
+    List<TimeSpan> successes,
+    List<(TimeSpan From, TimeSpan To)> absences,
+    (SortedTimes Faults, SortedTimes Undos) steps)
 {
     // Shorter stalls side by side may be the stages of one failover, or the restarts of two nodes.
     private static readonly TimeSpan Sustained = TimeSpan.FromSeconds(10);
@@ -82,6 +85,10 @@ internal abstract class WriteSeries(
         return GapAfter(isAlone ? count - 1 : count, at);
     }
 
+    /// <summary>Whether a moment is within a stall, and after its one success.</summary>
+    public bool IsAfterStrayAt(TimeSpan at) =>
+        WaitWithoutStrayAt(at) != GapAt(at) && Gaps.Any(gap => gap.StraySuccess <= at && at < gap.To);
+
     /// <summary>When the load next had something to write after a success.</summary>
     protected abstract TimeSpan DueAfter(TimeSpan success);
 
@@ -92,8 +99,12 @@ internal abstract class WriteSeries(
 
     // A stall that begins with a new fault has a cause of its own.
     private bool Continues(WriteGap stall, WriteGap next) =>
-        next.After == stall.To && IsStall(stall) && IsStall(next) && WasKeptBusy(next)
-        && !faults.Any(next.After, next.From + LongWaits.Notable);
+        next.After == stall.To && IsStall(stall) && (IsStall(next) || IsEndedByUndo(next)) && WasKeptBusy(next)
+        && !steps.Faults.Any(next.After, next.From + LongWaits.Notable);
+
+    // An undo can cut a second stall short before it is notable.
+    private bool IsEndedByUndo(WriteGap gap) =>
+        gap.Length > UsualGap + Timeline.ClockTolerance && steps.Undos.Any(gap.After, gap.To);
 
     private int CountUntil(TimeSpan at) => ~successes.BinarySearch(at, NeverEqual);
 
