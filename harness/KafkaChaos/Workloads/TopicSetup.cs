@@ -16,6 +16,10 @@ public sealed class TopicSetup(ICluster cluster)
     // librdkafka's socket.timeout.ms can be no longer.
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(5);
 
+    // A controller on ZooKeeper overlooks new leaders that arrive just before it sets the request's timer. It then
+    // answers only when the operation's time is up. That is always 60 s, because Confluent.Kafka drops ElectLeadersOptions.
+    private static readonly TimeSpan LateElectionAnswer = TimeSpan.FromSeconds(70);
+
     private TimeSpan Timeout =>
         new[] { SetupRequest.Patience + new PartitionCounts(cluster.Topology).CreationTime, LongestTimeout }.Min();
 
@@ -55,27 +59,33 @@ public sealed class TopicSetup(ICluster cluster)
     /// <exception cref="EnvironmentException">The brokers did not answer.</exception>
     internal async Task<List<TopicPartitionError>> ElectPreferredLeadersAsync()
     {
-        // A controller on ZooKeeper overlooks new leaders that arrive just before it sets the request's timer. It then
-        // answers only when the operation's time is up, and the client must still be waiting.
-        var options = new ElectLeadersOptions { RequestTimeout = Timeout, OperationTimeout = Timeout * 2 / 3 };
-        List<TopicPartitionError> answers = [];
         try
         {
-            await SetupRequest.AskAsync(cluster.Access, ElectAsync, Timeout);
-        }
-        catch (ElectLeadersException partly)
-        {
-            answers = partly.Results.TopicPartitions;
+            var answers = await ElectAsync(new[] { Timeout, LateElectionAnswer }.Max());
+            return answers.FindAll(answer => answer.Error.Code != ErrorCode.ElectionNotNeeded);
         }
         catch (KafkaException silent)
         {
             throw Silent("elect leaders", silent);
         }
+    }
 
-        return answers.FindAll(answer => answer.Error.Code != ErrorCode.ElectionNotNeeded);
-
-        async Task ElectAsync(IAdminClient admin, bool isAgain) =>
-            answers = (await admin.ElectLeadersAsync(ElectionType.Preferred, null, options)).TopicPartitions;
+    /// <summary>The same for a caller that polls the leaders, and so need not wait for a late answer.</summary>
+    /// <exception cref="EnvironmentException">The request failed for another reason than its time.</exception>
+    internal async Task RequestPreferredLeadersAsync(TimeSpan patience)
+    {
+        try
+        {
+            await ElectAsync(patience);
+        }
+        catch (KafkaException late) when (late.Error.Code == ErrorCode.Local_TimedOut)
+        {
+            // The caller sees whether the leaders have moved.
+        }
+        catch (KafkaException refused)
+        {
+            throw Silent("elect leaders", refused);
+        }
     }
 
     /// <exception cref="EnvironmentException">The cluster refused a topic.</exception>
@@ -109,6 +119,24 @@ public sealed class TopicSetup(ICluster cluster)
         {
             throw Silent("create the topics", silent);
         }
+    }
+
+    private async Task<List<TopicPartitionError>> ElectAsync(TimeSpan timeout)
+    {
+        List<TopicPartitionError> answers = [];
+        try
+        {
+            await SetupRequest.AskAsync(cluster.Access, AskAsync, timeout);
+        }
+        catch (ElectLeadersException partly)
+        {
+            answers = partly.Results.TopicPartitions;
+        }
+
+        return answers;
+
+        async Task AskAsync(IAdminClient admin, bool isAgain) =>
+            answers = (await admin.ElectLeadersAsync(ElectionType.Preferred, null)).TopicPartitions;
     }
 
     private async Task CreateAllAsync(IEnumerable<TopicLayout> topics)

@@ -59,7 +59,7 @@ internal sealed class AllTopics(RunObservers observers, NodeStates states)
 
         if (partitions.Find(partition => partition.Replicas is [var preferred, ..] && partition.Leader != preferred) is { } moved)
         {
-            await new TopicSetup(_cluster).ElectPreferredLeadersAsync();
+            await new TopicSetup(_cluster).RequestPreferredLeadersAsync(RecoveryTimeout);
             return new(false, $"{moved.Topic}/{moved.Partition} has another leader");
         }
 
