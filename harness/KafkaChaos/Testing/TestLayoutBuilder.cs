@@ -58,7 +58,8 @@ public sealed class TestLayoutBuilder
     /// <param name="minInSyncReplicas">Its <c>min.insync.replicas</c>.</param>
     public TestLayoutBuilder WithTopic(string name, IReadOnlyList<IReadOnlyList<string>> placement, int minInSyncReplicas)
     {
-        var topic = DraftLoad.Write(new(NotNull(name), 0, 0, minInSyncReplicas) { Placement = NotNull(placement) });
+        string[][] brokers = [.. NotNull(placement).Select(partition => NoneNull(partition, nameof(placement)))];
+        var topic = DraftLoad.Write(new(NotNull(name), 0, 0, minInSyncReplicas) { Placement = brokers });
         return With(Without(topic, "partitions", "replication"), "topics", name);
     }
 

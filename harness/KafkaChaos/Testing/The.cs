@@ -27,13 +27,13 @@ public static class The
         Target.TransactionCoordinator(NotNull(transactionalId));
 
     /// <summary>Nodes by name, such as <c>kafka-a-1</c> or <c>zookeeper-c-2</c>.</summary>
-    public static Target Node(params IEnumerable<string> names) => Target.Node([.. NotNull(names)]);
+    public static Target Node(params IEnumerable<string> names) => Target.Node(NoneNull(names));
 
     /// <summary>All nodes of some zones.</summary>
-    public static Target Zone(params IEnumerable<string> names) => Target.Zone([.. NotNull(names)]);
+    public static Target Zone(params IEnumerable<string> names) => Target.Zone(NoneNull(names));
 
     /// <summary>All nodes of some sites.</summary>
-    public static Target Site(params IEnumerable<string> names) => Target.Site([.. NotNull(names)]);
+    public static Target Site(params IEnumerable<string> names) => Target.Site(NoneNull(names));
 
     /// <summary>All nodes that share a zone with a target, as in <c>The.ZoneOf(The.Controller)</c>.</summary>
     public static Target ZoneOf(Target target) => new Target.ZoneOf(NotNull(target));

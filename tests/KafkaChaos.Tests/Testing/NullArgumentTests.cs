@@ -36,6 +36,15 @@ internal sealed class NullArgumentTests
             Throws.ArgumentNullException.With.Property(nameof(ArgumentException.ParamName)).EqualTo(parameter.Name));
     }
 
+    [Test]
+    public void List_WithNullInIt_NamesThatParameter()
+    {
+        Assert.That(() => The.Site("east", null!), Throws.ArgumentNullException.With.Message.Contains("'names'"));
+        Assert.That(
+            () => new TestLayoutBuilder().WithTopic("orders", [[null!]], 1),
+            Throws.ArgumentNullException.With.Message.Contains("'placement'"));
+    }
+
     private static object? SampleOf(Type type) => Array.Find(Samples, type.IsInstanceOfType);
 
     private static object? Call(MethodBase method, object?[] arguments) => method is ConstructorInfo constructor

@@ -64,9 +64,7 @@ internal sealed class TrackedRecordTests
     public async Task Producer_ByEitherMethod_NotesOnlyWhatIsAcknowledged()
     {
         var acknowledged = new AcknowledgedRecords();
-        var settings = new ProducerConfig(new Dictionary<string, string> { ["test.mock.num.brokers"] = "1" });
-        var own = new ProducerBuilder<Null, int>(settings).SetLogHandler((_, _) => { }).Build();
-        using var producer = TrackedProducer<Null, int>.Around(own, acknowledged);
+        using var producer = Track(new(), acknowledged);
         var message = new Message<Null, int> { Value = 7, Headers = new() { { "trace", [1] } } };
         var (partition, reports) = (new TopicPartition("own", 0), 0);
 
@@ -80,6 +78,33 @@ internal sealed class TrackedRecordTests
         Assert.That(acknowledged.TakeNew().Single().OffsetsById, Is.EquivalentTo(expected));
         Assert.That(sent.Headers.Select(header => header.Key), Is.EqualTo(["trace", TrackedId.Header]));
         Assert.That((TrackedId.Read(sent.Headers), message.Headers.Count, reports), Is.EqualTo((First, 1, 1)));
+    }
+
+    [Test]
+    public async Task Producer_OfTransactions_NotesOnlyWhatIsCommitted()
+    {
+        var acknowledged = new AcknowledgedRecords();
+        using var producer = Track(new() { TransactionalId = "own" }, acknowledged);
+        producer.InitTransactions(TimeSpan.FromSeconds(30));
+
+        foreach (var end in (Action[])[producer.AbortTransaction, producer.CommitTransaction, () => { }])
+        {
+            producer.BeginTransaction();
+            await producer.ProduceAsync(new TopicPartition("own", 0), new());
+            end();
+        }
+
+        Assert.That(acknowledged.TakeNew().Single().OffsetsById.Keys, Is.EqualTo([First + 1]));
+    }
+
+    [Test]
+    public async Task Producer_WithoutDeliveryReports_IsRefused()
+    {
+        using var producer = Track(new() { EnableDeliveryReports = false }, new());
+        const string Refusal = "A tracked producer needs delivery reports";
+
+        await Assert.ThatAsync(() => producer.ProduceAsync("own", new()), Throws.Exception.With.Message.StartsWith(Refusal));
+        Assert.That(() => producer.Produce("own", new()), Throws.Exception.With.Message.StartsWith(Refusal));
     }
 
     [TestCase(0, 0, 0, Verdict.Passed, Yes, Yes)]
@@ -125,6 +150,13 @@ internal sealed class TrackedRecordTests
         var fault = events.FindIndex(recorded => recorded is FaultApplied);
         events.InsertRange(fault + 1, added.Select(recorded => recorded with { At = events[fault].At }).ToList());
         return (stored with { History = new History(events).Without(_ => false) }).Judge();
+    }
+
+    private static IProducer<Null, int> Track(ProducerConfig settings, AcknowledgedRecords acknowledged)
+    {
+        settings.Set("test.mock.num.brokers", "1");
+        var own = new ProducerBuilder<Null, int>(settings).SetLogHandler((_, _) => { }).Build();
+        return TrackedProducer<Null, int>.Around(own, acknowledged);
     }
 
     private static TrackedRecordsRead Read(int acknowledged, int missing) =>

@@ -32,9 +32,12 @@ public sealed record ClusterSnapshot(
 
     /// <summary>One partition, also of a topic that the test created.</summary>
     /// <exception cref="KeyNotFoundException">The brokers know none, or not yet.</exception>
-    public PartitionSnapshot Partition(string topic, int partition) =>
-        Partitions.FirstOrDefault(known => known.Topic == topic && known.Partition == partition)
-        ?? throw new KeyNotFoundException($"There is no partition {topic}/{partition}.");
+    public PartitionSnapshot Partition(string topic, int partition)
+    {
+        ArgumentNullException.ThrowIfNull(topic);
+        return Partitions.FirstOrDefault(known => known.Topic == topic && known.Partition == partition)
+            ?? throw new KeyNotFoundException($"There is no partition {topic}/{partition}.");
+    }
 
     /// <summary>The leaders, the nodes that are down, and the partitions that lack replicas.</summary>
     public override string ToString()
@@ -164,7 +167,7 @@ public sealed record PartitionSnapshot(
 /// <remarks>The cut of a <see cref="TestConnection"/> has the step 0, the key <c>cut</c>, and its connection as its name.</remarks>
 public sealed record FaultSnapshot(int Step, string Fault, string? As, IReadOnlyList<string> Nodes)
 {
-    /// <summary>Of a cut, how many bytes at least it has held back; otherwise null.</summary>
+    /// <summary>Of a cut, how many bytes at least it has held back on sockets that were open before it; otherwise null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? HeldBytes { get; init; }
 

@@ -10,9 +10,13 @@ namespace KafkaChaos;
 [SuppressMessage("Performance", "CA1852", Justification = "DispatchProxy derives from it.")]
 internal class TrackedProducer<TKey, TValue> : DispatchProxy
 {
+    private const string NeedsReports =
+        "A tracked producer needs delivery reports, or nothing shows what was acknowledged. Leave EnableDeliveryReports on.";
+
     private readonly Lock _sending = new();
     private IProducer<TKey, TValue> _producer = null!;
     private AcknowledgedRecords _acknowledged = null!;
+    private TrackedTransaction? _transaction;
     private long _nextId;
 
     public static IProducer<TKey, TValue> Around(IProducer<TKey, TValue> producer, AcknowledgedRecords acknowledged)
@@ -32,23 +36,52 @@ internal class TrackedProducer<TKey, TValue> : DispatchProxy
 
     protected override object? Invoke(MethodInfo? targetMethod, object?[]? args)
     {
-        if (args is not [var destination, Message<TKey, TValue> message, var last])
+        if (args is [var destination, Message<TKey, TValue> message, var last])
         {
-            return Call(targetMethod!, args);
+            return Send(targetMethod!, destination, message, last);
         }
 
+        var result = Call(targetMethod!, args);
+        switch (targetMethod!.Name)
+        {
+            case nameof(_producer.BeginTransaction):
+                _transaction = new(_acknowledged);
+                break;
+            case nameof(_producer.CommitTransaction):
+                _transaction?.NoteCommit();
+                break;
+        }
+
+        return result;
+    }
+
+    /// <param name="method">Produce or ProduceAsync.</param>
+    /// <param name="destination">A topic or a partition.</param>
+    /// <param name="message">The test's own.</param>
+    /// <param name="last">The handler of the one method, or the token of the other.</param>
+    private object? Send(MethodInfo method, object? destination, Message<TKey, TValue> message, object? last)
+    {
         // The ids must rise in the order in which the producer queues the records.
         lock (_sending)
         {
             var id = _nextId++;
             var marked = WithId(message, id);
+            Action<long, TopicPartitionOffset> add = _transaction is { } open ? open.Add : _acknowledged.Add;
             if (last is CancellationToken)
             {
-                var sending = (Task<DeliveryResult<TKey, TValue>>)Call(targetMethod!, [destination, marked, last])!;
-                return NoteAsync(sending, id);
+                var sending = (Task<DeliveryResult<TKey, TValue>>)Call(method, [destination, marked, last])!;
+                return NoteAsync(sending, place => add(id, place));
             }
 
-            return Call(targetMethod!, [destination, marked, Noting(id, (Action<DeliveryReport<TKey, TValue>>?)last)]);
+            try
+            {
+                var handler = Noting(place => add(id, place), (Action<DeliveryReport<TKey, TValue>>?)last);
+                return Call(method, [destination, marked, handler]);
+            }
+            catch (InvalidOperationException refused) when (refused.Message.Contains("delivery reports", StringComparison.Ordinal))
+            {
+                throw new InvalidOperationException(NeedsReports, refused);
+            }
         }
     }
 
@@ -68,24 +101,27 @@ internal class TrackedProducer<TKey, TValue> : DispatchProxy
     private object? Call(MethodInfo method, object?[]? arguments) =>
         method.Invoke(_producer, BindingFlags.DoNotWrapExceptions, binder: null, arguments, culture: null);
 
-    private async Task<DeliveryResult<TKey, TValue>> NoteAsync(Task<DeliveryResult<TKey, TValue>> sending, long id)
+    private static async Task<DeliveryResult<TKey, TValue>> NoteAsync(
+        Task<DeliveryResult<TKey, TValue>> sending, Action<TopicPartitionOffset> note)
     {
         var result = await sending.ConfigureAwait(false);
 
         // Without delivery reports, the task ends before Kafka has answered.
-        if (result.Status != PersistenceStatus.NotPersisted)
+        if (result.Status == PersistenceStatus.NotPersisted)
         {
-            _acknowledged.Add(id, result.TopicPartitionOffset);
+            throw new InvalidOperationException(NeedsReports);
         }
 
+        note(result.TopicPartitionOffset);
         return result;
     }
 
-    private Action<DeliveryReport<TKey, TValue>> Noting(long id, Action<DeliveryReport<TKey, TValue>>? handler) => report =>
+    private static Action<DeliveryReport<TKey, TValue>> Noting(
+        Action<TopicPartitionOffset> note, Action<DeliveryReport<TKey, TValue>>? handler) => report =>
     {
         if (!report.Error.IsError)
         {
-            _acknowledged.Add(id, report.TopicPartitionOffset);
+            note(report.TopicPartitionOffset);
         }
 
         handler?.Invoke(report);

@@ -21,7 +21,7 @@ internal static class ConnectionCutsWords
         var evidence = fact.Cuts.Take(Finding.MostEvidence).Select(cut => new Evidence(cut.From, "test", Clause(cut)) { On = [cut] });
         var finding = fact.Say(FactText.Sentences(statement, Bystanders(fact)), evidence: evidence);
         return fact.Verdict == Verdict.Passed
-            ? finding with { Note = FactText.Sentences(problem?.Cause, Bystanders(fact)) is [_, ..] note ? note : null }
+            ? finding with { Note = FactText.Sentences(problem?.Cause, Bystanders(fact)) is [_, ..] note ? note.TrimEnd('.') : null }
             : finding.For(problem) with { Brief = $"The cut of connection {weakest.Connection} hit no client." };
     }
 

@@ -50,7 +50,7 @@ internal sealed class TrackedReader(RunObservers observers)
 
     private void Read(Dictionary<TopicPartition, TrackedLog> logs, CancellationToken token)
     {
-        // The records of an aborted transaction were acknowledged, too, and are not lost.
+        // A transaction that is still open must not hide the committed records behind it.
         var settings = new ConsumerConfig
         {
             GroupId = Client,
