@@ -13,7 +13,7 @@ internal sealed class SecondOpinion
     private static readonly string[] Needed =
     [
         "prefill", "phase", "client", "send", "read", "read-ended", "consumed", "transaction-ended", "replica-assignment",
-        "quorum-write",
+        "quorum-write", "tracked-read",
     ];
 
     private readonly ILookup<string, Line> _lines;
@@ -38,7 +38,8 @@ internal sealed class SecondOpinion
     public long Missing => _lines["send"].Count(send => ConfirmedAt(send) is not null && !_found.Contains(send.Id))
         + _lines["prefill"].Sum(fill => _lines["read-ended"]
             .Where(end => end.Topic == fill.Topic && end.StartOffset == 0)
-            .Sum(end => (fill.Records - (end.Prefilled ?? 0)) ?? 0));
+            .Sum(end => (fill.Records - (end.Prefilled ?? 0)) ?? 0))
+        + _lines["tracked-read"].Where(read => read.EndOffset is not null).Sum(read => read.Missing - read.Removable);
 
     /// <summary>The longest time between two confirmations, and the longest part of one in which something waited.</summary>
     public (long? Gap, long? Wait) WriteStall
@@ -129,13 +130,17 @@ internal sealed class SecondOpinion
         List<long> marks = [_began!.Value, .. confirmations.Where(at => at >= _began && at <= _ended).Order(), until];
         var gaps = marks.Zip(marks.Skip(1), (before, after) => (From: before, To: after)).ToList();
 
-        // One confirmation alone doesn't divide a stall of 10 s.
+        // One confirmation alone doesn't divide a stall of 10 s, even if a step cuts the rest of it short.
         var bridged = gaps.Zip(gaps.Skip(1))
-            .Where(pair => Math.Min(pair.First.To - pair.First.From, pair.Second.To - pair.Second.From) > 1000 * Millisecond)
+            .Where(pair => IsStall(pair.First) && (IsStall(pair.Second) || HasStep(pair.Second)))
             .Select(pair => pair.Second.To - pair.First.From)
             .Where(length => length >= 10_000 * Millisecond);
         var attempts = outcomes.Where(line => line.Transaction is null || line.Type == "transaction-ended").ToList();
         return (gaps.Select(gap => gap.To - gap.From).Concat(bridged).Append(0).Max(), gaps.Select(WaitIn).Append(0).Max());
+
+        static bool IsStall((long From, long To) gap) => gap.To - gap.From > 1000 * Millisecond;
+
+        bool HasStep((long From, long To) gap) => _lines["fault-requested"].Any(step => step.At >= gap.From && step.At <= gap.To);
 
         long WaitIn((long From, long To) gap)
         {
@@ -192,6 +197,9 @@ internal sealed class SecondOpinion
         long? Records = null,
         long? Prefilled = null,
         long? StartOffset = null,
+        long? EndOffset = null,
+        long Missing = 0,
+        long Removable = 0,
         List<int>? Replicas = null)
     {
         public RecordId Id => new(Topic, Partition, Producer, Sequence);
