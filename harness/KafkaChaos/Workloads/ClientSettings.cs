@@ -35,6 +35,22 @@ public static class ClientSettings
         return With(config, ClientDefaults.Common.ToDictionary(one => one.Name, one => one.Ours));
     }
 
+    /// <summary>For a consumer that reads assigned partitions to their ends, and commits nothing.</summary>
+    internal static ConsumerConfig OfReadToEnd(ClusterAccess access, string client, IsolationLevel isolation)
+    {
+        var config = new ConsumerConfig
+        {
+            GroupId = client,
+            EnableAutoCommit = false,
+            AutoOffsetReset = AutoOffsetReset.Error,
+            IsolationLevel = isolation,
+            EnablePartitionEof = true,
+            FetchWaitMaxMs = 50,
+            FetchQueueBackoffMs = 10,
+        };
+        return Bounded(config, access, client);
+    }
+
     internal static T With<T>(T config, IReadOnlyDictionary<string, string> settings)
         where T : ClientConfig
     {

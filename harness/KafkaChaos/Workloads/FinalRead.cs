@@ -59,19 +59,8 @@ public sealed class FinalRead
 
     private void Read(Dictionary<TopicPartition, Reach> logs, Func<bool> inTime, CancellationToken token)
     {
-        using var consumer = new ConsumerBuilder<Ignore, byte[]>(ClientSettings.Bounded(
-            new ConsumerConfig
-            {
-                GroupId = "kafkachaos-final-read",
-                EnableAutoCommit = false,
-                AutoOffsetReset = AutoOffsetReset.Error,
-                IsolationLevel = IsolationLevel.ReadCommitted,
-                EnablePartitionEof = true,
-                FetchWaitMaxMs = 50,
-                FetchQueueBackoffMs = 10,
-            },
-            _access,
-            "kafkachaos-final-read")).SetLogHandler((_, _) => { }).Build();
+        var settings = ClientSettings.OfReadToEnd(_access, "kafkachaos-final-read", IsolationLevel.ReadCommitted);
+        using var consumer = new ConsumerBuilder<Ignore, byte[]>(settings).SetLogHandler((_, _) => { }).Build();
         consumer.Assign(logs.Select(log => new TopicPartitionOffset(log.Key, log.Value.Low)));
         Read(consumer, logs, inTime, token);
         consumer.Unassign();

@@ -35,7 +35,11 @@ public sealed partial class ChecksPageTests
         rebuilt.Scenario = rebuilt.Scenario with { Expect = new() { SplitBrain = true } };
         rebuilt.Add(new QuorumRebuilt(1, null) { At = TimeSpan.FromSeconds(41) });
         rebuilt.Add(new TopicPrefilled(Story.Topic, TimeSpan.Zero, 0, 1) { At = TimeSpan.FromSeconds(9) });
-        rebuilt.Add(new ConnectionCut(1, TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(23), true, 90, 0, []) { At = TimeSpan.FromSeconds(42) });
+        var cut = new ConnectionCut(1, TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(23), true, 90, 0, [])
+        {
+            At = TimeSpan.FromSeconds(42),
+        };
+        rebuilt.Add(cut);
         rebuilt.Add(new TrackedRecordsRead("own", 0, 5, 0, 0) { At = TimeSpan.FromSeconds(42), EndOffset = 5 });
         Story[] stories = [story, KRaftStory.Of(), WatchedStory.Of(), rebuilt];
         var runs = await Task.WhenAll(StoredRuns.Select(folder =>

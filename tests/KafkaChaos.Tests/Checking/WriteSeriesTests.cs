@@ -53,7 +53,7 @@ internal sealed class WriteSeriesTests
             new(S(0), S(30)),
             [.. successes.Select(S)],
             absence is { } away ? [away] : [],
-            (SortedTimes.Of([S(fault)]), SortedTimes.Of([S(undo)])))
+            new(SortedTimes.Of([S(fault)]), SortedTimes.Of([S(undo)])))
     {
         public override TimeSpan UsualGap => S(idle);
 

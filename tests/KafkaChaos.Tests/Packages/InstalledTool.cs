@@ -35,7 +35,8 @@ internal sealed class InstalledTool : IDisposable
         var installed = new InstalledTool(checkout);
         try
         {
-            await installed.DotnetAsync("pack", Path.Combine(checkout, "harness"), "--no-build", "-c", Configuration, "-o", installed.Packages);
+            var harness = Path.Combine(checkout, "harness");
+            await installed.DotnetAsync("pack", harness, "--no-build", "-c", Configuration, "-o", installed.Packages);
             await installed.DotnetAsync("tool", "install", "KafkaChaos.Tool", "--tool-path", installed.Tools, "--source", installed.Packages);
             return installed;
         }

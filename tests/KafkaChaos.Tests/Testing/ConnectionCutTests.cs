@@ -18,7 +18,8 @@ internal sealed class ConnectionCutTests
     public async Task Cut_ByWhatItHeldBack_FailsOrWarnsOnce(
         int milliseconds, bool wasUsed, int bytes, int sockets, string? failure, string? warning)
     {
-        var run = await TrackedRecordTests.JudgeAsync(Cut(milliseconds) with { WasUsed = wasUsed, HeldBytes = bytes, HeldSockets = sockets });
+        var cut = Cut(milliseconds) with { WasUsed = wasUsed, HeldBytes = bytes, HeldSockets = sockets };
+        var run = await TrackedRecordTests.JudgeAsync(cut);
         var review = new CutReview();
         string?[] failures;
         List<AssertionResult> warnings;

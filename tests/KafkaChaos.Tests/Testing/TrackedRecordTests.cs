@@ -116,7 +116,8 @@ internal sealed class TrackedRecordTests
     {
         var run = await JudgeAsync(Read(21, missing) with { Removable = removable, Reordered = reordered });
 
-        Assert.That((run.Verdict, Of(Proves.NoRecordLost, run), Of(Proves.TrackedRecordsInOrder, run)), Is.EqualTo((verdict, noLoss, inOrder)));
+        var answers = (run.Verdict, Of(Proves.NoRecordLost, run), Of(Proves.TrackedRecordsInOrder, run));
+        Assert.That(answers, Is.EqualTo((verdict, noLoss, inOrder)));
     }
 
     [Test]

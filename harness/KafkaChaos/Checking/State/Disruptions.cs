@@ -3,6 +3,9 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
+/// <summary>When faults and their undos were requested.</summary>
+internal sealed record StepTimes(SortedTimes Faults, SortedTimes Undos);
+
 /// <summary>The faults that can explain an outage, and the undos that can explain a recovery.</summary>
 /// <remarks>That is all of them but tiny delays, their heals and starts of running nodes, unless a run has nothing else.</remarks>
 internal static class Disruptions
@@ -15,13 +18,9 @@ internal static class Disruptions
 
     public static IEnumerable<FaultAction> Undos(Trial trial) => Of(trial).Where(action => action.Kind.IsUndo);
 
-    /// <summary>When those that are no undo were requested.</summary>
-    public static SortedTimes Onsets(Trial trial) => RunAnalysis.PartOf(
-        trial, run => SortedTimes.Of(Of(run).Where(action => !action.Kind.IsUndo).Select(action => action.Requested)));
-
-    /// <summary>The onsets, and when the undos were requested.</summary>
-    public static (SortedTimes Faults, SortedTimes Undos) Times(Trial trial) =>
-        (Onsets(trial), SortedTimes.Of(Undos(trial).Select(undo => undo.Requested)));
+    public static StepTimes Times(Trial trial) => RunAnalysis.PartOf(trial, run => new StepTimes(
+        SortedTimes.Of(Of(run).Where(action => !action.Kind.IsUndo).Select(action => action.Requested)),
+        SortedTimes.Of(Undos(run).Select(undo => undo.Requested))));
 
     public static IEnumerable<FaultEntry> On(Trial trial, string node) =>
         Of(trial).Select(action => action.On(node)).OfType<FaultEntry>();

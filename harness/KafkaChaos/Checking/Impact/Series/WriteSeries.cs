@@ -33,10 +33,7 @@ internal readonly record struct WriteGap(TimeSpan From, TimeSpan To, bool IsOpen
 /// <param name="absences">When its client had not started, or was lost with its zone.</param>
 /// <param name="steps">When faults and their undos were requested.</param>
 internal abstract class WriteSeries(
-    Span measured,
-    List<TimeSpan> successes,
-    List<(TimeSpan From, TimeSpan To)> absences,
-    (SortedTimes Faults, SortedTimes Undos) steps)
+    Span measured, List<TimeSpan> successes, List<(TimeSpan From, TimeSpan To)> absences, StepTimes steps)
 {
     // Shorter stalls side by side may be the stages of one failover, or the restarts of two nodes.
     private static readonly TimeSpan Sustained = TimeSpan.FromSeconds(10);

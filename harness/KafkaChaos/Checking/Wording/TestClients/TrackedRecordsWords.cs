@@ -24,7 +24,8 @@ internal static class TrackedRecordsWords
         var incomplete = fact.Reads.Where(read => read.Missing > 0).OrderByDescending(TrackedRecords.LostIn).ToList();
         var evidence = incomplete.Take(Finding.MostEvidence).Select(read => new Evidence(read.At, "test", Clause(read)) { On = [read] });
         Figure[] figures = [new("acknowledged", fact.Acknowledged, "records"), new("lost", fact.Lost, "records")];
-        var finding = fact.Say(FactText.Sentences(statement, Disorder(fact)), figures, evidence) with { Note = Disorder(fact)?.TrimEnd('.') };
+        var disorder = Disorder(fact);
+        var finding = fact.Say(FactText.Sentences(statement, disorder), figures, evidence) with { Note = disorder?.TrimEnd('.') };
         return fact.Verdict == Verdict.Passed
             ? finding
             : finding.For(fact.Verdict == Verdict.Failed ? OfLoss : OfDoubt(incomplete[0], trial)) with

@@ -30,7 +30,7 @@ internal sealed class TrackedReader(RunObservers observers)
     {
         var logs = added.Concat(_found.Keys.Select(known => new TrackedPartition(known.Topic, known.Partition.Value, [])))
             .DistinctBy(NameOf)
-            .ToDictionary(NameOf, records => new TrackedLog(records, _found.GetValueOrDefault(NameOf(records)) ?? new Dictionary<long, long>()));
+            .ToDictionary(NameOf, LogOf);
         if (hasRecovered && logs.Count > 0)
         {
             using var ends = new LogEnds(observers.Cluster.Access, [.. logs.Keys]);
@@ -48,22 +48,14 @@ internal sealed class TrackedReader(RunObservers observers)
 
     private static TopicPartition NameOf(TrackedPartition records) => new(records.Topic, records.Partition);
 
+    private TrackedLog LogOf(TrackedPartition records) =>
+        new(records, _found.GetValueOrDefault(NameOf(records)) ?? new Dictionary<long, long>());
+
     private void Read(Dictionary<TopicPartition, TrackedLog> logs, CancellationToken token)
     {
         // A transaction that is still open must not hide the committed records behind it.
-        var settings = new ConsumerConfig
-        {
-            GroupId = Client,
-            EnableAutoCommit = false,
-            AutoOffsetReset = AutoOffsetReset.Error,
-            IsolationLevel = IsolationLevel.ReadUncommitted,
-            EnablePartitionEof = true,
-            FetchWaitMaxMs = 50,
-            FetchQueueBackoffMs = 10,
-        };
-        using var consumer = new ConsumerBuilder<Ignore, Ignore>(ClientSettings.Bounded(settings, observers.Cluster.Access, Client))
-            .SetLogHandler((_, _) => { })
-            .Build();
+        var settings = ClientSettings.OfReadToEnd(observers.Cluster.Access, Client, IsolationLevel.ReadUncommitted);
+        using var consumer = new ConsumerBuilder<Ignore, Ignore>(settings).SetLogHandler((_, _) => { }).Build();
         consumer.Assign(logs.Keys.Select(partition => new TopicPartitionOffset(partition, Offset.Beginning)));
         try
         {
