@@ -34,6 +34,7 @@ internal sealed class RunClients : RunSubcommand
             throw Refusal("compares clients in one run; leave out --repeat, and give at most one --version");
         }
 
+        TeamFolder.Check(TeamFile.Page(run.Folder.Clients));
         var result = await run.ExecuteAsync(plan, token);
         var code = await run.ShowAsync(plan, result);
         await ShowTableAsync(run, comparison, result);
@@ -46,11 +47,7 @@ internal sealed class RunClients : RunSubcommand
         if (await comparison.ReadAsync(result, CancellationToken.None) is not { } table)
         {
             // The page of an earlier run must not pass for this one's.
-            if (File.Exists(page))
-            {
-                File.Delete(page);
-            }
-
+            TeamFolder.Delete(TeamFile.Page(page));
             return;
         }
 

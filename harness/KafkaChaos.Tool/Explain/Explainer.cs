@@ -26,6 +26,7 @@ internal sealed class Explainer
         var candidates = new FixCandidates(first.Trial, first.Judgement, first.Judgement.Summary?.Trail).All()
             .Prepend(first.Advice).OfType<Change>();
         (_first, _controls, _damaged) = (first, new(first), [first.Damage]);
+        TeamFolder.Check(FixedFileWith(""));
         _ = _controls.Repeat.Read.Required;
         var omissions = _controls.WithoutEachFault().ToList();
 
@@ -68,7 +69,7 @@ internal sealed class Explainer
     public async Task<ExplainResult> RunAsync(CancellationToken token)
     {
         Directory.CreateDirectory(Folder);
-        File.Delete(FixedFile);
+        TeamFolder.Delete(FixedFileWith(""));
         var untried = new List<Control>();
         if (await TryAsync(_controls.Repeat, reserve: 0, token) is { } again)
         {
@@ -202,9 +203,13 @@ internal sealed class Explainer
     private FixedScenario WriteFixed(Change fix, FixEffect effect)
     {
         var (read, difference) = _controls.Fixed(fix);
-        WholeFile.Write(FixedFile, read.Text);
+        TeamFolder.Write(FixedFileWith(read.Text));
         return new(effect, FixedFile, difference);
     }
+
+    // People go on from this scenario, and edit it where it is.
+    private TeamFile FixedFileWith(string text) =>
+        TeamFile.Renewable(FixedFile, text, "explain", UnmarkedFiles.OfStoredScenario) with { Remedy = "Move it away, and try again." };
 
     private Dictionary<Symptom, SymptomChange> Changes(List<RunDamage> runs) =>
         Symptoms.ToDictionary(symptom => symptom, symptom => runs.Max(run => run.Compare(symptom, _damaged)));

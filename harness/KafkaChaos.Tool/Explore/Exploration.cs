@@ -126,8 +126,12 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
         return smallest.Found(shown, runs);
     }
 
-    private async Task<Tried> RunAsync(Idea idea, string name, CancellationToken token)
+    private async Task<Tried> RunAsync(Idea idea, string stem, CancellationToken token)
     {
+        // A seed that runs again must not replace, and then delete, the scenario that was kept of it.
+        var name = Enumerable.Range(1, int.MaxValue)
+            .Select(number => number == 1 ? stem : $"{stem}-{number}")
+            .First(free => !Path.Exists(PathOf(free)));
         await File.WriteAllTextAsync(PathOf(name), idea.Read(layout, name).Text, CancellationToken.None);
         var attempt = await run(PathOf(name), token);
         say(string.Create(CultureInfo.InvariantCulture, $"  {Word(attempt)} after {Durations.WholeSeconds(attempt.Took)}{(attempt.Code is ExitCode.Inconclusive or ExitCode.Environment ? $": {attempt.Said}" : "")}"));

@@ -37,12 +37,18 @@ internal sealed class ExplorationLog(string folder)
 
     public IReadOnlyDictionary<Cell, int> Tried => _seeds.Where(one => one.Code != ExitCode.Environment).SelectMany(one => one.Cells).GroupBy(cell => cell).ToDictionary(cell => cell.Key, cell => cell.Count());
 
-    /// <summary>Reads what is there. A last line that is cut off, as after a crash, is left out and written over.</summary>
+    /// <summary>Reads what is there. A line that is cut off, as after a crash, is left out.</summary>
     public static ExplorationLog Open(string folder)
     {
         Directory.CreateDirectory(folder);
         var log = new ExplorationLog(folder);
-        foreach (var line in File.Exists(log.Path) ? File.ReadAllLines(log.Path) : [])
+        var text = File.Exists(log.Path) ? File.ReadAllText(log.Path) : "";
+        if (text is [.., not '\n'])
+        {
+            File.AppendAllText(log.Path, "\n");
+        }
+
+        foreach (var line in text.Split('\n', StringSplitOptions.RemoveEmptyEntries))
         {
             try
             {
@@ -50,8 +56,7 @@ internal sealed class ExplorationLog(string folder)
             }
             catch (JsonException)
             {
-                File.WriteAllLines(log.Path, log._seeds.Select(Line));
-                break;
+                // Its seed counts as untried. The lines after it are still good.
             }
         }
 

@@ -68,9 +68,11 @@ internal static class ExploreVerb
             }
 
             var first = parsed.GetValue(seed) is { } number ? maker.Of(number) : null;
-            InputCheck.StopHere(needsDocker: true);
             var all = Path.GetFullPath(parsed.GetValue(runs)!);
             var folder = Path.Combine(all, $"{Name}-{layout.Name}");
+            var page = Path.Combine(folder, "explore.html");
+            TeamFolder.Check(TeamFile.Page(page));
+            InputCheck.StopHere(needsDocker: true);
             Elsewhere.Continues(folder, folder);
             await Platforms.RequireAsync(Home.Options(all, keep: false, agent: true), token);
             await Platforms.GetLinkedImagesAsync(topology, parsed.GetValue(to), Home.Files, Say, token);
@@ -80,7 +82,7 @@ internal static class ExploreVerb
             var exploration = new Exploration(layout, maker, log, folder, process.RunAsync, Say) { First = first };
             await exploration.ExecuteAsync(() => Stopwatch.GetElapsedTime(began) >= parsed.GetValue(time) || (parsed.GetValue(failFast) && Finds() > known), token);
 
-            var (summary, page) = (ExplorationTable.Of(log.Seeds, folder, topology, exploration.Stopped), Path.Combine(folder, "explore.html"));
+            var summary = ExplorationTable.Of(log.Seeds, folder, topology, exploration.Stopped);
             WholeFile.Write(page, ExplorationPage.Of(summary, folder));
             ExplorationConsole.Write(StandardOutput.Console(), summary, page);
             return token.IsCancellationRequested ? ExitCode.Cancelled : exploration.Stopped is not null ? ExitCode.Environment : summary.Finds.Count > 0 ? ExitCode.Failed : log.Seeds.Any(one => one.Code == ExitCode.Passed) ? ExitCode.Passed : ExitCode.Inconclusive;

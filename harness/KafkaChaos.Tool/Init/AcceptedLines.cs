@@ -26,8 +26,9 @@ internal static class AcceptedLines
             return;
         }
 
-        draft.AmendedSuite = AddTo(suite with { Text = draft.AmendedSuite ?? suite.Text }, lines)
+        var text = AddTo(suite with { Text = draft.AmendedSuite?.Text ?? suite.Text }, lines)
             ?? throw Refusal.Of(suite.Path, "the lines above don't fit into this file as it is written; add them by hand");
+        draft.AmendedSuite = TeamFile.Amended(suite, text);
     }
 
     /// <returns>The new text of the suite; null if it would not be read with its old harms and these.</returns>

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text.RegularExpressions;
 using KafkaChaos.Importing;
 
 namespace KafkaChaos.Tool;
@@ -56,7 +55,9 @@ internal sealed class InitCluster
             : Search(parsed, repository, draft, isOptional);
         if (file is not null)
         {
-            draft.Add(draft.TopologyPath, file.Text);
+            // A topology that the user gave is the team's own, and so is its copy.
+            var isImported = file.Path == draft.TopologyPath;
+            draft.Add(draft.TopologyPath, isImported ? SnapshotFile.Of(file.Path, file.Text).Text : file.Text);
         }
 
         return file is null ? null : Read(file);
@@ -75,22 +76,10 @@ internal sealed class InitCluster
         var unrendered = changes is [] && old?.ChangedInputs(imported) is [_, ..] inputs
             ? $"{Names.Some(inputs)} changed, but the rendered cluster did not. Be sure that you have rendered it again."
             : "";
-        var fresh = Snapshot(draft, source, imported).Text;
-        var text = old is null ? fresh : WithImages(fresh, old.File);
-        var kept = text == fresh ? "" : "It keeps the image that you added, so see that this is still the right one.";
-        WholeFile.Write(draft.TopologyPath, text);
+        var hasImage = SnapshotFile.Renew(draft.TopologyPath, Snapshot(draft, source, imported).Text);
+        var kept = hasImage ? "It keeps the image that you added, so see that this is still the right one." : "";
         return Checking.FactText.Sentences(
             $"Wrote {draft.TopologyPath}.", LayoutFacts.Tell(changes), unrendered, kept, "Commit it with your change.");
-    }
-
-    // No import writes an image, but its remarks ask the team to add one.
-    private static string WithImages(string text, SourceFile old)
-    {
-        var before = YamlDocument.Parse(old.Text, old.Path, new Problems());
-        return Regex.Replace(text, @"(?m)^(kafka|zookeeper):\n", software =>
-            before.At(software.Groups[1].Value, "image") is { } image
-                ? software.Value + YamlText.Indented(YamlEdit.Put(YamlEdit.Map(null), image, "image"))
-                : software.Value);
     }
 
     private static Layout Read(SourceFile file) => Layout.Read(file, out var problems) ?? throw new ScenarioException(problems);

@@ -24,8 +24,8 @@ internal sealed class InitDraft(string folder)
     /// <summary>What a new suite accepts.</summary>
     public IReadOnlyList<AcceptedLine> Accepted { get; set; } = [];
 
-    /// <summary>The text of the existing suite with the harms that the user has now accepted; null if it stays.</summary>
-    public string? AmendedSuite { get; set; }
+    /// <summary>The existing suite with the harms that the user has now accepted; null if it stays.</summary>
+    public TeamFile? AmendedSuite { get; set; }
 
     /// <summary>What the user must know or do.</summary>
     public List<string> Notes { get; } = [];
@@ -64,23 +64,13 @@ internal sealed class InitDraft(string folder)
     /// <summary>Writes the files that don't exist yet, and adds to a suite what the user has accepted.</summary>
     public void Save(Action<string> say)
     {
-        foreach (var (path, text) in _files)
+        var missing = _files.Where(file => !Path.Exists(file.Path)).Select(file => TeamFile.New(file.Path, file.Text)).ToList();
+        TeamFolder.Write(AmendedSuite is null ? missing : [.. missing, AmendedSuite]);
+        foreach (var (path, _) in _files)
         {
-            if (AmendedSuite is not null && path == Path.GetRelativePath(".", SuitePath))
-            {
-                WholeFile.Rewrite(path, AmendedSuite);
-                say($"Added the accepted harm to {path}");
-                continue;
-            }
-
-            if (Path.Exists(path))
-            {
-                say($"Kept  {path}, which exists already");
-                continue;
-            }
-
-            Create(path, text);
-            say($"Wrote {path}");
+            say(AmendedSuite is not null && path == Path.GetRelativePath(".", SuitePath) ? $"Added the accepted harm to {path}"
+                : missing.Exists(file => file.Path == path) ? $"Wrote {path}"
+                : $"Kept  {path}, which exists already");
         }
 
         Notes.ForEach(note => say($"\n{note}"));
@@ -88,20 +78,4 @@ internal sealed class InitDraft(string folder)
 
     private static string? RootOf(DirectoryInfo? folder) =>
         folder is null || Path.Exists(Path.Combine(folder.FullName, ".git")) ? folder?.FullName : RootOf(folder.Parent);
-
-    // Half a file must not stay, because the next init would keep it.
-    private static void Create(string path, string text)
-    {
-        Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
-        var unfinished = $"{path}.{Path.GetRandomFileName()}";
-        try
-        {
-            File.WriteAllText(unfinished, text);
-            File.Move(unfinished, path, overwrite: false);
-        }
-        finally
-        {
-            File.Delete(unfinished);
-        }
-    }
 }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using KafkaChaos.Importing;
 
 namespace KafkaChaos.Tool;
 
@@ -93,12 +94,10 @@ internal sealed class MoveOptions
             return;
         }
 
-        Directory.CreateDirectory(folder);
-        foreach (var (file, text) in runbook.Files)
-        {
-            WholeFile.Write(Path.Combine(folder, file), text);
-        }
-
+        TeamFolder.Write([.. runbook.Files.Select(file => FileOf(Path.Combine(folder, file.Key), file.Value))]);
         Console.Error.WriteLine(SafeText.Line($"Wrote {runbook.Files.Count} reassignment files to {folder}."));
     }
+
+    private static TeamFile FileOf(string path, string text) => TeamFile.Renewable(
+        path, text, "plan --move-to", old => UnmarkedFiles.OfReassignment(old, ImportContext.TextOf(MovesFile.UndoOf(path))));
 }

@@ -91,7 +91,7 @@ internal static class AdviseVerb
             throw new ScenarioException(broken.Problems);
         }
 
-        WholeFile.Write(wanted, text);
+        TeamFolder.Write(TeamFile.Renewable(wanted, text, "advise --write", old => UnmarkedFiles.OfAdvisedLayout(old, text)));
         Console.Error.WriteLine(SafeText.Line($"Wrote {wanted}."));
     }
 }

@@ -1,13 +1,29 @@
 using System.Globalization;
 using System.Text;
+using KafkaChaos.Importing;
 
 namespace KafkaChaos.Tool;
 
-/// <summary>How to run and undo a <see cref="ReassignmentFile"/>.</summary>
+/// <summary>Writes, and tells how to run and undo, a <see cref="ReassignmentFile"/>.</summary>
 internal static class MovesFile
 {
     /// <summary>The file that takes the moves back, beside the one that makes them.</summary>
     public static string UndoOf(string path) => Path.Combine(Path.GetDirectoryName(path) ?? "", $"{Path.GetFileNameWithoutExtension(path)}-undo{Path.GetExtension(path)}");
+
+    /// <summary>Writes the moves and their undo, or neither.</summary>
+    public static void Write(string path, IReadOnlyList<PartitionMove> moves)
+    {
+        var forward = new SourceFile(path, ReassignmentFile.Of(moves, back: false));
+        var undo = new SourceFile(UndoOf(path), ReassignmentFile.Of(moves, back: true));
+        TeamFolder.Write(FileOf(undo, other: forward), FileOf(forward, other: undo));
+
+        // The two change together, so if the other is what it would be today, this one was edited.
+        static TeamFile FileOf(SourceFile file, SourceFile other) => TeamFile.Renewable(file.Path, file.Text, "plan --fix", old =>
+        {
+            var beside = ImportContext.TextOf(other.Path);
+            return beside == other.Text ? FileAuthor.Team : UnmarkedFiles.OfReassignment(old, beside);
+        });
+    }
 
     /// <summary>What the moves do, what is left, and the commands.</summary>
     /// <param name="moves">May be none.</param>

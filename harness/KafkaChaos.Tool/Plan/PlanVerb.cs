@@ -214,8 +214,7 @@ internal static class PlanVerb
         var after = Plans.Of(name, PlacementFix.After(topology, moves), Acks.All, new PlanScope(Pairs: false, Transient: false));
         if (moves.Count > 0)
         {
-            WholeFile.Write(MovesFile.UndoOf(file), ReassignmentFile.Of(moves, back: true));
-            WholeFile.Write(file, ReassignmentFile.Of(moves, back: false));
+            MovesFile.Write(file, moves);
         }
 
         Console.Out.Write(SafeText.Lines(MovesFile.Said(moves, file, after)) + "\n");

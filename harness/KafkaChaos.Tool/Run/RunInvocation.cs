@@ -70,6 +70,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
     public async Task<int> RehearseAsync(IRehearsal rehearsal, CancellationToken token)
     {
         var plan = PlanLaidOut(rehearsal.Name, new BatchInput(rehearsal.Items, [])) with { EndsAfter = rehearsal.EndsAfter };
+        TeamFolder.Check(TeamFile.Page(Folder.PageOf(rehearsal)));
         var result = await ExecuteAsync(plan, token);
         var table = await rehearsal.ReadAsync(result, CancellationToken.None);
         WholeFile.Write(Folder.PageOf(rehearsal), UpgradePage.Of(table, Options.Runs));
@@ -85,6 +86,11 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         {
             var message = $"leaves one cluster up, and these are {plan.Order.Count} runs; run one scenario with it";
             throw new ScenarioException([Problem.Of("--keep", message)]);
+        }
+
+        if (plan.IsSpread)
+        {
+            TeamFolder.Check(TeamFile.Page(Folder.Spread));
         }
 
         InputCheck.StopHere(needsDocker: true);

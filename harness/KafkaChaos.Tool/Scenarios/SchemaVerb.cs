@@ -41,17 +41,23 @@ internal static class SchemaVerb
         return verb;
     }
 
+    /// <summary>What <c>--write</c> puts below a folder.</summary>
+    public static List<TeamFile> FilesBelow(string top) =>
+    [
+        .. from schema in All
+           let path = Path.Combine(top, "scenarios", "schema", schema.Path)
+           select TeamFile.Renewable(path, schema.Text, "schema --write", UnmarkedFiles.OfStaticFile) with
+           {
+               Remedy = "Move it away, and try again.",
+           },
+    ];
+
     private static string Word(SourceFile schema) => schema.Path[..^Ending.Length];
 
     private static void WriteAll()
     {
-        var folder = Path.Combine(Home.Path ?? ".", "scenarios", "schema");
-        Directory.CreateDirectory(folder);
-        foreach (var schema in All)
-        {
-            var path = Path.Combine(folder, schema.Path);
-            File.WriteAllText(path, schema.Text);
-            Console.Out.WriteLine($"{path}: written");
-        }
+        var files = FilesBelow(Home.Path ?? ".");
+        TeamFolder.Write(files);
+        files.ForEach(file => Console.Out.WriteLine($"{file.Path}: written"));
     }
 }

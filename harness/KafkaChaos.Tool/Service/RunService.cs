@@ -79,8 +79,10 @@ internal sealed class RunService : RunSubcommand
             return WriteOnly(files.FindAll(file => chosen.Contains(Path.GetFileNameWithoutExtension(file.Path))), given);
         }
 
+        var stored = files.Zip(input.Items, (file, item) => StoredFile(file.Path, ServiceSection.WithoutSecrets(item.Read))).ToList();
+        TeamFolder.Check(stored);
         InputCheck.StopHere(needsDocker: true);
-        Write([.. files.Zip(input.Items, (file, item) => file with { Text = ServiceSection.WithoutSecrets(item.Read) })], folder);
+        TeamFolder.Write(stored);
         run.AreCommandsTyped = true;
         run.Options = run.Options with { Extensions = run.Options.Extensions with { WarmUp = new() } };
         var code = await run.RunAsync(plan with { EndsAfter = NeverWorked }, token);
@@ -128,11 +130,8 @@ internal sealed class RunService : RunSubcommand
 
     private static bool NeverWorked(BatchRun run) => run.Judgement is null or { Impact.Service.Accepted: 0 };
 
-    private static void Write(List<SourceFile> files, string folder)
-    {
-        Directory.CreateDirectory(folder);
-        files.ForEach(file => WholeFile.Write(file.Path, file.Text));
-    }
+    private static TeamFile StoredFile(string path, string text) =>
+        TeamFile.Renewable(path, text, "run service", UnmarkedFiles.OfStoredScenario);
 
     private string ReadOutage(ParseResult parsed)
     {
@@ -152,15 +151,10 @@ internal sealed class RunService : RunSubcommand
         }
     }
 
-    private int WriteOnly(List<SourceFile> files, string folder)
+    private static int WriteOnly(List<SourceFile> files, string folder)
     {
         InputCheck.StopHere(needsDocker: false);
-        if (files.Find(file => File.Exists(file.Path) && File.ReadAllText(file.Path) != file.Text) is { } other)
-        {
-            throw Refusal($"{other.Path} is there already, with other content; remove it, or choose another folder");
-        }
-
-        Write(files, folder);
+        TeamFolder.Write(files.ConvertAll(file => TeamFile.Renewable(file.Path, file.Text, "run service --write")));
         Console.WriteLine(
             $"Wrote {Plurals.Count(files.Count, "scenario")}. Run them with: {ToolName.Here} run {FilledCommand.Quoted(folder)}");
         return ExitCode.Passed;

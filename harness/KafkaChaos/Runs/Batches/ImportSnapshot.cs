@@ -37,6 +37,9 @@ internal sealed class ImportSnapshot
     /// <summary>Null if somebody has broken the file.</summary>
     public Topology? Saved => field ??= ScenarioReader.ReadOwnTopology(File.Text, File.Path).Topology;
 
+    /// <summary>Whether its nodes, topics and settings are still those that the import found.</summary>
+    public bool HasFactsAsWritten => Saved is not null && _origin.At("checksum")?.Said == ChecksumOf(Saved);
+
     /// <summary>What the files alone left unknown; null if the snapshot is too old to tell.</summary>
     public Deciding? Open =>
         _origin.At(OpenKey) is { } names ? names.Items().Select(name => ValueNamed(name.Text())).Union() : null;

@@ -74,6 +74,19 @@ internal sealed class ExplainerTests
     }
 
     [Test]
+    public async Task Run_Again_RenewsTheFixedScenarioUnlessItWasEdited()
+    {
+        await ExplainAsync(Move(), TwoReplicasStop);
+        var file = (await ExplainAsync(Move(), TwoReplicasStop)).Fixed!.Path;
+        await File.AppendAllTextAsync(file, "tags: [ours]\n");
+        _ran.Clear();
+
+        Assert.That(() => ExplainAsync(Move(), TwoReplicasStop), Throws.TypeOf<ScenarioException>());
+        Assert.That(Read("fixed.yaml"), Does.EndWith("tags: [ours]\n"));
+        Assert.That(_ran, Is.Empty);
+    }
+
+    [Test]
     public async Task Run_DamageDoesNotComeAgain_ClaimsNothing()
     {
         var result = await ExplainAsync(Move(), scenario => Judged(scenario, Stalled(3)));

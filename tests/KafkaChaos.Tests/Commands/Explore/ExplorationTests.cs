@@ -225,6 +225,29 @@ public sealed class ExplorationTests
     }
 
     [Test]
+    public async Task Seed_RunAgainAndPassing_LeavesTheScenarioThatWasKept()
+    {
+        var (log, kept) = (ExplorationLog.Open(_folder), Path.Combine(_folder, "seed-7.yaml"));
+        await File.WriteAllTextAsync(kept, "# Found last night, and edited.");
+
+        await Explore(log, _ => null, Maker().Of(7)).ExecuteAsync(() => log.Seeds.Count > 0, CancellationToken.None);
+
+        Assert.That(Directory.GetFiles(_folder, "seed-*").Select(File.ReadAllText).Single(), Is.EqualTo("# Found last night, and edited."));
+    }
+
+    [Test]
+    public void Log_WithABrokenLine_KeepsAllOthers()
+    {
+        ExplorationLog.Open(_folder).Add(new(1, [], ExitCode.Passed, null));
+        var path = Path.Combine(_folder, "explored.jsonl");
+        File.WriteAllText(path, $"<<<<<<< HEAD\n{File.ReadAllText(path)}{{\"seed\":9");
+
+        ExplorationLog.Open(_folder).Add(new(2, [], ExitCode.Passed, null));
+
+        Assert.That(ExplorationLog.Open(_folder).Seeds.Select(seed => seed.Seed), Is.EqualTo((int[])[1, 2]));
+    }
+
+    [Test]
     public async Task AMachineThatCannotGoOnEndsIt()
     {
         var log = ExplorationLog.Open(_folder);

@@ -33,9 +33,9 @@ internal sealed class GeneratedFileTests
     [Test]
     public void Schemas_AsCommitted_AreWhatTheCodeWrites() => Assert.Multiple(() =>
     {
-        foreach (var schema in SchemaVerb.All)
+        foreach (var schema in SchemaVerb.FilesBelow(Repository.Root))
         {
-            AssertCurrent(Path.Combine(Repository.Root, "scenarios", "schema", schema.Path), schema.Text);
+            AssertCurrent(schema.Path, schema.Text);
         }
     });
 
