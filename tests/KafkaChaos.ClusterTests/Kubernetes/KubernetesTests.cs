@@ -36,6 +36,62 @@ public sealed partial class KubernetesTests : ClusterTest
         Assert.That(Directory.Exists(folder), Is.False);
     }
 
+    [Test]
+    public async Task Run_PodsOnlyResembleItsNodes_TouchesNoneOfThem()
+    {
+        var lookalikes = Path.Combine(ToolProcess.Home, "tests", "KafkaChaos.ClusterTests", "Kubernetes", "lookalikes.yaml");
+        var resources = $"{await RightsAsync()}---\n{await File.ReadAllTextAsync(lookalikes)}";
+        await using var kubernetes = await OwnKubernetes.StartAsync(Engine, resources);
+        await kubernetes.AskAsync("wait", "pods", "--all", "--for", "condition=Ready", "--timeout", "3m");
+        var before = await PodsAsync();
+        (string Cluster, string Seen)[] cases =
+        [
+            (OfKRaft("zookeeper-6"), "no process in it that has a log directory"),
+            (OfKRaft("legacy-7"), "it runs node 0 of cluster"),
+            (OfKRaft("kafka-1"), "it runs node 1 of cluster"),
+            (OfKRaft("twin-4"), "another cluster with the same id"),
+            (OfZooKeeper("zookeeper-6"), "doesn't count the requests"),
+        ];
+
+        foreach (var (cluster, seen) in cases)
+        {
+            var (code, output) = await RestartAsync(cluster, times: 1);
+            TestContext.Out.WriteLine(output);
+            Assert.That(await PodsAsync(), Is.EqualTo(before), output);
+            Assert.That(code, Is.AnyOf(2, 3), output);
+            Assert.That(string.Join(' ', output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)), Does.Contain("is not proved").And.Contain(seen));
+        }
+
+        // The second restart hits a pod that has replaced the first one.
+        var (_, restarted) = await RestartAsync(OfZooKeeper("zookeeper-5"), times: 2);
+        TestContext.Out.WriteLine(restarted);
+        var history = (await RecordedRun.ReadAsync(Directory.GetDirectories(Runs).Max()!, CancellationToken.None)).History;
+        Assert.That(history.Of<FaultApplied>().Count(applied => applied.Fault == Fault.Kill), Is.EqualTo(2), restarted);
+        Assert.That((await PodsAsync()).Except(before), Has.Exactly(1).Items.And.All.StartsWith("zookeeper-5="));
+
+        static string OfKRaft(string pod) => $$"""bootstrap: kafka-0:9092, nodes: { target: { zone: a, id: 0, host: {{pod}} } }""";
+
+        static string OfZooKeeper(string pod) => $$"""
+            bootstrap: 10.90.0.17:9092, zookeeper: 10.90.0.15:2181, nodes: { legacy-7: { zone: b, id: 0 },
+                target: { zone: a, host: {{pod}}, zookeeper: 10.90.0.15:2181 } }
+            """;
+
+        async Task<string[]> PodsAsync() =>
+            (await kubernetes.AskAsync("get", "pods", "--output", "jsonpath={range .items[*]}{.metadata.name}={.metadata.uid} {end}"))
+                .Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+
+        Task<(int Code, string Output)> RestartAsync(string cluster, int times)
+        {
+            var file = Scenario($$"""
+                question: Does staging survive a restart?
+                cluster: { kubernetes: { namespace: kafka, context: staging }, {{cluster}} }
+                load: { rate: 10/s }
+                steps: [{{string.Join(", ", Enumerable.Repeat("{ after: 1s, hard-restart: { node: target } }", times))}}]
+                """);
+            return ToolProcess.RunWithinAsync(kubernetes.Inside, "run", file, "--yes", "--runs", Runs);
+        }
+    }
+
     /// <returns>The broker in the zone that was lost.</returns>
     private async Task<string> BreakAsync(OwnKubernetes kubernetes)
     {

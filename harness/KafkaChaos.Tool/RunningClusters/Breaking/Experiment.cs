@@ -62,21 +62,32 @@ internal sealed class Experiment : IDisposable
         try
         {
             var topology = final.Required.Topology;
-            var breaking = new Breaking(control, [.. cluster.Nodes.Select(node => Controlled(node, topology.NodeNamed(node.Name).Kind, topology.NodeNamed(node.Name).Id))], cluster.AtOnce);
+            var breaking = new Breaking(control, [.. cluster.Nodes.Select(node => Controlled(node, topology.NodeNamed(node.Name).Kind, topology.NodeNamed(node.Name).Id))], cluster.AtOnce)
+            {
+                ClusterId = told.Id,
+            };
             var plan = DamagePlan.Of(final.Required, breaking.Rules);
             if (plan.Objections.Count > 0)
             {
                 throw new ScenarioException([.. plan.Objections.Select(why => new Problem(path, 0, 0, RootReader.StepsKey, why, null, []))]);
             }
 
+            var endpoints = topology.Nodes.ToDictionary(node => node.Name, node => node.IsBroker ? Watch.EndpointOf(told, node.Id) : cluster.ZooKeeperOf(cluster.Nodes.Single(one => one.Name == node.Name))!);
+            foreach (var server in breaking.Nodes.Where(node => node.Kind == NodeKind.ZooKeeper))
+            {
+                // A list of addresses leads to the right ensemble even if one of them belongs to another.
+                await ZooKeeperAddress.RequireAsync(endpoints[server.Name] + MemberLists.PathOf(access.ZooKeeper), told, path, token);
+            }
+
             await control.FindAsync(breaking.Nodes, token);
+            var located = breaking.Nodes.Select(node => node with { Endpoint = endpoints[node.Name] }).ToList();
+            await control.IdentifyAsync(located, new(told.Id, null), token);
             if (plan.Isolated.Count > 0)
             {
                 await control.Network!.PrepareAsync([.. breaking.Nodes.Where(node => plan.Isolated.Contains(node.Name))], token);
             }
 
             await control.PreparePauseAsync([.. breaking.Nodes.Where(node => plan.Paused.Contains(node.Name))], token);
-            var endpoints = topology.Nodes.ToDictionary(node => node.Name, node => node.IsBroker ? Watch.EndpointOf(told, node.Id) : cluster.ZooKeeperOf(cluster.Nodes.Single(one => one.Name == node.Name))!);
             var down = plan.Down.Select(nodes => (IReadOnlySet<int>)nodes.Where(node => node.IsBroker).Select(node => node.Id).ToHashSet()).ToList();
             var admin = new ClusterAdmin(access, topology.Brokers.Select(broker => endpoints[broker.Name]));
             return new(final, access, new(run, access, endpoints, new(admin, path, read.Text)) { Breaking = breaking }, plan, TopicsAtRisk.Of(told.Topics, down), cluster.ZooKeeper.Count)
@@ -111,7 +122,7 @@ internal sealed class Experiment : IDisposable
     internal static ControlledNode Controlled(BreakableNode node, NodeKind kind, int id) =>
         new(node.Name, kind, id, node.Host, node.Service ?? (kind == NodeKind.Kafka ? "kafka" : "zookeeper"));
 
-    private static OtherRuns OthersOf(ClusterAccess access, string path) => new(new(new ClusterAdmin(access, [])), access.Bootstrap, path);
+    private static OtherRuns OthersOf(ClusterAccess access, string path) => new(new ClusterAdmin(access, []), access.Bootstrap, path);
 
     private static IEnumerable<string> Meanwhile(IReadOnlyList<string> partitions, string what) =>
         partitions.Count == 0 ? [] : [$"Meanwhile, {what} {(partitions.Count == 1 ? "this partition" : $"these {partitions.Count} partitions")}: {Names.Some(partitions)}"];

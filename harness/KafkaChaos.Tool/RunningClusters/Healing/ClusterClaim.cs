@@ -3,6 +3,7 @@ using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
+using KafkaChaos.Importing;
 
 namespace KafkaChaos.Tool;
 
@@ -28,6 +29,8 @@ internal sealed class ClusterClaim(IClusterAdmin admin)
 {
     public const string Topic = RunningPlatform.TopicPrefix + "claim";
 
+    private const string Forever = "-1";
+
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
     /// <summary>The error for a cluster that another run has claimed or left its topic in.</summary>
@@ -37,6 +40,18 @@ internal sealed class ClusterClaim(IClusterAdmin admin)
         seen,
         "a cluster that nobody else breaks",
         $"wait until that run is over. If it no longer runs: {ToolName.Here} heal {UserCommand.Quoted(file)}");
+
+    /// <summary>The error for a topic of the team's that has the claim's name.</summary>
+    public static EnvironmentException NameTaken() => new(
+        $"KafkaChaos needs the name {Topic} for the topic by which it claims the cluster.",
+        Topic,
+        "a topic that no run of KafkaChaos made",
+        "no topic of that name",
+        "if nobody needs that topic, delete it yourself");
+
+    /// <summary>Whether a topic is as a run creates the claim, as far as its settings can be read.</summary>
+    public static bool HasItsLayout(TopicAnswer topic) =>
+        topic.Replicas.Count == 1 && topic.Settings.GetValueOrDefault("retention.ms", Forever) == Forever;
 
     /// <summary>Tries to claim the cluster.</summary>
     /// <param name="claimant">Who wants it.</param>
@@ -51,7 +66,8 @@ internal sealed class ClusterClaim(IClusterAdmin admin)
         await Wait.UntilAsync($"topic {Topic} to accept the claim", Timeout, async _ =>
         {
             await CreateAsync(like);
-            owner = await ReadOrWriteAsync(claimant);
+            var record = await ReadOrWriteAsync(claimant);
+            owner = record is null ? null : Parse(record) ?? throw NameTaken();
             return new Look(owner is not null, "it has no record");
         }, token);
         return owner!;
@@ -61,40 +77,40 @@ internal sealed class ClusterClaim(IClusterAdmin admin)
     /// <exception cref="KafkaException">The claim can't be read.</exception>
     public async Task<ClaimOwner?> ReadAsync() => await admin.ReadFirstAsync(Topic) is { } text ? Parse(text) : null;
 
-    /// <summary>Removes the claim, unless it is that of another run.</summary>
+    /// <summary>Removes the claim if it is that of this run.</summary>
     /// <exception cref="KafkaException">It is not known whose it is, or it can't be deleted.</exception>
     public async Task ReleaseAsync(string run)
     {
         // An empty topic is claimed before it is deleted, because another run may be about to write to it.
-        var owner = await ReadOrWriteAsync(new(run, Environment.MachineName, "", DateTimeOffset.UtcNow));
-        if (owner is null || owner.Run == run)
+        var record = await ReadOrWriteAsync(new(run, Environment.MachineName, "", DateTimeOffset.UtcNow));
+        if (record is null || Parse(record)?.Run == run)
         {
             await admin.DeleteAsync([Topic]);
         }
     }
 
-    private static ClaimOwner Parse(string text)
+    /// <returns>Null if no run wrote it.</returns>
+    private static ClaimOwner? Parse(string text)
     {
-        var unknown = new ClaimOwner("unknown", "an unknown machine", "an unknown folder", default);
         try
         {
-            return JsonSerializer.Deserialize<ClaimOwner>(text, HistoryFormat.Options) ?? unknown;
+            return JsonSerializer.Deserialize<ClaimOwner>(text, HistoryFormat.Options);
         }
         catch (JsonException)
         {
-            return unknown;
+            return null;
         }
     }
 
-    private async Task<ClaimOwner?> ReadOrWriteAsync(ClaimOwner claimant)
+    private async Task<string?> ReadOrWriteAsync(ClaimOwner claimant)
     {
-        if (await ReadAsync() is { } owner)
+        if (await admin.ReadFirstAsync(Topic) is { } record)
         {
-            return owner;
+            return record;
         }
 
         await admin.AppendAsync(Topic, JsonSerializer.Serialize(claimant, HistoryFormat.Options));
-        return await ReadAsync();
+        return await admin.ReadFirstAsync(Topic);
     }
 
     private async Task CreateAsync(TopicLayout like)
@@ -110,7 +126,7 @@ internal sealed class ClusterClaim(IClusterAdmin admin)
                 {
                     ["min.insync.replicas"] = $"{Math.Min(like.MinInsyncReplicas, like.Replication)}",
                     ["cleanup.policy"] = "delete",
-                    ["retention.ms"] = "-1",
+                    ["retention.ms"] = Forever,
                 },
             });
         }

@@ -95,7 +95,7 @@ internal sealed class Healing(SourceFile file, Action<string> say)
         UnhealedNode?[] results = [];
         if (journal.State.Broken.Values.Select(broken => broken.Node).ToList() is { Count: > 0 } nodes)
         {
-            using var control = await ControlAsync(token);
+            using var control = await ControlAsync(PlaceOf(journal.State), token);
             await control.FindBrokenAsync(nodes, token);
             results = await Task.WhenAll(nodes.Select(node => new NodeHealer(node, control, admin, journal, times).HealAsync(say)));
         }
@@ -103,12 +103,17 @@ internal sealed class Healing(SourceFile file, Action<string> say)
         return new([.. results.OfType<UnhealedNode>()], await new RunTopics(journal, admin, times).RemoveAsync());
     }
 
+    /// <summary>Where the broken nodes of a journal are.</summary>
+    internal ClusterPlace PlaceOf(JournalState journal) => Place.Kubernetes is { } pods
+        ? Place with { Kubernetes = KubernetesControl.AsUsedBy(pods, journal.Broken.Values.First().Last.Command) }
+        : Place;
+
     /// <exception cref="ScenarioException">The file doesn't say how nodes are healed.</exception>
-    public Task<INodeControl> ControlAsync(CancellationToken token)
+    public Task<INodeControl> ControlAsync(ClusterPlace place, CancellationToken token)
     {
         const string Missing = "nothing says how nodes are healed; give the file of the run";
-        return Place.SaysHowToBreak
-            ? NodeControls.ConnectAsync(Place, token)
+        return place.SaysHowToBreak
+            ? NodeControls.ConnectAsync(place, token)
             : throw new ScenarioException([new Problem(file.Path, 0, 0, RootReader.ClusterKey, Missing, null, [])]);
     }
 

@@ -1,3 +1,4 @@
+using Confluent.Kafka;
 using KafkaChaos.Clusters;
 
 namespace KafkaChaos.Tool;
@@ -27,14 +28,15 @@ internal sealed class LostJournal(SourceFile file, Action<string> say)
 
         var header = new JournalHeader(owner?.Run ?? "", file.Path, string.Join(',', Place.Bootstrap));
         using var nodes = UndoJournal.InMemory(header);
-        var topics = await TopicsAsync();
-        if (topics is null)
+        var metadata = await _healing.AdminOf([]).TryDescribeAsync();
+        if (metadata is null)
         {
             await RequireBrokersDownAsync(token);
         }
 
+        var topics = await TopicsAsync(metadata);
         await FindBrokenAsync(nodes, owner, token);
-        if (nodes.State.Broken.IsEmpty && topics is [])
+        if (nodes.State.Broken.IsEmpty && topics is { Removable: [] })
         {
             return new([], []);
         }
@@ -45,34 +47,32 @@ internal sealed class LostJournal(SourceFile file, Action<string> say)
         }
 
         var result = await _healing.HealAsync(nodes, token);
-        return result.IsHealed ? await RemoveTopicsAsync(header, owner, topics, token) : result;
+        return result.IsHealed ? await RemoveTopicsAsync(header, topics, token) : result;
     }
 
-    private static string Warning(string bootstrap, ClaimOwner? owner, JournalState journal, List<string>? topics)
+    private static string Warning(string bootstrap, ClaimOwner? owner, JournalState journal, LeftTopics? topics)
     {
         string[] lines =
         [
             $"This heals the cluster at {bootstrap}{(owner is null ? "" : $" ({owner})")}:",
             .. journal.Broken.Values.Select(node => $"  {node.Node} isn't ready: {node.Last.Command}"),
-            .. (topics ?? [$"{RunningPlatform.TopicPrefix}*"]).Select(topic => $"  remove topic {topic}"),
+            .. topics?.Removable.Select(topic => $"  remove topic {topic}") ?? ["  remove the topics that runs of KafkaChaos made"],
             "Go on only if no run of KafkaChaos uses the cluster, and nobody stopped these nodes on purpose.",
         ];
         return string.Join('\n', lines);
     }
 
     // Only what the user agreed to is removed. A cluster that was too broken to tell is asked again.
-    private async Task<HealingResult> RemoveTopicsAsync(
-        JournalHeader header, ClaimOwner? owner, List<string>? topics, CancellationToken token)
+    private async Task<HealingResult> RemoveTopicsAsync(JournalHeader header, LeftTopics? topics, CancellationToken token)
     {
-        topics ??= await TopicsAsync() ?? throw new EnvironmentException(
-            "No broker answers.",
+        topics ??= await TopicsAsync(await _healing.AdminOf([]).TryDescribeAsync()) ?? throw new EnvironmentException(
+            "The cluster doesn't tell which topics runs of KafkaChaos made.",
             header.Bootstrap,
-            "no metadata",
+            $"no metadata, or a topic {RunningPlatform.TopicPrefix}* that can't be read",
             "a cluster that answers",
-            "check cluster.bootstrap and cluster.client");
-        var claims = topics.Remove(ClusterClaim.Topic);
-        owner ??= claims ? await _healing.TryReadOwnerAsync([]) : null;
-        using var journal = UndoJournal.InMemory(header with { Run = owner?.Run ?? "", Topics = topics, Claims = claims });
+            "check cluster.bootstrap, cluster.client and the user's ACLs");
+        var owner = topics.Owner;
+        using var journal = UndoJournal.InMemory(header with { Run = owner?.Run ?? "", Topics = topics.Proved, Claims = owner is not null });
         return await _healing.HealAsync(journal, token);
     }
 
@@ -93,11 +93,29 @@ internal sealed class LostJournal(SourceFile file, Action<string> say)
         }
     }
 
-    /// <returns>Null if no broker answers.</returns>
-    private async Task<List<string>?> TopicsAsync() => (await _healing.AdminOf([]).TryDescribeAsync())?.Topics
-        .Select(topic => topic.Topic)
-        .Where(name => name.StartsWith(RunningPlatform.TopicPrefix, StringComparison.Ordinal))
-        .ToList();
+    /// <returns>Null if the cluster is too broken to tell.</returns>
+    private async Task<LeftTopics?> TopicsAsync(Metadata? metadata)
+    {
+        if (metadata is null)
+        {
+            return null;
+        }
+
+        try
+        {
+            var left = await LeftTopics.FindAsync(_healing.AdminOf([]), metadata.Topics.Select(topic => topic.Topic));
+            foreach (var topic in left.Unproved)
+            {
+                say($"topic {topic} stays, because nothing in it shows that a run of KafkaChaos made it");
+            }
+
+            return left;
+        }
+        catch (KafkaException)
+        {
+            return null;
+        }
+    }
 
     private async Task FindBrokenAsync(UndoJournal journal, ClaimOwner? owner, CancellationToken token)
     {
@@ -107,7 +125,7 @@ internal sealed class LostJournal(SourceFile file, Action<string> say)
         }
 
         var nodes = (await ListedAsync(owner, token)).Select(node => Controlled(node, owner)).ToList();
-        using var control = await _healing.ControlAsync(token);
+        using var control = await _healing.ControlAsync(Place, token);
         await control.FindBrokenAsync(nodes, token);
         var admin = _healing.AdminOf([]);
         var probes = nodes.ConvertAll(node => new NodeProbe(node, control, admin));

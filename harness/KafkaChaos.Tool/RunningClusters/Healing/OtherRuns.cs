@@ -1,14 +1,15 @@
 using Confluent.Kafka;
 using KafkaChaos.Clusters;
 using KafkaChaos.Importing;
+using KafkaChaos.Probing;
 
 namespace KafkaChaos.Tool;
 
 /// <summary>Refuses a cluster that another run uses. This tells the user early; the claim decides.</summary>
-/// <param name="claim">The cluster's.</param>
+/// <param name="admin">Asks the cluster.</param>
 /// <param name="bootstrap">Names the cluster.</param>
 /// <param name="file">Describes the cluster.</param>
-internal sealed class OtherRuns(ClusterClaim claim, string bootstrap, string file)
+internal sealed class OtherRuns(IClusterAdmin admin, string bootstrap, string file)
 {
     /// <summary>A broker that was down lists the topics of a run that is over until it has heard of its end.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(10);
@@ -43,21 +44,24 @@ internal sealed class OtherRuns(ClusterClaim claim, string bootstrap, string fil
 
     private async Task<string?> FindAsync(ClusterAnswers answers)
     {
-        var topics = answers.Topics.Select(topic => topic.Name)
-            .Where(name => name.StartsWith(RunningPlatform.TopicPrefix, StringComparison.Ordinal))
-            .ToList();
+        var names = answers.Topics.Select(topic => topic.Name).Where(name => !AllowsWatching || name == ClusterClaim.Topic).ToList();
+        LeftTopics left;
         try
         {
-            if (topics.Remove(ClusterClaim.Topic) && await claim.ReadAsync() is { } owner)
-            {
-                return owner.ToString();
-            }
+            left = await LeftTopics.FindAsync(admin, names);
         }
         catch (KafkaException)
         {
-            return $"topic {ClusterClaim.Topic}";
+            return $"topic {names.Find(TopicPoller.IsNamedLikeARunTopic)}";
         }
 
-        return AllowsWatching || topics.Count == 0 ? null : $"topic {topics[0]}";
+        // A run takes an empty claim over, and deletes it at its end.
+        var claim = answers.Topics.FirstOrDefault(topic => topic.Name == ClusterClaim.Topic);
+        if (!AllowsWatching && left.Owner is null && claim is not null && !ClusterClaim.HasItsLayout(claim))
+        {
+            throw ClusterClaim.NameTaken();
+        }
+
+        return left.Owner?.ToString() ?? (left.Proved is [var first, ..] ? $"topic {first}" : null);
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using k8s;
+using k8s.Models;
 
 namespace KafkaChaos.Tool;
 
@@ -22,6 +23,8 @@ internal sealed class ChaosMesh(KubernetesApi api, string resource)
 
     private static readonly string[] Conditions = ["Selected", "AllInjected"];
 
+    private string Action => resource == Pods ? "pod-failure" : "partition";
+
     /// <returns>Null where it isn't installed, or has no such faults.</returns>
     public static async Task<ChaosMesh?> FindAsync(KubernetesApi api, string resource, CancellationToken token) =>
         await api.FindAsync("get apis", () => api.Client.CustomObjects.GetAPIResourcesAsync(Group, Version, token)) is { } known && known.Resources.Any(one => one.Name == resource) ? new(api, resource) : null;
@@ -34,15 +37,24 @@ internal sealed class ChaosMesh(KubernetesApi api, string resource)
 
     public async Task<bool> IsHeldAsync(string pod, CancellationToken token) => await LookAsync(pod, token) is not null;
 
+    /// <exception cref="Clusters.EnvironmentException">Something of the team's has the name that the pod's fault needs.</exception>
+    public async Task RequireFreeNameAsync(string pod, CancellationToken token)
+    {
+        if (await GetAsync(pod, token) is { } found && !IsOurs(found, pod))
+        {
+            throw KubernetesFailure.NameTaken(resource, NameOf(pod), api.Namespace);
+        }
+    }
+
     /// <summary>Asks for a pod's containers to run a program that does nothing; <see cref="MissingAsync"/> says when it is done.</summary>
-    public Task HoldAsync(string pod) => CreateAsync(pod, "PodChaos", new() { ["action"] = "pod-failure" });
+    public Task HoldAsync(string pod) => CreateAsync(pod, "PodChaos", new() { ["action"] = Action });
 
     /// <summary>Asks for an end of all packets between a pod and others; as <see cref="HoldAsync"/>.</summary>
     /// <param name="pod">Its name.</param>
     /// <param name="others">Ranges of their addresses.</param>
     public Task CutAsync(string pod, IEnumerable<string> others) => CreateAsync(pod, "NetworkChaos", new()
     {
-        ["action"] = "partition",
+        ["action"] = Action,
         ["direction"] = "both",
         ["externalTargets"] = new JsonArray([.. others.Select(range => JsonValue.Create(range))]),
     });
@@ -57,18 +69,39 @@ internal sealed class ChaosMesh(KubernetesApi api, string resource)
 
     /// <summary>Asks for the end of it.</summary>
     /// <returns>Whether there was anything to end.</returns>
-    public async Task<bool> ReleaseAsync(string pod) =>
-        await api.FindAsync($"delete {resource}", () => api.Client.CustomObjects.DeleteNamespacedCustomObjectAsync(Group, Version, api.Namespace, resource, NameOf(pod))) is not null;
+    public async Task<bool> ReleaseAsync(string pod)
+    {
+        if (await LookAsync(pod, CancellationToken.None) is not { } fault)
+        {
+            return false;
+        }
+
+        var options = new V1DeleteOptions { Preconditions = new() { Uid = (string?)fault["metadata"]!["uid"] } };
+        await api.FindAsync($"delete {resource}", () =>
+            api.Client.CustomObjects.DeleteNamespacedCustomObjectAsync(Group, Version, api.Namespace, resource, NameOf(pod), options));
+        return true;
+    }
 
     private async Task CreateAsync(string pod, string kind, JsonObject fault)
     {
         fault["mode"] = "all";
-        fault["selector"] = new JsonObject { ["pods"] = new JsonObject { [api.Namespace] = new JsonArray(pod) } };
+        fault["selector"] = new JsonObject { ["pods"] = Selected(pod) };
         fault["duration"] = Longest;
         var made = new JsonObject { ["apiVersion"] = $"{Group}/{Version}", ["kind"] = kind, ["metadata"] = new JsonObject { ["name"] = NameOf(pod) }, ["spec"] = fault };
         await api.AskAsync($"create {resource}", () => api.Client.CustomObjects.CreateNamespacedCustomObjectAsync(made, Group, Version, api.Namespace, resource));
     }
 
+    // The name is not enough: it must also be the very fault that a run asks for.
+    private bool IsOurs(JsonNode fault, string pod) =>
+        fault["spec"] is { } spec
+        && ((string?)spec["action"], (string?)spec["mode"], (string?)spec["duration"]) == (Action, "all", Longest)
+        && JsonNode.DeepEquals(spec["selector"]?["pods"], Selected(pod));
+
+    private JsonObject Selected(string pod) => new() { [api.Namespace] = new JsonArray(pod) };
+
     private async Task<JsonNode?> LookAsync(string pod, CancellationToken token) =>
+        await GetAsync(pod, token) is { } found && IsOurs(found, pod) ? found : null;
+
+    private async Task<JsonNode?> GetAsync(string pod, CancellationToken token) =>
         await api.FindAsync($"get {resource}", () => api.Client.CustomObjects.GetNamespacedCustomObjectAsync(Group, Version, api.Namespace, resource, NameOf(pod), token)) is JsonElement found ? JsonObject.Create(found) : null;
 }

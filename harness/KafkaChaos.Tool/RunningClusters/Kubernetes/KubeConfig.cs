@@ -1,5 +1,6 @@
 using k8s;
 using k8s.Exceptions;
+using k8s.KubeConfigModels;
 using KafkaChaos.Clusters;
 using YamlDotNet.Core;
 
@@ -13,38 +14,47 @@ internal static class KubeConfig
     // Healing must not wait for ever.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
-    /// <param name="context">Null for the current one.</param>
+    private static string? Listed => Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } listed ? listed : null;
+
+    private static string[] Paths => Listed?.Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
+        ?? [Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".kube", "config")];
+
+    private static string Where => string.Join(", ", Paths);
+
+    /// <param name="context">Null for the pod's service account. The current context is never used: it may be any cluster.</param>
     /// <exception cref="EnvironmentException">There is no such file or context.</exception>
     public static KubernetesClientConfiguration Read(string? context)
     {
-        var listed = Environment.GetEnvironmentVariable(Variable);
-        string[] paths = string.IsNullOrEmpty(listed)
-            ? [Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".kube", "config")]
-            : listed.Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
-        var where = string.Join(", ", paths);
-        var files = paths.Where(File.Exists).ToList();
-        if (files.Count == 0)
+        if (!Paths.Any(File.Exists))
         {
             // Whoever names a kubeconfig may mean another cluster than the one that this pod runs in.
-            var ofPod = string.IsNullOrEmpty(listed) ? ServiceAccount.Find(ServiceAccount.Folder, Environment.GetEnvironmentVariable) : null;
-            return WithoutFile(ofPod, context, where);
+            var ofPod = Listed is null ? ServiceAccount.Find(ServiceAccount.Folder, Environment.GetEnvironmentVariable) : null;
+            return WithoutFile(ofPod, context, Where);
         }
 
-        try
+        if (context is null)
+        {
+            throw new EnvironmentException(
+                "The file doesn't say which Kubernetes cluster is meant.",
+                Where,
+                "a kubeconfig, and no cluster.kubernetes.context",
+                "the name of a context",
+                "add context to cluster.kubernetes; kubectl config get-contexts lists them");
+        }
+
+        return Load(files =>
         {
             // Of several files, the one that has the context: its cluster and login stand beside it.
-            var all = files.Select(path => KubernetesClientConfiguration.LoadKubeConfig(new FileInfo(path))).ToList();
-            var wanted = context ?? all.Select(one => one.CurrentContext).FirstOrDefault(name => !string.IsNullOrEmpty(name));
-            var configuration = KubernetesClientConfiguration.BuildConfigFromConfigObject(all.Find(one => one.Contexts?.Any(known => known.Name == wanted) == true) ?? all[0], wanted);
+            var file = files.Find(file => file.Contexts?.Any(known => known.Name == context) == true) ?? files[0];
+            var configuration = KubernetesClientConfiguration.BuildConfigFromConfigObject(file, context);
             configuration.HttpClientTimeout = Patience;
             return configuration;
-        }
-        // The client doesn't expect an empty file.
-        catch (Exception broken) when (broken is KubeConfigException or YamlException or IOException or UnauthorizedAccessException or FormatException or NullReferenceException)
-        {
-            throw Unknown(where, broken is NullReferenceException ? "a file that says nothing" : broken.Message, "compare it with what kubectl config get-contexts shows", broken);
-        }
+        });
     }
+
+    /// <summary>The names of all contexts; none without a kubeconfig.</summary>
+    public static List<string> Contexts() =>
+        Load(files => files.SelectMany(file => file.Contexts ?? []).Select(context => context.Name).ToList());
 
     /// <param name="ofPod">The pod's service account; null if there is none.</param>
     /// <param name="context">Null if the scenario names none.</param>
@@ -65,6 +75,21 @@ internal static class KubeConfig
 
         ofPod.HttpClientTimeout = Patience;
         return ofPod;
+    }
+
+    private static T Load<T>(Func<List<K8SConfiguration>, T> read)
+    {
+        try
+        {
+            return read([.. Paths.Where(File.Exists).Select(path => KubernetesClientConfiguration.LoadKubeConfig(new FileInfo(path)))]);
+        }
+        // The client doesn't expect an empty file.
+        catch (Exception broken) when (broken is KubeConfigException or YamlException or IOException
+            or UnauthorizedAccessException or FormatException or NullReferenceException)
+        {
+            var seen = broken is NullReferenceException ? "a file that says nothing" : broken.Message;
+            throw Unknown(Where, seen, "compare it with what kubectl config get-contexts shows", broken);
+        }
     }
 
     private static EnvironmentException Unknown(string where, string seen, string remedy, Exception? cause) =>

@@ -16,7 +16,7 @@ internal sealed class KubernetesApi : IDisposable
 
     private readonly KubernetesPlace _place;
 
-    private KubernetesApi(KubernetesPlace place, KubernetesClientConfiguration configuration) =>
+    internal KubernetesApi(KubernetesPlace place, KubernetesClientConfiguration configuration) =>
         (_place, Context, Client) = (place, configuration.CurrentContext, new Kubernetes(configuration));
 
     public string Namespace => _place.Namespace;
@@ -75,7 +75,16 @@ internal sealed class KubernetesApi : IDisposable
 
     private async Task<bool> MayAsync(string verb, string group, string resource, CancellationToken token)
     {
-        var question = new V1SelfSubjectAccessReview { Spec = new() { ResourceAttributes = new() { NamespaceProperty = Namespace, Verb = verb, Group = group, Resource = resource } } };
+        var parts = resource.Split('/');
+        var attributes = new V1ResourceAttributes
+        {
+            NamespaceProperty = Namespace,
+            Verb = verb,
+            Group = group,
+            Resource = parts[0],
+            Subresource = parts.ElementAtOrDefault(1),
+        };
+        var question = new V1SelfSubjectAccessReview { Spec = new() { ResourceAttributes = attributes } };
         return (await AskAsync("create selfsubjectaccessreviews", () => Client.AuthorizationV1.CreateSelfSubjectAccessReviewAsync(question, cancellationToken: token))).Status.Allowed;
     }
 

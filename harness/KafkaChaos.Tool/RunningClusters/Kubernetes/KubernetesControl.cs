@@ -16,13 +16,15 @@ internal sealed class KubernetesControl(KubernetesApi api, ChaosMesh? mesh, Chao
 
     private readonly PodFreezer _freezer = new(api, node => FreezerCommand(api, node));
 
-    private readonly PodNetwork? _network = networks is null ? null : new(api, networks, node => HealCommand(api, node));
+    private readonly IdentifiedPods _identified = new(api);
 
     public string Means => $"Kubernetes{(mesh is null ? "" : " with Chaos Mesh")}, {(api.Context is { } context ? $"context {context}" : "this pod's service account")}, namespace {api.Namespace}";
 
     public IReadOnlySet<Fault> Faults { get; } = new HashSet<Fault>([Fault.Kill, Fault.Stop, Fault.Start, Fault.Pause, Fault.Resume, .. networks is null ? Array.Empty<Fault>() : [Fault.Isolate, Fault.Heal]]);
 
-    public INodeNetwork? Network => _network;
+    public INodeNetwork? Network => Packets;
+
+    private PodNetwork? Packets => field ??= networks is null ? null : new(api, networks, _identified, HealCommand);
 
     public string? Refusal(Fault fault) => fault switch
     {
@@ -50,6 +52,7 @@ internal sealed class KubernetesControl(KubernetesApi api, ChaosMesh? mesh, Chao
     public async Task FindAsync(IReadOnlyList<ControlledNode> nodes, CancellationToken token)
     {
         await api.RequireAsync([("list", "", "pods"), ("get", "", "pods"), ("delete", "", "pods"), .. mesh is null ? [] : ChaosMesh.RightsOn(ChaosMesh.Pods)], token);
+        await api.RequireAsync(nodes.SelectMany(IdentifiedPods.RightsFor).Distinct(), token);
         var pods = await api.PodsAsync(token);
         foreach (var node in nodes)
         {
@@ -70,9 +73,13 @@ internal sealed class KubernetesControl(KubernetesApi api, ChaosMesh? mesh, Chao
                 throw Unfit(node, $"an earlier run left {ChaosMesh.Pods} {ChaosMesh.NameOf(node.Host)} behind", "a pod to which nothing is done", $"heal it with this command: {CommandOf(Fault.Start, node)}");
             }
 
+            await (mesh?.RequireFreeNameAsync(node.Host, token) ?? Task.CompletedTask);
             _pods[node.Name] = new(api, mesh, pod);
         }
     }
+
+    public Task IdentifyAsync(IReadOnlyList<ControlledNode> nodes, ClusterIdentity cluster, CancellationToken token) =>
+        Task.WhenAll(nodes.Select(node => _identified.IdentifyAsync(node, cluster, token)));
 
     /// <summary>A pod may be missing for a moment, and what keeps it down has its name all the same.</summary>
     public async Task FindBrokenAsync(IReadOnlyList<ControlledNode> nodes, CancellationToken token)
@@ -94,9 +101,9 @@ internal sealed class KubernetesControl(KubernetesApi api, ChaosMesh? mesh, Chao
         {
             Fault.Kill => EndAsync(node, TimeSpan.Zero),
             Fault.Stop => EndAsync(node, patience),
-            Fault.Pause => _freezer.FreezeAsync(node),
+            Fault.Pause => PauseAsync(node),
             Fault.Resume => _freezer.ThawAsync(node),
-            Fault.Heal => _network!.HealAsync(node),
+            Fault.Heal => Packets!.HealAsync(node),
             _ => _pods[node.Name].StartAsync(patience),
         };
     }
@@ -111,7 +118,7 @@ internal sealed class KubernetesControl(KubernetesApi api, ChaosMesh? mesh, Chao
         {
             Fault.Kill => $"{kubectl} delete pod {node.Host} --now --wait=false",
             Fault.Stop => $"{kubectl} delete pod {node.Host} --wait=false",
-            Fault.Heal => HealCommand(api, node),
+            Fault.Heal => HealCommand(node),
             Fault.Resume => FreezerCommand(api, node),
 
             // Nothing is deleted where nothing keeps the pod down. To wait for the end, kubectl would need more rights than KafkaChaos, and without them it waits for ever.
@@ -125,18 +132,28 @@ internal sealed class KubernetesControl(KubernetesApi api, ChaosMesh? mesh, Chao
     /// <summary>Whether another pod of the same name follows one that is deleted.</summary>
     internal static bool Returns(V1Pod pod) => pod.Metadata.OwnerReferences?.Any(owner => owner.Controller == true && Keepers.Contains(owner.Kind)) == true;
 
-    private static string Kubectl(KubernetesApi api) => api.Context is { } context
-        ? $"kubectl --context {UserCommand.Quoted(context)} -n {api.Namespace}"
-        : $"kubectl -n {api.Namespace}";
+    /// <summary>Fills in a missing context with the one that a run used, which each of its undo commands names.</summary>
+    internal static KubernetesPlace AsUsedBy(KubernetesPlace place, string command) => place with
+    {
+        Context = place.Context
+            ?? KubeConfig.Contexts().Find(context => command.StartsWith($"{Kubectl(context, place.Namespace)} ", StringComparison.Ordinal)),
+    };
 
-    private static string HealCommand(KubernetesApi api, ControlledNode node) => $"{Kubectl(api)} delete {ChaosMesh.Networks} {ChaosMesh.NameOf(node.Host)} --ignore-not-found --wait=false";
+    private static string Kubectl(KubernetesApi api) => Kubectl(api.Context, api.Namespace);
+
+    private static string Kubectl(string? context, string space) =>
+        context is null ? $"kubectl -n {space}" : $"kubectl --context {UserCommand.Quoted(context)} -n {space}";
+
+    private string HealCommand(ControlledNode node) => $"{Kubectl(api)} delete {ChaosMesh.Networks} {ChaosMesh.NameOf(node.Host)} --ignore-not-found --wait=false";
 
     private static string FreezerCommand(KubernetesApi api, ControlledNode node) => $"{Kubectl(api)} delete pod {PodFreezer.NameOf(node.Host)} --ignore-not-found --wait=false";
+
+    private async Task PauseAsync(ControlledNode node) => await _freezer.FreezeAsync(node, await _identified.TargetAsync(node));
 
     // What is frozen can be killed, and needs nobody to thaw it then.
     private async Task EndAsync(ControlledNode node, TimeSpan grace)
     {
-        await _pods[node.Name].EndAsync(grace);
+        await _pods[node.Name].EndAsync(await _identified.TargetAsync(node), grace);
         await _freezer.ReleaseAsync(node);
     }
 

@@ -20,6 +20,8 @@ internal sealed class PodFreezer(KubernetesApi api, Func<ControlledNode, string>
         wait
         """;
 
+    private const string Container = "freezer";
+
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
     // By node, the containers that were frozen: later ones of the same pod aren't.
@@ -33,18 +35,24 @@ internal sealed class PodFreezer(KubernetesApi api, Func<ControlledNode, string>
     {
         foreach (var node in nodes)
         {
-            if (await api.PodAsync(NameOf(node.Host), token) is not null)
+            if (await api.PodAsync(NameOf(node.Host), token) is { } existing)
             {
-                throw Unfit(node, $"an earlier run left pod {NameOf(node.Host)} behind", "a pod to which nothing is done", $"heal it with this command: {healCommand(node)}");
+                throw !IsOurs(existing) ? KubernetesFailure.NameTaken("pod", existing.Name(), api.Namespace) : Unfit(node, $"an earlier run left pod {NameOf(node.Host)} behind", "a pod to which nothing is done", $"heal it with this command: {healCommand(node)}");
             }
 
             await CreateAsync(await PodAsync(node, token), isTrial: true);
         }
     }
 
-    public async Task FreezeAsync(ControlledNode node)
+    public async Task FreezeAsync(ControlledNode node, V1Pod pod)
     {
-        var pod = await PodAsync(node, CancellationToken.None);
+        // An empty id would match every process of the machine.
+        if (ContainersOf(pod).Split('|').Contains(""))
+        {
+            var remedy = $"look at kubectl describe pod {node.Host} -n {api.Namespace}";
+            throw Unfit(node, $"a container of pod {node.Host} has no id", "a pod whose containers all run", remedy);
+        }
+
         _frozen[node.Name] = ContainersOf(pod);
         await CreateAsync(pod, isTrial: false);
         await UntilAsync(node, "its processes to stand still", freezer => Task.FromResult(freezer?.Status.ContainerStatuses?.FirstOrDefault() switch
@@ -85,6 +93,13 @@ internal sealed class PodFreezer(KubernetesApi api, Func<ControlledNode, string>
     public async Task<bool> IsFrozenAsync(ControlledNode node, CancellationToken token) =>
         _frozen.TryGetValue(node.Name, out var containers) && await api.PodAsync(node.Host, token) is { } pod && ContainersOf(pod) == containers;
 
+    // A pod of the team's may have the same name.
+    private static bool IsOurs(V1Pod pod) =>
+        pod.Spec.Containers.Any(container => container is { Name: Container, Command: ["sh", "-c", Script, _] });
+
+    private async Task<V1Pod?> FreezerAsync(ControlledNode node, CancellationToken token) =>
+        await api.PodAsync(NameOf(node.Host), token) is { } pod && IsOurs(pod) ? pod : null;
+
     private static string ContainersOf(V1Pod pod) => string.Join('|', (pod.Status.ContainerStatuses ?? []).Select(container => container.ContainerID?.Split("//")[^1]));
 
     private Task<V1Pod> CreateAsync(V1Pod pod, bool isTrial) => api.AskAsync("create pods", () => api.Client.CoreV1.CreateNamespacedPodAsync(
@@ -104,7 +119,7 @@ internal sealed class PodFreezer(KubernetesApi api, Func<ControlledNode, string>
                 [
                     new()
                     {
-                        Name = "freezer",
+                        Name = Container,
 
                         // The machine has that one.
                         Image = pod.Spec.Containers[0].Image,
@@ -126,7 +141,7 @@ internal sealed class PodFreezer(KubernetesApi api, Func<ControlledNode, string>
     {
         try
         {
-            await Wait.UntilAsync(condition, Patience, async token => await missing(await api.PodAsync(NameOf(node.Host), token)) is { } seen ? new(false, seen) : new(true, ""), CancellationToken.None);
+            await Wait.UntilAsync(condition, Patience, async token => await missing(await FreezerAsync(node, token)) is { } seen ? new(false, seen) : new(true, ""), CancellationToken.None);
         }
         catch (WaitException late)
         {

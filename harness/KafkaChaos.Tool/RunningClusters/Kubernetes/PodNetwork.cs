@@ -10,8 +10,10 @@ namespace KafkaChaos.Tool;
 /// <summary>Cuts pods off, by the rules that Chaos Mesh lays in their networks.</summary>
 /// <param name="api">To whom the pods belong.</param>
 /// <param name="mesh">Its faults of networks.</param>
+/// <param name="identified">The pods that may be cut off.</param>
 /// <param name="healCommand">By which a person heals a node.</param>
-internal sealed class PodNetwork(KubernetesApi api, ChaosMesh mesh, Func<ControlledNode, string> healCommand) : INodeNetwork
+internal sealed class PodNetwork(
+    KubernetesApi api, ChaosMesh mesh, IdentifiedPods identified, Func<ControlledNode, string> healCommand) : INodeNetwork
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
@@ -30,11 +32,8 @@ internal sealed class PodNetwork(KubernetesApi api, ChaosMesh mesh, Func<Control
                 throw Unfit(node, $"an earlier run left {ChaosMesh.Networks} {ChaosMesh.NameOf(node.Host)} behind", "a pod whose packets pass", $"heal it with this command: {healCommand(node)}");
             }
 
-            if ((await PodAsync(node, token)).Spec.HostNetwork == true)
-            {
-                throw Unfit(node, $"pod {node.Host} has the network of its machine", "a pod with a network of its own", "leave isolate out, or the node");
-            }
-
+            await mesh.RequireFreeNameAsync(node.Host, token);
+            RequireOwnNetwork(node, await PodAsync(node, token));
             await AddressAsync(node, token);
         }
     }
@@ -42,7 +41,9 @@ internal sealed class PodNetwork(KubernetesApi api, ChaosMesh mesh, Func<Control
     public async Task CutAsync(ControlledNode node, IReadOnlyList<ControlledNode> together)
     {
         var spared = await Task.WhenAll(together.Prepend(node).Select(one => AddressAsync(one, CancellationToken.None)));
-        _cut[node.Name] = (await PodAsync(node, CancellationToken.None)).Uid();
+        var pod = await identified.TargetAsync(node);
+        RequireOwnNetwork(node, pod);
+        _cut[node.Name] = pod.Uid();
         await mesh.CutAsync(node.Host, AllBut([Itself, .. spared.Select(address => new IPNetwork(address, 32))], Everybody).Select(range => range.ToString()));
         await UntilAsync(node, "Chaos Mesh to cut it off", token => mesh.MissingAsync(node.Host, token));
     }
@@ -78,6 +79,16 @@ internal sealed class PodNetwork(KubernetesApi api, ChaosMesh mesh, Func<Control
             BinaryPrimitives.WriteUInt32BigEndian(bytes, half);
             return AllBut(spared, new IPNetwork(new IPAddress(bytes), length));
         });
+    }
+
+    // The rules would cut off the whole machine.
+    private void RequireOwnNetwork(ControlledNode node, V1Pod pod)
+    {
+        if (pod.Spec.HostNetwork == true)
+        {
+            var seen = $"pod {node.Host} has the network of its machine";
+            throw Unfit(node, seen, "a pod with a network of its own", "leave isolate out, or the node");
+        }
     }
 
     private async Task<V1Pod> PodAsync(ControlledNode node, CancellationToken token) =>

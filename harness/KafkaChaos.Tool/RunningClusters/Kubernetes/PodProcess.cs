@@ -29,10 +29,11 @@ internal sealed class PodProcess(KubernetesApi api, ChaosMesh? mesh, V1Pod found
     public string Name => found.Name();
 
     /// <summary>Ends it and, where that can be done, keeps it down.</summary>
+    /// <param name="target">The pod that was identified.</param>
     /// <param name="grace">After which it is killed.</param>
-    public async Task EndAsync(TimeSpan grace)
+    public async Task EndAsync(V1Pod target, TimeSpan grace)
     {
-        _exitCode = await ReplaceAsync(grace) > grace && grace > TimeSpan.Zero ? KilledBySignal : 0;
+        _exitCode = await ReplaceAsync(target, grace) > grace && grace > TimeSpan.Zero ? KilledBySignal : 0;
         lock (_lock)
         {
             // Keeping it down takes longer.
@@ -96,13 +97,15 @@ internal sealed class PodProcess(KubernetesApi api, ChaosMesh? mesh, V1Pod found
 
     private async Task ReleaseAsync(bool cameBack)
     {
+        // Once the fault has expired, the pod runs the node again, and must stay.
+        var isDown = !cameBack && mesh is not null && (_isHeld || await mesh.MissingAsync(Name, CancellationToken.None) is null);
         if (mesh is not null && (await mesh.ReleaseAsync(Name) || _isHeld))
         {
             await UntilAsync("Chaos Mesh to let it go", async _ => await mesh.IsHeldAsync(Name, CancellationToken.None) ? "it still holds it" : null, "look at its controller's log");
-            if (!cameBack)
+            if (isDown)
             {
                 // What ran in the place of a container that prepares the others is not started again.
-                await ReplaceAsync(TimeSpan.Zero);
+                await ReplaceAsync(await api.PodAsync(Name, CancellationToken.None), TimeSpan.Zero);
             }
         }
 
@@ -116,10 +119,9 @@ internal sealed class PodProcess(KubernetesApi api, ChaosMesh? mesh, V1Pod found
         pod?.Spec.NodeName is not null && (pod.Status?.ContainerStatuses is not { Count: > 0 } containers || containers.Any(container => container.State?.Waiting?.Reason == "ContainerCreating"));
 
     /// <returns>How long the old pod took to end.</returns>
-    private async Task<TimeSpan> ReplaceAsync(TimeSpan grace)
+    private async Task<TimeSpan> ReplaceAsync(V1Pod? pod, TimeSpan grace)
     {
         var began = Stopwatch.GetTimestamp();
-        var pod = await api.PodAsync(Name, CancellationToken.None);
         _ended = pod?.Uid() ?? "";
         if (pod is not null)
         {

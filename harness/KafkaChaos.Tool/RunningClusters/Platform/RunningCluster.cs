@@ -59,7 +59,7 @@ internal sealed class RunningCluster : ICluster
 
     /// <summary>A rolling step is checked before each of its parts.</summary>
     public Task ReadyAsync(Fault fault, IReadOnlyList<INode> nodes, CancellationToken token) =>
-        _breaking is null || fault.IsUndo() || fault.Returns() ? Task.CompletedTask : _gate.PassAsync(nodes, token);
+        _breaking is null || fault.IsUndo() || fault.Returns() ? Task.CompletedTask : PassAsync(_breaking, nodes, token);
 
     /// <exception cref="EnvironmentException">A node went away that no step had touched.</exception>
     public void RequireNoOutage()
@@ -77,6 +77,16 @@ internal sealed class RunningCluster : ICluster
 
     public Task FollowProcessesAsync(Action<ProcessEvent> tell, CancellationToken token) =>
         Task.WhenAll(Nodes.Select(node => new NodeConnection(node, () => IsIsolated(node.Node), tell).FollowAsync(token)));
+
+    private async Task PassAsync(Breaking breaking, IReadOnlyList<INode> nodes, CancellationToken token)
+    {
+        await _gate.PassAsync(nodes, token);
+
+        // Not only the targets: a wrong node must end the run before its first fault.
+        var healthy = Processes.Select(process => process.Node).Where(node => !_journal.State.Broken.ContainsKey(node.Name));
+        await breaking.Control.IdentifyAsync([.. healthy], new(breaking.ClusterId, Topology.Topics[0].Name), token);
+        RequireNoOutage();
+    }
 
     // A step records its undo when the node is ready again.
     private void NoteUndone(HistoryEvent recorded)
@@ -96,5 +106,8 @@ internal sealed class RunningCluster : ICluster
 /// <param name="AtOnce">How many of them may be down at once; null for those of one zone.</param>
 internal sealed record Breaking(INodeControl Control, IReadOnlyList<ControlledNode> Nodes, int? AtOnce)
 {
+    /// <summary>Kafka's id of the cluster that the nodes must belong to.</summary>
+    public string ClusterId { get; init; } = "";
+
     public DamageRules Rules { get; } = new(Nodes.Select(node => node.Name).ToHashSet(), Control.Faults, AtOnce) { Refusal = Control.Refusal };
 }

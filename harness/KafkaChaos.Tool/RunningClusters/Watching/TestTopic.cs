@@ -1,4 +1,5 @@
 using KafkaChaos.Importing;
+using KafkaChaos.Probing;
 
 namespace KafkaChaos.Tool;
 
@@ -34,5 +35,5 @@ internal sealed record TestTopic(int Replication, int MinInSync)
 
     /// <summary>All topics but those of KafkaChaos.</summary>
     public static IEnumerable<TopicAnswer> TeamTopics(ClusterAnswers cluster) =>
-        cluster.Topics.Where(topic => !topic.Name.StartsWith(RunningPlatform.TopicPrefix, StringComparison.Ordinal));
+        cluster.Topics.Where(topic => !TopicPoller.IsNamedLikeARunTopic(topic.Name));
 }

@@ -20,7 +20,7 @@ internal static class Watch
     {
         var file = WatchFile.Read(path);
         var access = file.Access(path, Environment.GetEnvironmentVariable);
-        var others = new OtherRuns(new(new ClusterAdmin(access, [])), access.Bootstrap, path) { AllowsWatching = true };
+        var others = new OtherRuns(new ClusterAdmin(access, []), access.Bootstrap, path) { AllowsWatching = true };
         var told = await others.AskAloneAsync(() => AskAsync(access, token, ofTopics: true), token);
         ClusterHealth.Require(told, access.Bootstrap);
         await ZooKeeperAddress.RequireAsync(access.ZooKeeper, told, path, token);

@@ -36,6 +36,12 @@ internal interface INodeControl : IDisposable
     /// <summary>The same for nodes that a run has left broken.</summary>
     Task FindBrokenAsync(IReadOnlyList<ControlledNode> nodes, CancellationToken token) => FindAsync(nodes, token);
 
+    /// <summary>Proves that what it found for each node is that node of this cluster, and changes nothing.</summary>
+    /// <param name="nodes">Healthy ones, with their endpoints.</param>
+    /// <param name="cluster">What tells the cluster from others.</param>
+    /// <param name="token">Ends the questions.</param>
+    Task IdentifyAsync(IReadOnlyList<ControlledNode> nodes, ClusterIdentity cluster, CancellationToken token) => Task.CompletedTask;
+
     /// <summary>Reports each process that applies a fault and could outlive the run, before it begins.</summary>
     void ReportProcessesTo(Action<ControlledNode, int> report)
     {
@@ -56,6 +62,11 @@ internal interface INodeControl : IDisposable
     /// <summary>The command by which a person does the same.</summary>
     string CommandOf(Fault fault, ControlledNode node);
 }
+
+/// <summary>What tells the cluster that a run's clients use from all others.</summary>
+/// <param name="Id">Kafka's cluster id. Clusters that were made from one manifest or snapshot share it.</param>
+/// <param name="Topic">The run's topic, which every broker of this cluster has, and no other; null until it is created.</param>
+internal sealed record ClusterIdentity(string Id, string? Topic);
 
 /// <summary>A node that a run may break.</summary>
 /// <param name="Name">In the scenario.</param>

@@ -23,7 +23,7 @@ internal sealed record PolledOffset(long Offset, long Timestamp);
 /// <param name="testTopic">The topic of this run.</param>
 internal sealed class TopicPoller(ClusterAccess access, string testTopic) : IDisposable
 {
-    /// <summary>Topics whose names begin with this belong to a run, and not to the team.</summary>
+    /// <summary>What the names of a run's topics begin with. A team's may begin with it, too.</summary>
     public const string RunTopicPrefix = "kafkachaos-";
 
     // librdkafka matches the parts of a request with those of its answer in quadratic time.
@@ -55,6 +55,12 @@ internal sealed class TopicPoller(ClusterAccess access, string testTopic) : IDis
 
     private TimeSpan Timeout => _partitions is null ? FirstTimeout : MinTimeout + Interval;
 
+    /// <summary>Whether it is the name of the claim, or of a topic that ends with a run's id.</summary>
+    public static bool IsNamedLikeARunTopic(string topic) =>
+        topic.StartsWith(RunTopicPrefix, StringComparison.Ordinal)
+        && topic[RunTopicPrefix.Length..] is var rest
+        && (rest == "claim" || (rest.Length == 8 && rest.All(char.IsAsciiHexDigitLower)));
+
     /// <returns>Null if no broker with metadata answered.</returns>
     public async Task<IReadOnlyList<PolledPartition>?> GetPartitionsAsync()
     {
@@ -71,7 +77,7 @@ internal sealed class TopicPoller(ClusterAccess access, string testTopic) : IDis
         return
         [
             .. from topic in metadata.Topics
-               where !topic.Topic.StartsWith(RunTopicPrefix, StringComparison.Ordinal)
+               where !IsNamedLikeARunTopic(topic.Topic)
                from partition in topic.Partitions
                let key = new TopicPartition(topic.Topic, partition.PartitionId)
                select new PolledPartition(key, partition.Leader, partition.Replicas, partition.InSyncReplicas),

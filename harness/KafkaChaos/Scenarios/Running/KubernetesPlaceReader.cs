@@ -16,7 +16,7 @@ internal sealed class KubernetesPlaceReader : SectionReader<KubernetesPlace>
 
     private static readonly Field<string> Namespace = new("namespace", Words.Matching("the name of a namespace", NamespacePattern), "The namespace of the pods.", Required: true);
     private static readonly Field<string> Context = new("context", Words.Matching("a context of your kubeconfig", ContextPattern),
-        "The context of your kubeconfig. Default: its current one.");
+        "The context of your kubeconfig. Leave it out only in a pod, to use its service account.");
     private static readonly Field<string> Selector = new("selector", Words.Matching("labels such as strimzi.io/name=my-cluster-kafka", SelectorPattern), "Labels that the pods have, as for kubectl get pods -l. Without nodes, all brokers among these pods may be broken.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Namespace, Context, Selector];

@@ -27,6 +27,16 @@ internal sealed class RunningClusterReader : Reader<Topology>
             return null;
         }
 
+        // Kubernetes sets this variable in every pod.
+        if (read.Kubernetes is { Context: null } && Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_HOST") is null or "")
+        {
+            const string Missing = "missing; name the context that has these pods, which kubectl config get-contexts lists. "
+                + "Only a run in a pod may leave it out";
+            var kubernetes = ClusterPlaceReader.Kubernetes.Name;
+            reading.Problems.Error(YamlEdit.ValueOf(node, kubernetes)!.At, $"{key}.{kubernetes}.context", Missing);
+            return null;
+        }
+
         if (read is { Nodes.Count: 0, Kubernetes.Selector: not null })
         {
             // Whoever can ask Kubernetes reads it again.

@@ -130,7 +130,8 @@ public sealed class BrokenScenarioTests
         static Task<ClusterAnswers> AskAsync(ClusterAnswers[] answers, TimeSpan patience)
         {
             var asked = 0;
-            var others = new OtherRuns(new(null!), "staging-1:9093", "staging.yaml") { Timeout = patience };
+            var admin = new FakeClusterAdmin(null!, null!) { Topics = { ["kafkachaos-0badcafe"] = new(["producer-1 0 ...."]) } };
+            var others = new OtherRuns(admin, "staging-1:9093", "staging.yaml") { Timeout = patience };
             return others.AskAloneAsync(() => Task.FromResult(answers[Math.Min(asked++, answers.Length - 1)]), CancellationToken.None);
         }
     }

@@ -13,7 +13,7 @@ public sealed class FoundNodesTests
         question: Does it live?
         cluster:
           bootstrap: [my-cluster-kafka-bootstrap:9092]
-          kubernetes: { namespace: kafka, selector: strimzi.io/name=my-cluster-kafka }
+          kubernetes: { namespace: kafka, context: staging, selector: strimzi.io/name=my-cluster-kafka }
         load: { rate: 10/s, acks: all }
         steps:
           - { after: 10s, kill: { zone: eu-1a } }
@@ -57,7 +57,7 @@ public sealed class FoundNodesTests
     }
 
     [TestCase("namespace: kafka", "namespace: \"kafka/../x\"", "cluster.kubernetes.namespace", "the name of a namespace")]
-    [TestCase("namespace: kafka", "namespace: kafka, context: --all", "cluster.kubernetes.context", "a context of your kubeconfig")]
+    [TestCase("context: staging", "context: --all", "cluster.kubernetes.context", "a context of your kubeconfig")]
     [TestCase("namespace: kafka, ", "", "cluster.kubernetes.namespace", "missing")]
     [TestCase("load:", "  compose: shop\nload:", "cluster.compose", "kubernetes says already how nodes are broken")]
     public void AMistakeIsTold(string part, string wrong, string key, string told) =>

@@ -25,6 +25,7 @@ public sealed class KubernetesControlTests : KubernetesFixture
         Assert.That(state.Finished, Is.InRange(before, DateTimeOffset.UtcNow));
         await DoAsync(control, Fault.Start);
         Assert.That((await control.StateAsync(Node, CancellationToken.None))!.Running, Is.True);
+        await control.IdentifyAsync([Node], Cluster, CancellationToken.None);
         await DoAsync(control, Fault.Stop);
         Assert.That(server.Changes, Is.EqualTo((string[])["delete kafka-0 after 1 s", "delete kafka-0 after 40 s"]));
         Assert.That(control.CommandOf(Fault.Start, Node), Is.EqualTo("kubectl --context staging -n kafka get pod kafka-0"));
@@ -55,7 +56,7 @@ public sealed class KubernetesControlTests : KubernetesFixture
         Assert.That(server.ImageOf("kafka-0"), Is.EqualTo("kafka"));
         Assert.That((await control.StateAsync(Node, CancellationToken.None))!.Running, Is.True);
         Assert.That(server.Changes, Is.EqualTo((string[])
-            ["delete kafka-0 after 1 s", "create kafkachaos-kafka-0", "delete kafkachaos-kafka-0", "delete kafka-0 after 1 s", "delete kafkachaos-kafka-0"]), "a pod that is well is left alone");
+            ["delete kafka-0 after 1 s", "create kafkachaos-kafka-0", "delete kafkachaos-kafka-0", "delete kafka-0 after 1 s"]), "a pod that is well is left alone");
     }
 
     [Test]
@@ -169,8 +170,8 @@ public sealed class KubernetesControlTests : KubernetesFixture
         Assert.That(() => FindAsync(null), Throws.TypeOf<EnvironmentException>().With.Message.Contains("can't be reached"));
     }
 
-    [TestCase("", null, "kubeconfig")]
-    [TestCase("contexts: [", null, "kubeconfig")]
+    [TestCase("", "staging", "kubeconfig")]
+    [TestCase("contexts: [", "staging", "kubeconfig")]
     [TestCase(null, "production", "production")]
     public void AKubeconfigThatSaysNothingIsTold(string? text, string? context, string told)
     {
@@ -208,6 +209,7 @@ public sealed class KubernetesControlTests : KubernetesFixture
         try
         {
             await control.FindAsync([Node], CancellationToken.None);
+            await control.IdentifyAsync([Node], Cluster, CancellationToken.None);
             return control;
         }
         catch

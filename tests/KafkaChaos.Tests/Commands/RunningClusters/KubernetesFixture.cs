@@ -1,3 +1,4 @@
+using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using NUnit.Framework;
 
@@ -12,7 +13,9 @@ public abstract class KubernetesFixture
 
     private string? _before;
 
-    private protected static KubernetesPlace Place { get; } = new(PlayedKubernetes.Place, null, null);
+    private protected static KubernetesPlace Place { get; } = new(PlayedKubernetes.Place, "staging", null);
+
+    private protected static ClusterIdentity Cluster { get; } = new("staging", "kafkachaos-0badcafe");
 
     private protected string File { get; private set; } = "";
 

@@ -77,6 +77,24 @@ public sealed class OneExperimentTests : HealingFixture
     }
 
     [Test]
+    public async Task Fault_BeforeEach_HasAllUnbrokenNodesIdentifiedByTheRunsTopic()
+    {
+        var (_, cluster) = await OpenAsync();
+        List<string> asked = [];
+        Control.Identifying = (nodes, identity) =>
+        {
+            asked.Add($"{string.Join(' ', nodes)} by {identity.Topic}");
+            return Task.CompletedTask;
+        };
+
+        await cluster.ReadyAsync(Fault.Kill, [cluster.Named("kafka-1")], CancellationToken.None);
+        await cluster.Named("kafka-1").KillAsync(CancellationToken.None);
+        await cluster.ReadyAsync(Fault.Kill, [cluster.Named("kafka-2")], CancellationToken.None);
+
+        Assert.That(asked, Is.EqualTo((string[])[$"kafka-1 kafka-2 kafka-3 by {Topic}", $"kafka-2 kafka-3 by {Topic}"]));
+    }
+
+    [Test]
     public async Task Fault_TheClaimWasRemoved_IsRefused()
     {
         var (_, cluster) = await OpenAsync();

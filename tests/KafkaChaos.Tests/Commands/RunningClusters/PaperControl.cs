@@ -31,6 +31,9 @@ internal sealed class PaperControl : INodeControl, INodeNetwork
     /// <summary>Told of each action before it is taken.</summary>
     public Action<string> Acting { get; set; } = _ => { };
 
+    /// <summary>Proves the nodes, or fails.</summary>
+    public Func<IReadOnlyList<ControlledNode>, ClusterIdentity, Task> Identifying { get; set; } = (_, _) => Task.CompletedTask;
+
     /// <summary>Has a node listen.</summary>
     /// <returns>Its address.</returns>
     public string Run(string node)
@@ -45,6 +48,9 @@ internal sealed class PaperControl : INodeControl, INodeNetwork
     public void Crash(string node) => _nodes[node].Listener.Stop();
 
     public Task FindAsync(IReadOnlyList<ControlledNode> nodes, CancellationToken token) => Task.CompletedTask;
+
+    public Task IdentifyAsync(IReadOnlyList<ControlledNode> nodes, ClusterIdentity cluster, CancellationToken token) =>
+        Identifying(nodes, cluster);
 
     public Task DoAsync(Fault fault, ControlledNode node, TimeSpan patience, CancellationToken token)
     {

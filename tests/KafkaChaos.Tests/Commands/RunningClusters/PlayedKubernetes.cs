@@ -1,4 +1,6 @@
 using System.Net;
+using System.Net.WebSockets;
+using System.Text;
 using System.Text.Json.Nodes;
 using KafkaChaos.Extensions.Monitoring;
 
@@ -51,6 +53,12 @@ internal sealed class PlayedKubernetes : IDisposable
     /// <summary>What was asked for and changes something, in order.</summary>
     public List<string> Changes { get; } = [];
 
+    /// <summary>What a pod, by its name, answers to an exec or on a forwarded port.</summary>
+    public Func<string, string> Inside { get; set; } = pod => $"cluster.id=staging\nnode.id={pod[^1]}\npartition=kafkachaos-0badcafe-1\n";
+
+    /// <summary>The port that was last forwarded.</summary>
+    public string? Forwarded { get; private set; }
+
     /// <summary>What runs in a pod, such as <c>kafka</c>; null where there is no such pod.</summary>
     public string? ImageOf(string pod)
     {
@@ -99,6 +107,25 @@ internal sealed class PlayedKubernetes : IDisposable
         }
     }
 
+    /// <summary>Adds a fault of Chaos Mesh that no client of this server asked for.</summary>
+    public void AddFault(string resource, string json)
+    {
+        lock (_pods)
+        {
+            Begin(JsonNode.Parse(json)!.AsObject(), resource == "podchaos" ? _chaos : _cuts);
+        }
+    }
+
+    /// <summary>Ends the fault on a pod as its duration does: the object stays.</summary>
+    public void Expire(string pod)
+    {
+        lock (_pods)
+        {
+            _chaos[$"kafkachaos-{pod}"]["status"]!["conditions"]![1]!["status"] = "False";
+            Show(pod, "kafka", "running");
+        }
+    }
+
     public void Dispose() => _listener.Close();
 
     private void Show(string pod, string image, string state, string? reason = null) => _pods[pod]["status"]!["containerStatuses"] = new JsonArray(
@@ -111,6 +138,12 @@ internal sealed class PlayedKubernetes : IDisposable
             while (true)
             {
                 var context = await _listener.GetContextAsync();
+                if (context.Request.IsWebSocketRequest)
+                {
+                    await StreamAsync(context);
+                    continue;
+                }
+
                 using var reader = new StreamReader(context.Request.InputStream);
                 var text = await reader.ReadToEndAsync();
                 var (code, answer) = Answer(context.Request, text.Length == 0 ? null : JsonNode.Parse(text));
@@ -126,6 +159,28 @@ internal sealed class PlayedKubernetes : IDisposable
         catch (Exception ended) when (ended is HttpListenerException or ObjectDisposedException)
         {
         }
+    }
+
+    // The first byte of a message is its channel, and each channel of a forwarded port begins with the port's number.
+    private async Task StreamAsync(HttpListenerContext context)
+    {
+        var (path, port) = (context.Request.Url!.Segments, context.Request.QueryString["ports"]);
+        using var socket = (await context.AcceptWebSocketAsync("v4.channel.k8s.io")).WebSocket;
+        var answer = Encoding.UTF8.GetBytes(Inside(path[^2].TrimEnd('/')));
+        byte[][] messages = [[1], [1, .. answer], [3, .. "{}"u8]];
+        if (port is not null)
+        {
+            Forwarded = port;
+            await socket.ReceiveAsync(new byte[16].AsMemory(), CancellationToken.None);
+            messages = [[0, 0x85, 8], [1, 0x85, 8], [0, .. answer]];
+        }
+
+        foreach (var message in messages)
+        {
+            await socket.SendAsync(message.AsMemory(), WebSocketMessageType.Binary, endOfMessage: true, CancellationToken.None);
+        }
+
+        await socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, "", CancellationToken.None);
     }
 
     private (int Code, JsonNode? Answer) Answer(HttpListenerRequest request, JsonNode? body)
@@ -144,7 +199,8 @@ internal sealed class PlayedKubernetes : IDisposable
             if (path.EndsWith("/selfsubjectaccessreviews", StringComparison.Ordinal))
             {
                 var asked = body!["spec"]!["resourceAttributes"]!;
-                body["status"] = new JsonObject { ["allowed"] = !Denied.Contains($"{asked["verb"]} {asked["resource"]}") && (string?)asked["namespace"] == Place };
+                var right = $"{asked["verb"]} {asked["resource"]}/{asked["subresource"]}".TrimEnd('/');
+                body["status"] = new JsonObject { ["allowed"] = !Denied.Contains(right) && (string?)asked["namespace"] == Place };
                 return (201, body);
             }
 

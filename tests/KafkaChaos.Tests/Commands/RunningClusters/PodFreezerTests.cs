@@ -78,6 +78,7 @@ public sealed class PodFreezerTests : KubernetesFixture
         server.Run("kafka-0");
         var control = await KubernetesControl.ConnectAsync(Place, CancellationToken.None);
         await control.FindAsync([Node], CancellationToken.None);
+        await control.IdentifyAsync([Node], Cluster, CancellationToken.None);
         return control;
     }
 

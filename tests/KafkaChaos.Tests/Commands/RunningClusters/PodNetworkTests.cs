@@ -76,6 +76,7 @@ public sealed class PodNetworkTests : KubernetesFixture
         server.Run("kafka-1");
         var control = await KubernetesControl.ConnectAsync(Place, CancellationToken.None);
         await control.FindAsync([Node, Other], CancellationToken.None);
+        await control.IdentifyAsync([Node, Other], Cluster, CancellationToken.None);
         return control;
     }
 

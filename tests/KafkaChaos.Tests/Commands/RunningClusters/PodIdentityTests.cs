@@ -1,0 +1,208 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using System.Text.Json.Nodes;
+using KafkaChaos.Clusters;
+using KafkaChaos.Model;
+using KafkaChaos.Tool;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Commands;
+
+/// <summary>A fault hits only a pod that was identified, and healing deletes only what a run made.</summary>
+public sealed class PodIdentityTests
+{
+    private const string Ours = "kafkachaos-kafka-0";
+
+    private static readonly ControlledNode Node = new("a", NodeKind.Kafka, 0, "kafka-0", "kafka") { Endpoint = "kafka-0:9092" };
+
+    private static readonly ClusterIdentity Cluster = new("staging", "kafkachaos-0badcafe");
+
+    private static readonly Fault[] Faults = [Fault.Kill, Fault.Stop, Fault.Pause, Fault.Isolate];
+
+    private PlayedKubernetes _server = null!;
+    private KubernetesControl _control = null!;
+
+    [SetUp]
+    public async Task FindPod()
+    {
+        _server = new() { HasMesh = true };
+        _server.Run("kafka-0");
+        _control = Connect();
+        await _control.FindAsync([Node], CancellationToken.None);
+    }
+
+    [TearDown]
+    public void Disconnect()
+    {
+        _control.Dispose();
+        _server.Dispose();
+    }
+
+    [TestCase("", "no process in it")]
+    [TestCase("node.id=0 partition=kafkachaos-0badcafe-0", "no process in it")]
+    [TestCase("cluster.id=production node.id=0 partition=kafkachaos-*", "node 0 of cluster production")]
+    [TestCase("cluster.id=staging node.id=1 partition=kafkachaos-0badcafe-0", "node 1 of cluster staging")]
+    [TestCase("cluster.id=staging node.id=0 node.id=1 partition=kafkachaos-0badcafe-0", "node 0 and 1 of")]
+    [TestCase("cluster.id=staging node.id=0 partition=kafkachaos-0123abcd-0", "another cluster with the same id")]
+    public void Pod_IsSomethingElse_GetsNoFault(string inside, string seen)
+    {
+        _server.Inside = _ => inside.Replace(' ', '\n');
+
+        Assert.That(() => IdentifyAsync(Cluster), Throws.TypeOf<EnvironmentException>().With.Message.Contains(seen));
+        AssertNoFaultIsPossible();
+    }
+
+    [Test]
+    public async Task Pod_HasOnlyShownTheIds_GetsNoFault()
+    {
+        await IdentifyAsync(Cluster with { Topic = null });
+
+        AssertNoFaultIsPossible();
+    }
+
+    [Test]
+    public async Task Pod_WasReplaced_GetsNoFaultUntilItIsIdentifiedAgain()
+    {
+        await IdentifyAsync(Cluster);
+        _server.Run("kafka-0");
+        _server.Inside = _ => "";
+
+        Assert.That(() => IdentifyAsync(Cluster), Throws.TypeOf<EnvironmentException>());
+        AssertNoFaultIsPossible();
+
+        _server.Inside = _ => "cluster.id=staging\nbroker.id=0\npartition=kafkachaos-0badcafe-2\n";
+        await IdentifyAsync(Cluster);
+        await DoAsync(Fault.Kill);
+        Assert.That(_server.Changes, Does.Contain("delete kafka-0 after 1 s"));
+    }
+
+    [Test]
+    public void Login_MayNotExec_IsToldTheRight()
+    {
+        _server.Denied.Add("get pods/exec");
+
+        Assert.That(
+            () => _control.FindAsync([Node], CancellationToken.None),
+            Throws.TypeOf<EnvironmentException>().With.Message.Contains("kubectl auth can-i get pods --subresource=exec -n kafka"));
+    }
+
+    [Test]
+    public async Task ZooKeeperPod_CountsTheRequestsToItsAddressOrNot_IsIdentifiedOnlyIfItDoes([Values] bool isSame)
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        var (received, ofTwin) = (100, 100);
+        var server = Node with { Kind = NodeKind.ZooKeeper, Endpoint = listener.LocalEndpoint.ToString() };
+        _server.SpecOf("kafka-0")!["containers"]![0]!["ports"] = JsonNode.Parse("""[{"containerPort":3888},{"containerPort":2181}]""");
+
+        // The twin's first count fits between those of the other server.
+        _server.Inside = _ => Srvr(isSame ? Interlocked.Increment(ref received) : ofTwin += 3);
+        _ = AnswerAsync(listener, () => Srvr(Interlocked.Add(ref received, 2)));
+
+        var identifying = _control.IdentifyAsync([server], Cluster, CancellationToken.None);
+        await identifying.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        Assert.That(identifying.Exception?.Message, isSame ? Is.Null : Does.Contain("doesn't count the requests"));
+        Assert.That(_server.Forwarded, Is.EqualTo("2181"));
+    }
+
+    [Test]
+    public async Task Pause_AContainerHasNoId_FreezesNothing()
+    {
+        using var api = Api();
+        var pod = (await api.PodAsync("kafka-0", CancellationToken.None))!;
+        pod.Status.ContainerStatuses.Add(new() { Name = "sidecar" });
+
+        Assert.That(() => new PodFreezer(api, _ => "").FreezeAsync(Node, pod), Throws.Exception.With.Message.Contains("has no id"));
+        Assert.That(_server.Changes, Is.Empty);
+    }
+
+    [Test]
+    public async Task Heal_TheTeamsObjectsHaveOurNames_DeletesNothing()
+    {
+        _server.Run(Ours);
+        _server.AddFault("podchaos", FaultOf("pod-failure", "5m"));
+        _server.AddFault("networkchaos", FaultOf("delay", "24h"));
+
+        await HealAsync(Fault.Heal, Fault.Resume, Fault.Start);
+
+        Assert.That(_server.Changes, Is.Empty);
+        Assert.That(() => _control.FindAsync([Node], CancellationToken.None), Throws.Exception.With.Message.Contains("needs the name"));
+    }
+
+    [TestCase(Fault.Kill, Fault.Start)]
+    [TestCase(Fault.Pause, Fault.Resume)]
+    [TestCase(Fault.Isolate, Fault.Heal)]
+    public async Task Heal_ByAnotherProgram_DeletesWhatTheRunMade(Fault fault, Fault undo)
+    {
+        await IdentifyAsync(Cluster);
+        await DoAsync(fault);
+
+        await HealAsync(undo);
+
+        Assert.That(_server.Changes, Has.One.StartsWith($"delete {Ours}"));
+    }
+
+    [Test]
+    public async Task Heal_TheFaultHasExpired_LeavesThePodThatRunsAgain()
+    {
+        _server.AddFault("podchaos", FaultOf("pod-failure", "24h"));
+        _server.Expire("kafka-0");
+
+        await HealAsync(Fault.Start);
+
+        Assert.That(_server.Changes, Is.EqualTo((string[])[$"delete {Ours}"]));
+    }
+
+    private static string FaultOf(string action, string duration) => $$"""
+        { "metadata": { "name": "{{Ours}}" },
+          "spec": { "action": "{{action}}", "mode": "all", "duration": "{{duration}}", "selector": { "pods": { "kafka": ["kafka-0"] } } } }
+        """;
+
+    private static string Srvr(int received) => $"Received: {received}\nSent: 7\nZxid: 0x100000002\nMode: follower\n";
+
+    private static async Task AnswerAsync(TcpListener listener, Func<string> answer)
+    {
+        while (true)
+        {
+            using var client = await listener.AcceptTcpClientAsync();
+            await client.GetStream().ReadExactlyAsync(new byte[4]);
+            await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes(answer()));
+        }
+    }
+
+    private void AssertNoFaultIsPossible()
+    {
+        foreach (var fault in Faults)
+        {
+            Assert.That(() => DoAsync(fault), Throws.TypeOf<EnvironmentException>().With.Message.Contains("is not proved"));
+        }
+
+        Assert.That(_server.Changes, Is.Empty);
+    }
+
+    private KubernetesApi Api() => new(new(PlayedKubernetes.Place, null, null), new() { Host = _server.Address });
+
+    private KubernetesControl Connect()
+    {
+        var api = Api();
+        return new(api, new(api, ChaosMesh.Pods), new(api, ChaosMesh.Networks));
+    }
+
+    private Task IdentifyAsync(ClusterIdentity cluster) => _control.IdentifyAsync([Node], cluster, CancellationToken.None);
+
+    private Task DoAsync(Fault fault) => fault == Fault.Isolate
+        ? _control.Network!.CutAsync(Node, [])
+        : _control.DoAsync(fault, Node, TimeSpan.FromMinutes(1), CancellationToken.None);
+
+    private async Task HealAsync(params Fault[] undos)
+    {
+        using var healer = Connect();
+        await healer.FindBrokenAsync([Node], CancellationToken.None);
+        foreach (var undo in undos)
+        {
+            await healer.DoAsync(undo, Node, TimeSpan.FromMinutes(1), CancellationToken.None);
+        }
+    }
+}
