@@ -39,6 +39,30 @@ public sealed class PlainLinesTests
         Assert.That(StatusLine.Of(story, 0), Does.EndWith("0 of 1 partitions have a leader, 0 are fully in sync"));
     }
 
+    // Pollers record only changes, and a short pause may show them none.
+    [Test]
+    public void Status_NodesAreResumedUnnoticed_CountsThemAndTheirPartitions()
+    {
+        string[] nodes = ["zookeeper-a-1", "kafka-a-1"];
+        var story = new NotableChange(Scenario());
+        story.Add(new PhaseBegan(Phase.Load) { At = At(1) });
+        story.Add(new MemberRole("zookeeper-a-1", At(1), MemberMode.Leader, 1) { At = At(1) });
+        story.Add(new BrokerRegistration(1, At(1), true, 20) { At = At(1) });
+        story.Add(new ReplicaAssignment("orders", 0, [1]) { At = At(1) });
+        story.Add(new PartitionState("orders", 0, At(1), 1, 0, [1], 1) { At = At(1) });
+
+        Assert.That(After(0, Fault.Pause), Does.EndWith("0 of 4 nodes up, 0 of 1 partitions have a leader, 0 are fully in sync"));
+        Assert.That(After(1, Fault.Resume), Does.EndWith("2 of 4 nodes up, 1 of 1 partitions have a leader, 1 are fully in sync"));
+
+        string After(int step, Fault fault)
+        {
+            var at = At(2 + step);
+            story.Add(new FaultRequested(step, fault, nodes, "named", "freezer") { At = at });
+            Array.ForEach(nodes, node => story.Add(new FaultApplied(step, fault, node, at, at, at, "done") { At = at }));
+            return StatusLine.Of(story, 0);
+        }
+    }
+
     [Test]
     public void Wait_GoesOn_IsToldWheneverItSeesSomethingElse()
     {

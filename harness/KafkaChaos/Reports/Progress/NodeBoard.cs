@@ -48,7 +48,9 @@ internal sealed class NodeBoard(Topology topology)
     {
         if (proved.Fault.TakesDown() || proved.Fault.LetsRun())
         {
-            Set(proved.Node, proved.Kind.IsUndo && !HasRefused(proved.Node));
+            // A paused process goes on as it was, and pollers record only changes. So what they saw of it must stay.
+            var isPause = proved.Fault.TakesDown() && !proved.Fault.EndsProcessesAtOnce();
+            Set(proved.Node, proved.Kind.IsUndo && !HasRefused(proved.Node), keepsProcess: isPause);
         }
     }
 
@@ -92,10 +94,10 @@ internal sealed class NodeBoard(Topology topology)
 
     private NodeStand Early(Node node) => _runs.ContainsKey(node.Name) ? new(NodeHealth.Starting, "starting") : new(NodeHealth.Unknown, "not started");
 
-    private void Set(string node, bool runs)
+    private void Set(string node, bool runs, bool keepsProcess = false)
     {
         _runs[node] = runs;
-        if (!runs && Topology.Nodes.FirstOrDefault(known => known.Name == node) is { } ended)
+        if (!runs && !keepsProcess && Topology.Nodes.FirstOrDefault(known => known.Name == node) is { } ended)
         {
             _observed.Forget(ended);
         }
