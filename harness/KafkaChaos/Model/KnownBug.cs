@@ -42,8 +42,12 @@ internal record KnownBug(VersionRule Rule)
             "3.9.4")
         { Symptom = "a server whose newest log was emptied refuses to start with an EOFException" },
 
-        // It came with the fix for ZOOKEEPER-3911, which 3.6.0 to 3.6.2 lack as well.
-        new(ZooKeeper("ZOOKEEPER-4394", FailsToCatchUp, new Version(3, 9, 3)) with { Since = new(3, 5, 9) })
+        // It came with the fix for ZOOKEEPER-3911 in Learner.syncWithLeader. That fix was reverted before 3.5.9.
+        new(ZooKeeper("ZOOKEEPER-4394", FailsToCatchUp, new Version(3, 9, 3)) with
+        {
+            Since = new(3, 5, 10),
+            SinceInNextLine = new(3, 6, 3),
+        })
         {
             Symptom = "a server replays its log, and finds wrong digests only for transactions that it got in a catch-up",
             IsMetByReleaseScenarios = true,

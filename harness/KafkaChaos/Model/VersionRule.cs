@@ -133,11 +133,14 @@ internal sealed record VersionRule(NodeKind Software, string What, string Source
     /// <summary>The first release that no longer does it, of each line that was mended; empty where all do.</summary>
     public IReadOnlyList<Version> Until { get; init; } = [];
 
+    /// <summary>Where <see cref="Since"/> got it as a backport, the first release of the next line that does it.</summary>
+    public Version? SinceInNextLine { get; init; }
+
     /// <summary>Whether a version does it, as a topology calls that version.</summary>
     public bool Holds(string version)
     {
         var asked = ProjectVersion.Of(Software, version);
-        return asked >= Since && !HasChange(asked, Until);
+        return HasChange(asked, [Since, SinceInNextLine ?? Since]) && !HasChange(asked, Until);
     }
 
     /// <summary>Whether a version has a change that came with the given release of each line, and all later lines.</summary>
