@@ -111,7 +111,7 @@ public abstract class ClusterFixture(TestLayout layout)
 
     // In a teardown, Assert.Fail would print the message twice.
     private static AssertionException Failure(string what, Judgement run) =>
-        new($"{what}\n\n{TestReports.Describe(run, isGreen: false)}");
+        new(TestReports.IsInMessage(run) ? what : $"{what}\n\n{TestReports.Describe(run, isGreen: false)}");
 
     private async Task RequireClusterAsync()
     {
@@ -132,7 +132,8 @@ public abstract class ClusterFixture(TestLayout layout)
     {
         TestContext.Out.WriteLine($"Run folder: {cluster.Folder}");
         await cluster.LastReset.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var objection = cluster.IsChangedForGood ? null : await TryResetAsync(cluster);
+        var unrecovered = cluster.IsChangedForGood ? null : await TryResetAsync(cluster);
+        var objection = unrecovered;
         if (_results.Any(run => run.Verdict == Verdict.Failed))
         {
             objection ??= "The cluster failed its verdict. If this test means to cause that, mark it [ExpectsDamage].";
@@ -153,7 +154,8 @@ public abstract class ClusterFixture(TestLayout layout)
         }
 
         var worst = _results.MaxBy(run => (run.Verdict, run.ExpectedDamage is not null));
-        var failure = _cuts.Review(_results) ?? (ExpectsDamage ? null : objection);
+        var isExplained = ExpectsDamage || (unrecovered is null && worst is not null && TestReports.HasFailedBy(worst));
+        var failure = _cuts.Review(_results) ?? (isExplained ? null : objection);
         var isGreen = failure is null && TestContext.CurrentContext.Result.Outcome.Status == TestStatus.Passed;
         _areAllGreen &= isGreen;
         if (failure is not null)
@@ -161,8 +163,7 @@ public abstract class ClusterFixture(TestLayout layout)
             throw Failure(failure, worst!);
         }
 
-        // A constraint that failed has the result in its message already.
-        if (worst is not null && TestContext.CurrentContext.Result.Message?.Contains(worst.Report!) != true)
+        if (worst is not null && !TestReports.IsInMessage(worst))
         {
             TestContext.Out.WriteLine(TestReports.Describe(worst, isGreen));
         }

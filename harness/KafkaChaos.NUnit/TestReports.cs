@@ -3,6 +3,7 @@ using KafkaChaos.Checking;
 using KafkaChaos.Model;
 using KafkaChaos.Reports;
 using NUnit.Framework;
+using NUnit.Framework.Interfaces;
 using NUnit.Framework.Internal;
 
 namespace KafkaChaos;
@@ -32,6 +33,14 @@ internal static class TestReports
             TestContext.AddTestAttachment(run.Report, $"{run.Scenario}: {run.Verdict}");
         }
     }
+
+    /// <summary>Whether the current test's message has the result already, as that of a constraint does.</summary>
+    public static bool IsInMessage(Judgement run) =>
+        run.Report is { } report && TestContext.CurrentContext.Result.Message?.Contains(report, StringComparison.Ordinal) == true;
+
+    /// <summary>Whether the current test is red, and has told of this failed verdict itself.</summary>
+    public static bool HasFailedBy(Judgement run) =>
+        run.Verdict == Verdict.Failed && TestContext.CurrentContext.Result.Outcome.Status == TestStatus.Failed && IsInMessage(run);
 
     /// <summary>The result as the terminal shows it.</summary>
     /// <param name="run">Its verdict is the heading.</param>

@@ -75,6 +75,32 @@ internal sealed class ProvesTests
         Assert.That($"{message}", Does.Contain("But was:  Survived = False").And.Contain("  why ").And.Contain("  do "));
     }
 
+    // The fixture then adds neither the result nor its advice to expect the damage.
+    [TestCase(Verdict.Failed, true, true)]
+    [TestCase(Verdict.Failed, false, false)]
+    [TestCase(Verdict.Passed, true, false)]
+    public async Task HasFailedBy_AfterAConstraint_HoldsOnlyIfThatShowedAFailedVerdict(Verdict verdict, bool isSameRun, bool expected)
+    {
+        var run = await StoredOutages.JudgeAsync("all-brokers-lose-power") with { Verdict = verdict, Report = "/runs/report-1.html" };
+        bool hasFailed;
+
+        using (new TestExecutionContext.IsolatedContext())
+        {
+            try
+            {
+                Assert.That(run, Proves.NoRecordLost);
+            }
+            catch (AssertionException failure)
+            {
+                TestExecutionContext.CurrentContext.CurrentResult.RecordException(failure);
+            }
+
+            hasFailed = TestReports.HasFailedBy(isSameRun ? run : run with { Report = "/runs/report.html" });
+        }
+
+        Assert.That(hasFailed, Is.EqualTo(expected));
+    }
+
     [TestCase(Verdict.Inconclusive, ReasonCodes.HostOverloaded, 2)]
     [TestCase(Verdict.Inconclusive, null, 1)]
     [TestCase(Verdict.Failed, null, 1)]
