@@ -30,6 +30,7 @@ public sealed class FullDiskTests : ClusterTest
             Assert.That(history.Of<RunEnded>(), Is.Empty);
             var (code, output) = await ToolProcess.RunAsync("check", Directory.GetDirectories(disk).Single());
             Assert.That(code, Is.EqualTo(2), output);
+            Assert.That(output, Does.Contain("The disk of the run folder was full."));
         }
         finally
         {

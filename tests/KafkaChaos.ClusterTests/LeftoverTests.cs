@@ -81,6 +81,12 @@ public sealed class LeftoverTests : ClusterTest
             var page = await File.ReadAllTextAsync(Path.Combine(RunFolder, "report.html"), token);
             return new Look(page.Contains("The run was cut off at ", StringComparison.Ordinal), page);
         }, CancellationToken.None);
+        if (underFaults)
+        {
+            // The first is frozen, and the second has no power.
+            Assert.That(await File.ReadAllTextAsync(Path.Combine(RunFolder, "logs", "kafka-a-1.log")), Does.Contain("started"));
+            Assert.That(await File.ReadAllTextAsync(Path.Combine(RunFolder, "logs", "kafka-b-1.log")), Does.Contain("started"));
+        }
     }
 
     [Test]

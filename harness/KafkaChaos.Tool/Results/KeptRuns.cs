@@ -72,7 +72,8 @@ internal sealed class KeptRuns(string folder, Func<string, bool> isAlive)
 
     private static ScenarioException Refused(string message, string? given, IReadOnlyList<string> allowed) => new([new Problem("run", 0, 0, "", message, given, allowed)]);
 
-    private async Task<KeptRun> ReadAsync(string path, CancellationToken token)
+    /// <summary>What one run's folder holds.</summary>
+    public async Task<KeptRun> ReadAsync(string path, CancellationToken token)
     {
         var started = default(RunStarted);
         try

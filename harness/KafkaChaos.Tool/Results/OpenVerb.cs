@@ -16,7 +16,16 @@ internal static class OpenVerb
         run.AddTo(verb);
         verb.SetAction(async (parsed, token) =>
         {
-            var page = Path.GetFullPath(await RunReport.PageAsync(await run.FindAsync(parsed, token), token));
+            var path = await run.FindAsync(parsed, token);
+
+            // If its watcher died, too, a run still has the page of its beginning.
+            var kept = Directory.Exists(path) ? await new KeptRuns(path).ReadAsync(path, token) : null;
+            if (kept is { Id: not null, Verdict: null, GoesOn: false })
+            {
+                await DiedRun.ReportAsync(path);
+            }
+
+            var page = Path.GetFullPath(await RunReport.PageAsync(path, token));
 
             // In any case, for whoever doesn't see the browser.
             Console.Out.WriteLine(page);

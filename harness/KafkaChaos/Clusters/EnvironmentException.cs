@@ -16,6 +16,9 @@ public class EnvironmentException(string what, string where, string seen, string
     /// <summary>Set if the cause is an engine or an image that can't be had.</summary>
     internal Unavailable? Unavailable { get; init; }
 
+    /// <summary>Whether it took the verdict of a run that was under way.</summary>
+    internal bool HadRunBegun { get; init; }
+
     /// <summary>The standard error of a command in a container; null unless such a command failed.</summary>
     internal string? CommandErrors { get; init; }
 

@@ -1,5 +1,7 @@
 using KafkaChaos.Checking;
+using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
+using KafkaChaos.Observing;
 using KafkaChaos.Reports;
 
 namespace KafkaChaos.Runs;
@@ -7,6 +9,33 @@ namespace KafkaChaos.Runs;
 /// <summary>A run whose program was killed before it could judge what it had recorded.</summary>
 internal static class DiedRun
 {
+    /// <summary>Keeps the nodes' logs, as the run's own ending would have.</summary>
+    /// <param name="folder">That of the run. A benchmark's has no scenario, and gets no logs.</param>
+    /// <param name="outputs">Finds what the nodes printed.</param>
+    /// <param name="token">Ends the copying. What was copied until then stays.</param>
+    public static async Task KeepLogsAsync(
+        string folder, Func<CancellationToken, Task<IReadOnlyList<INodeOutput>>> outputs, CancellationToken token)
+    {
+        var run = new RunFolder(folder);
+        if (!run.HasScenario)
+        {
+            return;
+        }
+
+        var topology = run.ReadScenario("run").Required.Topology;
+        var copies = Directory.CreateDirectory($"{run.Logs}.unfinished");
+        try
+        {
+            // The history is the run's own, so nothing is added to it.
+            await using var recorder = new Recorder("/dev/null", FileMode.Open);
+            await new NodeLogs(outputs, topology, recorder).KeepAsync(copies.FullName, token);
+        }
+        finally
+        {
+            MoveLonger(copies, run.Logs);
+        }
+    }
+
     /// <summary>Writes the reports of such a run, as far as it got; does nothing where a run has its verdict.</summary>
     public static async Task ReportAsync(string folder)
     {
@@ -18,11 +47,10 @@ internal static class DiedRun
 
         try
         {
-            EndAfterALine(files.History);
             var run = await RecordedRun.ReadAsync(folder, CancellationToken.None);
             await RunReport.KeepAsync(folder, run.Scenario, run.History, Judge(run, folder));
         }
-        catch (Exception unreadable) when (unreadable is HistoryFormatException or IOException)
+        catch (Exception unreadable) when (unreadable is HistoryFormatException or IOException or UnauthorizedAccessException)
         {
             // The page of the run's beginning stays, which says that there is no verdict.
         }
@@ -31,22 +59,19 @@ internal static class DiedRun
     /// <summary>Judges what it recorded. Of a running cluster, only the journal knows what is left.</summary>
     public static Judgement Judge(RecordedRun run, string folder) => UnhealedRun.In(folder)?.AddTo(run.Judge()) ?? run.Judge();
 
-    // What was written of a line when the program died says nothing, and would keep all that stands before it from being read.
-    private static void EndAfterALine(string history)
+    // A run that died in its clean-up may have kept the logs of containers that are gone by now.
+    private static void MoveLonger(DirectoryInfo copies, string logs)
     {
-        using var file = File.Open(history, FileMode.Open, FileAccess.ReadWrite);
-        var end = file.Length;
-        while (end > 0 && LetterBefore(end) != '\n')
+        Directory.CreateDirectory(logs);
+        foreach (var copy in copies.GetFiles())
         {
-            end--;
+            var kept = new FileInfo(Path.Combine(logs, copy.Name));
+            if (!kept.Exists || kept.Length < copy.Length)
+            {
+                copy.MoveTo(kept.FullName, overwrite: true);
+            }
         }
 
-        file.SetLength(end);
-
-        int LetterBefore(long place)
-        {
-            file.Position = place - 1;
-            return file.ReadByte();
-        }
+        copies.Delete(recursive: true);
     }
 }

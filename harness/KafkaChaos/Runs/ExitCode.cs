@@ -39,7 +39,10 @@ public static class ExitCode
         BatchOutcome.Failed => Failed,
         _ when batch.IsCancelled => Cancelled,
         BatchOutcome.NotStarted => Environment,
+        BatchOutcome.Inconclusive when batch.Entries.SelectMany(entry => entry.Runs).Any(HasLostItsVerdict) => Environment,
         BatchOutcome.Passed or BatchOutcome.Damaged or BatchOutcome.Known => Passed,
         _ => Inconclusive,
     };
+
+    private static bool HasLostItsVerdict(BatchRun run) => run is { Outcome: BatchOutcome.Inconclusive, Judgement: null };
 }

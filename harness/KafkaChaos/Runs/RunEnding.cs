@@ -10,6 +10,8 @@ namespace KafkaChaos.Runs;
 /// <summary>The end of a run, however it came: logs are kept, everything is removed, and what remains is recorded.</summary>
 internal sealed class RunEnding(Scenario scenario, IPlatform platform, Recorder recorder, RunFolder folder, Action<string> say)
 {
+    private bool _wasDiskFull;
+
     // All of it is the platform's work; this only keeps a wedged engine from holding a run for ever. Each part has its own time.
     private static TimeSpan Deadline { get; } = TimeSpan.FromMinutes(2);
 
@@ -61,8 +63,15 @@ internal sealed class RunEnding(Scenario scenario, IPlatform platform, Recorder 
         }
         catch (IOException refused)
         {
+            NoteFullDisk(refused);
             throw new EnvironmentException(
-                "The run could not be recorded to its end, so there is no verdict.", folder.Path, refused.Message, "a disk that takes the history and the verdict", "free space there, or choose another folder with --runs", refused);
+                "The run could not be recorded to its end, so there is no verdict.",
+                folder.Path,
+                refused.Message,
+                "a disk that takes the history and the verdict",
+                "free space there, or choose another folder with --runs",
+                refused)
+            { HadRunBegun = true };
         }
     }
 
@@ -97,11 +106,33 @@ internal sealed class RunEnding(Scenario scenario, IPlatform platform, Recorder 
         }
         catch (Exception problem) when (problem is IOException or OperationCanceledException or EnvironmentException)
         {
+            NoteFullDisk(problem);
             say($"the nodes' logs could not be kept in {folder.Logs}: {problem.Message}");
         }
     }
 
-    private Judgement Judged(History history) => new RecordedRun(scenario, history, new Dictionary<string, string>()).Judge();
+    // The history can't say it any more, but an empty file needs no space.
+    private void NoteFullDisk(Exception problem)
+    {
+        const int NoSpace = 28, QuotaExceeded = 122;
+        if (problem is not IOException { HResult: NoSpace or QuotaExceeded })
+        {
+            return;
+        }
+
+        _wasDiskFull = true;
+        try
+        {
+            File.WriteAllBytes(RunFiles.In(folder.Path).DiskFull, []);
+        }
+        catch (IOException)
+        {
+            // Then only the run's own message names the disk.
+        }
+    }
+
+    private Judgement Judged(History history) =>
+        new RecordedRun(scenario, history, new Dictionary<string, string>()) { WasDiskFull = _wasDiskFull }.Judge();
 
     // Whether to keep is decided by all but the leftovers, which are not audited yet.
     private History Audited() => recorder.Snapshot().EndedBy(new LeftoverAudit([], Kept: true) { At = recorder.Now });

@@ -71,6 +71,18 @@ public sealed class RunEndingTests : IAsyncDisposable
         Assert.That(history.Of<LogLine>().Select(line => (line.Node, line.Sign)), Is.EqualTo(((string, LogSign)[])[("zookeeper-b-1", LogSign.ElectionWon)]));
     }
 
+    [Test, Platform("Linux")]
+    public async Task Cleanup_DiskIsTooFullForALog_LeavesThatForLaterReaders()
+    {
+        var logs = Directory.CreateDirectory(Path.Combine(_folder, "logs")).FullName;
+        File.CreateSymbolicLink(Path.Combine(logs, "zookeeper-b-1.log"), "/dev/full");
+        _platform.Logs = new() { ["zookeeper-b-1"] = "a line\n" };
+
+        await CleanUpAsync(keep: false);
+
+        Assert.That(Path.Combine(_folder, "disk-full"), Does.Exist);
+    }
+
     private async Task<History> CleanUpAsync(bool keep, params IRunExtension[] extensions)
     {
         var folder = new RunFolder(_folder);

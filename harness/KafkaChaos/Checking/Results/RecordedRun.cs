@@ -18,6 +18,9 @@ public sealed record RecordedRun(Scenario Scenario, History History, IReadOnlyDi
     private const int FirstFormatWithDynamicQuorums = 16;
     private const string OnlyAtTheEnd = "Duplicates, lost metadata and the replicas' disks. The final verdict covers them.";
 
+    /// <summary>Whether its disk was too full for a part of it.</summary>
+    internal bool WasDiskFull { get; init; }
+
     /// <summary>Reads a run folder, or a history with its <c>scenario.yaml</c> beside it.</summary>
     /// <exception cref="HistoryFormatException">The history cannot be trusted.</exception>
     /// <exception cref="IOException">A file is not there, or cannot be read.</exception>
@@ -45,10 +48,15 @@ public sealed record RecordedRun(Scenario Scenario, History History, IReadOnlyDi
             throw new HistoryFormatException(other, 1, "only the output of Kafka's VerifiableProducer and VerifiableConsumer can be in several files; give one run folder or history");
         }
 
-        var history = VerifiableOutput.Is(files.History) ? await VerifiableOutput.ReadAsync([files.History, .. paths.Skip(1)], token) : await HistoryReader.ReadAsync(files.History, token);
+        var history = VerifiableOutput.Is(files.History)
+            ? await VerifiableOutput.ReadAsync([files.History, .. paths.Skip(1)], token)
+            : await HistoryReader.ReadAsync(files.History, files.MayBeCutOff, token);
         var read = scenario is null ? files.ReadScenario(history.Of<RunStarted>().First().Scenario, history.IsWatched) : ScenarioReader.Read(scenario);
         RefuseStrangers(files.History, history, read.Required);
-        return new RecordedRun(PartOf(read.Required, history), history, await EnvironmentAsync(files.Environment, token));
+        return new RecordedRun(PartOf(read.Required, history), history, await EnvironmentAsync(files.Environment, token))
+        {
+            WasDiskFull = File.Exists(files.DiskFull),
+        };
     }
 
     /// <summary>What it comes to. The same run always gets the same answer, of which <c>verdict.json</c> is a printed copy.</summary>
@@ -69,7 +77,7 @@ public sealed record RecordedRun(Scenario Scenario, History History, IReadOnlyDi
     {
         var (trial, derivations) = Trials.Prepare(Scenario, History);
         var topology = Scenario.Topology;
-        var judgement = Checking.Judge.Of(trial);
+        var judgement = LostEnding.Explain(Checking.Judge.Of(trial), History, WasDiskFull);
         return judgement with
         {
             RestsOn = History.Lacks is null ? Tuning.Of(Scenario) : null,

@@ -18,6 +18,12 @@ internal sealed record RunFiles(string Folder, string History)
 
     public string Verdict => Path.Combine(Folder, "verdict.json");
 
+    /// <summary>An empty file, which is there only if the disk was too full for the history, the logs or the verdict.</summary>
+    public string DiskFull => Path.Combine(Folder, "disk-full");
+
+    /// <summary>Whether the run's program may have ended while it wrote a line of the history.</summary>
+    public bool MayBeCutOff => Path.GetFileName(History) == HistoryFile && !File.Exists(Verdict);
+
     /// <summary>The page of the run.</summary>
     public string Report => Path.Combine(Folder, "report.html");
 

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Histories;
@@ -21,9 +22,14 @@ public static class HistoryReader
 
     /// <exception cref="HistoryFormatException">A line is no event, is cut off, says what can never be, is of an earlier time than a line before it, or the first is not the start of a run.</exception>
     /// <exception cref="IOException">The file cannot be read.</exception>
-    public static async Task<History> ReadAsync(string path, CancellationToken token)
+    public static Task<History> ReadAsync(string path, CancellationToken token) => ReadAsync(path, mayBeCutOff: false, token);
+
+    /// <param name="path">The file.</param>
+    /// <param name="mayBeCutOff">Whether half a last line is left out. A history that lacks its end never passes.</param>
+    /// <param name="token">Ends the reading.</param>
+    internal static async Task<History> ReadAsync(string path, bool mayBeCutOff, CancellationToken token)
     {
-        var lines = new Lines(path);
+        var lines = new Lines(path) { MayBeCutOff = mayBeCutOff };
         try
         {
             await using var text = Open(path);
@@ -66,6 +72,8 @@ public static class HistoryReader
         private readonly RecordLines _records;
         private TimeSpan _latest;
         private bool _isBlank;
+        private bool _countsLines;
+        private bool _hasEnded;
 
         public Lines(string path)
         {
@@ -74,6 +82,8 @@ public static class HistoryReader
         }
 
         public EventLog Log { get; } = new();
+
+        public bool MayBeCutOff { get; init; }
 
         public int Count => Log.Extent.Events;
 
@@ -93,6 +103,11 @@ public static class HistoryReader
         /// <param name="rest">What stands behind the last line feed: a last line that lacks its own, or a part of one.</param>
         public void End(ReadOnlySpan<byte> rest)
         {
+            if (MayBeCutOff && Count > 0 && !_hasEnded && !IsWholeJson(rest))
+            {
+                return;
+            }
+
             if (!rest.IsEmpty && !rest.TrimEnd(" \t\r"u8).EndsWith("}"u8) && !rest.Trim(" \t\r"u8).IsEmpty)
             {
                 throw Refused($"the file ends after {rest.Length} bytes of a line: the history was cut off");
@@ -103,6 +118,19 @@ public static class HistoryReader
 
         /// <summary>What is wrong with the line that comes next.</summary>
         public HistoryFormatException Refused(string problem, Exception? cause = null) => new(_path, Count + 1, problem, cause);
+
+        private static bool IsWholeJson(ReadOnlySpan<byte> line)
+        {
+            var reader = new Utf8JsonReader(line);
+            try
+            {
+                return reader.Read() && reader.TrySkip();
+            }
+            catch (JsonException)
+            {
+                return false;
+            }
+        }
 
         // Editors leave empty lines at the end. One between events may have been an event.
         private void AddLine(ReadOnlySpan<byte> line)
@@ -129,6 +157,10 @@ public static class HistoryReader
             }
 
             _latest = HistoryRules.IsByWallClock(one) ? _latest : one.At;
+
+            // Lines that amount to a whole history could pass, so nothing may be left out after them.
+            _countsLines |= one is RunStarted { Format: > 1 };
+            _hasEnded |= _countsLines ? one is Contents { Sequences: not null } : one is RunEnded;
             return one;
         }
 

@@ -39,8 +39,10 @@ internal static class WorkerProgram
     /// <summary>Removes a run whose program is gone, and reports how far it got.</summary>
     public static async Task<int> GuardAsync(string run, string lockFile, string log)
     {
-        var isClean = await RunWatcher.WatchAsync(run, lockFile, log);
-        await DiedRun.ReportAsync(Path.GetDirectoryName(log)!);
+        var folder = Path.GetDirectoryName(log)!;
+        var isClean = await RunWatcher.WatchAsync(
+            run, lockFile, log, (outputs, token) => DiedRun.KeepLogsAsync(folder, outputs, token));
+        await DiedRun.ReportAsync(folder);
         return isClean ? ExitCode.Passed : ExitCode.Environment;
     }
 

@@ -10,9 +10,13 @@ public sealed class RunWatcher : IAsyncDisposable
 {
     private static readonly PosixSignal[] Deaf = [PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP, PosixSignal.SIGQUIT];
 
+    private static readonly TimeSpan LogsTimeout = TimeSpan.FromMinutes(1);
+
     private readonly WatcherProcess _process;
 
     private RunWatcher(WatcherProcess process) => _process = process;
+
+    internal delegate Task KeepLogs(Func<CancellationToken, Task<IReadOnlyList<INodeOutput>>> outputs, CancellationToken token);
 
     /// <param name="command">Program and arguments that end in a call of <see cref="WatchAsync"/>.</param>
     /// <param name="run">The run to watch.</param>
@@ -35,7 +39,11 @@ public sealed class RunWatcher : IAsyncDisposable
 
     /// <summary>The watcher's own life: waits for the owner's end, then removes what is left of the run.</summary>
     /// <returns>Whether nothing remains.</returns>
-    public static async Task<bool> WatchAsync(string run, string lockFile, string log)
+    public static Task<bool> WatchAsync(string run, string lockFile, string log) =>
+        WatchAsync(run, lockFile, log, (_, _) => Task.CompletedTask);
+
+    /// <param name="keepLogsAsync">Gets a search for what the nodes printed, before they are removed.</param>
+    internal static async Task<bool> WatchAsync(string run, string lockFile, string log, KeepLogs keepLogsAsync)
     {
         // Deaf to the owner's signals, too: what ends the owner must not end its watcher.
         Signals.LeaveSession();
@@ -47,11 +55,12 @@ public sealed class RunWatcher : IAsyncDisposable
 
         var endpoint = await DockerEndpoint.FindAsync(CancellationToken.None);
         using var engine = await DockerEngine.ConnectAnywhereAsync(endpoint, CancellationToken.None);
+        var logFailure = await TryKeepLogsAsync(engine, run, keepLogsAsync);
         var left = await new Cleaner(engine).RemoveAsync(run, ownerDied: true, CancellationToken.None);
         RunLock.Forget(lockFile);
-        await File.AppendAllTextAsync(log, left.Count == 0
-            ? $"{DateTimeOffset.UtcNow:O} the run's process was gone: everything of run {run} was removed\n"
-            : $"{DateTimeOffset.UtcNow:O} the run's process was gone; not removed: {string.Join(", ", left)}\n");
+        var removal = left.Count == 0 ? $": everything of run {run} was removed" : $"; not removed: {string.Join(", ", left)}";
+        var logs = logFailure is null ? "" : $"; the nodes' logs could not be kept: {logFailure}";
+        await File.AppendAllTextAsync(log, $"{DateTimeOffset.UtcNow:O} the run's process was gone{removal}{logs}\n");
         deaf.ForEach(one => one.Dispose());
         return left.Count == 0;
     }
@@ -61,4 +70,51 @@ public sealed class RunWatcher : IAsyncDisposable
 
     /// <summary>Lets the watcher end; without <see cref="Release"/> it removes what is left first.</summary>
     public ValueTask DisposeAsync() => _process.DisposeAsync();
+
+    /// <returns>Why they could not be kept; null if they were.</returns>
+    private static async Task<string?> TryKeepLogsAsync(DockerEngine engine, string run, KeepLogs keepLogsAsync)
+    {
+        using var limit = new CancellationTokenSource(LogsTimeout);
+        var others = new List<DockerEngine>();
+        try
+        {
+            await keepLogsAsync(FindOutputsAsync, limit.Token);
+            return null;
+        }
+        catch (Exception problem)
+        {
+            // Whatever went wrong, the containers must still be removed.
+            return problem.Message;
+        }
+        finally
+        {
+            others.ForEach(other => other.Dispose());
+        }
+
+        async Task<IReadOnlyList<INodeOutput>> FindOutputsAsync(CancellationToken token)
+        {
+            var outputs = new List<INodeOutput>(await FindOnAsync(engine, token));
+            foreach (var address in (await SwarmMark.FindAsync(engine, run, token))?.Others ?? [])
+            {
+                try
+                {
+                    others.Add(await HostConnection.OpenAsync(address, token));
+                    outputs.AddRange(await FindOnAsync(others[^1], token));
+                }
+                catch (Exception silent) when (silent is EnvironmentException || EngineFailure.Is(silent))
+                {
+                    // The removal reports a host that doesn't answer. The logs of the others are still worth keeping.
+                }
+            }
+
+            return outputs;
+        }
+
+        // Docker may never answer for a frozen container.
+        async Task<IReadOnlyList<NodeOutput>> FindOnAsync(DockerEngine host, CancellationToken token)
+        {
+            await new Cleaner(host).ThawAsync(run, token);
+            return await NodeOutput.FindAsync(host, run, token);
+        }
+    }
 }
